@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
@@ -54,27 +53,28 @@ final class Field<T, V extends @Nullable Object> {
 
 	/** An integer of 8 bits, unsigned. */
 	static <T> Field<T, Integer> u8(String name, ToLongFunction<T> getter) {
-		return number(name, 0, (in) -> in.unsigned(0xff), getter, unsigned(name, 0xff));
+		return number(name, 0, (in) -> in.unsigned(0xff), getter, unsigned(name, getter, 0xff));
 	}
 
 	/** An integer of 16 bits, unsigned. */
 	static <T> Field<T, Integer> u16(String name, ToLongFunction<T> getter) {
-		return number(name, 0, (in) -> in.unsigned(0xffff), getter, unsigned(name, 0xffff));
+		return number(name, 0, (in) -> in.unsigned(0xffff), getter, unsigned(name, getter, 0xffff));
 	}
 
 	/** An integer of 32 bits, unsigned. */
 	static <T> Field<T, Long> u32(String name, ToLongFunction<T> getter) {
-		return number(name, 0L, MsgpackReader::unsigned32, getter, unsigned(name, 0xffff_ffffL));
+		return number(name, 0L, MsgpackReader::unsigned32, getter, unsigned(name, getter, 0xffff_ffffL));
 	}
 
 	/** An integer of 64 bits, unsigned: values of 2^63 and more are negative here. */
 	static <T> Field<T, Long> u64(String name, ToLongFunction<T> getter) {
-		return number(name, 0L, MsgpackReader::unsigned64, getter, MsgpackWriter::unsigned64);
+		return number(name, 0L, MsgpackReader::unsigned64, getter,
+				(out, struct) -> out.unsigned64(getter.applyAsLong(struct)));
 	}
 
 	/** An integer of 64 bits, signed. */
 	static <T> Field<T, Long> i64(String name, ToLongFunction<T> getter) {
-		return number(name, 0L, MsgpackReader::integer, getter, MsgpackWriter::integer);
+		return number(name, 0L, MsgpackReader::integer, getter, signed(getter));
 	}
 
 	/**
@@ -82,7 +82,7 @@ final class Field<T, V extends @Nullable Object> {
 	 * that does.
 	 */
 	static <T> Field<T, Integer> i32(String name, ToLongFunction<T> getter) {
-		return number(name, 0, MsgpackReader::nearest32, getter, MsgpackWriter::integer);
+		return number(name, 0, MsgpackReader::nearest32, getter, signed(getter));
 	}
 
 	static <T> Field<T, Double> decimal(String name, Function<T, Double> getter) {
@@ -94,28 +94,38 @@ final class Field<T, V extends @Nullable Object> {
 	}
 
 	static <T> Field<T, String> text(String name, Function<T, String> getter) {
-		return value(name, Form.TEXT, getter);
+		return new Field<>(name, "", MsgpackReader::text, (out, struct) -> out.text(getter.apply(struct)),
+				(struct) -> getter.apply(struct).isEmpty());
 	}
 
 	/** Bytes, or {@code null} for nil. */
 	static <T> Field<T, byte @Nullable []> bytes(String name, Function<T, byte @Nullable []> getter) {
-		return value(name, Form.NULLABLE_BYTES, getter);
+		return new Field<>(name, Form.NULLABLE_BYTES.zero(), MsgpackReader::bytes,
+				(out, struct) -> out.bytes(getter.apply(struct)),
+				(struct) -> WireBytes.orEmpty(getter.apply(struct)).length == 0);
 	}
 
-	/** A value of any form. */
+	/**
+	 * A value of any form. Numbers, text and bytes have factories of their own, which
+	 * save two indirect calls for each value.
+	 */
 	static <T, V extends @Nullable Object> Field<T, V> value(String name, Form<V> form, Function<T, V> getter) {
 		return new Field<>(name, form.zero(), form::read, (out, struct) -> form.write(out, getter.apply(struct)),
 				(struct) -> form.isEmpty(getter.apply(struct)));
 	}
 
 	private static <T, V> Field<T, V> number(String name, V zero, Form.ValueReader<V> reader, ToLongFunction<T> getter,
-			ObjLongConsumer<MsgpackWriter> writer) {
-		return new Field<>(name, zero, reader, (out, struct) -> writer.accept(out, getter.applyAsLong(struct)),
-				(struct) -> getter.applyAsLong(struct) == 0);
+			BiConsumer<MsgpackWriter, T> writer) {
+		return new Field<>(name, zero, reader, writer, (struct) -> getter.applyAsLong(struct) == 0);
 	}
 
-	private static ObjLongConsumer<MsgpackWriter> unsigned(String name, long max) {
-		return (out, value) -> {
+	private static <T> BiConsumer<MsgpackWriter, T> signed(ToLongFunction<T> getter) {
+		return (out, struct) -> out.integer(getter.applyAsLong(struct));
+	}
+
+	private static <T> BiConsumer<MsgpackWriter, T> unsigned(String name, ToLongFunction<T> getter, long max) {
+		return (out, struct) -> {
+			long value = getter.applyAsLong(struct);
 			if (value < 0 || value > max) {
 				throw new IllegalArgumentException(name + " " + value + " is not between 0 and " + max);
 			}

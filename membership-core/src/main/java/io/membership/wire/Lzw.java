@@ -46,7 +46,7 @@ final class Lzw {
 	 * @param maxBytes most bytes of output
 	 * @return the output
 	 * @throws WireException if the codes are invalid, or the output would exceed the
-	 * limit; in that case at most four times the input size has been allocated
+	 * limit; in that case no output has been allocated
 	 */
 	public static byte[] decompress(byte[] in, int off, int len, int maxBytes) throws WireException {
 		return new LzwDecoder().decode(in, off, len, maxBytes);

@@ -9,14 +9,13 @@ import java.util.Arrays;
  * one byte more. So the dictionary is an offset and a length for each code, and decoding
  * copies from earlier output.
  * <p>
- * The lengths alone determine the length of the output. The decoder first allocates the
- * usual size of messages; if that is too small, the rest of the first pass only counts,
- * and a second pass decodes into an array of the exact size. A decompression bomb is
- * refused while counting.
+ * The lengths alone determine the length of the output. So a first pass only counts, and
+ * a second one decodes into an array of the exact size. A decompression bomb is refused
+ * while counting.
  */
 final class LzwDecoder {
 
-	private static final int USUAL_RATIO = 4;
+	private static final byte[] NO_ROOM = {};
 
 	private int[] offsets = {};
 
@@ -35,12 +34,7 @@ final class LzwDecoder {
 			this.offsets = new int[codes];
 			this.lengths = new short[codes];
 		}
-		byte[] out = new byte[(int) Math.min(max, (long) len * USUAL_RATIO)];
-		int total = run(in, off, off + len, max, out);
-		if (total <= out.length) {
-			return (total < out.length) ? Arrays.copyOf(out, total) : out;
-		}
-		out = new byte[total];
+		byte[] out = new byte[run(in, off, off + len, max, NO_ROOM)];
 		run(in, off, off + len, max, out);
 		return out;
 	}
@@ -117,10 +111,9 @@ final class LzwDecoder {
 			out[to] = (byte) code;
 			return;
 		}
-		// Byte by byte and forwards: the section may overlap the bytes being written.
-		for (int i = 0; i < length; i++) {
-			out[to + i] = out[from + i];
-		}
+		// The last byte of the section may be the first one that this call writes.
+		System.arraycopy(out, from, out, to, length - 1);
+		out[to + length - 1] = out[from + length - 1];
 	}
 
 }

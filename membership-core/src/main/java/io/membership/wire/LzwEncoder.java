@@ -10,6 +10,9 @@ import java.util.Arrays;
  * of the prefix code and the 8 bits of the next byte; below them are the 12 bits of the
  * assigned code. Codes of entries start at 258, so no entry is zero. Short input uses
  * only a part of the table, because it has to be cleared.
+ * <p>
+ * The slot of an entry follows from the bytes that it stands for, not from its key. So
+ * the processor can look for the next entry before it has loaded the present one.
  */
 final class LzwEncoder {
 
@@ -68,10 +71,12 @@ final class LzwEncoder {
 		int width = Lzw.MIN_WIDTH;
 		int last = Lzw.END;
 		int code = in[off] & 0xff;
+		int hash = hash(0, code);
 		for (int i = off + 1; i < end; i++) {
 			int literal = in[i] & 0xff;
 			int key = code << 8 | literal;
-			int slot = key * 0x9e3779b1 >>> shift;
+			hash = hash(hash, literal);
+			int slot = hash >>> shift;
 			while (entries[slot] != 0 && entries[slot] >>> Lzw.MAX_WIDTH != key) {
 				slot = (slot + 1) & mask;
 			}
@@ -84,6 +89,7 @@ final class LzwEncoder {
 				return -1;
 			}
 			code = literal;
+			hash = hash(0, literal);
 			last++;
 			if (last == 1 << width) {
 				width++;
@@ -112,6 +118,11 @@ final class LzwEncoder {
 		return width;
 	}
 
+	/** Extends the hash of some bytes by one more, which may be zero. */
+	private static int hash(int before, int literal) {
+		return (before + literal + 1) * 0x9e3779b1;
+	}
+
 	/**
 	 * Returns the size of the table, as a power of two: at most half of it is used, with
 	 * one entry for each byte of input or with all codes.
@@ -127,13 +138,12 @@ final class LzwEncoder {
 		if (this.length + 3 > this.out.length) {
 			this.out = Arrays.copyOf(this.out, (int) Math.min(2L * this.out.length, this.maxLength + 3L));
 		}
-		while (count >= 8) {
-			this.out[this.length++] = (byte) pending;
-			pending >>>= 8;
-			count -= 8;
-		}
-		this.bits = pending;
-		this.bitCount = count;
+		// at most two bytes are complete; the next call overwrites an incomplete one
+		this.out[this.length] = (byte) pending;
+		this.out[this.length + 1] = (byte) (pending >>> 8);
+		this.length += count >>> 3;
+		this.bits = pending >>> (count & ~7);
+		this.bitCount = count & 7;
 	}
 
 }

@@ -118,7 +118,7 @@ public final class MessageCodec {
 	}
 
 	private static <T> byte[] struct(MessageType type, Schema<T> schema, T message) {
-		return MsgpackWriter.forPacket(type.code()).value(schema, message).toByteArray();
+		return MsgpackWriter.withCapacity(type.code(), schema.usualBytes()).value(schema, message).toByteArray();
 	}
 
 	private static byte[] user(byte[] payload) {
@@ -137,7 +137,7 @@ public final class MessageCodec {
 
 	private static byte[] pushPull(Message.PushPull message) {
 		MsgpackWriter out = MsgpackWriter
-			.forStream(MessageType.PUSH_PULL.code(),
+			.withCapacity(MessageType.PUSH_PULL.code(),
 					HEADER_BYTES + NODE_BYTES * message.nodes().size() + message.userState().length)
 			.value(PushPullHeader.SCHEMA, PushPullHeader.of(message));
 		for (Message.NodeState node : message.nodes()) {

@@ -147,6 +147,15 @@ enum MsgpackFormat {
 				: unsigned(buf, offset + 1, this.lengthBytes);
 	}
 
+	/**
+	 * Returns the least size of a value: each nested one takes at least a byte.
+	 * @param buf holds the value at least as far as its length
+	 * @param offset offset of the value
+	 */
+	long leastSize(byte[] buf, int offset) {
+		return this.fixedSize + (this.payloadFactor + this.childFactor) * declared(buf, offset);
+	}
+
 	/** Reads an unsigned number, highest byte first. */
 	static long unsigned(byte[] buf, int offset, int bytes) {
 		long value = 0;

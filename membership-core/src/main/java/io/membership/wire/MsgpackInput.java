@@ -5,9 +5,9 @@ import java.util.Arrays;
 import io.membership.Internal;
 
 /**
- * Reads the parts of msgpack values, one after the other. A {@link MsgpackScanner} has
- * found the end of the value before, and the caller has looked at {@link #nextType()}:
- * this class checks neither. Not thread-safe.
+ * Reads the parts of msgpack values, one after the other. The caller has checked that the
+ * part is complete, and has looked at {@link #nextType()}: this class checks neither. Not
+ * thread-safe.
  */
 @Internal
 public final class MsgpackInput {

@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads values from a buffer, one after the other. As lenient as go-msgpack: accepts
  * every integer width, raw or bin for text, and raw, bin or an array of integers for
- * bytes. A {@link MsgpackScanner} checks each value before it is read.
+ * bytes. Trusts no length: {@link #nextType()} checks each one against the remaining
+ * bytes, so a peer can make the reader neither allocate for missing bytes nor read past
+ * the end.
  */
 final class MsgpackReader {
 
@@ -26,7 +28,8 @@ final class MsgpackReader {
 
 	private final int end;
 
-	private final MsgpackScanner scanner;
+	/** Skips unknown fields; exists once there was one. */
+	private @Nullable MsgpackScanner scanner;
 
 	private final MsgpackInput in;
 
@@ -39,20 +42,15 @@ final class MsgpackReader {
 	MsgpackReader(byte[] buf, int start, int end) {
 		this.buf = buf;
 		this.end = end;
-		this.scanner = new MsgpackScanner(Long.MAX_VALUE);
 		this.in = new MsgpackInput(buf, start);
 	}
 
 	/**
-	 * Checks the next value, with all nested ones, and reads it.
+	 * Reads the next value, with all nested ones.
 	 * @throws WireException if it is truncated or malformed
 	 */
 	<V extends @Nullable Object> V read(Form<V> form) throws WireException {
-		this.scanner.start(position());
-		if (this.scanner.scan(this.buf, this.end) == MsgpackScanner.NEED_MORE) {
-			throw malformed("truncated");
-		}
-		return value(form);
+		return skippedNil() ? form.zero() : form.read(this);
 	}
 
 	/** Returns the offset of the first unread byte. */
@@ -77,23 +75,38 @@ final class MsgpackReader {
 		return Arrays.copyOfRange(this.buf, position(), this.end);
 	}
 
-	/** Reads a value nested in the one that was checked. */
-	<V extends @Nullable Object> V value(Form<V> form) throws WireException {
-		return skippedNil() ? form.zero() : form.read(this);
-	}
-
 	/** Returns whether the next value is nil; if so, reads it. */
 	boolean skippedNil() {
-		return this.in.skippedNil();
+		return position() < this.end && this.in.skippedNil();
 	}
 
+	/** Skips the value of an unknown field. */
 	void skipValue() throws WireException {
-		this.scanner.start(position());
-		this.in.moveTo(this.scanner.scan(this.buf, this.end));
+		if (this.scanner == null) {
+			this.scanner = new MsgpackScanner(Long.MAX_VALUE);
+		}
+		this.scanner.startAtField(position());
+		int next = this.scanner.scan(this.buf, this.end);
+		if (next == MsgpackScanner.NEED_MORE) {
+			throw malformed("truncated");
+		}
+		this.in.moveTo(next);
 	}
 
-	MsgpackType nextType() {
-		return this.in.nextType();
+	/**
+	 * Returns the type of the next value. Must precede each use of the input.
+	 * @throws WireException if the value declares more bytes or elements than remain
+	 */
+	MsgpackType nextType() throws WireException {
+		int at = position();
+		int left = this.end - at;
+		if (left > 0) {
+			MsgpackFormat format = MsgpackFormat.of(this.buf[at]);
+			if (left > format.lengthBytes && format.leastSize(this.buf, at) <= left) {
+				return format.type;
+			}
+		}
+		throw malformed("truncated");
 	}
 
 	/**
@@ -169,7 +182,7 @@ final class MsgpackReader {
 		}
 		List<E> list = new ArrayList<>();
 		for (int i = 0; i < entries; i++) {
-			list.add(value(element));
+			list.add(read(element));
 		}
 		return Collections.unmodifiableList(list);
 	}
@@ -183,7 +196,7 @@ final class MsgpackReader {
 		}
 		Map<String, E> map = new LinkedHashMap<>();
 		for (int i = 0; i < entries; i++) {
-			map.put(text(), value(element));
+			map.put(text(), read(element));
 		}
 		return Collections.unmodifiableMap(map);
 	}
@@ -191,7 +204,6 @@ final class MsgpackReader {
 	/** Reads floating-point numbers; nil is read as 0. */
 	double[] decimals() throws WireException {
 		expect(nextType() == MsgpackType.ARRAY);
-		// The scanner has verified their number.
 		double[] decimals = new double[limited(this.in.header())];
 		for (int i = 0; i < decimals.length; i++) {
 			decimals[i] = skippedNil() ? 0 : decimal();
@@ -223,7 +235,7 @@ final class MsgpackReader {
 
 	/** Reads all 64 bits of an unsigned integer. */
 	long unsigned64() throws WireException {
-		if (this.in.isAboveLong()) {
+		if (nextType() == MsgpackType.INTEGER && this.in.isAboveLong()) {
 			return this.in.integer();
 		}
 		long value = integer();
@@ -247,11 +259,12 @@ final class MsgpackReader {
 
 	/** Reads a boolean. Like go-msgpack, takes the numbers 0 and 1 for one. */
 	boolean bool() throws WireException {
+		MsgpackType type = nextType();
 		byte first = this.buf[position()];
 		if (first == 0 || first == 1) {
 			return this.in.integer() == 1;
 		}
-		expect(nextType() == MsgpackType.BOOLEAN);
+		expect(type == MsgpackType.BOOLEAN);
 		return this.in.bool();
 	}
 

@@ -52,6 +52,12 @@ public final class MsgpackScanner {
 		this.open = 1;
 	}
 
+	/** Starts at the value of a field, whose struct counts as one level. */
+	void startAtField(int offset) {
+		start(offset);
+		this.above[this.depth++] = 0;
+	}
+
 	/**
 	 * Continues the scan.
 	 * @param buf the buffer, always filled from the same offset

@@ -42,10 +42,10 @@ public final class MsgpackWriter {
 	}
 
 	/**
-	 * Returns a writer for a message that may be large.
+	 * Returns a writer for a message whose size the caller can estimate.
 	 * @param capacity the likely size of the message
 	 */
-	static MsgpackWriter forStream(int firstByte, int capacity) {
+	static MsgpackWriter withCapacity(int firstByte, int capacity) {
 		return new MsgpackWriter(capacity).put(firstByte);
 	}
 
@@ -66,6 +66,19 @@ public final class MsgpackWriter {
 		else {
 			sized(entries, 0xde, 0xdf);
 		}
+	}
+
+	/**
+	 * Leaves room for the header of a map with up to 15 entries.
+	 * @return the offset for {@link #endSmallMap}
+	 */
+	int beginSmallMap() {
+		put(0x80);
+		return this.length - 1;
+	}
+
+	void endSmallMap(int header, int entries) {
+		this.buf[header] = (byte) (0x80 | entries);
 	}
 
 	<E> void map(Form<E> element, Map<String, E> map) {
@@ -179,7 +192,29 @@ public final class MsgpackWriter {
 	}
 
 	void text(String value) {
-		bytes(value.getBytes(StandardCharsets.UTF_8));
+		if (!wroteShortAscii(value)) {
+			bytes(value.getBytes(StandardCharsets.UTF_8));
+		}
+	}
+
+	/** Writes a usual name without a copy of its bytes. */
+	private boolean wroteShortAscii(String value) {
+		int count = value.length();
+		if (count >= 32) {
+			return false;
+		}
+		makeRoom(1 + count);
+		int at = this.length;
+		this.buf[at++] = (byte) (0xa0 | count);
+		for (int i = 0; i < count; i++) {
+			char next = value.charAt(i);
+			if (next >= 0x80) {
+				return false;
+			}
+			this.buf[at++] = (byte) next;
+		}
+		this.length = at;
+		return true;
 	}
 
 	void bytes(byte @Nullable [] value) {

@@ -24,6 +24,9 @@ final class Schema<T> implements Form<T> {
 	 */
 	private static final int MAX_WIRE_FIELDS = 64;
 
+	/** Usual size of the name and the value of a field. */
+	private static final int FIELD_BYTES = 20;
+
 	/** Fields in the order of declaration, which is that of the record's components. */
 	private final Field<T, ?>[] fields;
 
@@ -102,6 +105,11 @@ final class Schema<T> implements Form<T> {
 		return new Schema<>(constructor, List.of(a, b, c, d, e, f, g, h, i, j, k, l));
 	}
 
+	/** Returns a size that is enough for a struct with short values. */
+	int usualBytes() {
+		return FIELD_BYTES * this.fields.length;
+	}
+
 	@Override
 	public T zero() {
 		return this.zero;
@@ -114,17 +122,16 @@ final class Schema<T> implements Form<T> {
 
 	@Override
 	public void write(MsgpackWriter out, T struct) {
+		int header = out.beginSmallMap();
 		int entries = 0;
-		for (Field<T, ?> field : this.fields) {
-			entries += field.isOmitted(struct) ? 0 : 1;
-		}
-		out.mapHeader(entries);
 		for (int index : this.wireOrder) {
 			Field<T, ?> field = this.fields[index];
 			if (!field.isOmitted(struct)) {
 				field.write(out, struct);
+				entries++;
 			}
 		}
+		out.endSmallMap(header, entries);
 	}
 
 	@Override

@@ -117,6 +117,9 @@ public final class StreamCodec {
 			body = new Compression().compress(body);
 		}
 		if (!this.settings.encryptsOutgoing()) {
+			if (header.length == 0) {
+				return body;
+			}
 			byte[] frame = Arrays.copyOf(header, header.length + body.length);
 			System.arraycopy(body, 0, frame, header.length, body.length);
 			return frame;

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /** Prints the hashes of some seeds, to be compared with those of another JVM. */
 final class SameSeed {
 
-	private static final int SEEDS = 8;
+	private static final int SEEDS = 10;
 
 	private SameSeed() {
 	}
