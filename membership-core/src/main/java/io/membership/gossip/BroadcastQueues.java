@@ -237,7 +237,7 @@ final class BroadcastQueues {
 	 */
 	List<byte[]> take(int overhead, int free, @Nullable Member target, boolean counts) {
 		List<byte[]> parts = takeQueued(overhead, free, target, counts);
-		int left = free - parts.stream().mapToInt((part) -> overhead + part.length).sum();
+		int left = free - bytesOf(parts, overhead);
 		addDigest(parts, left - overhead, target);
 		return parts;
 	}
@@ -248,7 +248,7 @@ final class BroadcastQueues {
 		}
 		int reserved = reserve(overhead, free, target);
 		List<byte[]> parts = new ArrayList<>(this.membership.take(overhead, free - reserved, counts));
-		int left = free - parts.stream().mapToInt((part) -> overhead + part.length).sum();
+		int left = free - bytesOf(parts, overhead);
 		int offered = left;
 		for (Lane lane : this.lanes) {
 			if (!lane.hasFor(target)) {
@@ -264,6 +264,14 @@ final class BroadcastQueues {
 		}
 		report();
 		return parts;
+	}
+
+	private static int bytesOf(List<byte[]> parts, int overhead) {
+		int bytes = 0;
+		for (byte[] part : parts) {
+			bytes += overhead + part.length;
+		}
+		return bytes;
 	}
 
 	private void addDigest(List<byte[]> parts, int room, @Nullable Member target) {
@@ -316,11 +324,15 @@ final class BroadcastQueues {
 	}
 
 	private int userSize() {
-		return this.lanes.stream().mapToInt((lane) -> lane.queue().size()).sum();
+		return (int) sum(TransmitLimitedQueue::size);
 	}
 
 	private long sum(ToLongFunction<TransmitLimitedQueue> figure) {
-		return this.lanes.stream().map(Lane::queue).mapToLong(figure).sum();
+		long sum = 0;
+		for (Lane lane : this.lanes) {
+			sum += figure.applyAsLong(lane.queue());
+		}
+		return sum;
 	}
 
 	/** Gossips soon, because there is something new to gossip. */

@@ -7,89 +7,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
-
-import org.jspecify.annotations.Nullable;
 
 /**
  * The waiting broadcasts of a {@link TransmitLimitedQueue} in the order of memberlist.
  * Not thread-safe. Calls no code of the application: {@link #takeFinished} returns the
- * broadcasts that have left the queue.
+ * callbacks of the broadcasts that have left the queue.
  */
 final class BroadcastTiers {
 
 	/** In place of a limit: the transmission does not count. */
 	static final int UNCOUNTED = Integer.MAX_VALUE;
-
-	private static final byte[] NOTHING = {};
-
-	/** A waiting broadcast. */
-	static final class Item {
-
-		private final byte[] message;
-
-		private final @Nullable String name;
-
-		private final @Nullable Broadcast custom;
-
-		private final @Nullable Runnable finished;
-
-		private final int length;
-
-		/** The length by which it is ordered; 0 if only the age counts. */
-		private int rank;
-
-		/** Grows with each item, or falls if the oldest goes first. */
-		private long id;
-
-		private int transmits;
-
-		/**
-		 * Creates an item.
-		 * @param message the bytes to transmit
-		 * @param name replaces a waiting item of the same name; {@code null} for a unique
-		 * one
-		 * @param custom the broadcast if it decides itself what it invalidates
-		 * @param finished called when it has left the queue; {@code null} for no call
-		 */
-		Item(byte[] message, @Nullable String name, @Nullable Broadcast custom, @Nullable Runnable finished) {
-			this(message, name, custom, finished, message.length);
-		}
-
-		private Item(byte[] message, @Nullable String name, @Nullable Broadcast custom, @Nullable Runnable finished,
-				int length) {
-			this.message = message;
-			this.name = name;
-			this.custom = custom;
-			this.finished = finished;
-			this.length = length;
-			this.rank = length;
-		}
-
-		private static Item probe(int transmits, int length) {
-			Item probe = new Item(NOTHING, null, null, null, length);
-			probe.transmits = transmits;
-			probe.id = Long.MAX_VALUE;
-			return probe;
-		}
-
-		long id() {
-			return this.id;
-		}
-
-		@Nullable Broadcast custom() {
-			return this.custom;
-		}
-
-		@Nullable Runnable finished() {
-			return this.finished;
-		}
-
-	}
-
-	private static final Comparator<Item> ORDER = Comparator.<Item>comparingInt((item) -> item.transmits)
-		.thenComparing(Comparator.<Item>comparingInt((item) -> item.rank).reversed())
-		.thenComparing(Comparator.<Item>comparingLong((item) -> item.id).reversed());
 
 	/** Estimated memory of an item besides its message. */
 	private static final int ITEM_BYTES = 250;
@@ -98,14 +25,17 @@ final class BroadcastTiers {
 
 	private final long maxBytes;
 
-	private final TreeSet<Item> items = new TreeSet<>(ORDER);
+	/** The tiers by their {@link #key}; none is empty. */
+	private final TreeMap<Long, BroadcastTier> tiers = new TreeMap<>();
 
-	private final Map<String, Item> byName = new HashMap<>();
+	private final Map<String, QueuedBroadcast> byName = new HashMap<>();
 
 	/** The items that decide themselves what they invalidate, by id. */
-	private final TreeMap<Long, Item> custom = new TreeMap<>();
+	private final TreeMap<Long, QueuedBroadcast> custom = new TreeMap<>();
 
-	private List<Item> finished = new ArrayList<>();
+	private List<Runnable> finished = new ArrayList<>();
+
+	private int size;
 
 	private long nextId;
 
@@ -129,18 +59,19 @@ final class BroadcastTiers {
 	}
 
 	/** Adds an item, which replaces one of the same name. */
-	void add(Item item, int maxItems) {
+	void add(QueuedBroadcast item, int maxItems) {
 		long number = this.nextId++;
 		item.id = this.oldestFirst ? -number : number;
-		item.rank = this.oldestFirst ? 0 : item.length;
-		if (item.name != null) {
-			Item old = this.byName.get(item.name);
-			if (old != null) {
-				remove(old);
-				this.finished.add(old);
-			}
+		this.size++;
+		this.bytes += item.message.length;
+		tier(key(0, item.message.length)).add(item);
+		if (item.custom != null) {
+			this.custom.put(item.id, item);
 		}
-		insert(item);
+		QueuedBroadcast old = (item.name != null) ? this.byName.put(item.name, item) : null;
+		if (old != null) {
+			finish(old);
+		}
 		prune(maxItems);
 	}
 
@@ -153,13 +84,13 @@ final class BroadcastTiers {
 	 * @param maxItems number of items that the queue holds
 	 * @return the items to compare; the item was added only if there are none
 	 */
-	List<Item> addAfterComparing(Item item, Collection<Item> invalid, long compared, int maxItems) {
-		List<Item> others = new ArrayList<>(this.custom.tailMap(compared).values());
+	List<QueuedBroadcast> addAfterComparing(QueuedBroadcast item, Collection<QueuedBroadcast> invalid, long compared,
+			int maxItems) {
+		List<QueuedBroadcast> others = new ArrayList<>(this.custom.tailMap(compared).values());
 		if (others.isEmpty()) {
-			for (Item old : invalid) {
-				if (this.items.contains(old)) {
-					remove(old);
-					this.finished.add(old);
+			for (QueuedBroadcast old : invalid) {
+				if (old.tier != null) {
+					finish(old);
 				}
 			}
 			add(item, maxItems);
@@ -176,75 +107,82 @@ final class BroadcastTiers {
 	 * @return the messages
 	 */
 	List<byte[]> take(int overhead, int limit, int transmitLimit) {
-		if (this.items.isEmpty()) {
+		if (this.size == 0) {
 			return List.of();
 		}
-		List<Item> taken = new ArrayList<>();
-		int used = 0;
-		int tier = this.items.first().transmits;
-		while (true) {
-			int free = limit - used - overhead;
-			if (free <= 0) {
-				break;
-			}
-			Item item = this.items.ceiling(Item.probe(tier, free));
-			if (item == null || (this.oldestFirst && item.length > free)) {
-				break;
-			}
-			if (item.transmits > tier) {
-				tier = item.transmits;
+		List<QueuedBroadcast> taken = unlinkFitting(overhead, limit);
+		if (this.oldestFirst) {
+			taken.sort(Comparator.comparingLong((QueuedBroadcast item) -> item.id).reversed());
+		}
+		List<byte[]> messages = new ArrayList<>(taken.size());
+		BroadcastTier next = null;
+		for (QueuedBroadcast item : taken) {
+			messages.add(item.message);
+			item.transmits += (transmitLimit == UNCOUNTED) ? 0 : 1;
+			this.transmitted++;
+			this.transmittedBytes += item.message.length;
+			if (item.transmits >= transmitLimit) {
+				finish(item);
 				continue;
 			}
-			used += overhead + item.length;
-			taken.add(item);
-			remove(item);
+			long key = key(item.transmits, item.message.length);
+			next = (next != null && next.key == key) ? next : tier(key);
+			next.add(item);
 		}
-		if (this.oldestFirst) {
-			taken.sort(Comparator.comparingLong((Item item) -> item.id).reversed());
-		}
-		taken.forEach((item) -> transmitted(item, transmitLimit));
-		return taken.stream().map((item) -> item.message).toList();
+		return messages;
 	}
 
-	private void transmitted(Item item, int transmitLimit) {
-		item.transmits += (transmitLimit == UNCOUNTED) ? 0 : 1;
-		this.transmitted++;
-		this.transmittedBytes += item.length;
-		if (item.transmits >= transmitLimit) {
-			this.finished.add(item);
+	/** Takes the items for one packet out of their tiers. */
+	private List<QueuedBroadcast> unlinkFitting(int overhead, int limit) {
+		List<QueuedBroadcast> taken = new ArrayList<>();
+		int free = limit - overhead;
+		int transmits = 0;
+		while (free > 0) {
+			Map.Entry<Long, BroadcastTier> entry = this.tiers.ceilingEntry(key(transmits, free));
+			if (entry == null) {
+				break;
+			}
+			BroadcastTier tier = entry.getValue();
+			transmits = tier.first().transmits;
+			while (!tier.isEmpty() && free > 0 && tier.first().message.length <= free) {
+				QueuedBroadcast item = tier.first();
+				free -= overhead + item.message.length;
+				taken.add(item);
+				unlink(item);
+			}
+			if (this.oldestFirst && !tier.isEmpty()) {
+				// a younger item must not overtake the one that does not fit
+				break;
+			}
 		}
-		else {
-			insert(item);
-		}
+		return taken;
 	}
 
 	/** Drops the most transmitted, shortest, oldest items down to a number. */
 	void prune(int max) {
-		while (this.items.size() > max || memory() > this.maxBytes) {
-			Item last = this.items.last();
-			remove(last);
+		while (this.size > max || memory() > this.maxBytes) {
+			finish(this.tiers.lastEntry().getValue().last());
 			this.dropped++;
-			this.finished.add(last);
 		}
 	}
 
-	/** Returns the items that have left the queue since the last call. */
-	List<Item> takeFinished() {
+	/** Returns the callbacks of the items that have left since the last call. */
+	List<Runnable> takeFinished() {
 		if (this.finished.isEmpty()) {
 			return List.of();
 		}
-		List<Item> taken = this.finished;
+		List<Runnable> taken = this.finished;
 		this.finished = new ArrayList<>();
 		return taken;
 	}
 
 	/** Returns the length of the first message; 0 if there is none. */
 	int firstLength() {
-		return this.items.isEmpty() ? 0 : this.items.first().length;
+		return (this.size == 0) ? 0 : this.tiers.firstEntry().getValue().first().message.length;
 	}
 
 	int size() {
-		return this.items.size();
+		return this.size;
 	}
 
 	long bytes() {
@@ -253,7 +191,7 @@ final class BroadcastTiers {
 
 	/** Returns the estimated memory that the items take. */
 	long memory() {
-		return this.bytes + (long) ITEM_BYTES * this.items.size();
+		return this.bytes + (long) ITEM_BYTES * this.size;
 	}
 
 	long dropped() {
@@ -268,20 +206,33 @@ final class BroadcastTiers {
 		return this.transmittedBytes;
 	}
 
-	private void insert(Item item) {
-		this.items.add(item);
-		this.bytes += item.length;
-		if (item.name != null) {
-			this.byName.put(item.name, item);
-		}
-		if (item.custom != null) {
-			this.custom.put(item.id, item);
+	/** Orders the tiers: the least transmitted first, and among those the longest. */
+	private long key(int transmits, int length) {
+		return ((long) transmits << Integer.SIZE) - (this.oldestFirst ? 0 : length);
+	}
+
+	private BroadcastTier tier(long key) {
+		return this.tiers.computeIfAbsent(key, BroadcastTier::new);
+	}
+
+	private void unlink(QueuedBroadcast item) {
+		BroadcastTier tier = item.tier;
+		if (tier != null) {
+			tier.remove(item);
+			if (tier.isEmpty()) {
+				this.tiers.remove(tier.key);
+			}
 		}
 	}
 
-	private void remove(Item item) {
-		this.items.remove(item);
-		this.bytes -= item.length;
+	/** Removes an item from the queue. */
+	private void finish(QueuedBroadcast item) {
+		unlink(item);
+		this.size--;
+		this.bytes -= item.message.length;
+		if (item.finished != null) {
+			this.finished.add(item.finished);
+		}
 		if (item.name != null) {
 			this.byName.remove(item.name, item);
 		}

@@ -6,7 +6,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 
-import io.membership.gossip.BroadcastTiers.Item;
 import io.membership.runtime.Guarded;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +39,9 @@ public final class TransmitLimitedQueue {
 	private final Executor callbacks;
 
 	private final Guarded<BroadcastTiers> tiers;
+
+	/** The size of the tiers; each packet asks for it, so it needs no lock. */
+	private volatile int size;
 
 	/**
 	 * Creates an empty queue.
@@ -103,19 +105,19 @@ public final class TransmitLimitedQueue {
 			return;
 		}
 		int max = this.capacity.getAsInt();
-		Item item = new Item(encoded, null, broadcast, broadcast::finished);
-		List<Item> invalid = new ArrayList<>();
+		QueuedBroadcast item = new QueuedBroadcast(encoded, null, broadcast, broadcast::finished);
+		List<QueuedBroadcast> invalid = new ArrayList<>();
 		long compared = 0;
 		while (true) {
 			long from = compared;
 			// asks the broadcast between the calls, because its answer may take long
-			List<Item> others = change((queued) -> queued.addAfterComparing(item, invalid, from, max));
+			List<QueuedBroadcast> others = change((queued) -> queued.addAfterComparing(item, invalid, from, max));
 			if (others.isEmpty()) {
 				return;
 			}
-			for (Item other : others) {
-				compared = other.id() + 1;
-				if (other.custom() != null && broadcast.invalidates(other.custom())) {
+			for (QueuedBroadcast other : others) {
+				compared = other.id + 1;
+				if (other.custom != null && broadcast.invalidates(other.custom)) {
 					invalid.add(other);
 				}
 			}
@@ -131,7 +133,7 @@ public final class TransmitLimitedQueue {
 	void queue(byte[] encoded, @Nullable String name, @Nullable Runnable finished) {
 		int max = this.capacity.getAsInt();
 		change((queued) -> {
-			queued.add(new Item(encoded, name, null, finished), max);
+			queued.add(new QueuedBroadcast(encoded, name, null, finished), max);
 			return max;
 		});
 	}
@@ -171,7 +173,7 @@ public final class TransmitLimitedQueue {
 	 * @return the number
 	 */
 	public int size() {
-		return this.tiers.with(BroadcastTiers::size);
+		return this.size;
 	}
 
 	/**
@@ -205,17 +207,14 @@ public final class TransmitLimitedQueue {
 
 	/** Changes the queue, then calls the owners of the broadcasts that have left it. */
 	private <R> R change(Function<BroadcastTiers, R> change) {
-		List<Item> finished = new ArrayList<>(0);
+		List<Runnable> finished = new ArrayList<>(0);
 		R result = this.tiers.with((queued) -> {
 			R changed = change.apply(queued);
+			this.size = queued.size();
 			finished.addAll(queued.takeFinished());
 			return changed;
 		});
-		for (Item item : finished) {
-			if (item.finished() != null) {
-				this.callbacks.execute(item.finished());
-			}
-		}
+		finished.forEach(this.callbacks::execute);
 		return result;
 	}
 

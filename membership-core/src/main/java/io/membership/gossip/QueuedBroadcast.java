@@ -1,0 +1,43 @@
+package io.membership.gossip;
+
+import org.jspecify.annotations.Nullable;
+
+/** A broadcast in a {@link TransmitLimitedQueue}. The queue guards its mutable fields. */
+final class QueuedBroadcast {
+
+	final byte[] message;
+
+	final @Nullable String name;
+
+	final @Nullable Broadcast custom;
+
+	final @Nullable Runnable finished;
+
+	/** Grows with each broadcast, or falls if the oldest goes first. */
+	long id;
+
+	/** The tier in which it waits; {@code null} outside the queue. */
+	@Nullable BroadcastTier tier;
+
+	@Nullable QueuedBroadcast previous;
+
+	@Nullable QueuedBroadcast next;
+
+	int transmits;
+
+	/**
+	 * Creates a broadcast outside the queue.
+	 * @param message the bytes to transmit
+	 * @param name replaces a waiting broadcast of the same name; {@code null} for a
+	 * unique one
+	 * @param custom the broadcast if it decides itself what it invalidates
+	 * @param finished called when it has left the queue; {@code null} for no call
+	 */
+	QueuedBroadcast(byte[] message, @Nullable String name, @Nullable Broadcast custom, @Nullable Runnable finished) {
+		this.message = message;
+		this.name = name;
+		this.custom = custom;
+		this.finished = finished;
+	}
+
+}
