@@ -79,6 +79,10 @@
 		<!-- Set by JaCoCo; empty here for builds that skip it. -->
 		<argLine/>
 		<test.heap>1g</test.heap>
+		<!-- Many tests wait for other processes, so two JVMs share the test classes of a module. -->
+		<forkCount>2</forkCount>
+		<!-- Most tests end before the optimizing compiler pays off. Long campaigns are faster with -Dtest.jit=4. -->
+		<test.jit>1</test.jit>
 		<!-- Ends a test that hangs; no test takes nearly as long. -->
 		<test.timeout>20 m</test.timeout>
 		<test.timeout.mode>disabled_on_debug</test.timeout.mode>
@@ -296,7 +300,7 @@
 					<artifactId>maven-surefire-plugin</artifactId>
 					<version>3.5.6</version>
 					<configuration>
-						<argLine>@{argLine} -Xmx${test.heap} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true</argLine>
+						<argLine>@{argLine} -Xmx${test.heap} -XX:TieredStopAtLevel=${test.jit} -XX:ReservedCodeCacheSize=240m -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true</argLine>
 						<trimStackTrace>false</trimStackTrace>
 						<properties>
 							<configurationParameters>
@@ -516,6 +520,8 @@
 			</activation>
 			<properties>
 				<jacoco.skip>true</jacoco.skip>
+				<forkCount>1</forkCount>
+				<test.jit>4</test.jit>
 				<!-- Jazzer applies the limit to one input, JUnit to none. -->
 				<test.timeout>30 s</test.timeout>
 				<test.timeout.mode>disabled</test.timeout.mode>

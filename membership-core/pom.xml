@@ -156,4 +156,59 @@
 			</plugin>
 		</plugins>
 	</build>
+
+	<profiles>
+		<!-- -Dmutation=wire: PIT breaks the code of one package and runs the tests of that package. -->
+		<profile>
+			<id>mutation</id>
+			<activation>
+				<property>
+					<name>mutation</name>
+				</property>
+			</activation>
+			<properties>
+				<!-- The most mutants of one class. -->
+				<mutation.limit>10000</mutation.limit>
+			</properties>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.pitest</groupId>
+						<artifactId>pitest-maven</artifactId>
+						<version>1.30.2</version>
+						<dependencies>
+							<dependency>
+								<groupId>org.pitest</groupId>
+								<artifactId>pitest-junit5-plugin</artifactId>
+								<version>1.2.3</version>
+							</dependency>
+						</dependencies>
+						<configuration>
+							<targetClasses>io.membership.${mutation}.*</targetClasses>
+							<targetTests>io.membership.${mutation}.*</targetTests>
+							<excludedGroups>interop,slow</excludedGroups>
+							<features>+CLASSLIMIT(limit[${mutation.limit}])</features>
+							<parseSurefireConfig>false</parseSurefireConfig>
+							<parseSurefireArgLine>false</parseSurefireArgLine>
+							<!-- Each mutant discards compiled code, so the optimizing compiler never pays off. -->
+							<jvmArgs>-Xmx1g,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1</jvmArgs>
+							<!-- A time-out counts as a kill, so a busy machine must not cause one. -->
+							<timeoutFactor>4</timeoutFactor>
+							<timeoutConstant>8000</timeoutConstant>
+							<outputFormats>CSV,HTML</outputFormats>
+							<reportsDirectory>${project.build.directory}/mutation/${mutation}</reportsDirectory>
+						</configuration>
+						<executions>
+							<execution>
+								<phase>test-compile</phase>
+								<goals>
+									<goal>mutationCoverage</goal>
+								</goals>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+	</profiles>
 </project>

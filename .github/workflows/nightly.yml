@@ -21,7 +21,7 @@ jobs:
           cache: maven
       - run: >-
           ./mvnw -B test -pl membership-core -am -Dtest=CampaignTests -Dsurefire.failIfNoSpecifiedTests=false
-          -Dcampaign.seeds=50000 -Dtest.timeout=5h
+          -Dcampaign.seeds=50000 -Dtest.timeout=5h -Dtest.jit=4
       # The seeds that failed, and what happened in the last one.
       - uses: actions/upload-artifact@v7
         if: always()
@@ -45,6 +45,27 @@ jobs:
           cache: maven
       - run: ./mvnw -B test-compile -pl membership-core -am
       - run: src/mutants.sh 1000
+
+  # Do the tests of a package notice broken code?
+  mutation:
+    runs-on: ubuntu-latest
+    timeout-minutes: 330
+    strategy:
+      fail-fast: false
+      matrix:
+        package: [wire, gossip, cluster, catalog]
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
+      - run: ./mvnw -B test-compile -pl membership-core -am -Dmutation=${{ matrix.package }} -Dthreads=4
+      - uses: actions/upload-artifact@v7
+        with:
+          name: mutation-${{ matrix.package }}
+          path: membership-core/target/mutation
 
   fuzz:
     runs-on: ubuntu-latest
