@@ -102,6 +102,7 @@ final class Members {
 			entry = new MemberEntry(member, tagsOf(member));
 			IntentBuffer.Intent intent = this.intents.get(member.name());
 			if (intent != null) {
+				this.intents.remove(member.name());
 				entry.statusTime(intent.time(), intent.type() == IntentBuffer.Type.LEAVE);
 				if (intent.type() == IntentBuffer.Type.LEAVE) {
 					leaving(entry);

@@ -117,8 +117,9 @@ final class StateExchange {
 		adopt(this.clocks.query(), remote.queryLtime());
 		this.rules.merge(remote);
 		this.events.merge(remote, join, this.ignoringOld > 0 || this.joiningFirst);
-		// the join may still wait for a seed that does not answer, while others join
-		this.joiningFirst &= !join;
+		// the join may still wait for a seed that does not answer; events from now on
+		// count
+		this.joiningFirst = false;
 		this.outgoing.met();
 	}
 

@@ -166,7 +166,13 @@ final class UserEvents {
 
 	private void arrived(SerfMessage.UserEvent event, byte[] payload) {
 		this.context.metrics().increment(ClusterMetrics.Counter.USER_EVENTS);
-		this.order.tooOldBefore(this.buffer.floor());
+		if (this.joined || this.settled) {
+			this.order.tooOldBefore(this.buffer.floor());
+		}
+		else {
+			// the event has overtaken the state of the seed; earlier ones are not lost
+			this.order.startAt(this.buffer.floor());
+		}
 		this.order.arrived(new ClusterEvent.User(event.ltime(), event.name(), payload, event.coalesce(),
 				TraceParent.orNull(event.traceParent())));
 	}

@@ -20,16 +20,20 @@ final class AddressRules {
 
 	private final MemberTable table;
 
+	private final OpenJoins joins;
+
 	/**
 	 * Creates the rules.
 	 * @param allowed networks that members may be in; empty for all
 	 * @param strict whether packets may make this member send to strangers
 	 * @param table the known members
+	 * @param joins the seeds that this member is joining through
 	 */
-	AddressRules(List<CidrBlock> allowed, BooleanSupplier strict, MemberTable table) {
+	AddressRules(List<CidrBlock> allowed, BooleanSupplier strict, MemberTable table, OpenJoins joins) {
 		this.allowed = allowed;
 		this.strict = strict;
 		this.table = table;
+		this.joins = joins;
 	}
 
 	/**
@@ -66,7 +70,8 @@ final class AddressRules {
 	 * @param source the source of the packet
 	 */
 	boolean isVouchedBy(InetSocketAddress source) {
-		return !isStrict() || this.table.knowsSocket(source);
+		// the packets of a seed can overtake its state
+		return !isStrict() || this.table.knowsSocket(source) || this.joins.isOpenTo(source);
 	}
 
 	/** Whether a member may have an address. */

@@ -147,9 +147,10 @@ final class BroadcastQueues {
 	/**
 	 * Sends a message directly to all members, if all understand that; otherwise does
 	 * nothing.
+	 * @return whether it was sent
 	 */
-	void multicast(Message message) {
-		multicast(MessageCodec.encode(message), null);
+	boolean multicast(Message message) {
+		return multicast(MessageCodec.encode(message), null);
 	}
 
 	/**
@@ -183,8 +184,8 @@ final class BroadcastQueues {
 	}
 
 	private boolean isCovered(byte[] encoded) {
-		boolean sentToAll = (this.covered != null) ? Arrays.equals(this.covered, encoded)
-				: this.coveredIntroductions.containsKey(ByteBuffer.wrap(encoded));
+		boolean introduced = this.coveredIntroductions.remove(ByteBuffer.wrap(encoded)) != null;
+		boolean sentToAll = (this.covered != null) ? Arrays.equals(this.covered, encoded) : introduced;
 		return sentToAll && reachesAll();
 	}
 
@@ -287,6 +288,11 @@ final class BroadcastQueues {
 		return this.membership.size() == 0 && userSize() == 0;
 	}
 
+	/** Returns the size of all waiting broadcasts. */
+	long bytes() {
+		return this.membership.bytes() + sum(TransmitLimitedQueue::bytes);
+	}
+
 	/** Whether any broadcast waits for a member. */
 	boolean hasFor(@Nullable Member target) {
 		if (this.membership.size() > 0) {
@@ -343,8 +349,7 @@ final class BroadcastQueues {
 
 	private void report() {
 		int userSize = userSize();
-		this.metrics.queues(this.membership.size() + userSize,
-				this.membership.bytes() + sum(TransmitLimitedQueue::bytes), userSize);
+		this.metrics.queues(this.membership.size() + userSize, bytes(), userSize);
 		this.memory.add(this.membership.memory() + sum(TransmitLimitedQueue::memory) - this.memory.used());
 		long drops = sum(TransmitLimitedQueue::dropped);
 		this.metrics.add(Counter.BROADCASTS_DROPPED, drops - this.reportedDrops);

@@ -91,6 +91,11 @@ final class ExitWatch {
 	/** The connections that other members keep to this one, the oldest first. */
 	private final Deque<FrameReply> held = new ArrayDeque<>();
 
+	/** The members to watch, as of {@link #tableVersion}. */
+	private List<NodeRecord> toWatch = List.of();
+
+	private long tableVersion = -1;
+
 	ExitWatch(NodeContext context, MemberTable table, AckHandlers acks, Pinger pinger, IndirectPinger indirectPinger,
 			PacketSender sender, Streams streams, Accusations accusations) {
 		this.context = context;
@@ -117,7 +122,11 @@ final class ExitWatch {
 		if (self == null) {
 			return;
 		}
-		for (NodeRecord node : neighbours(self, false)) {
+		if (this.tableVersion != this.table.version()) {
+			this.tableVersion = this.table.version();
+			this.toWatch = neighbours(self, false);
+		}
+		for (NodeRecord node : this.toWatch) {
 			if (!this.watched.contains(node.name) && !this.pauses.containsKey(node.name)) {
 				watch(node);
 			}

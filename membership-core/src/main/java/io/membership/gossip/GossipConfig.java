@@ -2,6 +2,7 @@ package io.membership.gossip;
 
 import java.time.Duration;
 
+import io.membership.ConfigException;
 import io.membership.SettingRules;
 
 /**
@@ -38,66 +39,77 @@ import io.membership.SettingRules;
  * which all understand that. News then takes one packet for each member, and arrives in
  * one hop, or in two in a cluster of more than 256 members. Set it to false to let all
  * news travel by gossip, as with memberlist
+ * @param bandwidth bytes per second up to which gossip rounds speed up while more
+ * broadcasts wait than one round carries. Raise it to clear bursts sooner in a cluster
+ * with Serf agents or Go members; all members then receive more packets during a burst. 0
+ * keeps the interval, as memberlist does
  * @since 0.1.0
  */
 public record GossipConfig(Duration interval, int nodes, Duration toTheDeadTime, int retransmitMultiplier,
-		boolean immediate, int udpBufferSize, int userBroadcastShare, int maxBroadcasts, boolean multicast) {
+		boolean immediate, int udpBufferSize, int userBroadcastShare, int maxBroadcasts, boolean multicast,
+		long bandwidth) {
 
 	static final GossipConfig DEFAULT = new GossipConfig(Duration.ofMillis(200), 3, Duration.ofSeconds(30), 4, true,
-			1400, 25, 4096, true);
+			1400, 25, 4096, true, 128 * 1024);
 
 	/** Returns a copy with another {@link #interval()}. */
 	public GossipConfig withInterval(Duration value) {
 		return new GossipConfig(value, this.nodes, this.toTheDeadTime, this.retransmitMultiplier, this.immediate,
-				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.multicast);
+				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.multicast, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #nodes()}. */
 	public GossipConfig withNodes(int value) {
 		return new GossipConfig(this.interval, value, this.toTheDeadTime, this.retransmitMultiplier, this.immediate,
-				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.multicast);
+				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.multicast, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #toTheDeadTime()}. */
 	public GossipConfig withToTheDeadTime(Duration value) {
 		return new GossipConfig(this.interval, this.nodes, value, this.retransmitMultiplier, this.immediate,
-				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.multicast);
+				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.multicast, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #retransmitMultiplier()}. */
 	public GossipConfig withRetransmitMultiplier(int value) {
 		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, value, this.immediate,
-				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.multicast);
+				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.multicast, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #immediate()}. */
 	public GossipConfig withImmediate(boolean value) {
 		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, this.retransmitMultiplier, value,
-				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.multicast);
+				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.multicast, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #udpBufferSize()}. */
 	public GossipConfig withUdpBufferSize(int value) {
 		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, this.retransmitMultiplier,
-				this.immediate, value, this.userBroadcastShare, this.maxBroadcasts, this.multicast);
+				this.immediate, value, this.userBroadcastShare, this.maxBroadcasts, this.multicast, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #userBroadcastShare()}. */
 	public GossipConfig withUserBroadcastShare(int value) {
 		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, this.retransmitMultiplier,
-				this.immediate, this.udpBufferSize, value, this.maxBroadcasts, this.multicast);
+				this.immediate, this.udpBufferSize, value, this.maxBroadcasts, this.multicast, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #maxBroadcasts()}. */
 	public GossipConfig withMaxBroadcasts(int value) {
 		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, this.retransmitMultiplier,
-				this.immediate, this.udpBufferSize, this.userBroadcastShare, value, this.multicast);
+				this.immediate, this.udpBufferSize, this.userBroadcastShare, value, this.multicast, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #multicast()}. */
 	public GossipConfig withMulticast(boolean value) {
 		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, this.retransmitMultiplier,
-				this.immediate, this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, value);
+				this.immediate, this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, value, this.bandwidth);
+	}
+
+	/** Returns a copy with another {@link #bandwidth()}. */
+	public GossipConfig withBandwidth(long value) {
+		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, this.retransmitMultiplier,
+				this.immediate, this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.multicast, value);
 	}
 
 	/** Checks the settings. */
@@ -109,6 +121,10 @@ public record GossipConfig(Duration interval, int nodes, Duration toTheDeadTime,
 		SettingRules.between("gossip.udp-buffer-size", this.udpBufferSize, 1000, 65507);
 		SettingRules.between("gossip.user-broadcast-share", this.userBroadcastShare, 0, 90);
 		SettingRules.between("gossip.max-broadcasts", this.maxBroadcasts, 1, 10_000_000);
+		if (this.bandwidth < 0) {
+			throw new ConfigException("gossip.bandwidth", this.bandwidth + " is negative.",
+					"Use a size such as 128KB, or 0 to keep the gossip interval.");
+		}
 	}
 
 }

@@ -149,7 +149,9 @@ final class GossipParts {
 		this.sender = new PacketSender(transport, packetCodec, this.broadcasts, view, metrics,
 				config.gossip().udpBufferSize());
 		this.streams = new Streams(transport, frames, metrics);
-		this.addressRules = new AddressRules(config.transport().cidrsAllowed(), () -> isStrict(config), this.table);
+		OpenJoins joins = new OpenJoins(this.context);
+		this.addressRules = new AddressRules(config.transport().cidrsAllowed(), () -> isStrict(config), this.table,
+				joins);
 
 		// the application
 		Vetoes vetoes = new Vetoes(this.context, new LimitedExecutor(runtime.blocking(), VETO_THREADS));
@@ -184,8 +186,9 @@ final class GossipParts {
 				transitions);
 		MemberRoom room = new MemberRoom(this.context, this.table, transitions::evict);
 		Credibility credibility = new Credibility(this.context, this.table, this.addressRules, room, this::ask);
+		Introductions introductions = new Introductions(this.context, this.table, this.broadcasts, this.sender);
 		this.state = new StateMachine(this.context, local, this.table, this.broadcasts, suspicions, this.claims,
-				corrections, room, credibility, transitions, this.self);
+				corrections, room, credibility, transitions, this.self, introductions);
 		AliveGate gate = new AliveGate(this.context, local, this.table, vetoes, delegates.alive(), this.state);
 
 		Newcomers newcomers = new Newcomers(this.context, this.table, this.addressRules, local, this.acks, this.pinger,
@@ -194,10 +197,9 @@ final class GossipParts {
 		LocalState localState = new LocalState(this.context, this.table, this.claims, delegates.user(),
 				layered ? runtime::execute : runtime.blocking());
 		this.pushPull = new PushPull(this.context, this.table, this.streams, localState,
-				new StateMerger(this.context, this.table, gate, newcomers, credibility, this.delegation),
+				new StateMerger(this.context, this.table, gate, newcomers, credibility, introductions, this.delegation),
 				this.delegation);
 		Reconciler reconciler = new Reconciler(this.context, this.self, this.pushPull);
-		OpenJoins joins = new OpenJoins(this.context);
 		this.joiner = new Joiner(this.context, local, resolver, this.pushPull, reconciler, joins, this.self::introduce);
 		this.leaving = new LeaveAnnouncement(this.context, joins, this.self,
 				new AckedDelivery(this.context, this.table, this.acks, this.pinger, this.sender));

@@ -8,11 +8,15 @@ import java.util.List;
  * members that failed a short while ago, so that they can refute.
  * <p>
  * A new broadcast need not wait for the next round: a few rounds may run early, from a
- * budget that the regular rounds refill. Confined to the event loop.
+ * budget that the regular rounds refill. While more broadcasts wait than one round
+ * carries, rounds follow each other as fast as {@link GossipConfig#bandwidth()} allows.
+ * An idle member sets no timer. Confined to the event loop.
  */
 final class Gossiper {
 
 	private static final int MAX_EARLY_ROUNDS = 2;
+
+	private static final long MIN_PAUSE_NANOS = 1_000_000;
 
 	/** Most nodes of a small cluster, with those that are gone. */
 	private static final int SMALL = 32;
@@ -33,6 +37,15 @@ final class Gossiper {
 
 	private boolean earlyPending;
 
+	/** Whether a timer for the next round runs. */
+	private boolean ticking;
+
+	/** A time of a regular round, which keeps members out of step after a rest. */
+	private long phase;
+
+	/** Whether the latest round went to an alive member; if not, haste is useless. */
+	private boolean heard;
+
 	Gossiper(NodeContext context, MemberTable table, MemberView view, BroadcastQueues queues, PacketSender sender) {
 		this.context = context;
 		this.table = table;
@@ -42,11 +55,17 @@ final class Gossiper {
 	}
 
 	void start() {
-		if (this.context.config().gossip().immediate()) {
-			this.queues.onQueued(this::soon);
+		this.queues.onQueued(this::queued);
+		tickAfter(this.context.runtime().random().nextLong(interval()));
+	}
+
+	private void queued() {
+		if (!this.ticking) {
+			tickAfter(interval() - (this.context.now() - this.phase) % interval());
 		}
-		long interval = this.context.config().gossip().interval().toNanos();
-		this.context.stalls().after(this.context.runtime().random().nextLong(interval), this::tick);
+		if (this.context.config().gossip().immediate()) {
+			soon();
+		}
 	}
 
 	private void soon() {
@@ -64,9 +83,35 @@ final class Gossiper {
 	}
 
 	private void tick() {
-		this.earlyRounds = Math.min(MAX_EARLY_ROUNDS, this.earlyRounds + 1);
-		this.context.stalls().after(this.context.config().gossip().interval().toNanos(), this::tick);
-		round();
+		this.phase = this.context.now();
+		long pause = pause();
+		if (pause == interval()) {
+			this.earlyRounds = Math.min(MAX_EARLY_ROUNDS, this.earlyRounds + 1);
+		}
+		this.ticking = false;
+		if (!this.queues.isEmpty() || this.earlyRounds < MAX_EARLY_ROUNDS) {
+			tickAfter(pause);
+			round();
+		}
+	}
+
+	private void tickAfter(long nanos) {
+		this.context.stalls().after(nanos, this::tick);
+		this.ticking = true;
+	}
+
+	/** Returns the time until the next round, in nanoseconds. */
+	private long pause() {
+		GossipConfig config = this.context.config().gossip();
+		long roundBytes = (long) config.nodes() * config.udpBufferSize();
+		if (config.bandwidth() == 0 || this.queues.bytes() <= roundBytes || !this.heard) {
+			return interval();
+		}
+		return Math.min(interval(), Math.max(MIN_PAUSE_NANOS, roundBytes * 1_000_000_000L / config.bandwidth()));
+	}
+
+	private long interval() {
+		return this.context.config().gossip().interval().toNanos();
 	}
 
 	private boolean round() {
@@ -76,11 +121,11 @@ final class Gossiper {
 		List<NodeRecord> chosen = audience(this.context.config().gossip().nodes());
 		// suspected and failed members hardly listen; in a small cluster they would use
 		// up the few transmissions that the others need
-		boolean heard = chosen.stream().anyMatch((node) -> node.status == MemberStatus.ALIVE);
+		this.heard = chosen.stream().anyMatch((node) -> node.status == MemberStatus.ALIVE);
 		boolean sent = false;
 		for (NodeRecord node : chosen) {
 			// some broadcasts are only for some members, so there may be nothing to send
-			sent |= this.sender.gossip(node, !heard || node.status == MemberStatus.ALIVE);
+			sent |= this.sender.gossip(node, !this.heard || node.status == MemberStatus.ALIVE);
 		}
 		return sent;
 	}

@@ -142,8 +142,7 @@ final class InboundPackets {
 
 		@Override
 		public void user(Message.User user) {
-			// without receivers it may be a message of an application
-			if (!Multicast.isMessage(user.payload()) || InboundPackets.this.multicast.receivers() == 0) {
+			if (!Multicast.isMessage(user.payload())) {
 				InboundPackets.this.delegation.userMessage(user.payload());
 				return;
 			}
@@ -152,7 +151,14 @@ final class InboundPackets {
 						InboundPackets.this.addressRules.isVouchedBy(this.from));
 			}
 			catch (WireException ex) {
-				dropped(ex.reason());
+				if (InboundPackets.this.multicast.receivers() == 0) {
+					// the application of a Go member may begin its messages in the same
+					// way
+					InboundPackets.this.delegation.userMessage(user.payload());
+				}
+				else {
+					dropped(ex.reason());
+				}
 			}
 		}
 

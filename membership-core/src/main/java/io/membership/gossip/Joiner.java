@@ -137,6 +137,9 @@ final class Joiner {
 
 		private boolean news;
 
+		/** Whether it has found members to which no seed introduces this one. */
+		private boolean unintroduced;
+
 		private Run(Set<InetSocketAddress> addresses, Map<String, String> failures, Consumer<Attempt> done) {
 			this.left = new ArrayDeque<>(addresses);
 			this.failures = failures;
@@ -155,7 +158,7 @@ final class Joiner {
 				if (this.reached > 0) {
 					Joiner.this.pushPull.afterJoin();
 				}
-				if (this.news) {
+				if (this.unintroduced) {
 					Joiner.this.introduction.run();
 				}
 				this.done.accept(new Attempt(new JoinResult(this.reached, this.failures), this.through, this.news));
@@ -169,7 +172,7 @@ final class Joiner {
 
 				@Override
 				public boolean connected() {
-					this.open = Joiner.this.joins.begin();
+					this.open = Joiner.this.joins.begin(address);
 					return this.open;
 				}
 
@@ -180,6 +183,7 @@ final class Joiner {
 						Run.this.reached++;
 						Run.this.through = (Run.this.through != null) ? Run.this.through : address;
 						Run.this.news |= merged.news();
+						Run.this.unintroduced |= merged.news() && !merged.newcomer();
 					}
 					if (merged.disagreement()) {
 						Joiner.this.reconciler.reconcile(address);
@@ -200,7 +204,7 @@ final class Joiner {
 				private void ended() {
 					if (this.open) {
 						this.open = false;
-						Joiner.this.joins.end();
+						Joiner.this.joins.end(address);
 					}
 					Run.this.ended();
 				}

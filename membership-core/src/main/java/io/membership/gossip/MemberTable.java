@@ -102,6 +102,11 @@ final class MemberTable {
 		return present;
 	}
 
+	/** Returns a number that grows with each published change. */
+	long version() {
+		return this.view.version();
+	}
+
 	NodeRecord at(int index) {
 		return this.order.get(index);
 	}

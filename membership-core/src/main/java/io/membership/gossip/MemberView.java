@@ -59,6 +59,10 @@ final class MemberView {
 		return lists().all();
 	}
 
+	long version() {
+		return this.version.get();
+	}
+
 	int count(MemberStatus status) {
 		return this.counts.get(status.ordinal());
 	}

@@ -35,8 +35,8 @@ final class Newcomers {
 	static final int MAX_PINGS = 3;
 
 	/**
-	 * Most pings to all ports of one address in that time, so that this member scans no
-	 * ports for others.
+	 * Most unanswered pings to all ports of one address in that time, so that this member
+	 * scans no ports for others.
 	 */
 	static final int MAX_PINGS_OF_HOST = 64;
 
@@ -233,6 +233,7 @@ final class Newcomers {
 
 	private void answered(Key key, Newcomer newcomer) {
 		this.waiting.remove(key, newcomer);
+		this.pingsOfHost.computeIfPresent(key.address().getAddress(), (host, count) -> (count > 1) ? count - 1 : null);
 		if (newcomer.alive != null) {
 			this.gate.alive(newcomer.alive);
 			NodeRecord node = this.table.get(key.name());

@@ -1,9 +1,13 @@
 package io.membership.gossip;
 
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the joins in which another node already has, or is about to get, the state of
+ * Tracks the joins in which another node already has, or is about to get, the state of
  * this member. A member that leaves lets them end first: the other node considers it
  * alive from then on, and has to be told. Confined to the event loop.
  */
@@ -17,7 +21,7 @@ final class OpenJoins {
 
 	private final NodeContext context;
 
-	private int open;
+	private final List<InetSocketAddress> open = new ArrayList<>();
 
 	private long settledAt;
 
@@ -35,21 +39,26 @@ final class OpenJoins {
 		return this.closed;
 	}
 
+	/** Returns whether this member waits for the state of a seed. */
+	boolean isOpenTo(InetSocketAddress seed) {
+		return this.open.contains(seed);
+	}
+
 	/**
 	 * Called when another node is connected, before it gets the state.
-	 * @return whether it may get the state; if so, a call of {@link #end()} follows
+	 * @return whether it may get the state; if so, a call of {@link #end} follows
 	 */
-	boolean begin() {
+	boolean begin(InetSocketAddress seed) {
 		if (this.closed) {
 			return false;
 		}
-		this.open++;
+		this.open.add(seed);
 		return true;
 	}
 
 	/** Called when a join has ended and the received state is merged. */
-	void end() {
-		this.open--;
+	void end(InetSocketAddress seed) {
+		this.open.remove(seed);
 		this.settledAt = this.context.now() + SETTLE_NANOS;
 		whenSettled();
 	}
@@ -66,7 +75,7 @@ final class OpenJoins {
 
 	private void whenSettled() {
 		Runnable then = this.ended;
-		if (then == null || this.open > 0) {
+		if (then == null || !this.open.isEmpty()) {
 			return;
 		}
 		long left = this.settledAt - this.context.now();

@@ -56,8 +56,10 @@ final class PushPull {
 	 * @param onlySelf whether the only node present there is this member in its present
 	 * life. Every other member is present in its own state, so the answer came from this
 	 * member itself, for example through a load balancer
+	 * @param newcomer whether this member was alone and unknown to the other side, which
+	 * introduces it to the cluster
 	 */
-	record Merged(boolean disagreement, boolean news, boolean onlySelf) {
+	record Merged(boolean disagreement, boolean news, boolean onlySelf, boolean newcomer) {
 
 	}
 
@@ -167,7 +169,8 @@ final class PushPull {
 					@Override
 					public void replied(Message reply) {
 						if (reply instanceof Message.PushPull remote) {
-							PushPull.this.merger.merge(remote, new StateMerger.Source(with, true), join,
+							PushPull.this.merger.merge(remote,
+									new StateMerger.Source(with, true, state.nodes().size() == 1), join,
 									measured(start, outcome), () -> {
 									});
 						}
@@ -208,7 +211,7 @@ final class PushPull {
 			boolean merging = false;
 			try {
 				answer.accept(state);
-				this.merger.merge(remote, new StateMerger.Source(from, false), remote.join(), new Outcome() {
+				this.merger.merge(remote, new StateMerger.Source(from, false, false), remote.join(), new Outcome() {
 
 					@Override
 					public void succeeded(Merged merged) {

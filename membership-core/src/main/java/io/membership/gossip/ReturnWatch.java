@@ -79,7 +79,10 @@ final class ReturnWatch {
 	}
 
 	private void ping(LostMembers.Lost member) {
-		this.pinger.ping(member.name(), member.address(), (roundTrip) -> answered(member), (noAnswer) -> {
+		// any node may answer at an address that this member joins through: after a
+		// deployment, all seeds can have new names
+		String name = (this.joiner.lastAttempt(member.address()) != null) ? "" : member.name();
+		this.pinger.ping(name, member.address(), (roundTrip) -> answered(member), (noAnswer) -> {
 		});
 	}
 

@@ -41,11 +41,13 @@ final class StateMachine {
 
 	private final LocalMember self;
 
+	private final Introductions introductions;
+
 	private final ProtocolVersions versions;
 
 	StateMachine(NodeContext context, LocalAddress local, MemberTable table, BroadcastQueues broadcasts,
 			Suspicions suspicions, NameClaims claims, Corrections corrections, MemberRoom room, Credibility credibility,
-			Transitions transitions, LocalMember self) {
+			Transitions transitions, LocalMember self, Introductions introductions) {
 		this.context = context;
 		this.local = local;
 		this.table = table;
@@ -57,6 +59,7 @@ final class StateMachine {
 		this.credibility = credibility;
 		this.transitions = transitions;
 		this.self = self;
+		this.introductions = introductions;
 		this.versions = ProtocolVersions.of(context.config());
 	}
 
@@ -101,8 +104,8 @@ final class StateMachine {
 			this.self.alive(node, alive);
 		}
 		else if (reclaimed || alive.incarnation() > node.incarnation) {
-			this.broadcasts.membership(node.name, alive, null);
 			this.transitions.alive(node, alive, address);
+			this.introductions.spread(node, alive);
 		}
 		else if (!node.status.isPresent()) {
 			this.corrections.tellTheDead(node);

@@ -24,8 +24,9 @@ final class StateMerger {
 	 * @param address the address at which this member has asked it, or from which it has
 	 * connected
 	 * @param asked whether this member has asked for the state
+	 * @param alone whether this member knew no other node when it asked
 	 */
-	record Source(InetSocketAddress address, boolean asked) {
+	record Source(InetSocketAddress address, boolean asked, boolean alone) {
 
 	}
 
@@ -39,15 +40,18 @@ final class StateMerger {
 
 	private final Credibility credibility;
 
+	private final Introductions introductions;
+
 	private final Delegation delegation;
 
 	StateMerger(NodeContext context, MemberTable table, AliveGate gate, Newcomers newcomers, Credibility credibility,
-			Delegation delegation) {
+			Introductions introductions, Delegation delegation) {
 		this.context = context;
 		this.table = table;
 		this.gate = gate;
 		this.newcomers = newcomers;
 		this.credibility = credibility;
+		this.introductions = introductions;
 		this.delegation = delegation;
 	}
 
@@ -86,32 +90,56 @@ final class StateMerger {
 	}
 
 	private void apply(Message.PushPull remote, Source source, boolean join, PushPull.Outcome outcome) {
+		PushPull.Merged merged = compare(remote.nodes(), source);
+		if (join && !source.asked()) {
+			this.introductions.expect(remote.nodes());
+		}
+		if (join && source.alone()) {
+			this.introductions.learn(remote.nodes(), () -> mergeNodes(remote.nodes(), source));
+		}
+		else {
+			mergeNodes(remote.nodes(), source);
+		}
+		if (remote.userState().length > 0) {
+			this.delegation.mergeUserState(remote.userState(), join);
+		}
+		outcome.succeeded(merged);
+	}
+
+	private PushPull.Merged compare(List<Message.NodeState> nodes, Source source) {
 		boolean disagreement = false;
 		boolean news = false;
 		boolean onlySelf = true;
-		Message.NodeState speaker = Newcomers.speakerOf(source.address().getAddress(), remote.nodes());
-		for (Message.NodeState node : remote.nodes()) {
-			boolean present = node.state() < MemberStatus.FAILED.ordinal();
+		boolean newcomer = source.alone();
+		for (Message.NodeState node : nodes) {
+			boolean present = isPresent(node);
 			NodeRecord known = this.table.get(node.name());
 			boolean presentHere = known != null && known.status.isPresent();
 			disagreement |= known != null && presentHere != present;
 			news |= present && !presentHere;
 			onlySelf &= !present || isSelf(node, known);
-			if (present && source.asked() && source.address().equals(AddressRules.ofWire(node.addr(), node.port()))
+			newcomer &= !this.context.isSelf(node.name());
+		}
+		return new PushPull.Merged(disagreement, news, onlySelf, newcomer);
+	}
+
+	private void mergeNodes(List<Message.NodeState> nodes, Source source) {
+		if (!source.asked()) {
+			Message.NodeState speaker = Newcomers.speakerOf(source.address().getAddress(), nodes);
+			nodes.forEach((node) -> this.newcomers.merge(speaker, node));
+			return;
+		}
+		for (Message.NodeState node : nodes) {
+			if (isPresent(node) && source.address().equals(AddressRules.ofWire(node.addr(), node.port()))
 					&& !this.context.isSelf(node.name())) {
 				this.credibility.introduce(node);
 			}
-			if (source.asked()) {
-				this.gate.merge(node);
-			}
-			else {
-				this.newcomers.merge(speaker, node);
-			}
+			this.gate.merge(node);
 		}
-		if (remote.userState().length > 0) {
-			this.delegation.mergeUserState(remote.userState(), join);
-		}
-		outcome.succeeded(new PushPull.Merged(disagreement, news, onlySelf));
+	}
+
+	private static boolean isPresent(Message.NodeState node) {
+		return node.state() < MemberStatus.FAILED.ordinal();
 	}
 
 	private boolean isSelf(Message.NodeState node, @Nullable NodeRecord self) {

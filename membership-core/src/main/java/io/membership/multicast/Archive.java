@@ -112,7 +112,8 @@ final class Archive {
 		return found;
 	}
 
-	private void forget(long now) {
+	/** Drops the packets that are too old, or too many. */
+	void forget(long now) {
 		while (!this.packets.isEmpty()
 				&& (now - this.packets.element().since() > KEPT.toNanos() || this.bytes > MAX_BYTES)) {
 			forgetOldest();

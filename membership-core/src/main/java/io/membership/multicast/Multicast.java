@@ -139,6 +139,7 @@ public final class Multicast {
 	 * @return the message, or {@code null} if there is nothing to tell or no room
 	 */
 	public byte @Nullable [] digest(int room) {
+		forgetQuietStreams();
 		List<Position> positions = new ArrayList<>();
 		long now = this.runtime.nanoTime();
 		this.incoming.forEach((stream, received) -> {
@@ -275,10 +276,7 @@ public final class Multicast {
 		if (!reaches(stream.sender())) {
 			return null;
 		}
-		long now = this.runtime.nanoTime();
-		// a sender says how many messages came before, so a quiet stream need not be
-		// known
-		this.incoming.values().removeIf((known) -> known.isComplete() && now - known.active() > Archive.KEPT.toNanos());
+		forgetQuietStreams();
 		if (this.incoming.size() >= RUNS * receivers() + SPARE_STREAMS) {
 			Incoming oldest = this.incoming.remove(this.incoming.keySet().iterator().next());
 			if (oldest != null) {
@@ -289,6 +287,13 @@ public final class Multicast {
 				this.memory, from);
 		this.incoming.put(stream, created);
 		return created;
+	}
+
+	/** A sender says how many messages came before, so a quiet stream needs no record. */
+	private void forgetQuietStreams() {
+		long now = this.runtime.nanoTime();
+		this.archive.forget(now);
+		this.incoming.values().removeIf((known) -> known.isComplete() && now - known.active() > Archive.KEPT.toNanos());
 	}
 
 }

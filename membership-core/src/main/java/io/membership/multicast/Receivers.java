@@ -32,9 +32,9 @@ final class Receivers {
 
 	/**
 	 * The members by their position. Of two with the same one, which chance does not
-	 * bring about, the ring has the later one.
+	 * bring about, the ring has the later one. Only large clusters need it.
 	 */
-	private final NavigableMap<Long, Receiver> ring = new TreeMap<>();
+	private @Nullable NavigableMap<Long, Receiver> ring;
 
 	/** The addresses of all; {@code null} after a change. */
 	private @Nullable Set<InetSocketAddress> addresses;
@@ -45,7 +45,9 @@ final class Receivers {
 			Receiver receiver = new Receiver(StableHash.of(name), address, suspect,
 					(known != null) ? known.since() : now);
 			this.byName.put(name, receiver);
-			this.ring.put(receiver.position(), receiver);
+			if (this.ring != null) {
+				this.ring.put(receiver.position(), receiver);
+			}
 			this.addresses = null;
 		}
 	}
@@ -53,7 +55,9 @@ final class Receivers {
 	void remove(String name) {
 		Receiver removed = this.byName.remove(name);
 		if (removed != null) {
-			this.ring.remove(removed.position(), removed);
+			if (this.ring != null) {
+				this.ring.remove(removed.position(), removed);
+			}
 			this.addresses = null;
 		}
 	}
@@ -90,6 +94,12 @@ final class Receivers {
 
 	/** Returns the members in an arc of the ring, in the order of the ring. */
 	List<Receiver> within(Arc arc) {
+		if (this.ring == null) {
+			this.ring = new TreeMap<>();
+			for (Receiver receiver : this.byName.values()) {
+				this.ring.put(receiver.position(), receiver);
+			}
+		}
 		if (arc.after() <= arc.until()) {
 			return new ArrayList<>(this.ring.subMap(arc.after(), false, arc.until(), true).values());
 		}

@@ -74,6 +74,16 @@ class ExitWatchTests extends ClusterScenario {
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.alive()).isEqualTo(5));
 	}
 
+	@Test
+	void anotherProgramAtThePortDoesNotKeepTheMemberAlive() {
+		form(5);
+		run(10);
+		List<ListeningNode> others = others(1);
+		node(1).faults().crash();
+		restart("stranger", node(1).address(), (config) -> config);
+		expect(() -> others.stream().allMatch((node) -> node.state("n1") == MemberState.FAILED), 15);
+	}
+
 	private List<ListeningNode> others(int index) {
 		return IntStream.range(0, this.nodes.size()).filter((i) -> i != index).mapToObj(this::node).toList();
 	}

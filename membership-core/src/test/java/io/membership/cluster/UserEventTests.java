@@ -1,5 +1,6 @@
 package io.membership.cluster;
 
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.membership.ConfigException;
 import io.membership.Subscription;
+import io.membership.simulation.LinkConditions;
+import io.membership.simulation.Network;
 import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -41,6 +44,28 @@ class UserEventTests extends ClusterScenario {
 		run(5);
 		assertThat(node(0).userEvents()).containsExactly("deploy=a", "deploy=b", "other=a");
 		assertThat(node(1).userEvents()).containsExactlyInAnyOrder("deploy=a", "deploy=b", "other=a");
+	}
+
+	@Test
+	void aLateAnswerOfTheSeedMakesNoEventOldForAMemberThatAnotherHasBroughtIn() {
+		form(3, (config) -> config,
+				(gossip) -> gossip.withPushPull((pushPull) -> pushPull.withInterval(Duration.ofMillis(200))));
+		InetSocketAddress address = node(2).address();
+		Network network = this.simulation.network();
+		network.cut(address, node(1).address());
+		node(2).faults().crash();
+		ListeningNode back = restart("n2", address, (config) -> ClusterConfig
+			.of(config.memberlist().withSeeds((seeds) -> seeds.withAddresses(List.of(node(1).text())))));
+		run(2);
+		// only the state of the seed can bring the event
+		network.cut(node(0).address(), address);
+		network.cut(node(1).address(), address);
+		node(0).cluster().publish("news", bytes(""), false);
+		this.simulation.runFor(Duration.ofMillis(950));
+		network.link(node(1).address(), address, LinkConditions.GOOD.withPacketsBlocked());
+		network.restore(node(1).address(), address);
+		network.restore(address, node(1).address());
+		expect(() -> back.userEvents().contains("news="), 10);
 	}
 
 	@Test

@@ -14,8 +14,11 @@ import io.membership.multicast.Multicast;
 import io.membership.runtime.MailboxFigures;
 import io.membership.runtime.ManualRuntime;
 import io.membership.runtime.MemoryBudget;
+import io.membership.simulation.Traffic;
 import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,6 +52,23 @@ class GossipTests {
 		// multiplier 4, four nodes
 		assertThat(peers.stream().mapToInt((peer) -> peer.heard(Message.User.class).size()).sum()).isEqualTo(4);
 		assertThat(finished).containsExactly("done");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0, 21000", "100000, 100000", "400000, 400000" })
+	void aDeepQueueDrainsAtTheBandwidthAndThenTheMemberIsCalm(long bandwidth, long bytesPerSecond) {
+		SimulatedMember a = this.cluster.start("a",
+				(config) -> config.withGossip((gossip) -> gossip.withBandwidth(bandwidth))
+					.withTransport((transport) -> transport.withCompression(false)));
+		List.of("p1", "p2", "p3").forEach((name) -> peer(name, a));
+		drain(a);
+		for (int i = 0; i < 3000; i++) {
+			a.list.broadcast(Broadcast.unique(new byte[64]));
+		}
+		this.cluster.run(Duration.ofMillis(400));
+		assertThat(bytesInASecond(a)).isBetween(bytesPerSecond * 9 / 10, bytesPerSecond);
+		this.cluster.run(Duration.ofMinutes(1));
+		assertThat(bytesInASecond(a)).isZero();
 	}
 
 	// S42
@@ -251,6 +271,12 @@ class GossipTests {
 	private void drain(SimulatedMember a) {
 		this.cluster.expect(() -> a.list.metrics().broadcastQueueDepth() == 0, Duration.ofMinutes(5), "drained");
 		this.cluster.run(Duration.ofMillis(5));
+	}
+
+	private long bytesInASecond(SimulatedMember member) {
+		Traffic before = this.cluster.simulation.network().traffic(member.address);
+		this.cluster.run(Duration.ofSeconds(1));
+		return this.cluster.simulation.network().traffic(member.address).since(before).packetBytesSent();
 	}
 
 }

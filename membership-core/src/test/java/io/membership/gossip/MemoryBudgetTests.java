@@ -98,7 +98,8 @@ class MemoryBudgetTests {
 		SimulatedMember a = this.cluster.start("a", SimulatedCluster::trusting);
 		this.cluster.await(this.cluster.start("b", SimulatedCluster::trusting).join(a));
 		ScriptedPeer peer = new ScriptedPeer(this.cluster, "peer");
-		this.cluster.run(Duration.ofSeconds(10));
+		// until no packet of the join is kept for a repeat
+		this.cluster.run(Duration.ofSeconds(15));
 		long before = a.list.metrics().memoryUsed();
 		for (int i = 0; i < 100; i++) {
 			String name = "m" + i;

@@ -308,8 +308,8 @@ class ProbeTests {
 		SimulatedCluster real = new SimulatedCluster(6, SimulatedCluster::unassisted);
 		List<SimulatedMember> members = real.form(5);
 		ScriptedPeer liar = new ScriptedPeer(real, "liar");
-		liar.tell(members.get(0), liar.suspect("m3", 1));
-		assertThat(members.get(0).status("m3")).isEqualTo(MemberStatus.SUSPECT);
+		liar.send(members.get(0).address, liar.suspect("m3", 1));
+		real.expect(() -> members.get(0).status("m3") == MemberStatus.SUSPECT, Duration.ofSeconds(1), "m3 is suspect");
 		real.expect(real::agreed, Duration.ofSeconds(5), "m3 refutes");
 		// until the listener is told
 		real.run(Duration.ofMillis(10));

@@ -97,7 +97,7 @@ final class MembershipConfigMapper {
 				or(from.toTheDeadTime(), preset.toTheDeadTime()),
 				or(from.retransmitMultiplier(), preset.retransmitMultiplier()), from.immediate(),
 				PacketSizes.bytes("gossip.udp-buffer-size", from.udpBufferSize()), from.userBroadcastShare(),
-				from.maxBroadcasts(), from.multicast());
+				from.maxBroadcasts(), from.multicast(), from.bandwidth().toBytes());
 	}
 
 	private ProbeConfig probe(ProbeConfig preset) {

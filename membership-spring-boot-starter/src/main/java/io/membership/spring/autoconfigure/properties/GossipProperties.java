@@ -41,11 +41,16 @@ import org.springframework.util.unit.DataSize;
  * which all understand that. News then takes one packet for each member, and arrives in
  * one hop, or in two in a cluster of more than 256 members. Set it to false to let all
  * news travel by gossip, as with memberlist.
+ * @param bandwidth Bytes per second up to which gossip rounds speed up while more
+ * broadcasts wait than one round carries. Raise it to clear bursts sooner in a cluster
+ * with Serf agents or Go members; all members then receive more packets during a burst. 0
+ * keeps the interval, as memberlist does.
  * @since 0.1.0
  */
 public record GossipProperties(@Nullable Duration interval, @Nullable Integer nodes, @Nullable Duration toTheDeadTime,
 		@Nullable Integer retransmitMultiplier, @DefaultValue("true") boolean immediate,
 		@DefaultValue("1400B") DataSize udpBufferSize, @DefaultValue("25") int userBroadcastShare,
-		@DefaultValue("4096") int maxBroadcasts, @DefaultValue("true") boolean multicast) {
+		@DefaultValue("4096") int maxBroadcasts, @DefaultValue("true") boolean multicast,
+		@DefaultValue("128KB") DataSize bandwidth) {
 
 }

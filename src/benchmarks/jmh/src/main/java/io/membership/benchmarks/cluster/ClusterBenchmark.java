@@ -128,6 +128,10 @@ public final class ClusterBenchmark {
 		this.recorder.record("converge_cpu_ms", 1000 * (ProcessReadings.cpuSeconds() - cpuBefore), "ms");
 		this.recorder.record("converge_ms", this.cluster.convergedMillis(), "ms");
 		this.recorder.record("converge_pairs99_ms", this.cluster.pairs99Millis(), "ms");
+		Traffic sent = this.peer.traffic();
+		double pairs = this.options.n * (this.options.n - 1.0);
+		this.recorder.record("converge_pkts_per_pair", sent.allPackets() / pairs, "pkt");
+		this.recorder.record("converge_bytes_per_pair", sent.allBytes() / pairs, "B");
 		return true;
 	}
 

@@ -1,0 +1,94 @@
+package io.membership.cluster;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+import io.membership.gossip.ProbeConfig;
+import io.membership.simulation.Traffic;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Limits for packets and virtual times, which do not depend on the machine. */
+class CostTests extends ClusterScenario {
+
+	@ParameterizedTest
+	@ValueSource(ints = { 10, 50 })
+	void anIdleMemberSendsTwoPacketsASecondAndRarelyWakesUp(int members) {
+		form(members);
+		run(15);
+		Traffic before = this.simulation.network().traffic();
+		long events = this.simulation.eventCount();
+		run(30);
+		double memberSeconds = 30.0 * members;
+		assertThat(packetsSince(before) / memberSeconds).isBetween(1.98, 2.02);
+		assertThat((this.simulation.eventCount() - events) / memberSeconds).isLessThan(14);
+	}
+
+	@Test
+	void aBurstOfEventsFillsItsPackets() {
+		form(10);
+		run(15);
+		Traffic before = this.simulation.network().traffic();
+		for (int i = 0; i < 500; i++) {
+			node(0).cluster().publish("e" + i, new byte[64], false);
+		}
+		run(1);
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.userEvents()).hasSize(500));
+		assertThat(packetsSince(before) / (500.0 * 9)).isLessThan(0.12);
+	}
+
+	@Test
+	void tenThousandDeliveriesNeedNoPeriodicPushPullAlthoughPacketsAreLost() {
+		form(51, (config) -> config,
+				(gossip) -> gossip.withPushPull((pushPull) -> pushPull.withInterval(Duration.ZERO)));
+		this.simulation.network().loss(0.02);
+		for (int i = 0; i < 200; i++) {
+			node(0).cluster().publish("e" + i, new byte[64], false);
+			this.simulation.runFor(Duration.ofMillis(20));
+		}
+		run(5);
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.userEvents()).hasSize(200));
+	}
+
+	@Test
+	void theFasterSettingOfTheDocumentsFindsAHostThatIsGoneInSixTenthsOfTheTime() {
+		long usual = millisToFindLostHosts((probe) -> probe);
+		long faster = millisToFindLostHosts(
+				(probe) -> probe.withInterval(Duration.ofMillis(500)).withTimeout(Duration.ofMillis(250)));
+		assertThat(usual).isLessThan(7000);
+		assertThat(faster).isLessThan(usual * 6 / 10);
+	}
+
+	/** Returns the mean time until all of ten members know. */
+	private static long millisToFindLostHosts(UnaryOperator<ProbeConfig> probe) {
+		int seeds = 10;
+		long sum = 0;
+		for (int seed = 1; seed <= seeds; seed++) {
+			SimulatedMembers world = new SimulatedMembers(seed);
+			List<ListeningNode> all = new ArrayList<>();
+			for (int i = 0; i < 10; i++) {
+				all.add(world.start("n" + i, world.simulation().nextAddress(), (gossip) -> gossip.withProbe(probe),
+						(config) -> config));
+			}
+			all.subList(1, 10).forEach((node) -> node.join(all.get(0)));
+			world.run(15);
+			ListeningNode lost = all.remove(1);
+			world.simulation().network().silent(lost.address(), true);
+			lost.faults().crash();
+			Duration start = world.simulation().now();
+			world.expect(() -> all.stream().allMatch((node) -> node.state("n1") == MemberState.FAILED), 30);
+			sum += world.simulation().now().minus(start).toMillis();
+		}
+		return sum / seeds;
+	}
+
+	private long packetsSince(Traffic before) {
+		return this.simulation.network().traffic().since(before).packetsSent();
+	}
+
+}

@@ -1,0 +1,87 @@
+package io.membership.gossip;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+
+import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.simulation.Traffic;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** How a cluster hears of the members that join it. */
+class IntroductionsTests {
+
+	private final SimulatedCluster cluster = new SimulatedCluster(5);
+
+	@Test
+	void aJoinCostsAboutOnePacketForEachMember() {
+		List<SimulatedMember> members = this.cluster.form(40);
+		this.cluster.run(Duration.ofSeconds(15));
+		long idle = packetsIn(Duration.ofSeconds(5));
+		this.cluster.start("late").join(members.get(7));
+		long packets = packetsIn(Duration.ofMillis(20));
+		assertThat(this.cluster.agreed()).isTrue();
+		packets += packetsIn(Duration.ofMillis(4980));
+		// the newcomer also probes, and gossips its own announcement
+		assertThat(packets - idle).isBetween(40L, 70L);
+	}
+
+	@Test
+	void aHundredMembersOfOneHostJoinWithoutAPause() {
+		SimulatedMember seed = startOnLoopback(0);
+		for (int i = 1; i < 100; i++) {
+			startOnLoopback(i).join(seed);
+			this.cluster.run(Duration.ofNanos(100_000));
+		}
+		this.cluster.run(Duration.ofMillis(80));
+		assertThat(this.cluster.agreed()).isTrue();
+	}
+
+	@Test
+	void aMemberWhoseSeedsBelongToTwoClustersUnitesThem() {
+		List<SimulatedMember> members = this.cluster.startAll(8);
+		members.subList(1, 4).forEach((member) -> member.join(members.get(0)));
+		members.subList(5, 8).forEach((member) -> member.join(members.get(4)));
+		this.cluster.run(Duration.ofSeconds(15));
+		this.cluster.start("bridge").join(members.get(0), members.get(4));
+		// gossip crosses in both directions before any further exchange
+		this.cluster.run(Duration.ofMillis(80));
+		assertThat(members.subList(0, 4)).anyMatch((member) -> member.alive().size() == 9);
+		assertThat(members.subList(4, 8)).anyMatch((member) -> member.alive().size() == 9);
+		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(10), "all know all");
+	}
+
+	@Test
+	void theApplicationOfANewcomerSeesNoneOfThePacketsThatOvertakeTheState() {
+		List<SimulatedMember> members = this.cluster.form(3);
+		SimulatedMember late = this.cluster.start("late");
+		late.join(members.get(0));
+		this.cluster.expect(() -> members.get(0).status("late") != null, Duration.ofSeconds(1), "the seed merges");
+		this.cluster.simulation.node(late.address).stickBlocking(Duration.ofMillis(100));
+		this.cluster.run(Duration.ofSeconds(1));
+		assertThat(this.cluster.agreed()).isTrue();
+		assertThat(late.messages).isEmpty();
+	}
+
+	@Test
+	void membersSoonFindASeedThatReturnsUnderAnotherName() {
+		List<SimulatedMember> members = this.cluster.form(3);
+		members.get(0).crash();
+		this.cluster.run(Duration.ofSeconds(10));
+		this.cluster.start("renamed", members.get(0).address, (config) -> config);
+		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(15), "the others join the new seed");
+	}
+
+	private SimulatedMember startOnLoopback(int number) {
+		return this.cluster.start("m" + number, new InetSocketAddress("127.0.0.1", 8000 + number), (config) -> config);
+	}
+
+	private long packetsIn(Duration time) {
+		Traffic before = this.cluster.simulation.network().traffic();
+		this.cluster.run(time);
+		return this.cluster.simulation.network().traffic().since(before).packetsSent();
+	}
+
+}
