@@ -73,7 +73,8 @@ class CampaignTests {
 		campaign.play(LongStream.range(start, start + count).boxed().toList());
 		campaign.remember();
 		Files.writeString(MODULE.resolve("target/campaign.md"),
-				"# Campaign of " + count + " seeds from " + start + "\n" + campaign.report() + campaign.reached());
+				"# Campaign of " + count + " seeds from " + start + "\n\nReports that a running member has failed: "
+						+ campaign.report().falseFailures() + "\n" + campaign.report() + campaign.reached());
 		if (Boolean.getBoolean("docs.rewrite")) {
 			Files.writeString(MODULE.resolve("../src/docs/recovery-times.md"), campaign.report().page());
 		}

@@ -15,6 +15,17 @@ final class Report {
 	/** Times in seconds by what was awaited, kind and size. */
 	private final Map<String, Map<String, Map<String, List<Double>>>> times = new TreeMap<>();
 
+	private long falseFailures;
+
+	synchronized void falseFailure() {
+		this.falseFailures++;
+	}
+
+	/** See {@link FalseFailures}. */
+	synchronized long falseFailures() {
+		return this.falseFailures;
+	}
+
 	/** Adds a time, if the swarm has the timing that the documentation is about. */
 	synchronized void add(String what, String kind, Scenario scenario, Duration time) {
 		if (scenario.settings().preset() == Settings.Preset.LAN) {

@@ -1,5 +1,6 @@
 package io.membership.campaign;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -24,6 +25,9 @@ final class Secrets implements Checker {
 
 	/** The process through which a rotation runs. */
 	private @Nullable Life rotating;
+
+	/** Processes that the rotating member did not know when it completed. */
+	private final List<Life> overlooked = new ArrayList<>();
 
 	private boolean wanted;
 
@@ -61,6 +65,10 @@ final class Secrets implements Checker {
 			this.problem = complete ? "" : String.valueOf((failure != null) ? failure : rotation.problem());
 			if (complete) {
 				this.keys = List.of(key);
+				this.swarm.up().stream().filter((life) -> !through.expects(life.node)).forEach(this.overlooked::add);
+				if (this.wanted) {
+					this.swarm.after(Duration.ZERO, this::restartOverlooked);
+				}
 				this.wanted = false;
 			}
 			this.swarm.log("operator", complete ? "has rotated the key" : "has not rotated the key: " + this.problem);
@@ -81,15 +89,30 @@ final class Secrets implements Checker {
 	 */
 	void repair() {
 		this.wanted = !this.keys.isEmpty();
+		restartOverlooked();
 		List<Life> up = this.swarm.up();
 		List<Life> current = up.stream().filter((life) -> life.keys().containsAll(this.keys)).toList();
 		for (Life life : up) {
 			if (!current.contains(life) && current.stream().anyMatch((other) -> !other.expects(life.node))) {
-				this.swarm.log("operator", "gives " + life + " the present keys");
-				life.node.crash();
-				life.node.start();
+				restart(life);
 			}
 		}
+	}
+
+	/** Such a process may have the new key, and still send with the removed one. */
+	private void restartOverlooked() {
+		for (Life life : this.overlooked) {
+			if (this.swarm.up().contains(life) && !this.keys.containsAll(life.keys())) {
+				restart(life);
+			}
+		}
+		this.overlooked.clear();
+	}
+
+	private void restart(Life life) {
+		this.swarm.log("operator", "gives " + life + " the present keys");
+		life.node.crash();
+		life.node.start();
 	}
 
 	private String newKey() {

@@ -25,6 +25,9 @@ import io.membership.gossip.MemberlistConfig;
 record Settings(Preset preset, String label, boolean compression, boolean immediate, int packetBytes, Duration pushPull,
 		Duration seedsEvery, boolean coalescing, boolean replay, boolean encrypted, boolean snapshots) {
 
+	/** {@code -Dcampaign.exit-watch=false} plays the same seeds as a control. */
+	static final boolean EXIT_WATCH = Boolean.parseBoolean(System.getProperty("campaign.exit-watch", "true"));
+
 	/** Timing of the protocol. */
 	enum Preset {
 
@@ -60,6 +63,7 @@ record Settings(Preset preset, String label, boolean compression, boolean immedi
 				.withLimits((limits) -> limits.withMemory(Memory.BUDGET))
 				.withTransport((transport) -> transport.withCompression(this.compression))
 				.withGossip((spread) -> spread.withImmediate(this.immediate).withUdpBufferSize(this.packetBytes))
+				.withProbe((probe) -> probe.withExitWatch(EXIT_WATCH))
 				.withPushPull((exchange) -> exchange.withInterval(this.pushPull))
 				.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withInterval(this.seedsEvery))))
 			.withEvents((events) -> events.withReplayOnJoin(this.replay)

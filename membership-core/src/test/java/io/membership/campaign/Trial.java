@@ -21,6 +21,7 @@ final class Trial {
 				new SharedWords(this.swarm), new UserEvents(this.swarm), new Messages(this.swarm),
 				new Verdicts(this.swarm), this.swarm.secrets, new Queries(this.swarm), new Memory(this.swarm));
 		this.checkers.forEach(this.swarm::add);
+		this.swarm.add(new FalseFailures(this.swarm, report));
 	}
 
 	/**

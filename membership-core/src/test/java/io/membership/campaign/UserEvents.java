@@ -10,6 +10,7 @@ import java.util.TreeMap;
 
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterMetrics.Gauge;
+import io.membership.wire.MessageType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +34,7 @@ final class UserEvents implements Checker {
 
 	private final Swarm swarm;
 
-	/** When each process first saw another member. */
+	/** Since when each process has the state of another member; gossip is no join. */
 	private final Map<Life, Long> joined = new HashMap<>();
 
 	private final Map<Life, Set<String>> received = new HashMap<>();
@@ -54,8 +55,7 @@ final class UserEvents implements Checker {
 
 	@Override
 	public void told(Life at, ClusterEvent event) {
-		if (event instanceof ClusterEvent.Membership change
-				&& change.members().stream().anyMatch((member) -> !member.name().equals(at.node.name))) {
+		if (at.cluster.memberlist().metrics().messagesReceived(MessageType.PUSH_PULL) > 0) {
 			this.joined.putIfAbsent(at, this.swarm.now());
 		}
 		if (event instanceof ClusterEvent.User user) {

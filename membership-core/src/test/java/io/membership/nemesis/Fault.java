@@ -21,6 +21,11 @@ enum Fault {
 	NO_UDP(Links::noUdp),
 	/** A firewall stops the streams from and to a member, but not its packets. */
 	NO_TCP(Links::noTcp),
+
+	/**
+	 * A firewall refuses connections to a member, and stops the packets of some others.
+	 */
+	REJECTING_FIREWALL(Links::rejectingFirewall),
 	/** The network loses packets, those of streams too. */
 	LOSS(Links::loss),
 	/** Large packets to and from a member vanish. */

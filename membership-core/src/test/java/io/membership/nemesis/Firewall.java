@@ -23,11 +23,20 @@ final class Firewall {
 	 * @param which further conditions, as {@code nft} takes them, or empty
 	 */
 	static void drop(Collection<Node> from, Collection<Node> to, String which) {
+		add(from, to, which + " drop");
+	}
+
+	/** Resets the connections from some nodes to others, and refuses new ones. */
+	static void rejectTcp(Collection<Node> from, Collection<Node> to) {
+		add(from, to, "meta l4proto tcp reject with tcp reset");
+	}
+
+	private static void add(Collection<Node> from, Collection<Node> to, String rule) {
 		for (Node recipient : to) {
 			StringBuilder rules = new StringBuilder();
 			for (Node sender : from) {
 				if (sender != recipient) {
-					rules.append("add rule " + CHAIN + " ip saddr " + sender.address() + " " + which + " drop; ");
+					rules.append("add rule " + CHAIN + " ip saddr " + sender.address() + " " + rule + "; ");
 				}
 			}
 			recipient.host().run("nft", rules.toString());

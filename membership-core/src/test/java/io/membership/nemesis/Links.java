@@ -45,6 +45,15 @@ final class Links {
 		filter(arena, arena.nodes(Program.JAVA, 1), "meta l4proto tcp");
 	}
 
+	/** To the other Java members it looks like an ended process, but helpers reach it. */
+	static void rejectingFirewall(Arena arena) {
+		List<Node> java = arena.nodes(Program.JAVA, Integer.MAX_VALUE);
+		List<Node> victim = java.subList(0, 1);
+		Firewall.rejectTcp(arena.nodes(), victim);
+		Firewall.drop(java, victim, "meta l4proto udp");
+		heal(arena, LONG);
+	}
+
 	/** Drops some packets between a node and the others. */
 	private static void filter(Arena arena, List<Node> victim, String which) {
 		List<Node> rest = arena.without(victim);
