@@ -2,9 +2,7 @@ package io.membership.wire;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 import org.jspecify.annotations.Nullable;
@@ -30,51 +28,47 @@ final class Field<T, V extends @Nullable Object> {
 
 	private final Form.ValueReader<V> reader;
 
-	private final BiConsumer<MsgpackWriter, T> writer;
-
-	private final Predicate<T> empty;
+	private final FieldWriter<T> writer;
 
 	private final boolean optional;
 
-	private Field(String name, V zero, Form.ValueReader<V> reader, BiConsumer<MsgpackWriter, T> writer,
-			Predicate<T> empty) {
-		this(key(name), zero, reader, writer, empty, false);
+	private Field(String name, V zero, Form.ValueReader<V> reader, FieldWriter<T> writer) {
+		this(key(name), zero, reader, writer, false);
 	}
 
-	private Field(byte[] key, V zero, Form.ValueReader<V> reader, BiConsumer<MsgpackWriter, T> writer,
-			Predicate<T> empty, boolean optional) {
+	private Field(byte[] key, V zero, Form.ValueReader<V> reader, FieldWriter<T> writer, boolean optional) {
 		this.key = key;
 		this.zero = zero;
 		this.reader = reader;
 		this.writer = writer;
-		this.empty = empty;
 		this.optional = optional;
 	}
 
 	/** An integer of 8 bits, unsigned. */
 	static <T> Field<T, Integer> u8(String name, ToLongFunction<T> getter) {
-		return number(name, 0, (in) -> in.unsigned(0xff), getter, unsigned(name, getter, 0xff));
+		return new Field<>(name, 0, (in) -> in.unsigned(0xff), new FieldWriter.OfNumber<>(name, getter, 0, 0xff));
 	}
 
 	/** An integer of 16 bits, unsigned. */
 	static <T> Field<T, Integer> u16(String name, ToLongFunction<T> getter) {
-		return number(name, 0, (in) -> in.unsigned(0xffff), getter, unsigned(name, getter, 0xffff));
+		return new Field<>(name, 0, (in) -> in.unsigned(0xffff), new FieldWriter.OfNumber<>(name, getter, 0, 0xffff));
 	}
 
 	/** An integer of 32 bits, unsigned. */
 	static <T> Field<T, Long> u32(String name, ToLongFunction<T> getter) {
-		return number(name, 0L, MsgpackReader::unsigned32, getter, unsigned(name, getter, 0xffff_ffffL));
+		return new Field<>(name, 0L, MsgpackReader::unsigned32,
+				new FieldWriter.OfNumber<>(name, getter, 0, 0xffff_ffffL));
 	}
 
 	/** An integer of 64 bits, unsigned: values of 2^63 and more are negative here. */
-	static <T> Field<T, Long> u64(String name, ToLongFunction<T> getter) {
-		return number(name, 0L, MsgpackReader::unsigned64, getter,
-				(out, struct) -> out.unsigned64(getter.applyAsLong(struct)));
+	static <T> Field<T, Long> u64(String name, Function<T, Long> getter) {
+		return value(name, Form.U64, getter);
 	}
 
 	/** An integer of 64 bits, signed. */
 	static <T> Field<T, Long> i64(String name, ToLongFunction<T> getter) {
-		return number(name, 0L, MsgpackReader::integer, getter, signed(getter));
+		return new Field<>(name, 0L, MsgpackReader::integer,
+				new FieldWriter.OfNumber<>(name, getter, Long.MIN_VALUE, Long.MAX_VALUE));
 	}
 
 	/**
@@ -82,7 +76,8 @@ final class Field<T, V extends @Nullable Object> {
 	 * that does.
 	 */
 	static <T> Field<T, Integer> i32(String name, ToLongFunction<T> getter) {
-		return number(name, 0, MsgpackReader::nearest32, getter, signed(getter));
+		return new Field<>(name, 0, MsgpackReader::nearest32,
+				new FieldWriter.OfNumber<>(name, getter, Long.MIN_VALUE, Long.MAX_VALUE));
 	}
 
 	static <T> Field<T, Double> decimal(String name, Function<T, Double> getter) {
@@ -94,43 +89,17 @@ final class Field<T, V extends @Nullable Object> {
 	}
 
 	static <T> Field<T, String> text(String name, Function<T, String> getter) {
-		return new Field<>(name, "", MsgpackReader::text, (out, struct) -> out.text(getter.apply(struct)),
-				(struct) -> getter.apply(struct).isEmpty());
+		return new Field<>(name, "", MsgpackReader::text, new FieldWriter.OfText<>(getter));
 	}
 
 	/** Bytes, or {@code null} for nil. */
 	static <T> Field<T, byte @Nullable []> bytes(String name, Function<T, byte @Nullable []> getter) {
-		return new Field<>(name, Form.NULLABLE_BYTES.zero(), MsgpackReader::bytes,
-				(out, struct) -> out.bytes(getter.apply(struct)),
-				(struct) -> WireBytes.orEmpty(getter.apply(struct)).length == 0);
+		return new Field<>(name, Form.NULLABLE_BYTES.zero(), MsgpackReader::bytes, new FieldWriter.OfBytes<>(getter));
 	}
 
-	/**
-	 * A value of any form. Numbers, text and bytes have factories of their own, which
-	 * save two indirect calls for each value.
-	 */
+	/** A value of any form. */
 	static <T, V extends @Nullable Object> Field<T, V> value(String name, Form<V> form, Function<T, V> getter) {
-		return new Field<>(name, form.zero(), form::read, (out, struct) -> form.write(out, getter.apply(struct)),
-				(struct) -> form.isEmpty(getter.apply(struct)));
-	}
-
-	private static <T, V> Field<T, V> number(String name, V zero, Form.ValueReader<V> reader, ToLongFunction<T> getter,
-			BiConsumer<MsgpackWriter, T> writer) {
-		return new Field<>(name, zero, reader, writer, (struct) -> getter.applyAsLong(struct) == 0);
-	}
-
-	private static <T> BiConsumer<MsgpackWriter, T> signed(ToLongFunction<T> getter) {
-		return (out, struct) -> out.integer(getter.applyAsLong(struct));
-	}
-
-	private static <T> BiConsumer<MsgpackWriter, T> unsigned(String name, ToLongFunction<T> getter, long max) {
-		return (out, struct) -> {
-			long value = getter.applyAsLong(struct);
-			if (value < 0 || value > max) {
-				throw new IllegalArgumentException(name + " " + value + " is not between 0 and " + max);
-			}
-			out.integer(value);
-		};
+		return new Field<>(name, form.zero(), form::read, new FieldWriter.OfForm<>(form, getter));
 	}
 
 	private static byte[] key(String name) {
@@ -146,17 +115,17 @@ final class Field<T, V extends @Nullable Object> {
 
 	/** Returns a copy that is omitted when it is zero or empty. */
 	Field<T, V> omitEmpty() {
-		return new Field<>(this.key, this.zero, this.reader, this.writer, this.empty, true);
+		return new Field<>(this.key, this.zero, this.reader, this.writer, true);
 	}
 
 	/** Returns whether the field of a struct is omitted. */
 	boolean isOmitted(T struct) {
-		return this.optional && this.empty.test(struct);
+		return this.optional && this.writer.isEmpty(struct);
 	}
 
 	void write(MsgpackWriter out, T struct) {
 		out.raw(this.key);
-		this.writer.accept(out, struct);
+		FieldWriter.writeInline(this.writer, out, struct);
 	}
 
 	/** Reads the value of the field. */
