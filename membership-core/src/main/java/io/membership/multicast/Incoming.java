@@ -25,6 +25,9 @@ final class Incoming {
 			Duration.ofMillis(50), Duration.ofMillis(100), Duration.ofMillis(200), Duration.ofMillis(400),
 			Duration.ofMillis(800));
 
+	/** How long a stream is reported to others after its last message. */
+	private static final Duration REPORTED = Duration.ofSeconds(5);
+
 	private final String self;
 
 	private final NodeRuntime runtime;
@@ -44,6 +47,9 @@ final class Incoming {
 	private @Nullable InetSocketAddress teller;
 
 	private long active;
+
+	/** Until when digests mention this stream. */
+	private long reportedUntil;
 
 	private int requests;
 
@@ -73,6 +79,7 @@ final class Incoming {
 		this.from = from;
 		this.reception = new Reception(next, memory, (message) -> network.deliver(this.from, message));
 		this.active = runtime.nanoTime();
+		this.reportedUntil = this.active;
 	}
 
 	/** Whether nothing is missing. */
@@ -90,6 +97,11 @@ final class Incoming {
 		return this.active;
 	}
 
+	/** Returns whether digests mention this stream. */
+	boolean isReported(long now) {
+		return now - this.reportedUntil < 0;
+	}
+
 	/** Returns the number after the last message that is known. */
 	long end() {
 		return this.reception.end();
@@ -98,6 +110,11 @@ final class Incoming {
 	void receive(InetSocketAddress sender, Data data) {
 		this.active = this.runtime.nanoTime();
 		this.from = sender;
+		// Only news counts. If repeats did, members would tell each other of old messages
+		// long after the sender has dropped them.
+		if (data.first() + data.parts().size() > end()) {
+			this.reportedUntil = this.active + REPORTED.toNanos();
+		}
 		long number = data.first();
 		for (byte[] part : data.parts()) {
 			this.reception.arrive(number++, part);

@@ -34,9 +34,6 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class Multicast {
 
-	/** How long a stream is reported to others after its last message. */
-	private static final Duration REPORTED = Duration.ofSeconds(5);
-
 	/**
 	 * How long a member is known before this one must have got its messages. Earlier ones
 	 * may have been sent before the other side knew this one.
@@ -143,7 +140,7 @@ public final class Multicast {
 		List<Position> positions = new ArrayList<>();
 		long now = this.runtime.nanoTime();
 		this.incoming.forEach((stream, received) -> {
-			Long first = (now - received.active() <= REPORTED.toNanos()) ? this.archive.first(stream, now) : null;
+			Long first = received.isReported(now) ? this.archive.first(stream, now) : null;
 			if (first != null) {
 				positions.add(new Position(stream, first, received.end()));
 			}

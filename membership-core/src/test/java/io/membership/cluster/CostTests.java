@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
+import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.ProbeConfig;
 import io.membership.simulation.Traffic;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,21 @@ class CostTests extends ClusterScenario {
 		double memberSeconds = 30.0 * members;
 		assertThat(packetsSince(before) / memberSeconds).isBetween(1.98, 2.02);
 		assertThat((this.simulation.eventCount() - events) / memberSeconds).isLessThan(14);
+	}
+
+	@Test
+	void membersThatJoinOneAfterTheOtherAreIdleSoonAfterwards() {
+		start("n0", (config) -> config);
+		for (int i = 1; i < 60; i++) {
+			start("n" + i, (config) -> config).join(node(0));
+			this.simulation.runFor(Duration.ofMillis(50));
+		}
+		run(8);
+		Traffic before = this.simulation.network().traffic();
+		run(10);
+		assertThat(packetsSince(before) / 600.0).isLessThan(2.05);
+		assertThat(this.nodes).allSatisfy(
+				(node) -> assertThat(node.cluster().memberlist().metrics().count(Counter.MULTICASTS_LOST)).isZero());
 	}
 
 	@Test
