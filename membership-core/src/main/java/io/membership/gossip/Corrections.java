@@ -55,6 +55,16 @@ final class Corrections {
 		tell(node, aliveOf(node));
 	}
 
+	/**
+	 * Makes a node that has taken over a name outbid the incarnation of the former owner.
+	 * Until it does, this member ignores accusations of it, even true ones.
+	 */
+	void tellTheSuccessor(NodeRecord node) {
+		if (node.incarnation <= node.formerIncarnation && !Incarnations.isReserved(node.formerIncarnation)) {
+			send(node, new Message.Suspect(node.formerIncarnation, node.name, this.context.name()));
+		}
+	}
+
 	/** Creates the alive message that announces a node as it is known. */
 	static Message.Alive aliveOf(NodeRecord node) {
 		return new Message.Alive(node.incarnation, node.name, node.address.getAddress().getAddress(),
@@ -68,6 +78,10 @@ final class Corrections {
 		}
 		node.told = true;
 		node.toldNanos = now;
+		send(node, message);
+	}
+
+	private void send(NodeRecord node, Message message) {
 		this.sender.sendAlone(node.address, MessageCodec.encode(message), PacketSender.knowsCrc(node), null);
 	}
 

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +36,9 @@ final class LostMembers {
 	private Runnable onReturn = () -> {
 	};
 
+	private Consumer<InetSocketAddress> onGone = (address) -> {
+	};
+
 	LostMembers(NodeContext context, MemberTable table) {
 		this.context = context;
 		this.table = table;
@@ -45,12 +49,20 @@ final class LostMembers {
 		this.onReturn = listener;
 	}
 
+	/**
+	 * Sets the listener that receives the address of each member that fails or leaves.
+	 */
+	void onGone(Consumer<InetSocketAddress> listener) {
+		this.onGone = listener;
+	}
+
 	/** Remembers a member that has failed; forgets one that has left. */
 	void gone(NodeRecord node) {
 		this.lost.remove(node.name);
 		if (node.status == MemberStatus.FAILED) {
 			lookFor(node.name, node.address);
 		}
+		this.onGone.accept(node.address);
 	}
 
 	/** Remembers a member that may be at an address. */

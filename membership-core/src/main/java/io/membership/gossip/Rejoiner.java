@@ -1,6 +1,8 @@
 package io.membership.gossip;
 
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,7 +27,9 @@ import org.slf4j.event.Level;
  * Until a seed is reached, all of them are tried again with a jittered delay, which grows
  * once the other members have had the time to start. Afterwards the seeds are resolved
  * again at long intervals; addresses that belong to no present member are contacted, and
- * so are some of the lost members. Confined to the event loop.
+ * so are some of the lost members. The intervals are short for a while after the last
+ * seed has gone, because a seed that starts again knows only the other seeds. Confined to
+ * the event loop.
  */
 final class Rejoiner {
 
@@ -53,6 +57,15 @@ final class Rejoiner {
 	/** While the other members may still be starting, the delay hardly grows. */
 	private static final long EAGER_NANOS = 30_000_000_000L;
 
+	/** How long after the last seed has gone this member expects one back. */
+	private static final long EXPECTED_NANOS = Duration.ofMinutes(10).toNanos();
+
+	/** Interval of the rounds during that time, in a small cluster. */
+	private static final long SHORT_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
+
+	/** In a cluster above this size, each member waits longer in proportion. */
+	private static final int SMALL_CLUSTER = 8;
+
 	private final NodeContext context;
 
 	private final MemberTable table;
@@ -77,6 +90,14 @@ final class Rejoiner {
 
 	private final long startedAt;
 
+	/** The addresses to which the seeds led the last time. */
+	private Set<InetSocketAddress> seedAddresses = Set.of();
+
+	private long seedExpectedUntil;
+
+	/** Identifies the timer of the next round; {@code null} during a round. */
+	private @Nullable Object timer;
+
 	/**
 	 * Creates the part.
 	 * @param context the member
@@ -98,10 +119,12 @@ final class Rejoiner {
 		this.listener = listener;
 		this.delay = context.config().seeds().retry().initialDelay().toNanos();
 		this.startedAt = context.now();
+		this.seedExpectedUntil = this.startedAt;
 	}
 
 	/** Starts the first join, or the periodic rounds if there is no seed. */
 	void start() {
+		this.lost.onGone(this::gone);
 		if (this.seeds.isEmpty() && known().isEmpty()) {
 			this.joined = true;
 			scheduleNext();
@@ -118,7 +141,10 @@ final class Rejoiner {
 				}
 				Set<String> all = new LinkedHashSet<>(addresses);
 				all.addAll(known());
-				this.joiner.join(all, this::firstJoinEnded);
+				this.joiner.resolve(all, (resolved, failures) -> {
+					this.seedAddresses = resolved;
+					this.joiner.exchangeAll(resolved, failures, this::firstJoinEnded);
+				});
 			}
 		});
 	}
@@ -204,14 +230,42 @@ final class Rejoiner {
 		}
 		long wait;
 		if (this.joined) {
-			wait = jitter(this.context.config().seeds().retry().interval().toNanos());
+			wait = jitter(interval());
 		}
 		else {
 			// full jitter, but never in a burst
 			wait = this.delay / 10 + this.context.runtime().random().nextLong(this.delay);
 			this.delay = Math.min(this.delay * 2, longestDelay());
 		}
-		this.context.stalls().after(wait, this::round);
+		Object planned = new Object();
+		this.timer = planned;
+		this.context.stalls().after(wait, () -> {
+			if (this.timer == planned) {
+				this.timer = null;
+				round();
+			}
+		});
+	}
+
+	private void gone(InetSocketAddress address) {
+		if (this.seedAddresses.contains(address) && isWithoutSeed()) {
+			this.seedExpectedUntil = this.context.now() + EXPECTED_NANOS;
+			if (this.joined && this.timer != null) {
+				scheduleNext();
+			}
+		}
+	}
+
+	private boolean isWithoutSeed() {
+		return Collections.disjoint(this.table.presentAddresses(), this.seedAddresses);
+	}
+
+	private long interval() {
+		long usual = this.context.config().seeds().retry().interval().toNanos();
+		if (this.context.now() - this.seedExpectedUntil < 0 && isWithoutSeed()) {
+			return Math.min(usual, SHORT_INTERVAL_NANOS * Math.max(1, this.table.clusterSize() / SMALL_CLUSTER));
+		}
+		return usual;
 	}
 
 	private long longestDelay() {
@@ -236,6 +290,7 @@ final class Rejoiner {
 		if (this.joins.isClosed()) {
 			return;
 		}
+		this.seedAddresses = resolved;
 		Set<InetSocketAddress> wanted = new LinkedHashSet<>(resolved);
 		wanted.removeAll(this.table.presentAddresses());
 		wanted.addAll(this.lost.draw());

@@ -106,6 +106,9 @@ final class StateMachine {
 		else if (reclaimed || alive.incarnation() > node.incarnation) {
 			this.transitions.alive(node, alive, address);
 			this.introductions.spread(node, alive);
+			if (reclaimed) {
+				this.corrections.tellTheSuccessor(node);
+			}
 		}
 		else if (!node.status.isPresent()) {
 			this.corrections.tellTheDead(node);

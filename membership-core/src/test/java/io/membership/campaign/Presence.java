@@ -28,14 +28,9 @@ final class Presence implements Checker {
 			.orElse(null);
 	}
 
-	/**
-	 * Nearly always 15 seconds are enough. A member that has started during the faults
-	 * may miss the gossip about one that returns, and learns of it from the next periodic
-	 * exchange.
-	 */
 	@Override
 	public Duration limit() {
-		return Duration.ofSeconds(45);
+		return Duration.ofSeconds(15);
 	}
 
 	@Override

@@ -103,6 +103,16 @@ abstract class ClusterScenario {
 		this.simulation.runFor(Duration.ofMillis(50));
 	}
 
+	/** Publishes many events at once, and returns them as listeners record them. */
+	static List<String> burst(ListeningNode from, int count) {
+		List<String> sent = new ArrayList<>();
+		for (int i = 0; i < count; i++) {
+			from.cluster().publish("event-" + i, bytes(from.name()), false);
+			sent.add("event-" + i + "=" + from.name());
+		}
+		return sent;
+	}
+
 	static byte[] bytes(String text) {
 		return text.getBytes(StandardCharsets.UTF_8);
 	}

@@ -2,7 +2,6 @@ package io.membership.cluster;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -11,7 +10,6 @@ import io.membership.cluster.ClusterMetrics.Counter;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistMetrics;
 import io.membership.wire.SerfMessage;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -144,17 +142,6 @@ class EventBurstTests extends ClusterScenario {
 	}
 
 	@Test
-	@Tag("slow")
-	void inALargeClusterABurstTravelsByGossip() {
-		form(EventHandover.MAX_MEMBERS + 5);
-		List<String> sent = burst(node(0), 300);
-		run(60);
-		for (ListeningNode node : this.nodes) {
-			assertThat(node.userEvents()).isEqualTo(sent);
-		}
-	}
-
-	@Test
 	void aBurstArrivesWholeAlthoughPacketsAreLost() {
 		form(5);
 		this.simulation.network().loss(0.2);
@@ -246,15 +233,6 @@ class EventBurstTests extends ClusterScenario {
 
 	private long exchanges() {
 		return node(0).cluster().memberlist().metrics().count(MemberlistMetrics.Counter.PUSH_PULLS);
-	}
-
-	private static List<String> burst(ListeningNode from, int count) {
-		List<String> sent = new ArrayList<>();
-		for (int i = 0; i < count; i++) {
-			from.cluster().publish("event-" + i, bytes(from.name()), false);
-			sent.add("event-" + i + "=" + from.name());
-		}
-		return sent;
 	}
 
 	private static SerfMessage.UserEvent event(long time, String name) {

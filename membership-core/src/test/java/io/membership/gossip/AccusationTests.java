@@ -170,6 +170,21 @@ class AccusationTests {
 		assertThat(this.a.status("b")).isEqualTo(MemberStatus.SUSPECT);
 	}
 
+	@Test
+	void anAccusationOfTheNewOwnerOfANameCounts() {
+		this.b.tell(this.a, this.b.dead("b", 5));
+		this.b.acks = false;
+		SimulatedMember moved = this.cluster.start("b");
+		this.c.tell(this.a, new Message.Alive(1, "b", moved.address.getAddress().getAddress(), moved.address.getPort(),
+				null, this.b.alive(1).vsn(), 0));
+		this.cluster.run(Duration.ofMillis(700));
+		long incarnation = moved.list.member("b").orElseThrow().incarnation();
+		moved.crash();
+		this.c.tell(this.a, this.c.dead("b", incarnation));
+		assertThat(this.a.list.member("b").orElseThrow().address()).isEqualTo(moved.address);
+		assertThat(this.a.status("b")).isEqualTo(MemberStatus.FAILED);
+	}
+
 	// S35
 	@Test
 	void whoIsSaidToBeDeadByAnotherHasFailed() {

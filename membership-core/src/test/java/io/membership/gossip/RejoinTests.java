@@ -229,4 +229,34 @@ class RejoinTests {
 		assertThat(members.get(0).list.metrics().count(Counter.REJOIN_ATTEMPTS)).isEqualTo(attempts);
 	}
 
+	@Test
+	void membersSoonFindTheOnlySeedAfterItHasLeftAndStartedAgain() {
+		for (int seed = 0; seed < 10; seed++) {
+			SimulatedCluster seeded = clusterWithoutItsSeed(seed);
+			seeded.run(Duration.ofSeconds(20));
+			seeded.start("m0", seeded.members.get(0).address, (config) -> config);
+			seeded.expect(seeded::agreed, Duration.ofSeconds(10), "the others join the seed");
+		}
+	}
+
+	@Test
+	void aSeedThatStaysAwayIsTriedAtTheUsualIntervalAgain() {
+		SimulatedCluster seeded = clusterWithoutItsSeed(1);
+		seeded.run(Duration.ofMinutes(11));
+		MemberlistMetrics metrics = seeded.members.get(1).list.metrics();
+		long before = metrics.count(Counter.REJOIN_ATTEMPTS);
+		seeded.run(Duration.ofMinutes(30));
+		assertThat(metrics.count(Counter.REJOIN_ATTEMPTS) - before).isBetween(20L, 40L);
+	}
+
+	private static SimulatedCluster clusterWithoutItsSeed(long seed) {
+		SimulatedCluster seeded = new SimulatedCluster(seed,
+				(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946"))));
+		seeded.startAll(3);
+		seeded.expect(seeded::agreed, Duration.ofSeconds(5), "all join the seed");
+		seeded.run(Duration.ofSeconds(5));
+		seeded.members.get(0).leave();
+		return seeded;
+	}
+
 }
