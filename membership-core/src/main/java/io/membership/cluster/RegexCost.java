@@ -17,6 +17,8 @@ public final class RegexCost {
 	/** Expressions of a higher cost are refused. */
 	static final int MAX = 1000;
 
+	private static final int MAX_NESTING = 100;
+
 	private final String expression;
 
 	private final Deque<Long> groups = new ArrayDeque<>();
@@ -41,27 +43,23 @@ public final class RegexCost {
 	}
 
 	private long estimate() {
-		int nesting = 0;
 		for (int i = 0; i < this.expression.length(); i++) {
 			switch (this.expression.charAt(i)) {
-				case '\\' -> {
-					i = escape(i + 1);
-					atom(1);
-				}
+				case '\\' -> i = this.expression.startsWith("Q", i + 1) ? quotation(i + 2) : escape(i + 1);
 				case '[' -> {
 					i = characterClass(i + 1);
 					atom(1);
 				}
-				case '(' -> {
-					this.groups.push(this.sum);
-					nesting = Math.max(nesting, this.groups.size());
-					this.sum = 0;
+				case '(' -> i = group(i);
+				case '*', '+', '?' -> {
+					this.atom++;
+					this.sum++;
 				}
 				case ')' -> endGroup();
 				case '{' -> i = repetition(i);
 				default -> atom(1);
 			}
-			if (this.sum > MAX) {
+			if (this.sum > MAX || this.groups.size() > MAX_NESTING) {
 				return Long.MAX_VALUE;
 			}
 		}
@@ -69,12 +67,41 @@ public final class RegexCost {
 			endGroup();
 		}
 		// nesting takes stack
-		return (nesting > 100) ? Long.MAX_VALUE : this.sum;
+		return this.sum;
 	}
 
 	private void atom(long size) {
 		this.atom = size;
 		this.sum += size;
+	}
+
+	/**
+	 * Opens a group. Flags such as {@code (?i)} are none: a repetition after them applies
+	 * to the atom before them. Returns the last position that it has read.
+	 */
+	private int group(int at) {
+		if (this.expression.startsWith("(?", at)) {
+			int end = at + 2;
+			while (end < this.expression.length() && "imsU-".indexOf(this.expression.charAt(end)) >= 0) {
+				end++;
+			}
+			if (this.expression.startsWith(")", end)) {
+				return end;
+			}
+		}
+		this.groups.push(this.sum);
+		this.sum = 0;
+		return at;
+	}
+
+	/** Counts literal text up to {@code \E}, and returns its last position. */
+	private int quotation(int from) {
+		int end = from;
+		while (end < this.expression.length() && !this.expression.startsWith("\\E", end)) {
+			atom(1);
+			end++;
+		}
+		return end + 1;
 	}
 
 	private void endGroup() {
@@ -85,6 +112,7 @@ public final class RegexCost {
 
 	/** Skips an escape sequence; returns the index of its end. */
 	private int escape(int at) {
+		atom(1);
 		if (at + 1 < this.expression.length() && "pPx".indexOf(this.expression.charAt(at)) >= 0
 				&& this.expression.charAt(at + 1) == '{') {
 			int end = this.expression.indexOf('}', at);
@@ -105,7 +133,12 @@ public final class RegexCost {
 			if (c == '\\') {
 				i++;
 			}
-			else if (c == '[' && this.expression.startsWith("[:", i)) {
+			else if (i > first && this.expression.startsWith("-[:", i)) {
+				// the bracket may end a range or begin a name, so the end of the class is
+				// unknown
+				this.sum += MAX;
+			}
+			else if (this.expression.startsWith("[:", i)) {
 				int end = this.expression.indexOf(":]", i + 2);
 				i = (end >= 0) ? end + 1 : i;
 			}
