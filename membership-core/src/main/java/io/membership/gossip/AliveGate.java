@@ -90,6 +90,9 @@ final class AliveGate {
 
 	/** Applies what a push/pull says of one node. */
 	void merge(Message.NodeState node) {
+		if (node.state() == MemberStatus.FAILED.ordinal()) {
+			inOrder(node.name(), () -> this.state.failedElsewhere(node));
+		}
 		switch (node.state()) {
 			case 0 -> alive(aliveOf(node));
 			// a dead node may not know yet and gets its chance to refute

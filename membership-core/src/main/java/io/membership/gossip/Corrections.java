@@ -35,6 +35,14 @@ final class Corrections {
 	}
 
 	/**
+	 * Answers a ping of a node that is considered gone. The accusation names this member,
+	 * so a node that has refuted already repeats its refutation here.
+	 */
+	void tellTheReturned(NodeRecord node) {
+		tell(node, new Message.Suspect(node.incarnation, node.name, this.context.name()));
+	}
+
+	/**
 	 * Repeats a refutation to a member that accuses this one of something refuted before:
 	 * the refutation has not reached it, and its suspicion would run out.
 	 */

@@ -183,7 +183,7 @@ final class Joiner {
 						Run.this.reached++;
 						Run.this.through = (Run.this.through != null) ? Run.this.through : address;
 						Run.this.news |= merged.news();
-						Run.this.unintroduced |= merged.news() && !merged.newcomer();
+						Run.this.unintroduced |= (merged.news() || merged.disagreement()) && !merged.newcomer();
 					}
 					if (merged.disagreement()) {
 						Joiner.this.reconciler.reconcile(address);

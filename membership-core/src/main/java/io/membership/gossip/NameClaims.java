@@ -126,6 +126,7 @@ final class NameClaims {
 		if (node != null && node.claim != null && !node.status.isPresent() && dead.from().equals(dead.node())
 				&& dead.incarnation() >= node.claim.incarnation()) {
 			node.claim = null;
+			node.claimWithdrawn = true;
 		}
 	}
 
@@ -139,6 +140,11 @@ final class NameClaims {
 			// a live owner refutes; one that has left will soon be silent
 			this.corrections.tellTheDead(node);
 			honourLater(node, reclaimNanos());
+			return;
+		}
+		if (node.claimWithdrawn) {
+			// the leave may have overtaken this claim, so the claimant has to answer
+			honour(node);
 			return;
 		}
 		node.claim = null;
@@ -246,6 +252,7 @@ final class NameClaims {
 		// the claim may be an old message about a former address of the name
 		this.pinger.ping(node.name, claimant, (roundTrip) -> {
 			if (claim.equals(node.claim) && this.table.get(node.name) == node && isReclaimable(node)) {
+				node.claimWithdrawn = false;
 				this.retry.accept(claim);
 			}
 		}, (silence) -> honourLater(node, reclaimNanos()));

@@ -164,13 +164,18 @@ final class Newcomers {
 	}
 
 	/**
-	 * Handles a ping of an unknown node: if it answers at its address, this member has
-	 * missed its arrival and asks it for its state.
+	 * Handles a ping of an unknown node, or of a gone one at a new address: if it answers
+	 * at its address, this member has missed its arrival and asks it for its state.
 	 */
 	void heardFrom(String name, InetSocketAddress address) {
-		if (this.addressRules.isStrict() && this.table.get(name) == null && !MessageChecks.isTooLong(name)) {
+		if (isMissed(name, address) && !MessageChecks.isTooLong(name)) {
 			hold(new Key(name, address), null);
 		}
+	}
+
+	private boolean isMissed(String name, InetSocketAddress address) {
+		NodeRecord known = this.table.get(name);
+		return known == null || (!known.status.isPresent() && known.claim == null && !known.address.equals(address));
 	}
 
 	/**
@@ -241,7 +246,7 @@ final class Newcomers {
 				node.confirmed = true;
 			}
 		}
-		else if (this.table.get(key.name()) == null) {
+		else if (isMissed(key.name(), key.address())) {
 			this.asking.accept(key.address());
 		}
 	}

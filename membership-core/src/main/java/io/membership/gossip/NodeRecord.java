@@ -59,6 +59,11 @@ final class NodeRecord {
 
 	long claimNanos;
 
+	/**
+	 * Whether a claimant has left before it got the name, and none has answered since.
+	 */
+	boolean claimWithdrawn;
+
 	/** Whether the known address is being pinged before the name moves. */
 	boolean claimInCheck;
 

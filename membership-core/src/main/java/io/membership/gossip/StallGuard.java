@@ -78,11 +78,6 @@ final class StallGuard {
 		return this.totalNanos;
 	}
 
-	/** Whether the latest stall is so recent that this member should doubt itself. */
-	boolean stalled() {
-		return this.cleanBeats < CLEAN_BEATS;
-	}
-
 	private void observe(long due) {
 		long now = this.runtime.nanoTime();
 		// timers that became due during one stall prove the same stall only once

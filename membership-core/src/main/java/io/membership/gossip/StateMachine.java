@@ -146,6 +146,15 @@ final class StateMachine {
 		this.transitions.suspect(node, suspect);
 	}
 
+	/** Notes that the state of another member lists a node as failed. */
+	void failedElsewhere(Message.NodeState entry) {
+		NodeRecord node = this.table.get(entry.name());
+		if (node != null && entry.incarnation() >= node.incarnation
+				&& node.address.equals(AddressRules.ofWire(entry.addr(), entry.port()))) {
+			this.suspicions.failedElsewhere(node);
+		}
+	}
+
 	/** Applies a dead message: the node has failed, or left if it says so itself. */
 	void dead(Message.Dead dead) {
 		this.claims.left(dead);
@@ -179,7 +188,7 @@ final class StateMachine {
 	void heardFrom(String name, InetSocketAddress address) {
 		NodeRecord node = this.table.get(name);
 		if (node != null && !node.status.isPresent() && node.address.equals(address) && !this.context.isSelf(name)) {
-			this.corrections.tellTheDead(node);
+			this.corrections.tellTheReturned(node);
 		}
 	}
 

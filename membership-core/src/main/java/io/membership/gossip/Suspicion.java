@@ -37,6 +37,8 @@ final class Suspicion {
 
 	private boolean reprieved;
 
+	private int questions;
+
 	Suspicion(String from, int wanted, long minNanos, long maxNanos, long now, long stallMark) {
 		this.wanted = wanted;
 		this.minNanos = minNanos;
@@ -87,6 +89,21 @@ final class Suspicion {
 		boolean first = !this.watched;
 		this.watched = true;
 		return first;
+	}
+
+	/**
+	 * Returns {@code true} once for each shortest time-out that the suspicion outlasts.
+	 */
+	boolean needsAdvice(long now) {
+		boolean due = now - this.startNanos > (this.questions + 1) * this.minNanos;
+		if (due) {
+			this.questions++;
+		}
+		return due;
+	}
+
+	boolean hasAskedForAdvice() {
+		return this.questions > 0;
 	}
 
 	/** Requires a fresh probe before the verdict. */

@@ -37,7 +37,7 @@ final class Suspicions {
 	 * @param table the known nodes
 	 * @param brake says whether this member must not accuse others at the moment
 	 * @param pinger pings a suspected node once more after a stall
-	 * @param catchUp asks another member for the state that was missed in a stall
+	 * @param catchUp asks another member for its state
 	 * @param verdict declares a node dead
 	 */
 	Suspicions(NodeContext context, MemberTable table, AccusationBrake brake, Pinger pinger, Runnable catchUp,
@@ -116,10 +116,22 @@ final class Suspicions {
 	}
 
 	/**
+	 * Ends a suspicion that has waited in vain for confirmations, because the other
+	 * members have declared the node dead already and no longer probe it.
+	 */
+	void failedElsewhere(NodeRecord node) {
+		if (node.suspicion != null && node.suspicion.hasAskedForAdvice()) {
+			conclude(node, node.suspicion);
+		}
+	}
+
+	/**
 	 * Pings a suspect that this member accuses after each probe time-out until the
 	 * suspicion ends. The broadcast of the accusation has a limited number of
 	 * transmissions; if the network to the suspect is interrupted just then, it would
-	 * learn of the suspicion by chance only, and possibly too late.
+	 * learn of the suspicion by chance only, and possibly too late. If neither a
+	 * refutation nor confirmations arrive, this member may have missed a verdict or a
+	 * move, and asks another one for its state.
 	 */
 	void watch(NodeRecord node) {
 		Suspicion suspicion = node.suspicion;
@@ -136,6 +148,9 @@ final class Suspicions {
 			this.pinger.ping(node, (answered) -> {
 				if (answered && node.suspicion == suspicion && suspicion.reprieve(this.context.now())) {
 					arm(node, suspicion);
+				}
+				else if (!answered && node.suspicion == suspicion && suspicion.needsAdvice(this.context.now())) {
+					this.catchUp.run();
 				}
 			});
 			watch(node, suspicion);

@@ -84,14 +84,14 @@ class RestartTests {
 		b.tell(a, new Message.Ping(1, "a", b.address.getAddress().getAddress(), b.address.getPort(), "b"));
 		quiet.run(Duration.ofMillis(5));
 		assertThat(b.heard(Message.Ack.class)).hasSize(1);
-		assertThat(b.heard(Message.Dead.class)).containsExactly(new Message.Dead(1, "b", "a"));
+		assertThat(b.heard(Message.Suspect.class)).containsExactly(new Message.Suspect(1, "b", "a"));
 		// a stranger that names itself so is told nothing
 		witness.heard.clear();
 		witness.tell(a,
 				new Message.Ping(2, "a", witness.address.getAddress().getAddress(), witness.address.getPort(), "b"));
 		quiet.run(Duration.ofMillis(5));
-		assertThat(witness.heard(Message.Dead.class)).isEmpty();
-		assertThat(b.heard(Message.Dead.class)).hasSize(1);
+		assertThat(witness.heard(Message.Suspect.class)).isEmpty();
+		assertThat(b.heard(Message.Suspect.class)).hasSize(1);
 	}
 
 	/** memberlist issue 312. */
