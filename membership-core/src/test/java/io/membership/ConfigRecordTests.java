@@ -12,19 +12,32 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ReconnectTimeoutOverride;
 import io.membership.gossip.CidrBlock;
+import io.membership.gossip.Delegates;
+import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.SeedProvider;
 import io.membership.runtime.TlsEngines;
+import io.membership.runtime.TransportFactory;
+import io.membership.simulation.Simulation;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-/** Every setting has a wither, which changes that setting and no other. */
+/** Rules that hold for every setting. */
 class ConfigRecordTests {
+
+	private static final Map<Class<?>, Object> NEGATIVE = Map.of(int.class, -7, long.class, -7L, Duration.class,
+			Duration.ofSeconds(-7));
+
+	/** Settings whose property has another name. */
+	private static final Map<String, String> RENAMED = Map.of("protocolVersion", "serf", "eventQueueCapacity",
+			"queueCapacity");
 
 	@ParameterizedTest
 	@MethodSource
@@ -36,6 +49,52 @@ class ConfigRecordTests {
 				assertThat(same).as("%s after a change of %s", other, component.getName())
 					.isEqualTo(!other.getName().equals(component.getName()));
 			}
+		}
+	}
+
+	@ParameterizedTest
+	@MethodSource
+	void aNegativeNumberOrTimeIsRefusedWithTheNameOfItsSetting(List<RecordComponent> path) {
+		RecordComponent setting = path.get(path.size() - 1);
+		Object negative = NEGATIVE.get(setting.getType());
+		ClusterConfig config = (ClusterConfig) replace(ClusterConfig.of(MemberlistConfig.lan("a")), path, negative);
+		TransportFactory transports = new Simulation(1).transportFactory();
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> {
+			Memberlist.create(config.memberlist(), Delegates.none(), transports);
+			Cluster.create(config, transports);
+		})
+			.withMessageContaining(negative.toString())
+			.satisfies((ex) -> assertThat(ex.setting().replace("-", ""))
+				.endsWithIgnoringCase(RENAMED.getOrDefault(setting.getName(), setting.getName())));
+	}
+
+	static Stream<List<RecordComponent>> aNegativeNumberOrTimeIsRefusedWithTheNameOfItsSetting() {
+		return numbers(ClusterConfig.class, List.of());
+	}
+
+	/** Returns the paths to all settings that are numbers or times. */
+	private static Stream<List<RecordComponent>> numbers(Class<?> type, List<RecordComponent> path) {
+		if (!type.isRecord()) {
+			return NEGATIVE.containsKey(type) ? Stream.of(path) : Stream.empty();
+		}
+		return Stream.of(type.getRecordComponents())
+			.flatMap((next) -> numbers(next.getType(), Stream.concat(path.stream(), Stream.of(next)).toList()));
+	}
+
+	private static Object replace(Object config, List<RecordComponent> path, Object replacement) {
+		if (path.isEmpty()) {
+			return replacement;
+		}
+		Object[] values = Stream.of(config.getClass().getRecordComponents()).map((component) -> {
+			Object value = value(component, (Record) config);
+			return component.getName().equals(path.get(0).getName())
+					? replace(value, path.subList(1, path.size()), replacement) : value;
+		}).toArray();
+		try {
+			return config.getClass().getConstructors()[0].newInstance(values);
+		}
+		catch (ReflectiveOperationException ex) {
+			throw new IllegalStateException(ex);
 		}
 	}
 

@@ -2,10 +2,13 @@ package io.membership.catalog;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 
 import io.membership.catalog.CatalogCluster.Node;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -149,6 +152,40 @@ class SelfPreservationTests {
 			this.cluster.run(Duration.ofMillis(100));
 			assertThat(passing(0)).hasSize(4);
 		}
+	}
+
+	/** The default holds a service if more than a third of it fails within 30 s. */
+	@ParameterizedTest
+	@CsvSource({ "3, 2, 30, false, false, 300", "4, 2, 0, false, false, 0", "3, 2, 31, false, false, 0",
+			"0, 1, 0, false, false, 0", "9, 1, 0, true, false, 30", "9, 1, 0, false, true, 30",
+			"9, 1, 31, true, true, 0" })
+	void theReasonDecidesHowLongAServiceIsHeld(int present, int failed, int secondsAgo, boolean alone, boolean stalled,
+			int secondsHeld) {
+		SelfPreservation rule = new SelfPreservation(CatalogConfig.Preservation.DEFAULT);
+		long[] failedAt = new long[failed];
+		Arrays.fill(failedAt, nanosAt(-secondsAgo));
+		rule.look("web", present, failedAt, alone, stalled, nanosAt(0));
+		assertThat(secondOfRelease(rule, present, failedAt)).isEqualTo(secondsHeld);
+	}
+
+	@Test
+	void furtherFailuresTurnAShortHoldIntoALongOne() {
+		SelfPreservation rule = new SelfPreservation(CatalogConfig.Preservation.DEFAULT);
+		rule.look("web", 2, new long[] { nanosAt(0) }, false, true, nanosAt(0));
+		assertThat(secondOfRelease(rule, 1, new long[] { nanosAt(0), nanosAt(1) })).isEqualTo(300);
+	}
+
+	private static int secondOfRelease(SelfPreservation rule, int present, long[] failedAt) {
+		int second = 0;
+		while (rule.isHeld("web") && second < 1000) {
+			rule.look("web", present, failedAt, false, false, nanosAt(++second));
+		}
+		return second;
+	}
+
+	/** The origin of a monotonic clock is arbitrary, so its times may be negative. */
+	private static long nanosAt(int second) {
+		return Duration.ofSeconds(second - 5000).toNanos();
 	}
 
 	private void cutOff(Node node) {

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.membership.runtime.MemoryBudget;
 import io.membership.simulation.LinkConditions;
 import io.membership.wire.ByteWriter;
 import io.membership.wire.SerfMessage;
@@ -196,6 +197,47 @@ class LargeAnswerTests extends ClusterScenario {
 		inject(node(0), offer(asked.get().time(), Integer.toUnsignedLong(asked.get().id()), "n1", 1000));
 		assertThat(finish(result).answers()).extracting(QueryAnswer::payload).containsExactly(LARGE);
 		expectNoMemoryTaken();
+	}
+
+	@Test
+	void aFetchedAnswerIsKeptForASecondAttemptAndThenFreed() {
+		form(2);
+		node(1).answer((query) -> query.respond(LARGE));
+		MemoryBudget.Share memory = node(1).cluster().memory().share(MemoryBudget.Use.ANSWERS);
+		node(0).cluster().query(request().withTimeout(Duration.ofSeconds(60)), new Answers());
+		run(14);
+		assertThat(memory.used()).isEqualTo(LARGE.length);
+		run(2);
+		assertThat(memory.used()).isZero();
+	}
+
+	@Test
+	void bothSidesLearnOfAnAnswerForWhichThereIsNoMemory() {
+		form(2);
+		MemoryBudget.Share memory = node(1).cluster().memory().share(MemoryBudget.Use.ANSWERS);
+		memory.add(memory.limit());
+		AtomicReference<CompletableFuture<Void>> sent = new AtomicReference<>();
+		node(1).answer((query) -> sent.set(query.respond(LARGE)));
+		assertThat(ask().refusals()).containsEntry("n1", "no memory for an answer of 300000 bytes");
+		assertThat(failure(sent.get())).hasMessageContaining("membership.limits.memory");
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 300_000 })
+	void anAnswerToAnOwnQueryCountsAsSent(int size) {
+		form(1);
+		AtomicReference<CompletableFuture<Void>> sent = new AtomicReference<>();
+		node(0).answer((query) -> sent.set(query.respond(new byte[size])));
+		assertThat(ask().answers()).hasSize(1);
+		assertThat(sent.get()).isCompleted();
+		assertThat(node(0).count(ClusterMetrics.Counter.QUERY_RESPONSES)).isOne();
+	}
+
+	@Test
+	void theSenderLearnsWhyAMemberRefuses() {
+		form(2);
+		node(1).answer((query) -> query.refuse("not for " + query.source()));
+		assertThat(ask().refusals()).containsEntry("n1", "not for n0");
 	}
 
 	private static SerfMessage.QueryResponse offer(long time, long id, String from, long size) {

@@ -1,6 +1,7 @@
 package io.membership.cluster;
 
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -9,6 +10,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -76,6 +79,25 @@ class RelayTests extends ClusterScenario {
 		run(1);
 		assertThat(node(0).count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(2);
 		assertThat(node(1).userEvents()).isEmpty();
+	}
+
+	/** Older agents name no destination. */
+	@ParameterizedTest
+	@CsvSource({ "'', 0", "n1, 0", "n0, 1", "stranger, 1" })
+	void theNameOfADestinationMustMatchItsAddress(String name, int refused) {
+		form(2);
+		byte[] answer = SerfCodec.encode(new SerfMessage.QueryResponse(1, 1, "n1", 0, bytes("x")));
+		InetSocketAddress to = node(1).address();
+		inject(node(0), new SerfMessage.Relay(to.getAddress().getAddress(), to.getPort(), "", name, answer));
+		assertThat(node(0).count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(refused);
+	}
+
+	@Test
+	void garbageIsCountedAlsoInsideARelay() {
+		form(2);
+		finish(node(1).cluster().memberlist().sendReliable(node(0).address(), new byte[] { 3, 0x7f }));
+		inject(node(0), relay(node(1), new byte[] { 5, 0x7f }));
+		assertThat(node(0).count(ClusterMetrics.Counter.UNDECODABLE)).isEqualTo(2);
 	}
 
 	private static SerfMessage.Relay relay(ListeningNode to, byte[] message) {

@@ -11,9 +11,12 @@ import java.util.function.UnaryOperator;
 
 import ch.qos.logback.classic.Level;
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.simulation.LinkConditions;
 import io.membership.wire.WireDrop;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -165,6 +168,58 @@ class DiagnosisTests {
 			.satisfies((provider) -> assertThat(provider.last().error()).contains("registry\\nis down"));
 		assertThat(diagnosis.findings()).singleElement()
 			.satisfies((finding) -> assertThat(finding.problem()).contains("has failed"));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			value = { "true | false | answers by TCP, but not by UDP.",
+					"false | true | answers by UDP, but not by TCP.",
+					"true | true | does not answer, neither by TCP nor by UDP." })
+	void aFirewallBeforeASeedIsFound(boolean udp, boolean tcp, String problem) {
+		LinkConditions link = udp ? LinkConditions.GOOD.withPacketsBlocked() : LinkConditions.GOOD;
+		this.cluster.simulation.network()
+			.inbound(this.cluster.start("a").address, tcp ? link.withStreamsBlocked() : link);
+		assertThat(problems(this.cluster.start("b", seeds("10.0.0.1:7946")))).contains("10.0.0.1:7946 " + problem);
+	}
+
+	@Test
+	void aRefusedConnectionIsFoundWithoutWaitingForTheLimit() {
+		assertThat(problems(this.cluster.start("a", seeds("10.0.0.9:7946")))).singleElement()
+			.asString()
+			.startsWith("There is no member at 10.0.0.9:7946");
+		assertThat(this.cluster.simulation.now()).isLessThan(Duration.ofSeconds(1));
+	}
+
+	@Test
+	void anAddressThatTheSeedCannotUseIsFound() {
+		SimulatedMember a = this.cluster.start("a", new InetSocketAddress("127.0.0.1", 7946), seeds("[fd00::9]:7946"));
+		assertThat(problems(a)).satisfiesExactly(
+				(family) -> assertThat(family).endsWith("is an IPv6 address, but this member is bound to IPv4."),
+				(loopback) -> assertThat(loopback).startsWith("This member advertises 127.0.0.1:7946"));
+	}
+
+	@Test
+	void aProviderWithoutAddressesIsFound() {
+		SimulatedMember a = this.cluster.start("a",
+				(config) -> config.withSeeds((seeds) -> seeds.withProvider(List::of)));
+		this.cluster.run(Duration.ofSeconds(1));
+		assertThat(problems(a)).singleElement().asString().endsWith("knows no address.");
+	}
+
+	@Test
+	void problemsOfARunningClusterAreFound() {
+		SimulatedMember a = this.cluster.start("a", SimulatedCluster::trusting);
+		ScriptedPeer.joined(this.cluster, "deaf", a).acks = false;
+		ScriptedPeer.joined(this.cluster, "a", a);
+		a.pause(Duration.ofSeconds(2));
+		this.cluster.run(Duration.ofSeconds(6));
+		assertThat(problems(a)).hasSize(3)
+			.contains("Two members use one name.", "Some members answer by TCP, but not by UDP.")
+			.anyMatch((problem) -> problem.startsWith("This member was stalled for up to 1"));
+	}
+
+	private List<String> problems(SimulatedMember member) {
+		return diagnose(member).findings().stream().map(Diagnosis.Finding::problem).toList();
 	}
 
 	private List<String> findings(JoinAddress.Resolver resolver) throws IOException {

@@ -1,6 +1,7 @@
 package io.membership.gossip;
 
 import java.io.IOException;
+import java.lang.ref.Reference;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -11,8 +12,16 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 import io.membership.Addresses;
+import io.membership.catalog.CatalogConfig;
+import io.membership.catalog.ServiceDefinition;
+import io.membership.catalog.ServiceDiscovery;
+import io.membership.catalog.ServiceRegistration;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.MemberState;
+import io.membership.cluster.PendingQuery;
+import io.membership.cluster.QueryListener;
+import io.membership.cluster.QueryRequest;
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.MemoryBudget.Use;
@@ -21,6 +30,7 @@ import io.membership.wire.Message;
 import io.membership.wire.Tags;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -132,6 +142,63 @@ class MemoryBudgetTests {
 		assertThat(member.members()).hasSizeLessThan(20_000);
 	}
 
+	/** {@code -Dmembership.soak.hours=168} plays a virtual week. */
+	@Test
+	@EnabledIfSystemProperty(named = "membership.soak.hours", matches = "\\d+")
+	void aClusterThatWorksForDaysKeepsItsHeap() throws IOException {
+		int minutes = 60 * Integer.getInteger("membership.soak.hours");
+		Deque<Cluster> members = new ArrayDeque<>();
+		for (int i = 0; i < 64; i++) {
+			addWorker(members);
+		}
+		work(members, minutes / 2);
+		long halfway = usedHeap();
+		work(members, minutes / 2);
+		long end = usedHeap();
+		assertThat((double) end / halfway).as("%d bytes halfway, %d at the end", halfway, end).isLessThan(1.05);
+		Reference.reachabilityFence(members);
+	}
+
+	/**
+	 * Each minute has an event, a query and new tags. Every ten minutes a new member
+	 * replaces the newest one, so all others age.
+	 */
+	private void work(Deque<Cluster> members, int minutes) throws IOException {
+		for (int minute = 0; minute < minutes; minute++) {
+			if (minute % 10 == 0) {
+				Cluster replaced = members.removeLast();
+				if (minute % 20 == 0) {
+					this.cluster.await(replaced.leave());
+				}
+				this.cluster.await(replaced.shutdown());
+				addWorker(members);
+			}
+			Cluster busy = List.copyOf(members).get(minute % members.size());
+			busy.updateTags(Map.of("minute", Integer.toString(minute)));
+			busy.publish("minute", new byte[64], false);
+			PendingQuery query = busy.query(QueryRequest.of("present", new byte[0]).withAck(true), new QueryListener() {
+			});
+			this.cluster.run(Duration.ofMinutes(1));
+			assertThat(this.cluster.await(query.result()).acks()).hasSameSizeAs(members);
+			assertThat(members).allMatch((member) -> member.metrics().members(MemberState.ALIVE) == members.size());
+		}
+	}
+
+	/** Buffers and retention are small, so they are full within half an hour. */
+	private void addWorker(Deque<Cluster> members) throws IOException {
+		Duration kept = Duration.ofMinutes(20);
+		Cluster member = start((gossip) -> gossip,
+				(config) -> config.withEvents((events) -> events.withBuffer(16))
+					.withQueries((queries) -> queries.withBuffer(16))
+					.withMembers((former) -> former.withReconnectTimeout(kept).withTombstoneTimeout(kept)));
+		ServiceDiscovery services = ServiceDiscovery.create(member, CatalogConfig.DEFAULT);
+		services.start();
+		services.local().register(ServiceRegistration.of(ServiceDefinition.of("web", 80)));
+		members.add(member);
+		member.join(List.of(Addresses.format(members.getFirst().memberlist().localMember().address())), false);
+		this.cluster.run(Duration.ofSeconds(3));
+	}
+
 	private void comeAndGo(Cluster member, ScriptedPeer churn, int from, int to) {
 		InetSocketAddress address = member.memberlist().localMember().address();
 		for (int i = from; i < to; i++) {
@@ -147,10 +214,15 @@ class MemoryBudgetTests {
 	}
 
 	private Cluster start(UnaryOperator<MemberlistConfig> more) throws IOException {
+		return start(more, (config) -> config);
+	}
+
+	private Cluster start(UnaryOperator<MemberlistConfig> more, UnaryOperator<ClusterConfig> serf) throws IOException {
 		InetSocketAddress address = this.cluster.simulation.nextAddress();
 		MemberlistConfig config = more.apply(SimulatedCluster.trusting(MemberlistConfig.lan("n" + address.hashCode())))
 			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort()));
-		Cluster member = Cluster.create(ClusterConfig.of(config), this.cluster.simulation.transportFactory());
+		Cluster member = Cluster.create(serf.apply(ClusterConfig.of(config)),
+				this.cluster.simulation.transportFactory());
 		member.start();
 		return member;
 	}

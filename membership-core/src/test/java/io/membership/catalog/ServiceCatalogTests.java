@@ -1,0 +1,100 @@
+package io.membership.catalog;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.membership.Subscription;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The figures and events that readers get from the catalog. */
+class ServiceCatalogTests {
+
+	private final CatalogCluster cluster = new CatalogCluster(2);
+
+	private final ServiceCatalog catalog;
+
+	ServiceCatalogTests() {
+		this.cluster.form(2);
+		this.catalog = this.cluster.node(1).services.catalog();
+		register(ServiceDefinition.of("web", 80));
+	}
+
+	@Test
+	void theIndexOfAServiceRisesOnlyWithItsOwnChanges() {
+		long web = this.catalog.index("web");
+		register(ServiceDefinition.of("db", 5432));
+		assertThat(this.catalog.index("web")).isPositive().isEqualTo(web);
+		assertThat(this.catalog.index("db")).isGreaterThan(web).isEqualTo(this.catalog.index());
+		assertThat(this.catalog.index("unknown")).isEqualTo(this.catalog.index());
+	}
+
+	@Test
+	void instancesAndTrafficAreCounted() {
+		CatalogMetrics metrics = this.cluster.node(1).services.metrics();
+		assertThat(this.catalog.count(HealthStatus.PASSING)).isOne().isEqualTo(metrics.instances(HealthStatus.PASSING));
+		assertThat(this.catalog.count(HealthStatus.CRITICAL)).isZero();
+		assertThat(metrics.bytesReceived()).isPositive().isEqualTo(metrics.channel().bytesReceived());
+		assertThat(this.cluster.node(0).services.metrics().bytesSent()).isPositive();
+	}
+
+	@Test
+	void aMemberIsCriticalOnlyIfAllItsServicesAre() {
+		for (CatalogCluster.Node node : this.cluster.nodes) {
+			node.services.local()
+				.register(ServiceRegistration.of(ServiceDefinition.of("db", 5432))
+					.withChecks(new CheckDefinition.Ttl("silent", Duration.ofSeconds(1))));
+		}
+		this.cluster.run(Duration.ofSeconds(5));
+		assertThat(this.catalog.criticalMembers()).containsExactly("n1");
+	}
+
+	@Test
+	void anInstanceThatChangesItsNameLeavesOneServiceAndEntersAnother() {
+		List<CatalogEvent> events = this.cluster.node(1).events;
+		events.clear();
+		register(ServiceDefinition.of("shop", 80).withId(ServiceDefinition.of("web", 80).id()));
+		assertThat(events)
+			.extracting((event) -> event.getClass().getSimpleName() + " " + event.instance().service().name())
+			.containsExactly("ServiceDeregistered web", "ServiceRegistered shop");
+	}
+
+	@Test
+	void aListenerReceivesThePresentInstancesAndNothingAfterItsEnd() {
+		List<CatalogEvent> events = new ArrayList<>();
+		Subscription subscription = this.catalog.subscribe(events::add);
+		this.cluster.run(Duration.ofSeconds(1));
+		subscription.close();
+		register(ServiceDefinition.of("db", 5432));
+		assertThat(events).extracting((event) -> event.instance().service().name()).containsExactly("web");
+	}
+
+	@Test
+	void aMemberThatWasStalledSaysSoForAMoment() {
+		assertThat(this.catalog.isStale()).isFalse();
+		this.cluster.simulation.node(this.cluster.node(1).address).pause(Duration.ofSeconds(1));
+		this.cluster.run(Duration.ofMillis(1100));
+		assertThat(this.catalog.isStale()).isTrue();
+		assertThat(this.catalog.service("web").stale()).isTrue();
+		this.cluster.run(Duration.ofSeconds(1));
+		assertThat(this.catalog.service("web").stale()).isFalse();
+	}
+
+	@Test
+	void syncsEndWithTheServiceDiscovery() {
+		CatalogMetrics metrics = this.cluster.node(0).services.metrics();
+		long syncs = metrics.syncs(CatalogMetrics.SyncKind.FULL, CatalogMetrics.SyncOutcome.SUCCESS);
+		this.cluster.node(0).services.close();
+		this.cluster.run(Duration.ofMinutes(3));
+		assertThat(metrics.syncs(CatalogMetrics.SyncKind.FULL, CatalogMetrics.SyncOutcome.SUCCESS)).isEqualTo(syncs);
+		assertThat(metrics.lastFullSyncAge()).isBetween(Duration.ofMinutes(3), Duration.ofMinutes(4));
+	}
+
+	private void register(ServiceDefinition service) {
+		this.cluster.node(0).services.local().register(ServiceRegistration.of(service));
+		this.cluster.run(Duration.ofSeconds(5));
+	}
+
+}

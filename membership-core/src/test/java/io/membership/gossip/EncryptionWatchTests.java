@@ -1,0 +1,27 @@
+package io.membership.gossip;
+
+import java.time.Duration;
+
+import ch.qos.logback.classic.Level;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class EncryptionWatchTests {
+
+	@ParameterizedTest
+	@CsvSource({ "true, true, 0", "false, true, 2", "false, false, 2", "true, false, 2" })
+	void anUnfinishedTransitionToEncryptionIsLoggedEveryHour(boolean incoming, boolean outgoing, int warnings) {
+		SimulatedCluster cluster = new SimulatedCluster(1, SimulatedCluster::quiet);
+		cluster.start("a",
+				(config) -> config.withEncryption((encryption) -> encryption.withKeyring(TrafficTests.key(1))
+					.withVerifyIncoming(incoming)
+					.withVerifyOutgoing(outgoing)));
+		try (RecordedLog log = new RecordedLog(EncryptionWatch.class.getName())) {
+			cluster.run(Duration.ofMinutes(121));
+			assertThat(log.at(Level.WARN)).hasSize(warnings).allMatch((line) -> line.startsWith("Plaintext is still"));
+		}
+	}
+
+}
