@@ -1,6 +1,5 @@
 package io.membership.gossip;
 
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.List;
@@ -130,6 +129,19 @@ class AddressPickerTests {
 			.link("eth1", 3, "10.20.30.1")
 			.route("fe80::9", "fe80::1");
 		assertThat(pick(ANY6, "fe80::9").address()).isEqualTo(ip("10.20.30.1"));
+	}
+
+	@Test
+	void aUniqueLocalAddressComesBeforeAGlobalOne() {
+		this.network.link("eth0", 2, "2001:db8::5", "fd00:0:0:1::1");
+		assertThat(pick(ANY6).address()).isEqualTo(ip("fd00:0:0:1::1"));
+	}
+
+	@Test
+	void theIpv6LoopbackIsTheLastResortButNotForASocketOfIpv4() {
+		this.network.link("lo", 1, "fe80::1", "::1");
+		assertThat(pick(ANY6).address()).isEqualTo(ip("::1"));
+		assertThat(pick(ANY4).address()).isEqualTo(ip("127.0.0.1"));
 	}
 
 	private AddressPicker.Choice pick(String bound, String... seeds) {

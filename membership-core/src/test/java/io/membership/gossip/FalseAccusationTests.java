@@ -3,6 +3,7 @@ package io.membership.gossip;
 import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
@@ -56,14 +57,14 @@ class FalseAccusationTests {
 	@Test
 	void withoutAFaultNoMemberIsEverSuspected() {
 		int size = 20;
-		for (int done = 0; done < HOURS; done += HOURS_OF_ONE_CLUSTER) {
+		IntStream.range(0, HOURS).parallel().filter((done) -> done % HOURS_OF_ONE_CLUSTER == 0).forEach((done) -> {
 			SimulatedCluster cluster = new SimulatedCluster(8000 + done);
 			List<SimulatedMember> members = cluster.form(size);
 			cluster.run(Duration.ofMinutes(60L * Math.min(HOURS_OF_ONE_CLUSTER, HOURS - done) / size));
 			assertThat(members).as("seed %s", cluster.simulation.seed())
 				.allSatisfy(
 						(member) -> assertThat(member.list.metrics().suspicions(SuspicionOutcome.STARTED)).isZero());
-		}
+		});
 	}
 
 	/** Members, and the seconds for which the halves are apart and together. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 import io.membership.multicast.Multicast;
 import io.membership.runtime.MailboxFigures;
@@ -31,13 +32,14 @@ class MemberTableTests {
 
 	private final StillRuntime runtime = new StillRuntime();
 
-	private final MemberTable table = new MemberTable(
-			NodeContext.create(
-					MemberlistConfig.lan("self")
-						.withGossip((gossip) -> gossip.withToTheDeadTime(Duration.ofSeconds(30)))
-						.withMembers((members) -> members.withDeadMemberRetention(Duration.ofSeconds(30))),
-					this.runtime, new MemberlistMetrics(0, new MailboxFigures()), new MemoryBudget(1L << 30)),
-			this.view, new Multicast("self", this.runtime, null, new MemoryBudget(1 << 20)));
+	private final NodeContext context = NodeContext.create(
+			MemberlistConfig.lan("self")
+				.withGossip((gossip) -> gossip.withToTheDeadTime(Duration.ofSeconds(30)))
+				.withMembers((members) -> members.withDeadMemberRetention(Duration.ofSeconds(30))),
+			this.runtime, new MemberlistMetrics(0, new MailboxFigures()), new MemoryBudget(1L << 30));
+
+	private final MemberTable table = new MemberTable(this.context, this.view,
+			new Multicast("self", this.runtime, null, new MemoryBudget(1 << 20)));
 
 	// U3
 	@ParameterizedTest
@@ -53,7 +55,7 @@ class MemberTableTests {
 
 	// U3
 	@ParameterizedTest
-	@ValueSource(ints = { 3, 4, 5, 9 })
+	@ValueSource(ints = { 3, 4, 5, 9, 50 })
 	void aSmallClusterNeverMissesTheOnlyCandidate(int size) {
 		fill(size);
 		for (int round = 0; round < 2000; round++) {
@@ -180,6 +182,68 @@ class MemberTableTests {
 		}
 		assertThat(names()).containsExactlyInAnyOrder("self", "n1", "n2");
 		assertThat(this.table.presentCount()).isEqualTo(3);
+	}
+
+	@Test
+	void aHostIsKnownUntilItsLastNodeHasMovedOrIsRemoved() {
+		fill(3);
+		InetSocketAddress shared = new InetSocketAddress("192.0.2.1", 1);
+		InetSocketAddress next = new InetSocketAddress("192.0.2.2", 1);
+		this.table.changeAddress(node("n1"), shared);
+		this.table.changeAddress(node("n2"), shared);
+		this.table.changeAddress(node("n1"), next);
+		assertThat(this.table.knowsAddress(shared.getAddress())).isTrue();
+		this.table.remove(node("n2"));
+		assertThat(this.table.knowsAddress(shared.getAddress())).isFalse();
+		assertThat(this.table.presentAddresses()).contains(next).doesNotContain(shared);
+		assertThat(this.table.presentCount()).isEqualTo(2);
+	}
+
+	@Test
+	void lostMembersTakeTurnsForAnHour() {
+		LostMembers lost = lose(3);
+		List<String> pinged = new ArrayList<>();
+		for (int round = 0; round < 4; round++) {
+			this.runtime.now += SECOND;
+			lost.next(1).forEach((member) -> pinged.add(member.name()));
+		}
+		assertThat(pinged).containsExactly("lost0", "lost1", "lost2", "lost0");
+		this.runtime.now = 3600 * SECOND;
+		assertThat(lost.next(1)).isEmpty();
+	}
+
+	@Test
+	void onlyTheLatestLostMembersAreRemembered() {
+		LostMembers lost = lose(1025);
+		assertThat(lost.isLost("lost0")).isFalse();
+		assertThat(lost.isLost("lost1")).isTrue();
+	}
+
+	@Test
+	void aReturnIsReportedWhileOthersAreStillLost() {
+		LostMembers lost = lose(2);
+		List<String> reported = new ArrayList<>();
+		for (String name : List.of("never lost", "lost0", "lost1")) {
+			lost.onReturn(() -> reported.add(name));
+			lost.returned(name);
+		}
+		assertThat(reported).containsExactly("lost0");
+	}
+
+	@Test
+	void allMembersTogetherContactEachLostOneThreeTimesARound() {
+		fill(30);
+		LostMembers lost = lose(2);
+		int contacts = IntStream.range(0, 100 * 30).map((draw) -> lost.draw().size()).sum();
+		assertThat(contacts / 100.0).isBetween(5.4, 6.6);
+	}
+
+	private LostMembers lose(int count) {
+		LostMembers lost = new LostMembers(this.context, this.table);
+		for (int i = 0; i < count; i++) {
+			lost.lookFor("lost" + i, new InetSocketAddress("192.0.2.9", 1 + i));
+		}
+		return lost;
 	}
 
 	private void trimAt(long when) {

@@ -4,13 +4,16 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
+import io.membership.Addresses;
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.wire.ByteWriter;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -187,6 +190,20 @@ class NewcomerTests {
 		long windows = 2 + Duration.ofSeconds(35).dividedBy(Newcomers.WINDOW);
 		assertThat(this.cluster.simulation.network().traffic(a.address).packetsSent() - before)
 			.isBetween((long) Newcomers.MAX_PINGS_OF_HOST, windows * Newcomers.MAX_PINGS_OF_HOST);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "10.0.0.1, alone", "10.0.0.2,", "10.0.0.3,", "127.0.0.1," })
+	void aConnectionIdentifiesOnlyTheSingleNodeOfARemoteHost(String host, String speaker) {
+		List<Message.NodeState> nodes = Map
+			.of("alone", "10.0.0.1", "one", "10.0.0.2", "two", "10.0.0.2", "local", "127.0.0.1")
+			.entrySet()
+			.stream()
+			.map((node) -> new Message.NodeState(node.getKey(), Addresses.literal(node.getValue()).getAddress(), 1,
+					null, 1, 0, null))
+			.toList();
+		Message.NodeState found = Newcomers.speakerOf(Addresses.literal(host), nodes);
+		assertThat((found != null) ? found.name() : null).isEqualTo(speaker);
 	}
 
 	private ScriptedPeer silent(String name) {

@@ -10,10 +10,12 @@ import io.membership.Keyring;
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** What may be configured, and what a member makes of it. */
@@ -144,6 +146,20 @@ class SettingsTests {
 		assertThat(c.list.member("b").orElseThrow().versions()).isEqualTo(new ProtocolVersions(1, 5, 2, 2, 7, 4));
 		assertThat(b.list.member("c").orElseThrow().versions()).isEqualTo(new ProtocolVersions(1, 5, 2, 1, 7, 4));
 		assertThat(a.list.localMember().versions()).isEqualTo(new ProtocolVersions(1, 5, 3, 0, 0, 0));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0, 0, 0,", "1, 0, 0, node-name", "0, 1, 0, cluster-name", "0, 0, 1, metadata" })
+	void namesAndMetadataMayHaveExactlyTheirLimit(int name, int label, int metadata, String refused) {
+		MemberlistConfig config = MemberlistConfig.lan("n".repeat(MemberlistConfig.MAX_NAME_BYTES + name))
+			.withLabel("l".repeat(255 + label))
+			.withMetadata(new byte[MemberlistConfig.MAX_METADATA_BYTES + metadata]);
+		if (refused == null) {
+			assertThatNoException().isThrownBy(config::check);
+		}
+		else {
+			assertThatThrownBy(config::check).hasMessageContaining(refused);
+		}
 	}
 
 }

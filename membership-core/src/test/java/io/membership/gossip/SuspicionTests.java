@@ -107,6 +107,31 @@ class SuspicionTests {
 		assertThat(accused.status()).isEqualTo(MemberStatus.FAILED);
 	}
 
+	@Test
+	void stallsPutTheEndOffByNoMoreThanTheLongestTimeout() {
+		assertThat(this.suspicion.extendForStalls(300 * MILLIS)).isTrue();
+		assertThat(this.suspicion.extendForStalls(300 * MILLIS)).isFalse();
+		assertThat(this.suspicion.remaining(0)).isEqualTo(2300 * MILLIS);
+		assertThat(this.suspicion.extendForStalls(9000 * MILLIS)).isTrue();
+		assertThat(this.suspicion.extendForStalls(9900 * MILLIS)).isFalse();
+		assertThat(this.suspicion.remaining(0)).isEqualTo(4000 * MILLIS);
+	}
+
+	@Test
+	void aSuspectThatAnswersGetsTheShortestTimeoutOnce() {
+		assertThat(this.suspicion.reprieve(1900 * MILLIS)).isTrue();
+		assertThat(this.suspicion.reprieve(2300 * MILLIS)).isFalse();
+		assertThat(this.suspicion.remaining(1900 * MILLIS)).isEqualTo(500 * MILLIS);
+	}
+
+	@Test
+	void anAccuserIsAloneUntilAnotherConfirms() {
+		assertThat(this.suspicion.isOnlyOf("first")).isTrue();
+		assertThat(this.suspicion.isOnlyOf("second")).isFalse();
+		this.suspicion.confirm("second");
+		assertThat(this.suspicion.isOnlyOf("first")).isFalse();
+	}
+
 	/**
 	 * A member that suspects another one, which does not refute; the others can confirm.
 	 */
