@@ -68,7 +68,7 @@ final class MessageLogFormat {
 			Source source = source(in);
 			long complete = positive(in);
 			long end = positive(in);
-			long[] later = new long[in.count(MessageStream.MAX_LATER)];
+			long[] later = new long[in.count(Math.min(MessageStream.MAX_LATER, in.remaining()))];
 			for (int i = 0; i < later.length; i++) {
 				later[i] = complete + positive(in);
 			}
