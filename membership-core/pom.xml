@@ -158,7 +158,7 @@
 	</build>
 
 	<profiles>
-		<!-- -Dmutation=wire: PIT breaks the code of one package and runs the tests of that package. -->
+		<!-- -Dmutation=wire: PIT breaks the code of one package and runs its fast tests and those of the layers above. -->
 		<profile>
 			<id>mutation</id>
 			<activation>
@@ -185,7 +185,7 @@
 						</dependencies>
 						<configuration>
 							<targetClasses>io.membership.${mutation}.*</targetClasses>
-							<targetTests>io.membership.${mutation}.*</targetTests>
+							<targetTests>io.membership.${mutation}.*,io.membership.cluster.*,io.membership.catalog.*,io.membership.channel.*,io.membership.ConfigRecordTests</targetTests>
 							<excludedGroups>interop,slow</excludedGroups>
 							<features>+CLASSLIMIT(limit[${mutation.limit}])</features>
 							<parseSurefireConfig>false</parseSurefireConfig>

@@ -32,6 +32,22 @@ jobs:
             membership-core/target/timeline.txt
             membership-core/src/test/resources/io/membership/campaign/seeds.txt
 
+  # No member is suspected without a fault.
+  quiet:
+    runs-on: ubuntu-latest
+    timeout-minutes: 330
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
+      - run: >-
+          ./mvnw -B test -pl membership-core -am -Dtest=FalseAccusationTests -Dsurefire.failIfNoSpecifiedTests=false
+          -Dmembership.detector.hours=1000000 -Dmembership.detector.pauses=10000 -Dtest.timeout=5h -Dtest.jit=4
+          -Djacoco.skip=true
+
   # Does the campaign notice broken rules?
   mutants:
     runs-on: ubuntu-latest
@@ -46,7 +62,7 @@ jobs:
       - run: ./mvnw -B test-compile -pl membership-core -am
       - run: src/mutants.sh 1000
 
-  # Do the tests of a package notice broken code?
+  # Do the fast tests notice broken code?
   mutation:
     runs-on: ubuntu-latest
     timeout-minutes: 330

@@ -12,7 +12,7 @@ const groups = {
   Use: ['getting-started', 'serf', 'memberlist', 'service-discovery', 'acting', 'leadership', 'testing'],
   Operate: ['operations', 'console', 'security', 'troubleshooting', 'properties', 'meters'],
   Understand: ['algorithm', 'architecture', 'differences-from-memberlist', 'differences-from-serf', 'performance',
-    'recovery-times', 'false-positives', 'findings', 'behaviours', 'releasing']
+    'recovery-times', 'false-positives', 'mutation-testing', 'findings', 'behaviours', 'releasing']
 }
 
 const missing = readdirSync(docs).filter((file) => file.endsWith('.md'))
