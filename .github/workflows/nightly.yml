@@ -32,8 +32,8 @@ jobs:
             membership-core/target/timeline.txt
             membership-core/src/test/resources/io/membership/campaign/seeds.txt
 
-  # No member is suspected without a fault.
-  quiet:
+  # False positives: none without a fault, and few with overloaded members.
+  detector:
     runs-on: ubuntu-latest
     timeout-minutes: 330
     steps:
@@ -47,6 +47,9 @@ jobs:
           ./mvnw -B test -pl membership-core -am -Dtest=FalseAccusationTests -Dsurefire.failIfNoSpecifiedTests=false
           -Dmembership.detector.hours=1000000 -Dmembership.detector.pauses=10000 -Dtest.timeout=5h -Dtest.jit=4
           -Djacoco.skip=true
+      - run: >-
+          ./mvnw -B test -pl membership-core -am -Dtest=DetectorExperimentTests -Dsurefire.failIfNoSpecifiedTests=false
+          -Dmembership.detector.report=true -Dtest.jit=4
 
   # Does the campaign notice broken rules?
   mutants:

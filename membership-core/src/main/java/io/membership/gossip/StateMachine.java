@@ -173,7 +173,9 @@ final class StateMachine {
 			return;
 		}
 		this.transitions.gone(node, dead);
-		if (this.context.isSelf(dead.from())) {
+		// The verdict of an unwell member is often wrong. By gossip, the refutation can
+		// overtake it.
+		if (this.context.isSelf(dead.from()) && !isUnwell()) {
 			this.broadcasts.announce(node.name, dead, null);
 		}
 		else {
@@ -201,6 +203,11 @@ final class StateMachine {
 		NodeRecord node = this.table.get(name);
 		return node != null && incarnation <= node.formerIncarnation
 				&& this.context.now() - node.movedNanos <= this.context.config().gossip().toTheDeadTime().toNanos();
+	}
+
+	/** Whether the health of this member is worse than one failed probe explains. */
+	private boolean isUnwell() {
+		return this.context.metrics().healthScore() > Math.max(1, this.context.config().probe().indirectChecks());
 	}
 
 	/** The node that is accused, unless the accusation is out of date or not believed. */

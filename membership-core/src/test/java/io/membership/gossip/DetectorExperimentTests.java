@@ -42,6 +42,12 @@ class DetectorExperimentTests {
 		assertThat(guard).isLessThanOrEqualTo(swim / 200);
 	}
 
+	@Test
+	void theFalseVerdictsOfAnUnwellMemberReachFewOthers() {
+		Setup setup = new Setup(MEMBERS, 4, Anomaly.HELD, Duration.ofMillis(16_384), Duration.ofMillis(1024), 1);
+		assertThat(DetectorExperiment.run(setup, Detector.LIFEGUARD).atHealthy()).isLessThan(MEMBERS / 4);
+	}
+
 	/** Runs the whole experiment, which takes minutes, and rewrites the page. */
 	@Test
 	@EnabledIfSystemProperty(named = "membership.detector.report", matches = "true")
