@@ -537,6 +537,8 @@
 								<systemPropertyVariables>
 									<JAZZER_FUZZ>true</JAZZER_FUZZ>
 									<jazzer.hooks>true</jazzer.hooks>
+									<!-- Tracing comparisons allocates, and the tests would count that. -->
+									<jazzer.trace>cov</jazzer.trace>
 									<jazzer.max_duration>${fuzz}</jazzer.max_duration>
 								</systemPropertyVariables>
 							</configuration>

@@ -18,6 +18,8 @@ fi
 cd membership-core
 CLASSPATH=target/test-classes:target/classes:$(cat target/class-path)
 export CLASSPATH
+# Tracing comparisons allocates ten times as much as some decoders, which would break the limits of allocation.
+export JAZZER_TRACE=cov
 mkdir -p target/fuzz
 
 # Prints the class and the method of each property.
