@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 import io.membership.channel.MessageLogFormat.Head;
 import io.membership.channel.MessageLogFormat.Message;
@@ -101,7 +102,7 @@ final class MessageLog implements ReplicatedState {
 
 	@Override
 	public byte[] snapshot() {
-		return MessageLogFormat.encode(heads(), this.kept.all(this.clock.getAsLong()));
+		return MessageLogFormat.encode(heads(), offered().toList());
 	}
 
 	/** Also gives up messages that have been missing for too long. */
@@ -121,7 +122,7 @@ final class MessageLog implements ReplicatedState {
 			throw new IllegalArgumentException(ex);
 		}
 		remote.forEach((source, stream) -> claimed(source, stream.end()));
-		List<Message> missing = this.kept.all(this.clock.getAsLong()).stream().filter((message) -> {
+		List<Message> missing = offered().filter((message) -> {
 			State known = remote.get(message.source());
 			return known == null || !known.contains(message.number());
 		}).toList();
@@ -158,6 +159,13 @@ final class MessageLog implements ReplicatedState {
 	void close() {
 		this.streams.clear();
 		this.kept.clear();
+	}
+
+	/** Other members would refuse the messages of a replaced run in every exchange. */
+	private Stream<Message> offered() {
+		return this.kept.all(this.clock.getAsLong())
+			.stream()
+			.filter((message) -> !this.streams.isReplaced(message.source()));
 	}
 
 	private List<Head> heads() {

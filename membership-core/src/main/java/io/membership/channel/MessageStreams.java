@@ -105,6 +105,11 @@ final class MessageStreams {
 		return known;
 	}
 
+	/** Returns whether later runs of a member have taken the place of a run. */
+	boolean isReplaced(Source source) {
+		return !this.streams.containsKey(source) && runsOf(source.member()).size() >= RUNS;
+	}
+
 	/** All messages of a process that began after this one are for this one. */
 	private MessageStream create(Source source, long before) {
 		Long last = this.former.get(source);
