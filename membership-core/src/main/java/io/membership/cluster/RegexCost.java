@@ -17,6 +17,7 @@ public final class RegexCost {
 	/** Expressions of a higher cost are refused. */
 	static final int MAX = 1000;
 
+	/** The compiler needs stack for each level of groups. */
 	private static final int MAX_NESTING = 100;
 
 	private final String expression;
@@ -66,7 +67,6 @@ public final class RegexCost {
 		while (!this.groups.isEmpty()) {
 			endGroup();
 		}
-		// nesting takes stack
 		return this.sum;
 	}
 
@@ -110,7 +110,7 @@ public final class RegexCost {
 		atom(inner);
 	}
 
-	/** Skips an escape sequence; returns the index of its end. */
+	/** Counts an escape sequence; returns the index of its end. */
 	private int escape(int at) {
 		atom(1);
 		if (at + 1 < this.expression.length() && "pPx".indexOf(this.expression.charAt(at)) >= 0
