@@ -92,6 +92,7 @@ final class Connector {
 		return new Bootstrap().group(this.loop)
 			.channelFactory(this.sockets.apply(AddressFamilies.familyOf(to)))
 			.disableResolver()
+			.option(ChannelOption.ALLOCATOR, Buffers.ALLOCATOR)
 			.option(ChannelOption.TCP_NODELAY, true)
 			.option(ChannelOption.ALLOW_HALF_CLOSURE, true)
 			.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)

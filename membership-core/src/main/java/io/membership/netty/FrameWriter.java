@@ -1,6 +1,7 @@
 package io.membership.netty;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
@@ -40,7 +41,7 @@ final class FrameWriter {
 		boolean last = false;
 		while (!last && !this.finished && this.channel.isWritable()) {
 			int count = Math.min(PIECE, this.frame.length - this.offset);
-			ByteBuf piece = this.channel.alloc().directBuffer(count).writeBytes(this.frame, this.offset, count);
+			ByteBuf piece = Unpooled.wrappedBuffer(this.frame, this.offset, count);
 			this.offset += count;
 			last = this.offset == this.frame.length;
 			this.finished = last;

@@ -7,6 +7,7 @@ import java.net.UnknownHostException;
 
 import io.membership.Addresses;
 import io.membership.runtime.Transport.FailureCallback;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.socket.DatagramPacket;
@@ -43,8 +44,7 @@ final class PacketSender implements PacketOutput {
 			return;
 		}
 		Channel channel = this.socket.channel();
-		ChannelFuture written = channel
-			.write(new DatagramPacket(channel.alloc().directBuffer(packet.length).writeBytes(packet), to));
+		ChannelFuture written = channel.write(new DatagramPacket(Unpooled.wrappedBuffer(packet), to));
 		if (onFailure != null) {
 			written.addListener((ChannelFuture future) -> {
 				if (!future.isSuccess()) {

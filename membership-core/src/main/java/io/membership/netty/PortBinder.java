@@ -17,6 +17,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.SocketProtocolFamily;
 import io.netty.util.concurrent.Promise;
@@ -33,6 +34,8 @@ final class PortBinder {
 	private static final int ATTEMPTS = 20;
 
 	private static final int BACKLOG = 512;
+
+	private static final int ACCEPTS_PER_PASS = 16;
 
 	private static final long CLOSE_SECONDS = 5;
 
@@ -106,8 +109,13 @@ final class PortBinder {
 				new ServerBootstrap().group(this.loop)
 					.channelFactory(this.sockets.server(this.family))
 					.option(ChannelOption.SO_BACKLOG, BACKLOG)
+					// By default, epoll accepts one connection in each turn of the loop.
+					.option(ChannelOption.RECVBUF_ALLOCATOR,
+							new ServerChannelRecvByteBufAllocator().respectMaybeMoreData(false)
+								.maxMessagesPerRead(ACCEPTS_PER_PASS))
 					.option(ChannelOption.AUTO_READ, false)
 					.handler(acceptor)
+					.childOption(ChannelOption.ALLOCATOR, Buffers.ALLOCATOR)
 					.childOption(ChannelOption.TCP_NODELAY, true)
 					.childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
 					.childHandler(streams)
@@ -121,6 +129,7 @@ final class PortBinder {
 					.channelFactory(this.sockets.datagram(this.family))
 					.option(ChannelOption.AUTO_READ, false)
 					.option(ChannelOption.RECVBUF_ALLOCATOR, new PacketBufferAllocator())
+					.option(ChannelOption.ALLOCATOR, Buffers.ALLOCATOR)
 					.option(ChannelOption.WRITE_BUFFER_WATER_MARK, PACKETS_WAITING)
 					.handler(packets)
 					.bind(address));
