@@ -107,7 +107,7 @@ final class ClusterParts {
 				this::refute);
 		this.broadcasts = new Broadcasts(context, gossip, () -> this.members.all().size(),
 				memberlist::maxBroadcastBytes);
-		this.intents = new Intents(context, this.clocks, this.members, rules, this.broadcasts, this.snapshot);
+		this.intents = new Intents(context, gossip, this.clocks, this.members, rules, this.broadcasts, this.snapshot);
 		this.events = new UserEvents(context, this.clocks, this.broadcasts,
 				new EventOrder(context, gossip::catchUp, delivery::tell));
 		this.outgoing = new OutgoingEvents(context, this.events, this.broadcasts.events(),

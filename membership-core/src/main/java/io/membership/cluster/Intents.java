@@ -1,7 +1,12 @@
 package io.membership.cluster;
 
+import java.time.Duration;
+import java.util.Arrays;
+
+import io.membership.gossip.ProtocolLayer;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the intents of this member to join or to leave, and relays those of others.
@@ -9,7 +14,12 @@ import io.membership.wire.SerfMessage;
  */
 final class Intents {
 
+	/** How long a newcomer waits until its sponsor has announced its intent. */
+	private static final Duration SPONSOR_TIMEOUT = Duration.ofSeconds(2);
+
 	private final ClusterContext context;
+
+	private final ProtocolLayer.Context gossip;
 
 	private final Clocks clocks;
 
@@ -21,9 +31,13 @@ final class Intents {
 
 	private final ClusterSnapshot snapshot;
 
-	Intents(ClusterContext context, Clocks clocks, Members members, IntentRules rules, Broadcasts broadcasts,
-			ClusterSnapshot snapshot) {
+	/** The intent that the sponsor of this member has not announced yet. */
+	private byte @Nullable [] entrusted;
+
+	Intents(ClusterContext context, ProtocolLayer.Context gossip, Clocks clocks, Members members, IntentRules rules,
+			Broadcasts broadcasts, ClusterSnapshot snapshot) {
 		this.context = context;
+		this.gossip = gossip;
 		this.clocks = clocks;
 		this.members = members;
 		this.rules = rules;
@@ -33,13 +47,29 @@ final class Intents {
 
 	/**
 	 * Announces that this member intends to be a member: after a join, or when another
-	 * member announces its leave.
+	 * member announces its leave. The intent of a newcomer goes through its seed, so that
+	 * simultaneous joins share packets.
 	 */
 	void join() {
 		SerfMessage.Join join = new SerfMessage.Join(this.clocks.member().time(), this.context.name());
 		this.rules.join(join);
-		this.broadcasts.intents().announce(SerfCodec.encode(join), null);
+		byte[] encoded = SerfCodec.encode(join);
+		if (this.gossip.tellSponsor(encoded)) {
+			this.entrusted = encoded;
+			this.context.after(SPONSOR_TIMEOUT, this::announceEntrusted);
+		}
+		else {
+			this.entrusted = null;
+			this.broadcasts.intents().announce(encoded, null);
+		}
 		this.clocks.show(this.context.metrics());
+	}
+
+	private void announceEntrusted() {
+		if (this.entrusted != null) {
+			this.broadcasts.intents().announce(this.entrusted, null);
+			this.entrusted = null;
+		}
 	}
 
 	/**
@@ -48,6 +78,7 @@ final class Intents {
 	 * this one is gone
 	 */
 	byte[] leave() {
+		this.entrusted = null;
 		this.snapshot.leave();
 		return leave(this.context.name(), false, () -> {
 		});
@@ -87,7 +118,12 @@ final class Intents {
 	 * @param message its bytes, which are relayed unchanged if the intent is new
 	 */
 	void receive(SerfMessage.Join join, byte[] message) {
-		passOn(this.rules.join(join), message);
+		if (Arrays.equals(message, this.entrusted)) {
+			this.entrusted = null;
+		}
+		if (this.rules.join(join)) {
+			passOn(message, this.gossip.endSponsorship(join.node()));
+		}
 	}
 
 	/**
@@ -95,12 +131,17 @@ final class Intents {
 	 * @param message its bytes, which are relayed unchanged if the intent is new
 	 */
 	void receive(SerfMessage.Leave leave, byte[] message) {
-		passOn(this.rules.leave(leave), message);
+		if (this.rules.leave(leave)) {
+			passOn(message, false);
+		}
 	}
 
-	private void passOn(boolean news, byte[] message) {
-		if (news) {
-			this.context.metrics().increment(ClusterMetrics.Counter.INTENTS);
+	private void passOn(byte[] message, boolean asSponsor) {
+		this.context.metrics().increment(ClusterMetrics.Counter.INTENTS);
+		if (asSponsor) {
+			this.broadcasts.intents().announce(message, null);
+		}
+		else {
 			this.broadcasts.intents().queue(message, null);
 		}
 	}

@@ -250,6 +250,9 @@ final class Members {
 	}
 
 	private static void log(MemberEntry entry, MemberEventType type) {
+		if (!logger.isInfoEnabled()) {
+			return;
+		}
 		String tags = LoggedTags.of(withoutChannels(entry.tags));
 		logger.atInfo()
 			.addKeyValue("member", SafeText.of(entry.member.name()))

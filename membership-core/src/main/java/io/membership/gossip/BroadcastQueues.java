@@ -161,7 +161,8 @@ final class BroadcastQueues {
 		return reachesAll() && this.multicast.send(encoded, sent);
 	}
 
-	private boolean reachesAll() {
+	/** Returns whether there are other members, and all understand multicast. */
+	boolean reachesAll() {
 		int receivers = this.multicast.receivers();
 		return receivers > 0 && receivers == this.nodes.getAsInt() - 1;
 	}
@@ -184,7 +185,8 @@ final class BroadcastQueues {
 	}
 
 	private boolean isCovered(byte[] encoded) {
-		boolean introduced = this.coveredIntroductions.remove(ByteBuffer.wrap(encoded)) != null;
+		boolean introduced = !this.coveredIntroductions.isEmpty()
+				&& this.coveredIntroductions.remove(ByteBuffer.wrap(encoded)) != null;
 		boolean sentToAll = (this.covered != null) ? Arrays.equals(this.covered, encoded) : introduced;
 		return sentToAll && reachesAll();
 	}

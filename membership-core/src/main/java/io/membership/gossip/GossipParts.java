@@ -80,6 +80,8 @@ final class GossipParts {
 
 	final LocalMember self;
 
+	final Introductions introductions;
+
 	final StateMachine state;
 
 	final LeaveAnnouncement leaving;
@@ -186,22 +188,23 @@ final class GossipParts {
 				transitions);
 		MemberRoom room = new MemberRoom(this.context, this.table, transitions::evict);
 		Credibility credibility = new Credibility(this.context, this.table, this.addressRules, room, this::ask);
-		Introductions introductions = new Introductions(this.context, this.table, this.broadcasts, this.sender);
+		this.introductions = new Introductions(this.context, this.table, this.broadcasts, this.sender);
 		this.state = new StateMachine(this.context, local, this.table, this.broadcasts, suspicions, this.claims,
-				corrections, room, credibility, transitions, this.self, introductions);
+				corrections, room, credibility, transitions, this.self, this.introductions);
 		AliveGate gate = new AliveGate(this.context, local, this.table, vetoes, delegates.alive(), this.state);
 
 		Newcomers newcomers = new Newcomers(this.context, this.table, this.addressRules, local, this.acks, this.pinger,
-				this.sender, gate, this::ask);
+				this.sender, gate, this.introductions, this::ask);
 		// full states
 		LocalState localState = new LocalState(this.context, this.table, this.claims, delegates.user(),
 				layered ? runtime::execute : runtime.blocking());
-		this.pushPull = new PushPull(this.context, this.table, this.streams, localState,
-				new StateMerger(this.context, this.table, gate, newcomers, credibility, introductions, this.delegation),
-				this.delegation);
+		this.pushPull = new PushPull(
+				this.context, this.table, this.streams, localState, new StateMerger(this.context, this.table, gate,
+						newcomers, credibility, this.introductions, this.delegation),
+				this.introductions, this.delegation);
 		Reconciler reconciler = new Reconciler(this.context, this.self, this.pushPull);
 		this.joiner = new Joiner(this.context, local, resolver, this.pushPull, reconciler, joins, this.self::introduce);
-		this.leaving = new LeaveAnnouncement(this.context, joins, this.self,
+		this.leaving = new LeaveAnnouncement(this.context, joins, this.self, this.broadcasts,
 				new AckedDelivery(this.context, this.table, this.acks, this.pinger, this.sender));
 		SeedSource seeds = new SeedSource(this.context);
 		this.rejoiner = new Rejoiner(this.context, this.table, joins, seeds, this.joiner, this.lost, layer);

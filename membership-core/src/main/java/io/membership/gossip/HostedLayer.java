@@ -77,6 +77,16 @@ final class HostedLayer implements GossipCore.Layer {
 		}
 
 		@Override
+		public boolean tellSponsor(byte[] message) {
+			return this.parts.introductions.tellSponsor(message);
+		}
+
+		@Override
+		public boolean endSponsorship(String name) {
+			return this.parts.introductions.endSponsorship(name);
+		}
+
+		@Override
 		public void leave(Supplier<byte[]> farewell, Duration limit, Runnable told) {
 			this.parts.leaving.announce(() -> new Message.User(farewell.get()), limit.toNanos(), told);
 		}

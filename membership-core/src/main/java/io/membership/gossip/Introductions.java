@@ -1,5 +1,6 @@
 package io.membership.gossip;
 
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Set;
 
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides how the news of a live node spreads. Usually each member gossips it, as in
@@ -16,6 +18,7 @@ import io.membership.wire.MessageCodec;
  * <li>The seed sends the newcomer to all members. They trust the seed, so they need not
  * ping the newcomer, and simultaneous joins share packets.
  * <li>The newcomer does not gossip the state of the seed, which the cluster knows.
+ * <li>The first announcement of the newcomer's layer also goes through the seed.
  * </ul>
  * Confined to the event loop.
  */
@@ -34,6 +37,17 @@ final class Introductions {
 
 	/** When each node that joins through this member has got the state. */
 	private final Map<String, Long> expected = new RecentMap<>(MAX_EXPECTED);
+
+	/** The nodes that may still pass an announcement through this member. */
+	private final Map<String, Boolean> sponsored = new RecentMap<>(MAX_EXPECTED);
+
+	/** The seed that introduces this member. */
+	private @Nullable InetSocketAddress sponsor;
+
+	private boolean sponsorTold;
+
+	/** How many later arrivals the sponsor has introduced to this member. */
+	private int fromSponsor;
 
 	/** Whether this member has merged the state of any join. */
 	private boolean joined;
@@ -54,6 +68,7 @@ final class Introductions {
 			String name = state.get(0).name();
 			if (this.table.get(name) == null && !MessageChecks.isTooLong(name)) {
 				this.expected.put(name, this.context.now());
+				this.sponsored.put(name, Boolean.TRUE);
 			}
 		}
 	}
@@ -62,12 +77,16 @@ final class Introductions {
 	 * Runs the merge of the state of a seed, which this member has asked while it was
 	 * alone. A further seed may belong to another cluster, which must hear of the first.
 	 */
-	void learn(List<Message.NodeState> state, Runnable merge) {
+	void learn(InetSocketAddress seed, List<Message.NodeState> state, Runnable merge) {
 		if (this.joined) {
 			gossipAllBut(state);
 		}
 		this.silent = !this.joined
 				&& state.stream().allMatch((node) -> (node.extensions() & Message.Alive.MULTICAST) != 0);
+		boolean unknown = state.stream().noneMatch((node) -> this.context.isSelf(node.name()));
+		if (this.silent && unknown) {
+			this.sponsor = seed;
+		}
 		this.joined = true;
 		try {
 			merge.run();
@@ -75,6 +94,41 @@ final class Introductions {
 		finally {
 			this.silent = false;
 		}
+	}
+
+	/**
+	 * Sends a user message to the seed that introduces this member. Works once.
+	 * @return whether there is such a seed
+	 */
+	boolean tellSponsor(byte[] message) {
+		InetSocketAddress seed = this.sponsorTold ? null : this.sponsor;
+		this.sponsorTold = true;
+		// the address of a load balancer may lead to another member this time
+		if (seed == null || !this.table.knowsSocket(seed)) {
+			return false;
+		}
+		this.sender.sendAlone(List.of(seed), message);
+		return true;
+	}
+
+	/** Returns, once, whether a node has joined through this member. */
+	boolean endSponsorship(String name) {
+		return this.sponsored.remove(name) != null;
+	}
+
+	/** Notes the source of an alive message, before it is applied. */
+	void heard(InetSocketAddress from, Message.Alive alive) {
+		if (from.equals(this.sponsor) && this.table.get(alive.node()) == null) {
+			this.fromSponsor++;
+		}
+	}
+
+	/**
+	 * Returns the size of the cluster without the later arrivals that the sponsor has
+	 * introduced. The sponsor leaves out none of those.
+	 */
+	int sizeWithoutIntroduced() {
+		return this.table.clusterSize() - this.fromSponsor;
 	}
 
 	/** Passes on an alive message that this member has just applied to a node. */

@@ -11,17 +11,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Announces, once, that this member leaves. Every member is told directly and
  * acknowledges it, so a leave takes two round trips and not the time of gossip; gossip
- * reaches those that do not answer. Confined to the event loop.
+ * reaches those that do not answer. If all members understand multicast, they know after
+ * one hop. Confined to the event loop.
  */
 final class LeaveAnnouncement {
 
 	private static final int STEPS = 3;
+
+	private static final long HEAD_START_NANOS = 1_000_000;
 
 	private final NodeContext context;
 
 	private final OpenJoins joins;
 
 	private final LocalMember self;
+
+	private final BroadcastQueues broadcasts;
 
 	private final AckedDelivery delivery;
 
@@ -32,10 +37,12 @@ final class LeaveAnnouncement {
 
 	private boolean told;
 
-	LeaveAnnouncement(NodeContext context, OpenJoins joins, LocalMember self, AckedDelivery delivery) {
+	LeaveAnnouncement(NodeContext context, OpenJoins joins, LocalMember self, BroadcastQueues broadcasts,
+			AckedDelivery delivery) {
 		this.context = context;
 		this.joins = joins;
 		this.self = self;
+		this.broadcasts = broadcasts;
 		this.delivery = delivery;
 	}
 
@@ -66,6 +73,10 @@ final class LeaveAnnouncement {
 			if (last == null) {
 				leave(List.of(), limitNanos);
 			}
+			else if (this.broadcasts.multicast(last)) {
+				// multicast keeps the order, so the next step need not wait
+				leave(List.of(last), limitNanos);
+			}
 			else {
 				within(step, (next) -> this.delivery.send(List.of(last), step, next),
 						() -> leave(List.of(last), limitNanos));
@@ -74,6 +85,7 @@ final class LeaveAnnouncement {
 	}
 
 	private void leave(List<Message> farewell, long limitNanos) {
+		boolean multicast = this.broadcasts.reachesAll();
 		// a layer sets a limit until which it waits for members that do not answer
 		Message.Dead dead = this.self.leave(farewell.isEmpty() ? this::told : () -> {
 		});
@@ -85,7 +97,14 @@ final class LeaveAnnouncement {
 		messages.add(dead);
 		// a busy memberlist handles the latest of the waiting messages first
 		messages.addAll(farewell);
-		this.delivery.send(messages, limitNanos, this::told);
+		Runnable confirm = () -> this.delivery.send(messages, limitNanos, this::told);
+		if (multicast) {
+			// after the multicast: members gossip what they first hear in another way
+			this.context.stalls().after(Math.min(HEAD_START_NANOS, limitNanos / STEPS), confirm);
+		}
+		else {
+			confirm.run();
+		}
 	}
 
 	private void told() {

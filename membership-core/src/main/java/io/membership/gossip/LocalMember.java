@@ -116,6 +116,7 @@ final class LocalMember {
 			return null;
 		}
 		Message.Dead dead = new Message.Dead(self.incarnation, self.name, self.name);
+		this.broadcasts.multicast(dead);
 		this.broadcasts.membership(self.name, dead, gossiped);
 		this.transitions.gone(self, dead);
 		return dead;

@@ -80,6 +80,8 @@ final class Newcomers {
 
 	private final AliveGate gate;
 
+	private final Introductions introductions;
+
 	private final Consumer<InetSocketAddress> asking;
 
 	private final ProtocolVersions versions;
@@ -107,10 +109,12 @@ final class Newcomers {
 	 * @param pinger creates the pings
 	 * @param sender sends them
 	 * @param gate takes the news that are believed
+	 * @param introductions notes which member tells them
 	 * @param asking exchanges states with the node at an address
 	 */
 	Newcomers(NodeContext context, MemberTable table, AddressRules addressRules, LocalAddress local, AckHandlers acks,
-			Pinger pinger, PacketSender sender, AliveGate gate, Consumer<InetSocketAddress> asking) {
+			Pinger pinger, PacketSender sender, AliveGate gate, Introductions introductions,
+			Consumer<InetSocketAddress> asking) {
 		this.context = context;
 		this.table = table;
 		this.addressRules = addressRules;
@@ -119,6 +123,7 @@ final class Newcomers {
 		this.pinger = pinger;
 		this.sender = sender;
 		this.gate = gate;
+		this.introductions = introductions;
 		this.asking = asking;
 		this.versions = ProtocolVersions.of(context.config());
 		this.windowStart = context.now();
@@ -130,6 +135,7 @@ final class Newcomers {
 	 */
 	void alive(InetSocketAddress from, Message.Alive alive) {
 		if (this.addressRules.isVouchedBy(from)) {
+			this.introductions.heard(from, alive);
 			this.gate.alive(alive);
 		}
 		else {

@@ -102,6 +102,21 @@ public interface ProtocolLayer {
 		ChannelNetwork channelNetwork();
 
 		/**
+		 * Sends a message, in one packet, to the sponsor of this member: the seed that
+		 * introduces it to the cluster. Works once, after the first join.
+		 * @param message a message that the sponsor should send to all members
+		 * @return whether there is a sponsor
+		 */
+		boolean tellSponsor(byte[] message);
+
+		/**
+		 * Ends the sponsorship of a member; see {@link #tellSponsor}.
+		 * @param name the name of the member
+		 * @return whether this member was its sponsor
+		 */
+		boolean endSponsorship(String name);
+
+		/**
 		 * Lets this member leave. First lets the joins end that have made it known to
 		 * others. Then sends a farewell to every other member, and then that this one is
 		 * gone, so that each member has the farewell by then.

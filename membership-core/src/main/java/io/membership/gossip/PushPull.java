@@ -85,6 +85,8 @@ final class PushPull {
 
 	private final StateMerger merger;
 
+	private final Introductions introductions;
+
 	private final Delegation delegation;
 
 	private int inbound;
@@ -94,12 +96,13 @@ final class PushPull {
 	private final RateLimit questions = new RateLimit(Duration.ofSeconds(1));
 
 	PushPull(NodeContext context, MemberTable table, Streams streams, LocalState localState, StateMerger merger,
-			Delegation delegation) {
+			Introductions introductions, Delegation delegation) {
 		this.context = context;
 		this.table = table;
 		this.streams = streams;
 		this.localState = localState;
 		this.merger = merger;
+		this.introductions = introductions;
 		this.delegation = delegation;
 	}
 
@@ -135,19 +138,19 @@ final class PushPull {
 	 * Exchanges the state once more a short while after a join. If many members join at
 	 * the same time, each knows few others yet and drops a rumour early; what they missed
 	 * would have to wait for the next periodic exchange. So a member that hears of others
-	 * meanwhile does not wait that long, and exchanges the state until it hears of no
-	 * more.
+	 * meanwhile, except from the seed that introduces them all, does not wait that long,
+	 * and exchanges the state until it hears of no more.
 	 */
 	void afterJoin() {
 		long delay = AFTER_JOIN_NANOS + this.context.runtime().random().nextLong(AFTER_JOIN_NANOS);
 		this.context.stalls().after(delay, () -> exchangeWithRandom(1));
-		inBurst(this.table.clusterSize(), MAX_IN_BURST);
+		inBurst(this.introductions.sizeWithoutIntroduced(), MAX_IN_BURST);
 	}
 
 	private void inBurst(int known, int exchanges) {
-		long pause = Formulas.pushPullInterval(BURST_NANOS, known);
+		long pause = Formulas.pushPullInterval(BURST_NANOS, this.table.clusterSize());
 		this.context.stalls().after(pause / 2 + this.context.runtime().random().nextLong(pause), () -> {
-			int size = this.table.clusterSize();
+			int size = this.introductions.sizeWithoutIntroduced();
 			if (size > known && exchanges > 0) {
 				exchangeWithRandom(1);
 				inBurst(size, exchanges - 1);

@@ -95,7 +95,7 @@ final class StateMerger {
 			this.introductions.expect(remote.nodes());
 		}
 		if (join && source.alone()) {
-			this.introductions.learn(remote.nodes(), () -> mergeNodes(remote.nodes(), source));
+			this.introductions.learn(source.address(), remote.nodes(), () -> mergeNodes(remote.nodes(), source));
 		}
 		else {
 			mergeNodes(remote.nodes(), source);

@@ -84,10 +84,12 @@ final class Transitions {
 		if (!before.isPresent()) {
 			publish(node, before, MemberEvent.Type.JOINED);
 			this.lost.returned(node.name);
-			logger.atLevel(this.delegation.changeLevel())
-				.addKeyValue("member", SafeText.of(node.name))
-				.addKeyValue("address", Addresses.format(node.address))
-				.log("Member {} has joined", node.describe());
+			if (logger.isEnabledForLevel(this.delegation.changeLevel())) {
+				logger.atLevel(this.delegation.changeLevel())
+					.addKeyValue("member", SafeText.of(node.name))
+					.addKeyValue("address", Addresses.format(node.address))
+					.log("Member {} has joined", node.describe());
+			}
 			if (!this.local.canSendTo(address)) {
 				logger.atWarn()
 					.addKeyValue("member", SafeText.of(node.name))

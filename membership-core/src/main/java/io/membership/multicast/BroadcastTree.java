@@ -45,19 +45,19 @@ final class BroadcastTree {
 	 * Sends a packet to all members.
 	 * @return the number of packets that were sent
 	 */
-	int send(byte[] packet) {
+	int send(byte[] packet, long now) {
 		if (this.receivers.size() <= DIRECT) {
 			this.network.send(this.receivers.addresses(), packet);
 			return this.receivers.size();
 		}
-		return send(packet, this.all);
+		return send(packet, this.all, now);
 	}
 
 	/**
 	 * Sends a packet to the members in an arc.
 	 * @return the number of packets that were sent
 	 */
-	int send(byte[] packet, Arc arc) {
+	int send(byte[] packet, Arc arc, long now) {
 		List<Receiver> members = this.receivers.within(arc);
 		if (members.size() <= DIRECT) {
 			sendDirectly(members, packet);
@@ -68,15 +68,15 @@ final class BroadcastTree {
 		for (int first = 0; first < members.size(); first += length) {
 			int next = first + length;
 			long until = (next < members.size()) ? members.get(next).position() - 1 : arc.until();
-			packets += sendByRelay(members.subList(first, Math.min(next, members.size())), until, packet);
+			packets += sendByRelay(members.subList(first, Math.min(next, members.size())), until, packet, now);
 		}
 		return packets;
 	}
 
-	/** Lets the first member that is not suspected pass the packet on to the rest. */
-	private int sendByRelay(List<Receiver> members, long until, byte[] packet) {
+	/** Lets the first dependable member pass the packet on to the rest. */
+	private int sendByRelay(List<Receiver> members, long until, byte[] packet, long now) {
 		int relay = 0;
-		while (relay < members.size() - 1 && members.get(relay).suspect()) {
+		while (relay < members.size() - 1 && !members.get(relay).isDependable(now)) {
 			relay++;
 		}
 		if (relay < members.size() - 1) {

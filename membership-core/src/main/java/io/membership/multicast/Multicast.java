@@ -1,7 +1,6 @@
 package io.membership.multicast;
 
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,12 +32,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class Multicast {
-
-	/**
-	 * How long a member is known before this one must have got its messages. Earlier ones
-	 * may have been sent before the other side knew this one.
-	 */
-	private static final Duration NEW = Duration.ofSeconds(2);
 
 	/** Streams that are remembered for each member that can send. */
 	private static final int RUNS = 2;
@@ -264,8 +257,9 @@ public final class Multicast {
 		}
 	}
 
+	/** The earlier messages of a new member may not have been meant for this one. */
 	private boolean isNew(String sender) {
-		return this.receivers.knownFor(sender, this.runtime.nanoTime()) < NEW.toNanos();
+		return this.receivers.isNew(sender, this.runtime.nanoTime());
 	}
 
 	/** Begins to receive a stream if it is of a member that understands multicast. */

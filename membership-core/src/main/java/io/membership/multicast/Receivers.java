@@ -1,6 +1,7 @@
 package io.membership.multicast;
 
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,7 +27,22 @@ final class Receivers {
 	 * @param since the time from which it is known
 	 */
 	record Receiver(long position, InetSocketAddress address, boolean suspect, long since) {
+
+		/**
+		 * Whether other members can depend on it. A new one may not know them yet, and
+		 * they may not know it.
+		 */
+		boolean isDependable(long now) {
+			return !this.suspect && now - this.since >= NEW.toNanos();
+		}
+
 	}
+
+	/**
+	 * How long it takes at most, without faults, until a new member and the others know
+	 * each other.
+	 */
+	private static final Duration NEW = Duration.ofSeconds(2);
 
 	private final Map<String, Receiver> byName = new LinkedHashMap<>();
 
@@ -75,10 +91,10 @@ final class Receivers {
 		return (receiver != null) ? receiver.address() : null;
 	}
 
-	/** Returns for how many nanoseconds a member has been known. */
-	long knownFor(String name, long now) {
+	/** Returns whether a member is unknown, or may not know this one yet. */
+	boolean isNew(String name, long now) {
 		Receiver receiver = this.byName.get(name);
-		return (receiver != null) ? now - receiver.since() : 0;
+		return receiver == null || now - receiver.since() < NEW.toNanos();
 	}
 
 	/** Returns the addresses in the order in which the members were added. */

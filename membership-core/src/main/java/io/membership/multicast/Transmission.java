@@ -186,7 +186,8 @@ final class Transmission {
 			Relayed packet = this.relayed.poll();
 			if (packet != null) {
 				this.memory.add(-packet.data().length);
-				this.pace.sent(this.tree.send(packet.data(), packet.arc()), this.runtime.nanoTime());
+				long now = this.runtime.nanoTime();
+				this.pace.sent(this.tree.send(packet.data(), packet.arc(), now), now);
 			}
 			else {
 				flushPacket(sent);
@@ -225,7 +226,7 @@ final class Transmission {
 		byte[] packet = MulticastMessage.encode(new Data(stream(), this.next, recent, parts));
 		this.archive.keep(stream(), this.next, parts.size(), packet, now);
 		this.next += parts.size();
-		this.pace.sent(this.tree.send(packet), now);
+		this.pace.sent(this.tree.send(packet, now), now);
 	}
 
 	private Stream stream() {

@@ -2,6 +2,7 @@ package io.membership.runtime;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -95,7 +96,7 @@ public final class MemoryBudget {
 	 * @return its share, always the same
 	 */
 	public Share share(Use use) {
-		return this.shares.getOrDefault(use, new Share(0));
+		return Objects.requireNonNull(this.shares.get(use));
 	}
 
 	/**

@@ -3,6 +3,7 @@ package io.membership.cluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 import io.membership.gossip.MemberlistMetrics.Counter;
@@ -78,6 +79,62 @@ class CostTests extends ClusterScenario {
 				(probe) -> probe.withInterval(Duration.ofMillis(500)).withTimeout(Duration.ofMillis(250)));
 		assertThat(usual).isLessThan(7000);
 		assertThat(faster).isLessThan(usual * 6 / 10);
+	}
+
+	@Test
+	void theIntentsOfSimultaneousJoinsSharePackets() {
+		form(40);
+		run(15);
+		Traffic before = this.simulation.network().traffic();
+		for (int i = 0; i < 40; i++) {
+			start("late" + i, (config) -> config).join(node(0));
+		}
+		this.simulation.runFor(Duration.ofMillis(150));
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.cluster().members()).hasSize(80));
+		assertThat(node(1).cluster().members()).filteredOn((member) -> member.name().startsWith("late"))
+			.allMatch((member) -> member.statusTime() > 0);
+		assertThat(packetsSince(before) / (40.0 * 60)).isLessThan(0.7);
+	}
+
+	@Test
+	void aLeaveTakesOneHopAndThreePacketsForEachMember() {
+		form(50);
+		run(15);
+		Traffic before = this.simulation.network().traffic();
+		CompletableFuture<?> left = node(7).cluster().leave();
+		this.simulation.runFor(Duration.ofNanos(1_100_000));
+		assertThat(this.nodes).allMatch((node) -> node.state("n7") == MemberState.LEFT);
+		run(2);
+		assertThat(left).isCompleted();
+		// the news, and a ping and its ack; without the probes
+		assertThat((packetsSince(before) - 200) / 49.0).isLessThan(3.5);
+	}
+
+	@Test
+	void membersThatJoinThroughOneSeedNeedNoHastyExchanges() {
+		start("n0", (config) -> config);
+		for (int i = 1; i < 30; i++) {
+			start("n" + i, (config) -> config).join(node(0));
+			this.simulation.runFor(Duration.ofMillis(10));
+		}
+		this.simulation.runFor(Duration.ofMillis(600));
+		long exchanges = this.nodes.stream()
+			.mapToLong((node) -> node.cluster().memberlist().metrics().count(Counter.PUSH_PULLS))
+			.sum();
+		assertThat(exchanges).isBetween(29L, 35L);
+	}
+
+	@Test
+	void aNewcomerAnnouncesItsIntentItselfIfItsSeedFails() {
+		form(20);
+		run(15);
+		ListeningNode late = start("late", (config) -> config);
+		late.join(node(0));
+		expect(() -> late.cluster().members().size() == 21, 1);
+		node(0).faults().crash();
+		this.simulation.runFor(Duration.ofMillis(2100));
+		assertThat(this.nodes.subList(1, 20))
+			.allSatisfy((node) -> assertThat(node.cluster().member("late").orElseThrow().statusTime()).isPositive());
 	}
 
 	/** Returns the mean time until all of ten members know. */

@@ -182,7 +182,8 @@ class MembershipTests extends ClusterScenario {
 
 	@Test
 	void aForcedLeaveWithPruneOfOneThatIsLeavingForgetsItOnceItIsGone() {
-		form(3);
+		// with multicast, a member is leaving and gone in one packet
+		form(3, (config) -> config, (config) -> config.withGossip((gossip) -> gossip.withMulticast(false)));
 		CompletableFuture<?> left = node(2).cluster().leave();
 		expect(() -> node(0).state("n2") == MemberState.LEAVING, 5);
 		node(0).cluster().forceLeave("n2", true);

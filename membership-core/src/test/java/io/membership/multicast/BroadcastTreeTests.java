@@ -64,6 +64,17 @@ class BroadcastTreeTests {
 		assertThat(this.cluster.without("first", "second")).containsExactly(suspect.name);
 	}
 
+	@Test
+	void noMemberDependsOnANewOne() {
+		Member newcomer = relays().get(0);
+		this.sender.multicast.remove(newcomer.name);
+		this.sender.multicast.add(newcomer.name, newcomer.address, false);
+		newcomer.crashed = true;
+		this.sender.publish("second");
+		this.cluster.run(Duration.ofMillis(10));
+		assertThat(this.cluster.without("first", "second")).containsExactly(newcomer.name);
+	}
+
 	/** The members that pass the messages of the sender on. */
 	private List<Member> relays() {
 		this.sender.publish("first");
