@@ -3,6 +3,7 @@ package io.membership.netty;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -183,6 +184,26 @@ class TimerOrderTests extends AllSockets {
 		});
 		await("the tasks").until(() -> ran.size() == 1);
 		assertThat(node.drops).hasSize(2);
+	}
+
+	@Test
+	void connectionsThatWaitAreAcceptedInOneTurn() throws IOException {
+		TestNode node = new TestNode(this.factory).start();
+		node.onFrame = (frame, reply) -> {
+			this.order.add("frame");
+			node.transport.runtime().execute(() -> this.order.add("task"));
+		};
+		Block block = new Block();
+		node.transport.runtime().execute(block::hold);
+		block.awaitHeld();
+		try (Socket first = node.connect(); Socket second = node.connect(); Socket third = node.connect()) {
+			for (Socket socket : List.of(first, second, third)) {
+				socket.getOutputStream().write(TestFrames.frame(1));
+			}
+			block.release();
+			await("the frames and their tasks").until(() -> this.order.size() == 6);
+		}
+		assertThat(this.order).startsWith("frame", "frame", "frame");
 	}
 
 	private TestNode recording() throws IOException {
