@@ -39,14 +39,17 @@ final class Reconnector {
 
 	private void run() {
 		start();
+		List<MemberEntry> allFailed = this.members.in(MemberState.FAILED);
+		if (allFailed.isEmpty()) {
+			return;
+		}
 		Set<InetSocketAddress> present = this.members.all()
 			.stream()
 			.filter((entry) -> entry.state.isPresent())
 			.map((entry) -> entry.member.address())
 			.collect(Collectors.toSet());
 		// where another member is now, the failed one will not be found
-		List<MemberEntry> failed = this.members.in(MemberState.FAILED)
-			.stream()
+		List<MemberEntry> failed = allFailed.stream()
 			.filter((entry) -> !present.contains(entry.member.address()))
 			.toList();
 		if (!this.lifecycle.isStaying() || failed.isEmpty()) {

@@ -92,11 +92,11 @@ final class ProbeRound {
 		this.stallMark = context.stalls().totalNanos();
 	}
 
-	/** Sends the direct ping and starts the timers of the round. */
+	/** Sends the direct ping and starts its timer. */
 	void start() {
 		this.acks.register(this.sequence, this::acked, () -> this.receivedNacks++);
 		this.context.stalls().after(this.context.config().probe().timeout().toNanos(), this::askOthers);
-		this.context.stalls().after(this.deadline - this.start, this::timedOut);
+
 		this.pinger.send(this.target, this.sequence, (cause) -> askOthers());
 	}
 
@@ -121,6 +121,7 @@ final class ProbeRound {
 			return;
 		}
 		this.indirect = true;
+		this.context.stalls().after(this.deadline - this.context.now(), this::timedOut);
 		this.expectedNacks += this.indirectPinger.askOthers(this.target, this.sequence);
 		this.indirectPinger.pingByStream(this.target, this.sequence, this.deadline - this.context.now(),
 				() -> this.answeredByStream = true, this::refused);

@@ -61,7 +61,7 @@ final class StallGuard {
 	void start() {
 		this.windowStart = this.runtime.nanoTime();
 		this.heldUpMark = this.runtime.heldUpNanos();
-		after(HEARTBEAT_NANOS, this::beat);
+		atNextMultiple(HEARTBEAT_NANOS, this::beat);
 	}
 
 	/** Runs a task on the event loop after a delay, and checks how late it runs. */
@@ -71,6 +71,14 @@ final class StallGuard {
 			observe(due);
 			task.run();
 		});
+	}
+
+	/**
+	 * Runs a task when the clock next shows a multiple of a period. The event loop wakes
+	 * up once for all such tasks that coincide, also those of other members.
+	 */
+	void atNextMultiple(long periodNanos, Runnable task) {
+		after(periodNanos - Math.floorMod(this.runtime.nanoTime(), periodNanos), task);
 	}
 
 	/** Returns the total time of all stalls since the start. */
@@ -95,7 +103,7 @@ final class StallGuard {
 	private void observeShortPauses() {
 		long now = this.runtime.nanoTime();
 		long elapsed = now - this.windowStart;
-		if (elapsed < WINDOW_NANOS) {
+		if (Math.floorDiv(now, WINDOW_NANOS) == Math.floorDiv(this.windowStart, WINDOW_NANOS)) {
 			return;
 		}
 		long heldUp = this.runtime.heldUpNanos();
@@ -124,7 +132,7 @@ final class StallGuard {
 			this.metrics.stalled(false);
 		}
 		observeShortPauses();
-		after(HEARTBEAT_NANOS, this::beat);
+		atNextMultiple(HEARTBEAT_NANOS, this::beat);
 	}
 
 }

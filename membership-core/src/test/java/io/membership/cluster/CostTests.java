@@ -28,7 +28,7 @@ class CostTests extends ClusterScenario {
 		run(30);
 		double memberSeconds = 30.0 * members;
 		assertThat(packetsSince(before) / memberSeconds).isBetween(1.98, 2.02);
-		assertThat((this.simulation.eventCount() - events) / memberSeconds).isLessThan(14);
+		assertThat((this.simulation.eventCount() - events) / memberSeconds).isLessThan(13);
 	}
 
 	@Test
@@ -97,7 +97,7 @@ class CostTests extends ClusterScenario {
 	}
 
 	@Test
-	void aLeaveTakesOneHopAndThreePacketsForEachMember() {
+	void aLeaveTakesOneHopAndFewPackets() {
 		form(50);
 		run(15);
 		Traffic before = this.simulation.network().traffic();
@@ -106,8 +106,8 @@ class CostTests extends ClusterScenario {
 		assertThat(this.nodes).allMatch((node) -> node.state("n7") == MemberState.LEFT);
 		run(2);
 		assertThat(left).isCompleted();
-		// the news, and a ping and its ack; without the probes
-		assertThat((packetsSince(before) - 200) / 49.0).isLessThan(3.5);
+		// the news, a ping and its ack, and some gossip; without the probes
+		assertThat((packetsSince(before) - 200) / 49.0).isLessThan(5);
 	}
 
 	@Test

@@ -55,7 +55,7 @@ class MemberlistMetricsTests {
 		this.a.pause(Duration.ofSeconds(5));
 		this.cluster.run(Duration.ofSeconds(6));
 		this.a.pause(Duration.ofSeconds(2));
-		this.cluster.run(Duration.ofMillis(2300));
+		this.cluster.run(Duration.ofMillis(2200));
 		assertThat(this.metrics.stalled()).isTrue();
 		assertThat(this.metrics.maxStallNanos() / 1e9).isBetween(4.8, 5.0);
 		assertThat(this.metrics.lastStallNanos() / 1e9).isBetween(1.8, 2.0);
