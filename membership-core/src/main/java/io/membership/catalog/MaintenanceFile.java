@@ -52,23 +52,34 @@ final class MaintenanceFile {
 			else {
 				Properties properties = new Properties();
 				properties.load(new StringReader(Files.readString(this.path)));
-				properties.stringPropertyNames().forEach((scope) -> {
-					String[] fields = properties.getProperty(scope).split(",", FIELDS);
-					long timeToLive = Long.parseLong(fields[1]);
-					found.put(scope,
-							new Maintenances.Active(new Maintenance(fields[2],
-									(timeToLive > 0) ? Duration.ofMillis(timeToLive) : null, true),
-									Instant.ofEpochMilli(Long.parseLong(fields[0]))));
-				});
+				for (String scope : properties.stringPropertyNames()) {
+					try {
+						found.put(scope, parse(properties.getProperty(scope)));
+					}
+					catch (IllegalArgumentException | ArrayIndexOutOfBoundsException ex) {
+						logger.atWarn()
+							.addKeyValue("path", this)
+							.log("A service may be back in rotation too early: entry '{}' of the maintenance file {} is damaged",
+									SafeText.of(scope), this);
+					}
+				}
 			}
 		}
 		catch (IOException ex) {
 			unusable(FileProblem.of(ex));
 		}
-		catch (IllegalArgumentException | ArrayIndexOutOfBoundsException ex) {
+		catch (IllegalArgumentException ex) {
 			unusable("it is damaged");
 		}
 		return found;
+	}
+
+	private static Maintenances.Active parse(String entry) {
+		String[] fields = entry.split(",", FIELDS);
+		long timeToLive = Long.parseLong(fields[1]);
+		return new Maintenances.Active(
+				new Maintenance(fields[2], (timeToLive > 0) ? Duration.ofMillis(timeToLive) : null, true),
+				Instant.ofEpochMilli(Long.parseLong(fields[0])));
 	}
 
 	private void unusable(String reason) {

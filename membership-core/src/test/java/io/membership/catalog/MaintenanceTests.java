@@ -150,6 +150,15 @@ class MaintenanceTests {
 		assertThatIllegalArgumentException().isThrownBy(() -> Maintenance.of("x").withTimeToLive(Duration.ofDays(400)));
 	}
 
+	@Test
+	void aDamagedEntryOfTheFileLeavesTheOthers(@TempDir Path folder) throws IOException {
+		Files.writeString(folder.resolve("snapshot.maintenance"), "a=1,0,disk\nb=1\nc=1,0,disk\nd=x,y,z\ne=1,0,disk\n");
+		try (RecordedLog log = new RecordedLog(MaintenanceFile.class.getName())) {
+			assertThat(new MaintenanceFile(folder.resolve("snapshot")).load()).containsOnlyKeys("a", "c", "e");
+			assertThat(log.at(Level.WARN)).hasSize(2);
+		}
+	}
+
 	private Node registered(Node node) {
 		node.register("web", 8080);
 		node.register("api", 8081);
