@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -45,7 +46,7 @@ final class MessageStreams {
 
 	private final MessageChannel.Receiver receiver;
 
-	private final Map<Source, MessageStream> streams = new TreeMap<>();
+	private final NavigableMap<Source, MessageStream> streams = new TreeMap<>();
 
 	private final Set<String> members = new HashSet<>();
 
@@ -150,7 +151,9 @@ final class MessageStreams {
 	}
 
 	private List<Source> runsOf(String member) {
-		return this.streams.keySet().stream().filter((source) -> source.member().equals(member)).toList();
+		return List.copyOf(
+				this.streams.subMap(new Source(member, Long.MIN_VALUE), true, new Source(member, Long.MAX_VALUE), true)
+					.keySet());
 	}
 
 	private void forget(Source source) {

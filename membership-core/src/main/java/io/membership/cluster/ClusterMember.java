@@ -2,9 +2,8 @@ package io.membership.cluster;
 
 import java.net.InetSocketAddress;
 import java.time.Instant;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
 
 import io.membership.Addresses;
 import io.membership.SafeText;
@@ -49,7 +48,7 @@ public record ClusterMember(String name, InetSocketAddress address, Map<String, 
 
 	/** Copies the tags. */
 	public ClusterMember {
-		tags = tags.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(tags));
+		tags = SortedTags.copyOf(tags);
 	}
 
 	/**
@@ -110,7 +109,10 @@ public record ClusterMember(String name, InetSocketAddress address, Map<String, 
 	}
 
 	private static Map<String, String> ownTags(Map<String, String> announced) {
-		Map<String, String> own = new TreeMap<>(announced);
+		if (!announced.containsKey(StateChannel.TAG)) {
+			return announced;
+		}
+		Map<String, String> own = new HashMap<>(announced);
 		own.remove(StateChannel.TAG);
 		return own;
 	}

@@ -275,7 +275,7 @@ final class Members {
 
 	private static Map<String, String> tagsOf(Member member) {
 		try {
-			return Tags.decode(member.metadata());
+			return SortedTags.copyOf(Tags.decode(member.metadata()));
 		}
 		catch (WireException ex) {
 			logger.atDebug().addKeyValue("member", member).log("Tags of {} cannot be decoded", member);

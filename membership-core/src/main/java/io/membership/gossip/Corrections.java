@@ -68,8 +68,9 @@ final class Corrections {
 	 * Until it does, this member ignores accusations of it, even true ones.
 	 */
 	void tellTheSuccessor(NodeRecord node) {
-		if (node.incarnation <= node.formerIncarnation && !Incarnations.isReserved(node.formerIncarnation)) {
-			send(node, new Message.Suspect(node.formerIncarnation, node.name, this.context.name()));
+		long former = (node.dispute != null) ? node.dispute.formerIncarnation : -1;
+		if (node.incarnation <= former && !Incarnations.isReserved(former)) {
+			send(node, new Message.Suspect(former, node.name, this.context.name()));
 		}
 	}
 

@@ -85,7 +85,7 @@ final class NameClaims {
 	boolean isReclaimable(NodeRecord node) {
 		long reclaim = reclaimNanos();
 		return node.status == MemberStatus.LEFT || (reclaim > 0 && !node.status.isPresent()
-				&& (node.vacant || this.context.now() - node.statusChangedNanos > reclaim));
+				&& (node.isVacant() || this.context.now() - node.statusChangedNanos > reclaim));
 	}
 
 	/**
@@ -93,8 +93,8 @@ final class NameClaims {
 	 * old owner is then not told to others, who could apply it to the new one.
 	 */
 	boolean isClaimed(NodeRecord node) {
-		return !node.status.isPresent() && node.claim != null
-				&& this.context.now() - node.claimNanos <= CLAIM_LIFETIME_NANOS;
+		return !node.status.isPresent() && node.claim() != null
+				&& this.context.now() - node.openDispute().claimNanos <= CLAIM_LIFETIME_NANOS;
 	}
 
 	/**
@@ -106,12 +106,13 @@ final class NameClaims {
 			conflict(node, alive, address);
 			return false;
 		}
-		if (reclaimNanos() == 0 || this.silent == node || node.vacant) {
+		if (reclaimNanos() == 0 || this.silent == node || node.isVacant()) {
 			return true;
 		}
 		remember(node, alive);
-		if (!node.claimInCheck) {
-			node.claimInCheck = true;
+		NameDispute dispute = node.openDispute();
+		if (!dispute.claimInCheck) {
+			dispute.claimInCheck = true;
 			this.pinger.ping(node, (answered) -> checked(node, answered));
 		}
 		return false;
@@ -123,16 +124,18 @@ final class NameClaims {
 	 */
 	void left(Message.Dead dead) {
 		NodeRecord node = this.table.get(dead.node());
-		if (node != null && node.claim != null && !node.status.isPresent() && dead.from().equals(dead.node())
-				&& dead.incarnation() >= node.claim.incarnation()) {
-			node.claim = null;
-			node.claimWithdrawn = true;
+		NameDispute dispute = (node != null && !node.status.isPresent()) ? node.dispute : null;
+		if (dispute != null && dispute.claim != null && dead.from().equals(dead.node())
+				&& dead.incarnation() >= dispute.claim.incarnation()) {
+			dispute.claim = null;
+			dispute.claimWithdrawn = true;
 		}
 	}
 
 	private void checked(NodeRecord node, boolean answered) {
-		node.claimInCheck = false;
-		Message.Alive claim = node.claim;
+		NameDispute dispute = node.openDispute();
+		dispute.claimInCheck = false;
+		Message.Alive claim = node.claim();
 		if (claim == null || this.table.get(node.name) != node || !isReclaimable(node)) {
 			return;
 		}
@@ -142,12 +145,12 @@ final class NameClaims {
 			honourLater(node, reclaimNanos());
 			return;
 		}
-		if (node.claimWithdrawn) {
+		if (dispute.claimWithdrawn) {
 			// the leave may have overtaken this claim, so the claimant has to answer
 			honour(node);
 			return;
 		}
-		node.claim = null;
+		dispute.claim = null;
 		this.silent = node;
 		try {
 			this.retry.accept(claim);
@@ -165,13 +168,14 @@ final class NameClaims {
 			gone(node);
 			inquire(node);
 		}
-		if (!node.conflictReported || now - node.conflictNanos >= REPORT_INTERVAL_NANOS) {
-			node.conflictReported = true;
-			node.conflictNanos = now;
-			if (node.conflictWarnings == null) {
-				node.conflictWarnings = new RateLimit(WARN_INTERVAL);
+		NameDispute dispute = node.openDispute();
+		if (!dispute.conflictReported || now - dispute.conflictNanos >= REPORT_INTERVAL_NANOS) {
+			dispute.conflictReported = true;
+			dispute.conflictNanos = now;
+			if (dispute.conflictWarnings == null) {
+				dispute.conflictWarnings = new RateLimit(WARN_INTERVAL);
 			}
-			logger.atLevel(node.conflictWarnings.tryAcquire(now) ? Level.WARN : Level.DEBUG)
+			logger.atLevel(dispute.conflictWarnings.tryAcquire(now) ? Level.WARN : Level.DEBUG)
 				.addKeyValue("member", SafeText.of(node.name))
 				.addKeyValue("address", Addresses.format(node.address))
 				.addKeyValue("other", Addresses.format(address))
@@ -182,18 +186,19 @@ final class NameClaims {
 	}
 
 	private void inquire(NodeRecord node) {
-		if (node.claimInquiry || reclaimNanos() == 0 || !IndirectPinger.answersByStream(node)) {
+		NameDispute dispute = node.openDispute();
+		if (dispute.claimInquiry || reclaimNanos() == 0 || !IndirectPinger.answersByStream(node)) {
 			return;
 		}
-		node.claimInquiry = true;
+		dispute.claimInquiry = true;
 		InetSocketAddress known = node.address;
 		this.pinger.ping(node, (answered) -> {
 			if (answered) {
-				node.claimInquiry = false;
+				dispute.claimInquiry = false;
 				return;
 			}
 			this.inquiry.ask(node.name, known, (answer) -> {
-				node.claimInquiry = false;
+				dispute.claimInquiry = false;
 				if (answer == NameInquiry.Answer.NO && this.table.get(node.name) == node
 						&& node.address.equals(known)) {
 					vacate(node);
@@ -203,7 +208,7 @@ final class NameClaims {
 	}
 
 	private void vacate(NodeRecord node) {
-		node.vacant = true;
+		node.openDispute().vacant = true;
 		if (node.status.isPresent()) {
 			this.verdict.accept(new Message.Dead(node.incarnation, node.name, this.context.name()));
 		}
@@ -212,7 +217,7 @@ final class NameClaims {
 
 	/** Plans to honour a remembered claim of the name of a node that is gone. */
 	void gone(NodeRecord node) {
-		if (node.claim != null && !node.status.isPresent() && reclaimNanos() > 0) {
+		if (node.claim() != null && !node.status.isPresent() && reclaimNanos() > 0) {
 			long since = this.context.now() - node.statusChangedNanos;
 			honourLater(node, isReclaimable(node) ? 0 : reclaimNanos() - since + 1_000_000);
 		}
@@ -220,39 +225,42 @@ final class NameClaims {
 
 	/** Remembers the newest claim of a name. */
 	private void remember(NodeRecord node, Message.Alive alive) {
-		Message.Alive known = node.claim;
+		Message.Alive known = node.claim();
 		boolean outdated = known != null && alive.incarnation() < known.incarnation() && alive.port() == known.port()
 				&& Arrays.equals(alive.addr(), known.addr());
+		NameDispute dispute = node.openDispute();
 		if (!alive.equals(known) && !outdated) {
-			node.claim = alive;
-			node.claimNanos = this.context.now();
+			dispute.claim = alive;
+			dispute.claimNanos = this.context.now();
 		}
 	}
 
 	private void honourLater(NodeRecord node, long delayNanos) {
-		if (!node.claimWaits) {
-			node.claimWaits = true;
+		NameDispute dispute = node.openDispute();
+		if (!dispute.claimWaits) {
+			dispute.claimWaits = true;
 			this.context.stalls().after(delayNanos, () -> {
-				node.claimWaits = false;
+				dispute.claimWaits = false;
 				honour(node);
 			});
 		}
 	}
 
 	private void honour(NodeRecord node) {
-		Message.Alive claim = node.claim;
+		Message.Alive claim = node.claim();
 		if (claim == null || this.table.get(node.name) != node || !isReclaimable(node)) {
 			return;
 		}
 		InetSocketAddress claimant = AddressRules.ofWire(claim.addr(), claim.port());
+		NameDispute dispute = node.openDispute();
 		if (claimant == null || !isClaimed(node)) {
-			node.claim = null;
+			dispute.claim = null;
 			return;
 		}
 		// the claim may be an old message about a former address of the name
 		this.pinger.ping(node.name, claimant, (roundTrip) -> {
-			if (claim.equals(node.claim) && this.table.get(node.name) == node && isReclaimable(node)) {
-				node.claimWithdrawn = false;
+			if (claim.equals(node.claim()) && this.table.get(node.name) == node && isReclaimable(node)) {
+				dispute.claimWithdrawn = false;
 				this.retry.accept(claim);
 			}
 		}, (silence) -> honourLater(node, reclaimNanos()));

@@ -181,7 +181,7 @@ final class Newcomers {
 
 	private boolean isMissed(String name, InetSocketAddress address) {
 		NodeRecord known = this.table.get(name);
-		return known == null || (!known.status.isPresent() && known.claim == null && !known.address.equals(address));
+		return known == null || (!known.status.isPresent() && known.claim() == null && !known.address.equals(address));
 	}
 
 	/**

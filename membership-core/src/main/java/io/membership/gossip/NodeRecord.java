@@ -52,35 +52,8 @@ final class NodeRecord {
 	/** How many probes in a row had no answer and did not count. */
 	int voidProbes;
 
-	/**
-	 * Latest claim of this name by another address, to be honoured once that is allowed.
-	 */
-	Message.@Nullable Alive claim;
-
-	long claimNanos;
-
-	/**
-	 * Whether a claimant has left before it got the name, and none has answered since.
-	 */
-	boolean claimWithdrawn;
-
-	/** Whether the known address is being pinged before the name moves. */
-	boolean claimInCheck;
-
-	/** Whether the known address is being asked for the name. */
-	boolean claimInquiry;
-
-	/** Whether it is proven that the node is not at the known address any more. */
-	boolean vacant;
-
-	/** Whether a timer runs after which the claim is considered again. */
-	boolean claimWaits;
-
-	/** The incarnation of the former owner of the name; -1 if there was none. */
-	long formerIncarnation = -1;
-
-	/** When the name moved to the present address. */
-	long movedNanos;
+	/** Exists once another address has claimed the name. */
+	@Nullable NameDispute dispute;
 
 	long toldNanos;
 
@@ -88,13 +61,6 @@ final class NodeRecord {
 
 	/** Exists once UDP to this node has not worked. */
 	private @Nullable RateLimit udpWarnings;
-
-	long conflictNanos;
-
-	boolean conflictReported;
-
-	/** Exists once another node has claimed the name. */
-	@Nullable RateLimit conflictWarnings;
 
 	/** Whether a user has forgotten this node; readers do not see it any more. */
 	boolean hidden;
@@ -137,14 +103,45 @@ final class NodeRecord {
 		this.suspicion = null;
 		this.voidProbes = 0;
 		this.probed = false;
-		this.claim = null;
-		this.claimInCheck = false;
+		if (this.dispute != null) {
+			this.dispute.claim = null;
+			this.dispute.claimInCheck = false;
+		}
+	}
+
+	/** Returns the dispute about the name, and opens it if there is none. */
+	NameDispute openDispute() {
+		if (this.dispute == null) {
+			this.dispute = new NameDispute();
+		}
+		return this.dispute;
+	}
+
+	/** Returns the claim of another address that waits for the name. */
+	Message.@Nullable Alive claim() {
+		return (this.dispute != null) ? this.dispute.claim : null;
+	}
+
+	/** Returns whether it is proven that the node is not at its address any more. */
+	boolean isVacant() {
+		return this.dispute != null && this.dispute.vacant;
 	}
 
 	/** Returns whether a message has the metadata and versions that are known. */
 	boolean isDescribedBy(Message.Alive alive) {
 		return Arrays.equals(WireBytes.orEmpty(alive.meta()), WireBytes.orEmpty(this.meta))
 				&& Arrays.equals(alive.vsn(), this.vsn);
+	}
+
+	/**
+	 * Returns whether the node is alive, and an entry of a state says exactly the same.
+	 */
+	boolean isAliveAs(Message.NodeState entry) {
+		return this.status == MemberStatus.ALIVE && entry.state() == MemberStatus.ALIVE.ordinal()
+				&& entry.incarnation() == this.incarnation && entry.extensions() == this.extensions
+				&& entry.port() == this.address.getPort()
+				&& Arrays.equals(entry.addr(), this.address.getAddress().getAddress())
+				&& Arrays.equals(entry.meta(), this.meta) && Arrays.equals(entry.vsn(), this.vsn);
 	}
 
 	/** Returns name and address, safe to log. */

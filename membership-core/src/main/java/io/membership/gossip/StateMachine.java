@@ -201,8 +201,9 @@ final class StateMachine {
 	 */
 	boolean isOfFormerOwner(String name, long incarnation) {
 		NodeRecord node = this.table.get(name);
-		return node != null && incarnation <= node.formerIncarnation
-				&& this.context.now() - node.movedNanos <= this.context.config().gossip().toTheDeadTime().toNanos();
+		NameDispute dispute = (node != null) ? node.dispute : null;
+		return dispute != null && incarnation <= dispute.formerIncarnation
+				&& this.context.now() - dispute.movedNanos <= this.context.config().gossip().toTheDeadTime().toNanos();
 	}
 
 	/** Whether the health of this member is worse than one failed probe explains. */

@@ -124,18 +124,27 @@ final class StateMerger {
 	}
 
 	private void mergeNodes(List<Message.NodeState> nodes, Source source) {
-		if (!source.asked()) {
-			Message.NodeState speaker = Newcomers.speakerOf(source.address().getAddress(), nodes);
-			nodes.forEach((node) -> this.newcomers.merge(speaker, node));
+		List<Message.NodeState> different = nodes.stream().filter(this::differs).toList();
+		if (different.isEmpty()) {
 			return;
 		}
-		for (Message.NodeState node : nodes) {
+		if (!source.asked()) {
+			Message.NodeState speaker = Newcomers.speakerOf(source.address().getAddress(), nodes);
+			different.forEach((node) -> this.newcomers.merge(speaker, node));
+			return;
+		}
+		for (Message.NodeState node : different) {
 			if (isPresent(node) && source.address().equals(AddressRules.ofWire(node.addr(), node.port()))
 					&& !this.context.isSelf(node.name())) {
 				this.credibility.introduce(node);
 			}
 			this.gate.merge(node);
 		}
+	}
+
+	private boolean differs(Message.NodeState entry) {
+		NodeRecord known = this.table.get(entry.name());
+		return known == null || !known.isAliveAs(entry);
 	}
 
 	private static boolean isPresent(Message.NodeState node) {

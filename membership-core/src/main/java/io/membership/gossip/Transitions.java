@@ -34,6 +34,9 @@ final class Transitions {
 
 	private final Delegation delegation;
 
+	/** Most nodes have the same versions, and share these bytes. */
+	private byte[] latestVsn = {};
+
 	Transitions(NodeContext context, LocalAddress local, MemberTable table, Suspicions suspicions, NameClaims claims,
 			LostMembers lost, Delegation delegation) {
 		this.context = context;
@@ -67,19 +70,25 @@ final class Transitions {
 		byte[] vsn = alive.vsn();
 		if (vsn != null && vsn.length >= VersionRules.VECTOR_BYTES) {
 			changed |= node.vsn != null && !Arrays.equals(node.vsn, vsn);
-			node.vsn = vsn;
+			if (!Arrays.equals(vsn, this.latestVsn)) {
+				this.latestVsn = vsn;
+			}
+			node.vsn = this.latestVsn;
 			node.versions = ProtocolVersions.ofWire(vsn);
 		}
 		if (!node.address.equals(address)) {
-			node.formerIncarnation = node.incarnation;
-			node.movedNanos = this.context.now();
+			NameDispute dispute = node.openDispute();
+			dispute.formerIncarnation = node.incarnation;
+			dispute.movedNanos = this.context.now();
 			this.table.changeAddress(node, address);
 		}
 		node.meta = alive.meta();
 		node.extensions = alive.extensions();
 		node.incarnation = alive.incarnation();
-		node.claim = null;
-		node.vacant = false;
+		if (node.dispute != null) {
+			node.dispute.claim = null;
+			node.dispute.vacant = false;
+		}
 		change(node, MemberStatus.ALIVE);
 		if (!before.isPresent()) {
 			publish(node, before, MemberEvent.Type.JOINED);
