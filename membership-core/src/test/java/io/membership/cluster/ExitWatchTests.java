@@ -84,6 +84,18 @@ class ExitWatchTests extends ClusterScenario {
 		expect(() -> others.stream().allMatch((node) -> node.state("n1") == MemberState.FAILED), 15);
 	}
 
+	@Test
+	void aProcessWhoseConnectionsStayHalfOpenIsFoundByTheNextProbe() {
+		form(5);
+		run(10);
+		this.simulation.network().silent(node(1).address(), true);
+		node(1).faults().crash();
+		this.simulation.runFor(Duration.ofMillis(400));
+		this.simulation.network().silent(node(1).address(), false);
+		assertThat(others(1)).allMatch((node) -> node.state("n1") == MemberState.ALIVE);
+		expect(() -> others(1).stream().allMatch((node) -> node.state("n1") == MemberState.FAILED), 3);
+	}
+
 	private List<ListeningNode> others(int index) {
 		return IntStream.range(0, this.nodes.size()).filter((i) -> i != index).mapToObj(this::node).toList();
 	}

@@ -64,6 +64,11 @@ final class Arena implements AutoCloseable {
 	/** Kills processes, and lets the others notice that. */
 	Duration killUntilNoticed(Collection<Node> some) {
 		kill(some);
+		return awaitGone(some);
+	}
+
+	/** Waits until all others know that some members are gone. */
+	Duration awaitGone(Collection<Node> some) {
 		TreeSet<String> rest = names(without(some));
 		return await("all know that " + some + " are gone", DETECTION,
 				() -> without(some).stream().allMatch((node) -> node.run().present().equals(rest)));

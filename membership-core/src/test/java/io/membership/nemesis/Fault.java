@@ -45,7 +45,22 @@ enum Fault {
 	/** One process after the other is killed and started at once. */
 	ROLLING_RESTART(Processes::rollingRestart),
 	/** The disk of a member is full. */
-	FULL_DISK(Processes::fullDisk);
+	FULL_DISK(Processes::fullDisk),
+
+	/** One process ends. All members know it without a suspicion, the peers too. */
+	KILLED_PROCESS(Exits::killedProcess),
+
+	/** One process ends, but the end of its connections does not reach the others. */
+	HALF_OPEN_STREAMS(Exits::halfOpenStreams),
+
+	/** One member sends from a translated address, and then its process ends. */
+	NAT(Exits::nat),
+
+	/** Another program takes the port of a member. */
+	REUSED_PORT(Exits::reusedPort),
+
+	/** A process is back at its address before any verdict. */
+	QUICK_RESTART(Exits::quickRestart);
 
 	private final Consumer<Arena> strike;
 
