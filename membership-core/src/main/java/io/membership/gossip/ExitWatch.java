@@ -115,7 +115,7 @@ final class ExitWatch {
 	}
 
 	private void tick() {
-		start();
+		this.context.stalls().atNextMultiple(this.context.config().probe().interval().toNanos(), this::tick);
 		long now = this.context.now();
 		this.pauses.values().removeIf((until) -> now - until >= 0);
 		NodeRecord self = this.table.get(this.context.name());

@@ -95,7 +95,8 @@ final class ProbeRound {
 	/** Sends the direct ping and starts its timer. */
 	void start() {
 		this.acks.register(this.sequence, this::acked, () -> this.receivedNacks++);
-		this.context.stalls().after(this.context.config().probe().timeout().toNanos(), this::askOthers);
+		this.context.stalls()
+			.afterUnless(this.context.config().probe().timeout().toNanos(), () -> this.done, this::askOthers);
 
 		this.pinger.send(this.target, this.sequence, (cause) -> askOthers());
 	}

@@ -1,5 +1,7 @@
 package io.membership.gossip;
 
+import java.util.function.BooleanSupplier;
+
 import io.membership.runtime.NodeRuntime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,6 +81,23 @@ final class StallGuard {
 	 */
 	void atNextMultiple(long periodNanos, Runnable task) {
 		after(periodNanos - Math.floorMod(this.runtime.nanoTime(), periodNanos), task);
+	}
+
+	/**
+	 * Runs a task after a delay, unless it has become needless by the next heartbeat.
+	 * Then the event loop does not wake up for it.
+	 */
+	void afterUnless(long delayNanos, BooleanSupplier needless, Runnable task) {
+		if (delayNanos <= HEARTBEAT_NANOS) {
+			after(delayNanos, task);
+			return;
+		}
+		long due = this.runtime.nanoTime() + delayNanos;
+		atNextMultiple(HEARTBEAT_NANOS, () -> {
+			if (!needless.getAsBoolean()) {
+				after(due - this.runtime.nanoTime(), task);
+			}
+		});
 	}
 
 	/** Returns the total time of all stalls since the start. */

@@ -35,7 +35,7 @@ final class MembershipPeer implements Peer {
 
 	@Override
 	public String name() {
-		return Measurement.IMPL;
+		return this.options.gossipOnly ? Measurement.IMPL + "-gossip" : Measurement.IMPL;
 	}
 
 	@Override
