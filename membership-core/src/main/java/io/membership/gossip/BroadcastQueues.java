@@ -127,6 +127,12 @@ final class BroadcastQueues {
 		}
 	}
 
+	/** Queues a message about a node, even if its sender sends it to all members. */
+	void gossip(String node, Message message) {
+		this.membership.queue(MessageCodec.encode(message), node, null);
+		queued();
+	}
+
 	/**
 	 * Sends a message in which this member is the first to say something about a node:
 	 * directly to all members if they understand that, else as

@@ -49,6 +49,9 @@ final class Introductions {
 	/** How many later arrivals the sponsor has introduced to this member. */
 	private int fromSponsor;
 
+	/** The name of the latest unknown node that the sponsor has announced. */
+	private @Nullable String latestOfSponsor;
+
 	/** Whether this member has merged the state of any join. */
 	private boolean joined;
 
@@ -119,13 +122,13 @@ final class Introductions {
 	/** Notes the source of an alive message, before it is applied. */
 	void heard(InetSocketAddress from, Message.Alive alive) {
 		if (from.equals(this.sponsor) && this.table.get(alive.node()) == null) {
-			this.fromSponsor++;
+			this.latestOfSponsor = alive.node();
 		}
 	}
 
 	/**
 	 * Returns the size of the cluster without the later arrivals that the sponsor has
-	 * introduced. The sponsor leaves out none of those.
+	 * introduced. Only other arrivals suggest that this member has missed some.
 	 */
 	int sizeWithoutIntroduced() {
 		return this.table.clusterSize() - this.fromSponsor;
@@ -133,6 +136,10 @@ final class Introductions {
 
 	/** Passes on an alive message that this member has just applied to a node. */
 	void spread(NodeRecord node, Message.Alive alive) {
+		if (node.name.equals(this.latestOfSponsor)) {
+			this.latestOfSponsor = null;
+			this.fromSponsor++;
+		}
 		Long asked = this.expected.remove(node.name);
 		if (asked != null && this.broadcasts.multicast(alive)) {
 			sendArrivalsSince(asked, node);

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Announces, once, that this member leaves. Every member is told directly and
  * acknowledges it, so a leave takes two round trips and not the time of gossip; gossip
- * reaches those that do not answer. If all members understand multicast, they know after
- * one hop. Confined to the event loop.
+ * reaches those that do not answer. If all members understand multicast, they know before
+ * the first acknowledgement. Confined to the event loop.
  */
 final class LeaveAnnouncement {
 
@@ -99,7 +99,7 @@ final class LeaveAnnouncement {
 		messages.addAll(farewell);
 		Runnable confirm = () -> this.delivery.send(messages, limitNanos, this::told);
 		if (multicast) {
-			// after the multicast: members gossip what they first hear in another way
+			// the multicast must not wait behind these packets
 			this.context.stalls().after(Math.min(HEAD_START_NANOS, limitNanos / STEPS), confirm);
 		}
 		else {

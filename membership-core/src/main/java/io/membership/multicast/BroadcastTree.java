@@ -18,7 +18,8 @@ import io.membership.runtime.StableHash;
  * rest of its arc in the same way (El-Ansary et al., "Efficient Broadcast in Structured
  * P2P Networks", 2003). So each member gets the packet once, no member sends it to all,
  * and every sender has another tree. A member that a relay does not know, or whose relay
- * has failed, hears of the messages from any other member and asks for them.
+ * has failed, hears of the messages from any other member and asks for them. A newcomer
+ * has no dependable relays yet, and sends directly.
  */
 final class BroadcastTree {
 

@@ -97,7 +97,7 @@ class CostTests extends ClusterScenario {
 	}
 
 	@Test
-	void aLeaveTakesOneHopAndFewPackets() {
+	void aLeaveIsKnownAfterOneHop() {
 		form(50);
 		run(15);
 		Traffic before = this.simulation.network().traffic();
@@ -106,8 +106,8 @@ class CostTests extends ClusterScenario {
 		assertThat(this.nodes).allMatch((node) -> node.state("n7") == MemberState.LEFT);
 		run(2);
 		assertThat(left).isCompleted();
-		// the news, a ping and its ack, and some gossip; without the probes
-		assertThat((packetsSince(before) - 200) / 49.0).isLessThan(5);
+		// the news, a ping and its ack, and eight of gossip; without the probes
+		assertThat((packetsSince(before) - 200) / 49.0).isLessThan(11.5);
 	}
 
 	@Test

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Traffic;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +73,24 @@ class IntroductionsTests {
 		this.cluster.run(Duration.ofSeconds(10));
 		this.cluster.start("renamed", members.get(0).address, (config) -> config);
 		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(15), "the others join the new seed");
+	}
+
+	@Test
+	void aNewcomerSoonHearsOfALeaveThatCrossesItsJoin() {
+		for (int step = 0; step < 20; step++) {
+			SimulatedCluster world = new SimulatedCluster(step);
+			List<SimulatedMember> members = world.form(20);
+			world.run(Duration.ofSeconds(10));
+			SimulatedMember late = world.start("late");
+			world.simulation.network()
+				.outbound(late.address, LinkConditions.GOOD.withLatency(Duration.ofMillis(10), Duration.ofMillis(11)));
+			late.join(members.get(0));
+			world.run(Duration.ofMillis(15 + step));
+			world.await(members.get(5).list.leave(Duration.ofSeconds(1)));
+			members.get(5).crash();
+			world.run(Duration.ofMillis(900));
+			assertThat(late.status("m5")).as("step %d", step).isIn(MemberStatus.LEFT, null);
+		}
 	}
 
 	private SimulatedMember startOnLoopback(int number) {
