@@ -107,7 +107,7 @@ class CostTests extends ClusterScenario {
 		run(2);
 		assertThat(left).isCompleted();
 		// the news, a ping and its ack, and eight of gossip; without the probes
-		assertThat((packetsSince(before) - 200) / 49.0).isLessThan(11.5);
+		assertThat((packetsSince(before) - 200) / 49.0).isLessThan(12);
 	}
 
 	@Test

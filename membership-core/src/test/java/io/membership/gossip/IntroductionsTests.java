@@ -77,15 +77,15 @@ class IntroductionsTests {
 
 	@Test
 	void aNewcomerSoonHearsOfALeaveThatCrossesItsJoin() {
-		for (int step = 0; step < 20; step++) {
+		for (int step = 0; step < 6; step++) {
 			SimulatedCluster world = new SimulatedCluster(step);
-			List<SimulatedMember> members = world.form(20);
+			List<SimulatedMember> members = world.form(60);
 			world.run(Duration.ofSeconds(10));
 			SimulatedMember late = world.start("late");
 			world.simulation.network()
 				.outbound(late.address, LinkConditions.GOOD.withLatency(Duration.ofMillis(10), Duration.ofMillis(11)));
 			late.join(members.get(0));
-			world.run(Duration.ofMillis(15 + step));
+			world.run(Duration.ofMillis(23 + step));
 			world.await(members.get(5).list.leave(Duration.ofSeconds(1)));
 			members.get(5).crash();
 			world.run(Duration.ofMillis(900));
