@@ -3,6 +3,7 @@ package io.membership.gossip;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.simulation.LinkConditions;
@@ -77,19 +78,19 @@ class IntroductionsTests {
 
 	@Test
 	void aNewcomerSoonHearsOfALeaveThatCrossesItsJoin() {
-		for (int step = 0; step < 6; step++) {
-			SimulatedCluster world = new SimulatedCluster(step);
-			List<SimulatedMember> members = world.form(60);
-			world.run(Duration.ofSeconds(10));
-			SimulatedMember late = world.start("late");
-			world.simulation.network()
+		List<SimulatedMember> members = IntStream.range(0, 60).mapToObj(this::startOnLoopback).toList();
+		members.subList(1, 60).forEach((member) -> member.join(members.get(0)));
+		for (SimulatedMember leaver : members.subList(1, 5)) {
+			this.cluster.run(Duration.ofSeconds(5));
+			SimulatedMember late = startOnLoopback(100 + members.indexOf(leaver));
+			// the seed introduces the newcomer only after it has answered a ping
+			this.cluster.simulation.network()
 				.outbound(late.address, LinkConditions.GOOD.withLatency(Duration.ofMillis(10), Duration.ofMillis(11)));
-			late.join(members.get(0));
-			world.run(Duration.ofMillis(23 + step));
-			world.await(members.get(5).list.leave(Duration.ofSeconds(1)));
-			members.get(5).crash();
-			world.run(Duration.ofMillis(900));
-			assertThat(late.status("m5")).as("step %d", step).isIn(MemberStatus.LEFT, null);
+			this.cluster.await(late.join(members.get(0)));
+			this.cluster.await(leaver.list.leave(Duration.ofSeconds(1)));
+			leaver.crash();
+			this.cluster.run(Duration.ofMillis(900));
+			assertThat(late.status(leaver.name)).isEqualTo(MemberStatus.LEFT);
 		}
 	}
 

@@ -25,7 +25,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class PushPullBenchmark {
 
 	/** Members in the state. */
-	@Param({ "100", "1000" })
+	@Param({ "100", "1000", "10000" })
 	public int nodes;
 
 	private final Compression compression = new Compression();

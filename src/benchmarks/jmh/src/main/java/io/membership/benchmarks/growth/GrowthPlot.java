@@ -20,7 +20,7 @@ public final class GrowthPlot {
 
 	private static final Map<String, String> TITLES = orderedTitles();
 
-	private static final int COLUMNS = 4;
+	private static final int COLUMNS = 3;
 
 	private static final int WIDTH = 250;
 
@@ -54,6 +54,7 @@ public final class GrowthPlot {
 		titles.put("idle_packets", "Idle: packets a second");
 		titles.put("idle_packet_bytes", "Idle: packet bytes a second");
 		titles.put("idle_stream_bytes", "Idle: stream bytes a second");
+		titles.put("idle_cpu_us", "Idle: CPU microseconds a second");
 		titles.put("heap_per_known_member", "Heap bytes per known member");
 		titles.put("event_packets", "Event: packets per delivery");
 		titles.put("event_ms", "Event: ms until known to all");
