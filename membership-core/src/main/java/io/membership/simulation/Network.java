@@ -33,6 +33,8 @@ public final class Network {
 
 	private final LinkTable links = new LinkTable();
 
+	private final Middleboxes middleboxes = new Middleboxes();
+
 	private final Set<InetSocketAddress> silent = new HashSet<>();
 
 	private final Map<InetSocketAddress, Traffic.Counter> traffic = new HashMap<>();
@@ -170,6 +172,14 @@ public final class Network {
 	}
 
 	/**
+	 * Returns the firewalls and address translators.
+	 * @return the middleboxes, which do nothing to begin with
+	 */
+	public Middleboxes middleboxes() {
+		return this.middleboxes;
+	}
+
+	/**
 	 * Reports every packet from now on.
 	 * @param observer sees every packet, or {@code null} to end it
 	 */
@@ -225,7 +235,8 @@ public final class Network {
 	}
 
 	/** Sends a packet on its way, or drops it. */
-	void send(SimulatedNode sender, InetSocketAddress to, byte[] packet, @Nullable FailureCallback onFailure) {
+	void send(SimulatedNode sender, InetSocketAddress address, byte[] packet, @Nullable FailureCallback onFailure) {
+		InetSocketAddress to = this.middleboxes.destination(address);
 		LinkConditions link = conditions(sender.address, to);
 		IOException failure = writeFailure(link, to, packet);
 		if (failure != null) {
@@ -285,7 +296,7 @@ public final class Network {
 			}
 		}
 		this.timeline.push(this.timeline.in(latency(link, random)), Timeline.INBOUND,
-				new PacketEvent(this.simulation, sender.address, to, copy));
+				new PacketEvent(this.simulation, this.middleboxes.source(sender.address), to, copy));
 	}
 
 	static long latency(LinkConditions link, SplittableRandom random) {

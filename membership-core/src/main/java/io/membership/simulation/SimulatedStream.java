@@ -37,6 +37,8 @@ final class SimulatedStream {
 
 	final InetSocketAddress remote;
 
+	private final int generation;
+
 	/** The host of an end vanished, so that it does not even send again. */
 	private boolean clientVanished;
 
@@ -49,6 +51,11 @@ final class SimulatedStream {
 		this.clientNode = clientNode;
 		this.local = local;
 		this.remote = remote;
+		this.generation = presentGeneration();
+	}
+
+	private int presentGeneration() {
+		return this.simulation.network().middleboxes().generation(this.clientNode.address, this.remote);
 	}
 
 	LinkConditions toServer() {
@@ -146,7 +153,8 @@ final class SimulatedStream {
 	private boolean isLost(LinkConditions link, boolean toServer) {
 		InetSocketAddress from = toServer ? this.clientNode.address : this.remote;
 		InetSocketAddress to = toServer ? this.remote : this.clientNode.address;
-		return link.streamsBlocked() || link.unreachable() || !this.simulation.network().connects(from, to)
+		return this.generation != presentGeneration() || link.streamsBlocked() || link.unreachable()
+				|| !this.simulation.network().connects(from, to)
 				|| (link.loss() > 0 && this.clientNode.networkRandom.nextDouble() < link.loss());
 	}
 

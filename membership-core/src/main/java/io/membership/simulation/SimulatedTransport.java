@@ -102,7 +102,8 @@ final class SimulatedTransport implements Transport {
 
 	private void connect(InetSocketAddress to, byte[] frame, boolean wantsReply, Duration timeout,
 			ExchangeCallback callback) {
-		InetSocketAddress local = new InetSocketAddress(this.node.address.getAddress(),
+		InetSocketAddress local = new InetSocketAddress(
+				this.simulation.network().middleboxes().source(this.node.address).getAddress(),
 				FIRST_EPHEMERAL_PORT + this.streamsStarted++ % (1 << 14));
 		SimulatedStream stream = new SimulatedStream(this.simulation, this.node, local, to);
 		new StreamClient(this, stream, frame, wantsReply, callback).connect(timeout);

@@ -69,6 +69,10 @@ final class StreamClient implements StreamEnd, SimulatedStream.SynAnswer {
 
 	@Override
 	public boolean arrives() {
+		if (this.stream.simulation.network().middleboxes().rejects(this.transport.boundAddress(), this.stream.remote)) {
+			this.stream.carry(false, this::refusalArrives);
+			return true;
+		}
 		SimulatedTransport listener = this.stream.simulation.boundAt(this.stream.remote);
 		if (listener == null) {
 			boolean refused = this.stream.simulation.network().refuses(this.stream.remote);
