@@ -30,7 +30,7 @@ final class LoopRuntime implements NodeRuntime {
 
 	private final Runnable repair;
 
-	private final Executor blocking;
+	private final HandOver blocking;
 
 	private final Boundary boundary;
 
@@ -40,9 +40,9 @@ final class LoopRuntime implements NodeRuntime {
 
 	LoopRuntime(SupervisedLoop loop, Executor blocking, Boundary boundary) {
 		this.loop = loop;
-		this.blocking = blocking;
 		this.boundary = boundary;
 		this.timers = new TimerQueue(loop, boundary, loop::damaged);
+		this.blocking = new HandOver(loop, this.timers, blocking, boundary);
 		this.repair = this.timers::repair;
 		loop.addRepair(this.repair);
 	}
@@ -116,7 +116,7 @@ final class LoopRuntime implements NodeRuntime {
 	}
 
 	@Override
-	public Executor blocking() {
+	public HandOver blocking() {
 		return this.blocking;
 	}
 

@@ -77,7 +77,7 @@ final class NettyTransport implements Transport {
 		this.streams = new StreamContext(options, this.runtime, boundary, new ByteBudget(options.inboundByteBudget()));
 		this.tls = new StreamTls(options.tls(), this.runtime, boundary);
 		this.connector = new Connector(loop, sockets::client, this.tls, options.packets() == PacketProtocol.TCP);
-		this.receiver = new PacketReceiver(boundary);
+		this.receiver = new PacketReceiver(boundary, this.runtime.blocking());
 		StreamLimits limits = new StreamLimits(options.maxInboundStreams(), options.maxInboundStreamsPerAddress());
 		this.acceptor = new StreamAcceptor(limits, boundary, this.runtime.timers());
 		ChannelHandler accepted = new ChannelInitializer<>() {

@@ -23,10 +23,13 @@ final class PacketReceiver extends ChannelInboundHandlerAdapter {
 
 	private final Boundary boundary;
 
+	private final HandOver blocking;
+
 	private @Nullable TransportHandler handler;
 
-	PacketReceiver(Boundary boundary) {
+	PacketReceiver(Boundary boundary, HandOver blocking) {
 		this.boundary = boundary;
+		this.blocking = blocking;
 	}
 
 	/** Sets the receiver of packets; {@code null} drops them. */
@@ -49,12 +52,14 @@ final class PacketReceiver extends ChannelInboundHandlerAdapter {
 		if (receiver == null) {
 			return;
 		}
+		this.blocking.hold();
 		try {
 			receiver.packet(AddressFamilies.normalize(datagram.sender()), packet);
 		}
 		catch (Throwable ex) {
 			this.boundary.caught(Boundary.Part.PACKET, ex);
 		}
+		this.blocking.release();
 	}
 
 	@Override
