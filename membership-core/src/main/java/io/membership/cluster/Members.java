@@ -197,7 +197,7 @@ final class Members {
 
 	/** Returns the member states for a push/pull. */
 	Map<String, Long> statusTimes() {
-		Map<String, Long> times = new HashMap<>();
+		Map<String, Long> times = new LinkedHashMap<>(this.entries.size() * 4 / 3 + 1);
 		this.entries.values().forEach((entry) -> times.put(entry.member.name(), entry.statusTime));
 		return times;
 	}

@@ -33,7 +33,12 @@ final class Compression {
 
 	/** Compresses, even if the result is longer. */
 	byte[] compress(byte[] in) {
-		return message(this.encoder.encode(in, 0, in.length, Integer.MAX_VALUE));
+		return compress(in, in.length);
+	}
+
+	/** Compresses the first bytes, even if the result is longer. */
+	byte[] compress(byte[] in, int length) {
+		return message(this.encoder.encode(in, 0, length, Integer.MAX_VALUE));
 	}
 
 	/**

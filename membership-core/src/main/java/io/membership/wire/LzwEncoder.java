@@ -16,7 +16,7 @@ import java.util.Arrays;
  */
 final class LzwEncoder {
 
-	private static final int MAX_TABLE_BITS = 13;
+	private static final int MAX_TABLE_BITS = 14;
 
 	private int[] table = {};
 

@@ -85,7 +85,7 @@ public final class MessageCodec {
 			case ACK -> struct(type, MessageSchemas.Probes.ACK, (Message.Ack) message);
 			case ERROR -> struct(type, MessageSchemas.Streams.ERROR, (Message.ErrorReply) message);
 			case USER -> userOnStream(((Message.User) message).payload());
-			case PUSH_PULL -> pushPull((Message.PushPull) message);
+			case PUSH_PULL -> pushPull((Message.PushPull) message).toByteArray();
 			case INDIRECT_PING, NACK, SUSPECT, ALIVE, DEAD, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
 				throw new IllegalArgumentException("A " + type + " message has no stream form");
 		};
@@ -135,7 +135,8 @@ public final class MessageCodec {
 			.toByteArray();
 	}
 
-	private static byte[] pushPull(Message.PushPull message) {
+	/** Writes a state; a caller that compresses it needs no copy. */
+	static MsgpackWriter pushPull(Message.PushPull message) {
 		MsgpackWriter out = MsgpackWriter
 			.withCapacity(MessageType.PUSH_PULL.code(),
 					HEADER_BYTES + NODE_BYTES * message.nodes().size() + message.userState().length)
@@ -143,7 +144,7 @@ public final class MessageCodec {
 		for (Message.NodeState node : message.nodes()) {
 			out.value(MessageSchemas.Streams.NODE_STATE, node);
 		}
-		return out.raw(message.userState()).toByteArray();
+		return out.raw(message.userState());
 	}
 
 	private static Message.PushPull pushPull(MsgpackReader in) throws WireException {

@@ -251,6 +251,11 @@ public final class MsgpackWriter {
 		return Arrays.copyOf(this.buf, this.length);
 	}
 
+	/** Returns the bytes written as a compress message. */
+	byte[] toCompressed() {
+		return new Compression().compress(this.buf, this.length);
+	}
+
 	/** Writes a size in 16 or 32 bits. */
 	private void sized(int size, int format16, int format32) {
 		if (size <= 0xffff) {

@@ -111,11 +111,16 @@ public final class StreamCodec {
 				? type == MessageType.ACK.code() || type == MessageType.ERROR.code() : type == MessageType.PING.code());
 	}
 
-	private byte[] encode(Message message, byte[] header) {
-		byte[] body = MessageCodec.encodeStream(message);
-		if (this.settings.compression()) {
-			body = new Compression().compress(body);
+	private byte[] body(Message message) {
+		if (!this.settings.compression()) {
+			return MessageCodec.encodeStream(message);
 		}
+		return (message instanceof Message.PushPull state) ? MessageCodec.pushPull(state).toCompressed()
+				: new Compression().compress(MessageCodec.encodeStream(message));
+	}
+
+	private byte[] encode(Message message, byte[] header) {
+		byte[] body = body(message);
 		if (!this.settings.encryptsOutgoing()) {
 			if (header.length == 0) {
 				return body;
