@@ -40,6 +40,23 @@ final class BroadcastQueues {
 
 	}
 
+	/** A message that its sender sends to every member. */
+	private static final class Covered {
+
+		private final Message message;
+
+		private final byte[] encoded;
+
+		/** Whether this member has accepted it as news. */
+		private boolean applied;
+
+		private Covered(Message message, byte[] encoded) {
+			this.message = message;
+			this.encoded = encoded;
+		}
+
+	}
+
 	/** Half of the memory divided by the usual number of lanes. */
 	private static final int LANES_IN_MEMORY = 10;
 
@@ -65,7 +82,7 @@ final class BroadcastQueues {
 	private final TransmitLimitedQueue toTheDead;
 
 	/** The message at hand, if its sender sends it to every member. */
-	private byte @Nullable [] covered;
+	private @Nullable Covered covered;
 
 	/** The latest such messages that may be held back until a node has answered. */
 	private final Map<ByteBuffer, Boolean> coveredIntroductions = new RecentMap<>(256);
@@ -117,7 +134,8 @@ final class BroadcastQueues {
 	 * encoded here, once.
 	 */
 	void membership(String node, Message message, @Nullable Runnable finished) {
-		byte[] encoded = MessageCodec.encode(message);
+		byte[] encoded = (this.covered != null && this.covered.message == message) ? this.covered.encoded
+				: MessageCodec.encode(message);
 		if (!isCovered(encoded)) {
 			this.membership.queue(encoded, node, finished);
 			queued();
@@ -177,24 +195,33 @@ final class BroadcastQueues {
 	 * Handles a message that its sender sends to all members, and that needs no gossip
 	 * for this reason.
 	 */
-	void handleCovered(byte[] message, Runnable handling) {
-		if (message[0] == MessageType.ALIVE.code()) {
-			this.coveredIntroductions.put(ByteBuffer.wrap(message), Boolean.TRUE);
-		}
-		this.covered = message;
+	void handleCovered(Message message, byte[] encoded, Runnable handling) {
+		Covered atHand = new Covered(message, encoded);
+		this.covered = atHand;
 		try {
 			handling.run();
 		}
 		finally {
 			this.covered = null;
 		}
+		if (!atHand.applied && message instanceof Message.Alive alive) {
+			this.coveredIntroductions.put(ByteBuffer.wrap(encoded), Boolean.TRUE);
+			// this member may be gossiping the same, such as its own arrival
+			if (this.multicast.receivers() == this.nodes.getAsInt() - 1
+					&& this.membership.withdraw(alive.node(), encoded)) {
+				report();
+			}
+		}
 	}
 
 	private boolean isCovered(byte[] encoded) {
-		boolean introduced = !this.coveredIntroductions.isEmpty()
-				&& this.coveredIntroductions.remove(ByteBuffer.wrap(encoded)) != null;
-		boolean sentToAll = (this.covered != null) ? Arrays.equals(this.covered, encoded) : introduced;
-		return sentToAll && reachesAll();
+		if (this.covered != null) {
+			boolean same = Arrays.equals(this.covered.encoded, encoded);
+			this.covered.applied |= same;
+			return same && reachesAll();
+		}
+		return !this.coveredIntroductions.isEmpty()
+				&& this.coveredIntroductions.remove(ByteBuffer.wrap(encoded)) != null && reachesAll();
 	}
 
 	/** Creates a queue that is drained before that of {@link #user}. */

@@ -1,6 +1,7 @@
 package io.membership.gossip;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -156,6 +157,16 @@ final class BroadcastTiers {
 			}
 		}
 		return taken;
+	}
+
+	/** Removes the item of a name if it has this message. Returns whether it did. */
+	boolean withdraw(String name, byte[] message) {
+		QueuedBroadcast item = this.byName.get(name);
+		if (item == null || !Arrays.equals(item.message, message)) {
+			return false;
+		}
+		finish(item);
+		return true;
 	}
 
 	/** Drops the most transmitted, shortest, oldest items down to a number. */

@@ -30,8 +30,7 @@ final class Corrections {
 	 * to nodes that have left, so the victim of a forged leave would never learn of it.
 	 */
 	void tellTheDead(NodeRecord node) {
-		String from = (node.status == MemberStatus.LEFT) ? node.name : this.context.name();
-		tell(node, new Message.Dead(node.incarnation, node.name, from));
+		tell(node, deadOf(node, this.context.name()));
 	}
 
 	/**
@@ -78,6 +77,11 @@ final class Corrections {
 	static Message.Alive aliveOf(NodeRecord node) {
 		return new Message.Alive(node.incarnation, node.name, node.address.getAddress().getAddress(),
 				node.address.getPort(), node.meta, node.vsn, node.extensions);
+	}
+
+	/** Creates the dead message with which a member reports a node that is gone. */
+	static Message.Dead deadOf(NodeRecord node, String reporter) {
+		return new Message.Dead(node.incarnation, node.name, (node.status == MemberStatus.LEFT) ? node.name : reporter);
 	}
 
 	private void tell(NodeRecord node, Message message) {

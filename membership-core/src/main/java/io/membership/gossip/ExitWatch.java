@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -146,14 +145,16 @@ final class ExitWatch {
 			.thenComparing((other) -> other.name);
 		List<NodeRecord> nearest = new ArrayList<>();
 		for (NodeRecord other : this.table.all()) {
-			if (other != node && other.status.isPresent() && (other.extensions & Message.Alive.EXIT_WATCH) != 0) {
+			boolean candidate = other != node && other.status.isPresent()
+					&& (other.extensions & Message.Alive.EXIT_WATCH) != 0;
+			if (candidate && nearest.size() == WATCHERS && distance.compare(other, nearest.get(WATCHERS - 1)) < 0) {
+				nearest.remove(WATCHERS - 1);
+			}
+			if (candidate && nearest.size() < WATCHERS) {
 				nearest.add(other);
-				if (nearest.size() > WATCHERS) {
-					nearest.remove(Collections.max(nearest, distance));
-				}
+				nearest.sort(distance);
 			}
 		}
-		nearest.sort(distance);
 		return nearest;
 	}
 

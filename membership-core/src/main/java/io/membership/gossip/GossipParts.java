@@ -80,6 +80,8 @@ final class GossipParts {
 
 	final LocalMember self;
 
+	final Sponsor sponsor;
+
 	final Introductions introductions;
 
 	final StateMachine state;
@@ -188,20 +190,20 @@ final class GossipParts {
 				transitions);
 		MemberRoom room = new MemberRoom(this.context, this.table, transitions::evict);
 		Credibility credibility = new Credibility(this.context, this.table, this.addressRules, room, this::ask);
-		this.introductions = new Introductions(this.context, this.table, this.broadcasts, this.sender);
+		this.sponsor = new Sponsor(this.table, this.sender);
+		this.introductions = new Introductions(this.context, this.table, this.broadcasts, this.sender, this.sponsor);
 		this.state = new StateMachine(this.context, local, this.table, this.broadcasts, suspicions, this.claims,
 				corrections, room, credibility, transitions, this.self, this.introductions);
 		AliveGate gate = new AliveGate(this.context, local, this.table, vetoes, delegates.alive(), this.state);
 
 		Newcomers newcomers = new Newcomers(this.context, this.table, this.addressRules, local, this.acks, this.pinger,
-				this.sender, gate, this.introductions, this::ask);
+				this.sender, gate, this.sponsor, this::ask);
 		// full states
 		LocalState localState = new LocalState(this.context, this.table, this.claims, delegates.user(),
 				layered ? runtime::execute : runtime.blocking());
-		this.pushPull = new PushPull(
-				this.context, this.table, this.streams, localState, new StateMerger(this.context, this.table, gate,
-						newcomers, credibility, this.introductions, this.delegation),
-				this.introductions, this.delegation);
+		this.pushPull = new PushPull(this.context, this.table, this.streams, localState, new StateMerger(this.context,
+				this.table, gate, newcomers, credibility, this.introductions, this.delegation), this.sponsor,
+				this.delegation);
 		Reconciler reconciler = new Reconciler(this.context, this.self, this.pushPull);
 		this.joiner = new Joiner(this.context, local, resolver, this.pushPull, reconciler, joins, this.self::introduce);
 		this.leaving = new LeaveAnnouncement(this.context, joins, this.self, this.broadcasts,

@@ -78,7 +78,7 @@ final class HostedLayer implements GossipCore.Layer {
 
 		@Override
 		public boolean tellSponsor(byte[] message) {
-			return this.parts.introductions.tellSponsor(message);
+			return this.parts.sponsor.tell(message);
 		}
 
 		@Override

@@ -1,6 +1,7 @@
 package io.membership.gossip;
 
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -9,16 +10,17 @@ import java.util.Set;
 
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Decides how the news of a live node spreads. Usually each member gossips it, as in
+ * Decides how the news of a node spreads. Usually each member gossips it, as in
  * memberlist. A join takes a shorter way if all members understand multicast:
  * <ul>
  * <li>The seed sends the newcomer to all members. They trust the seed, so they need not
  * ping the newcomer, and simultaneous joins share packets.
  * <li>The newcomer does not gossip the state of the seed, which the cluster knows.
- * <li>The first announcement of the newcomer's layer also goes through the seed.
+ * <li>The first announcement of the newcomer's layer also goes through the seed, its
+ * {@link Sponsor}.
+ * <li>The seed tells the newcomer of departures that cross its join.
  * </ul>
  * Confined to the event loop.
  */
@@ -26,6 +28,9 @@ final class Introductions {
 
 	/** As many as joins can run at the same time. */
 	private static final int MAX_EXPECTED = 256;
+
+	/** How long it takes at most, without faults, until all members know a new one. */
+	private static final Duration NEW = Duration.ofSeconds(2);
 
 	private final NodeContext context;
 
@@ -35,33 +40,33 @@ final class Introductions {
 
 	private final PacketSender sender;
 
+	private final Sponsor sponsor;
+
 	/** When each node that joins through this member has got the state. */
 	private final Map<String, Long> expected = new RecentMap<>(MAX_EXPECTED);
 
 	/** The nodes that may still pass an announcement through this member. */
 	private final Map<String, Boolean> sponsored = new RecentMap<>(MAX_EXPECTED);
 
-	/** The seed that introduces this member. */
-	private @Nullable InetSocketAddress sponsor;
+	/** When this member has introduced each of its latest newcomers. */
+	private final Map<NodeRecord, Long> introduced = new RecentMap<>(MAX_EXPECTED);
 
-	private boolean sponsorTold;
-
-	/** How many later arrivals the sponsor has introduced to this member. */
-	private int fromSponsor;
-
-	/** The name of the latest unknown node that the sponsor has announced. */
-	private @Nullable String latestOfSponsor;
+	/** When this member has last heard that a node is alive. */
+	private long latestAlive;
 
 	/** Whether this member has merged the state of any join. */
 	private boolean joined;
 
 	private boolean silent;
 
-	Introductions(NodeContext context, MemberTable table, BroadcastQueues broadcasts, PacketSender sender) {
+	Introductions(NodeContext context, MemberTable table, BroadcastQueues broadcasts, PacketSender sender,
+			Sponsor sponsor) {
 		this.context = context;
 		this.table = table;
 		this.broadcasts = broadcasts;
 		this.sender = sender;
+		this.sponsor = sponsor;
+		this.latestAlive = context.now();
 	}
 
 	/** Notes the state of a node that joins through this member, before its merge. */
@@ -79,16 +84,16 @@ final class Introductions {
 	/**
 	 * Runs the merge of the state of a seed, which this member has asked while it was
 	 * alone. A further seed may belong to another cluster, which must hear of the first.
+	 * @param unknown whether the seed did not know this member
 	 */
-	void learn(InetSocketAddress seed, List<Message.NodeState> state, Runnable merge) {
+	void learn(InetSocketAddress seed, List<Message.NodeState> state, boolean unknown, Runnable merge) {
 		if (this.joined) {
 			gossipAllBut(state);
 		}
 		this.silent = !this.joined
 				&& state.stream().allMatch((node) -> (node.extensions() & Message.Alive.MULTICAST) != 0);
-		boolean unknown = state.stream().noneMatch((node) -> this.context.isSelf(node.name()));
 		if (this.silent && unknown) {
-			this.sponsor = seed;
+			this.sponsor.found(seed);
 		}
 		this.joined = true;
 		try {
@@ -99,62 +104,53 @@ final class Introductions {
 		}
 	}
 
-	/**
-	 * Sends a user message to the seed that introduces this member. Works once.
-	 * @return whether there is such a seed
-	 */
-	boolean tellSponsor(byte[] message) {
-		InetSocketAddress seed = this.sponsorTold ? null : this.sponsor;
-		this.sponsorTold = true;
-		// the address of a load balancer may lead to another member this time
-		if (seed == null || !this.table.knowsSocket(seed)) {
-			return false;
-		}
-		this.sender.sendAlone(List.of(seed), message);
-		return true;
-	}
-
 	/** Returns, once, whether a node has joined through this member. */
 	boolean endSponsorship(String name) {
 		return this.sponsored.remove(name) != null;
 	}
 
-	/** Notes the source of an alive message, before it is applied. */
-	void heard(InetSocketAddress from, Message.Alive alive) {
-		if (from.equals(this.sponsor) && this.table.get(alive.node()) == null) {
-			this.latestOfSponsor = alive.node();
-		}
-	}
-
-	/**
-	 * Returns the size of the cluster without the later arrivals that the sponsor has
-	 * introduced. Only other arrivals suggest that this member has missed some.
-	 */
-	int sizeWithoutIntroduced() {
-		return this.table.clusterSize() - this.fromSponsor;
-	}
-
 	/** Passes on an alive message that this member has just applied to a node. */
 	void spread(NodeRecord node, Message.Alive alive) {
-		if (node.name.equals(this.latestOfSponsor)) {
-			this.latestOfSponsor = null;
-			this.fromSponsor++;
-		}
+		this.latestAlive = this.context.now();
 		Long asked = this.expected.remove(node.name);
 		if (asked != null && this.broadcasts.multicast(alive)) {
-			sendArrivalsSince(asked, node);
+			this.introduced.put(node, this.latestAlive);
+			sendChangesSince(asked, node);
 		}
 		else if (!this.silent) {
 			this.broadcasts.membership(node.name, alive, null);
 		}
 	}
 
-	/** Tells a newcomer of the members that arrived while it had to answer a ping. */
-	private void sendArrivalsSince(long asked, NodeRecord newcomer) {
+	/**
+	 * Passes on a dead message of another member. Its multicast misses the members that
+	 * the sender does not know yet.
+	 */
+	void spread(NodeRecord node, Message.Dead dead) {
+		long now = this.context.now();
+		if (node.status == MemberStatus.LEFT && now - this.latestAlive < NEW.toNanos()) {
+			this.broadcasts.gossip(node.name, dead);
+		}
+		else {
+			this.broadcasts.membership(node.name, dead, null);
+		}
+		this.introduced.values().removeIf((since) -> now - since >= NEW.toNanos());
+		for (NodeRecord newcomer : this.introduced.keySet()) {
+			if (newcomer.status.isPresent()) {
+				this.sender.sendAlone(newcomer, List.of(MessageCodec.encode(dead)), null);
+			}
+		}
+	}
+
+	/**
+	 * Tells a newcomer of the members that came or went while it had to answer a ping.
+	 */
+	private void sendChangesSince(long asked, NodeRecord newcomer) {
 		List<byte[]> missed = new ArrayList<>();
 		for (NodeRecord node : this.table.all()) {
-			if (node != newcomer && node.status == MemberStatus.ALIVE && node.statusChangedNanos - asked > 0) {
-				missed.add(MessageCodec.encode(Corrections.aliveOf(node)));
+			if (node.statusChangedNanos - asked > 0 && node != newcomer && node.status != MemberStatus.SUSPECT) {
+				missed.add(MessageCodec.encode(node.status.isPresent() ? Corrections.aliveOf(node)
+						: Corrections.deadOf(node, this.context.name())));
 			}
 		}
 		this.sender.sendInPackets(newcomer, missed);

@@ -80,7 +80,7 @@ final class Newcomers {
 
 	private final AliveGate gate;
 
-	private final Introductions introductions;
+	private final Sponsor sponsor;
 
 	private final Consumer<InetSocketAddress> asking;
 
@@ -109,12 +109,11 @@ final class Newcomers {
 	 * @param pinger creates the pings
 	 * @param sender sends them
 	 * @param gate takes the news that are believed
-	 * @param introductions notes which member tells them
+	 * @param sponsor notes which member tells them
 	 * @param asking exchanges states with the node at an address
 	 */
 	Newcomers(NodeContext context, MemberTable table, AddressRules addressRules, LocalAddress local, AckHandlers acks,
-			Pinger pinger, PacketSender sender, AliveGate gate, Introductions introductions,
-			Consumer<InetSocketAddress> asking) {
+			Pinger pinger, PacketSender sender, AliveGate gate, Sponsor sponsor, Consumer<InetSocketAddress> asking) {
 		this.context = context;
 		this.table = table;
 		this.addressRules = addressRules;
@@ -123,7 +122,7 @@ final class Newcomers {
 		this.pinger = pinger;
 		this.sender = sender;
 		this.gate = gate;
-		this.introductions = introductions;
+		this.sponsor = sponsor;
 		this.asking = asking;
 		this.versions = ProtocolVersions.of(context.config());
 		this.windowStart = context.now();
@@ -135,8 +134,11 @@ final class Newcomers {
 	 */
 	void alive(InetSocketAddress from, Message.Alive alive) {
 		if (this.addressRules.isVouchedBy(from)) {
-			this.introductions.heard(from, alive);
+			int known = this.table.size();
 			this.gate.alive(alive);
+			if (this.table.size() > known) {
+				this.sponsor.arrivalToldBy(from);
+			}
 		}
 		else {
 			hearsay(alive);

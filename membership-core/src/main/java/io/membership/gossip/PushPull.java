@@ -69,6 +69,11 @@ final class PushPull {
 
 	private static final long AFTER_JOIN_NANOS = 1_000_000_000L;
 
+	/** Number of arrivals that postpones the exchange after a join. */
+	private static final int CROWD = 16;
+
+	private static final int MAX_POSTPONEMENTS = 3;
+
 	/** Pause between two exchanges in a burst of joins in a small cluster. */
 	private static final long BURST_NANOS = 200_000_000L;
 
@@ -85,7 +90,7 @@ final class PushPull {
 
 	private final StateMerger merger;
 
-	private final Introductions introductions;
+	private final Sponsor sponsor;
 
 	private final Delegation delegation;
 
@@ -93,16 +98,18 @@ final class PushPull {
 
 	private long urgentAt;
 
+	private long joins;
+
 	private final RateLimit questions = new RateLimit(Duration.ofSeconds(1));
 
 	PushPull(NodeContext context, MemberTable table, Streams streams, LocalState localState, StateMerger merger,
-			Introductions introductions, Delegation delegation) {
+			Sponsor sponsor, Delegation delegation) {
 		this.context = context;
 		this.table = table;
 		this.streams = streams;
 		this.localState = localState;
 		this.merger = merger;
-		this.introductions = introductions;
+		this.sponsor = sponsor;
 		this.delegation = delegation;
 	}
 
@@ -142,15 +149,35 @@ final class PushPull {
 	 * and exchanges the state until it hears of no more.
 	 */
 	void afterJoin() {
+		afterIntroductions(++this.joins, MAX_POSTPONEMENTS);
+		inBurst(this.sponsor.sizeWithoutIntroduced(), MAX_IN_BURST);
+	}
+
+	/**
+	 * Postpones the exchange while the sponsor introduces a crowd, because the state
+	 * would be out of date at once.
+	 */
+	private void afterIntroductions(long join, int postponements) {
+		int before = this.sponsor.introduced();
 		long delay = AFTER_JOIN_NANOS + this.context.runtime().random().nextLong(AFTER_JOIN_NANOS);
-		this.context.stalls().after(delay, () -> exchangeWithRandom(1));
-		inBurst(this.introductions.sizeWithoutIntroduced(), MAX_IN_BURST);
+		this.context.stalls().after(delay, () -> {
+			if (join != this.joins) {
+				// the exchange after a later join serves this one, too
+				return;
+			}
+			if (postponements > 0 && this.sponsor.introduced() - before >= CROWD) {
+				afterIntroductions(join, postponements - 1);
+			}
+			else {
+				exchangeWithRandom(1);
+			}
+		});
 	}
 
 	private void inBurst(int known, int exchanges) {
 		long pause = Formulas.pushPullInterval(BURST_NANOS, this.table.clusterSize());
 		this.context.stalls().after(pause / 2 + this.context.runtime().random().nextLong(pause), () -> {
-			int size = this.introductions.sizeWithoutIntroduced();
+			int size = this.sponsor.sizeWithoutIntroduced();
 			if (size > known && exchanges > 0) {
 				exchangeWithRandom(1);
 				inBurst(size, exchanges - 1);

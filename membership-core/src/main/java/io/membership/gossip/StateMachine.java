@@ -178,13 +178,8 @@ final class StateMachine {
 		if (this.context.isSelf(dead.from()) && !isUnwell()) {
 			this.broadcasts.announce(node.name, dead, null);
 		}
-		else if (node.status == MemberStatus.LEFT) {
-			// A member that is just joining misses the multicast, and would see a
-			// failure.
-			this.broadcasts.gossip(node.name, dead);
-		}
 		else {
-			this.broadcasts.membership(node.name, dead, null);
+			this.introductions.spread(node, dead);
 		}
 	}
 

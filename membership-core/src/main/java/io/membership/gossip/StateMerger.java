@@ -90,15 +90,17 @@ final class StateMerger {
 	}
 
 	private void apply(Message.PushPull remote, Source source, boolean join, PushPull.Outcome outcome) {
-		PushPull.Merged merged = compare(remote.nodes(), source);
+		List<Message.NodeState> different = remote.nodes().stream().filter(this::differs).toList();
+		PushPull.Merged merged = compare(remote.nodes(), different, source);
 		if (join && !source.asked()) {
 			this.introductions.expect(remote.nodes());
 		}
 		if (join && source.alone()) {
-			this.introductions.learn(source.address(), remote.nodes(), () -> mergeNodes(remote.nodes(), source));
+			this.introductions.learn(source.address(), remote.nodes(), merged.newcomer(),
+					() -> mergeNodes(remote.nodes(), different, source));
 		}
 		else {
-			mergeNodes(remote.nodes(), source);
+			mergeNodes(remote.nodes(), different, source);
 		}
 		if (remote.userState().length > 0) {
 			this.delegation.mergeUserState(remote.userState(), join);
@@ -106,25 +108,23 @@ final class StateMerger {
 		outcome.succeeded(merged);
 	}
 
-	private PushPull.Merged compare(List<Message.NodeState> nodes, Source source) {
+	private PushPull.Merged compare(List<Message.NodeState> nodes, List<Message.NodeState> different, Source source) {
 		boolean disagreement = false;
 		boolean news = false;
-		boolean onlySelf = true;
-		boolean newcomer = source.alone();
-		for (Message.NodeState node : nodes) {
+		for (Message.NodeState node : different) {
 			boolean present = isPresent(node);
 			NodeRecord known = this.table.get(node.name());
 			boolean presentHere = known != null && known.status.isPresent();
 			disagreement |= known != null && presentHere != present;
 			news |= present && !presentHere;
-			onlySelf &= !present || isSelf(node, known);
-			newcomer &= !this.context.isSelf(node.name());
 		}
+		boolean onlySelf = nodes.stream()
+			.allMatch((node) -> !isPresent(node) || isSelf(node, this.table.get(node.name())));
+		boolean newcomer = source.alone() && nodes.stream().noneMatch((node) -> this.context.isSelf(node.name()));
 		return new PushPull.Merged(disagreement, news, onlySelf, newcomer);
 	}
 
-	private void mergeNodes(List<Message.NodeState> nodes, Source source) {
-		List<Message.NodeState> different = nodes.stream().filter(this::differs).toList();
+	private void mergeNodes(List<Message.NodeState> nodes, List<Message.NodeState> different, Source source) {
 		if (different.isEmpty()) {
 			return;
 		}

@@ -3,6 +3,7 @@ package io.membership.multicast;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 import io.membership.multicast.MulticastMessage.Data;
 import io.membership.multicast.MulticastMessage.Limits;
@@ -40,7 +41,7 @@ final class Incoming {
 
 	private final Reception reception;
 
-	/** Where the latest packet came from. */
+	/** The address of the sender; if that is gone, the source of the latest packet. */
 	private InetSocketAddress from;
 
 	/** A member that has messages that this one lacks. */
@@ -109,7 +110,7 @@ final class Incoming {
 
 	void receive(InetSocketAddress sender, Data data) {
 		this.active = this.runtime.nanoTime();
-		this.from = sender;
+		this.from = Objects.requireNonNullElse(this.members.addressOf(this.stream.sender()), sender);
 		// Only news counts. If repeats did, members would tell each other of old messages
 		// long after the sender has dropped them.
 		if (data.first() + data.parts().size() > end()) {

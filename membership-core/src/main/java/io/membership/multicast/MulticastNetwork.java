@@ -26,7 +26,8 @@ public interface MulticastNetwork {
 
 	/**
 	 * Delivers a message of another member. It may arrive twice, as with gossip.
-	 * @param from the address of the member that has sent the packet
+	 * @param from the address of the member that has sent the message; of the packet, if
+	 * that member is unknown
 	 * @param message the bytes that were given to {@link Multicast#send}
 	 */
 	void deliver(InetSocketAddress from, byte[] message);

@@ -106,8 +106,8 @@ class CostTests extends ClusterScenario {
 		assertThat(this.nodes).allMatch((node) -> node.state("n7") == MemberState.LEFT);
 		run(2);
 		assertThat(left).isCompleted();
-		// the news, a ping and its ack, and eight of gossip; without the probes
-		assertThat((packetsSince(before) - 200) / 49.0).isLessThan(12);
+		// the news, a ping and its ack; without the probes
+		assertThat((packetsSince(before) - 200) / 49.0).isLessThan(4.5);
 	}
 
 	@Test

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Traffic;
@@ -26,8 +27,8 @@ class IntroductionsTests {
 		long packets = packetsIn(Duration.ofMillis(20));
 		assertThat(this.cluster.agreed()).isTrue();
 		packets += packetsIn(Duration.ofMillis(4980));
-		// the newcomer also probes, and gossips its own announcement
-		assertThat(packets - idle).isBetween(40L, 70L);
+		// the newcomer also probes, but does not gossip what its seed has announced
+		assertThat(packets - idle).isBetween(40L, 54L);
 	}
 
 	@Test
@@ -92,6 +93,38 @@ class IntroductionsTests {
 			this.cluster.run(Duration.ofMillis(900));
 			assertThat(late.status(leaver.name)).isEqualTo(MemberStatus.LEFT);
 		}
+	}
+
+	@Test
+	void aSeedTellsItsNewcomerOfAVerdictThatMissesIt() {
+		List<SimulatedMember> members = this.cluster.form(60);
+		this.cluster.run(Duration.ofSeconds(5));
+		SimulatedMember late = this.cluster.start("late");
+		members.subList(1, 60).forEach((member) -> this.cluster.simulation.network().cut(member.address, late.address));
+		members.get(9).crash();
+		this.cluster.run(Duration.ofMillis(80));
+
+		late.join(members.get(0));
+		this.cluster.run(Duration.ofMillis(40));
+
+		assertThat(late.eventsAbout("m9")).startsWith(MemberEvent.Type.JOINED).endsWith(MemberEvent.Type.FAILED);
+	}
+
+	@Test
+	void theSecondExchangeOfANewcomerWaitsUntilACrowdHasArrived() {
+		SimulatedMember seed = this.cluster.start("seed");
+		SimulatedMember first = this.cluster.start("first",
+				(config) -> config.withPushPull((pushPull) -> pushPull.withInterval(Duration.ZERO)));
+		first.join(seed);
+		for (int i = 0; i < 60; i++) {
+			this.cluster.run(Duration.ofMillis(50));
+			this.cluster.start("m" + i).join(seed);
+		}
+		assertThat(first.list.metrics().count(Counter.PUSH_PULLS)).isOne();
+
+		this.cluster.run(Duration.ofSeconds(4));
+
+		assertThat(first.list.metrics().count(Counter.PUSH_PULLS)).isEqualTo(2);
 	}
 
 	private SimulatedMember startOnLoopback(int number) {
