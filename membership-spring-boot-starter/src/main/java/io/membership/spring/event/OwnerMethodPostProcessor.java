@@ -2,6 +2,7 @@ package io.membership.spring.event;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,6 +39,10 @@ public final class OwnerMethodPostProcessor extends AbstractBeanFactoryAwareAdvi
 
 	private static final int UNGUARDED = Modifier.FINAL | Modifier.PRIVATE | Modifier.STATIC;
 
+	/** Packages of many beans with many methods, none of which has the annotation. */
+	private static final List<String> INFRASTRUCTURE = List.of("org.springframework.boot.",
+			"org.springframework.context.", "org.springframework.web.", "io.micrometer.", "tools.jackson.");
+
 	private final Set<Method> found = ConcurrentHashMap.newKeySet();
 
 	private final Guard guard;
@@ -62,7 +67,8 @@ public final class OwnerMethodPostProcessor extends AbstractBeanFactoryAwareAdvi
 
 	@Override
 	protected boolean isEligible(Class<?> targetClass) {
-		boolean eligible = super.isEligible(targetClass);
+		boolean eligible = INFRASTRUCTURE.stream().noneMatch(targetClass.getName()::startsWith)
+				&& super.isEligible(targetClass);
 		if (eligible) {
 			MethodIntrospector
 				.selectMethods(targetClass,
