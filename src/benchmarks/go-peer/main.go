@@ -15,11 +15,12 @@ type options struct {
 	config                       string
 	settle, idle                 time.Duration
 	broadcasts, leaves, failures int
+	sustain                      bool
 }
 
 func main() {
 	var o options
-	var convergeOnly, quick bool
+	var convergeOnly, quick, exchange bool
 	flag.IntVar(&o.n, "n", 10, "members")
 	flag.StringVar(&o.config, "config", "lan", "preset: lan or local")
 	flag.IntVar(&o.run, "run", 1, "number of this run in the records")
@@ -31,6 +32,8 @@ func main() {
 	flag.IntVar(&o.failures, "fails", 3, "members that crash")
 	flag.BoolVar(&convergeOnly, "converge-only", false, "only create and join")
 	flag.BoolVar(&quick, "quick", false, "a look: idle for 5 s, 2 broadcasts, 1 leave, 1 crash")
+	flag.BoolVar(&o.sustain, "sustain", false, "also raise the rate of broadcasts until the cluster no longer keeps up")
+	flag.BoolVar(&exchange, "exchange", false, "only push/pull exchanges of two members that know n")
 	flag.Parse()
 	if quick {
 		*settle, *idle, o.broadcasts, o.leaves, o.failures = 2, 5, 2, 1, 1
@@ -39,7 +42,11 @@ func main() {
 		*idle, o.broadcasts, o.leaves, o.failures = 0, 0, 0, 0
 	}
 	o.settle, o.idle = time.Duration(*settle)*time.Second, time.Duration(*idle)*time.Second
-	if err := (&scenario{options: o, records: recorder{o}}).run(); err != nil {
+	run := (&scenario{options: o, records: recorder{o}}).run
+	if exchange {
+		run = func() error { return exchanges(o) }
+	}
+	if err := run(); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}

@@ -18,16 +18,21 @@ const implementation = "go-memberlist-0.2.2"
 type recorder struct{ o options }
 
 func (r recorder) put(run int, metric string, value float64, unit string) {
+	r.inSuite("cluster", "", run, metric, value, unit)
+}
+
+func (r recorder) inSuite(suite, testCase string, run int, metric string, value float64, unit string) {
 	line, err := json.Marshal(struct {
 		Impl   string  `json:"impl"`
 		Suite  string  `json:"suite"`
+		Case   string  `json:"case,omitempty"`
 		Config string  `json:"config"`
 		N      int     `json:"n"`
 		Run    int     `json:"run"`
 		Metric string  `json:"metric"`
 		Value  float64 `json:"value"`
 		Unit   string  `json:"unit"`
-	}{implementation, "cluster", r.o.config, r.o.n, run, metric, value, unit})
+	}{implementation, suite, testCase, r.o.config, r.o.n, run, metric, value, unit})
 	if err != nil {
 		panic(err)
 	}

@@ -39,6 +39,8 @@ type scenario struct {
 	departure      *sightings
 	broadcastID    uint64
 	broadcast      *sightings
+	sentAt         map[uint64]time.Time // of the broadcasts at the present rate
+	delays         []time.Duration
 	falsePositives int
 }
 
@@ -56,6 +58,9 @@ func (s *scenario) run() error {
 	}
 	for i := 0; i < s.options.broadcasts; i++ {
 		s.send(i+1, (i*7)%n)
+	}
+	if s.options.sustain {
+		s.sustain()
 	}
 	live := n
 	for i := 0; i < s.options.leaves && live > fewestLeft; i++ {
@@ -128,10 +133,7 @@ func (s *scenario) rest() {
 	s.records.whole("idle_tcp_segs_per_node_per_s", float64(sent.segments)/each, "1/s")
 	s.records.whole("idle_tcp_bytes_per_node_per_s", float64(sent.segmentBytes)/each, "B/s")
 	s.records.whole("rss_mb_per_node", residentMiB()/n, "MB")
-	var memory runtime.MemStats
-	runtime.GC()
-	runtime.ReadMemStats(&memory)
-	s.records.whole("heap_live_kb_per_node", float64(memory.HeapAlloc)/1024/n, "KiB")
+	s.records.whole("heap_live_kb_per_node", float64(memory().HeapAlloc)/1024/n, "KiB")
 	s.records.whole("threads_or_goroutines_per_node", float64(runtime.NumGoroutine())/n, "count")
 }
 
@@ -229,5 +231,8 @@ func (s *scenario) arrived(observer int, id uint64) {
 	defer s.mu.Unlock()
 	if s.broadcast != nil && id == s.broadcastID {
 		s.broadcast.seenBy(observer)
+	}
+	if sent, ok := s.sentAt[id]; ok {
+		s.delays = append(s.delays, time.Since(sent))
 	}
 }

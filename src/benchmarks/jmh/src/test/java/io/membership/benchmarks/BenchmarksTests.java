@@ -94,6 +94,15 @@ class BenchmarksTests {
 			.contains("| cluster | lan | 10 |  | leave_all_ms | ms | 4 |  |  |");
 	}
 
+	@Test
+	void twoMembersExchangeAStateOfMadeUpMembers() throws Exception {
+		ClusterBenchmark.run(new String[] { "-n", "5", "-exchange", "-settle", "0" }, this.out);
+
+		assertThat(records()).filteredOn((measured) -> measured.value() > 0)
+			.extracting(Measurement::metric)
+			.contains("exchange_ms_p50", "alloc_bytes", "tcp_bytes_both_ways");
+	}
+
 	private static String line(String impl, int run, double value) {
 		return new Measurement(impl, "cluster", "", "lan", 10, run, "leave_all_ms", value, "ms").toLine();
 	}

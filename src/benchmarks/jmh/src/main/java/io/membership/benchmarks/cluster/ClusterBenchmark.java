@@ -2,6 +2,7 @@ package io.membership.benchmarks.cluster;
 
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -57,7 +58,12 @@ public final class ClusterBenchmark {
 	 * @throws Exception if the cluster cannot be created
 	 */
 	public static void run(String[] args, PrintStream out) throws Exception {
-		measure(args, MembershipPeer::new, out);
+		if (List.of(args).contains("-exchange")) {
+			new ExchangeBenchmark(ClusterOptions.parse(args), out).run();
+		}
+		else {
+			measure(args, MembershipPeer::new, out);
+		}
 	}
 
 	/**
@@ -77,6 +83,9 @@ public final class ClusterBenchmark {
 			return;
 		}
 		ClusterOptions options = ClusterOptions.parse(args);
+		if (options.exchange) {
+			throw new IllegalArgumentException("-exchange needs memberlist's protocol");
+		}
 		if (options.warmUp) {
 			BenchmarkCluster other = new BenchmarkCluster(options, peers.apply(options));
 			other.create();

@@ -22,6 +22,7 @@ final class ClusterOptions {
 			  -fails F          members that crash (3)
 			  -sustain          also raise the rate of broadcasts until the cluster no longer keeps up
 			  -converge-only    only create and join
+			  -exchange         only push/pull exchanges of two members that know N; -settle is their warm-up
 			  -warm-up          first create, join and close another cluster, so that the code is compiled
 			  -gossip-only      measure the gossip layer without Serf's protocol; the application passes on broadcasts
 			  -quick            a look: idle for 5 s, 2 broadcasts, 1 leave, 1 crash
@@ -51,6 +52,8 @@ final class ClusterOptions {
 
 	boolean sustain;
 
+	boolean exchange;
+
 	boolean warmUp;
 
 	boolean gossipOnly;
@@ -72,6 +75,7 @@ final class ClusterOptions {
 				case "-converge-only" -> options.steps(0, 0, 0, 0, 0);
 				case "-gossip-only" -> options.gossipOnly = true;
 				case "-warm-up" -> options.warmUp = true;
+				case "-exchange" -> options.exchange = true;
 				case "-sustain" -> options.sustain = true;
 				default -> {
 					if (left.isEmpty()) {

@@ -35,7 +35,11 @@ final class MembershipPeer implements Peer {
 
 	@Override
 	public String name() {
-		return this.options.gossipOnly ? Measurement.IMPL + "-gossip" : Measurement.IMPL;
+		return name(this.options);
+	}
+
+	static String name(ClusterOptions options) {
+		return options.gossipOnly ? Measurement.IMPL + "-gossip" : Measurement.IMPL;
 	}
 
 	@Override

@@ -6,8 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 import com.sun.management.OperatingSystemMXBean;
+import com.sun.management.ThreadMXBean;
 
 /** Resource usage of this process and this machine. Unreadable values are NaN. */
 final class ProcessReadings {
@@ -56,6 +59,22 @@ final class ProcessReadings {
 			System.gc();
 		}
 		return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1024.0;
+	}
+
+	/** Returns the bytes that each thread has allocated, by its id. */
+	static Map<Long, Long> allocatedBytes() {
+		ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+		return Arrays.stream(threads.getAllThreadIds())
+			.boxed()
+			.collect(Collectors.toMap((id) -> id, threads::getThreadAllocatedBytes));
+	}
+
+	/** Returns the bytes that the present threads have allocated since a reading. */
+	static long allocatedSince(Map<Long, Long> before) {
+		return allocatedBytes().entrySet()
+			.stream()
+			.mapToLong((thread) -> Math.max(0, thread.getValue() - before.getOrDefault(thread.getKey(), 0L)))
+			.sum();
 	}
 
 	static int threads() {

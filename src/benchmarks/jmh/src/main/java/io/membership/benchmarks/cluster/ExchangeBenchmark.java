@@ -1,0 +1,107 @@
+package io.membership.benchmarks.cluster;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+import io.membership.cluster.Cluster;
+import io.membership.cluster.ClusterConfig;
+import io.membership.gossip.Delegates;
+import io.membership.gossip.JoinResult;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.netty.NettyTransportFactory;
+import io.membership.runtime.TransportFactory;
+
+/**
+ * Whole push/pull exchanges between two members that agree about a large cluster, and the
+ * memory for each member that they know. They probe so rarely that no other member fails.
+ */
+final class ExchangeBenchmark {
+
+	/** Number of exchanges, times the size of the cluster. */
+	private static final int ENTRIES = 1_000_000;
+
+	private static final int MAX_EXCHANGES = 1000;
+
+	private final ClusterOptions options;
+
+	private final Recorder recorder;
+
+	ExchangeBenchmark(ClusterOptions options, PrintStream out) {
+		this.options = options;
+		this.recorder = new Recorder(out, MembershipPeer.name(options), options);
+	}
+
+	void run() throws Exception {
+		record("load1_start", ProcessReadings.load(), "load");
+		// a loop for each, as in two processes
+		try (NettyTransportFactory factory = new NettyTransportFactory(2)) {
+			CountingTransports transports = new CountingTransports(factory);
+			Memberlist first = start("a", transports);
+			Memberlist second = start("b", transports);
+			int others = this.options.n - 2;
+			MadeUpSeed.tell(first, others);
+			double heap = ProcessReadings.liveHeapKibibytes();
+			MadeUpSeed.tell(second, others);
+			record("heap_bytes_per_known_member", 1024 * (ProcessReadings.liveHeapKibibytes() - heap) / others, "B");
+
+			long warm = System.nanoTime() + TimeUnit.SECONDS.toNanos(this.options.settleSeconds);
+			do {
+				exchange(first, second);
+			}
+			while (System.nanoTime() - warm < 0);
+			measure(first, second, transports);
+			if (second.members().size() != this.options.n) {
+				throw new IllegalStateException("A member knows " + second.members().size() + " of " + this.options.n);
+			}
+		}
+	}
+
+	private void measure(Memberlist first, Memberlist second, CountingTransports transports) throws Exception {
+		double[] millis = new double[Math.min(MAX_EXCHANGES, ENTRIES / this.options.n)];
+		Traffic before = transports.traffic();
+		double cpu = ProcessReadings.cpuSeconds();
+		Map<Long, Long> allocated = ProcessReadings.allocatedBytes();
+		for (int i = 0; i < millis.length; i++) {
+			millis[i] = exchange(first, second);
+		}
+		record("cpu_ms_both_sides", 1000 * (ProcessReadings.cpuSeconds() - cpu) / millis.length, "ms");
+		record("alloc_bytes", (double) ProcessReadings.allocatedSince(allocated) / millis.length, "B");
+		record("tcp_bytes_both_ways", (double) transports.traffic().since(before).segmentBytes() / millis.length, "B");
+		record("exchange_ms_p50", Percentiles.of(millis).at(0.5), "ms");
+	}
+
+	private static double exchange(Memberlist with, Memberlist member) throws Exception {
+		long start = System.nanoTime();
+		JoinResult result = member.join(List.of("127.0.0.1:" + with.localMember().address().getPort())).get();
+		if (result.reached() != 1) {
+			throw new IllegalStateException("An exchange has failed: " + result);
+		}
+		return (System.nanoTime() - start) / 1e6;
+	}
+
+	private Memberlist start(String name, TransportFactory transports) throws IOException {
+		MemberlistConfig config = MemberlistConfig.lan(name)
+			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
+			.withProbe((probe) -> probe.withInterval(Duration.ofDays(1)))
+			.withPushPull((pushPull) -> pushPull.withInterval(Duration.ZERO));
+		if (this.options.gossipOnly) {
+			Memberlist member = Memberlist.create(config, Delegates.none(), transports);
+			member.start();
+			return member;
+		}
+		Cluster member = Cluster.create(ClusterConfig.of(config), transports);
+		member.start();
+		return member.memberlist();
+	}
+
+	private void record(String metric, double value, String unit) {
+		this.recorder.record("pushpull", "", this.options.run, metric, value, unit);
+	}
+
+}
