@@ -1,10 +1,9 @@
 package io.membership.channel;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
+import io.membership.runtime.NameTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class CapableMembers {
 
-	private final Map<String, ChannelMember> members = new LinkedHashMap<>();
+	private final NameTable<ChannelMember> members = new NameTable<>(ChannelMember::name);
 
 	/**
 	 * Adds a member or replaces its earlier state.
 	 * @return whether the member is new
 	 */
 	boolean put(ChannelMember member) {
-		return this.members.put(member.name(), member) == null;
+		return this.members.put(member) == null;
 	}
 
 	/**
@@ -36,7 +35,7 @@ final class CapableMembers {
 	}
 
 	boolean contains(String name) {
-		return this.members.containsKey(name);
+		return this.members.get(name) != null;
 	}
 
 	/** Returns a copy, in the order in which the members appeared. */
@@ -45,7 +44,7 @@ final class CapableMembers {
 	}
 
 	boolean isEmpty() {
-		return this.members.isEmpty();
+		return this.members.size() == 0;
 	}
 
 	int size() {

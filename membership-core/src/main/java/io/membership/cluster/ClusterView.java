@@ -3,9 +3,8 @@ package io.membership.cluster;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
+import io.membership.runtime.NameTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClusterView {
 
-	private final Map<String, ClusterMember> members = new ConcurrentHashMap<>();
+	private final NameTable<ClusterMember> members = new NameTable<>(ClusterMember::name);
 
 	void put(ClusterMember member) {
-		this.members.put(member.name(), member);
+		this.members.put(member);
 	}
 
 	/**
@@ -25,7 +24,7 @@ final class ClusterView {
 	 * it already.
 	 */
 	void started(ClusterMember self) {
-		this.members.merge(self.name(), self, (known, started) -> known.isPresent() ? known : started);
+		this.members.putUnless(self, ClusterMember::isPresent);
 	}
 
 	void remove(String name) {

@@ -1,6 +1,7 @@
 package io.membership.cluster;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -90,7 +91,10 @@ final class LamportBuffer<K, E> {
 
 	private final LamportClock clock;
 
-	private final @Nullable Seen<K, E>[] slots;
+	private final int size;
+
+	/** Empty until the first message: many clusters never see an event or a query. */
+	private @Nullable Seen<K, E>[] slots;
 
 	private final ToIntFunction<E> length;
 
@@ -113,7 +117,8 @@ final class LamportBuffer<K, E> {
 	@SuppressWarnings({ "unchecked", "rawtypes" })
 	LamportBuffer(LamportClock clock, int size, ToIntFunction<E> length, MemoryBudget.Share memory) {
 		this.clock = clock;
-		this.slots = new Seen[size];
+		this.size = size;
+		this.slots = new Seen[0];
 		this.length = length;
 		this.memory = memory;
 		this.maxBytes = Math.min(MAX_BYTES, memory.limit());
@@ -133,7 +138,10 @@ final class LamportBuffer<K, E> {
 		if (Long.compareUnsigned(time, floor()) < 0) {
 			return Verdict.OLD;
 		}
-		int index = (int) Long.remainderUnsigned(time, this.slots.length);
+		if (this.slots.length == 0) {
+			this.slots = Arrays.copyOf(this.slots, this.size);
+		}
+		int index = (int) Long.remainderUnsigned(time, this.size);
 		Seen<K, E> seen = this.slots[index];
 		if (seen == null || seen.time != time) {
 			free(index);
@@ -201,7 +209,7 @@ final class LamportBuffer<K, E> {
 	 */
 	long floor() {
 		long now = this.clock.time();
-		long first = (Long.compareUnsigned(now, this.slots.length) > 0) ? now - this.slots.length : 0;
+		long first = (Long.compareUnsigned(now, this.size) > 0) ? now - this.size : 0;
 		return (Long.compareUnsigned(first, this.minTime) > 0) ? first : this.minTime;
 	}
 

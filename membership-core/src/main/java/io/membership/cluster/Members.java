@@ -13,6 +13,7 @@ import io.membership.channel.StateChannel;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberStatus;
 import io.membership.runtime.MemoryBudget;
+import io.membership.runtime.NameTable;
 import io.membership.wire.Tags;
 import io.membership.wire.WireException;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,7 @@ final class Members {
 
 	private final LeavingWatch leavings;
 
-	private final Map<String, MemberEntry> entries = new LinkedHashMap<>();
+	private final NameTable<MemberEntry> entries = new NameTable<>((entry) -> entry.member.name());
 
 	private final IntentBuffer intents;
 
@@ -85,7 +86,7 @@ final class Members {
 	 */
 	void takeOver(Collection<MemberEntry> former) {
 		for (MemberEntry entry : former) {
-			this.entries.put(entry.member.name(), entry);
+			this.entries.put(entry);
 			if (!entry.state.isPresent()) {
 				this.former.add(entry);
 			}
@@ -108,7 +109,7 @@ final class Members {
 					leaving(entry);
 				}
 			}
-			this.entries.put(member.name(), entry);
+			this.entries.put(entry);
 		}
 		else {
 			boolean flapped = entry.state == MemberState.FAILED

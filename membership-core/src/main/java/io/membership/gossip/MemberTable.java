@@ -8,16 +8,15 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import io.membership.multicast.Multicast;
 import io.membership.runtime.MemoryBudget;
+import io.membership.runtime.NameTable;
 import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -37,15 +36,11 @@ final class MemberTable {
 
 	private final Multicast multicast;
 
-	private final Map<String, NodeRecord> byName = new HashMap<>();
+	private final NameTable<NodeRecord> byName = new NameTable<>((node) -> node.name);
 
 	private final List<NodeRecord> order = new ArrayList<>();
 
-	/** How many known nodes have an IP address. */
-	private final Map<InetAddress, Integer> addresses = new HashMap<>();
-
-	/** How many known nodes have an address and port. */
-	private final Map<InetSocketAddress, Integer> sockets = new HashMap<>();
+	private final KnownAddresses addresses = new KnownAddresses();
 
 	/**
 	 * Failed and left nodes, the longest gone first; may hold some that have returned.
@@ -116,11 +111,11 @@ final class MemberTable {
 	}
 
 	boolean knowsAddress(InetAddress address) {
-		return this.addresses.containsKey(address);
+		return this.addresses.containsHost(address);
 	}
 
 	boolean knowsSocket(InetSocketAddress address) {
-		return this.sockets.containsKey(address);
+		return this.addresses.contains(address);
 	}
 
 	/**
@@ -128,12 +123,12 @@ final class MemberTable {
 	 * probe the same one at the same time.
 	 */
 	void add(NodeRecord node) {
-		this.byName.put(node.name, node);
+		this.byName.put(node);
 		charge(node);
 		this.order.add(node);
 		node.index = this.order.size() - 1;
 		swap(node.index, this.context.runtime().random().nextInt(this.order.size()));
-		rememberAddress(node);
+		this.addresses.add(node.address);
 	}
 
 	/** Takes over the nodes that this member knew when it was shut down. */
@@ -155,7 +150,7 @@ final class MemberTable {
 		int last = this.order.size() - 1;
 		swap(node.index, last);
 		this.order.remove(last);
-		forgetAddress(node);
+		this.addresses.remove(node.address);
 		if (node.status.isPresent()) {
 			this.present--;
 			this.multicast.remove(node.name);
@@ -181,9 +176,9 @@ final class MemberTable {
 	}
 
 	void changeAddress(NodeRecord node, InetSocketAddress address) {
-		forgetAddress(node);
+		this.addresses.remove(node.address);
 		node.address = address;
-		rememberAddress(node);
+		this.addresses.add(node.address);
 	}
 
 	/**
@@ -306,20 +301,6 @@ final class MemberTable {
 		if (condition.test(node) && !chosen.contains(node)) {
 			chosen.add(node);
 		}
-	}
-
-	private void rememberAddress(NodeRecord node) {
-		this.addresses.merge(node.address.getAddress(), 1, Integer::sum);
-		this.sockets.merge(node.address, 1, Integer::sum);
-	}
-
-	private void forgetAddress(NodeRecord node) {
-		this.addresses.computeIfPresent(node.address.getAddress(), MemberTable::oneLess);
-		this.sockets.computeIfPresent(node.address, MemberTable::oneLess);
-	}
-
-	private static @Nullable Integer oneLess(Object address, Integer count) {
-		return (count > 1) ? count - 1 : null;
 	}
 
 	private void swap(int i, int j) {

@@ -2,11 +2,10 @@ package io.membership.gossip;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.membership.runtime.NameTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +19,7 @@ final class MemberView {
 	private record Lists(long version, List<Member> present, List<Member> all) {
 	}
 
-	private final Map<String, Member> members = new ConcurrentHashMap<>();
+	private final NameTable<Member> members = new NameTable<>(Member::name);
 
 	private final AtomicIntegerArray counts = new AtomicIntegerArray(MemberStatus.values().length);
 
@@ -30,7 +29,7 @@ final class MemberView {
 
 	/** Adds or replaces a member. Called by the event loop only. */
 	void put(Member member) {
-		Member before = this.members.put(member.name(), member);
+		Member before = this.members.put(member);
 		if (before != null) {
 			this.counts.decrementAndGet(before.status().ordinal());
 		}

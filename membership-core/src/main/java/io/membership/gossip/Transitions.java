@@ -1,6 +1,7 @@
 package io.membership.gossip;
 
 import java.net.InetSocketAddress;
+import java.time.Instant;
 import java.util.Arrays;
 
 import io.membership.Addresses;
@@ -8,6 +9,7 @@ import io.membership.SafeText;
 import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
 import io.membership.wire.Message;
 import io.membership.wire.WireBytes;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +39,12 @@ final class Transitions {
 	/** Most nodes have the same versions, and share these bytes. */
 	private byte[] latestVsn = {};
 
+	/** Nodes that follow each other with the same metadata share these bytes. */
+	private byte @Nullable [] latestMeta;
+
+	/** Changes in the same millisecond, such as those of one state, share this time. */
+	private Instant latestTime = Instant.EPOCH;
+
 	Transitions(NodeContext context, LocalAddress local, MemberTable table, Suspicions suspicions, NameClaims claims,
 			LostMembers lost, Delegation delegation) {
 		this.context = context;
@@ -50,7 +58,7 @@ final class Transitions {
 
 	/** Adds an unknown node, which the next message must mark as alive. */
 	NodeRecord insert(String name, InetSocketAddress address) {
-		NodeRecord node = new NodeRecord(name, address, this.context.now(), this.context.runtime().wallClock());
+		NodeRecord node = new NodeRecord(name, address, this.context.now(), wallClock());
 		this.table.add(node);
 		return node;
 	}
@@ -82,7 +90,10 @@ final class Transitions {
 			dispute.movedNanos = this.context.now();
 			this.table.changeAddress(node, address);
 		}
-		node.meta = alive.meta();
+		if (!Arrays.equals(alive.meta(), this.latestMeta)) {
+			this.latestMeta = alive.meta();
+		}
+		node.meta = this.latestMeta;
 		node.extensions = alive.extensions();
 		node.incarnation = alive.incarnation();
 		if (node.dispute != null) {
@@ -161,7 +172,15 @@ final class Transitions {
 	}
 
 	private void change(NodeRecord node, MemberStatus status) {
-		node.changeStatus(status, this.context.now(), this.context.runtime().wallClock());
+		node.changeStatus(status, this.context.now(), wallClock());
+	}
+
+	private Instant wallClock() {
+		Instant now = this.context.runtime().wallClock();
+		if (now.toEpochMilli() != this.latestTime.toEpochMilli()) {
+			this.latestTime = now;
+		}
+		return this.latestTime;
 	}
 
 	private void publish(NodeRecord node, MemberStatus before, MemberEvent.Type type) {

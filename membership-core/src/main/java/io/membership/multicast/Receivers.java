@@ -3,15 +3,14 @@ package io.membership.multicast;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
-import java.util.TreeMap;
 
 import io.membership.multicast.MulticastMessage.Arc;
+import io.membership.runtime.NameTable;
 import io.membership.runtime.StableHash;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +20,13 @@ final class Receivers {
 	/**
 	 * A member.
 	 *
+	 * @param name its name
 	 * @param position its place in the ring of all members
 	 * @param address its address
 	 * @param suspect whether it may have failed
 	 * @param since the time from which it is known
 	 */
-	record Receiver(long position, InetSocketAddress address, boolean suspect, long since) {
+	record Receiver(String name, long position, InetSocketAddress address, boolean suspect, long since) {
 
 		/**
 		 * Whether other members can depend on it. A new one may not know them yet, and
@@ -44,27 +44,34 @@ final class Receivers {
 	 */
 	private static final Duration NEW = Duration.ofSeconds(2);
 
-	private final Map<String, Receiver> byName = new LinkedHashMap<>();
+	private static final Comparator<Receiver> RING_ORDER = Comparator.comparingLong(Receiver::position)
+		.thenComparing(Receiver::name);
 
-	/**
-	 * The members by their position. Of two with the same one, which chance does not
-	 * bring about, the ring has the later one. Only large clusters need it.
-	 */
-	private @Nullable NavigableMap<Long, Receiver> ring;
+	private final NameTable<Receiver> byName = new NameTable<>(Receiver::name);
 
-	/** The addresses of all; {@code null} after a change. */
-	private @Nullable Set<InetSocketAddress> addresses;
+	/** The members in the order of their positions. Only large clusters need it. */
+	private @Nullable List<Receiver> ring;
+
+	/** The addresses of all, each once; {@code null} after a change. */
+	private @Nullable List<InetSocketAddress> addresses;
 
 	void put(String name, InetSocketAddress address, boolean suspect, long now) {
 		Receiver known = this.byName.get(name);
-		if (known == null || !known.address().equals(address) || known.suspect() != suspect) {
-			Receiver receiver = new Receiver(StableHash.of(name), address, suspect,
-					(known != null) ? known.since() : now);
-			this.byName.put(name, receiver);
-			if (this.ring != null) {
-				this.ring.put(receiver.position(), receiver);
+		if (known != null && known.address().equals(address) && known.suspect() == suspect) {
+			return;
+		}
+		Receiver receiver = new Receiver(name, StableHash.of(name), address, suspect,
+				(known != null) ? known.since() : now);
+		this.byName.put(receiver);
+		this.addresses = null;
+		if (this.ring != null) {
+			int index = Collections.binarySearch(this.ring, receiver, RING_ORDER);
+			if (index >= 0) {
+				this.ring.set(index, receiver);
 			}
-			this.addresses = null;
+			else {
+				this.ring.add(-index - 1, receiver);
+			}
 		}
 	}
 
@@ -72,7 +79,7 @@ final class Receivers {
 		Receiver removed = this.byName.remove(name);
 		if (removed != null) {
 			if (this.ring != null) {
-				this.ring.remove(removed.position(), removed);
+				this.ring.remove(Collections.binarySearch(this.ring, removed, RING_ORDER));
 			}
 			this.addresses = null;
 		}
@@ -83,7 +90,7 @@ final class Receivers {
 	}
 
 	boolean contains(String name) {
-		return this.byName.containsKey(name);
+		return this.byName.get(name) != null;
 	}
 
 	@Nullable InetSocketAddress addressOf(String name) {
@@ -98,12 +105,13 @@ final class Receivers {
 	}
 
 	/** Returns the addresses in the order in which the members were added. */
-	Set<InetSocketAddress> addresses() {
+	List<InetSocketAddress> addresses() {
 		if (this.addresses == null) {
-			this.addresses = new LinkedHashSet<>();
+			Set<InetSocketAddress> distinct = new LinkedHashSet<>();
 			for (Receiver receiver : this.byName.values()) {
-				this.addresses.add(receiver.address());
+				distinct.add(receiver.address());
 			}
+			this.addresses = List.copyOf(distinct);
 		}
 		return this.addresses;
 	}
@@ -111,17 +119,32 @@ final class Receivers {
 	/** Returns the members in an arc of the ring, in the order of the ring. */
 	List<Receiver> within(Arc arc) {
 		if (this.ring == null) {
-			this.ring = new TreeMap<>();
-			for (Receiver receiver : this.byName.values()) {
-				this.ring.put(receiver.position(), receiver);
+			this.ring = new ArrayList<>(this.byName.values());
+			this.ring.sort(RING_ORDER);
+		}
+		int from = firstAfter(this.ring, arc.after());
+		int to = firstAfter(this.ring, arc.until());
+		if (arc.after() <= arc.until()) {
+			return new ArrayList<>(this.ring.subList(from, to));
+		}
+		List<Receiver> members = new ArrayList<>(this.ring.subList(from, this.ring.size()));
+		members.addAll(this.ring.subList(0, to));
+		return members;
+	}
+
+	private static int firstAfter(List<Receiver> ring, long position) {
+		int low = 0;
+		int high = ring.size();
+		while (low < high) {
+			int middle = (low + high) >>> 1;
+			if (ring.get(middle).position() <= position) {
+				low = middle + 1;
+			}
+			else {
+				high = middle;
 			}
 		}
-		if (arc.after() <= arc.until()) {
-			return new ArrayList<>(this.ring.subMap(arc.after(), false, arc.until(), true).values());
-		}
-		List<Receiver> members = new ArrayList<>(this.ring.tailMap(arc.after(), false).values());
-		members.addAll(this.ring.headMap(arc.until(), true).values());
-		return members;
+		return low;
 	}
 
 }
