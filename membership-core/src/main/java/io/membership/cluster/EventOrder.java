@@ -83,6 +83,11 @@ final class EventOrder {
 			this.target.accept(event);
 			return;
 		}
+		if (event.time() == this.next && this.held.isEmpty()) {
+			this.next++;
+			this.target.accept(event);
+			return;
+		}
 		this.held.computeIfAbsent(event.time(), (time) -> new Held(this.looks, new ArrayList<>(1))).events().add(event);
 		deliver();
 		watch();
@@ -112,9 +117,10 @@ final class EventOrder {
 	 */
 	void tooOldBefore(long time) {
 		long lost = passOver(time);
-		NavigableSet<Long> given = this.missing.headSet(time, false);
-		lost += given.size();
-		given.clear();
+		while (!this.missing.isEmpty() && Long.compareUnsigned(this.missing.first(), time) < 0) {
+			this.missing.pollFirst();
+			lost++;
+		}
 		if (lost == 0) {
 			return;
 		}

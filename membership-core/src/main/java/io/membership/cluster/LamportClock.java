@@ -75,7 +75,7 @@ final class LamportClock {
 			return true;
 		}
 		boolean tooFar = this.started && Long.compareUnsigned(seen - this.time, MAX_JUMP) > 0;
-		if (tooFar || Long.compareUnsigned(seen, limit()) >= 0) {
+		if (tooFar || Long.compareUnsigned(seen, limitFor(seen)) >= 0) {
 			this.refused++;
 			this.onRefused.run();
 			return false;
@@ -105,14 +105,16 @@ final class LamportClock {
 	 * when this clock followed it, and has been set right since.
 	 */
 	private void correct() {
-		if (Long.compareUnsigned(this.time, limit()) > 0) {
+		if (Long.compareUnsigned(this.time, limitFor(this.time)) > 0) {
 			this.time = 1;
 			this.started = false;
 		}
 	}
 
-	private long limit() {
-		return LIMIT_AT_EPOCH + Math.max(0, this.wallClockMillis.getAsLong());
+	/** Reads the wall clock only for a time that may exceed the limit. */
+	private long limitFor(long checked) {
+		boolean usual = Long.compareUnsigned(checked, LIMIT_AT_EPOCH) < 0;
+		return LIMIT_AT_EPOCH + (usual ? 0 : Math.max(0, this.wallClockMillis.getAsLong()));
 	}
 
 	/**

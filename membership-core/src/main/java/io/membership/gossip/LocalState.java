@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 import io.membership.runtime.Inquiry;
 import io.membership.wire.Message;
@@ -75,7 +76,7 @@ final class LocalState {
 		Waiting request = new Waiting(join, consumer, this.nextToken++);
 		this.waiting.add(request);
 		this.context.stalls().after(this.context.config().pushPull().userStateTimeout().toNanos(), () -> {
-			if (this.waiting.remove(request)) {
+			if (this.waiting.removeIf((other) -> other.token() == request.token())) {
 				answer(request);
 			}
 		});
@@ -93,10 +94,9 @@ final class LocalState {
 				this.previous = state;
 			}
 			// one answer serves all exchanges that wait for the same
-			List<Waiting> served = this.waiting.stream()
-				.filter((request) -> request.join() == join && request.token() < next)
-				.toList();
-			this.waiting.removeAll(served);
+			Predicate<Waiting> isServed = (request) -> request.join() == join && request.token() < next;
+			List<Waiting> served = this.waiting.stream().filter(isServed).toList();
+			this.waiting.removeIf(isServed);
 			served.forEach(this::answer);
 			Waiting unserved = this.waiting.peek();
 			if (unserved != null) {

@@ -1,5 +1,7 @@
 package io.membership.gossip;
 
+import java.util.Arrays;
+
 /**
  * The protocol versions that a member understands and speaks, and those of the
  * application protocol that it carries (delegate protocol). Each number is 0..255.
@@ -37,12 +39,11 @@ public record ProtocolVersions(int protocolMin, int protocolMax, int protocolCur
 	}
 
 	static ProtocolVersions ofWire(byte[] vsn) {
-		ProtocolVersions versions = new ProtocolVersions(vsn[0] & 0xff, vsn[1] & 0xff, vsn[2] & 0xff, vsn[3] & 0xff,
-				vsn[4] & 0xff, vsn[5] & 0xff);
 		ProtocolVersions known = latest;
-		if (!versions.equals(known)) {
-			latest = versions;
-			return versions;
+		if (!Arrays.equals(vsn, 0, VersionRules.VECTOR_BYTES, known.toWire(), 0, VersionRules.VECTOR_BYTES)) {
+			known = new ProtocolVersions(vsn[0] & 0xff, vsn[1] & 0xff, vsn[2] & 0xff, vsn[3] & 0xff, vsn[4] & 0xff,
+					vsn[5] & 0xff);
+			latest = known;
 		}
 		return known;
 	}
