@@ -15,7 +15,6 @@ import io.membership.multicast.Multicast;
 import io.membership.runtime.MemoryBudget;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
-import io.membership.wire.MessageType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -206,12 +205,23 @@ final class BroadcastQueues {
 		}
 		if (!atHand.applied && message instanceof Message.Alive alive) {
 			this.coveredIntroductions.put(ByteBuffer.wrap(encoded), Boolean.TRUE);
-			// this member may be gossiping the same, such as its own arrival
-			if (this.multicast.receivers() == this.nodes.getAsInt() - 1
-					&& this.membership.withdraw(alive.node(), encoded)) {
-				report();
+			if (this.multicast.receivers() == this.nodes.getAsInt() - 1) {
+				// this member may be gossiping the same
+				withdraw(alive.node(), encoded);
 			}
 		}
+	}
+
+	/**
+	 * Stops the gossip of a message about a node.
+	 * @return whether it was still queued
+	 */
+	boolean withdraw(String node, byte[] encoded) {
+		boolean queued = this.membership.withdraw(node, encoded);
+		if (queued) {
+			report();
+		}
+		return queued;
 	}
 
 	private boolean isCovered(byte[] encoded) {

@@ -190,8 +190,8 @@ final class GossipParts {
 				transitions);
 		MemberRoom room = new MemberRoom(this.context, this.table, transitions::evict);
 		Credibility credibility = new Credibility(this.context, this.table, this.addressRules, room, this::ask);
-		this.sponsor = new Sponsor(this.table, this.sender);
-		this.introductions = new Introductions(this.context, this.table, this.broadcasts, this.sender, this.sponsor);
+		this.sponsor = new Sponsor(this.context, this.table, this.broadcasts, this.sender);
+		this.introductions = new Introductions(this.context, this.table, this.broadcasts, this.multicast, this.sponsor);
 		this.state = new StateMachine(this.context, local, this.table, this.broadcasts, suspicions, this.claims,
 				corrections, room, credibility, transitions, this.self, this.introductions);
 		AliveGate gate = new AliveGate(this.context, local, this.table, vetoes, delegates.alive(), this.state);

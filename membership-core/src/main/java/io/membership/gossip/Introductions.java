@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.membership.multicast.Multicast;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
 
@@ -38,7 +39,7 @@ final class Introductions {
 
 	private final BroadcastQueues broadcasts;
 
-	private final PacketSender sender;
+	private final Multicast multicast;
 
 	private final Sponsor sponsor;
 
@@ -59,12 +60,12 @@ final class Introductions {
 
 	private boolean silent;
 
-	Introductions(NodeContext context, MemberTable table, BroadcastQueues broadcasts, PacketSender sender,
+	Introductions(NodeContext context, MemberTable table, BroadcastQueues broadcasts, Multicast multicast,
 			Sponsor sponsor) {
 		this.context = context;
 		this.table = table;
 		this.broadcasts = broadcasts;
-		this.sender = sender;
+		this.multicast = multicast;
 		this.sponsor = sponsor;
 		this.latestAlive = context.now();
 	}
@@ -137,7 +138,7 @@ final class Introductions {
 		this.introduced.values().removeIf((since) -> now - since >= NEW.toNanos());
 		for (NodeRecord newcomer : this.introduced.keySet()) {
 			if (newcomer.status.isPresent()) {
-				this.sender.sendAlone(newcomer, List.of(MessageCodec.encode(dead)), null);
+				this.multicast.sendCopies(newcomer.name, List.of(MessageCodec.encode(dead)));
 			}
 		}
 	}
@@ -153,7 +154,7 @@ final class Introductions {
 						: Corrections.deadOf(node, this.context.name())));
 			}
 		}
-		this.sender.sendInPackets(newcomer, missed);
+		this.multicast.sendCopies(newcomer.name, missed);
 	}
 
 	private void gossipAllBut(List<Message.NodeState> state) {

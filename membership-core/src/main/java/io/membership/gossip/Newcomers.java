@@ -46,6 +46,19 @@ final class Newcomers {
 	static final Duration WINDOW = Duration.ofSeconds(5);
 
 	private record Key(String name, InetSocketAddress address) {
+
+		// The JVM needs tens of milliseconds to link the first generated method of a
+		// record, and this is on the path of a join.
+		@Override
+		public boolean equals(Object other) {
+			return other instanceof Key that && this.name.equals(that.name) && this.address.equals(that.address);
+		}
+
+		@Override
+		public int hashCode() {
+			return 31 * this.name.hashCode() + this.address.hashCode();
+		}
+
 	}
 
 	private static final class Newcomer {
@@ -136,9 +149,7 @@ final class Newcomers {
 		if (this.addressRules.isVouchedBy(from)) {
 			int known = this.table.size();
 			this.gate.alive(alive);
-			if (this.table.size() > known) {
-				this.sponsor.arrivalToldBy(from);
-			}
+			this.sponsor.heard(from, alive, this.table.size() > known);
 		}
 		else {
 			hearsay(alive);
@@ -162,8 +173,9 @@ final class Newcomers {
 	 * Handles one entry of a state that another node has sent without being asked for it.
 	 * @param speaker the entry of that node, if there is one
 	 */
+	@SuppressWarnings("ReferenceEquality") // the speaker is an entry of the same list
 	void merge(Message.@Nullable NodeState speaker, Message.NodeState node) {
-		if (node.state() != MemberStatus.ALIVE.ordinal() || !this.addressRules.isStrict() || node.equals(speaker)) {
+		if (node.state() != MemberStatus.ALIVE.ordinal() || !this.addressRules.isStrict() || node == speaker) {
 			this.gate.merge(node);
 		}
 		else {

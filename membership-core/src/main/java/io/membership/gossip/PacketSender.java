@@ -78,20 +78,6 @@ final class PacketSender {
 		sendEncoded(to.address, parts, knowsCrc(to), onFailure);
 	}
 
-	/** Sends any number of messages to a known node, in as many packets as they need. */
-	void sendInPackets(NodeRecord to, List<byte[]> parts) {
-		int from = 0;
-		while (from < parts.size()) {
-			int until = from + 1;
-			int free = maxMessageBytes() - parts.get(from).length;
-			while (until < parts.size() && COMPOUND_PART + parts.get(until).length <= free) {
-				free -= COMPOUND_PART + parts.get(until++).length;
-			}
-			sendAlone(to, parts.subList(from, until), null);
-			from = until;
-		}
-	}
-
 	/** Sends an encoded message to an address, without broadcasts. */
 	void sendAlone(InetSocketAddress to, byte[] encoded, boolean crc, Transport.@Nullable FailureCallback onFailure) {
 		sendEncoded(to, List.of(encoded), crc, onFailure);

@@ -1,8 +1,11 @@
 package io.membership.gossip;
 
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 
+import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +14,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Sponsor {
 
+	/** How long a newcomer waits for its introduction before it gossips its arrival. */
+	private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+	private final NodeContext context;
+
 	private final MemberTable table;
+
+	private final BroadcastQueues broadcasts;
 
 	private final PacketSender sender;
 
@@ -21,14 +31,35 @@ final class Sponsor {
 
 	private int introduced;
 
-	Sponsor(MemberTable table, PacketSender sender) {
+	/** Whether the sponsor has announced this member. */
+	private boolean announced;
+
+	Sponsor(NodeContext context, MemberTable table, BroadcastQueues broadcasts, PacketSender sender) {
+		this.context = context;
 		this.table = table;
+		this.broadcasts = broadcasts;
 		this.sender = sender;
 	}
 
-	/** Notes the seed that introduces this member. */
+	/**
+	 * Notes the seed that introduces this member, and holds back the gossip of this
+	 * member's arrival. If that overtook the introduction, all members would pass it on.
+	 */
 	void found(InetSocketAddress seed) {
 		this.address = seed;
+		NodeRecord self = this.table.get(this.context.name());
+		if (self == null) {
+			return;
+		}
+		Message.Alive arrival = Corrections.aliveOf(self);
+		if (this.broadcasts.withdraw(self.name, MessageCodec.encode(arrival))) {
+			this.context.stalls().after(PATIENCE.toNanos(), () -> {
+				// later news of this member must stay in the queue
+				if (!this.announced && self.incarnation == arrival.incarnation() && self.status.isPresent()) {
+					this.broadcasts.gossip(self.name, arrival);
+				}
+			});
+		}
 	}
 
 	/**
@@ -46,10 +77,14 @@ final class Sponsor {
 		return true;
 	}
 
-	/** Notes that a packet has made this member add another one. */
-	void arrivalToldBy(InetSocketAddress from) {
+	/**
+	 * Notes an alive message of a packet.
+	 * @param added whether it has made this member add another one
+	 */
+	void heard(InetSocketAddress from, Message.Alive alive, boolean added) {
 		if (from.equals(this.address)) {
-			this.introduced++;
+			this.introduced += added ? 1 : 0;
+			this.announced |= this.context.isSelf(alive.node());
 		}
 	}
 

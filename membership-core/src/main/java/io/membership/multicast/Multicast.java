@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.Internal;
+import io.membership.multicast.MulticastMessage.Copies;
 import io.membership.multicast.MulticastMessage.Data;
 import io.membership.multicast.MulticastMessage.Digest;
 import io.membership.multicast.MulticastMessage.Limits;
@@ -123,6 +124,19 @@ public final class Multicast {
 	}
 
 	/**
+	 * Sends messages to one member that all others have already, so the member does not
+	 * pass them on. A lost packet is not repeated.
+	 * @param name the name of the member; nothing is sent unless it was added
+	 * @param messages the messages, each of which fits into a packet
+	 */
+	public void sendCopies(String name, List<byte[]> messages) {
+		InetSocketAddress to = this.receivers.addressOf(name);
+		if (to != null) {
+			this.transmission.sendCopies(to, messages);
+		}
+	}
+
+	/**
 	 * Returns a message with the streams that were active recently, to be sent with any
 	 * other packet.
 	 * @param room bytes that are free
@@ -178,7 +192,7 @@ public final class Multicast {
 				throw new WireException(WireDrop.UNKNOWN_TYPE, "only messages can be passed on");
 			}
 			if (!trusted) {
-				deliver(from, data);
+				deliver(from, data.parts());
 			}
 			else if (receive(from, data, relayed.data())) {
 				this.transmission.passOn(relayed);
@@ -189,8 +203,11 @@ public final class Multicast {
 				receive(from, data, message);
 			}
 			else {
-				deliver(from, data);
+				deliver(from, data.parts());
 			}
+		}
+		else if (decoded instanceof Copies copies) {
+			deliver(from, copies.parts());
 		}
 		else if (trusted) {
 			manage(from, decoded);
@@ -228,12 +245,12 @@ public final class Multicast {
 			stream.receive(from, data);
 			return first;
 		}
-		deliver(from, data);
+		deliver(from, data.parts());
 		return true;
 	}
 
-	private void deliver(InetSocketAddress from, Data data) {
-		data.parts().forEach((part) -> this.network.deliver(from, part));
+	private void deliver(InetSocketAddress from, List<byte[]> parts) {
+		parts.forEach((part) -> this.network.deliver(from, part));
 	}
 
 	private void repeat(Request request) {

@@ -41,6 +41,18 @@ sealed interface MulticastMessage {
 	 */
 	record Stream(String sender, long run) {
 
+		// The JVM needs tens of milliseconds to link the first generated method of a
+		// record, and this is on the path of a join.
+		@Override
+		public boolean equals(Object other) {
+			return other instanceof Stream that && this.run == that.run && this.sender.equals(that.sender);
+		}
+
+		@Override
+		public int hashCode() {
+			return 31 * this.sender.hashCode() + Long.hashCode(this.run);
+		}
+
 		private void write(ByteWriter out) {
 			out.text(this.sender).number(this.run);
 		}
@@ -129,6 +141,15 @@ sealed interface MulticastMessage {
 	record Relayed(Arc arc, byte[] data) implements MulticastMessage {
 	}
 
+	/**
+	 * Messages for one member that all others have already. They have no numbers, and are
+	 * not repeated.
+	 *
+	 * @param parts the messages
+	 */
+	record Copies(List<byte[]> parts) implements MulticastMessage {
+	}
+
 	/** Returns whether a user message belongs to multicast. */
 	static boolean isOne(byte[] message) {
 		return message.length > 0 && (message[0] & 0xff) == MAGIC;
@@ -162,6 +183,10 @@ sealed interface MulticastMessage {
 		else if (message instanceof Relayed relayed) {
 			out.u8(4).number(relayed.arc().after()).number(relayed.arc().until()).raw(relayed.data());
 		}
+		else if (message instanceof Copies copies) {
+			out.u8(5);
+			copies.parts().forEach(out::bytes);
+		}
 		return out.toByteArray();
 	}
 
@@ -173,15 +198,19 @@ sealed interface MulticastMessage {
 		}
 		int kind = in.u8();
 		return switch (kind) {
-			case 0 -> new Data(Stream.read(in), messageNumber(in), in.count(Integer.MAX_VALUE),
-					list(in, () -> in.bytes(Integer.MAX_VALUE - 8)));
+			case 0 -> new Data(Stream.read(in), messageNumber(in), in.count(Integer.MAX_VALUE), parts(in));
 			case 1 -> new Request(in.text(MAX_NAME), Stream.read(in),
 					list(in, () -> new Range(messageNumber(in), in.count(Integer.MAX_VALUE))));
 			case 2 -> new Limits(Stream.read(in), messageNumber(in), messageNumber(in));
 			case 3 -> new Digest(list(in, () -> new Position(Stream.read(in), messageNumber(in), messageNumber(in))));
 			case 4 -> new Relayed(new Arc(in.number(), in.number()), in.rest());
+			case 5 -> new Copies(parts(in));
 			default -> throw new WireException(WireDrop.UNKNOWN_TYPE, "multicast message of kind " + kind);
 		};
+	}
+
+	private static List<byte[]> parts(ByteReader in) throws WireException {
+		return list(in, () -> in.bytes(Integer.MAX_VALUE - 8));
 	}
 
 	private static long messageNumber(ByteReader in) throws WireException {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
+import io.membership.multicast.MulticastMessage.Copies;
 import io.membership.multicast.MulticastMessage.Data;
 import io.membership.multicast.MulticastMessage.Limits;
 import io.membership.multicast.MulticastMessage.Position;
@@ -120,6 +121,21 @@ final class Transmission {
 		this.waitingBytes += message.length;
 		plan();
 		return true;
+	}
+
+	/** Sends messages to one member at once, in as many packets as they need. */
+	void sendCopies(InetSocketAddress to, List<byte[]> messages) {
+		int from = 0;
+		while (from < messages.size()) {
+			int until = from + 1;
+			int free = room() - PART_BYTES - messages.get(from).length;
+			while (until < messages.size() && PART_BYTES + messages.get(until).length <= free
+					&& until - from < MulticastMessage.MAX_ENTRIES) {
+				free -= PART_BYTES + messages.get(until++).length;
+			}
+			this.network.send(List.of(to), MulticastMessage.encode(new Copies(messages.subList(from, until))));
+			from = until;
+		}
 	}
 
 	private void plan() {

@@ -36,14 +36,14 @@ class BroadcastQueuesTests {
 	}
 
 	@Test
-	void aNewcomerGossipsNothingButItself() {
+	void aJoinNeedsNoGossip() {
 		List<SimulatedMember> members = this.cluster.form(4);
 		this.cluster.run(Duration.ofSeconds(5));
 		long before = transmits();
 		this.cluster.start("late").join(members.get(0));
 		this.cluster.run(Duration.ofSeconds(3));
 		assertThat(this.cluster.agreed()).isTrue();
-		assertThat(transmits() - before).isEqualTo(4);
+		assertThat(transmits() - before).isZero();
 	}
 
 	@Test

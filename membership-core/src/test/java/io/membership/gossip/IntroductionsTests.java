@@ -43,6 +43,44 @@ class IntroductionsTests {
 	}
 
 	@Test
+	void aBurstOfJoinsNeedsNoGossipEvenIfTheIntroductionsAreSlow() {
+		SimulatedMember seed = startOnLoopback(0);
+		this.cluster.run(Duration.ofSeconds(1));
+		for (int i = 1; i < 60; i++) {
+			SimulatedMember member = startOnLoopback(i);
+			this.cluster.simulation.network()
+				.link(member.address, seed.address,
+						LinkConditions.GOOD.withLatency(Duration.ofMillis(20), Duration.ofMillis(60)));
+			member.join(seed);
+			this.cluster.run(Duration.ofMillis(10));
+		}
+
+		this.cluster.run(Duration.ofSeconds(1));
+
+		assertThat(this.cluster.agreed()).isTrue();
+		// each newcomer still tells its seed of itself, with the answer to the ping
+		assertThat(transmitsOfAll()).isLessThan(2 * 60);
+	}
+
+	@Test
+	void aNewcomerGossipsItsArrivalIfItsSeedDoesNotIntroduceIt() {
+		List<SimulatedMember> members = this.cluster.form(5);
+		this.cluster.run(Duration.ofSeconds(15));
+		SimulatedMember late = this.cluster.start("late",
+				(config) -> config.withProbe((probe) -> probe.withInterval(Duration.ofDays(1))));
+		members.forEach((member) -> this.cluster.simulation.network()
+			.link(member.address, late.address, LinkConditions.GOOD.withPacketsBlocked()));
+		this.cluster.await(late.join(members.get(0)));
+		long before = late.list.metrics().count(Counter.TRANSMITS);
+
+		this.cluster.run(Duration.ofMillis(900));
+		assertThat(late.list.metrics().count(Counter.TRANSMITS)).isEqualTo(before);
+
+		this.cluster.run(Duration.ofMillis(1500));
+		assertThat(late.list.metrics().count(Counter.TRANSMITS)).isGreaterThan(before);
+	}
+
+	@Test
 	void aMemberWhoseSeedsBelongToTwoClustersUnitesThem() {
 		List<SimulatedMember> members = this.cluster.startAll(8);
 		members.subList(1, 4).forEach((member) -> member.join(members.get(0)));
@@ -125,6 +163,13 @@ class IntroductionsTests {
 		this.cluster.run(Duration.ofSeconds(4));
 
 		assertThat(first.list.metrics().count(Counter.PUSH_PULLS)).isEqualTo(2);
+	}
+
+	private long transmitsOfAll() {
+		return this.cluster.running()
+			.stream()
+			.mapToLong((member) -> member.list.metrics().count(Counter.TRANSMITS))
+			.sum();
 	}
 
 	private SimulatedMember startOnLoopback(int number) {

@@ -99,8 +99,11 @@ class MembershipTests {
 		this.cluster.expect(() -> this.cluster.everyoneSees("m4", MemberStatus.FAILED), Duration.ofSeconds(60),
 				"m4 has failed");
 		this.cluster.run(Duration.ofSeconds(1));
-		assertThat(members.subList(0, 4)).allSatisfy((member) -> assertThat(member.eventsAbout("m4"))
-			.containsExactly(Type.JOINED, Type.SUSPECTED, Type.FAILED));
+		List<Type> suspected = List.of(Type.JOINED, Type.SUSPECTED, Type.FAILED);
+		// the multicast of the verdict can overtake the gossip of the suspicion
+		assertThat(members.subList(0, 4)).extracting((member) -> member.eventsAbout("m4"))
+			.contains(suspected)
+			.isSubsetOf(List.of(suspected, List.of(Type.JOINED, Type.FAILED)));
 	}
 
 	// M24

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import io.membership.SafeText;
 import io.membership.multicast.MulticastMessage.Arc;
+import io.membership.multicast.MulticastMessage.Copies;
 import io.membership.multicast.MulticastMessage.Data;
 import io.membership.multicast.MulticastMessage.Digest;
 import io.membership.multicast.MulticastMessage.Limits;
@@ -35,7 +36,8 @@ class MulticastFuzzTests {
 			.of(new Data(stream, 300, 7, List.of(new byte[3], new byte[0], new byte[200])),
 					new Request("reader", stream, List.of(new Range(5, 1), new Range(300, 40))),
 					new Limits(stream, 5, 9), new Digest(List.of(new Position(stream, 1, 700))),
-					new Relayed(new Arc(-5, 9), MulticastReader.packet(stream, 300, "passed on")))
+					new Relayed(new Arc(-5, 9), MulticastReader.packet(stream, 300, "passed on")),
+					new Copies(List.of(new byte[3], new byte[200])))
 			.map(MulticastMessage::encode);
 	}
 
