@@ -1,15 +1,13 @@
 package io.membership.wire;
 
-import java.util.Arrays;
-
 /**
- * The decoder of {@link Lzw}. Confined to one thread; its tables are reused.
+ * The decoder of {@link Lzw}. Confined to one thread; its table is reused.
  * <p>
- * A code stands for a section of the output so far: the section of the previous code, and
- * one byte more. So the dictionary is an offset and a length for each code, and decoding
- * copies from earlier output.
+ * A code stands for a section of the output so far: the first defined code for the output
+ * of the first code that was read, and one byte more; and so on. So the dictionary is the
+ * offset at which the output of each code starts, and decoding copies from earlier output.
  * <p>
- * The lengths alone determine the length of the output. So a first pass only counts, and
+ * The offsets alone determine the length of the output. So a first pass only counts, and
  * a second one decodes into an array of the exact size. A decompression bomb is refused
  * while counting.
  */
@@ -17,9 +15,10 @@ final class LzwDecoder {
 
 	private static final byte[] NO_ROOM = {};
 
-	private int[] offsets = {};
+	/** The start of each code that can be defined, and the end of the last one. */
+	private static final int MAX_OFFSETS = Lzw.MAX_CODE - Lzw.FIRST + 2;
 
-	private short[] lengths = {};
+	private int[] offsets = {};
 
 	/**
 	 * Decodes up to the end code; ignores any bytes after it.
@@ -28,11 +27,10 @@ final class LzwDecoder {
 	 * would exceed the limit
 	 */
 	byte[] decode(byte[] in, int off, int len, int max) throws WireException {
-		// A code is longer than a byte, and defines at most one more.
-		int codes = Math.min(Lzw.FIRST + len, Lzw.MAX_CODE + 1);
+		// a code is longer than a byte
+		int codes = Math.min(len, MAX_OFFSETS);
 		if (this.offsets.length < codes) {
 			this.offsets = new int[codes];
-			this.lengths = new short[codes];
 		}
 		byte[] out = new byte[run(in, off, off + len, max, NO_ROOM)];
 		run(in, off, off + len, max, out);
@@ -49,9 +47,8 @@ final class LzwDecoder {
 		int bits = 0;
 		int bitCount = 0;
 		int width = Lzw.MIN_WIDTH;
-		int next = Lzw.FIRST;
+		int count = 0;
 		int total = 0;
-		int last = 0;
 		while (true) {
 			while (bitCount < width) {
 				if (at == end) {
@@ -68,42 +65,33 @@ final class LzwDecoder {
 			}
 			if (code == Lzw.CLEAR) {
 				width = Lzw.MIN_WIDTH;
-				next = Lzw.FIRST;
-				last = 0;
+				count = 0;
 				continue;
 			}
-			int length = length(code, next, last);
+			if (count < MAX_OFFSETS) {
+				if (Lzw.FIRST + count == 1 << width && width < Lzw.MAX_WIDTH) {
+					width++;
+				}
+				starts[count++] = total;
+			}
+			int from = 0;
+			int length = 1;
+			if (code >= Lzw.FIRST) {
+				int index = code - Lzw.FIRST;
+				if (index + 1 >= count) {
+					throw new WireException(WireDrop.COMPRESSION_INVALID, "compressed data has an invalid code");
+				}
+				from = starts[index];
+				length += starts[index + 1] - from;
+			}
 			if (length > max - total) {
 				throw new WireException(WireDrop.TOO_LARGE, "decompressed data is larger than limit");
 			}
 			if (total + length <= out.length) {
-				copy(out, total, code, length, (code < next) ? starts[code] : total - last);
-			}
-			if (last != 0 && next <= Lzw.MAX_CODE) {
-				starts[next] = total - last;
-				this.lengths[next] = (short) (last + 1);
-				next++;
-				if (next == 1 << width && width < Lzw.MAX_WIDTH) {
-					width++;
-				}
+				copy(out, total, code, length, from);
 			}
 			total += length;
-			last = length;
 		}
-	}
-
-	private int length(int code, int next, int last) throws WireException {
-		if (code < Lzw.CLEAR) {
-			return 1;
-		}
-		if (code < next) {
-			return this.lengths[code];
-		}
-		// The code being defined: the last section, followed by its own first byte.
-		if (code == next && last != 0 && next <= Lzw.MAX_CODE) {
-			return last + 1;
-		}
-		throw new WireException(WireDrop.COMPRESSION_INVALID, "compressed data has an invalid code");
 	}
 
 	private static void copy(byte[] out, int to, int code, int length, int from) {

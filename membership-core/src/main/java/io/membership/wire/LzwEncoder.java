@@ -8,8 +8,7 @@ import java.util.Arrays;
  * <p>
  * The dictionary is a hash table with open addressing. The key of an entry is the 12 bits
  * of the prefix code and the 8 bits of the next byte; below them are the 12 bits of the
- * assigned code. Codes of entries start at 258, so no entry is zero. Short input uses
- * only a part of the table, because it has to be cleared.
+ * assigned code. Short input uses only a part of the table, because it has to be cleared.
  * <p>
  * The slot of an entry follows from the bytes that it stands for, not from its key. So
  * the processor can look for the next entry before it has loaded the present one.
@@ -18,18 +17,36 @@ final class LzwEncoder {
 
 	private static final int MAX_TABLE_BITS = 14;
 
+	/** No entry has this key: the highest code is never assigned. */
+	private static final int EMPTY = -1;
+
+	/** The code before the first byte. */
+	private static final int NONE = -1;
+
 	private int[] table = {};
 
-	private byte[] out = new byte[512];
+	/** Size of the used part of the table, less one. */
+	private int mask;
+
+	private byte[] out = new byte[128];
 
 	private int length;
 
-	/** Most bytes that the present input can become. */
-	private int maxLength;
+	private int limit;
 
 	private int bits;
 
 	private int bitCount;
+
+	private int width;
+
+	/** The code that was assigned last. */
+	private int last;
+
+	/** The code of the bytes that are read, but not written yet. */
+	private int prefix;
+
+	private int prefixHash;
 
 	/**
 	 * Encodes; the result is in {@link #output()} until the next call.
@@ -37,85 +54,121 @@ final class LzwEncoder {
 	 * @return length of the output, or -1 if it would exceed the limit
 	 */
 	int encode(byte[] in, int off, int len, int limit) {
+		begin(len, limit);
+		add(in, off, off + len);
+		return finish();
+	}
+
+	/**
+	 * Begins an input that arrives in pieces.
+	 * @param maxInput most bytes of all pieces together
+	 * @param limit stops once the output would be longer
+	 */
+	void begin(int maxInput, int limit) {
+		int slots = slots(maxInput);
+		if (this.table.length < slots) {
+			this.table = new int[slots];
+		}
+		this.mask = slots - 1;
+		this.limit = limit;
 		this.length = 0;
-		// at most one code of 12 bits for each byte, and one more at each reset
-		this.maxLength = (int) Math.min(len + len / 2L + len / 1024 + 16, Integer.MAX_VALUE - 16);
 		this.bits = 0;
 		this.bitCount = 0;
-		put(Lzw.CLEAR, Lzw.MIN_WIDTH);
-		int width = Lzw.MIN_WIDTH;
-		if (len > 0) {
-			width = encodeBytes(in, off, off + len, limit);
+		this.prefix = NONE;
+		this.width = Lzw.MIN_WIDTH;
+		clear();
+	}
+
+	/** Encodes the next piece. The loop keeps few variables, so they stay in registers. */
+	void add(byte[] in, int off, int end) {
+		int from = off;
+		if (this.prefix == NONE && from < end) {
+			this.prefix = in[from++] & 0xff;
+			this.prefixHash = hash(0, this.prefix);
 		}
-		if (width < 0) {
-			return -1;
+		int[] entries = this.table;
+		int slotMask = this.mask;
+		int code = this.prefix;
+		int hash = this.prefixHash;
+		for (int i = from; i < end; i++) {
+			int literal = in[i] & 0xff;
+			int key = code << 8 | literal;
+			hash = hash(hash, literal);
+			int slot = hash >>> Integer.SIZE - MAX_TABLE_BITS & slotMask;
+			int entry = entries[slot];
+			if (entry >>> Lzw.MAX_WIDTH == key) {
+				code = entry & Lzw.MAX_CODE;
+				continue;
+			}
+			code = findOrDefine(key, slot);
+			if (code < Lzw.CLEAR) {
+				if (this.length > this.limit) {
+					break;
+				}
+				hash = hash(0, code);
+			}
 		}
-		put(Lzw.END, width);
+		this.prefix = code;
+		this.prefixHash = hash;
+	}
+
+	/**
+	 * Ends the input; the result is in {@link #output()} until the next one begins.
+	 * @return length of the output, or -1 if it would exceed the limit
+	 */
+	int finish() {
+		if (this.prefix != NONE) {
+			putAndAssign(this.prefix);
+		}
+		put(Lzw.END, this.width);
 		put(0, -this.bitCount & 7);
-		return (this.length <= limit) ? this.length : -1;
+		return (this.length <= this.limit) ? this.length : -1;
 	}
 
 	byte[] output() {
 		return this.out;
 	}
 
-	private int encodeBytes(byte[] in, int off, int end, int limit) {
-		int tableBits = tableBits(end - off);
-		if (this.table.length < 1 << tableBits) {
-			this.table = new int[1 << tableBits];
+	/**
+	 * Returns the code of a key. If it has none, writes its prefix, gives it one, and
+	 * returns its last byte.
+	 */
+	private int findOrDefine(int key, int firstSlot) {
+		int slot = firstSlot;
+		while (this.table[slot] != EMPTY) {
+			if (this.table[slot] >>> Lzw.MAX_WIDTH == key) {
+				return this.table[slot] & Lzw.MAX_CODE;
+			}
+			slot = (slot + 1) & this.mask;
 		}
-		int[] entries = this.table;
-		int shift = Integer.SIZE - tableBits;
-		int mask = (1 << tableBits) - 1;
-		Arrays.fill(entries, 0, mask + 1, 0);
-		int width = Lzw.MIN_WIDTH;
-		int last = Lzw.END;
-		int code = in[off] & 0xff;
-		int hash = hash(0, code);
-		for (int i = off + 1; i < end; i++) {
-			int literal = in[i] & 0xff;
-			int key = code << 8 | literal;
-			hash = hash(hash, literal);
-			int slot = hash >>> shift;
-			while (entries[slot] != 0 && entries[slot] >>> Lzw.MAX_WIDTH != key) {
-				slot = (slot + 1) & mask;
-			}
-			if (entries[slot] != 0) {
-				code = entries[slot] & Lzw.MAX_CODE;
-				continue;
-			}
-			put(code, width);
-			if (this.length > limit) {
-				return -1;
-			}
-			code = literal;
-			hash = hash(0, literal);
-			last++;
-			if (last == 1 << width) {
-				width++;
-			}
-			if (last == Lzw.MAX_CODE) {
-				put(Lzw.CLEAR, width);
-				Arrays.fill(entries, 0, mask + 1, 0);
-				width = Lzw.MIN_WIDTH;
-				last = Lzw.END;
-			}
-			else {
-				entries[slot] = key << Lzw.MAX_WIDTH | last;
-			}
+		if (putAndAssign(key >>> 8)) {
+			this.table[slot] = key << Lzw.MAX_WIDTH | this.last;
 		}
-		put(code, width);
-		// The last code takes a number, too, and so may widen the following code, or
-		// reset.
-		last++;
-		if (last == 1 << width) {
-			width++;
+		return key & 0xff;
+	}
+
+	/**
+	 * Writes a code and assigns the next one.
+	 * @return {@code false} if no code was left, and the dictionary is now empty
+	 */
+	private boolean putAndAssign(int code) {
+		put(code, this.width);
+		this.last++;
+		if (this.last == 1 << this.width) {
+			this.width++;
 		}
-		if (last == Lzw.MAX_CODE) {
-			put(Lzw.CLEAR, width);
-			width = Lzw.MIN_WIDTH;
+		if (this.last == Lzw.MAX_CODE) {
+			clear();
+			return false;
 		}
-		return width;
+		return true;
+	}
+
+	private void clear() {
+		put(Lzw.CLEAR, this.width);
+		Arrays.fill(this.table, 0, this.mask + 1, EMPTY);
+		this.width = Lzw.MIN_WIDTH;
+		this.last = Lzw.END;
 	}
 
 	/** Extends the hash of some bytes by one more, which may be zero. */
@@ -124,19 +177,19 @@ final class LzwEncoder {
 	}
 
 	/**
-	 * Returns the size of the table, as a power of two: at most half of it is used, with
-	 * one entry for each byte of input or with all codes.
+	 * Returns the size of the table, a power of two. A fifth of it stays empty even with
+	 * an entry for each byte of input. A full packet takes 8 KiB, which a member keeps.
 	 */
-	private static int tableBits(int len) {
-		int twice = Math.min(len, 1 << MAX_TABLE_BITS - 1) * 2;
-		return Math.max(8, Integer.SIZE - Integer.numberOfLeadingZeros(twice - 1));
+	private static int slots(int maxInput) {
+		int needed = (int) Math.max(256, Math.min(maxInput + maxInput / 4L, 1 << MAX_TABLE_BITS));
+		return Integer.highestOneBit(needed - 1) << 1;
 	}
 
-	private void put(int code, int width) {
+	private void put(int code, int codeWidth) {
 		int pending = this.bits | code << this.bitCount;
-		int count = this.bitCount + width;
-		if (this.length + 3 > this.out.length) {
-			this.out = Arrays.copyOf(this.out, (int) Math.min(2L * this.out.length, this.maxLength + 3L));
+		int count = this.bitCount + codeWidth;
+		if (this.length + 2 > this.out.length) {
+			this.out = Arrays.copyOf(this.out, 2 * this.out.length);
 		}
 		// at most two bytes are complete; the next call overwrites an incomplete one
 		this.out[this.length] = (byte) pending;
