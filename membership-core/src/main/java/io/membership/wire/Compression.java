@@ -1,6 +1,7 @@
 package io.membership.wire;
 
 import java.util.Arrays;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,12 +34,17 @@ final class Compression {
 
 	/** Compresses, even if the result is longer. */
 	byte[] compress(byte[] in) {
-		return compress(in, in.length);
+		return message(this.encoder.encode(in, 0, in.length, Integer.MAX_VALUE));
 	}
 
-	/** Compresses the first bytes, even if the result is longer. */
-	byte[] compress(byte[] in, int length) {
-		return message(this.encoder.encode(in, 0, length, Integer.MAX_VALUE));
+	/**
+	 * Compresses an input of unknown length, even if the result is longer.
+	 * @param input adds its pieces to the encoder
+	 */
+	byte[] compressPieces(Consumer<LzwEncoder> input) {
+		this.encoder.begin(Integer.MAX_VALUE, Integer.MAX_VALUE);
+		input.accept(this.encoder);
+		return message(this.encoder.finish());
 	}
 
 	/**
@@ -50,7 +56,7 @@ final class Compression {
 			return null;
 		}
 		int length = this.encoder.encode(in, 0, in.length, in.length - HEADER.length - 2);
-		if (length < 0 || HEADER.length + rawHeaderLength(length) + length >= in.length) {
+		if (length < 0 || HEADER.length + MsgpackOutput.rawHeaderSize(length) + length >= in.length) {
 			return null;
 		}
 		return message(length);
@@ -76,33 +82,16 @@ final class Compression {
 	}
 
 	private byte[] message(int length) {
-		int at = HEADER.length;
-		byte[] message = new byte[at + rawHeaderLength(length) + length];
-		System.arraycopy(HEADER, 0, message, 0, at);
-		if (length < 32) {
-			message[at++] = (byte) (0xa0 | length);
-		}
-		else {
-			boolean wide = length > 0xffff;
-			message[at++] = (byte) (wide ? 0xdb : 0xda);
-			for (int shift = wide ? 24 : 8; shift >= 0; shift -= 8) {
-				message[at++] = (byte) (length >>> shift);
-			}
-		}
+		byte[] message = Arrays.copyOf(HEADER, HEADER.length + MsgpackOutput.rawHeaderSize(length) + length);
+		int at = MsgpackOutput.rawHeader(message, HEADER.length, length);
 		System.arraycopy(this.encoder.output(), 0, message, at, length);
 		return message;
 	}
 
 	/** A message without codes ends with their length, which takes one byte. */
 	private static byte[] header() {
-		byte[] empty = MsgpackWriter.forPacket(MessageType.COMPRESS.code())
-			.value(BODY, new Body(LZW, new byte[0]))
-			.toByteArray();
+		byte[] empty = BODY.encode(MessageType.COMPRESS.code(), new Body(LZW, new byte[0]));
 		return Arrays.copyOf(empty, empty.length - 1);
-	}
-
-	private static int rawHeaderLength(int length) {
-		return (length < 32) ? 1 : (length <= 0xffff) ? 3 : 5;
 	}
 
 	/**

@@ -32,7 +32,7 @@ public record CoordinatePayload(double[] vec, double error, double adjustment, d
 	 * @return version and coordinate
 	 */
 	public byte[] encode() {
-		return MsgpackWriter.forPacket(VERSION).value(SCHEMA, this).toByteArray();
+		return SCHEMA.encode(VERSION, this);
 	}
 
 	/**

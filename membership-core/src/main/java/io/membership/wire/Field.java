@@ -118,14 +118,21 @@ final class Field<T, V extends @Nullable Object> {
 		return new Field<>(this.key, this.zero, this.reader, this.writer, true);
 	}
 
-	/** Returns whether the field of a struct is omitted. */
-	boolean isOmitted(T struct) {
-		return this.optional && this.writer.isEmpty(struct);
+	/** Returns the number of bytes of name and value; 0 if the field is omitted. */
+	int size(T struct) {
+		int size = FieldWriter.sizeInline(this.writer, struct, this.optional);
+		return (size != 0) ? this.key.length + size : 0;
 	}
 
-	void write(MsgpackWriter out, T struct) {
-		out.raw(this.key);
-		FieldWriter.writeInline(this.writer, out, struct);
+	/** Writes name and value unless the field is omitted, and returns the next offset. */
+	int write(byte[] buf, int at, T struct) {
+		int valueAt = at + this.key.length;
+		int next = FieldWriter.writeInline(this.writer, buf, valueAt, struct, this.optional);
+		if (next == valueAt) {
+			return at;
+		}
+		MsgpackOutput.raw(buf, at, this.key);
+		return next;
 	}
 
 	/** Reads the value of the field. */

@@ -15,11 +15,11 @@ import io.membership.Internal;
 @Internal
 public final class MessageCodec {
 
-	/** Usual size of the header of a push/pull. */
-	private static final int HEADER_BYTES = 64;
+	/** Size of the pieces in which a large state goes to the compression. */
+	private static final int PIECE_BYTES = 2048;
 
-	/** Usual size of a node in a push/pull, without metadata. */
-	private static final int NODE_BYTES = 100;
+	/** More than the names, headers and numbers of a node in a push/pull. */
+	private static final int MAX_NODE_OVERHEAD = 128;
 
 	private MessageCodec() {
 	}
@@ -85,7 +85,7 @@ public final class MessageCodec {
 			case ACK -> struct(type, MessageSchemas.Probes.ACK, (Message.Ack) message);
 			case ERROR -> struct(type, MessageSchemas.Streams.ERROR, (Message.ErrorReply) message);
 			case USER -> userOnStream(((Message.User) message).payload());
-			case PUSH_PULL -> pushPull((Message.PushPull) message).toByteArray();
+			case PUSH_PULL -> pushPull((Message.PushPull) message);
 			case INDIRECT_PING, NACK, SUSPECT, ALIVE, DEAD, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
 				throw new IllegalArgumentException("A " + type + " message has no stream form");
 		};
@@ -118,7 +118,7 @@ public final class MessageCodec {
 	}
 
 	private static <T> byte[] struct(MessageType type, Schema<T> schema, T message) {
-		return MsgpackWriter.withCapacity(type.code(), schema.usualBytes()).value(schema, message).toByteArray();
+		return schema.encode(type.code(), message);
 	}
 
 	private static byte[] user(byte[] payload) {
@@ -135,16 +135,39 @@ public final class MessageCodec {
 			.toByteArray();
 	}
 
-	/** Writes a state; a caller that compresses it needs no copy. */
-	static MsgpackWriter pushPull(Message.PushPull message) {
-		MsgpackWriter out = MsgpackWriter
-			.withCapacity(MessageType.PUSH_PULL.code(),
-					HEADER_BYTES + NODE_BYTES * message.nodes().size() + message.userState().length)
+	private static byte[] pushPull(Message.PushPull message) {
+		byte[] header = PushPullHeader.SCHEMA.encode(MessageType.PUSH_PULL.code(), PushPullHeader.of(message));
+		int size = header.length + message.userState().length;
+		for (Message.NodeState node : message.nodes()) {
+			size += MessageSchemas.Streams.NODE_STATE.size(node);
+		}
+		byte[] encoded = Arrays.copyOf(header, size);
+		int at = header.length;
+		for (Message.NodeState node : message.nodes()) {
+			at = MessageSchemas.Streams.NODE_STATE.write(encoded, at, node);
+		}
+		MsgpackOutput.raw(encoded, at, message.userState());
+		return encoded;
+	}
+
+	/** Passes the stream form of a state to an encoder, without ever holding all of it. */
+	static void encodeInPieces(Message.PushPull message, LzwEncoder encoder) {
+		MsgpackWriter out = MsgpackWriter.withCapacity(MessageType.PUSH_PULL.code(), 2 * PIECE_BYTES)
 			.value(PushPullHeader.SCHEMA, PushPullHeader.of(message));
 		for (Message.NodeState node : message.nodes()) {
-			out.value(MessageSchemas.Streams.NODE_STATE, node);
+			out.value(MessageSchemas.Streams.NODE_STATE, node, maxSize(node));
+			if (out.length() >= PIECE_BYTES) {
+				out.drainTo(encoder);
+			}
 		}
-		return out.raw(message.userState());
+		out.drainTo(encoder);
+		encoder.add(message.userState(), 0, message.userState().length);
+	}
+
+	/** Returns a bound for the size of a node. A character takes up to three bytes. */
+	static int maxSize(Message.NodeState node) {
+		return MAX_NODE_OVERHEAD + 3 * node.name().length() + WireBytes.orEmpty(node.addr()).length
+				+ WireBytes.orEmpty(node.meta()).length + WireBytes.orEmpty(node.vsn()).length;
 	}
 
 	private static Message.PushPull pushPull(MsgpackReader in) throws WireException {

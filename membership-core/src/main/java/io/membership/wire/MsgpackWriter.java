@@ -1,18 +1,14 @@
 package io.membership.wire;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
 
 import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes values in memberlist's msgpack dialect: text and bytes both as raw (never str8
- * or bin), nil for bytes that are {@code null}, and integers in the shortest form,
- * unsigned unless they are negative. Writers of other dialects use its {@link #number}
- * and {@link #raw}. Not thread-safe.
+ * Writes a series of values into a buffer that grows, in the dialect of
+ * {@link MsgpackOutput}. Writers of other dialects use its {@link #number} and
+ * {@link #raw}. Not thread-safe.
  */
 @Internal
 public final class MsgpackWriter {
@@ -51,7 +47,16 @@ public final class MsgpackWriter {
 
 	/** Writes a value in its form. */
 	<V extends @Nullable Object> MsgpackWriter value(Form<V> form, V value) {
-		form.write(this, value);
+		return value(form, value, form.size(value));
+	}
+
+	/**
+	 * Writes a value without the time that it takes to find its exact size.
+	 * @param maxSize at least the size of the value
+	 */
+	<V extends @Nullable Object> MsgpackWriter value(Form<V> form, V value, int maxSize) {
+		makeRoom(maxSize);
+		this.length = form.write(this.buf, this.length, value);
 		return this;
 	}
 
@@ -60,45 +65,8 @@ public final class MsgpackWriter {
 	 * @param entries their number
 	 */
 	public void mapHeader(int entries) {
-		if (entries < 16) {
-			put(0x80 | entries);
-		}
-		else {
-			sized(entries, 0xde, 0xdf);
-		}
-	}
-
-	/**
-	 * Leaves room for the header of a map with up to 15 entries.
-	 * @return the offset for {@link #endSmallMap}
-	 */
-	int beginSmallMap() {
-		put(0x80);
-		return this.length - 1;
-	}
-
-	void endSmallMap(int header, int entries) {
-		this.buf[header] = (byte) (0x80 | entries);
-	}
-
-	<E> void map(Form<E> element, Map<String, E> map) {
-		mapHeader(map.size());
-		map.forEach((key, value) -> {
-			text(key);
-			element.write(this, value);
-		});
-	}
-
-	<E extends @Nullable Object> void list(Form<E> element, List<E> list) {
-		arrayHeader(list.size());
-		list.forEach((value) -> element.write(this, value));
-	}
-
-	void decimals(double[] decimals) {
-		arrayHeader(decimals.length);
-		for (double value : decimals) {
-			decimal(value);
-		}
+		makeRoom(MsgpackOutput.MAX_NUMBER_BYTES);
+		this.length = MsgpackOutput.mapHeader(this.buf, this.length, entries);
 	}
 
 	/**
@@ -106,17 +74,14 @@ public final class MsgpackWriter {
 	 * @param elements their number
 	 */
 	public void arrayHeader(int elements) {
-		if (elements < 16) {
-			put(0x90 | elements);
-		}
-		else {
-			sized(elements, 0xdc, 0xdd);
-		}
+		makeRoom(MsgpackOutput.MAX_NUMBER_BYTES);
+		this.length = MsgpackOutput.arrayHeader(this.buf, this.length, elements);
 	}
 
 	/** Writes nil. */
 	public void nil() {
-		put(0xc0);
+		makeRoom(MsgpackOutput.MAX_NUMBER_BYTES);
+		this.length = MsgpackOutput.nil(this.buf, this.length);
 	}
 
 	/**
@@ -124,12 +89,8 @@ public final class MsgpackWriter {
 	 * @param value all 64 bits
 	 */
 	public void unsigned64(long value) {
-		if (value < 0) {
-			number(0xcf, value, Long.BYTES);
-		}
-		else {
-			integer(value);
-		}
+		makeRoom(MsgpackOutput.MAX_NUMBER_BYTES);
+		this.length = MsgpackOutput.unsigned64(this.buf, this.length, value);
 	}
 
 	/**
@@ -137,42 +98,8 @@ public final class MsgpackWriter {
 	 * @param value the integer
 	 */
 	public void integer(long value) {
-		if (value < 0) {
-			negative(value);
-		}
-		else if (value < 0x80) {
-			put((int) value);
-		}
-		else if (value <= 0xff) {
-			number(0xcc, value, Byte.BYTES);
-		}
-		else if (value <= 0xffff) {
-			number(0xcd, value, Short.BYTES);
-		}
-		else if (value <= 0xffff_ffffL) {
-			number(0xce, value, Integer.BYTES);
-		}
-		else {
-			number(0xcf, value, Long.BYTES);
-		}
-	}
-
-	private void negative(long value) {
-		if (value >= -32) {
-			put((int) value);
-		}
-		else if (value >= Byte.MIN_VALUE) {
-			number(0xd0, value, Byte.BYTES);
-		}
-		else if (value >= Short.MIN_VALUE) {
-			number(0xd1, value, Short.BYTES);
-		}
-		else if (value >= Integer.MIN_VALUE) {
-			number(0xd2, value, Integer.BYTES);
-		}
-		else {
-			number(0xd3, value, Long.BYTES);
-		}
+		makeRoom(MsgpackOutput.MAX_NUMBER_BYTES);
+		this.length = MsgpackOutput.integer(this.buf, this.length, value);
 	}
 
 	/**
@@ -180,7 +107,8 @@ public final class MsgpackWriter {
 	 * @param value the number
 	 */
 	public void decimal(double value) {
-		number(0xcb, Double.doubleToRawLongBits(value), Double.BYTES);
+		makeRoom(MsgpackOutput.MAX_NUMBER_BYTES);
+		this.length = MsgpackOutput.decimal(this.buf, this.length, value);
 	}
 
 	/**
@@ -188,47 +116,8 @@ public final class MsgpackWriter {
 	 * @param value the boolean
 	 */
 	public void bool(boolean value) {
-		put(value ? 0xc3 : 0xc2);
-	}
-
-	void text(String value) {
-		if (!wroteShortAscii(value)) {
-			bytes(value.getBytes(StandardCharsets.UTF_8));
-		}
-	}
-
-	/** Writes a usual name without a copy of its bytes. */
-	private boolean wroteShortAscii(String value) {
-		int count = value.length();
-		if (count >= 32) {
-			return false;
-		}
-		makeRoom(1 + count);
-		int at = this.length;
-		this.buf[at++] = (byte) (0xa0 | count);
-		for (int i = 0; i < count; i++) {
-			char next = value.charAt(i);
-			if (next >= 0x80) {
-				return false;
-			}
-			this.buf[at++] = (byte) next;
-		}
-		this.length = at;
-		return true;
-	}
-
-	void bytes(byte @Nullable [] value) {
-		if (value == null) {
-			nil();
-			return;
-		}
-		if (value.length < 32) {
-			put(0xa0 | value.length);
-		}
-		else {
-			sized(value.length, 0xda, 0xdb);
-		}
-		raw(value);
+		makeRoom(MsgpackOutput.MAX_NUMBER_BYTES);
+		this.length = MsgpackOutput.bool(this.buf, this.length, value);
 	}
 
 	/**
@@ -238,8 +127,7 @@ public final class MsgpackWriter {
 	 */
 	public MsgpackWriter raw(byte[] bytes) {
 		makeRoom(bytes.length);
-		System.arraycopy(bytes, 0, this.buf, this.length, bytes.length);
-		this.length += bytes.length;
+		this.length = MsgpackOutput.raw(this.buf, this.length, bytes);
 		return this;
 	}
 
@@ -251,19 +139,15 @@ public final class MsgpackWriter {
 		return Arrays.copyOf(this.buf, this.length);
 	}
 
-	/** Returns the bytes written as a compress message. */
-	byte[] toCompressed() {
-		return new Compression().compress(this.buf, this.length);
+	/** Returns the number of bytes written. */
+	int length() {
+		return this.length;
 	}
 
-	/** Writes a size in 16 or 32 bits. */
-	private void sized(int size, int format16, int format32) {
-		if (size <= 0xffff) {
-			number(format16, size, Short.BYTES);
-		}
-		else {
-			number(format32, size, Integer.BYTES);
-		}
+	/** Passes the bytes written to an encoder, and forgets them. */
+	void drainTo(LzwEncoder encoder) {
+		encoder.add(this.buf, 0, this.length);
+		this.length = 0;
 	}
 
 	/**
@@ -273,11 +157,8 @@ public final class MsgpackWriter {
 	 * @param bytes how many bytes the number takes, highest first
 	 */
 	public void number(int format, long value, int bytes) {
-		makeRoom(1 + bytes);
-		this.buf[this.length++] = (byte) format;
-		for (int shift = Byte.SIZE * (bytes - 1); shift >= 0; shift -= Byte.SIZE) {
-			this.buf[this.length++] = (byte) (value >>> shift);
-		}
+		makeRoom(MsgpackOutput.MAX_NUMBER_BYTES);
+		this.length = MsgpackOutput.number(this.buf, this.length, format, value, bytes);
 	}
 
 	private MsgpackWriter put(int value) {

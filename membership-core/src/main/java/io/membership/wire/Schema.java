@@ -24,9 +24,6 @@ final class Schema<T> implements Form<T> {
 	 */
 	private static final int MAX_WIRE_FIELDS = 64;
 
-	/** Usual size of the name and the value of a field. */
-	private static final int FIELD_BYTES = 20;
-
 	/** Fields in the order of declaration, which is that of the record's components. */
 	private final Field<T, ?>[] fields;
 
@@ -105,11 +102,6 @@ final class Schema<T> implements Form<T> {
 		return new Schema<>(constructor, List.of(a, b, c, d, e, f, g, h, i, j, k, l));
 	}
 
-	/** Returns a size that is enough for a struct with short values. */
-	int usualBytes() {
-		return FIELD_BYTES * this.fields.length;
-	}
-
 	@Override
 	public T zero() {
 		return this.zero;
@@ -121,17 +113,28 @@ final class Schema<T> implements Form<T> {
 	}
 
 	@Override
-	public void write(MsgpackWriter out, T struct) {
-		int header = out.beginSmallMap();
+	public int size(T struct) {
+		// no struct has so many fields that the header of its map takes more than a byte
+		int size = 1;
+		for (Field<T, ?> field : this.fields) {
+			size += field.size(struct);
+		}
+		return size;
+	}
+
+	@Override
+	public int write(byte[] buf, int at, T struct) {
+		int end = at + 1;
 		int entries = 0;
 		for (int index : this.wireOrder) {
-			Field<T, ?> field = this.fields[index];
-			if (!field.isOmitted(struct)) {
-				field.write(out, struct);
+			int next = this.fields[index].write(buf, end, struct);
+			if (next != end) {
 				entries++;
 			}
+			end = next;
 		}
-		out.endSmallMap(header, entries);
+		MsgpackOutput.mapHeader(buf, at, entries);
+		return end;
 	}
 
 	@Override

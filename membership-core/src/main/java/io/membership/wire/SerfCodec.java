@@ -130,7 +130,7 @@ public final class SerfCodec {
 	@SuppressWarnings("NullAway") // does not know yet that a type argument may be
 									// nullable
 	private static <T> byte[] struct(SerfMessageType type, Form<T> form, @Nullable T message) {
-		return MsgpackWriter.forPacket(type.code()).value(form, message).toByteArray();
+		return form.encode(type.code(), message);
 	}
 
 	private static byte[] relay(SerfMessage.Relay relay) {

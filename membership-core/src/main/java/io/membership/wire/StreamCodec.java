@@ -25,6 +25,12 @@ public final class StreamCodec {
 	/** Type byte and length in front of an encrypted record. */
 	static final int ENCRYPT_HEADER = 5;
 
+	/**
+	 * From this number of nodes on, compression needs its largest table in any case, so it
+	 * need not know the length of a state.
+	 */
+	static final int MANY_NODES = 100;
+
 	private final CodecSettings settings;
 
 	private final Label label;
@@ -115,8 +121,10 @@ public final class StreamCodec {
 		if (!this.settings.compression()) {
 			return MessageCodec.encodeStream(message);
 		}
-		return (message instanceof Message.PushPull state) ? MessageCodec.pushPull(state).toCompressed()
-				: new Compression().compress(MessageCodec.encodeStream(message));
+		if (message instanceof Message.PushPull state && state.nodes().size() >= MANY_NODES) {
+			return new Compression().compressPieces((encoder) -> MessageCodec.encodeInPieces(state, encoder));
+		}
+		return new Compression().compress(MessageCodec.encodeStream(message));
 	}
 
 	private byte[] encode(Message message, byte[] header) {

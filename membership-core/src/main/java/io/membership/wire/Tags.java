@@ -61,7 +61,7 @@ public final class Tags {
 
 	private static byte[] unchecked(Map<String, String> tags, int protocol) {
 		return (protocol < FIRST_PROTOCOL_WITH_TAGS) ? tags.getOrDefault(ROLE, "").getBytes(StandardCharsets.UTF_8)
-				: MsgpackWriter.forPacket(MAGIC).value(FORM, tags).toByteArray();
+				: FORM.encode(MAGIC, tags);
 	}
 
 	/**
