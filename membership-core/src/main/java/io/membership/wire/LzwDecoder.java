@@ -5,7 +5,8 @@ package io.membership.wire;
  * <p>
  * A code stands for a section of the output so far: the first defined code for the output
  * of the first code that was read, and one byte more; and so on. So the dictionary is the
- * offset at which the output of each code starts, and decoding copies from earlier output.
+ * offset at which the output of each code starts, and decoding copies from earlier
+ * output.
  * <p>
  * The offsets alone determine the length of the output. So a first pass only counts, and
  * a second one decodes into an array of the exact size. A decompression bomb is refused
@@ -17,6 +18,9 @@ final class LzwDecoder {
 
 	/** The start of each code that can be defined, and the end of the last one. */
 	private static final int MAX_OFFSETS = Lzw.MAX_CODE - Lzw.FIRST + 2;
+
+	/** Most sections are shorter. */
+	private static final int BLOCK = 32;
 
 	private int[] offsets = {};
 
@@ -97,6 +101,11 @@ final class LzwDecoder {
 	private static void copy(byte[] out, int to, int code, int length, int from) {
 		if (code < Lzw.CLEAR) {
 			out[to] = (byte) code;
+			return;
+		}
+		if (length <= BLOCK && from + length <= to && BLOCK <= out.length - to) {
+			// a fixed length is faster; later codes overwrite the surplus
+			System.arraycopy(out, from, out, to, BLOCK);
 			return;
 		}
 		// The last byte of the section may be the first one that this call writes.

@@ -79,7 +79,9 @@ final class LzwEncoder {
 		clear();
 	}
 
-	/** Encodes the next piece. The loop keeps few variables, so they stay in registers. */
+	/**
+	 * Encodes the next piece. The loop keeps few variables, so they stay in registers.
+	 */
 	void add(byte[] in, int off, int end) {
 		int from = off;
 		if (this.prefix == NONE && from < end) {
