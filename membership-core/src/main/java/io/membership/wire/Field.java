@@ -97,6 +97,12 @@ final class Field<T, V extends @Nullable Object> {
 		return new Field<>(name, Form.NULLABLE_BYTES.zero(), MsgpackReader::bytes, new FieldWriter.OfBytes<>(getter));
 	}
 
+	/** Like {@link #bytes}, for a few bytes that most members have in common. */
+	static <T> Field<T, byte @Nullable []> repeatedBytes(String name, Function<T, byte @Nullable []> getter) {
+		return new Field<>(name, Form.NULLABLE_BYTES.zero(), MsgpackReader::repeatedBytes,
+				new FieldWriter.OfBytes<>(getter));
+	}
+
 	/** A value of any form. */
 	static <T, V extends @Nullable Object> Field<T, V> value(String name, Form<V> form, Function<T, V> getter) {
 		return new Field<>(name, form.zero(), form::read, new FieldWriter.OfForm<>(form, getter));
@@ -146,7 +152,7 @@ final class Field<T, V extends @Nullable Object> {
 
 	/** Reads the name of the next field if it is that of this one. */
 	boolean skippedName(MsgpackReader in) {
-		return in.skippedKey(this.key);
+		return in.skipped(this.key);
 	}
 
 	/** Returns whether the field has this name. Case-sensitive, as in the peers. */

@@ -6,8 +6,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the value of a {@link Field} from its record, and writes it. An optional
- * field whose value is zero or empty takes no bytes.
+ * Takes the value of a {@link Field} from its record, and writes it. An optional field
+ * whose value is zero or empty takes no bytes.
  *
  * @param <T> the record
  */

@@ -16,17 +16,20 @@ import org.jspecify.annotations.Nullable;
 interface Form<V extends @Nullable Object> {
 
 	/** An integer of 64 bits, unsigned: values of 2^63 and more are negative here. */
-	Form<Long> U64 = of(0L, (value) -> value == 0, MsgpackReader::unsigned64, MsgpackOutput::unsigned64Size, MsgpackOutput::unsigned64);
+	Form<Long> U64 = of(0L, (value) -> value == 0, MsgpackReader::unsigned64, MsgpackOutput::unsigned64Size,
+			MsgpackOutput::unsigned64);
 
 	/** {@code true} or {@code false}. */
 	Form<Boolean> BOOLEAN = of(false, (value) -> !value, MsgpackReader::bool, (value) -> 1, MsgpackOutput::bool);
 
 	/** A floating-point number. */
-	Form<Double> DECIMAL = of(0.0, (value) -> value == 0, MsgpackReader::decimal, (value) -> MsgpackOutput.MAX_NUMBER_BYTES, MsgpackOutput::decimal);
+	Form<Double> DECIMAL = of(0.0, (value) -> value == 0, MsgpackReader::decimal,
+			(value) -> MsgpackOutput.MAX_NUMBER_BYTES, MsgpackOutput::decimal);
 
 	/** A list of floating-point numbers. */
 	Form<double[]> DECIMALS = of(new double[0], (value) -> value.length == 0, MsgpackReader::decimals,
-			(value) -> MsgpackOutput.headerSize(value.length) + value.length * MsgpackOutput.MAX_NUMBER_BYTES, MsgpackOutput::decimals);
+			(value) -> MsgpackOutput.headerSize(value.length) + value.length * MsgpackOutput.MAX_NUMBER_BYTES,
+			MsgpackOutput::decimals);
 
 	/** UTF-8 text. */
 	Form<String> TEXT = of("", String::isEmpty, MsgpackReader::text, MsgpackOutput::textSize, MsgpackOutput::text);
@@ -38,7 +41,8 @@ interface Form<V extends @Nullable Object> {
 			MsgpackReader::bytes, MsgpackOutput::bytesSize, MsgpackOutput::bytes);
 
 	/** Bytes; nil is read as an empty array. */
-	Form<byte[]> BYTES = of(new byte[0], (value) -> value.length == 0, MsgpackReader::bytes, MsgpackOutput::bytesSize, MsgpackOutput::bytes);
+	Form<byte[]> BYTES = of(new byte[0], (value) -> value.length == 0, MsgpackReader::bytes, MsgpackOutput::bytesSize,
+			MsgpackOutput::bytes);
 
 	/** Returns the value of a nil or missing field. */
 	V zero();

@@ -21,6 +21,9 @@ public final class MessageCodec {
 	/** More than the names, headers and numbers of a node in a push/pull. */
 	private static final int MAX_NODE_OVERHEAD = 128;
 
+	/** A node with the names of its fields takes at least this. */
+	private static final int MIN_USUAL_NODE_BYTES = 48;
+
 	private MessageCodec() {
 	}
 
@@ -57,15 +60,21 @@ public final class MessageCodec {
 	 * malformed
 	 */
 	public static Message decode(byte[] buf, int off, int len) throws WireException {
+		return decode(new MsgpackReader(), buf, off, len);
+	}
+
+	/** Decodes a message in its packet form, with a reader that the caller reuses. */
+	static Message decode(MsgpackReader reader, byte[] buf, int off, int len) throws WireException {
 		MessageType type = type(buf, off, len);
+		MsgpackReader in = reader.over(buf, off + 1, off + len);
 		return switch (type) {
-			case PING -> body(buf, off, len).read(MessageSchemas.Probes.PING);
-			case INDIRECT_PING -> body(buf, off, len).read(MessageSchemas.Probes.INDIRECT_PING);
-			case ACK -> body(buf, off, len).read(MessageSchemas.Probes.ACK);
-			case NACK -> body(buf, off, len).read(MessageSchemas.Probes.NACK);
-			case SUSPECT -> body(buf, off, len).read(MessageSchemas.SUSPECT);
-			case ALIVE -> body(buf, off, len).read(MessageSchemas.ALIVE);
-			case DEAD -> body(buf, off, len).read(MessageSchemas.DEAD);
+			case PING -> in.read(MessageSchemas.Probes.PING);
+			case INDIRECT_PING -> in.read(MessageSchemas.Probes.INDIRECT_PING);
+			case ACK -> in.read(MessageSchemas.Probes.ACK);
+			case NACK -> in.read(MessageSchemas.Probes.NACK);
+			case SUSPECT -> in.read(MessageSchemas.SUSPECT);
+			case ALIVE -> in.read(MessageSchemas.ALIVE);
+			case DEAD -> in.read(MessageSchemas.DEAD);
 			case USER -> new Message.User(Arrays.copyOfRange(buf, off + 1, off + len));
 			case PUSH_PULL, ERROR, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC -> throw notLegal(type);
 		};
@@ -150,7 +159,9 @@ public final class MessageCodec {
 		return encoded;
 	}
 
-	/** Passes the stream form of a state to an encoder, without ever holding all of it. */
+	/**
+	 * Passes the stream form of a state to an encoder, without ever holding all of it.
+	 */
 	static void encodeInPieces(Message.PushPull message, LzwEncoder encoder) {
 		MsgpackWriter out = MsgpackWriter.withCapacity(MessageType.PUSH_PULL.code(), 2 * PIECE_BYTES)
 			.value(PushPullHeader.SCHEMA, PushPullHeader.of(message));
@@ -174,8 +185,8 @@ public final class MessageCodec {
 		PushPullHeader header = in.read(PushPullHeader.SCHEMA);
 		int count = header.checkedNodes();
 		int stateLength = header.checkedStateLength();
-		// Not sized by the count, which is unverified until the nodes have been read.
-		List<Message.NodeState> nodes = new ArrayList<>();
+		// the count is unverified until the nodes have been read
+		List<Message.NodeState> nodes = new ArrayList<>(Math.min(count, in.remaining() / MIN_USUAL_NODE_BYTES));
 		for (int i = 0; i < count; i++) {
 			nodes.add(in.read(MessageSchemas.Streams.NODE_STATE));
 		}

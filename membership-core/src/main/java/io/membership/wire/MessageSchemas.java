@@ -13,6 +13,7 @@ import io.membership.wire.Message.Suspect;
 import static io.membership.wire.Field.bool;
 import static io.membership.wire.Field.bytes;
 import static io.membership.wire.Field.i32;
+import static io.membership.wire.Field.repeatedBytes;
 import static io.membership.wire.Field.text;
 import static io.membership.wire.Field.u16;
 import static io.membership.wire.Field.u32;
@@ -36,7 +37,7 @@ final class MessageSchemas {
 
 	static final Schema<Alive> ALIVE = schema(Alive::new, u32("Incarnation", Alive::incarnation),
 			text("Node", Alive::node), bytes("Addr", Alive::addr), u16("Port", Alive::port), bytes("Meta", Alive::meta),
-			bytes("Vsn", Alive::vsn), u16("Ext", Alive::extensions).omitEmpty());
+			repeatedBytes("Vsn", Alive::vsn), u16("Ext", Alive::extensions).omitEmpty());
 
 	private MessageSchemas() {
 	}
@@ -72,7 +73,7 @@ final class MessageSchemas {
 		static final Schema<NodeState> NODE_STATE = schema(NodeState::new, text("Name", NodeState::name),
 				bytes("Addr", NodeState::addr), u16("Port", NodeState::port), bytes("Meta", NodeState::meta),
 				u32("Incarnation", NodeState::incarnation), i32("State", NodeState::state),
-				bytes("Vsn", NodeState::vsn), u16("Ext", NodeState::extensions).omitEmpty());
+				repeatedBytes("Vsn", NodeState::vsn), u16("Ext", NodeState::extensions).omitEmpty());
 
 		private Streams() {
 		}

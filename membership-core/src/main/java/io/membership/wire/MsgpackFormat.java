@@ -156,6 +156,27 @@ enum MsgpackFormat {
 		return this.fixedSize + (this.payloadFactor + this.childFactor) * declared(buf, offset);
 	}
 
+	/** Returns whether a complete value is an integer of 2^63 or more. */
+	boolean isAboveLong(byte[] buf, int offset) {
+		return this == UINT64 && buf[offset + 1] < 0;
+	}
+
+	/** Reads a complete integer, or all 64 bits of a larger one. */
+	long integer(byte[] buf, int offset) {
+		if (this.fixedPayload == 0) {
+			return buf[offset];
+		}
+		long bits = unsigned(buf, offset + 1, this.fixedPayload);
+		int unused = Long.SIZE - Byte.SIZE * this.fixedPayload;
+		return (this.first >= INT8.first) ? bits << unused >> unused : bits;
+	}
+
+	/** Reads a complete floating-point number of either width. */
+	double decimal(byte[] buf, int offset) {
+		long bits = unsigned(buf, offset + 1, this.fixedPayload);
+		return (this == FLOAT32) ? Float.intBitsToFloat((int) bits) : Double.longBitsToDouble(bits);
+	}
+
 	/** Reads an unsigned number, highest byte first. */
 	static long unsigned(byte[] buf, int offset, int bytes) {
 		long value = 0;

@@ -80,14 +80,6 @@ public final class MsgpackInput {
 	}
 
 	/**
-	 * Continues at another part.
-	 * @param offset its offset
-	 */
-	public void moveTo(int offset) {
-		this.position = offset;
-	}
-
-	/**
 	 * Reads a boolean.
 	 * @return the value
 	 */
@@ -100,7 +92,7 @@ public final class MsgpackInput {
 	 * @return whether {@link #integer()} will return a negative number for it
 	 */
 	public boolean isAboveLong() {
-		return nextFormat() == MsgpackFormat.UINT64 && this.buf[this.position + 1] < 0;
+		return nextFormat().isAboveLong(this.buf, this.position);
 	}
 
 	/**
@@ -109,17 +101,8 @@ public final class MsgpackInput {
 	 */
 	public long integer() {
 		MsgpackFormat format = nextFormat();
-		int bytes = format.fixedPayload;
-		int from = this.position + 1;
-		this.position = from + bytes;
-		return switch (format) {
-			case INT8, INT16, INT32 -> {
-				int unused = Long.SIZE - Byte.SIZE * bytes;
-				yield MsgpackFormat.unsigned(this.buf, from, bytes) << unused >> unused;
-			}
-			case POSITIVE_FIXINT, NEGATIVE_FIXINT -> this.buf[from - 1];
-			default -> MsgpackFormat.unsigned(this.buf, from, bytes);
-		};
+		this.position += format.fixedSize;
+		return format.integer(this.buf, this.position - format.fixedSize);
 	}
 
 	/**
@@ -127,10 +110,9 @@ public final class MsgpackInput {
 	 * @return the value
 	 */
 	public double decimal() {
-		int bytes = nextFormat().fixedPayload;
-		long bits = MsgpackFormat.unsigned(this.buf, this.position + 1, bytes);
-		this.position += 1 + bytes;
-		return (bytes == Float.BYTES) ? Float.intBitsToFloat((int) bits) : Double.longBitsToDouble(bits);
+		MsgpackFormat format = nextFormat();
+		this.position += format.fixedSize;
+		return format.decimal(this.buf, this.position - format.fixedSize);
 	}
 
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * every integer width, raw or bin for text, and raw, bin or an array of integers for
  * bytes. Trusts no length: {@link #nextType()} checks each one against the remaining
  * bytes, so a peer can make the reader neither allocate for missing bytes nor read past
- * the end.
+ * the end. Not thread-safe.
  */
 final class MsgpackReader {
 
@@ -24,14 +24,20 @@ final class MsgpackReader {
 
 	private static final byte[] NO_BYTES = {};
 
-	final byte[] buf;
+	private static final byte NIL = (byte) 0xc0;
 
-	private final int end;
+	private static final int FIXED_RAW = 0xa0;
+
+	private static final int FIXED_RAW_LENGTH = 0x1f;
+
+	byte[] buf;
+
+	private int position;
+
+	private int end;
 
 	/** Skips unknown fields; exists once there was one. */
 	private @Nullable MsgpackScanner scanner;
-
-	private final MsgpackInput in;
 
 	/** An unused row of field values. */
 	private @Nullable Object @Nullable [] spareRow;
@@ -39,10 +45,34 @@ final class MsgpackReader {
 	/** The last boxed number: most members of a cluster have the same port. */
 	private Integer lastNumber = 0;
 
+	/** The last result of {@link #repeatedBytes()}. */
+	private byte[] lastRepeated = NO_BYTES;
+
+	/** Creates a reader without bytes, for {@link #over}. */
+	MsgpackReader() {
+		this(NO_BYTES, 0, 0);
+	}
+
 	MsgpackReader(byte[] buf, int start, int end) {
 		this.buf = buf;
+		this.position = start;
 		this.end = end;
-		this.in = new MsgpackInput(buf, start);
+	}
+
+	/** Continues with other bytes, so that a series of messages needs only one reader. */
+	MsgpackReader over(byte[] bytes, int from, int to) {
+		this.buf = bytes;
+		this.position = from;
+		this.end = to;
+		return this;
+	}
+
+	/** Lets go of the bytes and of the values that were read. */
+	void release() {
+		over(NO_BYTES, 0, 0);
+		if (this.spareRow != null) {
+			Arrays.fill(this.spareRow, null);
+		}
 	}
 
 	/**
@@ -55,7 +85,12 @@ final class MsgpackReader {
 
 	/** Returns the offset of the first unread byte. */
 	int position() {
-		return this.in.position();
+		return this.position;
+	}
+
+	/** Returns the number of unread bytes. */
+	int remaining() {
+		return this.end - this.position;
 	}
 
 	/**
@@ -77,7 +112,11 @@ final class MsgpackReader {
 
 	/** Returns whether the next value is nil; if so, reads it. */
 	boolean skippedNil() {
-		return position() < this.end && this.in.skippedNil();
+		if (this.position >= this.end || this.buf[this.position] != NIL) {
+			return false;
+		}
+		this.position++;
+		return true;
 	}
 
 	/** Skips the value of an unknown field. */
@@ -90,20 +129,24 @@ final class MsgpackReader {
 		if (next == MsgpackScanner.NEED_MORE) {
 			throw malformed("truncated");
 		}
-		this.in.moveTo(next);
+		this.position = next;
 	}
 
 	/**
-	 * Returns the type of the next value. Must precede each use of the input.
+	 * Returns the type of the next value. Must precede each call of {@link #header()}.
 	 * @throws WireException if the value declares more bytes or elements than remain
 	 */
 	MsgpackType nextType() throws WireException {
+		return nextFormat().type;
+	}
+
+	private MsgpackFormat nextFormat() throws WireException {
 		int at = position();
 		int left = this.end - at;
 		if (left > 0) {
 			MsgpackFormat format = MsgpackFormat.of(this.buf[at]);
 			if (left > format.lengthBytes && format.leastSize(this.buf, at) <= left) {
-				return format.type;
+				return format;
 			}
 		}
 		throw malformed("truncated");
@@ -128,30 +171,58 @@ final class MsgpackReader {
 	}
 
 	/**
-	 * Reads the name of a field if it is the expected one.
-	 * @param key the encoded name
-	 * @return whether it was read
+	 * Reads the next bytes if they are the expected ones. For a few bytes, a loop is
+	 * faster than {@link Arrays#equals}.
+	 * @return whether they were read
 	 */
-	boolean skippedKey(byte[] key) {
-		int from = position();
-		int to = from + key.length;
-		if (to > this.end || !Arrays.equals(key, 0, key.length, this.buf, from, to)) {
+	boolean skipped(byte[] expected) {
+		int from = this.position;
+		if (expected.length > remaining()) {
 			return false;
 		}
-		this.in.moveTo(to);
+		byte[] bytes = this.buf;
+		for (int i = 0; i < expected.length; i++) {
+			if (bytes[from + i] != expected[i]) {
+				return false;
+			}
+		}
+		this.position = from + expected.length;
 		return true;
+	}
+
+	/** Reads the length or count of a value that {@link #nextType()} has checked. */
+	private int header() {
+		MsgpackFormat format = MsgpackFormat.of(this.buf[this.position]);
+		int declared = (int) format.declared(this.buf, this.position);
+		this.position += 1 + format.lengthBytes;
+		return declared;
+	}
+
+	/**
+	 * Reads the header of the usual short text or bytes. Returns -1, and reads nothing,
+	 * if the value is another or truncated.
+	 */
+	private int shortRawHeader() {
+		if (this.position < this.end) {
+			int length = (this.buf[this.position] & 0xff) ^ FIXED_RAW;
+			if (length <= FIXED_RAW_LENGTH && length < remaining()) {
+				this.position++;
+				return length;
+			}
+		}
+		return -1;
 	}
 
 	/** Reads the header of a map with a limited number of entries. */
 	int mapHeader(int max) throws WireException {
-		int entries = this.in.header();
+		int entries = header();
 		expectFields(entries <= max);
 		return entries;
 	}
 
 	/** Reads the header of an array with a limited number of elements. */
 	int arrayHeader(int max) throws WireException {
-		int elements = this.in.header();
+		int elements = header();
 		expectFields(elements <= max);
 		return elements;
 	}
@@ -166,17 +237,17 @@ final class MsgpackReader {
 		if (nextType() != MsgpackType.BYTES) {
 			throw malformed("field name is not a string");
 		}
-		return this.in.header();
+		return header();
 	}
 
 	void stepOver(int length) {
-		this.in.moveTo(position() + length);
+		this.position += length;
 	}
 
 	/** Reads a list. It grows with the elements read, not by the declared count. */
 	<E extends @Nullable Object> List<E> list(Form<E> element) throws WireException {
 		expect(nextType() == MsgpackType.ARRAY);
-		int entries = limited(this.in.header());
+		int entries = limited(header());
 		if (entries == 0) {
 			return List.of();
 		}
@@ -190,7 +261,7 @@ final class MsgpackReader {
 	/** Reads a map in the order of the wire; the last of equal keys wins. */
 	<E> Map<String, E> map(Form<E> element) throws WireException {
 		expect(nextType() == MsgpackType.MAP);
-		int entries = limited(this.in.header());
+		int entries = limited(header());
 		if (entries == 0) {
 			return Map.of();
 		}
@@ -204,7 +275,7 @@ final class MsgpackReader {
 	/** Reads floating-point numbers; nil is read as 0. */
 	double[] decimals() throws WireException {
 		expect(nextType() == MsgpackType.ARRAY);
-		double[] decimals = new double[limited(this.in.header())];
+		double[] decimals = new double[limited(header())];
 		for (int i = 0; i < decimals.length; i++) {
 			decimals[i] = skippedNil() ? 0 : decimal();
 		}
@@ -212,14 +283,28 @@ final class MsgpackReader {
 	}
 
 	long integer() throws WireException {
-		expect(nextType() == MsgpackType.INTEGER && !this.in.isAboveLong());
-		return this.in.integer();
+		if (this.position < this.end && this.buf[this.position] >= 0) {
+			return this.buf[this.position++];
+		}
+		MsgpackFormat format = nextFormat();
+		expect(format.type == MsgpackType.INTEGER && !format.isAboveLong(this.buf, this.position));
+		return format.integer(this.buf, take(format));
+	}
+
+	/** Steps over a value of a fixed size, and returns its offset. */
+	private int take(MsgpackFormat format) {
+		this.position += format.fixedSize;
+		return this.position - format.fixedSize;
 	}
 
 	/** Reads an integer between 0 and a maximum. */
 	Integer unsigned(int max) throws WireException {
 		long value = integer();
 		expect(value >= 0 && value <= max);
+		if (value <= Byte.MAX_VALUE) {
+			// the JDK has a box for it
+			return (int) value;
+		}
 		if (this.lastNumber != value) {
 			this.lastNumber = (int) value;
 		}
@@ -235,8 +320,9 @@ final class MsgpackReader {
 
 	/** Reads all 64 bits of an unsigned integer. */
 	long unsigned64() throws WireException {
-		if (nextType() == MsgpackType.INTEGER && this.in.isAboveLong()) {
-			return this.in.integer();
+		MsgpackFormat format = nextFormat();
+		if (format.isAboveLong(this.buf, this.position)) {
+			return format.integer(this.buf, take(format));
 		}
 		long value = integer();
 		expect(value >= 0);
@@ -249,28 +335,29 @@ final class MsgpackReader {
 	}
 
 	double decimal() throws WireException {
-		MsgpackType type = nextType();
-		if (type == MsgpackType.INTEGER) {
+		MsgpackFormat format = nextFormat();
+		if (format.type == MsgpackType.INTEGER) {
 			return integer();
 		}
-		expect(type == MsgpackType.DECIMAL);
-		return this.in.decimal();
+		expect(format.type == MsgpackType.DECIMAL);
+		return format.decimal(this.buf, take(format));
 	}
 
 	/** Reads a boolean. Like go-msgpack, takes the numbers 0 and 1 for one. */
 	boolean bool() throws WireException {
-		MsgpackType type = nextType();
-		byte first = this.buf[position()];
-		if (first == 0 || first == 1) {
-			return this.in.integer() == 1;
-		}
-		expect(type == MsgpackType.BOOLEAN);
-		return this.in.bool();
+		MsgpackFormat format = nextFormat();
+		byte first = this.buf[this.position];
+		expect(first == 0 || first == 1 || format.type == MsgpackType.BOOLEAN);
+		this.position++;
+		return first == 1 || format == MsgpackFormat.TRUE;
 	}
 
 	String text() throws WireException {
-		expect(nextType() == MsgpackType.BYTES);
-		int length = this.in.header();
+		int length = shortRawHeader();
+		if (length < 0) {
+			expect(nextType() == MsgpackType.BYTES);
+			length = header();
+		}
 		if (length == 0) {
 			return "";
 		}
@@ -280,16 +367,35 @@ final class MsgpackReader {
 	}
 
 	byte[] bytes() throws WireException {
-		MsgpackType type = nextType();
-		if (type == MsgpackType.ARRAY) {
-			return byteArray(this.in.header());
+		int length = shortRawHeader();
+		if (length < 0) {
+			MsgpackType type = nextType();
+			if (type == MsgpackType.ARRAY) {
+				return byteArray(header());
+			}
+			if (type == MsgpackType.MAP) {
+				return byteArray(2 * header());
+			}
+			expect(type == MsgpackType.BYTES);
+			length = header();
 		}
-		if (type == MsgpackType.MAP) {
-			return byteArray(2 * this.in.header());
+		stepOver(length);
+		return (length != 0) ? Arrays.copyOfRange(this.buf, this.position - length, this.position) : NO_BYTES;
+	}
+
+	/** Reads a few bytes that most structs have in common; equal ones share an array. */
+	byte[] repeatedBytes() throws WireException {
+		int from = this.position;
+		int length = shortRawHeader();
+		if (length == this.lastRepeated.length && skipped(this.lastRepeated)) {
+			return this.lastRepeated;
 		}
-		expect(type == MsgpackType.BYTES);
-		int length = this.in.header();
-		return (length != 0) ? this.in.payload(length) : NO_BYTES;
+		this.position = from;
+		byte[] bytes = bytes();
+		if (length > 0) {
+			this.lastRepeated = bytes;
+		}
+		return bytes;
 	}
 
 	/**

@@ -6,9 +6,8 @@ import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a series of values into a buffer that grows, in the dialect of
- * {@link MsgpackOutput}. Writers of other dialects use its {@link #number} and
- * {@link #raw}. Not thread-safe.
+ * Writes a series of values into a buffer that grows, in memberlist's msgpack dialect.
+ * Writers of other dialects use its {@link #number} and {@link #raw}. Not thread-safe.
  */
 @Internal
 public final class MsgpackWriter {

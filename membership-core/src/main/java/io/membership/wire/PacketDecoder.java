@@ -20,6 +20,8 @@ final class PacketDecoder {
 
 	private final Checksum checksum = new Checksum();
 
+	private final MsgpackReader reader = new MsgpackReader();
+
 	private byte[] plain = {};
 
 	PacketDecoder(CodecSettings settings, Label label, AesGcm cipher, Compression compression) {
@@ -40,6 +42,9 @@ final class PacketDecoder {
 		}
 		catch (WireException ex) {
 			sink.dropped(ex.reason());
+		}
+		finally {
+			this.reader.release();
 		}
 	}
 
@@ -113,7 +118,7 @@ final class PacketDecoder {
 			if (len > 0 && isLayer(buf[off])) {
 				throw nesting();
 			}
-			message = MessageCodec.decode(buf, off, len);
+			message = MessageCodec.decode(this.reader, buf, off, len);
 		}
 		catch (WireException ex) {
 			sink.dropped(ex.reason());

@@ -26,8 +26,8 @@ public final class StreamCodec {
 	static final int ENCRYPT_HEADER = 5;
 
 	/**
-	 * From this number of nodes on, compression needs its largest table in any case, so it
-	 * need not know the length of a state.
+	 * From this number of nodes on, compression needs its largest table in any case, so
+	 * it need not know the length of a state.
 	 */
 	static final int MANY_NODES = 100;
 

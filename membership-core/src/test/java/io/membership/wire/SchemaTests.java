@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.wire.Field.i32;
+import static io.membership.wire.Field.repeatedBytes;
 import static io.membership.wire.Field.text;
 import static io.membership.wire.Field.u16;
 import static io.membership.wire.Field.u8;
@@ -65,6 +66,16 @@ class SchemaTests {
 	}
 
 	@Test
+	void repeatedBytesShareAnArrayOnlyIfTheyAreEqual() throws WireException {
+		Schema<Versions> versions = schema(Versions::new, repeatedBytes("V", Versions::bytes));
+		List<Versions> read = read(list(versions),
+				"96" + "91a20102" + "91a20102" + "91a20103" + "91a3010304" + "91a0" + "91920103");
+		assertThat(read).extracting((each) -> HexFormat.of().formatHex(each.bytes()))
+			.containsExactly("0102", "0102", "0103", "010304", "", "0103");
+		assertThat(read.get(1).bytes()).isSameAs(read.get(0).bytes());
+	}
+
+	@Test
 	void aNumberThatDoesNotFitIsRefusedByItsName() {
 		assertThatIllegalArgumentException().isThrownBy(() -> written(POINT, new Point(256, 0)))
 			.withMessage("Y 256 is not between 0 and 255");
@@ -85,6 +96,9 @@ class SchemaTests {
 	}
 
 	record Point(int y, int x) {
+	}
+
+	record Versions(byte[] bytes) {
 	}
 
 	record Place(String name, int number, Point point, List<Point> others) {

@@ -41,6 +41,22 @@ class StreamCodecTests {
 		return all;
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { StreamCodec.MANY_NODES - 1, StreamCodec.MANY_NODES, 3_000 })
+	void aStateThatIsCompressedInPiecesHasTheSameBytes(int nodes) {
+		Message state = pushPull(nodes, 5_000);
+		assertThat(new StreamCodec(Settings.compressed()).encodeReply(state))
+			.isEqualTo(new Compression().compress(MessageCodec.encodeStream(state)));
+	}
+
+	@Test
+	void theRoomForANodeIsEnoughForTheLongestFormOfEachField() {
+		byte[] bytes = new byte[70_000];
+		Message.NodeState node = new Message.NodeState("\u20ac".repeat(30_000), bytes, 0xffff, bytes, 0xffff_ffffL,
+				Integer.MIN_VALUE, bytes, 0xffff);
+		assertThat(MessageCodec.maxSize(node)).isGreaterThanOrEqualTo(MessageSchemas.Streams.NODE_STATE.size(node));
+	}
+
 	@Test
 	void everyRequestAndReplyComesThroughInEverySetting() throws FrameRefusedException {
 		List<Message> requests = List.of(PING, new Message.User(new byte[3_000]), pushPull(40, 500), pushPull(0, 0));

@@ -38,6 +38,8 @@ public class MessageBenchmark {
 
 	private final byte[] encodedAlive = MessageCodec.encode(this.alive);
 
+	private final MsgpackReader reader = new MsgpackReader();
+
 	/** Encodes a ping. */
 	@Benchmark
 	@Case(suite = "codec", name = "encode_ping")
@@ -70,28 +72,35 @@ public class MessageBenchmark {
 	@Benchmark
 	@Case(suite = "codec", name = "decode_ping")
 	public Object decodePing() throws WireException {
-		return MessageCodec.decode(this.encodedPing, 0, this.encodedPing.length);
+		return decode(this.encodedPing);
 	}
 
 	/** Decodes an ack. */
 	@Benchmark
 	@Case(suite = "codec", name = "decode_ack")
 	public Object decodeAck() throws WireException {
-		return MessageCodec.decode(this.encodedAck, 0, this.encodedAck.length);
+		return decode(this.encodedAck);
 	}
 
 	/** Decodes a suspect message. */
 	@Benchmark
 	@Case(suite = "codec", name = "decode_suspect")
 	public Object decodeSuspect() throws WireException {
-		return MessageCodec.decode(this.encodedSuspect, 0, this.encodedSuspect.length);
+		return decode(this.encodedSuspect);
 	}
 
 	/** Decodes an alive message. */
 	@Benchmark
 	@Case(suite = "codec", name = "decode_alive")
 	public Object decodeAlive() throws WireException {
-		return MessageCodec.decode(this.encodedAlive, 0, this.encodedAlive.length);
+		return decode(this.encodedAlive);
+	}
+
+	/** Decodes as a member decodes a packet: with the same reader for all. */
+	private Message decode(byte[] encoded) throws WireException {
+		Message message = MessageCodec.decode(this.reader, encoded, 0, encoded.length);
+		this.reader.release();
+		return message;
 	}
 
 }
