@@ -1,7 +1,6 @@
 package io.membership.benchmarks.application;
 
 import java.lang.management.ManagementFactory;
-import java.util.Arrays;
 
 import com.sun.management.ThreadMXBean;
 
@@ -19,14 +18,14 @@ public class BenchmarkApplication {
 	/**
 	 * Starts the application.
 	 * @param args properties
+	 * @throws ReflectiveOperationException if the JVM is older than 17.0.9
 	 */
-	public static void main(String[] args) {
+	public static void main(String[] args) throws ReflectiveOperationException {
 		ConfigurableApplicationContext context = SpringApplication.run(BenchmarkApplication.class, args);
 		long started = ManagementFactory.getRuntimeMXBean().getUptime();
-		ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-		long allocated = Arrays.stream(threads.getThreadAllocatedBytes(threads.getAllThreadIds()))
-			.filter((bytes) -> bytes > 0)
-			.sum();
+		// includes threads that have ended; Java 17 has the method since update 9
+		long allocated = (long) ThreadMXBean.class.getMethod("getTotalThreadAllocatedBytes")
+			.invoke(ManagementFactory.getThreadMXBean());
 		System.out.println("started port=" + context.getEnvironment().getProperty("local.server.port") + " started_ms="
 				+ started + " allocated_kb=" + allocated / 1024 + " classes="
 				+ ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount());
