@@ -39,15 +39,17 @@
 			<groupId>io.netty</groupId>
 			<artifactId>netty-transport-classes-epoll</artifactId>
 		</dependency>
-		<!-- TLS of the streams, and the frames of packets over TCP. -->
+		<!-- Optional: TLS of the streams, and the frames of packets over TCP. -->
 		<dependency>
 			<groupId>io.netty</groupId>
 			<artifactId>netty-handler</artifactId>
+			<optional>true</optional>
 		</dependency>
-		<!-- Announces this member by multicast DNS, where that is asked for. -->
+		<!-- Optional: announces this member by multicast DNS. -->
 		<dependency>
 			<groupId>org.jmdns</groupId>
 			<artifactId>jmdns</artifactId>
+			<optional>true</optional>
 		</dependency>
 		<!-- Native epoll where the platform has it; without these two the transport falls back to NIO. -->
 		<dependency>

@@ -163,6 +163,17 @@
 			<artifactId>archunit</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<!-- What an application adds for TLS, for packets over TCP and for multicast DNS. -->
+		<dependency>
+			<groupId>io.netty</groupId>
+			<artifactId>netty-handler</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.jmdns</groupId>
+			<artifactId>jmdns</artifactId>
+			<scope>test</scope>
+		</dependency>
 		<!-- A client of the RPC server. -->
 		<dependency>
 			<groupId>org.msgpack</groupId>

@@ -60,7 +60,7 @@
 						<configuration>
 							<classifier>plain</classifier>
 							<!-- The starter, and what only the starter needs. -->
-							<excludeGroupIds>io.membership,io.netty,com.google.re2j,org.jmdns</excludeGroupIds>
+							<excludeGroupIds>io.membership,io.netty,com.google.re2j</excludeGroupIds>
 						</configuration>
 					</execution>
 				</executions>

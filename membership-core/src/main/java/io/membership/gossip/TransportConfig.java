@@ -37,9 +37,9 @@ import org.jspecify.annotations.Nullable;
  * bytes, all connections together. A connection that would exceed it is closed. Raise it
  * for very large clusters or a large state of the application
  * @param tls protects all TCP connections between members by TLS; all members need it
- * then. {@code null} for plain TCP
+ * then. {@code null} for plain TCP. Requires {@code io.netty:netty-handler}
  * @param packets the protocol that carries packets, the same in the whole cluster. Choose
- * TCP in networks without UDP
+ * TCP in networks without UDP; it requires {@code io.netty:netty-handler}
  * @since 0.1.0
  */
 public record TransportConfig(Duration tcpTimeout, boolean compression, List<CidrBlock> cidrsAllowed,

@@ -51,7 +51,8 @@ final class Failures {
 
 	static IOException broken(InetSocketAddress peer, @Nullable Throwable cause) {
 		// a peer that refuses the certificate of this member says so after the handshake
-		if (cause instanceof DecoderException && cause.getCause() instanceof SSLException refusal) {
+		// (DecoderException comes last: an application without TLS may lack the class)
+		if (cause != null && cause.getCause() instanceof SSLException refusal && cause instanceof DecoderException) {
 			return tls(peer, refusal);
 		}
 		return because(new SocketException("connection to " + Addresses.format(peer) + " failed: " + reason(cause)),

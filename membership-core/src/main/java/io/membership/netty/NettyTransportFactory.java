@@ -13,11 +13,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.membership.Addresses;
+import io.membership.ConfigException;
 import io.membership.runtime.LimitedExecutor;
+import io.membership.runtime.PacketProtocol;
 import io.membership.runtime.Transport;
 import io.membership.runtime.TransportFactory;
 import io.membership.runtime.TransportOptions;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.ThreadPerTaskExecutor;
@@ -115,6 +118,8 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 	 * Blocks until the sockets are bound, so it must not be called on an event loop of
 	 * this factory.
 	 * @throws java.net.BindException if the address or port cannot be bound
+	 * @throws ConfigException if the options ask for TLS or for packets over TCP, and
+	 * {@code io.netty:netty-handler} is not on the class path
 	 */
 	@Override
 	public Transport bind(TransportOptions options) throws IOException {
@@ -122,6 +127,12 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 	}
 
 	NettyTransport bindTransport(TransportOptions options) throws IOException {
+		if (options.tls() != null) {
+			requireHandlers("transport.tls", "TLS needs");
+		}
+		if (options.packets() == PacketProtocol.TCP) {
+			requireHandlers("transport.packets", "packets over TCP need");
+		}
 		SupervisedLoop loop = (SupervisedLoop) this.loops.next();
 		NettyTransport transport = new NettyTransport(loop, this.sockets, options,
 				new LimitedExecutor(this.blocking, BLOCKING_THREADS_PER_MEMBER));
@@ -132,6 +143,16 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 			.addKeyValue("sockets", this.sockets)
 			.log("Transport is bound");
 		return transport;
+	}
+
+	private static void requireHandlers(String setting, String needs) {
+		try {
+			logger.trace("Found {}", SslHandler.class);
+		}
+		catch (NoClassDefFoundError ex) {
+			throw new ConfigException(setting, needs + " Netty's handlers, which are not on the class path.",
+					"Add the dependency io.netty:netty-handler.");
+		}
 	}
 
 	/**

@@ -11,6 +11,7 @@ import io.membership.runtime.TransportOptions;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
@@ -29,6 +30,12 @@ final class StreamTls {
 	private static final int ALERT = 21;
 
 	private static final int MAJOR_VERSION = 3;
+
+	/**
+	 * Names the handler in a pipeline. A search by its class would fail in an application
+	 * that uses no TLS and so lacks netty-handler.
+	 */
+	private static final String HANDLER = "tls";
 
 	private final @Nullable TlsEngines engines;
 
@@ -68,7 +75,7 @@ final class StreamTls {
 		// Alertmanager drops what follows a frame in the same TLS record
 		handler.setWrapDataSize(0);
 		handler.handshakeFuture().addListener((handshake) -> guard.handshake(stream, handshake));
-		stream.pipeline().addLast(guard, handler);
+		stream.pipeline().addLast(guard).addLast(HANDLER, handler);
 	}
 
 	/**
@@ -102,19 +109,18 @@ final class StreamTls {
 	 * With TLS, it must still be able to finish its side of the handshake.
 	 */
 	static long linger(Channel stream, TransportOptions options) {
-		return (stream.pipeline().get(SslHandler.class) != null) ? options.streamTimeout().toNanos()
-				: InboundStream.LINGER;
+		return (stream.pipeline().get(HANDLER) != null) ? options.streamTimeout().toNanos() : InboundStream.LINGER;
 	}
 
 	/** Ends what this member sends, and leaves the other direction open. */
 	static ChannelFuture shutdownOutput(Channel stream) {
 		DuplexChannel socket = (DuplexChannel) stream;
-		SslHandler handler = stream.pipeline().get(SslHandler.class);
+		ChannelHandler handler = stream.pipeline().get(HANDLER);
 		if (handler == null) {
 			return socket.shutdownOutput();
 		}
 		ChannelPromise done = stream.newPromise();
-		handler.closeOutbound().addListener((closed) -> socket.shutdownOutput(done));
+		((SslHandler) handler).closeOutbound().addListener((closed) -> socket.shutdownOutput(done));
 		return done;
 	}
 

@@ -15,7 +15,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
+import javax.jmdns.JmDNS;
+
 import io.membership.Addresses;
+import io.membership.ConfigException;
 import io.membership.SafeText;
 import io.membership.gossip.SeedProvider;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +34,7 @@ import org.slf4j.event.Level;
  * As a {@link SeedProvider} it asks each time it is asked; {@link #announce} lets the
  * others find this member. Any host on the network may answer and be joined, so encrypt a
  * cluster that relies on this. Multicast that does not work is a warning; announcing is
- * then tried again with each question. Thread-safe.
+ * then tried again with each question. Requires {@code org.jmdns:jmdns}. Thread-safe.
  *
  * @since 0.1.0
  */
@@ -85,6 +88,7 @@ public final class MdnsDiscovery implements SeedProvider, AutoCloseable {
 	 * @param interfaceName network interface to use, such as {@code eth0}; {@code null}
 	 * for all that have multicast, but for loopback
 	 * @throws IllegalArgumentException if the name of the cluster is invalid
+	 * @throws ConfigException if {@code org.jmdns:jmdns} is not on the class path
 	 */
 	public MdnsDiscovery(String cluster, @Nullable String interfaceName) {
 		if (cluster.length() > MAX_CLUSTER || !CLUSTER.matcher(cluster).matches()) {
@@ -92,11 +96,22 @@ public final class MdnsDiscovery implements SeedProvider, AutoCloseable {
 					+ "' cannot be discovered; use up to 57 letters, digits, dashes and underscores, or several such "
 					+ "words with dots between them");
 		}
+		requireJmdns();
 		this.cluster = cluster;
 		this.interfaceName = interfaceName;
 		this.service = "_serf_" + cluster + "._tcp.local";
 		this.lookup = new MdnsLookup(this.service);
 		this.thread = newThread();
+	}
+
+	private static void requireJmdns() {
+		try {
+			logger.trace("Found {}", JmDNS.class);
+		}
+		catch (NoClassDefFoundError ex) {
+			throw new ConfigException("seeds.mdns", "multicast DNS needs JmDNS, which is not on the class path.",
+					"Add the dependency org.jmdns:jmdns.");
+		}
 	}
 
 	private static ScheduledThreadPoolExecutor newThread() {

@@ -60,7 +60,8 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	 * Binds the sockets, announces the member if others look for it by multicast DNS, and
 	 * starts to join.
 	 * @throws MembershipStartException if the address or port cannot be bound
-	 * @throws ConfigException if a file that the member needs cannot be read
+	 * @throws ConfigException if a file that the member needs cannot be read, or a
+	 * library is missing
 	 * @throws MembershipJoinException if no other member was reached in time and the
 	 * start must not go on alone, or if the wait was interrupted
 	 */
@@ -74,8 +75,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 			throw new MembershipStartException(config, ex);
 		}
 		catch (ConfigException ex) {
-			String cluster = this.node.clusterName();
-			throw cluster.equals(Clusters.PRIMARY) ? ex : ex.within("clusters." + cluster);
+			throw withPropertyName(ex);
 		}
 		// before the wait: the others may wait for this member
 		if (config.seeds().provider() instanceof JoinDiscovery discovery) {
@@ -84,6 +84,13 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		if (!this.waitForJoin.isZero() && (this.failFast || this.minMembers > 2 || !config.seeds().isEmpty())) {
 			awaitJoin();
 		}
+	}
+
+	private ConfigException withPropertyName(ConfigException ex) {
+		ConfigException named = ex.setting().equals("transport.tls")
+				? new ConfigException("ssl.bundle", ex.problem(), ex.action()) : ex;
+		String cluster = this.node.clusterName();
+		return cluster.equals(Clusters.PRIMARY) ? named : named.within("clusters." + cluster);
 	}
 
 	/** Completes when the ports are free again, or after a limit. */

@@ -21,6 +21,9 @@ class ExcludedJarsTests {
 
 	private static final String MICROMETER = "(micrometer-(core|registry)|spring-boot-(starter-)?micrometer-metrics|prometheus).*";
 
+	/** What only applications have that add it. */
+	private static final String OPTIONAL = "(netty-handler|netty-codec|jmdns).*";
+
 	/**
 	 * Always excluded: Tomcat can be had only once in a JVM, and nothing needs Spring
 	 * Cloud.
@@ -69,12 +72,31 @@ class ExcludedJarsTests {
 			.noneMatch((bean) -> bean.matches("Cluster.*(Endpoint|Indicator|Contributor|Meters|Timers).*"));
 	}
 
+	@Test
+	void withoutTheOptionalJarsStreamsSucceedAndFail() throws Exception {
+		assertThat(callWithout(OPTIONAL, "streams")).singleElement()
+			.asString()
+			.containsAnyOf("connection reset", "broken pipe", "closed the connection");
+	}
+
+	@Test
+	void aPropertyThatNeedsAnOptionalJarNamesIt() throws Exception {
+		assertThat(callWithout(OPTIONAL, "refusals")).containsExactly(
+				"ssl.bundle: Add the dependency io.netty:netty-handler.",
+				"transport.packets: Add the dependency io.netty:netty-handler.",
+				"seeds.mdns: Add the dependency org.jmdns:jmdns.");
+	}
+
 	private static List<String> beansWithout(String jars) throws Exception {
+		return callWithout(jars, "beans");
+	}
+
+	private static List<String> callWithout(String jars, String method) throws Exception {
 		ClassLoader before = Thread.currentThread().getContextClassLoader();
 		try (URLClassLoader loader = new URLClassLoader(classPathWithout(jars), ClassLoader.getPlatformClassLoader())) {
 			Thread.currentThread().setContextClassLoader(loader);
 			Class<?> application = loader.loadClass(ReducedApplication.class.getName());
-			return List.of((String[]) application.getMethod("beans").invoke(null));
+			return List.of((String[]) application.getMethod(method).invoke(null));
 		}
 		finally {
 			Thread.currentThread().setContextClassLoader(before);

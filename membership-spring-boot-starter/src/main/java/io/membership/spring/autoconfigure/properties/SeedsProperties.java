@@ -22,7 +22,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * so another process can keep it up to date.
  * @param mdns Name under which members of one network find each other by multicast DNS,
  * as with the discover option of the serf agent. Only for networks that forward
- * multicast, which clouds and containers often do not. Requires Serf's protocol.
+ * multicast, which clouds and containers often do not. Requires Serf's protocol and the
+ * dependency org.jmdns:jmdns.
  * @param mdnsInterface Network interface for multicast DNS. All interfaces unless set.
  * Set it on a machine with several networks.
  * @param beans Whether the member also joins the members that SeedProvider beans of the

@@ -9,7 +9,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param bundle Name of an SSL bundle, as in spring.ssl.bundle.pem.NAME. With it, all TCP
  * connections between members use TLS, and each side must show a certificate that the
- * other trusts. Set it on all members or on none.
+ * other trusts. Set it on all members or on none. Requires the dependency
+ * io.netty:netty-handler.
  * @param peerName Name that the certificates of all members share, such as
  * members.example.org. The member refuses certificates without it. Set it where the
  * authority also signs certificates for others than the members.

@@ -39,7 +39,7 @@ import org.springframework.util.unit.DataSize;
  * @param packets Protocol that carries packets, the same in the whole cluster. Choose tcp
  * where the network or a service mesh lets no UDP pass, and for a cluster with Prometheus
  * Alertmanager. Packets then travel on TCP connections that stay open, and no UDP port is
- * bound.
+ * bound. The value tcp requires the dependency io.netty:netty-handler.
  * @since 0.1.0
  */
 public record TransportProperties(@Nullable Duration tcpTimeout, @DefaultValue("true") boolean compression,
