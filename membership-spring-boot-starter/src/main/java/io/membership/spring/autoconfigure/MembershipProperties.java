@@ -14,6 +14,7 @@ import io.membership.spring.autoconfigure.properties.LimitsProperties;
 import io.membership.spring.autoconfigure.properties.MembersProperties;
 import io.membership.spring.autoconfigure.properties.MetricsProperties;
 import io.membership.spring.autoconfigure.properties.ProbeProperties;
+import io.membership.spring.autoconfigure.properties.PropertyGroups;
 import io.membership.spring.autoconfigure.properties.PushPullProperties;
 import io.membership.spring.autoconfigure.properties.QueriesProperties;
 import io.membership.spring.autoconfigure.properties.QuorumProperties;
@@ -122,29 +123,48 @@ public record MembershipProperties(@DefaultValue("true") boolean enabled, @Defau
 		@Nullable String bindAddress, @Nullable String bindInterface, @DefaultValue("7946") int bindPort,
 		@Nullable String advertiseAddress, @DefaultValue("0") int advertisePort, @DefaultValue List<String> join,
 		@DefaultValue("0s") Duration waitForJoin, @DefaultValue("false") boolean failFast,
-		@NestedConfigurationProperty @DefaultValue StartProperties start, @DefaultValue Map<String, String> tags,
+		@NestedConfigurationProperty StartProperties start, @DefaultValue Map<String, String> tags,
 		@Nullable String metadata, @DefaultValue("true") boolean coordinates,
-		@NestedConfigurationProperty @DefaultValue SeedsProperties seeds,
-		@NestedConfigurationProperty @DefaultValue EncryptionProperties encryption,
-		@NestedConfigurationProperty @DefaultValue SslProperties ssl,
-		@NestedConfigurationProperty @DefaultValue GossipProperties gossip,
-		@NestedConfigurationProperty @DefaultValue ProbeProperties probe,
-		@NestedConfigurationProperty @DefaultValue SuspicionProperties suspicion,
-		@NestedConfigurationProperty @DefaultValue PushPullProperties pushPull,
-		@NestedConfigurationProperty @DefaultValue TransportProperties transport,
-		@NestedConfigurationProperty @DefaultValue MembersProperties members,
-		@NestedConfigurationProperty @DefaultValue LimitsProperties limits,
-		@NestedConfigurationProperty @DefaultValue EventsProperties events,
-		@NestedConfigurationProperty @DefaultValue QueriesProperties queries,
-		@NestedConfigurationProperty @DefaultValue BroadcastsProperties broadcasts,
-		@NestedConfigurationProperty @DefaultValue LeaveProperties leave,
-		@NestedConfigurationProperty @DefaultValue VersionsProperties versions,
-		@NestedConfigurationProperty @DefaultValue SnapshotProperties snapshot,
-		@NestedConfigurationProperty @DefaultValue QuorumProperties quorum,
-		@NestedConfigurationProperty @DefaultValue RpcProperties rpc, @DefaultValue List<String> eventHandlers,
-		@NestedConfigurationProperty @DefaultValue EventHandlerProperties eventHandler,
-		@NestedConfigurationProperty @DefaultValue MetricsProperties metrics,
+		@NestedConfigurationProperty SeedsProperties seeds,
+		@NestedConfigurationProperty EncryptionProperties encryption, @NestedConfigurationProperty SslProperties ssl,
+		@NestedConfigurationProperty GossipProperties gossip, @NestedConfigurationProperty ProbeProperties probe,
+		@NestedConfigurationProperty SuspicionProperties suspicion,
+		@NestedConfigurationProperty PushPullProperties pushPull,
+		@NestedConfigurationProperty TransportProperties transport,
+		@NestedConfigurationProperty MembersProperties members, @NestedConfigurationProperty LimitsProperties limits,
+		@NestedConfigurationProperty EventsProperties events, @NestedConfigurationProperty QueriesProperties queries,
+		@NestedConfigurationProperty BroadcastsProperties broadcasts,
+		@NestedConfigurationProperty LeaveProperties leave, @NestedConfigurationProperty VersionsProperties versions,
+		@NestedConfigurationProperty SnapshotProperties snapshot, @NestedConfigurationProperty QuorumProperties quorum,
+		@NestedConfigurationProperty RpcProperties rpc, @DefaultValue List<String> eventHandlers,
+		@NestedConfigurationProperty EventHandlerProperties eventHandler,
+		@NestedConfigurationProperty MetricsProperties metrics,
 		@DefaultValue Map<String, MembershipProperties> clusters) {
+
+	/** Gives the groups of which no property is set their defaults. */
+	public MembershipProperties {
+		start = PropertyGroups.orDefaults(start, StartProperties.class);
+		seeds = PropertyGroups.orDefaults(seeds, SeedsProperties.class);
+		encryption = PropertyGroups.orDefaults(encryption, EncryptionProperties.class);
+		ssl = PropertyGroups.orDefaults(ssl, SslProperties.class);
+		gossip = PropertyGroups.orDefaults(gossip, GossipProperties.class);
+		probe = PropertyGroups.orDefaults(probe, ProbeProperties.class);
+		suspicion = PropertyGroups.orDefaults(suspicion, SuspicionProperties.class);
+		pushPull = PropertyGroups.orDefaults(pushPull, PushPullProperties.class);
+		transport = PropertyGroups.orDefaults(transport, TransportProperties.class);
+		members = PropertyGroups.orDefaults(members, MembersProperties.class);
+		limits = PropertyGroups.orDefaults(limits, LimitsProperties.class);
+		events = PropertyGroups.orDefaults(events, EventsProperties.class);
+		queries = PropertyGroups.orDefaults(queries, QueriesProperties.class);
+		broadcasts = PropertyGroups.orDefaults(broadcasts, BroadcastsProperties.class);
+		leave = PropertyGroups.orDefaults(leave, LeaveProperties.class);
+		versions = PropertyGroups.orDefaults(versions, VersionsProperties.class);
+		snapshot = PropertyGroups.orDefaults(snapshot, SnapshotProperties.class);
+		quorum = PropertyGroups.orDefaults(quorum, QuorumProperties.class);
+		rpc = PropertyGroups.orDefaults(rpc, RpcProperties.class);
+		eventHandler = PropertyGroups.orDefaults(eventHandler, EventHandlerProperties.class);
+		metrics = PropertyGroups.orDefaults(metrics, MetricsProperties.class);
+	}
 
 	/** A protocol. */
 	public enum Protocol {

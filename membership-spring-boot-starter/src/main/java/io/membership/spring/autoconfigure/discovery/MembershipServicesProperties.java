@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
+import io.membership.spring.autoconfigure.properties.PropertyGroups;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -39,9 +40,17 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("membership.services")
 public record MembershipServicesProperties(@DefaultValue("true") boolean enabled,
 		@DefaultValue("30s") Duration exchangeInterval, @DefaultValue("0") int discoveryOrder,
-		@DefaultValue("0") int warningWeight, @DefaultValue("false") boolean nearest,
-		@DefaultValue Registration registration, @DefaultValue Sync sync, @DefaultValue Preservation preservation,
-		@DefaultValue Drain drain, @DefaultValue Consul consul) {
+		@DefaultValue("0") int warningWeight, @DefaultValue("false") boolean nearest, Registration registration,
+		Sync sync, Preservation preservation, Drain drain, Consul consul) {
+
+	/** Gives the groups of which no property is set their defaults. */
+	public MembershipServicesProperties {
+		registration = PropertyGroups.orDefaults(registration, Registration.class);
+		sync = PropertyGroups.orDefaults(sync, Sync.class);
+		preservation = PropertyGroups.orDefaults(preservation, Preservation.class);
+		drain = PropertyGroups.orDefaults(drain, Drain.class);
+		consul = PropertyGroups.orDefaults(consul, Consul.class);
+	}
 
 	/** Scheme for callers of a service. */
 	public enum Scheme {

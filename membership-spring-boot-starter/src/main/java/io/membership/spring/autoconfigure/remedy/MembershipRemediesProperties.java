@@ -2,6 +2,7 @@ package io.membership.spring.autoconfigure.remedy;
 
 import java.time.Duration;
 
+import io.membership.spring.autoconfigure.properties.PropertyGroups;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -36,8 +37,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 public record MembershipRemediesProperties(@DefaultValue("true") boolean dryRun,
 		@DefaultValue("1m") Duration isolateAfter, @DefaultValue("2m") Duration recoverAfter,
 		@DefaultValue("1m") Duration undoAfter, @DefaultValue("1m") Duration stepTimeout,
-		@DefaultValue("3") int attempts, @DefaultValue Brakes brakes, @DefaultValue("false") boolean drain,
-		@DefaultValue Program program, @DefaultValue Http http) {
+		@DefaultValue("3") int attempts, Brakes brakes, @DefaultValue("false") boolean drain, Program program,
+		Http http) {
+
+	/** Gives the groups of which no property is set their defaults. */
+	public MembershipRemediesProperties {
+		brakes = PropertyGroups.orDefaults(brakes, Brakes.class);
+		program = PropertyGroups.orDefaults(program, Program.class);
+		http = PropertyGroups.orDefaults(http, Http.class);
+	}
 
 	/**
 	 * Limits on remedies.
