@@ -28,7 +28,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.stereotype.Component;
@@ -109,10 +108,11 @@ final class HandlerMethods {
 
 	private static void forEachCandidate(ConfigurableListableBeanFactory beans,
 			BiConsumer<String, Class<?>> candidate) {
+		AnnotatedTypes annotated = new AnnotatedTypes(ANNOTATIONS);
 		for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
 			Class<?> type = ScopedProxyUtils.isScopedTarget(name) ? null
 					: AutoProxyUtils.determineTargetClass(beans, definition(beans, name));
-			if (type != null && !isPartOfSpring(type) && AnnotationUtils.isCandidateClass(type, ANNOTATIONS)) {
+			if (type != null && !isPartOfSpring(type) && annotated.includes(type)) {
 				candidate.accept(name, type);
 			}
 		}
@@ -134,9 +134,6 @@ final class HandlerMethods {
 	}
 
 	private void find(String beanName, Class<?> type) {
-		if (annotated(type).isEmpty()) {
-			return;
-		}
 		String definition = definition(this.beans, beanName);
 		ResolvableType bean = HandlerTypes.ofBean(type, this.beans.containsBeanDefinition(definition)
 				? this.beans.getMergedBeanDefinition(definition).getResolvableType() : null);

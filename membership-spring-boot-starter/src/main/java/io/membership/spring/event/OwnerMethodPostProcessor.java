@@ -39,9 +39,7 @@ public final class OwnerMethodPostProcessor extends AbstractBeanFactoryAwareAdvi
 
 	private static final int UNGUARDED = Modifier.FINAL | Modifier.PRIVATE | Modifier.STATIC;
 
-	/** Packages of many beans with many methods, none of which has the annotation. */
-	private static final List<String> INFRASTRUCTURE = List.of("org.springframework.boot.",
-			"org.springframework.context.", "org.springframework.web.", "io.micrometer.", "tools.jackson.");
+	private final AnnotatedTypes annotated = new AnnotatedTypes(List.of(OnOwner.class));
 
 	private final Set<Method> found = ConcurrentHashMap.newKeySet();
 
@@ -67,8 +65,7 @@ public final class OwnerMethodPostProcessor extends AbstractBeanFactoryAwareAdvi
 
 	@Override
 	protected boolean isEligible(Class<?> targetClass) {
-		boolean eligible = INFRASTRUCTURE.stream().noneMatch(targetClass.getName()::startsWith)
-				&& super.isEligible(targetClass);
+		boolean eligible = this.annotated.includes(targetClass) && super.isEligible(targetClass);
 		if (eligible) {
 			MethodIntrospector
 				.selectMethods(targetClass,
