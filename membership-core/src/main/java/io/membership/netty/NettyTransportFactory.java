@@ -1,6 +1,8 @@
 package io.membership.netty;
 
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,10 +21,13 @@ import io.membership.runtime.PacketProtocol;
 import io.membership.runtime.Transport;
 import io.membership.runtime.TransportFactory;
 import io.membership.runtime.TransportOptions;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.GlobalEventExecutor;
 import io.netty.util.concurrent.ThreadPerTaskExecutor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -110,6 +115,24 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 	 */
 	public static TransportFactory shared() {
 		return SHARED;
+	}
+
+	/**
+	 * Loads and initializes the parts of Netty that the first factory and its first
+	 * transport need, which takes most of their time. An application can call this on
+	 * another thread while it starts. Binds no port and starts no thread.
+	 */
+	public static void prepare() {
+		Sockets.best().prepare();
+		try {
+			for (Class<?> type : List.of(MultiThreadIoEventLoopGroup.class, GlobalEventExecutor.class,
+					SupervisedLoop.class, ServerBootstrap.class, Bootstrap.class, NettyTransport.class)) {
+				MethodHandles.lookup().ensureInitialized(type);
+			}
+		}
+		catch (IllegalAccessException ex) {
+			throw new IllegalStateException(ex);
+		}
 	}
 
 	/**

@@ -74,6 +74,18 @@ enum Sockets {
 
 	abstract ChannelFactory<Channel> client(SocketProtocolFamily family);
 
+	/** Initializes the classes of these sockets, by opening and closing unbound ones. */
+	void prepare() {
+		ioHandler();
+		prepare(server(SocketProtocolFamily.INET).newChannel());
+		prepare(datagram(SocketProtocolFamily.INET).newChannel());
+	}
+
+	private static void prepare(Channel channel) {
+		channel.config().setAllocator(Buffers.ALLOCATOR);
+		channel.unsafe().closeForcibly();
+	}
+
 	/**
 	 * Returns epoll where its native library can be loaded without a warning of the JVM,
 	 * else the JDK's sockets.

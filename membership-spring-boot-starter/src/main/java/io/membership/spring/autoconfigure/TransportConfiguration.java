@@ -24,6 +24,11 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 class TransportConfiguration {
 
 	@Bean
+	static TransportPreparation membershipTransportPreparation() {
+		return new TransportPreparation(NettyTransportFactory::prepare);
+	}
+
+	@Bean
 	@ConditionalOnMissingBean({ Memberlist.class, TransportFactory.class })
 	TransportFactory membershipTransportFactory(Own<TransportFactory> own) {
 		return own.get();
@@ -32,7 +37,9 @@ class TransportConfiguration {
 	@Bean
 	@ConditionalOnSingleCandidate(TransportFactory.class)
 	@ConditionalOnMissingBean(name = "membershipOwnTransportFactory")
-	Own<TransportFactory> membershipOwnTransportFactory(BeanFactory beans, Environment environment) {
+	Own<TransportFactory> membershipOwnTransportFactory(BeanFactory beans, Environment environment,
+			TransportPreparation preparation) {
+		preparation.await();
 		return Own.of(beans, "membershipTransportFactory", TransportFactory.class,
 				() -> Threading.VIRTUAL.isActive(environment)
 						? new NettyTransportFactory(new VirtualThreadTaskExecutor("membership-virtual-"))

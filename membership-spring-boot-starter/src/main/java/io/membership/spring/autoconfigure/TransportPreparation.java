@@ -1,0 +1,75 @@
+package io.membership.spring.autoconfigure;
+
+import io.membership.netty.NettyTransportFactory;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.NativeDetector;
+
+/**
+ * {@linkplain NettyTransportFactory#prepare() Initializes Netty} on another thread while
+ * the context creates the web server and the beans of the application. Follows the rules
+ * of Spring Boot's background preinitialization, but runs only if the starter defines the
+ * transport.
+ */
+final class TransportPreparation implements BeanFactoryPostProcessor, DisposableBean, AopInfrastructureBean {
+
+	private static final Logger logger = LoggerFactory.getLogger(TransportPreparation.class);
+
+	private final Runnable work;
+
+	private volatile @Nullable Thread thread;
+
+	TransportPreparation(Runnable work) {
+		this.work = work;
+	}
+
+	@Override
+	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+		if (beans.containsBeanDefinition("membershipTransportFactory") && isWorthwhile()) {
+			Thread created = new Thread(this::run, "membership-prepare");
+			created.setDaemon(true);
+			created.start();
+			this.thread = created;
+		}
+	}
+
+	private static boolean isWorthwhile() {
+		return !Boolean.getBoolean("spring.backgroundpreinitializer.ignore") && !NativeDetector.inNativeImage()
+				&& Runtime.getRuntime().availableProcessors() > 1;
+	}
+
+	private void run() {
+		try {
+			this.work.run();
+		}
+		catch (RuntimeException | LinkageError ex) {
+			// the member reports the failure if it has the same one
+			logger.debug("The transport could not be prepared", ex);
+		}
+	}
+
+	/** Waits for the work, so that two threads do not initialize the same classes. */
+	void await() {
+		Thread running = this.thread;
+		if (running != null) {
+			try {
+				running.join();
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+			}
+		}
+	}
+
+	@Override
+	public void destroy() {
+		await();
+	}
+
+}
