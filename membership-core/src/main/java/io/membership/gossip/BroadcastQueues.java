@@ -193,8 +193,9 @@ final class BroadcastQueues {
 	/**
 	 * Handles a message that its sender sends to all members, and that needs no gossip
 	 * for this reason.
+	 * @param trusted whether the sender is a member; a stranger must not end any gossip
 	 */
-	void handleCovered(Message message, byte[] encoded, Runnable handling) {
+	void handleCovered(Message message, byte[] encoded, boolean trusted, Runnable handling) {
 		Covered atHand = new Covered(message, encoded);
 		this.covered = atHand;
 		try {
@@ -205,7 +206,7 @@ final class BroadcastQueues {
 		}
 		if (!atHand.applied && message instanceof Message.Alive alive) {
 			this.coveredIntroductions.put(ByteBuffer.wrap(encoded), Boolean.TRUE);
-			if (this.multicast.receivers() == this.nodes.getAsInt() - 1) {
+			if (trusted && this.multicast.receivers() == this.nodes.getAsInt() - 1) {
 				// this member may be gossiping the same
 				withdraw(alive.node(), encoded);
 			}

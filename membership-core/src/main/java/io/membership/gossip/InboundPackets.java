@@ -73,7 +73,8 @@ final class InboundPackets {
 			boolean news = decoded instanceof Message.Alive || decoded instanceof Message.Dead
 					|| (decoded instanceof Message.User user && !Multicast.isMessage(user.payload()));
 			if (news) {
-				this.broadcasts.handleCovered(decoded, message, () -> packet.message(decoded));
+				this.broadcasts.handleCovered(decoded, message, this.addressRules.isVouchedBy(from),
+						() -> packet.message(decoded));
 			}
 			else {
 				packet.dropped(WireDrop.NESTING);

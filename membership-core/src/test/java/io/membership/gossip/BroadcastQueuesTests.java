@@ -7,7 +7,9 @@ import java.util.stream.Stream;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.runtime.MemoryBudget;
+import io.membership.wire.ByteWriter;
 import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +35,26 @@ class BroadcastQueuesTests {
 		assertThat(last.list.member("m0").orElseThrow().metadata()).containsExactly(7);
 		this.cluster.run(Duration.ofSeconds(2));
 		assertThat(transmits() - before).as("four transmissions by each member").isEqualTo(lacks ? 16 : 0);
+	}
+
+	@Test
+	void aStrangerCannotEndTheGossipOfARefutationByClaimingThatAllHaveIt() {
+		SimulatedCluster strict = new SimulatedCluster(8);
+		SimulatedMember accused = strict.form(12).get(3);
+		strict.run(Duration.ofSeconds(5));
+		ScriptedPeer stranger = new ScriptedPeer(strict, "stranger");
+		stranger.send(accused.address, new Message.Suspect(1, accused.name, "m0"));
+		strict.run(Duration.ofMillis(2));
+		assertThat(accused.list.localMember().incarnation()).isEqualTo(2);
+		byte[] refutation = MessageCodec.encode(new Message.Alive(2, accused.name,
+				accused.address.getAddress().getAddress(), accused.address.getPort(), null,
+				accused.list.localMember().versions().toWire(), Message.Alive.MULTICAST | Message.Alive.EXIT_WATCH));
+		Message copy = new Message.User(new ByteWriter().u8(0xc6).u8(1).u8(5).bytes(refutation).toByteArray());
+
+		stranger.send(accused.address, copy);
+		strict.run(Duration.ofMillis(2));
+
+		assertThat(accused.list.metrics().broadcastQueueDepth()).isOne();
 	}
 
 	@Test
