@@ -47,13 +47,13 @@ class MemoryBudgetTests {
 
 	/**
 	 * The name of a member in bytes, and the number of its tags of 40 bytes each. On a
-	 * 64-bit JVM with compressed pointers they take 1190, 2000 and 3930 bytes; readers
-	 * and listeners add to that.
+	 * 64-bit JVM with compressed pointers they take 720, 1160 and 3100 bytes; readers and
+	 * listeners add to that.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "12, 0", "30, 2", "200, 11" })
+	@CsvSource({ "12, 0, 900", "30, 2, 1500", "200, 11, 3600" })
 	@Tag("slow")
-	void theEstimatesAreHonest(int nameBytes, int tags) throws IOException {
+	void theEstimatesAreHonest(int nameBytes, int tags, int limit) throws IOException {
 		Cluster member = start(SimulatedCluster::quiet);
 		ScriptedPeer peer = new ScriptedPeer(this.cluster, "peer");
 		this.cluster.run(Duration.ofSeconds(1));
@@ -66,6 +66,7 @@ class MemoryBudgetTests {
 		assertThat(member.members()).hasSize(2 * members + 1);
 		long estimated = (member.memberlist().metrics().memoryUsed() - before) / members;
 		long real = (usedHeap() - heapBefore) / members;
+		assertThat(real).as("bytes for a member").isLessThan(limit);
 		assertThat((double) real / estimated).as("%d bytes for a member, estimated %d", real, estimated)
 			.isBetween(0.3, 1.1);
 	}
