@@ -124,8 +124,8 @@ public final class Multicast {
 	}
 
 	/**
-	 * Sends messages to one member that all others have already, so the member does not
-	 * pass them on. A lost packet is not repeated.
+	 * Sends messages to one member that all others have already, so the member treats
+	 * them as multicast. A lost packet is not repeated.
 	 * @param name the name of the member; nothing is sent unless it was added
 	 * @param messages the messages, each of which fits into a packet
 	 */

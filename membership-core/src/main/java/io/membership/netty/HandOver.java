@@ -9,8 +9,8 @@ import io.membership.runtime.CatchClauses;
 import io.netty.util.concurrent.EventExecutor;
 
 /**
- * Passes blocking work to other threads. Work that a packet causes waits until the event
- * loop has handled the whole packet, so a listener wakes up once for all its events.
+ * Passes blocking work to other threads. Work that a datagram causes waits until the
+ * event loop has handled all of it, so a listener wakes up once for all its events.
  * Thread-safe.
  */
 final class HandOver implements Executor {
