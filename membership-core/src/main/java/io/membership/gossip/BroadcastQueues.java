@@ -1,25 +1,19 @@
 package io.membership.gossip;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.multicast.Multicast;
 import io.membership.runtime.MemoryBudget;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Queues the broadcasts of the membership and of the application, and divides a packet
- * between them.
+ * between them. {@link BroadcastRouter} decides which messages need gossip.
  * <p>
  * Membership goes first, but if it would fill packet after packet, the application gets a
  * share: it earns a part of the room in every packet, and once it has earned enough for
@@ -35,23 +29,6 @@ final class BroadcastQueues {
 		/** Whether a broadcast waits for a member; {@code null} for an unknown node. */
 		private boolean hasFor(@Nullable Member target) {
 			return this.queue.size() > 0 && (this.audience == null || (target != null && this.audience.test(target)));
-		}
-
-	}
-
-	/** A message that its sender sends to every member. */
-	private static final class Covered {
-
-		private final Message message;
-
-		private final byte[] encoded;
-
-		/** Whether this member has accepted it as news. */
-		private boolean applied;
-
-		private Covered(Message message, byte[] encoded) {
-			this.message = message;
-			this.encoded = encoded;
 		}
 
 	}
@@ -75,16 +52,8 @@ final class BroadcastQueues {
 
 	private final MemberlistMetrics metrics;
 
-	private final Multicast multicast;
-
 	/** Tells failed members that they are considered failed. */
 	private final TransmitLimitedQueue toTheDead;
-
-	/** The message at hand, if its sender sends it to every member. */
-	private @Nullable Covered covered;
-
-	/** The latest such messages that may be held back until a node has answered. */
-	private final Map<ByteBuffer, Boolean> coveredIntroductions = new RecentMap<>(256);
 
 	private final MemoryBudget.Share memory;
 
@@ -102,13 +71,12 @@ final class BroadcastQueues {
 	 * @param config the settings
 	 * @param nodes returns the size of the cluster
 	 * @param maxMembership returns how many broadcasts about members may wait
-	 * @param multicast sends what is new to all members at once, if all understand it
 	 * @param metrics shows the size of the queues
 	 * @param callbacks calls the owners of broadcasts of {@link Memberlist#broadcast}
 	 * @param memory the memory for all queues
 	 */
-	BroadcastQueues(MemberlistConfig config, IntSupplier nodes, IntSupplier maxMembership, Multicast multicast,
-			MemberlistMetrics metrics, Executor callbacks, MemoryBudget.Share memory) {
+	BroadcastQueues(MemberlistConfig config, IntSupplier nodes, IntSupplier maxMembership, MemberlistMetrics metrics,
+			Executor callbacks, MemoryBudget.Share memory) {
 		this.memory = memory;
 		int multiplier = config.gossip().retransmitMultiplier();
 		this.membership = new TransmitLimitedQueue(nodes, multiplier, maxMembership, memory.limit() / 2, Runnable::run);
@@ -116,7 +84,6 @@ final class BroadcastQueues {
 		this.config = config;
 		this.user = newQueue(nodes, multiplier, callbacks);
 		this.lanes.add(new Lane(this.user, null));
-		this.multicast = multicast;
 		this.toTheDead = newQueue(() -> 1, multiplier, Runnable::run);
 		this.lanes.add(new Lane(this.toTheDead, (member) -> member.status() == MemberStatus.FAILED));
 		this.userShare = config.gossip().userBroadcastShare();
@@ -128,89 +95,16 @@ final class BroadcastQueues {
 		this.onQueued = listener;
 	}
 
-	/**
-	 * Queues a message about a node. It replaces an older one about the same node, and is
-	 * encoded here, once.
-	 */
-	void membership(String node, Message message, @Nullable Runnable finished) {
-		byte[] encoded = (this.covered != null && this.covered.message == message) ? this.covered.encoded
-				: MessageCodec.encode(message);
-		if (!isCovered(encoded)) {
-			this.membership.queue(encoded, node, finished);
-			queued();
-		}
-		else if (finished != null) {
-			finished.run();
-		}
-	}
-
-	/** Queues a message about a node, even if its sender sends it to all members. */
-	void gossip(String node, Message message) {
-		this.membership.queue(MessageCodec.encode(message), node, null);
+	/** Queues a message about a node. It replaces an older one about the same node. */
+	void membership(String node, byte[] encoded, @Nullable Runnable finished) {
+		this.membership.queue(encoded, node, finished);
 		queued();
 	}
 
-	/**
-	 * Sends a message in which this member is the first to say something about a node:
-	 * directly to all members if they understand that, else as
-	 * {@link #membership(String, Message, Runnable)}.
-	 */
-	void announce(String node, Message message, @Nullable Runnable finished) {
-		byte[] encoded = MessageCodec.encode(message);
-		if (!multicast(encoded, finished)) {
-			this.membership.queue(encoded, node, finished);
-			queued();
-		}
-		else if (message instanceof Message.Dead) {
-			this.toTheDead.queue(encoded, node, null);
-			queued();
-		}
-	}
-
-	/**
-	 * Sends a message directly to all members, if all understand that; otherwise does
-	 * nothing.
-	 * @return whether it was sent
-	 */
-	boolean multicast(Message message) {
-		return multicast(MessageCodec.encode(message), null);
-	}
-
-	/**
-	 * Sends a message directly to all members.
-	 * @return whether all understand that; if not, the message needs gossip
-	 */
-	private boolean multicast(byte[] encoded, @Nullable Runnable sent) {
-		return reachesAll() && this.multicast.send(encoded, sent);
-	}
-
-	/** Returns whether there are other members, and all understand multicast. */
-	boolean reachesAll() {
-		int receivers = this.multicast.receivers();
-		return receivers > 0 && receivers == this.nodes.getAsInt() - 1;
-	}
-
-	/**
-	 * Handles a message that its sender sends to all members, and that needs no gossip
-	 * for this reason.
-	 * @param trusted whether the sender is a member; a stranger must not end any gossip
-	 */
-	void handleCovered(Message message, byte[] encoded, boolean trusted, Runnable handling) {
-		Covered atHand = new Covered(message, encoded);
-		this.covered = atHand;
-		try {
-			handling.run();
-		}
-		finally {
-			this.covered = null;
-		}
-		if (!atHand.applied && message instanceof Message.Alive alive) {
-			this.coveredIntroductions.put(ByteBuffer.wrap(encoded), Boolean.TRUE);
-			if (trusted && this.multicast.receivers() == this.nodes.getAsInt() - 1) {
-				// this member may be gossiping the same
-				withdraw(alive.node(), encoded);
-			}
-		}
+	/** Queues a message about a node that goes only to failed members. */
+	void toTheDead(String node, byte[] encoded) {
+		this.toTheDead.queue(encoded, node, null);
+		queued();
 	}
 
 	/**
@@ -225,40 +119,28 @@ final class BroadcastQueues {
 		return queued;
 	}
 
-	private boolean isCovered(byte[] encoded) {
-		if (this.covered != null) {
-			boolean same = Arrays.equals(this.covered.encoded, encoded);
-			this.covered.applied |= same;
-			return same && reachesAll();
-		}
-		return !this.coveredIntroductions.isEmpty()
-				&& this.coveredIntroductions.remove(ByteBuffer.wrap(encoded)) != null && reachesAll();
-	}
-
-	/** Creates a queue that is drained before that of {@link #user}. */
-	BroadcastLane newLane() {
-		return newLane(null, this.nodes);
-	}
-
-	/** Creates such a queue whose oldest broadcasts go first. */
-	BroadcastLane newOrderedLane() {
+	/**
+	 * Creates a queue that is drained before that of {@link #user}, and whose oldest
+	 * broadcasts go first.
+	 */
+	TransmitLimitedQueue newOrderedLane() {
 		return newLane(TransmitLimitedQueue.oldestFirst(this.nodes, this.config.gossip().retransmitMultiplier(),
 				this.config.gossip()::maxBroadcasts, laneMemory()), null);
 	}
 
-	/** Creates such a queue for broadcasts that go only to some members. */
-	BroadcastLane newLane(@Nullable Predicate<Member> audience, IntSupplier size) {
+	/** Creates a queue for broadcasts to some members; {@code null} for all. */
+	TransmitLimitedQueue newLane(@Nullable Predicate<Member> audience, IntSupplier size) {
 		return newLane(newQueue(size, this.config.gossip().retransmitMultiplier(), Runnable::run), audience);
 	}
 
-	/** Creates such a queue that transmits each broadcast once. */
-	BroadcastLane newOnceLane() {
+	/** Creates a queue that transmits each broadcast once. */
+	TransmitLimitedQueue newOnceLane() {
 		return newLane(newQueue(() -> 1, 1, Runnable::run), null);
 	}
 
-	private BroadcastLane newLane(TransmitLimitedQueue queue, @Nullable Predicate<Member> audience) {
+	private TransmitLimitedQueue newLane(TransmitLimitedQueue queue, @Nullable Predicate<Member> audience) {
 		this.lanes.add(this.lanes.size() - 1, new Lane(queue, audience));
-		return new BroadcastLane(queue, this::isCovered, this::multicast, this::queued);
+		return queue;
 	}
 
 	/**
@@ -283,13 +165,6 @@ final class BroadcastQueues {
 	 * @return the encoded messages, those about the membership first
 	 */
 	List<byte[]> take(int overhead, int free, @Nullable Member target, boolean counts) {
-		List<byte[]> parts = takeQueued(overhead, free, target, counts);
-		int left = free - bytesOf(parts, overhead);
-		addDigest(parts, left - overhead, target);
-		return parts;
-	}
-
-	private List<byte[]> takeQueued(int overhead, int free, @Nullable Member target, boolean counts) {
 		if (isEmpty()) {
 			return new ArrayList<>();
 		}
@@ -313,21 +188,13 @@ final class BroadcastQueues {
 		return parts;
 	}
 
-	private static int bytesOf(List<byte[]> parts, int overhead) {
+	/** Returns the room that messages take in a packet. */
+	static int bytesOf(List<byte[]> parts, int overhead) {
 		int bytes = 0;
 		for (byte[] part : parts) {
 			bytes += overhead + part.length;
 		}
 		return bytes;
-	}
-
-	private void addDigest(List<byte[]> parts, int room, @Nullable Member target) {
-		if (target != null && this.multicast.reaches(target.name())) {
-			byte[] digest = this.multicast.digest(room - 1);
-			if (digest != null) {
-				parts.add(MessageCodec.encode(new Message.User(digest)));
-			}
-		}
 	}
 
 	boolean isEmpty() {

@@ -143,7 +143,7 @@ final class Calls {
 			throw new IllegalArgumentException("A broadcast of " + message.length
 					+ " bytes does not fit into a packet (" + maxBroadcastBytes() + " bytes); send it reliably");
 		}
-		BroadcastQueues broadcasts = parts().broadcasts;
+		BroadcastQueues broadcasts = parts().queues;
 		broadcasts.user().queue(MessageCodec.encode(new Message.User(message.clone())), broadcast);
 		this.calls.run(broadcasts::queued);
 	}

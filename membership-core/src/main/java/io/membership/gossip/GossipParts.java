@@ -50,7 +50,9 @@ final class GossipParts {
 
 	final Multicast multicast;
 
-	final BroadcastQueues broadcasts;
+	final BroadcastQueues queues;
+
+	final BroadcastRouter broadcasts;
 
 	final PacketSender sender;
 
@@ -148,9 +150,10 @@ final class GossipParts {
 		CodecSettings settings = codecSettings(config, memory);
 		PacketCodec packetCodec = new PacketCodec(settings);
 		StreamCodec frames = new StreamCodec(settings);
-		this.broadcasts = new BroadcastQueues(config, this.table::clusterSize, () -> 2 * config.members().max(),
-				this.multicast, metrics, this::callBack, memory.share(MemoryBudget.Use.BROADCASTS));
-		this.sender = new PacketSender(transport, packetCodec, this.broadcasts, view, metrics,
+		this.queues = new BroadcastQueues(config, this.table::clusterSize, () -> 2 * config.members().max(), metrics,
+				this::callBack, memory.share(MemoryBudget.Use.BROADCASTS));
+		this.broadcasts = new BroadcastRouter(this.queues, this.multicast, this.table::clusterSize);
+		this.sender = new PacketSender(transport, packetCodec, this.queues, this.multicast, view, metrics,
 				config.gossip().udpBufferSize());
 		this.streams = new Streams(transport, frames, metrics);
 		OpenJoins joins = new OpenJoins(this.context);
@@ -228,7 +231,7 @@ final class GossipParts {
 					.start());
 		this.pings = new PingResponder(this.context, local, this.addressRules, this.acks, this.sender, this.pinger,
 				this.state, newcomers);
-		this.gossiper = new Gossiper(this.context, this.table, view, this.broadcasts, this.sender);
+		this.gossiper = new Gossiper(this.context, this.table, view, this.queues, this.sender);
 		this.encryptionWatch = new EncryptionWatch(this.context, this.table, EncryptionWatch.WARN_AT);
 		this.layerRequests = new LayerRequests(this.context, this.streams);
 		this.packets = new InboundPackets(this.context, packetCodec, this.acks, this.pings, this.addressRules, gate,

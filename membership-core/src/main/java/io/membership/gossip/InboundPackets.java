@@ -37,13 +37,13 @@ final class InboundPackets {
 
 	private final Multicast multicast;
 
-	private final BroadcastQueues broadcasts;
+	private final BroadcastRouter broadcasts;
 
 	private final ExitWatch exits;
 
 	InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, PingResponder pings,
 			AddressRules addressRules, AliveGate gate, Newcomers newcomers, Delegation delegation, Multicast multicast,
-			BroadcastQueues broadcasts, ExitWatch exits) {
+			BroadcastRouter broadcasts, ExitWatch exits) {
 		this.context = context;
 		this.codec = codec;
 		this.acks = acks;

@@ -37,7 +37,7 @@ final class Introductions {
 
 	private final MemberTable table;
 
-	private final BroadcastQueues broadcasts;
+	private final BroadcastRouter broadcasts;
 
 	private final Multicast multicast;
 
@@ -60,7 +60,7 @@ final class Introductions {
 
 	private boolean silent;
 
-	Introductions(NodeContext context, MemberTable table, BroadcastQueues broadcasts, Multicast multicast,
+	Introductions(NodeContext context, MemberTable table, BroadcastRouter broadcasts, Multicast multicast,
 			Sponsor sponsor) {
 		this.context = context;
 		this.table = table;

@@ -26,7 +26,7 @@ final class LeaveAnnouncement {
 
 	private final LocalMember self;
 
-	private final BroadcastQueues broadcasts;
+	private final BroadcastRouter broadcasts;
 
 	private final AckedDelivery delivery;
 
@@ -37,7 +37,7 @@ final class LeaveAnnouncement {
 
 	private boolean told;
 
-	LeaveAnnouncement(NodeContext context, OpenJoins joins, LocalMember self, BroadcastQueues broadcasts,
+	LeaveAnnouncement(NodeContext context, OpenJoins joins, LocalMember self, BroadcastRouter broadcasts,
 			AckedDelivery delivery) {
 		this.context = context;
 		this.joins = joins;

@@ -19,7 +19,7 @@ final class LocalMember {
 
 	private final MemberTable table;
 
-	private final BroadcastQueues broadcasts;
+	private final BroadcastRouter broadcasts;
 
 	private final Awareness awareness;
 
@@ -35,7 +35,7 @@ final class LocalMember {
 
 	private boolean leaving;
 
-	LocalMember(NodeContext context, LocalAddress local, MemberTable table, BroadcastQueues broadcasts,
+	LocalMember(NodeContext context, LocalAddress local, MemberTable table, BroadcastRouter broadcasts,
 			Awareness awareness, Suspicions suspicions, LostMembers lost, Transitions transitions) {
 		this.context = context;
 		this.local = local;

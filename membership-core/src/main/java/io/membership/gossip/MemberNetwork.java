@@ -19,11 +19,11 @@ final class MemberNetwork implements ChannelNetwork {
 
 	private final PacketSender sender;
 
-	private final BroadcastQueues broadcasts;
+	private final BroadcastRouter broadcasts;
 
 	private final ChannelFigures figures;
 
-	MemberNetwork(NodeContext context, Streams streams, PacketSender sender, BroadcastQueues broadcasts,
+	MemberNetwork(NodeContext context, Streams streams, PacketSender sender, BroadcastRouter broadcasts,
 			ChannelFigures figures) {
 		this.context = context;
 		this.streams = streams;

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 
 import io.membership.gossip.MemberlistMetrics.Direction;
+import io.membership.multicast.Multicast;
 import io.membership.runtime.Transport;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
@@ -37,17 +38,20 @@ final class PacketSender {
 
 	private final BroadcastQueues broadcasts;
 
+	private final Multicast multicast;
+
 	private final MemberView view;
 
 	private final MemberlistMetrics metrics;
 
 	private final int packetSize;
 
-	PacketSender(Transport transport, PacketCodec codec, BroadcastQueues broadcasts, MemberView view,
-			MemberlistMetrics metrics, int packetSize) {
+	PacketSender(Transport transport, PacketCodec codec, BroadcastQueues broadcasts, Multicast multicast,
+			MemberView view, MemberlistMetrics metrics, int packetSize) {
 		this.transport = transport;
 		this.codec = codec;
 		this.broadcasts = broadcasts;
+		this.multicast = multicast;
 		this.view = view;
 		this.metrics = metrics;
 		this.packetSize = packetSize;
@@ -69,7 +73,7 @@ final class PacketSender {
 		int free = this.packetSize - encoded.length - COMPOUND_HEADER - COMPOUND_PART - this.codec.overhead();
 		List<byte[]> parts = new ArrayList<>();
 		parts.add(encoded);
-		parts.addAll(this.broadcasts.take(COMPOUND_PART, free, target, true));
+		parts.addAll(fill(free, target, true));
 		sendEncoded(to, parts, false, onFailure);
 	}
 
@@ -102,12 +106,25 @@ final class PacketSender {
 	boolean gossip(NodeRecord to, boolean counts) {
 		boolean crc = knowsCrc(to);
 		int free = this.packetSize - COMPOUND_HEADER - this.codec.overhead() - (crc ? CRC_BYTES : 0);
-		List<byte[]> parts = this.broadcasts.take(COMPOUND_PART, free, this.view.get(to.name), counts);
+		List<byte[]> parts = fill(free, this.view.get(to.name), counts);
 		if (parts.isEmpty()) {
 			return false;
 		}
 		sendEncoded(to.address, parts, crc, null);
 		return true;
+	}
+
+	/** Returns broadcasts for the free room of a packet, and a digest if that fits. */
+	private List<byte[]> fill(int free, @Nullable Member target, boolean counts) {
+		List<byte[]> parts = this.broadcasts.take(COMPOUND_PART, free, target, counts);
+		if (target != null && this.multicast.reaches(target.name())) {
+			int left = free - BroadcastQueues.bytesOf(parts, COMPOUND_PART);
+			byte[] digest = this.multicast.digest(left - COMPOUND_PART - MESSAGE_TYPE);
+			if (digest != null) {
+				parts.add(MessageCodec.encode(new Message.User(digest)));
+			}
+		}
+		return parts;
 	}
 
 	/** Returns the size of the largest user message that fits into a packet. */

@@ -21,7 +21,7 @@ final class Sponsor {
 
 	private final MemberTable table;
 
-	private final BroadcastQueues broadcasts;
+	private final BroadcastRouter broadcasts;
 
 	private final PacketSender sender;
 
@@ -34,7 +34,7 @@ final class Sponsor {
 	/** Whether the sponsor has announced this member. */
 	private boolean announced;
 
-	Sponsor(NodeContext context, MemberTable table, BroadcastQueues broadcasts, PacketSender sender) {
+	Sponsor(NodeContext context, MemberTable table, BroadcastRouter broadcasts, PacketSender sender) {
 		this.context = context;
 		this.table = table;
 		this.broadcasts = broadcasts;

@@ -25,7 +25,7 @@ final class StateMachine {
 
 	private final MemberTable table;
 
-	private final BroadcastQueues broadcasts;
+	private final BroadcastRouter broadcasts;
 
 	private final Suspicions suspicions;
 
@@ -45,7 +45,7 @@ final class StateMachine {
 
 	private final ProtocolVersions versions;
 
-	StateMachine(NodeContext context, LocalAddress local, MemberTable table, BroadcastQueues broadcasts,
+	StateMachine(NodeContext context, LocalAddress local, MemberTable table, BroadcastRouter broadcasts,
 			Suspicions suspicions, NameClaims claims, Corrections corrections, MemberRoom room, Credibility credibility,
 			Transitions transitions, LocalMember self, Introductions introductions) {
 		this.context = context;

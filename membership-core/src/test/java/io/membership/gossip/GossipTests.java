@@ -10,12 +10,11 @@ import java.util.Set;
 
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
-import io.membership.multicast.Multicast;
 import io.membership.runtime.MailboxFigures;
-import io.membership.runtime.ManualRuntime;
 import io.membership.runtime.MemoryBudget;
 import io.membership.simulation.Traffic;
 import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -207,11 +206,12 @@ class GossipTests {
 	@Test
 	void theApplicationGetsItsShareOfFullPacketsAndNoMore() {
 		MemberlistConfig config = MemberlistConfig.lan("a").withGossip((gossip) -> gossip.withUserBroadcastShare(25));
-		BroadcastQueues queues = new BroadcastQueues(config, () -> 1000, () -> 100_000, withoutReceivers(),
+		BroadcastQueues queues = new BroadcastQueues(config, () -> 1000, () -> 100_000,
 				new MemberlistMetrics(0, new MailboxFigures()), Runnable::run,
 				new MemoryBudget(1L << 30).share(MemoryBudget.Use.BROADCASTS));
 		for (int i = 0; i < 5000; i++) {
-			queues.membership("n" + i, new Message.Alive(1, "n" + i, new byte[4], 7946, new byte[100], new byte[6]),
+			queues.membership("n" + i,
+					MessageCodec.encode(new Message.Alive(1, "n" + i, new byte[4], 7946, new byte[100], new byte[6])),
 					null);
 			queues.user().queue(user(150), null, null);
 		}
@@ -226,19 +226,16 @@ class GossipTests {
 		assertThat((double) users / all).isBetween(0.20, 0.32);
 	}
 
-	private static Multicast withoutReceivers() {
-		return new Multicast("a", new ManualRuntime(), null, new MemoryBudget(1 << 20));
-	}
-
 	@Test
 	void aBroadcastThatNeedsMoreThanTheShareOfOnePacketIsNotStarvedEither() {
 		MemberlistConfig config = MemberlistConfig.lan("a").withGossip((gossip) -> gossip.withUserBroadcastShare(10));
-		BroadcastQueues queues = new BroadcastQueues(config, () -> 1000, () -> 100_000, withoutReceivers(),
+		BroadcastQueues queues = new BroadcastQueues(config, () -> 1000, () -> 100_000,
 				new MemberlistMetrics(0, new MailboxFigures()), Runnable::run,
 				new MemoryBudget(1L << 30).share(MemoryBudget.Use.BROADCASTS));
 		queues.user().queue(user(1300), null, null);
 		for (int i = 0; i < 5000; i++) {
-			queues.membership("n" + i, new Message.Alive(1, "n" + i, new byte[4], 7946, new byte[100], new byte[6]),
+			queues.membership("n" + i,
+					MessageCodec.encode(new Message.Alive(1, "n" + i, new byte[4], 7946, new byte[100], new byte[6])),
 					null);
 		}
 		boolean sent = false;

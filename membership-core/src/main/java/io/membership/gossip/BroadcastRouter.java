@@ -1,0 +1,186 @@
+package io.membership.gossip;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+
+import io.membership.multicast.Multicast;
+import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which way a message takes: by {@link Multicast} if all members understand it,
+ * otherwise into the {@link BroadcastQueues} for gossip. A message that has arrived by
+ * multicast is <em>covered</em>: its sender sends it to all members, so this one need not
+ * pass it on. Confined to the event loop.
+ */
+final class BroadcastRouter {
+
+	/** A message that its sender sends to every member. */
+	private static final class Covered {
+
+		private final Message message;
+
+		private final byte[] encoded;
+
+		/** Whether this member has accepted it as news. */
+		private boolean applied;
+
+		private Covered(Message message, byte[] encoded) {
+			this.message = message;
+			this.encoded = encoded;
+		}
+
+	}
+
+	private final BroadcastQueues queues;
+
+	private final Multicast multicast;
+
+	private final IntSupplier nodes;
+
+	/** The message at hand, if its sender sends it to every member. */
+	private @Nullable Covered covered;
+
+	/** The latest such messages that may be held back until a node has answered. */
+	private final Map<ByteBuffer, Boolean> coveredIntroductions = new RecentMap<>(256);
+
+	/**
+	 * Creates the part.
+	 * @param queues hold the messages for gossip
+	 * @param multicast sends a message to all members that understand it
+	 * @param nodes returns the size of the cluster
+	 */
+	BroadcastRouter(BroadcastQueues queues, Multicast multicast, IntSupplier nodes) {
+		this.queues = queues;
+		this.multicast = multicast;
+		this.nodes = nodes;
+	}
+
+	/**
+	 * Queues a message about a node. It replaces an older one about the same node, and is
+	 * encoded here, once.
+	 */
+	void membership(String node, Message message, @Nullable Runnable finished) {
+		byte[] encoded = (this.covered != null && this.covered.message == message) ? this.covered.encoded
+				: MessageCodec.encode(message);
+		if (!isCovered(encoded)) {
+			this.queues.membership(node, encoded, finished);
+		}
+		else if (finished != null) {
+			finished.run();
+		}
+	}
+
+	/** Queues a message about a node, even if its sender sends it to all members. */
+	void gossip(String node, Message message) {
+		this.queues.membership(node, MessageCodec.encode(message), null);
+	}
+
+	/**
+	 * Sends a message in which this member is the first to say something about a node:
+	 * directly to all members if they understand that, else as
+	 * {@link #membership(String, Message, Runnable)}.
+	 */
+	void announce(String node, Message message, @Nullable Runnable finished) {
+		byte[] encoded = MessageCodec.encode(message);
+		if (!multicast(encoded, finished)) {
+			this.queues.membership(node, encoded, finished);
+		}
+		else if (message instanceof Message.Dead) {
+			this.queues.toTheDead(node, encoded);
+		}
+	}
+
+	/**
+	 * Sends a message directly to all members, if all understand that; otherwise does
+	 * nothing.
+	 * @return whether it was sent
+	 */
+	boolean multicast(Message message) {
+		return multicast(MessageCodec.encode(message), null);
+	}
+
+	/**
+	 * Sends a message directly to all members.
+	 * @return whether all understand that; if not, the message needs gossip
+	 */
+	private boolean multicast(byte[] encoded, @Nullable Runnable sent) {
+		return reachesAll() && this.multicast.send(encoded, sent);
+	}
+
+	/** Returns whether there are other members, and all understand multicast. */
+	boolean reachesAll() {
+		int receivers = this.multicast.receivers();
+		return receivers > 0 && receivers == this.nodes.getAsInt() - 1;
+	}
+
+	/**
+	 * Handles a message that its sender sends to all members, and that needs no gossip
+	 * for this reason.
+	 * @param trusted whether the sender is a member; a stranger must not end any gossip
+	 */
+	void handleCovered(Message message, byte[] encoded, boolean trusted, Runnable handling) {
+		Covered atHand = new Covered(message, encoded);
+		this.covered = atHand;
+		try {
+			handling.run();
+		}
+		finally {
+			this.covered = null;
+		}
+		if (!atHand.applied && message instanceof Message.Alive alive) {
+			this.coveredIntroductions.put(ByteBuffer.wrap(encoded), Boolean.TRUE);
+			if (trusted && this.multicast.receivers() == this.nodes.getAsInt() - 1) {
+				// this member may be gossiping the same
+				withdraw(alive.node(), encoded);
+			}
+		}
+	}
+
+	/**
+	 * Stops the gossip of a message about a node.
+	 * @return whether it was still queued
+	 */
+	boolean withdraw(String node, byte[] encoded) {
+		return this.queues.withdraw(node, encoded);
+	}
+
+	private boolean isCovered(byte[] encoded) {
+		if (this.covered != null) {
+			boolean same = Arrays.equals(this.covered.encoded, encoded);
+			this.covered.applied |= same;
+			return same && reachesAll();
+		}
+		return !this.coveredIntroductions.isEmpty()
+				&& this.coveredIntroductions.remove(ByteBuffer.wrap(encoded)) != null && reachesAll();
+	}
+
+	/** Creates a lane that is drained before the broadcasts of the application. */
+	BroadcastLane newLane() {
+		return laneOf(this.queues.newLane(null, this.nodes));
+	}
+
+	/** Creates such a lane whose oldest broadcasts go first. */
+	BroadcastLane newOrderedLane() {
+		return laneOf(this.queues.newOrderedLane());
+	}
+
+	/** Creates such a lane for broadcasts that go only to some members. */
+	BroadcastLane newLane(Predicate<Member> audience, IntSupplier size) {
+		return laneOf(this.queues.newLane(audience, size));
+	}
+
+	/** Creates such a lane that transmits each broadcast once. */
+	BroadcastLane newOnceLane() {
+		return laneOf(this.queues.newOnceLane());
+	}
+
+	private BroadcastLane laneOf(TransmitLimitedQueue queue) {
+		return new BroadcastLane(queue, this::isCovered, this::multicast, this.queues::queued);
+	}
+
+}
