@@ -3,6 +3,7 @@ package io.membership.multicast;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -77,6 +78,13 @@ final class Archive {
 		this.packets.add(packet);
 		this.streams.computeIfAbsent(stream, (key) -> new TreeMap<>()).put(first, packet);
 		return true;
+	}
+
+	/** Returns whether a packet with these very bytes is kept. */
+	boolean contains(Stream stream, long first, byte[] encoded) {
+		TreeMap<Long, Packet> known = this.streams.get(stream);
+		Packet packet = (known != null) ? known.get(first) : null;
+		return packet != null && Arrays.equals(packet.bytes(), encoded);
 	}
 
 	/** Returns the number of the first message that is kept of a stream, or null. */

@@ -108,6 +108,11 @@ final class Incoming {
 		return this.reception.end();
 	}
 
+	/** Returns whether this member waits for none of the numbers of a packet. */
+	boolean isPast(Data data) {
+		return data.first() + data.parts().size() <= this.reception.next();
+	}
+
 	void receive(InetSocketAddress sender, Data data) {
 		this.active = this.runtime.nanoTime();
 		this.from = Objects.requireNonNullElse(this.members.addressOf(this.stream.sender()), sender);

@@ -28,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  * asks the sender to repeat it. Confined to the event loop.
  * <p>
  * The method is that of reliable multicast with negative acknowledgements, as in RFC 3208
- * (Pragmatic General Multicast). The messages of one sender arrive in their order; one
- * may arrive twice, as with gossip.
+ * (Pragmatic General Multicast). The messages of one sender arrive in their order. A
+ * packet that arrives again is dropped while the first copy is in the {@link Archive}, so
+ * a message rarely arrives twice.
  */
 @Internal
 public final class Multicast {
@@ -240,6 +241,10 @@ public final class Multicast {
 			stream = remember(data.stream(), Math.max(1, data.first() - missed), from);
 		}
 		if (stream != null) {
+			if (stream.isPast(data) && this.archive.contains(data.stream(), data.first(), packet)) {
+				// The numbers alone prove nothing: a forged packet may have taken them.
+				return false;
+			}
 			boolean first = this.archive.keep(data.stream(), data.first(), data.parts().size(), packet,
 					this.runtime.nanoTime());
 			stream.receive(from, data);

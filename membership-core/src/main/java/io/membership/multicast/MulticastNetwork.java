@@ -25,7 +25,7 @@ public interface MulticastNetwork {
 	void send(Collection<InetSocketAddress> to, byte[] message);
 
 	/**
-	 * Delivers a message of another member. It may arrive twice, as with gossip.
+	 * Delivers a message of another member. In rare cases it arrives twice.
 	 * @param from the address of the member that has sent the message; of the packet, if
 	 * that member is unknown
 	 * @param message the bytes that were given to {@link Multicast#send}
