@@ -1,7 +1,7 @@
 package io.membership.gossip;
 
 /**
- * A message to gossip to the cluster. Most are {@linkplain #unique unique} or
+ * A message for all members of the cluster. Most are {@linkplain #unique unique} or
  * {@linkplain #named named}; implement the interface for a broadcast that decides itself
  * which waiting ones it makes obsolete.
  *
@@ -28,8 +28,8 @@ public interface Broadcast {
 
 	/**
 	 * Called once when the broadcast has been transmitted often enough, was replaced or
-	 * was dropped. {@link Memberlist#broadcast} lets the member call it off the event
-	 * loop.
+	 * was dropped. {@link Memberlist#broadcast} and {@link Memberlist#multicast} let the
+	 * member call it off the event loop.
 	 */
 	default void finished() {
 	}

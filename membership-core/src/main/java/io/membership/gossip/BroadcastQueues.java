@@ -57,6 +57,8 @@ final class BroadcastQueues {
 
 	private final MemoryBudget.Share memory;
 
+	private final Executor callbacks;
+
 	private Runnable onQueued = () -> {
 	};
 
@@ -78,6 +80,7 @@ final class BroadcastQueues {
 	BroadcastQueues(MemberlistConfig config, IntSupplier nodes, IntSupplier maxMembership, MemberlistMetrics metrics,
 			Executor callbacks, MemoryBudget.Share memory) {
 		this.memory = memory;
+		this.callbacks = callbacks;
 		int multiplier = config.gossip().retransmitMultiplier();
 		this.membership = new TransmitLimitedQueue(nodes, multiplier, maxMembership, memory.limit() / 2, Runnable::run);
 		this.nodes = nodes;
@@ -136,6 +139,14 @@ final class BroadcastQueues {
 	/** Creates a queue that transmits each broadcast once. */
 	TransmitLimitedQueue newOnceLane() {
 		return newLane(newQueue(() -> 1, 1, Runnable::run), null);
+	}
+
+	/**
+	 * Creates a queue for broadcasts of the application to some members. Any thread may
+	 * use it, like that of {@link #user}.
+	 */
+	TransmitLimitedQueue newUserLane(Predicate<Member> audience) {
+		return newLane(newQueue(this.nodes, this.config.gossip().retransmitMultiplier(), this.callbacks), audience);
 	}
 
 	private TransmitLimitedQueue newLane(TransmitLimitedQueue queue, @Nullable Predicate<Member> audience) {

@@ -42,6 +42,9 @@ final class BroadcastRouter {
 
 	private final IntSupplier nodes;
 
+	/** Whether the settings let this member send by multicast. */
+	private final boolean enabled;
+
 	/** The message at hand, if its sender sends it to every member. */
 	private @Nullable Covered covered;
 
@@ -53,11 +56,13 @@ final class BroadcastRouter {
 	 * @param queues hold the messages for gossip
 	 * @param multicast sends a message to all members that understand it
 	 * @param nodes returns the size of the cluster
+	 * @param enabled whether this member may send by multicast
 	 */
-	BroadcastRouter(BroadcastQueues queues, Multicast multicast, IntSupplier nodes) {
+	BroadcastRouter(BroadcastQueues queues, Multicast multicast, IntSupplier nodes, boolean enabled) {
 		this.queues = queues;
 		this.multicast = multicast;
 		this.nodes = nodes;
+		this.enabled = enabled;
 	}
 
 	/**
@@ -114,8 +119,26 @@ final class BroadcastRouter {
 
 	/** Returns whether there are other members, and all understand multicast. */
 	boolean reachesAll() {
-		int receivers = this.multicast.receivers();
-		return receivers > 0 && receivers == this.nodes.getAsInt() - 1;
+		return reachesAny() && receivers() == this.nodes.getAsInt() - 1;
+	}
+
+	/** Returns whether a multicast of this member reaches any other. */
+	boolean reachesAny() {
+		return receivers() > 0;
+	}
+
+	/** Returns whether any other member needs gossip, because multicast misses it. */
+	boolean missesAny() {
+		return receivers() < this.nodes.getAsInt() - 1;
+	}
+
+	/** Returns whether a multicast of this member reaches another one. */
+	boolean reaches(String name) {
+		return this.enabled && this.multicast.reaches(name);
+	}
+
+	private int receivers() {
+		return this.enabled ? this.multicast.receivers() : 0;
 	}
 
 	/**

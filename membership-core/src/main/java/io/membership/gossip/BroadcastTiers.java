@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The waiting broadcasts of a {@link TransmitLimitedQueue} in the order of memberlist.
  * Not thread-safe. Calls no code of the application: {@link #takeFinished} returns the
@@ -89,11 +91,7 @@ final class BroadcastTiers {
 			int maxItems) {
 		List<QueuedBroadcast> others = new ArrayList<>(this.custom.tailMap(compared).values());
 		if (others.isEmpty()) {
-			for (QueuedBroadcast old : invalid) {
-				if (old.tier != null) {
-					finish(old);
-				}
-			}
+			remove(invalid);
 			add(item, maxItems);
 		}
 		return others;
@@ -167,6 +165,36 @@ final class BroadcastTiers {
 		}
 		finish(item);
 		return true;
+	}
+
+	/** Returns the item of a name, if there is one. */
+	List<QueuedBroadcast> named(@Nullable String name) {
+		QueuedBroadcast item = this.byName.get(name);
+		return (item != null) ? List.of(item) : List.of();
+	}
+
+	/** Returns the items that decide themselves what they invalidate. */
+	List<QueuedBroadcast> custom() {
+		return List.copyOf(this.custom.values());
+	}
+
+	/** Removes those of some items that still wait. Returns how many are left. */
+	int remove(Collection<QueuedBroadcast> items) {
+		for (QueuedBroadcast item : items) {
+			if (item.tier != null) {
+				finish(item);
+			}
+		}
+		return this.size;
+	}
+
+	/** Removes all items. Returns how many there were. */
+	int clear() {
+		int before = this.size;
+		while (this.size > 0) {
+			finish(this.tiers.lastEntry().getValue().last());
+		}
+		return before;
 	}
 
 	/** Drops the most transmitted, shortest, oldest items down to a number. */

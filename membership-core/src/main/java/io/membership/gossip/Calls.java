@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 import io.membership.Addresses;
@@ -135,21 +136,39 @@ final class Calls {
 	 * Queues a broadcast on the thread of the caller, because the broadcast may be asked.
 	 */
 	void broadcast(Broadcast broadcast) {
+		byte[] encoded = encode(broadcast, this::maxBroadcastBytes);
+		GossipParts running = parts();
+		running.userBroadcasts.gossip(encoded, broadcast);
+		this.calls.run(running.queues::queued);
+	}
+
+	/** Asks a broadcast on the thread of the caller, then sends it on the event loop. */
+	void multicast(Broadcast broadcast) {
+		QueuedBroadcast item = QueuedBroadcast.of(encode(broadcast, this::maxMulticastBytes), broadcast);
+		UserBroadcasts broadcasts = parts().userBroadcasts;
+		broadcasts.invalidate(broadcast);
+		this.calls.run(() -> broadcasts.multicast(item));
+	}
+
+	private byte[] encode(Broadcast broadcast, IntSupplier limit) {
 		if (!this.calls.isOpen()) {
 			throw this.calls.notRunning();
 		}
 		byte[] message = broadcast.message();
-		if (message.length > maxBroadcastBytes()) {
+		if (message.length > limit.getAsInt()) {
 			throw new IllegalArgumentException("A broadcast of " + message.length
-					+ " bytes does not fit into a packet (" + maxBroadcastBytes() + " bytes); send it reliably");
+					+ " bytes does not fit into a packet (" + limit.getAsInt() + " bytes); send it reliably");
 		}
-		BroadcastQueues broadcasts = parts().queues;
-		broadcasts.user().queue(MessageCodec.encode(new Message.User(message.clone())), broadcast);
-		this.calls.run(broadcasts::queued);
+		return MessageCodec.encode(new Message.User(message.clone()));
 	}
 
 	int maxBroadcastBytes() {
 		return parts().sender.maxMessageBytes();
+	}
+
+	int maxMulticastBytes() {
+		// one byte is the type of a user message
+		return parts().multicast.maxMessageBytes() - 1;
 	}
 
 	CompletableFuture<Boolean> forget(String name) {

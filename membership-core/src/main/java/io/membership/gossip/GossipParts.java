@@ -54,6 +54,8 @@ final class GossipParts {
 
 	final BroadcastRouter broadcasts;
 
+	final UserBroadcasts userBroadcasts;
+
 	final PacketSender sender;
 
 	final Streams streams;
@@ -152,7 +154,10 @@ final class GossipParts {
 		StreamCodec frames = new StreamCodec(settings);
 		this.queues = new BroadcastQueues(config, this.table::clusterSize, () -> 2 * config.members().max(), metrics,
 				this::callBack, memory.share(MemoryBudget.Use.BROADCASTS));
-		this.broadcasts = new BroadcastRouter(this.queues, this.multicast, this.table::clusterSize);
+		this.broadcasts = new BroadcastRouter(this.queues, this.multicast, this.table::clusterSize,
+				config.gossip().multicast());
+		this.userBroadcasts = new UserBroadcasts(this.context, this.queues, this.broadcasts, this.multicast,
+				this::callBack);
 		this.sender = new PacketSender(transport, packetCodec, this.queues, this.multicast, view, metrics,
 				config.gossip().udpBufferSize());
 		this.streams = new Streams(transport, frames, metrics);
@@ -235,7 +240,8 @@ final class GossipParts {
 		this.encryptionWatch = new EncryptionWatch(this.context, this.table, EncryptionWatch.WARN_AT);
 		this.layerRequests = new LayerRequests(this.context, this.streams);
 		this.packets = new InboundPackets(this.context, packetCodec, this.acks, this.pings, this.addressRules, gate,
-				newcomers, this.delegation, this.multicast, this.broadcasts, this.exits);
+				newcomers, this.delegation, this.multicast, this.broadcasts, layered ? null : this.userBroadcasts,
+				this.exits);
 		this.inbound = new Inbound(this.context.refusals(), frames, this.packets, new InboundRequests(this.context,
 				frames, this.pings, this.pushPull, this.delegation, this.exits, this.layerRequests));
 	}

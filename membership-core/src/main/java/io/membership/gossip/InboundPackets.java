@@ -12,6 +12,7 @@ import io.membership.wire.MessageHandler;
 import io.membership.wire.PacketCodec;
 import io.membership.wire.WireDrop;
 import io.membership.wire.WireException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes packets and dispatches each message to its handler. Errors in them are counted,
@@ -39,11 +40,14 @@ final class InboundPackets {
 
 	private final BroadcastRouter broadcasts;
 
+	/** Learns what needs no relay; {@code null} if a layer receives the user messages. */
+	private final @Nullable UserBroadcasts relays;
+
 	private final ExitWatch exits;
 
 	InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, PingResponder pings,
 			AddressRules addressRules, AliveGate gate, Newcomers newcomers, Delegation delegation, Multicast multicast,
-			BroadcastRouter broadcasts, ExitWatch exits) {
+			BroadcastRouter broadcasts, @Nullable UserBroadcasts relays, ExitWatch exits) {
 		this.context = context;
 		this.codec = codec;
 		this.acks = acks;
@@ -54,6 +58,7 @@ final class InboundPackets {
 		this.delegation = delegation;
 		this.multicast = multicast;
 		this.broadcasts = broadcasts;
+		this.relays = relays;
 		this.exits = exits;
 	}
 
@@ -73,8 +78,11 @@ final class InboundPackets {
 			boolean news = decoded instanceof Message.Alive || decoded instanceof Message.Dead
 					|| (decoded instanceof Message.User user && !Multicast.isMessage(user.payload()));
 			if (news) {
-				this.broadcasts.handleCovered(decoded, message, this.addressRules.isVouchedBy(from),
-						() -> packet.message(decoded));
+				boolean trusted = this.addressRules.isVouchedBy(from);
+				if (trusted && this.relays != null && decoded instanceof Message.User) {
+					this.relays.arrived(message);
+				}
+				this.broadcasts.handleCovered(decoded, message, trusted, () -> packet.message(decoded));
 			}
 			else {
 				packet.dropped(WireDrop.NESTING);

@@ -295,8 +295,16 @@ public final class Memberlist implements AutoCloseable {
 
 	/**
 	 * Queues a broadcast for gossip. It replaces those waiting ones that it invalidates.
+	 * As in memberlist, only this member transmits it, to a few others; it reaches a
+	 * larger cluster if each receiver passes it on with this method. {@link #multicast}
+	 * reaches all members sooner and with fewer packets.
+	 * <p>
+	 * If all members have got the same bytes by multicast in the last five seconds or so,
+	 * the first call with them counts as passing them on: the broadcast replaces waiting
+	 * ones and finishes, but is not transmitted.
 	 * @param broadcast the message; asked on the thread of the caller
-	 * @throws IllegalArgumentException if it does not fit into one packet
+	 * @throws IllegalArgumentException if it is longer than {@link #maxBroadcastBytes()}
+	 * @throws IllegalStateException if this member is not running
 	 */
 	public void broadcast(Broadcast broadcast) {
 		this.calls.broadcast(broadcast);
@@ -309,6 +317,46 @@ public final class Memberlist implements AutoCloseable {
 	 */
 	public int maxBroadcastBytes() {
 		return this.calls.maxBroadcastBytes();
+	}
+
+	/**
+	 * Sends a new message to all present members. Never blocks.
+	 * <p>
+	 * Each member that understands {@linkplain GossipConfig#multicast() multicast} gets
+	 * it directly, and asks for it again if the packet is lost. It receives the messages
+	 * of this member once and in their order, unless it is cut off for seconds, is short
+	 * of memory, or has known this member for less than two seconds. Other members, such
+	 * as those written in Go, get the message by gossip, as from {@link #broadcast}; so
+	 * do all members while megabytes of messages wait to be sent. Gossip can bring a
+	 * message more than once, also to members that have got it directly.
+	 * <p>
+	 * Call this method only where a message originates. A receiver need not pass the
+	 * message on; if it does, for the sake of Go members, it must use {@link #broadcast}.
+	 * If every receiver called this method, each would send to all others.
+	 * <p>
+	 * The broadcast replaces those that it invalidates and that wait for gossip. A later
+	 * one can end its gossip, but not its direct delivery. {@link Broadcast#finished()}
+	 * is called off the event loop when it has been sent and its gossip, if any, has
+	 * ended.
+	 * @param broadcast the message; asked on the thread of the caller
+	 * @throws IllegalArgumentException if it is longer than {@link #maxMulticastBytes()}
+	 * @throws IllegalStateException if this member is not running
+	 * @since 0.1.0
+	 */
+	public void multicast(Broadcast broadcast) {
+		this.calls.multicast(broadcast);
+	}
+
+	/**
+	 * Returns the size of the largest message that fits into a {@link #multicast} with
+	 * the current settings. It is less than {@link #maxBroadcastBytes()}, because the
+	 * packet also carries a number and the name of this member.
+	 * @return the number of bytes
+	 * @throws IllegalStateException if this member was not started
+	 * @since 0.1.0
+	 */
+	public int maxMulticastBytes() {
+		return this.calls.maxMulticastBytes();
 	}
 
 	/**

@@ -40,4 +40,12 @@ final class QueuedBroadcast {
 		this.finished = finished;
 	}
 
+	/** Creates the item for a broadcast of the application and its encoded message. */
+	static QueuedBroadcast of(byte[] encoded, Broadcast broadcast) {
+		if (broadcast instanceof StandardBroadcast standard) {
+			return new QueuedBroadcast(encoded, standard.name(), null, standard.callback());
+		}
+		return new QueuedBroadcast(encoded, null, broadcast, broadcast::finished);
+	}
+
 }

@@ -2,6 +2,7 @@ package io.membership.gossip;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -100,12 +101,12 @@ public final class TransmitLimitedQueue {
 
 	/** Queues the encoded message of a broadcast. */
 	void queue(byte[] encoded, Broadcast broadcast) {
-		if (broadcast instanceof StandardBroadcast standard) {
-			queue(encoded, standard.name(), standard.callback());
+		QueuedBroadcast item = QueuedBroadcast.of(encoded, broadcast);
+		if (item.custom == null) {
+			add(item);
 			return;
 		}
 		int max = this.capacity.getAsInt();
-		QueuedBroadcast item = new QueuedBroadcast(encoded, null, broadcast, broadcast::finished);
 		List<QueuedBroadcast> invalid = new ArrayList<>();
 		long compared = 0;
 		while (true) {
@@ -131,11 +132,38 @@ public final class TransmitLimitedQueue {
 	 * @param finished called once when it leaves the queue for any reason
 	 */
 	void queue(byte[] encoded, @Nullable String name, @Nullable Runnable finished) {
+		add(new QueuedBroadcast(encoded, name, null, finished));
+	}
+
+	/** Queues an item, which replaces one of the same name. Asks no broadcast. */
+	void add(QueuedBroadcast item) {
 		int max = this.capacity.getAsInt();
 		change((queued) -> {
-			queued.add(new QueuedBroadcast(encoded, name, null, finished), max);
-			return max;
+			queued.add(item, max);
+			return true;
 		});
+	}
+
+	/** Removes the broadcasts that another one invalidates, without queueing that one. */
+	void invalidate(Broadcast broadcast) {
+		if (this.size == 0) {
+			return;
+		}
+		if (broadcast instanceof StandardBroadcast standard) {
+			change((queued) -> queued.remove(queued.named(standard.name())));
+			return;
+		}
+		// asks the broadcast between the calls, because its answer may take long
+		List<QueuedBroadcast> invalid = this.tiers.with(BroadcastTiers::custom)
+			.stream()
+			.filter((other) -> broadcast.invalidates(Objects.requireNonNull(other.custom)))
+			.toList();
+		change((queued) -> queued.remove(invalid));
+	}
+
+	/** Removes all broadcasts, which do not count as dropped. */
+	void clear() {
+		change(BroadcastTiers::clear);
 	}
 
 	/** Removes the broadcast of a name if it has this message. Returns whether it did. */

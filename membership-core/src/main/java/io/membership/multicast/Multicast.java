@@ -125,6 +125,15 @@ public final class Multicast {
 	}
 
 	/**
+	 * Returns the size of the largest message that {@link #send} accepts. Any thread may
+	 * call it.
+	 * @return the number of bytes
+	 */
+	public int maxMessageBytes() {
+		return this.transmission.maxMessageBytes();
+	}
+
+	/**
 	 * Sends messages to one member that all others have already, so the member treats
 	 * them as multicast. A lost packet is not repeated.
 	 * @param name the name of the member; nothing is sent unless it was added

@@ -12,7 +12,8 @@ import io.membership.Internal;
 public interface MulticastNetwork {
 
 	/**
-	 * Returns the size of the largest message that fits into a packet.
+	 * Returns the size of the largest message that fits into a packet. Any thread may
+	 * call it.
 	 * @return the number of bytes
 	 */
 	int maxMessageBytes();

@@ -113,7 +113,7 @@ final class Transmission {
 	 * packet, or too many wait
 	 */
 	boolean send(byte[] message, @Nullable Runnable sent) {
-		if (this.receivers.size() == 0 || message.length + PART_BYTES > room()
+		if (this.receivers.size() == 0 || message.length > maxMessageBytes()
 				|| this.waitingBytes + message.length > MAX_WAITING_BYTES || !this.memory.take(message.length)) {
 			return false;
 		}
@@ -121,6 +121,11 @@ final class Transmission {
 		this.waitingBytes += message.length;
 		plan();
 		return true;
+	}
+
+	/** Returns the size of the largest message. Any thread. */
+	int maxMessageBytes() {
+		return room() - PART_BYTES;
 	}
 
 	/** Sends messages to one member at once, in as many packets as they need. */

@@ -38,6 +38,19 @@ class BroadcastQueuesTests {
 	}
 
 	@Test
+	void aMemberThatHasMulticastSwitchedOffGossipsItsOwnNews() {
+		List<SimulatedMember> members = this.cluster.form(3);
+		SimulatedMember last = this.cluster.start("last",
+				(config) -> config.withGossip((gossip) -> gossip.withMulticast(false)));
+		last.join(members.get(0));
+		this.cluster.run(Duration.ofSeconds(5));
+		long before = last.list.metrics().count(Counter.TRANSMITS);
+		last.list.updateMetadata(new byte[] { 7 });
+		this.cluster.run(Duration.ofSeconds(2));
+		assertThat(last.list.metrics().count(Counter.TRANSMITS) - before).isEqualTo(4);
+	}
+
+	@Test
 	void aStrangerCannotEndTheGossipOfARefutationByClaimingThatAllHaveIt() {
 		SimulatedCluster strict = new SimulatedCluster(8);
 		SimulatedMember accused = strict.form(12).get(3);

@@ -24,7 +24,7 @@ final class ClusterOptions {
 			  -converge-only    only create and join
 			  -exchange         only push/pull exchanges of two members that know N; -settle is their warm-up
 			  -warm-up          first create, join and close another cluster, so that the code is compiled
-			  -gossip-only      measure the gossip layer without Serf's protocol; the application passes on broadcasts
+			  -gossip-only      measure the gossip layer without Serf's protocol; the application uses multicast
 			  -quick            a look: idle for 5 s, 2 broadcasts, 1 leave, 1 crash
 			""";
 

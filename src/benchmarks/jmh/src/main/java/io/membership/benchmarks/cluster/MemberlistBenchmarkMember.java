@@ -17,7 +17,8 @@ import io.membership.gossip.UserDelegate;
 import io.membership.runtime.TransportFactory;
 
 /**
- * A member of the gossip layer alone, whose application passes on every new broadcast.
+ * A member of the gossip layer alone. Its application sends each broadcast by multicast,
+ * so receivers pass nothing on.
  */
 final class MemberlistBenchmarkMember extends MembershipMember implements UserDelegate {
 
@@ -62,14 +63,13 @@ final class MemberlistBenchmarkMember extends MembershipMember implements UserDe
 	@Override
 	protected void broadcast(long id, byte[] message) {
 		this.received.add(id);
-		this.memberlist.broadcast(Broadcast.unique(message));
+		this.memberlist.multicast(Broadcast.unique(message));
 	}
 
 	@Override
 	public void message(byte[] message) {
 		if (this.received.add(ByteBuffer.wrap(message).getLong())) {
 			arrived(message);
-			this.memberlist.broadcast(Broadcast.unique(message));
 		}
 	}
 

@@ -1,0 +1,154 @@
+package io.membership.gossip;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Executor;
+
+import io.membership.multicast.Multicast;
+import io.membership.runtime.Guarded;
+import io.membership.runtime.KeyedHash;
+
+/**
+ * Sends the broadcasts of an application that uses memberlist's protocol.
+ * <p>
+ * In memberlist the application passes each message on, so a member cannot tell a new
+ * message from a relayed one. The application therefore says which it is: it starts a
+ * message with {@link Memberlist#multicast}, and relays with
+ * {@link Memberlist#broadcast}. A relay is skipped if all members have got the message by
+ * multicast. Confined to the event loop, except where a method says otherwise.
+ */
+final class UserBroadcasts {
+
+	/** How long after its arrival the broadcast of a message counts as its relay. */
+	private static final Duration RELAY_TIME = Duration.ofSeconds(5);
+
+	private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(1);
+
+	/** Most arrivals that are remembered. The relays of earlier ones are gossiped. */
+	private static final int MAX_ARRIVALS = 4096;
+
+	private final NodeContext context;
+
+	private final BroadcastQueues queues;
+
+	private final BroadcastRouter router;
+
+	private final Multicast multicast;
+
+	private final Executor callbacks;
+
+	/** Gossips messages to the members that multicast does not reach. */
+	private final TransmitLimitedQueue toTheRest;
+
+	/** When messages have arrived that all members get, by their hashes. */
+	private final Guarded<Map<Long, Long>> arrivals = new Guarded<>(new RecentMap<>(MAX_ARRIVALS));
+
+	private boolean sweeping;
+
+	/**
+	 * Creates the part.
+	 * @param context the member
+	 * @param queues hold the messages for gossip
+	 * @param router knows which members multicast reaches
+	 * @param multicast sends to those members
+	 * @param callbacks calls the owners of broadcasts off the event loop
+	 */
+	UserBroadcasts(NodeContext context, BroadcastQueues queues, BroadcastRouter router, Multicast multicast,
+			Executor callbacks) {
+		this.context = context;
+		this.queues = queues;
+		this.router = router;
+		this.multicast = multicast;
+		this.callbacks = callbacks;
+		this.toTheRest = queues.newUserLane((member) -> member.status().isPresent() && !router.reaches(member.name()));
+	}
+
+	/**
+	 * Queues a broadcast for gossip, unless it relays a message that all members have.
+	 * Called on the thread of the application; {@link BroadcastQueues#queued} must follow
+	 * on the event loop.
+	 */
+	void gossip(byte[] encoded, Broadcast broadcast) {
+		long hash = KeyedHash.of(encoded);
+		if (this.arrivals.with((arrived) -> arrived.remove(hash) != null)) {
+			invalidate(broadcast);
+			finish(QueuedBroadcast.of(encoded, broadcast));
+		}
+		else {
+			this.toTheRest.invalidate(broadcast);
+			this.queues.user().queue(encoded, broadcast);
+		}
+	}
+
+	/**
+	 * Drops the waiting broadcasts that a new one invalidates. Called on the thread of
+	 * the application.
+	 */
+	void invalidate(Broadcast broadcast) {
+		this.toTheRest.invalidate(broadcast);
+		this.queues.user().invalidate(broadcast);
+	}
+
+	/**
+	 * Sends a broadcast directly to the members that understand multicast, and gossips it
+	 * to the rest.
+	 */
+	void multicast(QueuedBroadcast broadcast) {
+		boolean direct = this.router.reachesAny();
+		boolean rest = this.router.missesAny();
+		if (direct && !this.multicast.send(broadcast.message, rest ? null : () -> finish(broadcast))) {
+			// Too many wait, so gossip it to all. Without its name: it must not replace a
+			// later broadcast that the application has queued meanwhile.
+			this.queues.user().queue(broadcast.message, null, broadcast.finished);
+		}
+		else if (rest) {
+			this.toTheRest.add(broadcast);
+			sweepLater();
+		}
+		else if (!direct) {
+			finish(broadcast);
+		}
+		this.queues.queued();
+	}
+
+	/** Notes a user message that a member has sent by multicast, before its delivery. */
+	void arrived(byte[] encoded) {
+		if (this.router.reachesAll()) {
+			long hash = KeyedHash.of(encoded);
+			long now = this.context.now();
+			this.arrivals.with((arrived) -> arrived.put(hash, now) != null);
+			sweepLater();
+		}
+	}
+
+	private void finish(QueuedBroadcast broadcast) {
+		if (broadcast.finished != null) {
+			this.callbacks.execute(broadcast.finished);
+		}
+	}
+
+	private void sweepLater() {
+		if (!this.sweeping) {
+			this.sweeping = true;
+			this.context.stalls().after(SWEEP_INTERVAL.toNanos(), this::sweep);
+		}
+	}
+
+	/** Forgets old arrivals, and ends the gossip for members that are gone. */
+	private void sweep() {
+		this.sweeping = false;
+		if (this.toTheRest.size() > 0 && !this.router.missesAny()) {
+			this.toTheRest.clear();
+			this.queues.queued();
+		}
+		long now = this.context.now();
+		boolean remembers = this.arrivals.with((arrived) -> {
+			arrived.values().removeIf((time) -> now - time >= RELAY_TIME.toNanos());
+			return !arrived.isEmpty();
+		});
+		if (remembers || this.toTheRest.size() > 0) {
+			sweepLater();
+		}
+	}
+
+}

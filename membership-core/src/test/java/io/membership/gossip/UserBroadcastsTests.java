@@ -1,0 +1,352 @@
+package io.membership.gossip;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.simulation.LinkConditions;
+import io.membership.simulation.Traffic;
+import io.membership.wire.ByteWriter;
+import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/** How an application on memberlist's protocol reaches all members. */
+class UserBroadcastsTests {
+
+	private final SimulatedCluster cluster = new SimulatedCluster(11);
+
+	private final List<String> finished = new ArrayList<>();
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aMulticastTakesOneHopAndOnePacketForEachMemberEvenIfReceiversRelay(boolean relaying) {
+		List<SimulatedMember> members = form(50, 0, relaying);
+		long idle = packetsOf(() -> run(10));
+		long packets = packetsOf(() -> {
+			for (int i = 0; i < 10; i++) {
+				members.get(i).list.multicast(Broadcast.unique(message(i)));
+				this.cluster.run(Duration.ofMillis(5));
+				assertThat(numbers(members.get(49))).contains(i);
+				this.cluster.run(Duration.ofMillis(995));
+			}
+		});
+		assertThat((packets - idle) / (10.0 * 49)).isBetween(0.95, 1.05);
+		assertThat(members.subList(10, 50)).allSatisfy((member) -> assertThat(numbers(member)).isEqualTo(upTo(10)));
+		assertThat(numbers(members.get(0))).doesNotContain(0);
+	}
+
+	@ParameterizedTest
+	@ValueSource(doubles = { 0.01, 0.05, 0.2 })
+	void eachMemberGetsEachMessageOnceAndInOrderDespiteLossAndDuplicates(double loss) {
+		List<SimulatedMember> members = form(20, 0, false);
+		this.cluster.simulation.network()
+			.conditions(LinkConditions.GOOD.withLoss(loss)
+				.withDuplication(0.05)
+				.withLatency(Duration.ofMillis(1), Duration.ofMillis(40)));
+		for (int i = 0; i < 100; i++) {
+			members.get(0).list.multicast(Broadcast.unique(message(i)));
+			this.cluster.run(Duration.ofMillis(50));
+		}
+		run(15);
+		assertThat(members.subList(1, 20)).allSatisfy((member) -> assertThat(numbers(member)).isEqualTo(upTo(100)));
+	}
+
+	@Test
+	void theRepairOfFivePercentLossCostsFewPackets() {
+		List<SimulatedMember> members = form(50, 0, true);
+		this.cluster.simulation.network().loss(0.05);
+		long idle = packetsOf(() -> run(10));
+		long packets = packetsOf(() -> {
+			for (int i = 0; i < 100; i++) {
+				members.get(0).list.multicast(Broadcast.unique(message(i)));
+				this.cluster.run(Duration.ofMillis(50));
+			}
+			run(5);
+		});
+		assertThat((packets - idle) / (100.0 * 49)).isBetween(1.0, 1.2);
+		assertThat(members.subList(1, 50)).allSatisfy((member) -> assertThat(numbers(member)).isEqualTo(upTo(100)));
+	}
+
+	@Test
+	void theSameBytesArriveAsOftenAsMembersMulticastThem() {
+		List<SimulatedMember> members = form(3, 0, false);
+		for (int sender : new int[] { 0, 0, 1 }) {
+			members.get(sender).list.multicast(Broadcast.unique(message(7)));
+			this.cluster.run(Duration.ofMillis(10));
+		}
+		assertThat(numbers(members.get(2))).containsExactly(7, 7, 7);
+	}
+
+	@Test
+	void inAMixedClusterOnlyTheMembersWithoutMulticastGetGossip() {
+		List<SimulatedMember> members = form(30, 3, false);
+		members.get(0).list.multicast(Broadcast.unique(message(1), () -> this.finished.add("sent")));
+		this.cluster.run(Duration.ofMillis(5));
+		assertThat(members.subList(1, 33)).allSatisfy((member) -> assertThat(numbers(member)).containsExactly(1));
+		assertThat(this.finished).isEmpty();
+		run(5);
+		assertThat(members.subList(1, 30)).allSatisfy((member) -> assertThat(numbers(member)).containsExactly(1));
+		assertThat(this.finished).containsExactly("sent");
+	}
+
+	@Test
+	void inAMixedClusterRelaysAreGossipedAndReachEveryMember() {
+		List<SimulatedMember> members = form(10, 30, true);
+		long before = transmits();
+		members.get(0).list.multicast(Broadcast.unique(message(1)));
+		run(5);
+		assertThat(members.subList(1, 40)).allSatisfy((member) -> assertThat(numbers(member)).contains(1));
+		assertThat(transmits() - before).as("eight by each member, as with gossip alone").isBetween(8L * 40, 8L * 41);
+	}
+
+	@Test
+	void aMemberThatHasMulticastSwitchedOffGossipsToAll() {
+		List<SimulatedMember> members = form(2, 1, false);
+		members.get(2).list.multicast(Broadcast.unique(message(1)));
+		run(2);
+		assertThat(members.subList(0, 2)).allSatisfy((member) -> assertThat(numbers(member)).containsExactly(1, 1));
+	}
+
+	@Test
+	void onlyTheFirstBroadcastSoonAfterAnArrivalCountsAsItsRelay() {
+		List<SimulatedMember> members = form(3, 0, false);
+		Memberlist relay = members.get(1).list;
+		members.get(0).list.multicast(Broadcast.unique(message(1)));
+		members.get(0).list.multicast(Broadcast.unique(message(2)));
+		run(3);
+		relay.broadcast(Broadcast.unique(message(1), () -> this.finished.add("relay")));
+		this.cluster.run(Duration.ofMillis(5));
+		assertThat(this.finished).containsExactly("relay");
+		assertThat(members.get(0).messages).isEmpty();
+
+		relay.broadcast(Broadcast.unique(message(1)));
+		run(4);
+		relay.broadcast(Broadcast.unique(message(2)));
+		run(1);
+
+		assertThat(numbers(members.get(0))).contains(1, 2);
+	}
+
+	@Test
+	void aStrangerCannotStopARelayByClaimingThatAllHaveTheMessage() {
+		List<SimulatedMember> members = form(3, 0, true);
+		byte[] user = MessageCodec.encode(new Message.User(message(1)));
+		Message copy = new Message.User(new ByteWriter().u8(0xc6).u8(1).u8(5).bytes(user).toByteArray());
+		new ScriptedPeer(this.cluster, "stranger").send(members.get(0).address, copy);
+		run(1);
+		assertThat(numbers(members.get(2))).contains(1);
+	}
+
+	@Test
+	void aMulticastReplacesTheWaitingBroadcastOfItsNameAndFinishesWhenItIsSent() {
+		List<SimulatedMember> members = form(3, 0, false);
+		Memberlist sender = members.get(0).list;
+		sender.broadcast(named("price", 1));
+		sender.broadcast(named("stock", 2));
+		sender.multicast(named("price", 3));
+		sender.multicast(Broadcast.unique(message(4)));
+		this.cluster.run(Duration.ofMillis(5));
+		assertThat(this.finished).containsExactly("price 1", "price 3");
+		run(2);
+		assertThat(numbers(members.get(1))).containsOnly(2, 3, 4);
+		assertThat(this.finished).containsExactly("price 1", "price 3", "stock 2");
+	}
+
+	@Test
+	void aSkippedRelayStillReplacesTheWaitingBroadcastOfItsName() {
+		List<SimulatedMember> members = form(3, 0, false);
+		members.get(0).list.multicast(named("price", 2));
+		run(1);
+		members.get(1).list.broadcast(named("price", 1));
+		members.get(1).list.broadcast(named("price", 2));
+		run(2);
+		assertThat(numbers(members.get(2))).containsExactly(2);
+		assertThat(this.finished).containsExactly("price 2", "price 1", "price 2");
+	}
+
+	@Test
+	void aLaterMessageOfTheSameNameEndsTheGossipOfAMulticastButNotItsDelivery() {
+		List<SimulatedMember> members = form(2, 1, false);
+		Memberlist sender = members.get(0).list;
+		sender.multicast(named("price", 1));
+		sender.multicast(named("price", 2));
+		this.cluster.run(Duration.ofMillis(5));
+		assertThat(this.finished).containsExactly("price 1");
+		sender.broadcast(named("price", 3));
+		this.cluster.run(Duration.ofMillis(5));
+		assertThat(this.finished).containsExactly("price 1", "price 2");
+		run(2);
+		assertThat(numbers(members.get(1))).startsWith(1, 2, 3);
+		assertThat(numbers(members.get(2))).endsWith(3);
+	}
+
+	@Test
+	void aBroadcastDecidesItselfWhichWaitingOnesItsMulticastReplaces() {
+		Memberlist sender = form(2, 1, false).get(0).list;
+		sender.multicast(new Version(1, this.finished));
+		this.cluster.run(Duration.ofMillis(5));
+		sender.broadcast(new Version(0, this.finished));
+		sender.broadcast(Broadcast.unique(message(9)));
+		sender.multicast(new Version(0, this.finished));
+		this.cluster.run(Duration.ofMillis(5));
+		assertThat(this.finished).isEmpty();
+		sender.multicast(new Version(2, this.finished));
+		this.cluster.run(Duration.ofMillis(5));
+		assertThat(this.finished).containsExactlyInAnyOrder("0", "0", "1");
+	}
+
+	@Test
+	void theGossipOfAMulticastEndsWhenTheLastMemberThatNeedsItIsGone() {
+		List<SimulatedMember> members = form(2, 1, false);
+		Memberlist sender = members.get(0).list;
+		sender.multicast(named("price", 1));
+		members.get(2).leave();
+		run(5);
+		assertThat(this.finished).containsExactly("price 1");
+		assertThat(sender.metrics().broadcastQueueDepth()).isZero();
+		assertThat(sender.metrics().count(Counter.BROADCASTS_DROPPED)).isZero();
+	}
+
+	@Test
+	void theMulticastOfAMemberThatIsAloneFinishesAtOnce() {
+		this.cluster.start("alone").list.multicast(named("price", 1));
+		this.cluster.run(Duration.ofMillis(5));
+		assertThat(this.finished).containsExactly("price 1");
+	}
+
+	@Test
+	void aMulticastIsGossipedIfTooManyWait() {
+		List<SimulatedMember> members = form(2, 0, false);
+		Memberlist sender = members.get(0).list;
+		long before = transmits();
+		int count = 4 * 1024 * 1024 / sender.maxMulticastBytes() + 5;
+		for (int i = 0; i < count; i++) {
+			byte[] message = ByteBuffer.allocate(sender.maxMulticastBytes()).putInt(i).array();
+			sender.multicast(Broadcast.unique(message));
+		}
+		sender.multicast(Broadcast.unique(new byte[sender.maxMulticastBytes()], () -> this.finished.add("last")));
+		run(10);
+		assertThat(transmits() - before).isBetween(4L, 60L);
+		assertThat(Set.copyOf(numbers(members.get(1)))).hasSize(count);
+		assertThat(this.finished).containsExactly("last");
+	}
+
+	@Test
+	void theLargestMulticastNeedsNoGossipAndALargerOneIsRefused() {
+		List<SimulatedMember> members = form(2, 0, false);
+		Memberlist sender = members.get(0).list;
+		int max = sender.maxMulticastBytes();
+		sender.multicast(Broadcast.unique(new byte[max]));
+		run(2);
+		assertThat(members.get(1).messages).containsExactly(new byte[max]);
+		assertThatIllegalArgumentException().isThrownBy(() -> sender.multicast(Broadcast.unique(new byte[max + 1])))
+			.withMessageContaining("(" + max + " bytes)");
+	}
+
+	@Test
+	void aMemberThatIsShutDownRefusesAMulticast() {
+		Memberlist sender = this.cluster.start("a").list;
+		this.cluster.await(sender.shutdown());
+		assertThatIllegalStateException().isThrownBy(() -> sender.multicast(Broadcast.unique(message(1))));
+	}
+
+	/** Forms a cluster whose last members lack multicast, and lets it come to rest. */
+	private List<SimulatedMember> form(int with, int without, boolean relaying) {
+		List<SimulatedMember> members = this.cluster.members;
+		for (int i = 0; i < with + without; i++) {
+			boolean multicast = i < with;
+			SimulatedMember member = this.cluster.start("m" + i,
+					(config) -> config.withGossip((gossip) -> gossip.withMulticast(multicast)));
+			if (relaying) {
+				relay(member.list);
+			}
+			if (i > 0) {
+				member.join(members.get(0));
+			}
+		}
+		this.cluster.expect(this.cluster::agreed, Duration.ofMinutes(3), "all agree after the start");
+		run(15);
+		return members;
+	}
+
+	/** Passes each new message on, as applications of memberlist do. */
+	private static void relay(Memberlist member) {
+		Set<Integer> seen = new HashSet<>();
+		member.subscribe(new MemberlistListener() {
+
+			@Override
+			public void message(byte[] message) {
+				if (seen.add(ByteBuffer.wrap(message).getInt())) {
+					member.broadcast(Broadcast.unique(message));
+				}
+			}
+
+		});
+	}
+
+	private Broadcast named(String name, int number) {
+		return Broadcast.named(name, message(number), () -> this.finished.add(name + " " + number));
+	}
+
+	private static byte[] message(int number) {
+		return ByteBuffer.allocate(64).putInt(number).array();
+	}
+
+	private static List<Integer> numbers(SimulatedMember member) {
+		return member.messages.stream().map((message) -> ByteBuffer.wrap(message).getInt()).toList();
+	}
+
+	private static List<Integer> upTo(int end) {
+		return IntStream.range(0, end).boxed().toList();
+	}
+
+	private void run(int seconds) {
+		this.cluster.run(Duration.ofSeconds(seconds));
+	}
+
+	private long packetsOf(Runnable script) {
+		Traffic before = this.cluster.simulation.network().traffic();
+		script.run();
+		return this.cluster.simulation.network().traffic().since(before).packetsSent();
+	}
+
+	private long transmits() {
+		return this.cluster.members.stream()
+			.mapToLong((member) -> member.list.metrics().count(Counter.TRANSMITS))
+			.sum();
+	}
+
+	/** A broadcast that replaces lower versions. */
+	private record Version(int number, List<String> ended) implements Broadcast {
+
+		@Override
+		public byte[] message() {
+			return UserBroadcastsTests.message(this.number);
+		}
+
+		@Override
+		public boolean invalidates(Broadcast waiting) {
+			return ((Version) waiting).number < this.number;
+		}
+
+		@Override
+		public void finished() {
+			this.ended.add(Integer.toString(this.number));
+		}
+
+	}
+
+}
