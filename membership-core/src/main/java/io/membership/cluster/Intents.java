@@ -3,6 +3,7 @@ package io.membership.cluster;
 import java.time.Duration;
 import java.util.Arrays;
 
+import io.membership.Timings;
 import io.membership.gossip.ProtocolLayer;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class Intents {
 
 	/** How long a newcomer waits until its sponsor has announced its intent. */
-	private static final Duration SPONSOR_TIMEOUT = Duration.ofSeconds(2);
+	private static final Duration SPONSOR_TIMEOUT = Timings.INTRODUCTION;
 
 	private final ClusterContext context;
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.membership.Timings;
 import io.membership.multicast.Multicast;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
@@ -30,8 +31,8 @@ final class Introductions {
 	/** As many as joins can run at the same time. */
 	private static final int MAX_EXPECTED = 256;
 
-	/** How long it takes at most, without faults, until all members know a new one. */
-	private static final Duration NEW = Duration.ofSeconds(2);
+	/** How long a member counts as new. */
+	private static final Duration NEW = Timings.INTRODUCTION;
 
 	private final NodeContext context;
 

@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 
+import io.membership.Timings;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class Sponsor {
 
 	/** How long a newcomer waits for its introduction before it gossips its arrival. */
-	private static final Duration PATIENCE = Duration.ofSeconds(2);
+	private static final Duration PATIENCE = Timings.INTRODUCTION;
 
 	private final NodeContext context;
 

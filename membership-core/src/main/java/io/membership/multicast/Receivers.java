@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
+import io.membership.Timings;
 import io.membership.multicast.MulticastMessage.Arc;
 import io.membership.runtime.NameTable;
 import io.membership.runtime.StableHash;
@@ -38,11 +39,8 @@ final class Receivers {
 
 	}
 
-	/**
-	 * How long it takes at most, without faults, until a new member and the others know
-	 * each other.
-	 */
-	private static final Duration NEW = Duration.ofSeconds(2);
+	/** How long a member counts as new. */
+	private static final Duration NEW = Timings.INTRODUCTION;
 
 	private static final Comparator<Receiver> RING_ORDER = Comparator.comparingLong(Receiver::position)
 		.thenComparing(Receiver::name);
