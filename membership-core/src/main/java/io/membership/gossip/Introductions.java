@@ -47,6 +47,9 @@ final class Introductions {
 	/** When each node that joins through this member has got the state. */
 	private final Map<String, Long> expected = new RecentMap<>(MAX_EXPECTED);
 
+	/** The same for nodes that return under the name of one that is gone. */
+	private final Map<String, Long> returning = new RecentMap<>(MAX_EXPECTED);
+
 	/** The nodes that may still pass an announcement through this member. */
 	private final Map<String, Boolean> sponsored = new RecentMap<>(MAX_EXPECTED);
 
@@ -76,9 +79,13 @@ final class Introductions {
 		this.joined = true;
 		if (state.size() == 1) {
 			String name = state.get(0).name();
-			if (this.table.get(name) == null && !MessageChecks.isTooLong(name)) {
+			NodeRecord known = this.table.get(name);
+			if (known == null && !MessageChecks.isTooLong(name)) {
 				this.expected.put(name, this.context.now());
 				this.sponsored.put(name, Boolean.TRUE);
+			}
+			else if (known != null && !known.status.isPresent()) {
+				this.returning.put(name, this.context.now());
 			}
 		}
 	}
@@ -116,11 +123,14 @@ final class Introductions {
 		this.latestAlive = this.context.now();
 		Long asked = this.expected.remove(node.name);
 		if (asked != null && this.broadcasts.multicast(alive)) {
-			this.introduced.put(node, this.latestAlive);
-			sendChangesSince(asked, node);
+			welcome(node, asked);
 		}
 		else if (!this.silent) {
 			this.broadcasts.membership(node.name, alive, null);
+		}
+		Long returned = this.returning.remove(node.name);
+		if (returned != null) {
+			welcome(node, returned);
 		}
 	}
 
@@ -145,9 +155,11 @@ final class Introductions {
 	}
 
 	/**
-	 * Tells a newcomer of the members that came or went while it had to answer a ping.
+	 * Tells a newcomer of the members that came or went while it had to answer a ping or
+	 * to refute its departure, and notes it for the departures that follow.
 	 */
-	private void sendChangesSince(long asked, NodeRecord newcomer) {
+	private void welcome(NodeRecord newcomer, long asked) {
+		this.introduced.put(newcomer, this.context.now());
 		List<byte[]> missed = new ArrayList<>();
 		for (NodeRecord node : this.table.all()) {
 			if (node.statusChangedNanos - asked > 0 && node != newcomer && node.status != MemberStatus.SUSPECT) {

@@ -10,6 +10,8 @@ import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Traffic;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -130,6 +132,32 @@ class IntroductionsTests {
 			leaver.crash();
 			this.cluster.run(Duration.ofMillis(900));
 			assertThat(late.status(leaver.name)).isEqualTo(MemberStatus.LEFT);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aMemberThatReturnsUnderItsNameSoonHearsOfALeaveThatCrossesItsJoin(boolean crashed) {
+		List<SimulatedMember> members = this.cluster.form(60);
+		for (int i = 1; i < 5; i++) {
+			SimulatedMember former = members.get(10 + i);
+			if (crashed) {
+				former.crash();
+			}
+			else {
+				former.leave();
+			}
+			this.cluster.run(Duration.ofSeconds(40));
+			SimulatedMember returned = this.cluster.start(former.name, former.address, (config) -> config);
+			// the members accept it only when it has refuted its departure
+			this.cluster.simulation.network()
+				.outbound(returned.address,
+						LinkConditions.GOOD.withLatency(Duration.ofMillis(10), Duration.ofMillis(11)));
+			this.cluster.await(returned.join(members.get(0)));
+			SimulatedMember leaver = members.get(i);
+			leaver.leave();
+			this.cluster.run(Duration.ofMillis(900));
+			assertThat(returned.status(leaver.name)).isEqualTo(MemberStatus.LEFT);
 		}
 	}
 
