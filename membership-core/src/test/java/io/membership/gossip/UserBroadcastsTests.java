@@ -221,6 +221,19 @@ class UserBroadcastsTests {
 	}
 
 	@Test
+	void aDeepQueueOfGossipStillReachesAMemberWithoutMulticastWhileAnotherHasFailed() {
+		List<SimulatedMember> members = form(3, 1, false);
+		members.get(2).crash();
+		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(30), "all know of the failure");
+		for (int i = 0; i < 800; i++) {
+			members.get(0).list.multicast(Broadcast.unique(message(i)));
+		}
+		run(10);
+		assertThat(numbers(members.get(1))).isEqualTo(upTo(800));
+		assertThat(Set.copyOf(numbers(members.get(3)))).hasSize(800);
+	}
+
+	@Test
 	void theMulticastOfAMemberThatIsAloneFinishesAtOnce() {
 		this.cluster.start("alone").list.multicast(named("price", 1));
 		this.cluster.run(Duration.ofMillis(5));
