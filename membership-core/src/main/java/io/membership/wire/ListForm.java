@@ -1,5 +1,7 @@
 package io.membership.wire;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
@@ -22,9 +24,18 @@ record ListForm<E extends @Nullable Object>(Form<E> element) implements Form<Lis
 		return list.isEmpty();
 	}
 
+	/** The list grows with the elements read, not by the declared count. */
 	@Override
 	public List<E> read(MsgpackReader in) throws WireException {
-		return in.list(this.element);
+		int entries = in.entries(MsgpackType.ARRAY);
+		if (entries == 0) {
+			return List.of();
+		}
+		List<E> list = new ArrayList<>();
+		for (int i = 0; i < entries; i++) {
+			list.add(in.read(this.element));
+		}
+		return Collections.unmodifiableList(list);
 	}
 
 	@Override

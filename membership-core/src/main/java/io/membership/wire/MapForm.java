@@ -1,5 +1,7 @@
 package io.membership.wire;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -21,9 +23,18 @@ record MapForm<E>(Form<E> element) implements Form<Map<String, E>> {
 		return map.isEmpty();
 	}
 
+	/** The last of equal keys wins. */
 	@Override
 	public Map<String, E> read(MsgpackReader in) throws WireException {
-		return in.map(this.element);
+		int entries = in.entries(MsgpackType.MAP);
+		if (entries == 0) {
+			return Map.of();
+		}
+		Map<String, E> map = new LinkedHashMap<>();
+		for (int i = 0; i < entries; i++) {
+			map.put(in.text(), in.read(this.element));
+		}
+		return Collections.unmodifiableMap(map);
 	}
 
 	@Override

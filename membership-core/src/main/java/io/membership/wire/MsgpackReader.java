@@ -1,12 +1,7 @@
 package io.membership.wire;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
@@ -213,18 +208,13 @@ final class MsgpackReader {
 		return -1;
 	}
 
-	/** Reads the header of a map with a limited number of entries. */
-	int mapHeader(int max) throws WireException {
-		int entries = header();
-		expectFields(entries <= max);
-		return entries;
-	}
-
-	/** Reads the header of an array with a limited number of elements. */
-	int arrayHeader(int max) throws WireException {
-		int elements = header();
-		expectFields(elements <= max);
-		return elements;
+	/** Reads the header of a struct, whose type {@link #nextType()} has checked. */
+	int fields(int max) throws WireException {
+		int fields = header();
+		if (fields > max) {
+			throw malformed("too many fields");
+		}
+		return fields;
 	}
 
 	/**
@@ -244,38 +234,19 @@ final class MsgpackReader {
 		this.position += length;
 	}
 
-	/** Reads a list. It grows with the elements read, not by the declared count. */
-	<E extends @Nullable Object> List<E> list(Form<E> element) throws WireException {
-		expect(nextType() == MsgpackType.ARRAY);
-		int entries = limited(header());
-		if (entries == 0) {
-			return List.of();
+	/** Reads the header of a list or a map, and returns the number of its entries. */
+	int entries(MsgpackType type) throws WireException {
+		expect(nextType() == type);
+		int entries = header();
+		if (entries > MAX_ENTRIES) {
+			throw new WireException(WireDrop.TOO_LARGE, "list or map is larger than limit (" + entries + ")");
 		}
-		List<E> list = new ArrayList<>();
-		for (int i = 0; i < entries; i++) {
-			list.add(read(element));
-		}
-		return Collections.unmodifiableList(list);
-	}
-
-	/** Reads a map in the order of the wire; the last of equal keys wins. */
-	<E> Map<String, E> map(Form<E> element) throws WireException {
-		expect(nextType() == MsgpackType.MAP);
-		int entries = limited(header());
-		if (entries == 0) {
-			return Map.of();
-		}
-		Map<String, E> map = new LinkedHashMap<>();
-		for (int i = 0; i < entries; i++) {
-			map.put(text(), read(element));
-		}
-		return Collections.unmodifiableMap(map);
+		return entries;
 	}
 
 	/** Reads floating-point numbers; nil is read as 0. */
 	double[] decimals() throws WireException {
-		expect(nextType() == MsgpackType.ARRAY);
-		double[] decimals = new double[limited(header())];
+		double[] decimals = new double[entries(MsgpackType.ARRAY)];
 		for (int i = 0; i < decimals.length; i++) {
 			decimals[i] = skippedNil() ? 0 : decimal();
 		}
@@ -410,19 +381,6 @@ final class MsgpackReader {
 			bytes[i] = (byte) value;
 		}
 		return bytes;
-	}
-
-	private static int limited(int entries) throws WireException {
-		if (entries > MAX_ENTRIES) {
-			throw new WireException(WireDrop.TOO_LARGE, "list or map is larger than limit (" + entries + ")");
-		}
-		return entries;
-	}
-
-	private static void expectFields(boolean condition) throws WireException {
-		if (!condition) {
-			throw malformed("too many fields");
-		}
 	}
 
 	private static void expect(boolean condition) throws WireException {

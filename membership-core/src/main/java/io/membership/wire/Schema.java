@@ -156,7 +156,7 @@ final class Schema<T> implements Form<T> {
 	}
 
 	private void readMap(MsgpackReader in, @Nullable Object[] row) throws WireException {
-		int entries = in.mapHeader(MAX_WIRE_FIELDS);
+		int entries = in.fields(MAX_WIRE_FIELDS);
 		int next = 0;
 		for (int i = 0; i < entries; i++) {
 			int place = readName(in, next);
@@ -187,7 +187,7 @@ final class Schema<T> implements Form<T> {
 	}
 
 	private void readArray(MsgpackReader in, @Nullable Object[] row) throws WireException {
-		int entries = in.arrayHeader(MAX_WIRE_FIELDS);
+		int entries = in.fields(MAX_WIRE_FIELDS);
 		for (int i = 0; i < entries; i++) {
 			if (i < this.fields.length) {
 				row[i] = this.fields[i].read(in);
