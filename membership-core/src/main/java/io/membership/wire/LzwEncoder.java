@@ -79,6 +79,13 @@ final class LzwEncoder {
 		clear();
 	}
 
+	/** Makes room for an output, which spares the copies of a growing one. */
+	void expect(int outputBytes) {
+		if (this.out.length < outputBytes) {
+			this.out = Arrays.copyOf(this.out, outputBytes);
+		}
+	}
+
 	/**
 	 * Encodes the next piece. The loop keeps few variables, so they stay in registers.
 	 */

@@ -24,6 +24,9 @@ public final class MessageCodec {
 	/** A node with the names of its fields takes at least this. */
 	private static final int MIN_USUAL_NODE_BYTES = 48;
 
+	/** A node without metadata takes a little less after compression. */
+	private static final int USUAL_COMPRESSED_NODE_BYTES = 14;
+
 	private MessageCodec() {
 	}
 
@@ -163,6 +166,7 @@ public final class MessageCodec {
 	 * Passes the stream form of a state to an encoder, without ever holding all of it.
 	 */
 	static void encodeInPieces(Message.PushPull message, LzwEncoder encoder) {
+		encoder.expect(USUAL_COMPRESSED_NODE_BYTES * message.nodes().size() + message.userState().length / 2);
 		MsgpackWriter out = MsgpackWriter.withCapacity(MessageType.PUSH_PULL.code(), 2 * PIECE_BYTES)
 			.value(PushPullHeader.SCHEMA, PushPullHeader.of(message));
 		for (Message.NodeState node : message.nodes()) {
