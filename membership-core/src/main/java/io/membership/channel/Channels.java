@@ -86,6 +86,9 @@ public final class Channels {
 
 	private void open(Channel channel) {
 		this.support.want(true);
+		if (!isUsed()) {
+			this.known.get().stream().filter(this::isCapable).forEach(this.capable::put);
+		}
 		this.open.put(channel.name(), channel);
 		channel.opened(this.lanes.computeIfAbsent(channel.name(), (name) -> newLane(channel)));
 		this.known.get().forEach((member) -> channel.memberChanged(member, true));
@@ -93,6 +96,15 @@ public final class Channels {
 		if (!this.capable.isEmpty()) {
 			channel.exchangeSoon();
 		}
+	}
+
+	/** Until its first channel opens, a member needs no table of capable members. */
+	private boolean isUsed() {
+		return !this.lanes.isEmpty();
+	}
+
+	private boolean isCapable(ChannelMember member) {
+		return member.isPresent() && member.channels() && !member.name().equals(this.self);
 	}
 
 	private ChannelNetwork.Lane newLane(Channel channel) {
@@ -118,7 +130,7 @@ public final class Channels {
 		if (member.name().equals(this.self)) {
 			this.support.announce();
 		}
-		else if (member.isPresent() && member.channels()) {
+		else if (isUsed() && isCapable(member)) {
 			boolean wasAlone = this.capable.isEmpty();
 			if (this.capable.put(member)) {
 				this.open.values().forEach((channel) -> channel.appeared(wasAlone));
