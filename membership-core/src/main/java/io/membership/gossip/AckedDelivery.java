@@ -116,7 +116,7 @@ final class AckedDelivery {
 		}
 
 		private boolean isMissing(NodeRecord node) {
-			return node.status.isPresent() && !AckedDelivery.this.context.isSelf(node.name)
+			return node.status().isPresent() && !AckedDelivery.this.context.isSelf(node.name)
 					&& !this.reached.contains(node.name);
 		}
 

@@ -186,13 +186,13 @@ final class AliveGate {
 	 */
 	private boolean changesNothing(Message.Alive alive) {
 		NodeRecord node = this.table.get(alive.node());
-		if (node == null || !node.status.isPresent()) {
+		if (node == null || !node.status().isPresent()) {
 			return false;
 		}
-		return alive.incarnation() <= node.incarnation
-				|| (Arrays.equals(WireBytes.orEmpty(alive.meta()), WireBytes.orEmpty(node.meta))
-						&& Arrays.equals(alive.vsn(), node.vsn)
-						&& node.address.equals(AddressRules.ofWire(alive.addr(), alive.port())));
+		return alive.incarnation() <= node.incarnation()
+				|| (Arrays.equals(WireBytes.orEmpty(alive.meta()), WireBytes.orEmpty(node.state().meta()))
+						&& Arrays.equals(alive.vsn(), node.state().vsn())
+						&& node.isAt(AddressRules.ofWire(alive.addr(), alive.port())));
 	}
 
 }

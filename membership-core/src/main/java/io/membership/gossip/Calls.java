@@ -113,7 +113,7 @@ final class Calls {
 		byte[] encoded = MessageCodec.encode(new Message.User(message.clone()));
 		return this.calls.call((result) -> {
 			NodeRecord node = parts().table.get(name);
-			boolean crc = node != null && node.address.equals(to) && PacketSender.knowsCrc(node);
+			boolean crc = node != null && node.isAt(to) && PacketSender.knowsCrc(node);
 			parts().sender.sendAlone(to, encoded, crc, (cause) -> result
 				.fail(new IOException("Cannot send to " + Addresses.format(to) + ": " + cause.getMessage(), cause)));
 			// a write failure is reported before this runs
@@ -174,7 +174,7 @@ final class Calls {
 	CompletableFuture<Boolean> forget(String name) {
 		return this.calls.call((result) -> {
 			NodeRecord node = parts().table.get(name);
-			boolean forgotten = node != null && !node.status.isPresent() && !node.hidden
+			boolean forgotten = node != null && !node.status().isPresent() && !node.hidden
 					&& !parts().context.isSelf(name);
 			if (forgotten && node != null) {
 				parts().table.hide(node);

@@ -38,7 +38,7 @@ final class Corrections {
 	 * so a node that has refuted already repeats its refutation here.
 	 */
 	void tellTheReturned(NodeRecord node) {
-		tell(node, new Message.Suspect(node.incarnation, node.name, this.context.name()));
+		tell(node, new Message.Suspect(node.incarnation(), node.name, this.context.name()));
 	}
 
 	/**
@@ -47,7 +47,7 @@ final class Corrections {
 	 */
 	void tellTheAccuser(NodeRecord self, String from, boolean leaving) {
 		NodeRecord accuser = this.table.get(from);
-		if (accuser != null && accuser.status.isPresent() && accuser != self && !leaving) {
+		if (accuser != null && accuser.status().isPresent() && accuser != self && !leaving) {
 			tell(accuser, aliveOf(self));
 		}
 	}
@@ -68,34 +68,32 @@ final class Corrections {
 	 */
 	void tellTheSuccessor(NodeRecord node) {
 		long former = (node.dispute != null) ? node.dispute.formerIncarnation : -1;
-		if (node.incarnation <= former && !Incarnations.isReserved(former)) {
+		if (node.incarnation() <= former && !Incarnations.isReserved(former)) {
 			send(node, new Message.Suspect(former, node.name, this.context.name()));
 		}
 	}
 
 	/** Creates the alive message that announces a node as it is known. */
 	static Message.Alive aliveOf(NodeRecord node) {
-		return new Message.Alive(node.incarnation, node.name, node.address.getAddress().getAddress(),
-				node.address.getPort(), node.meta, node.vsn, node.extensions);
+		Message.NodeState state = node.state();
+		return new Message.Alive(state.incarnation(), state.name(), state.addr(), state.port(), state.meta(),
+				state.vsn(), state.extensions());
 	}
 
 	/** Creates the dead message with which a member reports a node that is gone. */
 	static Message.Dead deadOf(NodeRecord node, String reporter) {
-		return new Message.Dead(node.incarnation, node.name, (node.status == MemberStatus.LEFT) ? node.name : reporter);
+		return new Message.Dead(node.incarnation(), node.name,
+				(node.status() == MemberStatus.LEFT) ? node.name : reporter);
 	}
 
 	private void tell(NodeRecord node, Message message) {
-		long now = this.context.now();
-		if (node.told && now - node.toldNanos < this.context.config().probe().interval().toNanos()) {
-			return;
+		if (node.isCorrectionDue(this.context)) {
+			send(node, message);
 		}
-		node.told = true;
-		node.toldNanos = now;
-		send(node, message);
 	}
 
 	private void send(NodeRecord node, Message message) {
-		this.sender.sendAlone(node.address, MessageCodec.encode(message), PacketSender.knowsCrc(node), null);
+		this.sender.sendAlone(node.address(), MessageCodec.encode(message), PacketSender.knowsCrc(node), null);
 	}
 
 }

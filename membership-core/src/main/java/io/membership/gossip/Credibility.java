@@ -50,9 +50,9 @@ final class Credibility {
 		if (known == null) {
 			this.introduced = node;
 		}
-		else if (Incarnations.isFarAhead(node.incarnation(), known.incarnation)
-				|| (Incarnations.isReserved(known.incarnation) && !Incarnations.isReserved(node.incarnation()))) {
-			known.incarnation = node.incarnation() - 1;
+		else if (Incarnations.isFarAhead(node.incarnation(), known.incarnation())
+				|| (Incarnations.isReserved(known.incarnation()) && !Incarnations.isReserved(node.incarnation()))) {
+			known.incarnation(node.incarnation() - 1);
 		}
 	}
 
@@ -68,13 +68,13 @@ final class Credibility {
 
 	/** Why a known node is not believed to be alive at an address. */
 	private @Nullable DropReason refusalOfKnown(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
-		if (Incarnations.isFarAhead(alive.incarnation(), node.incarnation)) {
-			if (!this.context.isSelf(node.name) && node.address.equals(address)) {
+		if (Incarnations.isFarAhead(alive.incarnation(), node.incarnation())) {
+			if (!this.context.isSelf(node.name) && node.isAt(address)) {
 				ask(address);
 			}
 			return GossipDrop.INCARNATION_RESERVED;
 		}
-		if (!node.address.equals(address) && !this.addressRules.isMemberAllowed(address.getAddress())) {
+		if (!node.isAt(address) && !this.addressRules.isMemberAllowed(address.getAddress())) {
 			return GossipDrop.ADDRESS_NOT_ALLOWED;
 		}
 		return null;

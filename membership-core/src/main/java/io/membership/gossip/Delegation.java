@@ -131,7 +131,7 @@ final class Delegation {
 		if (conflict == null) {
 			return;
 		}
-		Member existing = node.toMember();
+		Member existing = node.member();
 		Member other = new Member(alive.node(), address, MemberStatus.ALIVE, WireBytes.orEmpty(alive.meta()),
 				alive.incarnation(), VersionRules.versions(alive.vsn()), this.context.runtime().wallClock());
 		call(() -> conflict.conflict(existing, other), 0);
@@ -142,7 +142,7 @@ final class Delegation {
 		this.measurements.roundTrip(roundTrip);
 		PingDelegate ping = this.delegates.ping();
 		if (ping != null) {
-			Member member = node.toMember();
+			Member member = node.member();
 			byte[] bytes = WireBytes.orEmpty(payload);
 			call(() -> ping.pingCompleted(member, roundTrip, bytes), bytes.length);
 		}

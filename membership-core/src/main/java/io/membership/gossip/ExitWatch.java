@@ -145,12 +145,13 @@ final class ExitWatch {
 			.thenComparing((other) -> other.name);
 		List<NodeRecord> nearest = new ArrayList<>();
 		for (NodeRecord other : this.table.all()) {
-			boolean candidate = other != node && other.status.isPresent()
-					&& (other.extensions & Message.Alive.EXIT_WATCH) != 0;
-			if (candidate && nearest.size() == WATCHERS && distance.compare(other, nearest.get(WATCHERS - 1)) < 0) {
-				nearest.remove(WATCHERS - 1);
-			}
-			if (candidate && nearest.size() < WATCHERS) {
+			// the distance comes first: it rules out most nodes without reading their
+			// state
+			boolean nearer = nearest.size() < WATCHERS || distance.compare(other, nearest.get(WATCHERS - 1)) < 0;
+			if (nearer && other != node && other.status().isPresent() && other.understands(Message.Alive.EXIT_WATCH)) {
+				if (nearest.size() == WATCHERS) {
+					nearest.remove(WATCHERS - 1);
+				}
 				nearest.add(other);
 				nearest.sort(distance);
 			}
@@ -165,7 +166,7 @@ final class ExitWatch {
 
 	private void watch(NodeRecord node) {
 		this.watched.add(node.name);
-		InetSocketAddress address = node.address;
+		InetSocketAddress address = node.address();
 		this.streams.exchange(address, new Message.User(request(this.context.name())), KEPT,
 				new Streams.ReplyHandler() {
 
@@ -184,7 +185,7 @@ final class ExitWatch {
 
 	private void ended(NodeRecord node, InetSocketAddress address, boolean look) {
 		this.watched.remove(node.name);
-		if (look && node.address.equals(address)) {
+		if (look && node.isAt(address)) {
 			this.pauses.put(node.name, this.context.now() + PAUSE.toNanos());
 			look(node);
 		}
@@ -193,7 +194,7 @@ final class ExitWatch {
 	/** Looks after a member that another one accuses, if this one should watch it. */
 	void accused(String name) {
 		NodeRecord node = this.table.get(name);
-		if (!this.context.config().probe().exitWatch() || node == null || node.status != MemberStatus.SUSPECT
+		if (!this.context.config().probe().exitWatch() || node == null || node.status() != MemberStatus.SUSPECT
 				|| this.looks.contains(name)) {
 			return;
 		}
@@ -220,7 +221,7 @@ final class ExitWatch {
 	}
 
 	private boolean isPresent(NodeRecord node) {
-		return node.status.isPresent() && this.table.get(node.name) == node;
+		return node.status().isPresent() && this.table.get(node.name) == node;
 	}
 
 	/** Returns whether a user message asks for a connection that stays open. */
@@ -242,7 +243,8 @@ final class ExitWatch {
 	boolean hold(InetSocketAddress from, byte[] message, FrameReply connection) {
 		String name = new String(message, REQUEST.length, message.length - REQUEST.length, StandardCharsets.UTF_8);
 		NodeRecord watcher = this.table.get(name);
-		if (watcher == null || !watcher.status.isPresent() || !watcher.address.getAddress().equals(from.getAddress())) {
+		if (watcher == null || !watcher.status().isPresent()
+				|| !watcher.address().getAddress().equals(from.getAddress())) {
 			return false;
 		}
 		connection.hold();
@@ -270,8 +272,8 @@ final class ExitWatch {
 
 		private Look(NodeRecord node) {
 			this.node = node;
-			this.address = node.address;
-			this.incarnation = node.incarnation;
+			this.address = node.address();
+			this.incarnation = node.incarnation();
 			this.sequence = ExitWatch.this.acks.nextSequence();
 		}
 
@@ -298,8 +300,8 @@ final class ExitWatch {
 				ExitWatch.this.indirectPinger.askOthers(this.node, this.sequence);
 				ExitWatch.this.context.stalls().after(timeout() / LOOKS_PER_TIMEOUT, this::connect);
 			}
-			else if (!this.answered && isPresent(this.node) && this.node.address.equals(this.address)
-					&& this.node.incarnation == this.incarnation) {
+			else if (!this.answered && isPresent(this.node) && this.node.isAt(this.address)
+					&& this.node.incarnation() == this.incarnation) {
 				accuse();
 			}
 		}

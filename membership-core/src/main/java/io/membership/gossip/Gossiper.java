@@ -2,6 +2,7 @@ package io.membership.gossip;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Sends the queued broadcasts to a few random members in every gossip interval, and to
@@ -34,6 +35,9 @@ final class Gossiper {
 	private int earlyRounds = MAX_EARLY_ROUNDS;
 
 	private long rounds;
+
+	/** The number of the latest round that each node of a small cluster was in. */
+	private final Map<String, Long> latestRounds = new RecentMap<>(2 * SMALL);
 
 	private boolean earlyPending;
 
@@ -121,11 +125,11 @@ final class Gossiper {
 		List<NodeRecord> chosen = audience(this.context.config().gossip().nodes());
 		// suspected and failed members hardly listen; in a small cluster they would use
 		// up the few transmissions that the others need
-		this.heard = chosen.stream().anyMatch((node) -> node.status == MemberStatus.ALIVE);
+		this.heard = chosen.stream().anyMatch((node) -> node.status() == MemberStatus.ALIVE);
 		boolean sent = false;
 		for (NodeRecord node : chosen) {
 			// some broadcasts are only for some members, so there may be nothing to send
-			sent |= this.sender.gossip(node, !this.heard || node.status == MemberStatus.ALIVE);
+			sent |= this.sender.gossip(node, !this.heard || node.status() == MemberStatus.ALIVE);
 		}
 		return sent;
 	}
@@ -139,10 +143,10 @@ final class Gossiper {
 			return this.table.random(count, this::isAudience);
 		}
 		List<NodeRecord> all = this.table.random(SMALL, this::isAudience);
-		all.sort(Comparator.comparingLong((node) -> node.gossiped));
+		all.sort(Comparator.comparingLong((node) -> this.latestRounds.getOrDefault(node.name, 0L)));
 		List<NodeRecord> chosen = all.subList(0, Math.min(count, all.size()));
 		this.rounds++;
-		chosen.forEach((node) -> node.gossiped = this.rounds);
+		chosen.forEach((node) -> this.latestRounds.put(node.name, this.rounds));
 		return chosen;
 	}
 
@@ -150,7 +154,7 @@ final class Gossiper {
 		if (this.context.isSelf(node.name) || !this.queues.hasFor(this.view.get(node.name))) {
 			return false;
 		}
-		return switch (node.status) {
+		return switch (node.status()) {
 			case ALIVE, SUSPECT -> true;
 			case FAILED -> this.context.now()
 					- node.statusChangedNanos <= this.context.config().gossip().toTheDeadTime().toNanos();

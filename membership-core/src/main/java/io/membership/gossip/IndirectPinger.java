@@ -40,7 +40,7 @@ final class IndirectPinger {
 
 	/** Returns whether the protocol version of a node has pings by TCP. */
 	static boolean answersByStream(NodeRecord node) {
-		return node.versions.protocolMax() >= STREAM_PING_SINCE;
+		return node.versions().protocolMax() >= STREAM_PING_SINCE;
 	}
 
 	/**
@@ -51,12 +51,12 @@ final class IndirectPinger {
 	 */
 	int askOthers(NodeRecord target, long sequence) {
 		List<NodeRecord> helpers = this.table.random(this.context.config().probe().indirectChecks(),
-				(node) -> node.status == MemberStatus.ALIVE && node != target && !this.context.isSelf(node.name));
+				(node) -> node.status() == MemberStatus.ALIVE && node != target && !this.context.isSelf(node.name));
 		Message.Ping ping = this.pinger.newPing(sequence, target.name);
-		InetSocketAddress address = target.address;
+		InetSocketAddress address = target.address();
 		int nacks = 0;
 		for (NodeRecord helper : helpers) {
-			boolean nack = helper.versions.protocolMax() >= NACK_SINCE;
+			boolean nack = helper.versions().protocolMax() >= NACK_SINCE;
 			nacks += nack ? 1 : 0;
 			this.sender.send(helper, new Message.IndirectPing(sequence, address.getAddress().getAddress(),
 					address.getPort(), target.name, nack, ping.sourceAddr(), ping.sourcePort(), ping.sourceNode()),
@@ -81,7 +81,7 @@ final class IndirectPinger {
 			return;
 		}
 		Message.Ping ping = this.pinger.newPing(sequence, target.name);
-		this.streams.exchange(target.address, ping, Duration.ofNanos(timeoutNanos), new Streams.ReplyHandler() {
+		this.streams.exchange(target.address(), ping, Duration.ofNanos(timeoutNanos), new Streams.ReplyHandler() {
 
 			@Override
 			public void replied(Message reply) {

@@ -84,7 +84,7 @@ final class Introductions {
 				this.expected.put(name, this.context.now());
 				this.sponsored.put(name, Boolean.TRUE);
 			}
-			else if (known != null && !known.status.isPresent()) {
+			else if (known != null && !known.status().isPresent()) {
 				this.returning.put(name, this.context.now());
 			}
 		}
@@ -140,7 +140,7 @@ final class Introductions {
 	 */
 	void spread(NodeRecord node, Message.Dead dead) {
 		long now = this.context.now();
-		if (node.status == MemberStatus.LEFT && now - this.latestAlive < NEW.toNanos()) {
+		if (node.status() == MemberStatus.LEFT && now - this.latestAlive < NEW.toNanos()) {
 			this.broadcasts.gossip(node.name, dead);
 		}
 		else {
@@ -148,7 +148,7 @@ final class Introductions {
 		}
 		this.introduced.values().removeIf((since) -> now - since >= NEW.toNanos());
 		for (NodeRecord newcomer : this.introduced.keySet()) {
-			if (newcomer.status.isPresent()) {
+			if (newcomer.status().isPresent()) {
 				this.multicast.sendCopies(newcomer.name, List.of(MessageCodec.encode(dead)));
 			}
 		}
@@ -162,8 +162,8 @@ final class Introductions {
 		this.introduced.put(newcomer, this.context.now());
 		List<byte[]> missed = new ArrayList<>();
 		for (NodeRecord node : this.table.all()) {
-			if (node.statusChangedNanos - asked > 0 && node != newcomer && node.status != MemberStatus.SUSPECT) {
-				missed.add(MessageCodec.encode(node.status.isPresent() ? Corrections.aliveOf(node)
+			if (node.statusChangedNanos - asked > 0 && node != newcomer && node.status() != MemberStatus.SUSPECT) {
+				missed.add(MessageCodec.encode(node.status().isPresent() ? Corrections.aliveOf(node)
 						: Corrections.deadOf(node, this.context.name())));
 			}
 		}
@@ -174,7 +174,7 @@ final class Introductions {
 		Set<String> known = new HashSet<>();
 		state.forEach((node) -> known.add(node.name()));
 		for (NodeRecord node : this.table.all()) {
-			if (node.status == MemberStatus.ALIVE && !known.contains(node.name)) {
+			if (node.status() == MemberStatus.ALIVE && !known.contains(node.name)) {
 				this.broadcasts.membership(node.name, Corrections.aliveOf(node), null);
 			}
 		}

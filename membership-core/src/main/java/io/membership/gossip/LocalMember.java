@@ -62,16 +62,16 @@ final class LocalMember {
 	 */
 	void begin(byte @Nullable [] metadata) {
 		for (NodeRecord node : List.copyOf(this.table.all())) {
-			if (node.status == MemberStatus.SUSPECT) {
+			if (node.status() == MemberStatus.SUSPECT) {
 				this.suspicions.start(node, this.context.name());
 			}
-			else if (node.status == MemberStatus.FAILED) {
+			else if (node.status() == MemberStatus.FAILED) {
 				this.lost.gone(node);
 			}
 		}
 		NodeRecord self = this.table.get(this.context.name());
-		this.incarnation = (self != null) ? self.incarnation : 0;
-		byte[] known = (self != null) ? WireBytes.orEmpty(self.meta) : this.context.config().metadata();
+		this.incarnation = (self != null) ? self.incarnation() : 0;
+		byte[] known = (self != null) ? WireBytes.orEmpty(self.state().meta()) : this.context.config().metadata();
 		announce((metadata != null) ? metadata : known);
 	}
 
@@ -112,10 +112,10 @@ final class LocalMember {
 	Message.@Nullable Dead leave(Runnable gossiped) {
 		this.leaving = true;
 		NodeRecord self = this.table.get(this.context.name());
-		if (self == null || !self.status.isPresent()) {
+		if (self == null || !self.status().isPresent()) {
 			return null;
 		}
-		Message.Dead dead = new Message.Dead(self.incarnation, self.name, self.name);
+		Message.Dead dead = new Message.Dead(self.incarnation(), self.name, self.name);
 		this.broadcasts.multicast(dead);
 		this.broadcasts.membership(self.name, dead, gossiped);
 		this.transitions.gone(self, dead);
@@ -124,10 +124,10 @@ final class LocalMember {
 
 	/** Compares what others say of this member with the truth. */
 	void alive(NodeRecord self, Message.Alive alive) {
-		if (alive.incarnation() < self.incarnation) {
+		if (alive.incarnation() < self.incarnation()) {
 			return;
 		}
-		if (alive.incarnation() > self.incarnation || !self.isDescribedBy(alive)) {
+		if (alive.incarnation() > self.incarnation() || !self.isDescribedBy(alive)) {
 			refute(self, alive.incarnation());
 		}
 	}
@@ -135,11 +135,11 @@ final class LocalMember {
 	/** Answers an accusation: this member is alive, in a higher incarnation than it. */
 	void refute(NodeRecord self, long accused) {
 		this.incarnation = Incarnations.after(Math.max(this.incarnation, accused));
-		self.incarnation = this.incarnation;
+		self.incarnation(this.incarnation);
 		this.context.metrics().increment(Counter.REFUTATIONS);
 		this.awareness.apply(1);
 		this.broadcasts.membership(self.name, Corrections.aliveOf(self), null);
-		this.table.publish(self, self.status);
+		this.table.publish(self, self.status());
 	}
 
 }

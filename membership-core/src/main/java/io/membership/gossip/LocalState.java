@@ -131,11 +131,9 @@ final class LocalState {
 	private List<Message.NodeState> nodes() {
 		List<Message.NodeState> nodes = new ArrayList<>(this.table.size());
 		for (NodeRecord node : this.table.all()) {
-			if (this.claims.isClaimed(node)) {
-				continue;
+			if (!this.claims.isClaimed(node)) {
+				nodes.add(node.state());
 			}
-			nodes.add(new Message.NodeState(node.name, node.address.getAddress().getAddress(), node.address.getPort(),
-					node.meta, node.incarnation, node.status.ordinal(), node.vsn, node.extensions));
 		}
 		return nodes;
 	}

@@ -59,10 +59,10 @@ final class LostMembers {
 	/** Remembers a member that has failed; forgets one that has left. */
 	void gone(NodeRecord node) {
 		this.lost.remove(node.name);
-		if (node.status == MemberStatus.FAILED) {
-			lookFor(node.name, node.address);
+		if (node.status() == MemberStatus.FAILED) {
+			lookFor(node.name, node.address());
 		}
-		this.onGone.accept(node.address);
+		this.onGone.accept(node.address());
 	}
 
 	/** Remembers a member that may be at an address. */

@@ -1,6 +1,8 @@
 package io.membership.gossip;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
@@ -8,6 +10,8 @@ import java.util.Objects;
 
 import io.membership.Addresses;
 import io.membership.SafeText;
+import io.membership.wire.Message;
+import io.membership.wire.WireBytes;
 
 /**
  * A member of the cluster as this member knew it at one moment. Immutable. The name and
@@ -18,15 +22,13 @@ import io.membership.SafeText;
  */
 public final class Member {
 
-	private final String name;
+	private static final MemberStatus[] STATUSES = MemberStatus.values();
 
-	private final InetSocketAddress address;
-
-	private final MemberStatus status;
-
-	private final byte[] metadata;
-
-	private final long incarnation;
+	/**
+	 * The member as an entry of a push/pull. An exchange sends and compares it as it is,
+	 * and its address takes a quarter of the memory of the JDK's.
+	 */
+	private final Message.NodeState state;
 
 	private final ProtocolVersions versions;
 
@@ -42,16 +44,26 @@ public final class Member {
 	 * @param incarnation its incarnation, 0 if that is no longer known
 	 * @param versions its protocol versions
 	 * @param since when its status last changed
+	 * @throws IllegalArgumentException if the address is unresolved
 	 */
 	public Member(String name, InetSocketAddress address, MemberStatus status, byte[] metadata, long incarnation,
 			ProtocolVersions versions, Instant since) {
-		this.name = name;
-		this.address = address;
-		this.status = status;
-		this.metadata = metadata;
-		this.incarnation = incarnation;
+		this(new Message.NodeState(name, hostOf(address), address.getPort(), metadata, incarnation, status.ordinal(),
+				null), versions, since);
+	}
+
+	Member(Message.NodeState state, ProtocolVersions versions, Instant since) {
+		this.state = state;
 		this.versions = versions;
 		this.since = since;
+	}
+
+	private static byte[] hostOf(InetSocketAddress address) {
+		if (address.isUnresolved()) {
+			throw new IllegalArgumentException(
+					"The address of a member must be resolved: " + Addresses.format(address));
+		}
+		return address.getAddress().getAddress();
 	}
 
 	/**
@@ -59,7 +71,7 @@ public final class Member {
 	 * @return the name, untrusted text
 	 */
 	public String name() {
-		return this.name;
+		return this.state.name();
 	}
 
 	/**
@@ -67,7 +79,12 @@ public final class Member {
 	 * @return the address, always resolved
 	 */
 	public InetSocketAddress address() {
-		return this.address;
+		try {
+			return new InetSocketAddress(InetAddress.getByAddress(this.state.addr()), this.state.port());
+		}
+		catch (UnknownHostException ex) {
+			throw new IllegalStateException("An address has 4 or 16 bytes", ex);
+		}
 	}
 
 	/**
@@ -75,7 +92,7 @@ public final class Member {
 	 * @return the status
 	 */
 	public MemberStatus status() {
-		return this.status;
+		return STATUSES[this.state.state()];
 	}
 
 	/**
@@ -83,7 +100,7 @@ public final class Member {
 	 * @return a copy of the bytes; empty if there is none
 	 */
 	public byte[] metadata() {
-		return this.metadata.clone();
+		return WireBytes.orEmpty(this.state.meta()).clone();
 	}
 
 	/**
@@ -91,7 +108,7 @@ public final class Member {
 	 * @return the metadata decoded as UTF-8, malformed bytes replaced; untrusted text
 	 */
 	public String metadataAsText() {
-		return new String(this.metadata, StandardCharsets.UTF_8);
+		return new String(WireBytes.orEmpty(this.state.meta()), StandardCharsets.UTF_8);
 	}
 
 	/**
@@ -100,7 +117,7 @@ public final class Member {
 	 * @return the incarnation, 0..2^32-1
 	 */
 	public long incarnation() {
-		return this.incarnation;
+		return this.state.incarnation();
 	}
 
 	/**
@@ -119,23 +136,27 @@ public final class Member {
 		return this.since;
 	}
 
+	Message.NodeState state() {
+		return this.state;
+	}
+
 	@Override
 	public boolean equals(Object other) {
-		return other instanceof Member that && this.name.equals(that.name) && this.address.equals(that.address)
-				&& this.status == that.status && this.incarnation == that.incarnation
+		return other instanceof Member that && name().equals(that.name()) && address().equals(that.address())
+				&& status() == that.status() && incarnation() == that.incarnation()
 				&& this.versions.equals(that.versions) && this.since.equals(that.since)
-				&& Arrays.equals(this.metadata, that.metadata);
+				&& Arrays.equals(metadata(), that.metadata());
 	}
 
 	@Override
 	public int hashCode() {
-		return Objects.hash(this.name, this.address, this.status, this.incarnation);
+		return Objects.hash(name(), address(), status(), incarnation());
 	}
 
 	@Override
 	public String toString() {
-		return SafeText.of(this.name) + "@" + Addresses.format(this.address) + "[" + this.status + ", incarnation="
-				+ this.incarnation + "]";
+		return SafeText.of(name()) + "@" + Addresses.format(address()) + "[" + status() + ", incarnation="
+				+ incarnation() + "]";
 	}
 
 }

@@ -96,7 +96,7 @@ final class MemberRoom {
 	}
 
 	private boolean isUnconfirmed(NodeRecord node) {
-		return !node.confirmed && node.status.isPresent() && this.table.get(node.name) == node;
+		return !node.confirmed && node.status().isPresent() && this.table.get(node.name) == node;
 	}
 
 }

@@ -3,6 +3,7 @@ package io.membership.gossip;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -90,8 +91,8 @@ final class MemberTable {
 	Set<InetSocketAddress> presentAddresses() {
 		Set<InetSocketAddress> present = new HashSet<>();
 		for (NodeRecord node : this.order) {
-			if (node.status.isPresent()) {
-				present.add(node.address);
+			if (node.status().isPresent()) {
+				present.add(node.address());
 			}
 		}
 		return present;
@@ -124,20 +125,19 @@ final class MemberTable {
 	 */
 	void add(NodeRecord node) {
 		this.byName.put(node);
-		charge(node);
+		charge(costOf(node));
 		this.order.add(node);
 		node.index = this.order.size() - 1;
 		swap(node.index, this.context.runtime().random().nextInt(this.order.size()));
-		this.addresses.add(node.address);
+		this.addresses.add(node.address());
 	}
 
 	/** Takes over the nodes that this member knew when it was shut down. */
 	void takeOver(MemberTable before) {
 		for (NodeRecord node : before.order) {
 			node.forgetRun();
-			node.cost = 0;
 			add(node);
-			this.present += node.status.isPresent() ? 1 : 0;
+			this.present += node.status().isPresent() ? 1 : 0;
 			reach(node);
 		}
 		this.gone.addAll(before.gone);
@@ -145,13 +145,12 @@ final class MemberTable {
 
 	void remove(NodeRecord node) {
 		this.byName.remove(node.name);
-		this.context.memory().share(MemoryBudget.Use.MEMBERS).add(-node.cost);
-		node.cost = 0;
+		charge(-costOf(node));
 		int last = this.order.size() - 1;
 		swap(node.index, last);
 		this.order.remove(last);
-		this.addresses.remove(node.address);
-		if (node.status.isPresent()) {
+		this.addresses.remove(node.address());
+		if (node.status().isPresent()) {
 			this.present--;
 			this.multicast.remove(node.name);
 		}
@@ -172,13 +171,22 @@ final class MemberTable {
 
 	private void forgotten(NodeRecord node) {
 		this.view.remove(node.name);
-		this.onForgotten.accept(node.toMember());
+		this.onForgotten.accept(node.member());
 	}
 
-	void changeAddress(NodeRecord node, InetSocketAddress address) {
-		this.addresses.remove(node.address);
-		node.address = address;
-		this.addresses.add(node.address);
+	/**
+	 * Replaces the state of a node in the table. {@link #publish} shows it to readers.
+	 * @param wallClock the present time, which counts only if the status changes
+	 */
+	void change(NodeRecord node, Message.NodeState state, Instant wallClock) {
+		InetSocketAddress from = node.state().hasAddressOf(state) ? null : node.address();
+		int cost = costOf(node);
+		node.change(state, this.context.now(), wallClock);
+		charge(costOf(node) - cost);
+		if (from != null) {
+			this.addresses.remove(from);
+			this.addresses.add(node.address());
+		}
 	}
 
 	/**
@@ -187,32 +195,36 @@ final class MemberTable {
 	 * @return the node after the change
 	 */
 	Member publish(NodeRecord node, MemberStatus before) {
-		if (before.isPresent() != node.status.isPresent()) {
-			this.present += node.status.isPresent() ? 1 : -1;
-			if (!node.status.isPresent() && !this.context.isSelf(node.name)) {
+		if (before.isPresent() != node.status().isPresent()) {
+			this.present += node.status().isPresent() ? 1 : -1;
+			if (!node.status().isPresent() && !this.context.isSelf(node.name)) {
 				this.gone.add(node);
 			}
 		}
 		reach(node);
-		charge(node);
-		Member member = node.toMember();
+		Member member = node.member();
 		this.view.put(member);
 		return member;
 	}
 
 	private void reach(NodeRecord node) {
-		if (node.status.isPresent() && (node.extensions & Message.Alive.MULTICAST) != 0) {
-			this.multicast.add(node.name, node.address, node.status == MemberStatus.SUSPECT);
+		if (node.status().isPresent() && node.understands(Message.Alive.MULTICAST)) {
+			if (!this.multicast.reaches(node.name)) {
+				node.reachedNanos = this.context.now();
+			}
+			this.multicast.add(node);
 		}
 		else {
 			this.multicast.remove(node.name);
 		}
 	}
 
-	private void charge(NodeRecord node) {
-		int cost = MemberRoom.costOf(node.name, node.meta);
-		this.context.memory().share(MemoryBudget.Use.MEMBERS).add(cost - node.cost);
-		node.cost = cost;
+	private static int costOf(NodeRecord node) {
+		return MemberRoom.costOf(node.name, node.state().meta());
+	}
+
+	private void charge(int bytes) {
+		this.context.memory().share(MemoryBudget.Use.MEMBERS).add(bytes);
 	}
 
 	/** Drops all gone nodes, but none that is still gossiped to. */
@@ -237,7 +249,7 @@ final class MemberTable {
 		long youngestNanos = this.context.config().gossip().toTheDeadTime().toNanos();
 		while (this.gone.size() > limit) {
 			NodeRecord oldest = this.gone.peek();
-			boolean stillGone = this.byName.get(oldest.name) == oldest && !oldest.status.isPresent();
+			boolean stillGone = this.byName.get(oldest.name) == oldest && !oldest.status().isPresent();
 			if (stillGone && now - oldest.statusChangedNanos < youngestNanos) {
 				break;
 			}
@@ -255,11 +267,11 @@ final class MemberTable {
 		Duration gossiped = this.context.config().gossip().toTheDeadTime();
 		long olderThanNanos = ((retention.compareTo(gossiped) > 0) ? retention : gossiped).toNanos();
 		List<NodeRecord> expired = this.order.stream()
-			.filter((node) -> !node.status.isPresent() && !this.context.isSelf(node.name)
+			.filter((node) -> !node.status().isPresent() && !this.context.isSelf(node.name)
 					&& now - node.statusChangedNanos > (node.hidden ? gossiped.toNanos() : olderThanNanos))
 			.toList();
 		expired.forEach(this::remove);
-		this.gone.removeIf((node) -> node.status.isPresent() || this.byName.get(node.name) != node);
+		this.gone.removeIf((node) -> node.status().isPresent() || this.byName.get(node.name) != node);
 	}
 
 	/** Shuffles the probe order. */

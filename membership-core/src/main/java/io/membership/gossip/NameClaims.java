@@ -84,7 +84,7 @@ final class NameClaims {
 	/** Whether another address may take the name of a node. */
 	boolean isReclaimable(NodeRecord node) {
 		long reclaim = reclaimNanos();
-		return node.status == MemberStatus.LEFT || (reclaim > 0 && !node.status.isPresent()
+		return node.status() == MemberStatus.LEFT || (reclaim > 0 && !node.status().isPresent()
 				&& (node.isVacant() || this.context.now() - node.statusChangedNanos > reclaim));
 	}
 
@@ -93,7 +93,7 @@ final class NameClaims {
 	 * old owner is then not told to others, who could apply it to the new one.
 	 */
 	boolean isClaimed(NodeRecord node) {
-		return !node.status.isPresent() && node.claim() != null
+		return !node.status().isPresent() && node.claim() != null
 				&& this.context.now() - node.openDispute().claimNanos <= CLAIM_LIFETIME_NANOS;
 	}
 
@@ -124,7 +124,7 @@ final class NameClaims {
 	 */
 	void left(Message.Dead dead) {
 		NodeRecord node = this.table.get(dead.node());
-		NameDispute dispute = (node != null && !node.status.isPresent()) ? node.dispute : null;
+		NameDispute dispute = (node != null && !node.status().isPresent()) ? node.dispute : null;
 		if (dispute != null && dispute.claim != null && dead.from().equals(dead.node())
 				&& dead.incarnation() >= dispute.claim.incarnation()) {
 			dispute.claim = null;
@@ -177,7 +177,7 @@ final class NameClaims {
 			}
 			logger.atLevel(dispute.conflictWarnings.tryAcquire(now) ? Level.WARN : Level.DEBUG)
 				.addKeyValue("member", SafeText.of(node.name))
-				.addKeyValue("address", Addresses.format(node.address))
+				.addKeyValue("address", Addresses.format(node.address()))
 				.addKeyValue("other", Addresses.format(address))
 				.log("Another node at {} claims the name of member {}; the known member is kept. Give each member a "
 						+ "membership.node-name of its own", Addresses.format(address), node.describe());
@@ -191,7 +191,7 @@ final class NameClaims {
 			return;
 		}
 		dispute.claimInquiry = true;
-		InetSocketAddress known = node.address;
+		InetSocketAddress known = node.address();
 		this.pinger.ping(node, (answered) -> {
 			if (answered) {
 				dispute.claimInquiry = false;
@@ -199,8 +199,7 @@ final class NameClaims {
 			}
 			this.inquiry.ask(node.name, known, (answer) -> {
 				dispute.claimInquiry = false;
-				if (answer == NameInquiry.Answer.NO && this.table.get(node.name) == node
-						&& node.address.equals(known)) {
+				if (answer == NameInquiry.Answer.NO && this.table.get(node.name) == node && node.isAt(known)) {
 					vacate(node);
 				}
 			});
@@ -209,15 +208,15 @@ final class NameClaims {
 
 	private void vacate(NodeRecord node) {
 		node.openDispute().vacant = true;
-		if (node.status.isPresent()) {
-			this.verdict.accept(new Message.Dead(node.incarnation, node.name, this.context.name()));
+		if (node.status().isPresent()) {
+			this.verdict.accept(new Message.Dead(node.incarnation(), node.name, this.context.name()));
 		}
 		honour(node);
 	}
 
 	/** Plans to honour a remembered claim of the name of a node that is gone. */
 	void gone(NodeRecord node) {
-		if (node.claim() != null && !node.status.isPresent() && reclaimNanos() > 0) {
+		if (node.claim() != null && !node.status().isPresent() && reclaimNanos() > 0) {
 			long since = this.context.now() - node.statusChangedNanos;
 			honourLater(node, isReclaimable(node) ? 0 : reclaimNanos() - since + 1_000_000);
 		}

@@ -195,7 +195,7 @@ final class Newcomers {
 
 	private boolean isMissed(String name, InetSocketAddress address) {
 		NodeRecord known = this.table.get(name);
-		return known == null || (!known.status.isPresent() && known.claim() == null && !known.address.equals(address));
+		return known == null || (!known.status().isPresent() && known.claim() == null && !known.isAt(address));
 	}
 
 	/**
@@ -221,7 +221,7 @@ final class Newcomers {
 	private void hearsay(Message.Alive alive) {
 		NodeRecord known = this.table.get(alive.node());
 		InetSocketAddress address = this.local.ofMember(alive, this.context.config());
-		if (address == null || (known != null && known.address.equals(address)) || this.context.isSelf(alive.node())
+		if (address == null || (known != null && known.isAt(address)) || this.context.isSelf(alive.node())
 				|| alive.incarnation() == 0 || !this.addressRules.isMemberAllowed(address.getAddress())
 				|| MessageChecks.problemOf(alive, this.versions) != null) {
 			// nothing new, or refused there
@@ -262,7 +262,7 @@ final class Newcomers {
 		if (newcomer.alive != null) {
 			this.gate.alive(newcomer.alive);
 			NodeRecord node = this.table.get(key.name());
-			if (node != null && node.address.equals(key.address())) {
+			if (node != null && node.isAt(key.address())) {
 				node.confirmed = true;
 			}
 		}

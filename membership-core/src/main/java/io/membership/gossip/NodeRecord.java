@@ -7,60 +7,43 @@ import java.util.Arrays;
 
 import io.membership.Addresses;
 import io.membership.SafeText;
+import io.membership.multicast.Receiver;
 import io.membership.runtime.RateLimit;
 import io.membership.wire.Message;
 import io.membership.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
 
-/** The mutable state of one node. Confined to the event loop. */
-final class NodeRecord {
+/**
+ * The mutable state of one node: the latest {@link Member}, and this member's dealings
+ * with it. It takes 56 bytes for each known member, so rare state belongs in an object
+ * that exists only when needed. Confined to the event loop.
+ */
+final class NodeRecord implements Receiver {
 
 	private static final Duration UDP_WARN_INTERVAL = Duration.ofMinutes(1);
 
 	final String name;
 
-	InetSocketAddress address;
-
-	byte @Nullable [] meta;
-
-	byte @Nullable [] vsn;
-
-	ProtocolVersions versions = ProtocolVersions.UNKNOWN;
-
-	/**
-	 * Extensions of memberlist's protocol that it understands: bits of
-	 * {@link Message.Alive}.
-	 */
-	int extensions;
-
-	long incarnation;
-
-	MemberStatus status = MemberStatus.FAILED;
+	private Member member;
 
 	long statusChangedNanos;
 
-	Instant since;
+	/** When multicast began to reach it. */
+	long reachedNanos;
 
 	@Nullable Suspicion suspicion;
-
-	/** Number of the latest round of gossip that this node was in, in a small cluster. */
-	long gossiped;
 
 	/** Whether a probe of this node has not ended yet. */
 	boolean probed;
 
 	/** How many probes in a row had no answer and did not count. */
-	int voidProbes;
+	byte voidProbes;
 
 	/** Exists once another address has claimed the name. */
 	@Nullable NameDispute dispute;
 
-	long toldNanos;
-
-	boolean told;
-
-	/** Exists once UDP to this node has not worked. */
-	private @Nullable RateLimit udpWarnings;
+	/** Exists once the node was corrected, or UDP to it has not worked. */
+	private @Nullable Limits limits;
 
 	/** Whether a user has forgotten this node; readers do not see it any more. */
 	boolean hidden;
@@ -68,34 +51,104 @@ final class NodeRecord {
 	/** Whether the node has ever answered this member. */
 	boolean confirmed;
 
-	/** The memory that it was charged for. */
-	int cost;
-
 	/** Position in the probe order of the table. */
 	int index;
 
+	/** Creates a node that counts as failed until its first {@link #change}. */
 	NodeRecord(String name, InetSocketAddress address, long now, Instant since) {
 		this.name = name;
-		this.address = address;
+		this.member = new Member(name, address, MemberStatus.FAILED, WireBytes.orEmpty(null), 0,
+				ProtocolVersions.UNKNOWN, since);
 		this.statusChangedNanos = now;
-		this.since = since;
 	}
 
-	void changeStatus(MemberStatus newStatus, long now, Instant wallClock) {
-		if (this.status != newStatus) {
+	Member member() {
+		return this.member;
+	}
+
+	/** Returns the node as an entry of a push/pull. */
+	Message.NodeState state() {
+		return this.member.state();
+	}
+
+	@Override
+	public String name() {
+		return this.name;
+	}
+
+	@Override
+	public InetSocketAddress address() {
+		return this.member.address();
+	}
+
+	boolean isAt(@Nullable InetSocketAddress address) {
+		return address != null && !address.isUnresolved() && address.getPort() == state().port()
+				&& Arrays.equals(address.getAddress().getAddress(), state().addr());
+	}
+
+	MemberStatus status() {
+		return this.member.status();
+	}
+
+	@Override
+	public boolean isSuspect() {
+		return status() == MemberStatus.SUSPECT;
+	}
+
+	@Override
+	public long reachedNanos() {
+		return this.reachedNanos;
+	}
+
+	long incarnation() {
+		return this.member.incarnation();
+	}
+
+	ProtocolVersions versions() {
+		return this.member.versions();
+	}
+
+	/** Returns whether it understands an extension: a bit of {@link Message.Alive}. */
+	boolean understands(int extension) {
+		return (state().extensions() & extension) != 0;
+	}
+
+	/**
+	 * Replaces the state. For {@link MemberTable#change} only.
+	 * @param now the monotonic time, which counts only if the status changes
+	 * @param wallClock the same time by the wall clock
+	 */
+	void change(Message.NodeState state, long now, Instant wallClock) {
+		Instant since = this.member.since();
+		if (state.state() != state().state()) {
 			this.hidden = false;
-			this.status = newStatus;
 			this.statusChangedNanos = now;
-			this.since = wallClock;
+			since = wallClock;
 		}
+		this.member = new Member(state, VersionRules.versions(state.vsn()), since);
+	}
+
+	/** Replaces only the incarnation. */
+	void incarnation(long incarnation) {
+		this.member = new Member(state().with(state().state(), incarnation), versions(), this.member.since());
+	}
+
+	/** Returns whether to correct the node, which happens once in a probe interval. */
+	boolean isCorrectionDue(NodeContext context) {
+		return limits(context).corrections().tryAcquire(context.now());
 	}
 
 	/** Returns whether to warn that UDP to this node does not work. */
-	boolean isUdpWarningDue(long now) {
-		if (this.udpWarnings == null) {
-			this.udpWarnings = new RateLimit(UDP_WARN_INTERVAL);
+	boolean isUdpWarningDue(NodeContext context) {
+		return limits(context).udpWarnings().tryAcquire(context.now());
+	}
+
+	private Limits limits(NodeContext context) {
+		if (this.limits == null) {
+			this.limits = new Limits(new RateLimit(context.config().probe().interval()),
+					new RateLimit(UDP_WARN_INTERVAL));
 		}
-		return this.udpWarnings.tryAcquire(now);
+		return this.limits;
 	}
 
 	/** Drops what belongs to a run of the local member that has ended. */
@@ -129,30 +182,23 @@ final class NodeRecord {
 
 	/** Returns whether a message has the metadata and versions that are known. */
 	boolean isDescribedBy(Message.Alive alive) {
-		return Arrays.equals(WireBytes.orEmpty(alive.meta()), WireBytes.orEmpty(this.meta))
-				&& Arrays.equals(alive.vsn(), this.vsn);
+		return Arrays.equals(WireBytes.orEmpty(alive.meta()), WireBytes.orEmpty(state().meta()))
+				&& Arrays.equals(alive.vsn(), state().vsn());
 	}
 
 	/**
 	 * Returns whether the node is alive, and an entry of a state says exactly the same.
 	 */
 	boolean isAliveAs(Message.NodeState entry) {
-		return this.status == MemberStatus.ALIVE && entry.state() == MemberStatus.ALIVE.ordinal()
-				&& entry.incarnation() == this.incarnation && entry.extensions() == this.extensions
-				&& entry.port() == this.address.getPort()
-				&& Arrays.equals(entry.addr(), this.address.getAddress().getAddress())
-				&& Arrays.equals(entry.meta(), this.meta) && Arrays.equals(entry.vsn(), this.vsn);
+		return status() == MemberStatus.ALIVE && state().equals(entry);
 	}
 
 	/** Returns name and address, safe to log. */
 	String describe() {
-		return SafeText.of(this.name) + " (" + Addresses.format(this.address) + ")";
+		return SafeText.of(this.name) + " (" + Addresses.format(address()) + ")";
 	}
 
-	/** Creates the immutable view of this node. */
-	Member toMember() {
-		return new Member(this.name, this.address, this.status, WireBytes.orEmpty(this.meta), this.incarnation,
-				this.versions, this.since);
+	private record Limits(RateLimit corrections, RateLimit udpWarnings) {
 	}
 
 }

@@ -59,7 +59,7 @@ final class PacketSender {
 
 	/** Sends one message to a known node, with as many broadcasts as fit beside it. */
 	void send(NodeRecord to, Message message, Transport.@Nullable FailureCallback onFailure) {
-		send(to.address, this.view.get(to.name), message, onFailure);
+		send(to.address(), this.view.get(to.name), message, onFailure);
 	}
 
 	/** Sends one message to an address, with as many broadcasts as fit beside it. */
@@ -79,7 +79,7 @@ final class PacketSender {
 
 	/** Sends messages to a known node as they are, without broadcasts. */
 	void sendAlone(NodeRecord to, List<byte[]> parts, Transport.@Nullable FailureCallback onFailure) {
-		sendEncoded(to.address, parts, knowsCrc(to), onFailure);
+		sendEncoded(to.address(), parts, knowsCrc(to), onFailure);
 	}
 
 	/** Sends an encoded message to an address, without broadcasts. */
@@ -110,7 +110,7 @@ final class PacketSender {
 		if (parts.isEmpty()) {
 			return false;
 		}
-		sendEncoded(to.address, parts, crc, null);
+		sendEncoded(to.address(), parts, crc, null);
 		return true;
 	}
 
@@ -134,7 +134,7 @@ final class PacketSender {
 
 	/** Whether a node understands packets with a CRC. */
 	static boolean knowsCrc(NodeRecord node) {
-		return node.versions.protocolMax() >= CRC_SINCE;
+		return node.versions().protocolMax() >= CRC_SINCE;
 	}
 
 	private void sendEncoded(InetSocketAddress to, List<byte[]> parts, boolean crc,

@@ -99,8 +99,8 @@ final class Pinger {
 	 */
 	void send(NodeRecord node, long sequence, Transport.@Nullable FailureCallback onFailure) {
 		Message.Ping ping = newPing(sequence, node.name);
-		if (node.status == MemberStatus.SUSPECT) {
-			Message.Suspect suspect = new Message.Suspect(node.incarnation, node.name, this.context.name());
+		if (node.status() == MemberStatus.SUSPECT) {
+			Message.Suspect suspect = new Message.Suspect(node.incarnation(), node.name, this.context.name());
 			this.sender.sendAlone(node, List.of(MessageCodec.encode(ping), MessageCodec.encode(suspect)), onFailure);
 		}
 		else {

@@ -84,8 +84,8 @@ final class ProbeRound {
 		this.delegation = delegation;
 		this.target = target;
 		this.observer = observer;
-		this.incarnation = target.incarnation;
-		this.address = target.address;
+		this.incarnation = target.incarnation();
+		this.address = target.address();
 		this.sequence = acks.nextSequence();
 		this.start = context.now();
 		this.deadline = this.start + awareness.scale(context.config().probe().interval().toNanos());
@@ -145,7 +145,7 @@ final class ProbeRound {
 			return;
 		}
 		this.acks.remove(this.sequence);
-		if (!this.address.equals(this.target.address)) {
+		if (!this.address.equals(this.target.address())) {
 			// the name has moved: the former owner was silent, not the present one
 			end(ProbeOutcome.VOID);
 			return;
@@ -176,12 +176,12 @@ final class ProbeRound {
 	}
 
 	private void warnOfUdp() {
-		if (!this.target.isUdpWarningDue(this.context.now())) {
+		if (!this.target.isUdpWarningDue(this.context)) {
 			return;
 		}
 		logger.atWarn()
 			.addKeyValue("member", SafeText.of(this.target.name))
-			.addKeyValue("address", Addresses.format(this.target.address))
+			.addKeyValue("address", Addresses.format(this.target.address()))
 			.log("Member {} answers by TCP but not by UDP; check the network's rules for UDP", this.target.describe());
 	}
 

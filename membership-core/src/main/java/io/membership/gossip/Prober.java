@@ -125,7 +125,7 @@ final class Prober {
 		while (this.extraProbes > 0) {
 			this.extraProbes--;
 			NodeRecord target = nextTarget();
-			if (target != null && target.status == MemberStatus.ALIVE && !target.probed) {
+			if (target != null && target.status() == MemberStatus.ALIVE && !target.probed) {
 				start(target, (outcome) -> {
 				});
 			}
@@ -168,7 +168,7 @@ final class Prober {
 	}
 
 	private boolean isCandidate(NodeRecord node) {
-		return node.status.isPresent() && !this.context.isSelf(node.name) && this.table.get(node.name) == node;
+		return node.status().isPresent() && !this.context.isSelf(node.name) && this.table.get(node.name) == node;
 	}
 
 	private long interval() {

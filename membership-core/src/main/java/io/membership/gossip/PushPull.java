@@ -284,8 +284,8 @@ final class PushPull {
 	}
 
 	private void exchangeWithRandom(int members) {
-		this.table.random(members, (node) -> node.status == MemberStatus.ALIVE && !this.context.isSelf(node.name))
-			.forEach((node) -> exchangeQuietly(node.address));
+		this.table.random(members, (node) -> node.status() == MemberStatus.ALIVE && !this.context.isSelf(node.name))
+			.forEach((node) -> exchangeQuietly(node.address()));
 	}
 
 	private void exchangeQuietly(InetSocketAddress address) {

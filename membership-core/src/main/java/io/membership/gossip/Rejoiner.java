@@ -151,9 +151,9 @@ final class Rejoiner {
 
 	/** Returns a few members that this one already knew before it was started again. */
 	private List<String> known() {
-		return this.table.random(KNOWN, (node) -> node.status.isPresent() && !this.context.isSelf(node.name))
+		return this.table.random(KNOWN, (node) -> node.status().isPresent() && !this.context.isSelf(node.name))
 			.stream()
-			.map((node) -> Addresses.format(node.address))
+			.map((node) -> Addresses.format(node.address()))
 			.toList();
 	}
 

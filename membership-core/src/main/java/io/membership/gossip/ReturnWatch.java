@@ -109,7 +109,7 @@ final class ReturnWatch {
 		}
 		for (LostMembers.Lost member : this.lost.next(MISSED)) {
 			NodeRecord node = this.table.get(member.name());
-			if (node != null && !node.status.isPresent()) {
+			if (node != null && !node.status().isPresent()) {
 				this.corrections.tellTheDead(node);
 			}
 		}

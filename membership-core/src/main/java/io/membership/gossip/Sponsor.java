@@ -56,7 +56,7 @@ final class Sponsor {
 		if (this.broadcasts.withdraw(self.name, MessageCodec.encode(arrival))) {
 			this.context.stalls().after(PATIENCE.toNanos(), () -> {
 				// later news of this member must stay in the queue
-				if (!this.announced && self.incarnation == arrival.incarnation() && self.status.isPresent()) {
+				if (!this.announced && self.incarnation() == arrival.incarnation() && self.status().isPresent()) {
 					this.broadcasts.gossip(self.name, arrival);
 				}
 			});

@@ -86,13 +86,13 @@ final class StateMachine {
 			node = this.transitions.insert(alive.node(), address);
 			this.room.added(node);
 		}
-		else if (!node.address.equals(address)) {
+		else if (!node.isAt(address)) {
 			if (!this.claims.mayMove(node, alive, address)) {
 				return;
 			}
 			reclaimed = true;
 		}
-		else if (Incarnations.isReserved(node.incarnation) && !Incarnations.isReserved(alive.incarnation())) {
+		else if (Incarnations.isReserved(node.incarnation()) && !Incarnations.isReserved(alive.incarnation())) {
 			// a restarted node does not believe in such an incarnation, so it cannot
 			// refute
 			reclaimed = !own && this.claims.isReclaimable(node);
@@ -103,22 +103,22 @@ final class StateMachine {
 		if (own) {
 			this.self.alive(node, alive);
 		}
-		else if (reclaimed || alive.incarnation() > node.incarnation) {
+		else if (reclaimed || alive.incarnation() > node.incarnation()) {
 			this.transitions.alive(node, alive, address);
 			this.introductions.spread(node, alive);
 			if (reclaimed) {
 				this.corrections.tellTheSuccessor(node);
 			}
 		}
-		else if (!node.status.isPresent()) {
+		else if (!node.status().isPresent()) {
 			this.corrections.tellTheDead(node);
 		}
-		else if (alive.incarnation() == node.incarnation && node.extensions == 0 && alive.extensions() != 0) {
+		else if (alive.incarnation() == node.incarnation() && node.state().extensions() == 0
+				&& alive.extensions() != 0) {
 			// the first message came through a member that does not pass on the field
-			node.extensions = alive.extensions();
-			this.table.publish(node, node.status);
+			this.transitions.extend(node, alive.extensions());
 		}
-		else if (alive.incarnation() == node.incarnation && !node.isDescribedBy(alive)) {
+		else if (alive.incarnation() == node.incarnation() && !node.isDescribedBy(alive)) {
 			this.corrections.tellTheOwner(node);
 		}
 	}
@@ -135,7 +135,7 @@ final class StateMachine {
 			}
 			return;
 		}
-		if (node.status != MemberStatus.ALIVE) {
+		if (node.status() != MemberStatus.ALIVE) {
 			return;
 		}
 		if (this.context.isSelf(node.name)) {
@@ -149,8 +149,8 @@ final class StateMachine {
 	/** Notes that the state of another member lists a node as failed. */
 	void failedElsewhere(Message.NodeState entry) {
 		NodeRecord node = this.table.get(entry.name());
-		if (node != null && entry.incarnation() >= node.incarnation
-				&& node.address.equals(AddressRules.ofWire(entry.addr(), entry.port()))) {
+		if (node != null && entry.incarnation() >= node.incarnation()
+				&& node.isAt(AddressRules.ofWire(entry.addr(), entry.port()))) {
 			this.suspicions.failedElsewhere(node);
 		}
 	}
@@ -162,7 +162,7 @@ final class StateMachine {
 		if (node == null) {
 			return;
 		}
-		if (!node.status.isPresent()) {
+		if (!node.status().isPresent()) {
 			return;
 		}
 		if (this.context.isSelf(node.name)) {
@@ -189,7 +189,7 @@ final class StateMachine {
 	 */
 	void heardFrom(String name, InetSocketAddress address) {
 		NodeRecord node = this.table.get(name);
-		if (node != null && !node.status.isPresent() && node.address.equals(address) && !this.context.isSelf(name)) {
+		if (node != null && !node.status().isPresent() && node.isAt(address) && !this.context.isSelf(name)) {
 			this.corrections.tellTheReturned(node);
 		}
 	}
@@ -219,13 +219,13 @@ final class StateMachine {
 			return null;
 		}
 		NodeRecord node = this.table.get(name);
-		if (node != null && incarnation < node.incarnation && this.context.isSelf(name)) {
+		if (node != null && incarnation < node.incarnation() && this.context.isSelf(name)) {
 			this.corrections.tellTheAccuser(node, from, this.self.isLeaving());
 		}
-		if (node == null || incarnation < node.incarnation) {
+		if (node == null || incarnation < node.incarnation()) {
 			return null;
 		}
-		if (Incarnations.isFarAhead(incarnation, node.incarnation)) {
+		if (Incarnations.isFarAhead(incarnation, node.incarnation())) {
 			this.context.metrics().increment(GossipDrop.INCARNATION_RESERVED);
 			return null;
 		}

@@ -114,7 +114,7 @@ final class StateMerger {
 		for (Message.NodeState node : different) {
 			boolean present = isPresent(node);
 			NodeRecord known = this.table.get(node.name());
-			boolean presentHere = known != null && known.status.isPresent();
+			boolean presentHere = known != null && known.status().isPresent();
 			disagreement |= known != null && presentHere != present;
 			news |= present && !presentHere;
 		}
@@ -152,8 +152,8 @@ final class StateMerger {
 	}
 
 	private boolean isSelf(Message.NodeState node, @Nullable NodeRecord self) {
-		return self != null && this.context.isSelf(node.name()) && node.incarnation() == self.incarnation
-				&& self.address.equals(AddressRules.ofWire(node.addr(), node.port()));
+		return self != null && this.context.isSelf(node.name()) && node.incarnation() == self.incarnation()
+				&& self.isAt(AddressRules.ofWire(node.addr(), node.port()));
 	}
 
 	private List<Member> membersOf(List<Message.NodeState> nodes) {

@@ -103,7 +103,7 @@ final class Suspicions {
 		if (node.suspicion == suspicion) {
 			node.suspicion = null;
 			this.context.metrics().increment(SuspicionOutcome.EXPIRED);
-			this.verdict.accept(new Message.Dead(node.incarnation, node.name, this.context.name()));
+			this.verdict.accept(new Message.Dead(node.incarnation(), node.name, this.context.name()));
 		}
 	}
 

@@ -37,7 +37,7 @@ final class Transitions {
 	private final Delegation delegation;
 
 	/** Most nodes have the same versions, and share these bytes. */
-	private byte[] latestVsn = {};
+	private byte @Nullable [] latestVsn;
 
 	/** Nodes that follow each other with the same metadata share these bytes. */
 	private byte @Nullable [] latestMeta;
@@ -58,7 +58,7 @@ final class Transitions {
 
 	/** Adds an unknown node, which the next message must mark as alive. */
 	NodeRecord insert(String name, InetSocketAddress address) {
-		NodeRecord node = new NodeRecord(name, address, this.context.now(), wallClock());
+		NodeRecord node = new NodeRecord(this.context.runtime().intern(name), address, this.context.now(), wallClock());
 		this.table.add(node);
 		return node;
 	}
@@ -68,46 +68,33 @@ final class Transitions {
 	 * recovered or changed.
 	 */
 	void alive(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
-		MemberStatus before = node.status;
+		MemberStatus before = node.status();
 		if (node.suspicion != null) {
 			this.suspicions.end(node);
 			this.context.metrics().increment(SuspicionOutcome.REFUTED);
 		}
-		boolean changed = !Arrays.equals(WireBytes.orEmpty(node.meta), WireBytes.orEmpty(alive.meta()))
-				|| !node.address.equals(address);
-		byte[] vsn = alive.vsn();
-		if (vsn != null && vsn.length >= VersionRules.VECTOR_BYTES) {
-			changed |= node.vsn != null && !Arrays.equals(node.vsn, vsn);
-			if (!Arrays.equals(vsn, this.latestVsn)) {
-				this.latestVsn = vsn;
-			}
-			node.vsn = this.latestVsn;
-			node.versions = ProtocolVersions.ofWire(vsn);
-		}
-		if (!node.address.equals(address)) {
+		Message.NodeState known = node.state();
+		Message.NodeState next = stateOf(node, alive, address);
+		boolean moved = !next.hasAddressOf(known);
+		boolean changed = moved || !Arrays.equals(WireBytes.orEmpty(known.meta()), WireBytes.orEmpty(next.meta()))
+				|| (known.vsn() != null && !Arrays.equals(known.vsn(), next.vsn()));
+		if (moved) {
 			NameDispute dispute = node.openDispute();
-			dispute.formerIncarnation = node.incarnation;
+			dispute.formerIncarnation = known.incarnation();
 			dispute.movedNanos = this.context.now();
-			this.table.changeAddress(node, address);
 		}
-		if (!Arrays.equals(alive.meta(), this.latestMeta)) {
-			this.latestMeta = alive.meta();
-		}
-		node.meta = this.latestMeta;
-		node.extensions = alive.extensions();
-		node.incarnation = alive.incarnation();
 		if (node.dispute != null) {
 			node.dispute.claim = null;
 			node.dispute.vacant = false;
 		}
-		change(node, MemberStatus.ALIVE);
+		change(node, next);
 		if (!before.isPresent()) {
 			publish(node, before, MemberEvent.Type.JOINED);
 			this.lost.returned(node.name);
 			if (logger.isEnabledForLevel(this.delegation.changeLevel())) {
 				logger.atLevel(this.delegation.changeLevel())
 					.addKeyValue("member", SafeText.of(node.name))
-					.addKeyValue("address", Addresses.format(node.address))
+					.addKeyValue("address", Addresses.format(node.address()))
 					.log("Member {} has joined", node.describe());
 			}
 			if (!this.local.canSendTo(address)) {
@@ -125,14 +112,36 @@ final class Transitions {
 			this.table.publish(node, before);
 		}
 		if (changed) {
-			publish(node, node.status, MemberEvent.Type.UPDATED);
+			publish(node, node.status(), MemberEvent.Type.UPDATED);
 		}
+	}
+
+	private Message.NodeState stateOf(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
+		byte[] vsn = alive.vsn();
+		if (vsn == null || vsn.length < VersionRules.VECTOR_BYTES) {
+			vsn = node.state().vsn();
+		}
+		if (!Arrays.equals(vsn, this.latestVsn)) {
+			this.latestVsn = vsn;
+		}
+		if (!Arrays.equals(alive.meta(), this.latestMeta)) {
+			this.latestMeta = alive.meta();
+		}
+		return new Message.NodeState(node.name, address.getAddress().getAddress(), address.getPort(), this.latestMeta,
+				alive.incarnation(), MemberStatus.ALIVE.ordinal(), this.latestVsn, alive.extensions());
+	}
+
+	/** Notes the extensions of a present node whose first message lacked them. */
+	void extend(NodeRecord node, int extensions) {
+		Message.NodeState known = node.state();
+		change(node, new Message.NodeState(known.name(), known.addr(), known.port(), known.meta(), known.incarnation(),
+				known.state(), known.vsn(), extensions));
+		this.table.publish(node, node.status());
 	}
 
 	/** Marks an alive node as suspect, and reports that. */
 	void suspect(NodeRecord node, Message.Suspect suspect) {
-		node.incarnation = suspect.incarnation();
-		change(node, MemberStatus.SUSPECT);
+		change(node, MemberStatus.SUSPECT, suspect.incarnation());
 		this.suspicions.start(node, suspect.from());
 		publish(node, MemberStatus.ALIVE, MemberEvent.Type.SUSPECTED);
 		logger.atDebug()
@@ -143,36 +152,39 @@ final class Transitions {
 
 	/** Marks a node as failed, or as left if it says so itself, and reports that. */
 	void gone(NodeRecord node, Message.Dead dead) {
-		MemberStatus before = node.status;
+		MemberStatus before = node.status();
 		if (node.suspicion != null) {
 			this.suspicions.end(node);
 			this.context.metrics().increment(SuspicionOutcome.OVERTAKEN);
 		}
-		node.incarnation = dead.incarnation();
 		boolean left = dead.node().equals(dead.from());
-		change(node, left ? MemberStatus.LEFT : MemberStatus.FAILED);
+		change(node, left ? MemberStatus.LEFT : MemberStatus.FAILED, dead.incarnation());
 		publish(node, before, left ? MemberEvent.Type.LEFT : MemberEvent.Type.FAILED);
 		this.lost.gone(node);
 		this.table.trimGone();
 		this.claims.gone(node);
 		logger.atLevel(this.delegation.changeLevel())
 			.addKeyValue("member", SafeText.of(node.name))
-			.addKeyValue("address", Addresses.format(node.address))
+			.addKeyValue("address", Addresses.format(node.address()))
 			.addKeyValue("from", SafeText.of(dead.from()))
 			.log(left ? "Member {} has left" : "Member {} has failed", node.describe());
 	}
 
 	/** Forgets a node that must make room, as if it had failed. */
 	void evict(NodeRecord node) {
-		MemberStatus before = node.status;
+		MemberStatus before = node.status();
 		this.suspicions.end(node);
-		change(node, MemberStatus.FAILED);
+		change(node, MemberStatus.FAILED, node.incarnation());
 		publish(node, before, MemberEvent.Type.FAILED);
 		this.table.remove(node);
 	}
 
-	private void change(NodeRecord node, MemberStatus status) {
-		node.changeStatus(status, this.context.now(), wallClock());
+	private void change(NodeRecord node, MemberStatus status, long incarnation) {
+		change(node, node.state().with(status.ordinal(), incarnation));
+	}
+
+	private void change(NodeRecord node, Message.NodeState state) {
+		this.table.change(node, this.context.runtime().intern(state), wallClock());
 	}
 
 	private Instant wallClock() {

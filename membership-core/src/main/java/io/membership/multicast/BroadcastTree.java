@@ -6,7 +6,6 @@ import java.util.List;
 
 import io.membership.multicast.MulticastMessage.Arc;
 import io.membership.multicast.MulticastMessage.Relayed;
-import io.membership.multicast.Receivers.Receiver;
 import io.membership.runtime.StableHash;
 
 /**
@@ -68,7 +67,7 @@ final class BroadcastTree {
 		int length = (members.size() + BRANCHES - 1) / BRANCHES;
 		for (int first = 0; first < members.size(); first += length) {
 			int next = first + length;
-			long until = (next < members.size()) ? members.get(next).position() - 1 : arc.until();
+			long until = (next < members.size()) ? Receivers.positionOf(members.get(next)) - 1 : arc.until();
 			packets += sendByRelay(members.subList(first, Math.min(next, members.size())), until, packet, now);
 		}
 		return packets;
@@ -77,12 +76,12 @@ final class BroadcastTree {
 	/** Lets the first dependable member pass the packet on to the rest. */
 	private int sendByRelay(List<Receiver> members, long until, byte[] packet, long now) {
 		int relay = 0;
-		while (relay < members.size() - 1 && !members.get(relay).isDependable(now)) {
+		while (relay < members.size() - 1 && !Receivers.isDependable(members.get(relay), now)) {
 			relay++;
 		}
 		if (relay < members.size() - 1) {
 			Receiver to = members.get(relay);
-			Arc rest = new Arc(to.position(), until);
+			Arc rest = new Arc(Receivers.positionOf(to), until);
 			this.network.send(List.of(to.address()), MulticastMessage.encode(new Relayed(rest, packet)));
 			sendDirectly(members.subList(0, relay), packet);
 		}

@@ -131,7 +131,7 @@ final class Incoming {
 	/** Compares the stream with what another member has of it. */
 	void compare(InetSocketAddress other, Position position) {
 		if (position.next() > this.reception.end()) {
-			if (this.members.addresses().contains(other)) {
+			if (this.members.hasAddress(other)) {
 				this.teller = other;
 			}
 			this.reception.extend(position.next());

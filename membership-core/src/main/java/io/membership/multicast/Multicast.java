@@ -76,13 +76,11 @@ public final class Multicast {
 
 	/**
 	 * Adds a member that understands multicast, or changes what is known of it.
-	 * @param name its name
-	 * @param address its address
-	 * @param suspect whether it may have failed; no other member depends on it then
+	 * @param receiver the member
 	 */
-	public void add(String name, InetSocketAddress address, boolean suspect) {
-		if (!name.equals(this.self)) {
-			this.receivers.put(name, address, suspect, this.runtime.nanoTime());
+	public void add(Receiver receiver) {
+		if (!receiver.name().equals(this.self)) {
+			this.receivers.put(receiver);
 		}
 	}
 

@@ -18,31 +18,10 @@ import org.jspecify.annotations.Nullable;
 /** The members that understand multicast. Confined to the event loop. */
 final class Receivers {
 
-	/**
-	 * A member.
-	 *
-	 * @param name its name
-	 * @param position its place in the ring of all members
-	 * @param address its address
-	 * @param suspect whether it may have failed
-	 * @param since the time from which it is known
-	 */
-	record Receiver(String name, long position, InetSocketAddress address, boolean suspect, long since) {
-
-		/**
-		 * Whether other members can depend on it. A new one may not know them yet, and
-		 * they may not know it.
-		 */
-		boolean isDependable(long now) {
-			return !this.suspect && now - this.since >= NEW.toNanos();
-		}
-
-	}
-
 	/** How long a member counts as new. */
 	private static final Duration NEW = Timings.INTRODUCTION;
 
-	private static final Comparator<Receiver> RING_ORDER = Comparator.comparingLong(Receiver::position)
+	private static final Comparator<Receiver> RING_ORDER = Comparator.comparingLong(Receivers::positionOf)
 		.thenComparing(Receiver::name);
 
 	private final NameTable<Receiver> byName = new NameTable<>(Receiver::name);
@@ -53,16 +32,10 @@ final class Receivers {
 	/** The addresses of all, each once; {@code null} after a change. */
 	private @Nullable List<InetSocketAddress> addresses;
 
-	void put(String name, InetSocketAddress address, boolean suspect, long now) {
-		Receiver known = this.byName.get(name);
-		if (known != null && known.address().equals(address) && known.suspect() == suspect) {
-			return;
-		}
-		Receiver receiver = new Receiver(name, StableHash.of(name), address, suspect,
-				(known != null) ? known.since() : now);
-		this.byName.put(receiver);
+	void put(Receiver receiver) {
+		Receiver known = this.byName.put(receiver);
 		this.addresses = null;
-		if (this.ring != null) {
+		if (this.ring != null && known != receiver) {
 			int index = Collections.binarySearch(this.ring, receiver, RING_ORDER);
 			if (index >= 0) {
 				this.ring.set(index, receiver);
@@ -96,10 +69,31 @@ final class Receivers {
 		return (receiver != null) ? receiver.address() : null;
 	}
 
+	boolean hasAddress(InetSocketAddress address) {
+		return this.byName.values().stream().anyMatch((receiver) -> receiver.address().equals(address));
+	}
+
 	/** Returns whether a member is unknown, or may not know this one yet. */
 	boolean isNew(String name, long now) {
 		Receiver receiver = this.byName.get(name);
-		return receiver == null || now - receiver.since() < NEW.toNanos();
+		return receiver == null || isNew(receiver, now);
+	}
+
+	/**
+	 * Returns whether other members can depend on one. A new one may not know them yet,
+	 * and they may not know it.
+	 */
+	static boolean isDependable(Receiver receiver, long now) {
+		return !receiver.isSuspect() && !isNew(receiver, now);
+	}
+
+	/** Returns the place of a member in the ring of all members. */
+	static long positionOf(Receiver receiver) {
+		return StableHash.of(receiver.name());
+	}
+
+	private static boolean isNew(Receiver receiver, long now) {
+		return now - receiver.reachedNanos() < NEW.toNanos();
 	}
 
 	/** Returns the addresses in the order in which the members were added. */
@@ -135,7 +129,7 @@ final class Receivers {
 		int high = ring.size();
 		while (low < high) {
 			int middle = (low + high) >>> 1;
-			if (ring.get(middle).position() <= position) {
+			if (positionOf(ring.get(middle)) <= position) {
 				low = middle + 1;
 			}
 			else {

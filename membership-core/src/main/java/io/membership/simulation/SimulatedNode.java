@@ -40,6 +40,8 @@ final class SimulatedNode implements NodeRuntime {
 
 	final Traffic.Counter traffic;
 
+	private final Simulation simulation;
+
 	private final Timeline timeline;
 
 	private final LoopRandom random;
@@ -92,6 +94,7 @@ final class SimulatedNode implements NodeRuntime {
 	private long quotaToken;
 
 	SimulatedNode(Simulation simulation, InetSocketAddress address, int number, int socketBufferBytes) {
+		this.simulation = simulation;
 		this.timeline = simulation.timeline();
 		this.address = address;
 		this.number = number;
@@ -169,6 +172,11 @@ final class SimulatedNode implements NodeRuntime {
 	@Override
 	public long heldUpNanos() {
 		return this.heldUpNanos;
+	}
+
+	@Override
+	public <T> T intern(T value) {
+		return this.simulation.intern(value);
 	}
 
 	@Override

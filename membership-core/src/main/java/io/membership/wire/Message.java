@@ -1,5 +1,6 @@
 package io.membership.wire;
 
+import java.util.Arrays;
 import java.util.List;
 
 import io.membership.Internal;
@@ -298,6 +299,39 @@ public sealed interface Message {
 		public NodeState(String name, byte @Nullable [] addr, int port, byte @Nullable [] meta, long incarnation,
 				int state, byte @Nullable [] vsn) {
 			this(name, addr, port, meta, incarnation, state, vsn, 0);
+		}
+
+		/**
+		 * Returns a copy with another state and incarnation.
+		 * @param newState the state
+		 * @param newIncarnation the incarnation
+		 * @return the copy
+		 */
+		public NodeState with(int newState, long newIncarnation) {
+			return new NodeState(this.name, this.addr, this.port, this.meta, newIncarnation, newState, this.vsn,
+					this.extensions);
+		}
+
+		/**
+		 * Returns whether another state has the same address and port.
+		 * @param other the other state
+		 * @return whether the bytes and the port are equal
+		 */
+		public boolean hasAddressOf(NodeState other) {
+			return this.port == other.port && Arrays.equals(this.addr, other.addr);
+		}
+
+		/** Compares the contents of the arrays. */
+		@Override
+		public boolean equals(Object other) {
+			return other instanceof NodeState that && this.incarnation == that.incarnation && this.state == that.state
+					&& hasAddressOf(that) && this.extensions == that.extensions && this.name.equals(that.name)
+					&& Arrays.equals(this.meta, that.meta) && Arrays.equals(this.vsn, that.vsn);
+		}
+
+		@Override
+		public int hashCode() {
+			return 31 * (31 * this.name.hashCode() + Long.hashCode(this.incarnation)) + this.state;
 		}
 
 	}

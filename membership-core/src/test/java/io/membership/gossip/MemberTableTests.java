@@ -17,6 +17,7 @@ import io.membership.multicast.Multicast;
 import io.membership.runtime.MailboxFigures;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
+import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -130,8 +131,7 @@ class MemberTableTests {
 		fill(3);
 		goes("n1", MemberStatus.FAILED, 0);
 		NodeRecord node = node("n1");
-		node.changeStatus(MemberStatus.ALIVE, SECOND, Instant.EPOCH);
-		this.table.publish(node, MemberStatus.FAILED);
+		change(node, MemberStatus.ALIVE, SECOND);
 		this.runtime.now = 1000 * SECOND;
 		this.table.purge();
 		assertThat(names()).containsExactlyInAnyOrder("self", "n1", "n2");
@@ -176,8 +176,7 @@ class MemberTableTests {
 		for (int i = 0; i < 2000; i++) {
 			goes("n1", MemberStatus.FAILED, i * SECOND);
 			NodeRecord node = node("n1");
-			node.changeStatus(MemberStatus.ALIVE, i * SECOND, Instant.EPOCH);
-			this.table.publish(node, MemberStatus.FAILED);
+			change(node, MemberStatus.ALIVE, i * SECOND);
 			trimAt(i * SECOND);
 		}
 		assertThat(names()).containsExactlyInAnyOrder("self", "n1", "n2");
@@ -189,9 +188,9 @@ class MemberTableTests {
 		fill(3);
 		InetSocketAddress shared = new InetSocketAddress("192.0.2.1", 1);
 		InetSocketAddress next = new InetSocketAddress("192.0.2.2", 1);
-		this.table.changeAddress(node("n1"), shared);
-		this.table.changeAddress(node("n2"), shared);
-		this.table.changeAddress(node("n1"), next);
+		move(node("n1"), shared);
+		move(node("n2"), shared);
+		move(node("n1"), next);
 		assertThat(this.table.knowsAddress(shared.getAddress())).isTrue();
 		this.table.remove(node("n2"));
 		assertThat(this.table.knowsAddress(shared.getAddress())).isFalse();
@@ -260,16 +259,23 @@ class MemberTableTests {
 	private NodeRecord add(String name, MemberStatus status) {
 		NodeRecord node = new NodeRecord(name, new InetSocketAddress("10.0.0.1", 7946), 0, Instant.EPOCH);
 		this.table.add(node);
-		node.changeStatus(status, 0, Instant.EPOCH);
-		this.table.publish(node, MemberStatus.FAILED);
+		change(node, status, 0);
 		return node;
 	}
 
 	private void goes(String name, MemberStatus status, long when) {
-		NodeRecord node = node(name);
-		MemberStatus before = node.status;
-		node.changeStatus(status, when, Instant.EPOCH);
+		change(node(name), status, when);
+	}
+
+	private void change(NodeRecord node, MemberStatus status, long when) {
+		MemberStatus before = node.status();
+		node.change(node.state().with(status.ordinal(), 1), when, Instant.EPOCH);
 		this.table.publish(node, before);
+	}
+
+	private void move(NodeRecord node, InetSocketAddress address) {
+		this.table.change(node, new Message.NodeState(node.name, address.getAddress().getAddress(), address.getPort(),
+				null, 1, node.status().ordinal(), null), Instant.EPOCH);
 	}
 
 	private NodeRecord node(String name) {

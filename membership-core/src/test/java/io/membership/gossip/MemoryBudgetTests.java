@@ -5,6 +5,7 @@ import java.lang.ref.Reference;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ import io.membership.cluster.QueryRequest;
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.MemoryBudget.Use;
+import io.membership.testing.Allocations;
 import io.membership.testing.Eventually;
 import io.membership.wire.Message;
 import io.membership.wire.Tags;
@@ -69,6 +71,52 @@ class MemoryBudgetTests {
 		assertThat(real).as("bytes for a member").isLessThan(limit);
 		assertThat((double) real / estimated).as("%d bytes for a member, estimated %d", real, estimated)
 			.isBetween(0.3, 1.1);
+	}
+
+	@Test
+	@Tag("slow")
+	void aKnownMemberTakesLessThan300BytesInTheGossipLayer() {
+		int members = 10_000;
+		List<SimulatedMember> pair = knowingMany(members);
+		SimulatedMember late = startQuietly("late");
+		// the time-outs of simulated streams hold their frames
+		this.cluster.run(Duration.ofMinutes(1));
+		long before = usedHeap();
+		this.cluster.await(late.join(pair.get(0)));
+		this.cluster.run(Duration.ofMinutes(1));
+		assertThat(late.list.count(MemberStatus.ALIVE)).isEqualTo(members + 3);
+		assertThat((usedHeap() - before) / members).as("bytes for a member").isBetween(150L, 300L);
+	}
+
+	@Test
+	void anExchangeAllocatesLittleMoreThanTheDecodedStates() {
+		int members = 2000;
+		List<SimulatedMember> pair = knowingMany(members);
+		long allocated = Allocations.of(() -> this.cluster.await(pair.get(1).join(pair.get(0))));
+		assertThat(allocated / members).as("bytes for a member, on both sides").isLessThan(700);
+	}
+
+	/** Returns two members that agree about many others, which do not exist. */
+	private List<SimulatedMember> knowingMany(int count) {
+		SimulatedMember first = startQuietly("first");
+		Message.NodeState[] others = new Message.NodeState[count];
+		Arrays.setAll(others, (i) -> new Message.NodeState("node-" + i, new byte[] { 10, 9, (byte) (i >> 8), (byte) i },
+				7946, null, 1, MemberStatus.ALIVE.ordinal(), ScriptedPeer.VSN, Message.Alive.MULTICAST));
+		new ScriptedPeer(this.cluster, "peer").exchange(first, false, others);
+		// until the gossip of them has ended
+		this.cluster.run(Duration.ofMinutes(5));
+		SimulatedMember second = startQuietly("second");
+		this.cluster.await(second.join(first));
+		assertThat(second.list.count(MemberStatus.ALIVE)).isEqualTo(count + 2);
+		return List.of(first, second);
+	}
+
+	/** Starts a member that neither probes nor records events. */
+	private SimulatedMember startQuietly(String name) {
+		return this.cluster.start(name, this.cluster.simulation.nextAddress(),
+				(config) -> SimulatedCluster.trusting(SimulatedCluster.quiet(config)),
+				Delegates.none().withEvents((event) -> {
+				}));
 	}
 
 	private void join(Cluster member, ScriptedPeer peer, int from, int to, int nameBytes, int tags) {

@@ -58,7 +58,7 @@ class BroadcastTreeTests {
 	void noMemberDependsOnASuspect() {
 		Member suspect = relays().get(0);
 		suspect.crashed = true;
-		this.sender.multicast.add(suspect.name, suspect.address, true);
+		this.sender.know(suspect, true);
 		this.sender.publish("second");
 		this.cluster.run(Duration.ofMillis(10));
 		assertThat(this.cluster.without("first", "second")).containsExactly(suspect.name);
@@ -68,7 +68,7 @@ class BroadcastTreeTests {
 	void noMemberDependsOnANewOne() {
 		Member newcomer = relays().get(0);
 		this.sender.multicast.remove(newcomer.name);
-		this.sender.multicast.add(newcomer.name, newcomer.address, false);
+		this.sender.know(newcomer, false);
 		newcomer.crashed = true;
 		this.sender.publish("second");
 		this.cluster.run(Duration.ofMillis(10));

@@ -46,7 +46,7 @@ final class MulticastMembers {
 			this.byAddress.put(member.address, member);
 		}
 		for (Member member : this.members) {
-			this.members.forEach((other) -> member.multicast.add(other.name, other.address, false));
+			this.members.forEach((other) -> member.know(other, false));
 		}
 		run(Duration.ofSeconds(3));
 	}
@@ -88,6 +88,13 @@ final class MulticastMembers {
 			this.name = name;
 			this.address = address;
 			this.multicast = new Multicast(name, MulticastMembers.this.runtime, this, new MemoryBudget(10_000_000));
+		}
+
+		/** Adds another member, which is new unless it is suspected. */
+		void know(Member other, boolean suspect) {
+			long now = MulticastMembers.this.runtime.nanoTime();
+			long since = suspect ? now - Duration.ofHours(1).toNanos() : now;
+			this.multicast.add(new TestReceiver(other.name, other.address, suspect, since));
 		}
 
 		void publish(String message) {

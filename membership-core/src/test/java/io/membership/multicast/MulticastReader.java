@@ -54,7 +54,7 @@ final class MulticastReader implements MulticastNetwork {
 		MemoryBudget budget = new MemoryBudget(memory);
 		this.memory = budget.share(MemoryBudget.Use.MULTICAST);
 		this.multicast = new Multicast("reader", this.runtime, this, budget);
-		this.multicast.add("sender", this.sender, false);
+		this.multicast.add(new TestReceiver("sender", this.sender, false, this.runtime.nanoTime()));
 		run(Duration.ofSeconds(3));
 	}
 
