@@ -4,7 +4,8 @@
 #
 #   src/benchmarks/run-side-by-side.sh [SIZES] [PRESETS] [ROUNDS] [PEERS]      default: "10 50 100" "lan" 2 "go"
 #
-# PEERS     go (HashiCorp memberlist), hazelcast, jgroups, pekko, scalecube, gossip (ours without Serf's layer); or all
+# PEERS     go (HashiCorp memberlist), hazelcast, jgroups, pekko, scalecube, gossip (ours without Serf's layer),
+#           bare (sockets without a protocol); or all
 # EXTRA     further options for all programs, such as "-quick" or "-fails 1"
 # LIMIT     seconds after which a program is stopped (900)
 # JAVA_OPTS, OUT (file for the records), GOPATH (where memberlist's sources are; Debian's by default)
@@ -14,7 +15,7 @@ sizes=${1:-10 50 100}
 presets=${2:-lan}
 rounds=${3:-2}
 peers=${4:-go}
-[ "$peers" = all ] && peers="gossip go hazelcast jgroups pekko scalecube"
+[ "$peers" = all ] && peers="gossip bare go hazelcast jgroups pekko scalecube"
 extra=${EXTRA:-}
 work=$here/jmh/target
 jar=$work/benchmarks.jar
@@ -38,7 +39,7 @@ build() {
 order=ours
 for peer in $peers; do
   case $peer in
-    gossip) ;;
+    gossip | bare) ;;
     go)
       gopath=${GOPATH:-/usr/share/gocode}
       if ! command -v go > /dev/null || [ ! -d "$gopath/src/github.com/hashicorp/memberlist" ]; then
@@ -54,7 +55,7 @@ for peer in $peers; do
       fi
       ;;
     *)
-      echo "Unknown peer: $peer. Known are go, hazelcast, jgroups, pekko, scalecube, gossip, and all." >&2
+      echo "Unknown peer: $peer. Known are go, hazelcast, jgroups, pekko, scalecube, gossip, bare, and all." >&2
       exit 2
       ;;
   esac
@@ -79,6 +80,7 @@ measure() {
   case $impl in
     ours) limited "$java" ${JAVA_OPTS:--Xmx1g} -jar "$jar" cluster "$@" $extra ;;
     gossip) limited "$java" ${JAVA_OPTS:--Xmx1g} -jar "$jar" cluster -gossip-only "$@" $extra ;;
+    bare) limited "$java" ${JAVA_OPTS:--Xmx1g} -jar "$jar" cluster -bare "$@" $extra ;;
     go) limited "$go_peer" "$@" $extra ;;
     *) limited "$java" ${JAVA_OPTS:--Xmx1g} -cp "$jvm_peers/classes:$(cat "$jvm_peers/class-path"):$work/classes" \
       io.membership.benchmarks.peers.JvmPeers "$impl" "$@" $extra ;;

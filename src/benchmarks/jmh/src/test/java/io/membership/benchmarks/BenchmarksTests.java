@@ -34,6 +34,15 @@ class BenchmarksTests {
 	}
 
 	@Test
+	void bareSocketsDeliverABroadcastAndALeaveButRecordNoJoin() throws Exception {
+		ClusterBenchmark.run(new String[] { "-n", "4", "-bare", "-idle", "0", "-bcasts", "1", "-leaves", "1" },
+				this.out);
+		assertThat(records()).extracting(Measurement::metric)
+			.contains("bcast_all_ms", "leave_all_ms")
+			.doesNotContain("converge_ms", "detect_all_ms");
+	}
+
+	@Test
 	void aJmhBenchmarkBecomesRecordsOfTimeCpuAndAllocation() throws Exception {
 		MicroBenchmarks.run(new String[] { "QueueBenchmark.take", "-f", "0", "-wi", "0", "-i", "1", "-r", "50ms", "-p",
 				"depth=100" }, this.out);

@@ -62,7 +62,7 @@ public final class ClusterBenchmark {
 			new ExchangeBenchmark(ClusterOptions.parse(args), out).run();
 		}
 		else {
-			measure(args, MembershipPeer::new, out);
+			measure(args, (options) -> options.bare ? new BareSockets(options) : new MembershipPeer(options), out);
 		}
 	}
 
@@ -133,6 +133,9 @@ public final class ClusterBenchmark {
 					"not converged: " + this.cluster.completeMembers() + " of " + this.options.n + " members know all");
 			this.recorder.record("converge_failed", 1, "bool");
 			return false;
+		}
+		if (this.options.bare) {
+			return true;
 		}
 		this.recorder.record("converge_cpu_ms", 1000 * (ProcessReadings.cpuSeconds() - cpuBefore), "ms");
 		this.recorder.record("converge_ms", this.cluster.convergedMillis(), "ms");

@@ -25,6 +25,7 @@ final class ClusterOptions {
 			  -exchange         only push/pull exchanges of two members that know N; -settle is their warm-up
 			  -warm-up          first create, join and close another cluster, so that the code is compiled
 			  -gossip-only      measure the gossip layer without Serf's protocol; the application uses multicast
+			  -bare             measure sockets without a protocol: the limit for rest, broadcasts and leaves
 			  -quick            a look: idle for 5 s, 2 broadcasts, 1 leave, 1 crash
 			""";
 
@@ -58,6 +59,8 @@ final class ClusterOptions {
 
 	boolean gossipOnly;
 
+	boolean bare;
+
 	private ClusterOptions() {
 	}
 
@@ -74,6 +77,7 @@ final class ClusterOptions {
 				case "-quick" -> options.steps(2, 5, 2, 1, 1);
 				case "-converge-only" -> options.steps(0, 0, 0, 0, 0);
 				case "-gossip-only" -> options.gossipOnly = true;
+				case "-bare" -> options.bare = true;
 				case "-warm-up" -> options.warmUp = true;
 				case "-exchange" -> options.exchange = true;
 				case "-sustain" -> options.sustain = true;
@@ -84,6 +88,9 @@ final class ClusterOptions {
 					options.set(name, left.removeFirst());
 				}
 			}
+		}
+		if (options.bare) {
+			options.crashes = 0;
 		}
 		return options;
 	}

@@ -12,27 +12,35 @@ import java.util.function.Predicate;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.membership.benchmarks.Measurement;
-import io.membership.cluster.MemberState;
+import io.membership.gossip.JoinResult;
+import io.membership.gossip.MemberStatus;
+import io.membership.simulation.Simulation;
 import io.membership.simulation.Traffic;
-import io.membership.simulation.cluster.SimulatedCluster;
-import io.membership.simulation.cluster.SimulatedMember;
 
 /**
  * Measures clusters of growing size in the simulator, with the profile {@code lan} and a
- * quiet local network. Packets, bytes and virtual times do not depend on the machine.
+ * quiet local network. The members speak the protocol of memberlist. Packets, bytes and
+ * virtual times do not depend on the machine.
  */
 public final class GrowthBenchmark {
 
 	private static final Duration IDLE = Duration.ofMinutes(5);
 
-	/** A member accepts 256 connections at a time. */
-	private static final int JOINS_AT_A_TIME = 200;
+	private static final int JOINS_AT_A_TIME = 50;
+
+	/** CPU time is free here. A real seed of a large cluster is slower than this. */
+	private static final Duration BETWEEN_JOINS = Duration.ofMillis(500);
+
+	/** From this size on, the members share memory: 10,000 would need 26 GB. */
+	private static final int LARGE = 3000;
 
 	private static final Duration LIMIT = Duration.ofMinutes(2);
 
 	private static final Duration SETTLED = Duration.ofSeconds(30);
 
 	private static final Duration STEP = Duration.ofMillis(1);
+
+	private static final String MESSAGE = "64 bytes of text, which is as much as other benchmarks here send";
 
 	private static final OperatingSystemMXBean OS = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
 
@@ -42,7 +50,9 @@ public final class GrowthBenchmark {
 
 	private final double heapBefore = liveHeap();
 
-	private final SimulatedCluster cluster = SimulatedCluster.of(0).start();
+	private final Simulation simulation = new Simulation(1);
+
+	private final List<GrowthMember> members = new ArrayList<>();
 
 	private GrowthBenchmark(int size, PrintStream out) {
 		this.size = size;
@@ -64,40 +74,45 @@ public final class GrowthBenchmark {
 	}
 
 	private void measure() {
+		if (this.size >= LARGE) {
+			this.simulation.shareMemory();
+		}
 		join();
 		settle();
 		idle();
 		event();
-		record("heap_per_known_member", (liveHeap() - this.heapBefore) / this.size / this.size, "bytes");
+		if (this.size < LARGE) {
+			record("heap_per_known_member", (liveHeap() - this.heapBefore) / this.size / this.size, "bytes");
+		}
 		crash();
 	}
 
 	private void join() {
 		for (int i = 0; i < this.size; i++) {
-			this.cluster.start("member-" + i);
+			this.members.add(new GrowthMember(this.simulation, "member-" + i));
 		}
-		Duration start = this.cluster.now();
-		List<CompletableFuture<?>> joins = new ArrayList<>();
-		for (SimulatedMember member : this.cluster.members().subList(1, this.size)) {
-			joins.add(member.join(this.cluster.member(1)));
-			if (joins.size() == JOINS_AT_A_TIME) {
-				joins.forEach(this.cluster::await);
-				joins.clear();
+		Duration start = this.simulation.now();
+		for (int from = 1; from < this.size; from += JOINS_AT_A_TIME) {
+			this.simulation.runFor(BETWEEN_JOINS);
+			start = this.simulation.now();
+			List<CompletableFuture<JoinResult>> joins = new ArrayList<>();
+			for (GrowthMember member : this.members.subList(from, Math.min(this.size, from + JOINS_AT_A_TIME))) {
+				joins.add(member.join(this.members.get(0)));
 			}
+			waitUntil(joins, CompletableFuture::isDone);
 		}
-		waitUntil((member) -> member.cluster().memberlist().members().size() == this.size);
+		waitUntil(this.members, (member) -> member.count(MemberStatus.ALIVE) == this.size);
 		record("join_ms", millisSince(start), "ms");
-		joins.forEach(this.cluster::await);
 	}
 
 	private void settle() {
-		this.cluster.advance(SETTLED);
+		this.simulation.runFor(SETTLED);
 	}
 
 	private void idle() {
 		Traffic before = traffic();
 		long cpu = OS.getProcessCpuTime();
-		this.cluster.advance(IDLE);
+		this.simulation.runFor(IDLE);
 		Traffic sent = traffic().since(before);
 		double memberSeconds = (double) this.size * IDLE.toSeconds();
 		record("idle_packets", sent.packetsSent() / memberSeconds, "per member and s");
@@ -108,43 +123,43 @@ public final class GrowthBenchmark {
 
 	private void event() {
 		Traffic before = traffic();
-		this.cluster.advance(SETTLED);
+		this.simulation.runFor(SETTLED);
 		long idle = traffic().since(before).packetsSent();
 		before = traffic();
-		Duration start = this.cluster.now();
-		this.cluster.member(2).sendEvent("news", "64 bytes of text, which is as much as other benchmarks here send.");
-		waitUntil((member) -> !member.userEvents().isEmpty());
+		Duration start = this.simulation.now();
+		this.members.get(1).broadcast(MESSAGE.getBytes(StandardCharsets.UTF_8));
+		waitUntil(this.members, GrowthMember::isInformed);
 		record("event_ms", millisSince(start), "ms");
-		this.cluster.advance(SETTLED.minus(this.cluster.now().minus(start)));
+		this.simulation.runFor(SETTLED.minus(this.simulation.now().minus(start)));
 		record("event_packets", (traffic().since(before).packetsSent() - idle) / (this.size - 1.0), "per delivery");
 	}
 
 	private void crash() {
-		SimulatedMember victim = this.cluster.member(this.size);
-		Duration start = this.cluster.now();
+		GrowthMember victim = this.members.remove(this.size - 1);
+		Duration start = this.simulation.now();
 		victim.crash();
-		waitUntil((member) -> member == victim || member.stateOf(victim.name()) == MemberState.FAILED);
+		waitUntil(this.members, (member) -> member.count(MemberStatus.FAILED) == 1);
 		record("crash_ms", millisSince(start), "ms");
 	}
 
-	private void waitUntil(Predicate<SimulatedMember> condition) {
-		Duration end = this.cluster.now().plus(LIMIT);
-		List<SimulatedMember> waiting = new ArrayList<>(this.cluster.members());
+	private <T> void waitUntil(List<T> all, Predicate<T> condition) {
+		Duration end = this.simulation.now().plus(LIMIT);
+		List<T> waiting = new ArrayList<>(all);
 		while (!waiting.isEmpty()) {
-			if (this.cluster.now().compareTo(end) > 0) {
+			if (this.simulation.now().compareTo(end) > 0) {
 				throw new IllegalStateException(waiting.size() + " of " + this.size + " members are late");
 			}
-			this.cluster.advance(STEP);
+			this.simulation.runFor(STEP);
 			waiting.removeIf(condition);
 		}
 	}
 
 	private Traffic traffic() {
-		return this.cluster.simulation().network().traffic();
+		return this.simulation.network().traffic();
 	}
 
 	private double millisSince(Duration start) {
-		return this.cluster.now().minus(start).toNanos() / 1e6;
+		return this.simulation.now().minus(start).toNanos() / 1e6;
 	}
 
 	private static double liveHeap() {

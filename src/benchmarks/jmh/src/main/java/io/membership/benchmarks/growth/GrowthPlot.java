@@ -59,7 +59,7 @@ public final class GrowthPlot {
 		titles.put("event_packets", "Event: packets per delivery");
 		titles.put("event_ms", "Event: ms until known to all");
 		titles.put("crash_ms", "Crash: ms until known to all");
-		titles.put("join_ms", "All join at once: ms until all agree");
+		titles.put("join_ms", "Last 50 joins: ms until all agree");
 		return titles;
 	}
 

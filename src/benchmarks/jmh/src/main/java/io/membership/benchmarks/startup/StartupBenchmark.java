@@ -16,7 +16,7 @@ import io.membership.benchmarks.Measurement;
 
 /**
  * Starts and stops a web application in turns: without the starter, with it as the first
- * member of a cluster, and with it as a member that joins another one.
+ * member of a cluster, as a member that joins another one, and with only Netty's sockets.
  */
 public final class StartupBenchmark {
 
@@ -25,6 +25,8 @@ public final class StartupBenchmark {
 	private static final String PLAIN = "plain-application";
 
 	private static final String JOINED = "joined-member";
+
+	private static final String SOCKETS = "netty-sockets";
 
 	private static final int DEFAULT_ROUNDS = 10;
 
@@ -65,6 +67,8 @@ public final class StartupBenchmark {
 			starters.put(PLAIN, () -> StartedApplication.start(plain));
 			starters.put(Measurement.IMPL, () -> StartedApplication.start(member, 0));
 			starters.put(JOINED, () -> StartedApplication.start(member, 0, "--membership.join=127.0.0.1:" + port));
+			starters.put(SOCKETS, () -> StartedApplication.start(member, 0, "--membership.enabled=false",
+					"--benchmark.sockets=true"));
 			List<Map.Entry<String, Starter>> order = new ArrayList<>(starters.entrySet());
 			for (int run = 1; run <= rounds; run++) {
 				for (Map.Entry<String, Starter> each : order) {
