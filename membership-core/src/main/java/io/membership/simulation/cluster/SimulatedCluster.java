@@ -199,18 +199,29 @@ public final class SimulatedCluster {
 	 * Lets virtual time pass until every running member sees exactly the running members
 	 * of its side of a partition alive, and suspects none of them. A paused member counts
 	 * as not running.
+	 * <p>
+	 * On return, the listeners of each running member's {@link Cluster} have received the
+	 * events that led to its view, and the {@link #timeline()} shows them. So the method
+	 * also waits for events that coalescing or a paused subscription holds back.
 	 * @param limit longest virtual time to wait
-	 * @throws AssertionError if they do not agree in time
+	 * @throws AssertionError if they do not agree in time, or a listener is still behind
 	 */
 	public void awaitAgreement(Duration limit) {
 		Duration end = now().plus(limit);
 		// not after every event: to compare all views is slow
-		while (!agreed()) {
+		while (!agreed() || !listenersHaveCaughtUp()) {
 			if (now().compareTo(end) >= 0) {
-				throw late("all running members see each other, and no other member, alive", limit);
+				throw late(agreed() ? "the listeners of all running members have received their events"
+						: "all running members see each other, and no other member, alive", limit);
 			}
 			this.simulation.runFor(LOOK);
 		}
+	}
+
+	private boolean listenersHaveCaughtUp() {
+		return this.members.stream()
+			.filter(SimulatedMember::isResponsive)
+			.allMatch(SimulatedMember::listenersHaveCaughtUp);
 	}
 
 	/**
@@ -244,7 +255,8 @@ public final class SimulatedCluster {
 	}
 
 	/**
-	 * Returns whether all running members agree, as {@link #awaitAgreement} waits for it.
+	 * Returns whether the views of all running members agree, as {@link #awaitAgreement}
+	 * waits for it. Their listeners may still be behind.
 	 * @return whether they agree now
 	 */
 	public boolean agreed() {

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +55,9 @@ public final class SimulatedMember {
 
 	private final List<ClusterEvent> events = new ArrayList<>();
 
+	/** The members that are alive according to the events of the current process. */
+	private Set<String> reportedAlive = new HashSet<>();
+
 	private Cluster cluster;
 
 	private State state = State.NEW;
@@ -72,8 +76,27 @@ public final class SimulatedMember {
 
 	private Cluster create() {
 		Cluster created = Cluster.create(this.config, this.world.simulation().transportFactory());
-		created.subscribe(this::received);
+		// a process that has ended may still deliver events
+		Set<String> reported = new HashSet<>();
+		this.reportedAlive = reported;
+		created.subscribe((event) -> {
+			track(event, reported);
+			received(event);
+		});
 		return created;
+	}
+
+	private static void track(ClusterEvent event, Set<String> alive) {
+		if (event instanceof ClusterEvent.Membership change) {
+			for (ClusterMember member : change.members()) {
+				if (change.type() == MemberEventType.JOIN || change.type() == MemberEventType.UPDATE) {
+					alive.add(member.name());
+				}
+				else {
+					alive.remove(member.name());
+				}
+			}
+		}
 	}
 
 	private void received(ClusterEvent event) {
@@ -336,6 +359,14 @@ public final class SimulatedMember {
 		return alive().equals(names) && this.cluster.members()
 			.stream()
 			.noneMatch((member) -> member.suspect() || member.state() == MemberState.LEAVING);
+	}
+
+	/**
+	 * Whether no event waits for a listener. Events that coalescing holds back are in no
+	 * mailbox yet, so this also compares the events with the view.
+	 */
+	boolean listenersHaveCaughtUp() {
+		return this.cluster.metrics().listeners().depth() == 0 && this.reportedAlive.equals(alive());
 	}
 
 	private void requireRunning() {

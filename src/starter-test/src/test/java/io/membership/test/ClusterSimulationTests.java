@@ -94,8 +94,6 @@ class ClusterSimulationTests {
 			cluster.member(1).crash();
 			cluster.awaitAgreement(Duration.ofMinutes(1));
 			assertThat(cluster.member(2).stateOf("member-1")).isEqualTo(MemberState.FAILED);
-			// listeners write the timeline, a moment after the view has changed
-			cluster.advance(Duration.ofSeconds(1));
 			assertThat(cluster.seed()).isNotEqualTo(2);
 		}
 

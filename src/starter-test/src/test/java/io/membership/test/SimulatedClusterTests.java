@@ -2,8 +2,12 @@ package io.membership.test;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
+import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.EventsConfig.Coalescing;
 import io.membership.cluster.MemberEventType;
 import io.membership.cluster.MemberState;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -45,6 +49,40 @@ class SimulatedClusterTests {
 		cluster.awaitAgreement(MINUTE);
 		assertThat(cluster.member(1).changesOf("member-3")).containsExactly(MemberEventType.JOIN,
 				MemberEventType.FAILED, MemberEventType.JOIN);
+	}
+
+	@Test
+	void aSlowListenerKnowsOfAFailureWhenTheMembersAgree() {
+		SimulatedCluster cluster = SimulatedCluster.of(2).start();
+		List<ClusterEvent> events = new ArrayList<>();
+		cluster.member(1).cluster().subscribe(events::add);
+		cluster.member(1).faults().stickBlocking(Duration.ofSeconds(30));
+		cluster.member(2).crash();
+		cluster.awaitAgreement(MINUTE);
+		assertThat(events).filteredOn(ClusterEvent.Membership.class::isInstance)
+			.extracting((event) -> ((ClusterEvent.Membership) event).type())
+			.endsWith(MemberEventType.FAILED);
+		assertThat(cluster.timeline()).contains("sees member-2 fail");
+	}
+
+	@Test
+	void coalescedEventsHaveArrivedWhenTheMembersAgree() {
+		SimulatedCluster cluster = SimulatedCluster.of(3)
+			.settings((config) -> config.withEvents((events) -> events.withCoalescing((off) -> Coalescing.AGENT)))
+			.start();
+		cluster.member(3).crash();
+		cluster.awaitAgreement(MINUTE);
+		assertThat(cluster.member(1).changesOf("member-3")).containsExactly(MemberEventType.JOIN,
+				MemberEventType.FAILED);
+	}
+
+	@Test
+	void aListenerThatStaysBehindFailsTheWaitForAgreement() {
+		SimulatedCluster cluster = SimulatedCluster.of(2).start();
+		cluster.member(1).faults().stickBlocking(Duration.ofHours(1));
+		cluster.member(2).crash();
+		assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> cluster.awaitAgreement(MINUTE))
+			.withMessageContaining("the listeners of all running members have received their events");
 	}
 
 	@Test
