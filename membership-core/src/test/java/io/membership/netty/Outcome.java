@@ -50,7 +50,11 @@ final class Outcome implements Transport.ExchangeCallback {
 	}
 
 	byte[] reply() {
-		return (byte[]) settled();
+		Object result = settled();
+		if (result instanceof Throwable failure) {
+			throw new AssertionError("Expected a reply, but the stream failed: " + failure, failure);
+		}
+		return (byte[]) result;
 	}
 
 	Throwable failure() {

@@ -55,7 +55,7 @@ class PacketsByTcpTests extends AllSockets {
 		TestNode a = node(tls);
 		TestNode b = node(tls);
 		a.send(b.address(), new byte[] { 1 });
-		for (int size : List.of(0, 100, 1_000_000)) {
+		for (int size : List.of(0, 100, 300_000)) {
 			assertThat(a.exchange(b.address(), TestFrames.frame(size), TestNode.TIMEOUT).reply())
 				.isEqualTo(TestFrames.frame(size));
 		}

@@ -12,6 +12,8 @@ import io.membership.runtime.PacketProtocol;
 import io.membership.runtime.TlsEngines;
 import io.membership.runtime.TransportDrop;
 import io.membership.runtime.TransportHandler.FrameReply;
+import io.membership.runtime.TransportOptions;
+import io.membership.testing.Eventually;
 import io.membership.testing.TestCertificates;
 import org.junit.jupiter.api.Test;
 
@@ -24,10 +26,24 @@ class StreamTlsTests extends AllSockets {
 	void framesOfAllSizesTravelBothWays() throws IOException {
 		TestNode a = node(TestTls.engines(TestCertificates.MEMBER));
 		TestNode b = node(TestTls.engines(TestCertificates.RENEWED));
-		for (int size : List.of(0, 1, 16_384, 100_000, 5_000_000)) {
+		for (int size : List.of(0, 1, 16_384, 100_000, 300_000)) {
 			assertThat(a.exchange(b.address(), TestFrames.frame(size), TestNode.TIMEOUT).reply())
 				.isEqualTo(TestFrames.frame(size));
 		}
+		assertThat(b.drops).isEmpty();
+	}
+
+	/**
+	 * Without the optimizing compiler, the cipher needs seconds of CPU time for this
+	 * frame. So neither side has a deadline of its own, which would measure the machine.
+	 */
+	@Test
+	void aFrameThatFillsTheSocketBuffersTravelsBothWays() throws IOException {
+		TestNode a = node(TestTls.engines(TestCertificates.MEMBER));
+		TransportOptions options = TestTls.options(TestTls.engines(TestCertificates.RENEWED), PacketProtocol.UDP);
+		TestNode b = new TestNode(this.factory, TestTls.withStreamTimeout(Eventually.LIMIT, options)).start();
+		byte[] frame = TestFrames.frame(5_000_000);
+		assertThat(a.exchange(b.address(), frame, Eventually.LIMIT).reply()).isEqualTo(frame);
 		assertThat(b.drops).isEmpty();
 	}
 

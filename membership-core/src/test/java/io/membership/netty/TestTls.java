@@ -3,6 +3,7 @@ package io.membership.netty;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -62,6 +63,13 @@ final class TestTls {
 	/** The same options for another address. */
 	static TransportOptions at(InetSocketAddress bind, TransportOptions options) {
 		return new TransportOptions(bind, options.streamTimeout(), options.maxFrameBytes(), options.maxInboundStreams(),
+				options.maxInboundStreamsPerAddress(), options.inboundByteBudget(), options.udpReceiveBufferBytes(),
+				options.tls(), options.packets());
+	}
+
+	/** The same options with another time-out of inbound streams. */
+	static TransportOptions withStreamTimeout(Duration timeout, TransportOptions options) {
+		return new TransportOptions(options.bind(), timeout, options.maxFrameBytes(), options.maxInboundStreams(),
 				options.maxInboundStreamsPerAddress(), options.inboundByteBudget(), options.udpReceiveBufferBytes(),
 				options.tls(), options.packets());
 	}
