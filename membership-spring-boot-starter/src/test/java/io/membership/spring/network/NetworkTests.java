@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
+import io.membership.testing.JavaCommand;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.RequiresVirtualNetwork;
 import io.membership.testing.TestProcess;
@@ -215,10 +216,9 @@ class NetworkTests {
 	}
 
 	private TestProcess start(String name, VirtualHost host, List<String> more, String... join) {
-		List<String> command = new ArrayList<>(List.of(
-				Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx128m",
-				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
-				NetworkApplication.class.getName(), "--spring.main.banner-mode=off", "--spring.application.name=demo"));
+		List<String> command = JavaCommand.ofApplication();
+		command.addAll(List.of(NetworkApplication.class.getName(), "--spring.main.banner-mode=off",
+				"--spring.application.name=demo"));
 		command.add("--membership.seeds.retry.enabled=" + this.furtherAttempts);
 		if (join.length > 0) {
 			command.add("--membership.join=" + String.join(",", join));

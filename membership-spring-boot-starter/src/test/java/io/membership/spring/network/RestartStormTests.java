@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.testing.BlockableDisk;
+import io.membership.testing.JavaCommand;
 import io.membership.testing.Patience;
 import io.membership.testing.ProcessorQuota;
 import io.membership.testing.RequiresVirtualNetwork;
@@ -39,8 +40,6 @@ class RestartStormTests {
 
 	private static final String HEALTH = "/actuator/health/";
 
-	private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-
 	@TempDir
 	private Path folder;
 
@@ -62,14 +61,14 @@ class RestartStormTests {
 				.connect("eth0", "lan", "10.20.30." + i + "/24")
 				.connect("eth1", "management", "10.20.40." + i + "/24");
 			this.hosts.add(host);
-			this.applications.add(host.start(this.folder.resolve(host + ".log"),
-					List.of(JAVA, "-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-							"-D" + GuardedApplication.EXPECTED + "=3", "-cp", System.getProperty("java.class.path"),
-							GuardedApplication.class.getName(), "--spring.main.banner-mode=off",
-							"--spring.application.name=demo", "--management.endpoint.health.probes.enabled=true",
-							"--management.endpoint.health.group.naive.include=allMembers",
-							"--membership.bind-address=10.20.30." + i, "--membership.snapshot.path=" + snapshot(i),
-							"--membership.join=10.20.30.1,10.20.30.2,10.20.30.3")));
+			List<String> command = JavaCommand.ofApplication();
+			command.addAll(List.of("-D" + GuardedApplication.EXPECTED + "=3", GuardedApplication.class.getName(),
+					"--spring.main.banner-mode=off", "--spring.application.name=demo",
+					"--management.endpoint.health.probes.enabled=true",
+					"--management.endpoint.health.group.naive.include=allMembers",
+					"--membership.bind-address=10.20.30." + i, "--membership.snapshot.path=" + snapshot(i),
+					"--membership.join=10.20.30.1,10.20.30.2,10.20.30.3"));
+			this.applications.add(host.start(this.folder.resolve(host + ".log"), command));
 		}
 		eventually(() -> assertThat(this.applications).allSatisfy(
 				(each) -> assertThat(each.log()).as(each::describeLog).contains(" Started GuardedApplication in ")));
@@ -138,8 +137,8 @@ class RestartStormTests {
 	}
 
 	private TestProcess startSupervisor() {
-		List<String> command = new ArrayList<>(List.of(JAVA, "-Xmx48m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-				"-cp", System.getProperty("java.class.path"), Supervisor.class.getName(),
+		List<String> command = new ArrayList<>(List.of(JavaCommand.JAVA, "-Xmx48m", "-XX:TieredStopAtLevel=1",
+				"-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), Supervisor.class.getName(),
 				Long.toString(Patience.of(Duration.ofSeconds(1)).toMillis())));
 		for (int i = 1; i <= 3; i++) {
 			command.addAll(List.of(health(i, "liveness"), health(i, "readiness"), health(i, "naive")));

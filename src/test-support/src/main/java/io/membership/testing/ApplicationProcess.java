@@ -1,7 +1,6 @@
 package io.membership.testing;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,11 +85,9 @@ public class ApplicationProcess extends MemberProcess {
 		all.put("membership.bind-address", "127.0.0.1");
 		all.put("membership.bind-port", port());
 		all.putAll(presentValues(properties()));
-		List<String> command = new ArrayList<>(
-				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx128m",
-						"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+		List<String> command = JavaCommand.ofApplication(this.classPath);
 		command.addAll(jvmOptions());
-		command.addAll(List.of("-cp", this.classPath, this.mainClass));
+		command.add(this.mainClass);
 		all.forEach((name, value) -> command.add("--" + name + "=" + value));
 		return command;
 	}

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.membership.testing.JavaCommand;
 import io.membership.testing.Patience;
 import io.membership.testing.ProcessorQuota;
 import io.membership.testing.RequiresProgram;
@@ -163,7 +164,7 @@ class StarvedVoterRunTests {
 	}
 
 	private TestProcess startSupervisor(VotersOnHosts members) {
-		List<String> command = new ArrayList<>(List.of(VotersOnHosts.JAVA, "-Xmx48m", "-XX:TieredStopAtLevel=1",
+		List<String> command = new ArrayList<>(List.of(JavaCommand.JAVA, "-Xmx48m", "-XX:TieredStopAtLevel=1",
 				"-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), Supervisor.class.getName(),
 				Long.toString(Patience.of(ANSWER).toMillis())));
 		for (String group : List.of("liveness", "naive")) {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,6 +13,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 import io.membership.leadership.history.LeaseHistory.Tenure;
+import io.membership.testing.JavaCommand;
 import io.membership.testing.ProgramResult;
 import io.membership.testing.TestProcess;
 import io.membership.testing.VirtualHost;
@@ -30,8 +30,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 final class VotersOnHosts implements AutoCloseable {
 
 	static final int VOTERS = 3;
-
-	static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
 	private static final String ADDRESS = "10.20.30.";
 
@@ -111,9 +109,9 @@ final class VotersOnHosts implements AutoCloseable {
 		int number = number(member);
 		String bundle = "--spring.ssl.bundle.jks.cluster.";
 		String store = "store.location=file:" + this.directory.resolve("cluster.p12");
-		List<String> command = new ArrayList<>(List.of(JAVA, "-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-				"-cp", System.getProperty("java.class.path"), LeaderProgram.class.getName(),
-				"--spring.main.banner-mode=off", "--management.endpoint.health.probes.enabled=true",
+		List<String> command = JavaCommand.ofApplication();
+		command.addAll(List.of(LeaderProgram.class.getName(), "--spring.main.banner-mode=off",
+				"--management.endpoint.health.probes.enabled=true",
 				"--management.endpoint.health.group.naive.include=leader", "--membership.node-name=" + member,
 				"--membership.bind-address=" + address(member),
 				"--membership.join=" + ADDRESS + "1," + ADDRESS + "2," + ADDRESS + "3",

@@ -1,0 +1,42 @@
+package io.membership.testing;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Commands that start a JVM with little CPU time. */
+public final class JavaCommand {
+
+	/** The launcher of the JDK that runs the tests. */
+	public static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
+	private static final String CLASS_PATH = System.getProperty("java.class.path");
+
+	private static final ClassArchive ARCHIVE = new ClassArchive(Path.of("target", "class-archives"), CLASS_PATH);
+
+	private JavaCommand() {
+	}
+
+	/**
+	 * Returns the command for one start of a Spring Boot application with the class path
+	 * of the tests.
+	 * @return a modifiable list, to which the caller adds further options, the main class
+	 * and its arguments
+	 */
+	public static List<String> ofApplication() {
+		return ofApplication(CLASS_PATH);
+	}
+
+	/**
+	 * Returns the command for one start of a Spring Boot application. Only the class path
+	 * of the tests starts often enough for a {@link ClassArchive}.
+	 */
+	static List<String> ofApplication(String classPath) {
+		// with the default MetaspaceSize, loading classes causes several full collections
+		List<String> command = new ArrayList<>(
+				List.of(JAVA, "-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=128m"));
+		command.addAll(classPath.equals(CLASS_PATH) ? ARCHIVE.options() : List.of("-cp", classPath));
+		return command;
+	}
+
+}
