@@ -14,9 +14,11 @@ else
 fi
 
 "${MAVEN:-./mvnw}" -B -q test-compile org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath \
-  -pl membership-core -am -Dmdep.outputFile=target/class-path
+  -pl membership-core -am -Dmdep.outputFile=target/class-path -Dspring-javaformat.validate.skip=true -Dcheckstyle.skip=true
 cd membership-core
-CLASSPATH=target/test-classes:target/classes:$(cat target/class-path)
+# Jazzer scans the whole class path many times at each start. No property needs these large libraries.
+libraries=$(tr : '\n' < target/class-path | grep -vE '/(archunit|byte-buddy|guava|jimfs)-[^/]*\.jar$' | paste -sd:)
+CLASSPATH=target/test-classes:target/classes:$libraries
 export CLASSPATH
 # Tracing comparisons allocates ten times as much as some decoders, which would break the limits of allocation.
 export JAZZER_TRACE=cov
