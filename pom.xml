@@ -83,6 +83,8 @@
 		<forkCount>2</forkCount>
 		<!-- Most tests end before the optimizing compiler pays off. Long campaigns are faster with -Dtest.jit=4. -->
 		<test.jit>1</test.jit>
+		<!-- Further options of the JVMs that run tests. -->
+		<test.options/>
 		<!-- Ends a test that hangs; no test takes nearly as long. -->
 		<test.timeout>20 m</test.timeout>
 		<test.timeout.mode>disabled_on_debug</test.timeout.mode>
@@ -300,7 +302,7 @@
 					<artifactId>maven-surefire-plugin</artifactId>
 					<version>3.5.6</version>
 					<configuration>
-						<argLine>@{argLine} -Xmx${test.heap} -XX:TieredStopAtLevel=${test.jit} -XX:ReservedCodeCacheSize=240m -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true</argLine>
+						<argLine>@{argLine} -Xmx${test.heap} -XX:TieredStopAtLevel=${test.jit} -XX:ReservedCodeCacheSize=240m -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true ${test.options}</argLine>
 						<trimStackTrace>false</trimStackTrace>
 						<properties>
 							<configurationParameters>

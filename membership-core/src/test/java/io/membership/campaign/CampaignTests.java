@@ -27,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code -Dcampaign.seed=N} plays one and prints its timeline.
  */
 @Tag("slow")
+@Tag("simulation")
 class CampaignTests {
 
 	private static final int SEEDS = 300;

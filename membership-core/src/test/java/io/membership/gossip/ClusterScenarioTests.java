@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Whole clusters, from the start over failures and partitions to the end. */
+@Tag("simulation")
 class ClusterScenarioTests {
 
 	@ParameterizedTest

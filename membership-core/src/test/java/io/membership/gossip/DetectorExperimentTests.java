@@ -13,12 +13,14 @@ import io.membership.gossip.DetectorExperiment.Anomaly;
 import io.membership.gossip.DetectorExperiment.Detector;
 import io.membership.gossip.DetectorExperiment.Result;
 import io.membership.gossip.DetectorExperiment.Setup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Lifeguard's experiment: how many false positives each part of the detector avoids. */
+@Tag("simulation")
 class DetectorExperimentTests {
 
 	private static final Path TABLE = Path.of("../src/docs/false-positives.md");

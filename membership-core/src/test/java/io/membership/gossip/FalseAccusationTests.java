@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * part; {@code -Dmembership.detector.pauses=10000} and
  * {@code -Dmembership.detector.hours=1000000} run as many pauses and node-hours.
  */
+@Tag("simulation")
 class FalseAccusationTests {
 
 	private static final int PAUSES = Integer.getInteger("membership.detector.pauses", 150);

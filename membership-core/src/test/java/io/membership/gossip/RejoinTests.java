@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import io.membership.ConfigException;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Seeds and lost members are tried for as long as a member runs (memberlist issue 222).
  */
+@Tag("simulation")
 class RejoinTests {
 
 	private final SimulatedCluster cluster = new SimulatedCluster(71);

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Multicast in clusters that are too large for one member to send to all. */
 @Tag("slow")
+@Tag("simulation")
 class BroadcastTreeTests {
 
 	private final MulticastMembers cluster = new MulticastMembers(600);

@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Each brake holds, and lets go again, in virtual time. */
 @Tag("slow")
+@Tag("simulation")
 class BrakeTests {
 
 	private static final RemedyConfig ACTIVE = RemedyConfig.DEFAULT.withDryRun(false);

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Whole clusters whose members treat each other, in virtual time. */
 @Tag("slow")
+@Tag("simulation")
 class RemediesTests {
 
 	private static final RemedyConfig ACTIVE = RemedyConfig.DEFAULT.withDryRun(false);

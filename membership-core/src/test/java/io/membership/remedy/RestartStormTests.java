@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * them.
  */
 @Tag("slow")
+@Tag("simulation")
 class RestartStormTests {
 
 	private static final int MEMBERS = 12;
