@@ -150,7 +150,9 @@ final class BroadcastQueues {
 	}
 
 	private TransmitLimitedQueue newLane(TransmitLimitedQueue queue, @Nullable Predicate<Member> audience) {
-		this.lanes.add(this.lanes.size() - 1, new Lane(queue, audience));
+		// before the last two: the queue of the application and the one for failed
+		// members
+		this.lanes.add(this.lanes.size() - 2, new Lane(queue, audience));
 		return queue;
 	}
 

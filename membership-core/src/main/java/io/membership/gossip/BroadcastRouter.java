@@ -12,7 +12,7 @@ import io.membership.wire.MessageCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which way a message takes: by {@link Multicast} if all members understand it,
+ * Decides how a message is sent: by {@link Multicast} if all members understand it,
  * otherwise into the {@link BroadcastQueues} for gossip. A message that has arrived by
  * multicast is <em>covered</em>: its sender sends it to all members, so this one need not
  * pass it on. Confined to the event loop.
@@ -52,7 +52,7 @@ final class BroadcastRouter {
 	private final Map<ByteBuffer, Boolean> coveredIntroductions = new RecentMap<>(256);
 
 	/**
-	 * Creates the part.
+	 * Creates a router.
 	 * @param queues hold the messages for gossip
 	 * @param multicast sends a message to all members that understand it
 	 * @param nodes returns the size of the cluster

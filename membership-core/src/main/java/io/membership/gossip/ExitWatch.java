@@ -145,8 +145,7 @@ final class ExitWatch {
 			.thenComparing((other) -> other.name);
 		List<NodeRecord> nearest = new ArrayList<>();
 		for (NodeRecord other : this.table.all()) {
-			// the distance comes first: it rules out most nodes without reading their
-			// state
+			// the distance comes first, because it rules out most nodes
 			boolean nearer = nearest.size() < WATCHERS || distance.compare(other, nearest.get(WATCHERS - 1)) < 0;
 			if (nearer && other != node && other.status().isPresent() && other.understands(Message.Alive.EXIT_WATCH)) {
 				if (nearest.size() == WATCHERS) {

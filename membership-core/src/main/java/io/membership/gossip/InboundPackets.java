@@ -40,7 +40,7 @@ final class InboundPackets {
 
 	private final BroadcastRouter broadcasts;
 
-	/** Learns what needs no relay; {@code null} if a layer receives the user messages. */
+	/** Records user messages that arrive by multicast; {@code null} below a layer. */
 	private final @Nullable UserBroadcasts relays;
 
 	private final ExitWatch exits;

@@ -34,6 +34,9 @@ final class Introductions {
 	/** How long a member counts as new. */
 	private static final Duration NEW = Timings.INTRODUCTION;
 
+	/** A join without a refutation in this time was abandoned. */
+	private static final Duration LONGEST_RETURN = Duration.ofSeconds(10);
+
 	private final NodeContext context;
 
 	private final MemberTable table;
@@ -129,7 +132,7 @@ final class Introductions {
 			this.broadcasts.membership(node.name, alive, null);
 		}
 		Long returned = this.returning.remove(node.name);
-		if (returned != null) {
+		if (returned != null && this.latestAlive - returned < LONGEST_RETURN.toNanos()) {
 			welcome(node, returned);
 		}
 	}

@@ -26,7 +26,7 @@ public final class Member {
 
 	/**
 	 * The member as an entry of a push/pull. An exchange sends and compares it as it is,
-	 * and its address takes a quarter of the memory of the JDK's.
+	 * and its address takes a quarter of the memory of an {@link InetSocketAddress}.
 	 */
 	private final Message.NodeState state;
 
@@ -38,7 +38,8 @@ public final class Member {
 	 * Creates a description of a member, for a layer that remembers members for longer
 	 * than gossip does.
 	 * @param name the name
-	 * @param address the address of its UDP and TCP sockets
+	 * @param address the address of its UDP and TCP sockets; a host name or an IPv6 scope
+	 * is not kept
 	 * @param status the status
 	 * @param metadata the metadata that it advertises; not copied
 	 * @param incarnation its incarnation, 0 if that is no longer known

@@ -325,19 +325,24 @@ public final class Memberlist implements AutoCloseable {
 	 * Each member that understands {@linkplain GossipConfig#multicast() multicast} gets
 	 * it directly, and asks for it again if the packet is lost. It receives the messages
 	 * of this member once and in their order, unless it is cut off for seconds, is short
-	 * of memory, or has known this member for less than two seconds. Other members, such
-	 * as those written in Go, get the message by gossip, as from {@link #broadcast}; so
-	 * do all members while megabytes of messages wait to be sent. Gossip can bring a
-	 * message more than once, also to members that have got it directly.
+	 * of memory, has known this member for less than two seconds, or gets more than 4,096
+	 * later messages before a lost one. Other members, such as those written in Go, get
+	 * the message by gossip. Gossip can bring a message more than once, also to members
+	 * that have got it directly.
+	 * <p>
+	 * The method acts like {@link #broadcast}, and so reaches only a few members, if
+	 * multicast is off for this member or too many messages wait: 4 MiB, or less with a
+	 * small heap. The member logs a warning in the second case. A fast sender should wait
+	 * for {@link Broadcast#finished()} after each batch.
 	 * <p>
 	 * Call this method only where a message originates. A receiver need not pass the
 	 * message on; if it does, for the sake of Go members, it must use {@link #broadcast}.
 	 * If every receiver called this method, each would send to all others.
 	 * <p>
-	 * The broadcast replaces those that it invalidates and that wait for gossip. A later
-	 * one can end its gossip, but not its direct delivery. {@link Broadcast#finished()}
-	 * is called off the event loop when it has been sent and its gossip, if any, has
-	 * ended.
+	 * The broadcast replaces those that it invalidates and that wait for gossip. Once the
+	 * event loop has queued its gossip, a later one can end that, but not its direct
+	 * delivery. {@link Broadcast#finished()} is called off the event loop when it has
+	 * been sent and its gossip, if any, has ended.
 	 * @param broadcast the message; asked on the thread of the caller
 	 * @throws IllegalArgumentException if it is longer than {@link #maxMulticastBytes()}
 	 * @throws IllegalStateException if this member is not running

@@ -14,8 +14,8 @@ import io.membership.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The mutable state of one node: the latest {@link Member}, and this member's dealings
- * with it. It takes 56 bytes for each known member, so rare state belongs in an object
+ * The mutable state of one node: the latest {@link Member}, and what this member tracks
+ * about it. It takes 56 bytes for each known member, so rare state belongs in an object
  * that exists only when needed. Confined to the event loop.
  */
 final class NodeRecord implements Receiver {

@@ -3,10 +3,15 @@ package io.membership.gossip;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.membership.multicast.Multicast;
 import io.membership.runtime.Guarded;
 import io.membership.runtime.KeyedHash;
+import io.membership.runtime.RateLimit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends the broadcasts of an application that uses memberlist's protocol.
@@ -18,6 +23,8 @@ import io.membership.runtime.KeyedHash;
  * multicast. Confined to the event loop, except where a method says otherwise.
  */
 final class UserBroadcasts {
+
+	private static final Logger logger = LoggerFactory.getLogger(UserBroadcasts.class);
 
 	/** How long after its arrival the broadcast of a message counts as its relay. */
 	private static final Duration RELAY_TIME = Duration.ofSeconds(5);
@@ -42,6 +49,8 @@ final class UserBroadcasts {
 
 	/** When messages have arrived that all members get, by their hashes. */
 	private final Guarded<Map<Long, Long>> arrivals = new Guarded<>(new RecentMap<>(MAX_ARRIVALS));
+
+	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(1));
 
 	private boolean sweeping;
 
@@ -72,7 +81,7 @@ final class UserBroadcasts {
 		long hash = KeyedHash.of(encoded);
 		if (this.arrivals.with((arrived) -> arrived.remove(hash) != null)) {
 			invalidate(broadcast);
-			finish(QueuedBroadcast.of(encoded, broadcast));
+			finish(QueuedBroadcast.of(encoded, broadcast).finished);
 		}
 		else {
 			this.toTheRest.invalidate(broadcast);
@@ -96,19 +105,40 @@ final class UserBroadcasts {
 	void multicast(QueuedBroadcast broadcast) {
 		boolean direct = this.router.reachesAny();
 		boolean rest = this.router.missesAny();
-		if (direct && !this.multicast.send(broadcast.message, rest ? null : () -> finish(broadcast))) {
-			// Too many wait, so gossip it to all. Without its name: it must not replace a
-			// later broadcast that the application has queued meanwhile.
-			this.queues.user().queue(broadcast.message, null, broadcast.finished);
+		Runnable finished = (direct && rest) ? onSecondCall(broadcast.finished) : broadcast.finished;
+		if (direct && !this.multicast.send(broadcast.message, () -> finish(finished))) {
+			gossipInstead(broadcast);
 		}
 		else if (rest) {
-			this.toTheRest.add(broadcast);
+			this.toTheRest.add(new QueuedBroadcast(broadcast.message, broadcast.name, broadcast.custom, finished));
 			sweepLater();
 		}
 		else if (!direct) {
-			finish(broadcast);
+			finish(finished);
 		}
 		this.queues.queued();
+	}
+
+	private static @Nullable Runnable onSecondCall(@Nullable Runnable callback) {
+		if (callback == null) {
+			return null;
+		}
+		AtomicBoolean called = new AtomicBoolean();
+		return () -> {
+			if (called.getAndSet(true)) {
+				callback.run();
+			}
+		};
+	}
+
+	/** Queues it without its name, so it cannot replace a later broadcast. */
+	private void gossipInstead(QueuedBroadcast broadcast) {
+		this.queues.user().queue(broadcast.message, null, broadcast.finished);
+		if (this.warnings.tryAcquire(this.context.now())) {
+			logger.atWarn()
+				.log("Too many multicasts wait, so further ones travel by gossip and reach all members only if "
+						+ "receivers pass them on. Send more slowly, or wait for Broadcast.finished()");
+		}
 	}
 
 	/** Notes a user message that a member has sent by multicast, before its delivery. */
@@ -121,9 +151,9 @@ final class UserBroadcasts {
 		}
 	}
 
-	private void finish(QueuedBroadcast broadcast) {
-		if (broadcast.finished != null) {
-			this.callbacks.execute(broadcast.finished);
+	private void finish(@Nullable Runnable callback) {
+		if (callback != null) {
+			this.callbacks.execute(callback);
 		}
 	}
 

@@ -24,7 +24,7 @@ final class Archive {
 	/** How long a packet can be repeated. */
 	static final Duration KEPT = Duration.ofSeconds(10);
 
-	/** Most bytes of packets. */
+	/** Most bytes of packets, if the memory allows. */
 	private static final int MAX_BYTES = 4 * 1024 * 1024;
 
 	/** Estimated bytes of a packet beside its content. */
@@ -46,10 +46,14 @@ final class Archive {
 
 	private final MemoryBudget.Share memory;
 
+	private final long maxBytes;
+
 	private long bytes;
 
 	Archive(MemoryBudget.Share memory) {
 		this.memory = memory;
+		// A member has two archives, which must leave room for the messages that wait.
+		this.maxBytes = Math.min(MAX_BYTES, memory.limit() / 3);
 	}
 
 	/**
@@ -123,7 +127,7 @@ final class Archive {
 	/** Drops the packets that are too old, or too many. */
 	void forget(long now) {
 		while (!this.packets.isEmpty()
-				&& (now - this.packets.element().since() > KEPT.toNanos() || this.bytes > MAX_BYTES)) {
+				&& (now - this.packets.element().since() > KEPT.toNanos() || this.bytes > this.maxBytes)) {
 			forgetOldest();
 		}
 	}

@@ -131,9 +131,7 @@ final class Incoming {
 	/** Compares the stream with what another member has of it. */
 	void compare(InetSocketAddress other, Position position) {
 		if (position.next() > this.reception.end()) {
-			if (this.members.hasAddress(other)) {
-				this.teller = other;
-			}
+			this.teller = other;
 			this.reception.extend(position.next());
 		}
 		askIfIncomplete();
@@ -168,7 +166,7 @@ final class Incoming {
 			return;
 		}
 		InetSocketAddress to = this.members.addressOf(this.stream.sender());
-		if (this.teller != null && (to == null || this.requests % 2 == 1)) {
+		if (this.teller != null && (to == null || this.requests % 2 == 1) && this.members.hasAddress(this.teller)) {
 			to = this.teller;
 		}
 		if (to != null) {

@@ -48,6 +48,9 @@ final class Transmission {
 	/** Bytes of the length before each message. */
 	private static final int PART_BYTES = 3;
 
+	/** Estimated memory of a waiting message beside its content. */
+	private static final int MESSAGE_BYTES = 100;
+
 	private record Message(byte[] bytes, @Nullable Runnable sent) {
 	}
 
@@ -114,7 +117,8 @@ final class Transmission {
 	 */
 	boolean send(byte[] message, @Nullable Runnable sent) {
 		if (this.receivers.size() == 0 || message.length > maxMessageBytes()
-				|| this.waitingBytes + message.length > MAX_WAITING_BYTES || !this.memory.take(message.length)) {
+				|| this.waitingBytes + message.length > MAX_WAITING_BYTES
+				|| !this.memory.take(MESSAGE_BYTES + message.length)) {
 			return false;
 		}
 		this.waiting.add(new Message(message, sent));
@@ -234,7 +238,7 @@ final class Transmission {
 				&& parts.size() < MulticastMessage.MAX_ENTRIES) {
 			this.waiting.remove();
 			this.waitingBytes -= message.bytes().length;
-			this.memory.add(-message.bytes().length);
+			this.memory.add(-MESSAGE_BYTES - message.bytes().length);
 			free -= message.bytes().length + PART_BYTES;
 			parts.add(message.bytes());
 			if (message.sent() != null) {

@@ -79,7 +79,7 @@ final class LzwEncoder {
 		clear();
 	}
 
-	/** Makes room for an output, which spares the copies of a growing one. */
+	/** Makes room for an output, which avoids copying as the buffer grows. */
 	void expect(int outputBytes) {
 		if (this.out.length < outputBytes) {
 			this.out = Arrays.copyOf(this.out, outputBytes);

@@ -30,6 +30,9 @@ class UserBroadcastsTests {
 
 	private final List<String> finished = new ArrayList<>();
 
+	/** The memory of each member; 0 for the default. */
+	private long limit;
+
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void aMulticastTakesOneHopAndOnePacketForEachMemberEvenIfReceiversRelay(boolean relaying) {
@@ -258,6 +261,64 @@ class UserBroadcastsTests {
 	}
 
 	@Test
+	void aMemberThatHasReceivedManyMulticastsStillHasRoomToSendSome() {
+		this.limit = 16 << 20;
+		List<SimulatedMember> members = form(2, 0, false);
+		for (int i = 0; i < 1000; i++) {
+			members.get(1).list.multicast(Broadcast.unique(new byte[1000]));
+			this.cluster.run(Duration.ofMillis(1));
+		}
+		long before = transmits();
+		for (int i = 0; i < 20; i++) {
+			members.get(0).list.multicast(Broadcast.unique(ByteBuffer.allocate(1000).putInt(i).array()));
+		}
+		run(2);
+		assertThat(transmits()).as("transmissions by gossip").isEqualTo(before);
+		assertThat(numbers(members.get(1))).isEqualTo(upTo(20));
+	}
+
+	@Test
+	void aWaitingMulticastCountsWithMoreMemoryThanItsBytes() {
+		this.limit = 16 << 20;
+		Memberlist sender = form(2, 0, false).get(0).list;
+		long before = transmits();
+		for (int i = 0; i < 10_000; i++) {
+			sender.multicast(Broadcast.unique(new byte[4]));
+		}
+		run(1);
+		assertThat(transmits()).as("transmissions by gossip").isGreaterThan(before);
+	}
+
+	@Test
+	void aReplacedMulticastFinishesOnlyAfterItsDirectDelivery() {
+		List<SimulatedMember> members = form(10, 1, false);
+		Memberlist sender = members.get(0).list;
+		// these take about 180 ms
+		for (int i = 0; i < 1000; i++) {
+			sender.multicast(Broadcast.named("filler", new byte[1000], () -> {
+			}));
+		}
+		sender.multicast(named("price", 1));
+		sender.multicast(named("price", 2));
+		this.cluster.run(Duration.ofMillis(50));
+		assertThat(this.finished).isEmpty();
+		this.cluster.expect(() -> this.finished.contains("price 1"), Duration.ofSeconds(1), "the first has finished");
+		this.cluster.run(Duration.ofMillis(5));
+		assertThat(numbers(members.get(1))).contains(1);
+	}
+
+	@Test
+	void aFloodOfBroadcastsDoesNotDelayTheGossipOfAMulticast() {
+		List<SimulatedMember> members = form(2, 1, false);
+		for (int i = 0; i < 2000; i++) {
+			members.get(0).list.broadcast(Broadcast.unique(message(0)));
+		}
+		members.get(0).list.multicast(Broadcast.unique(message(1)));
+		this.cluster.run(Duration.ofMillis(250));
+		assertThat(numbers(members.get(2))).contains(1);
+	}
+
+	@Test
 	void theLargestMulticastNeedsNoGossipAndALargerOneIsRefused() {
 		List<SimulatedMember> members = form(2, 0, false);
 		Memberlist sender = members.get(0).list;
@@ -282,7 +343,8 @@ class UserBroadcastsTests {
 		for (int i = 0; i < with + without; i++) {
 			boolean multicast = i < with;
 			SimulatedMember member = this.cluster.start("m" + i,
-					(config) -> config.withGossip((gossip) -> gossip.withMulticast(multicast)));
+					(config) -> config.withGossip((gossip) -> gossip.withMulticast(multicast))
+						.withLimits((limits) -> limits.withMemory(this.limit)));
 			if (relaying) {
 				relay(member.list);
 			}
