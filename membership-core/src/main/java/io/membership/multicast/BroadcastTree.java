@@ -1,9 +1,11 @@
 package io.membership.multicast;
 
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.membership.Timings;
 import io.membership.multicast.MulticastMessage.Arc;
 import io.membership.multicast.MulticastMessage.Relayed;
 import io.membership.runtime.StableHash;
@@ -16,9 +18,12 @@ import io.membership.runtime.StableHash;
  * into arcs and sends the packet to the first member of each, which passes it on to the
  * rest of its arc in the same way (El-Ansary et al., "Efficient Broadcast in Structured
  * P2P Networks", 2003). So each member gets the packet once, no member sends it to all,
- * and every sender has another tree. A member that a relay does not know, or whose relay
- * has failed, hears of the messages from any other member and asks for them. A newcomer
- * has no dependable relays yet, and sends directly.
+ * and every sender has another tree. The members of a relay that has failed hear of the
+ * messages from any other member and ask for them.
+ * <p>
+ * A relay may not know a new member yet, and a new member cannot tell which messages it
+ * has missed. So the sender reaches new members directly. All members are new to a
+ * newcomer, so it uses no relays at first.
  */
 final class BroadcastTree {
 
@@ -27,6 +32,13 @@ final class BroadcastTree {
 
 	/** Number of arcs of a ring with more members. */
 	private static final int BRANCHES = 64;
+
+	/**
+	 * A relay leaves out the members that it has known for less than this. The sender may
+	 * have known them for longer, so this is shorter than the time for which they are
+	 * new.
+	 */
+	private static final Duration LEFT_TO_SENDER = Timings.INTRODUCTION.dividedBy(2);
 
 	private final MulticastNetwork network;
 
@@ -50,15 +62,27 @@ final class BroadcastTree {
 			this.network.send(this.receivers.addresses(), packet);
 			return this.receivers.size();
 		}
-		return send(packet, this.all, now);
+		List<Receiver> newcomers = new ArrayList<>();
+		List<Receiver> established = new ArrayList<>();
+		for (Receiver member : this.receivers.within(this.all)) {
+			(Receivers.isNew(member, now) ? newcomers : established).add(member);
+		}
+		int packets = send(packet, established, this.all, now);
+		sendDirectly(newcomers, packet);
+		return packets + newcomers.size();
 	}
 
 	/**
-	 * Sends a packet to the members in an arc.
+	 * Passes the packet of another member on to the members in an arc.
 	 * @return the number of packets that were sent
 	 */
-	int send(byte[] packet, Arc arc, long now) {
+	int passOn(byte[] packet, Arc arc, long now) {
 		List<Receiver> members = this.receivers.within(arc);
+		members.removeIf((member) -> now - member.reachedNanos() < LEFT_TO_SENDER.toNanos());
+		return send(packet, members, arc, now);
+	}
+
+	private int send(byte[] packet, List<Receiver> members, Arc arc, long now) {
 		if (members.size() <= DIRECT) {
 			sendDirectly(members, packet);
 			return members.size();

@@ -212,7 +212,7 @@ final class Transmission {
 			if (packet != null) {
 				this.memory.add(-packet.data().length);
 				long now = this.runtime.nanoTime();
-				this.pace.sent(this.tree.send(packet.data(), packet.arc(), now), now);
+				this.pace.sent(this.tree.passOn(packet.data(), packet.arc(), now), now);
 			}
 			else {
 				flushPacket(sent);

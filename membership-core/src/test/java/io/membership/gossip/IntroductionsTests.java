@@ -9,6 +9,7 @@ import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Traffic;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +42,19 @@ class IntroductionsTests {
 			this.cluster.run(Duration.ofNanos(100_000));
 		}
 		this.cluster.run(Duration.ofMillis(80));
+		assertThat(this.cluster.agreed()).isTrue();
+	}
+
+	@Test
+	@Tag("slow")
+	@Tag("simulation")
+	void wavesOfJoinsLeaveNoTailInAClusterThatNeedsRelays() {
+		List<SimulatedMember> members = this.cluster.startAll(501);
+		for (int first = 1; first < members.size(); first += 50) {
+			this.cluster.run(Duration.ofMillis(500));
+			members.subList(first, first + 50).forEach((member) -> member.join(members.get(0)));
+		}
+		this.cluster.run(Duration.ofMillis(100));
 		assertThat(this.cluster.agreed()).isTrue();
 	}
 

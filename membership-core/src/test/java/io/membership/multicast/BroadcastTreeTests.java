@@ -76,6 +76,29 @@ class BroadcastTreeTests {
 		assertThat(this.cluster.without("first", "second")).containsExactly(newcomer.name);
 	}
 
+	@Test
+	void aNewMemberGetsTheMessageAlthoughOnlyTheSenderKnowsIt() {
+		List<Member> newcomers = this.cluster.members.subList(100, 120);
+		for (Member newcomer : newcomers) {
+			this.cluster.members.forEach((member) -> member.multicast.remove(newcomer.name));
+			this.sender.know(newcomer, false);
+		}
+		this.sender.publish("news");
+		this.cluster.run(Duration.ofMillis(2));
+		assertThat(this.cluster.without("news")).isEmpty();
+	}
+
+	@Test
+	void aNewMemberGetsOnePacketAlthoughTheRelaysKnowIt() {
+		for (Member newcomer : this.cluster.members.subList(100, 120)) {
+			this.cluster.members.forEach((member) -> member.know(newcomer, false));
+		}
+		this.sender.publish("news");
+		this.cluster.run(Duration.ofSeconds(1));
+		assertThat(this.cluster.without("news")).isEmpty();
+		assertThat(this.cluster.members.stream().mapToInt((member) -> member.packets).sum()).isEqualTo(599);
+	}
+
 	/** The members that pass the messages of the sender on. */
 	private List<Member> relays() {
 		this.sender.publish("first");
