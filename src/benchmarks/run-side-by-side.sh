@@ -4,6 +4,7 @@
 #
 #   src/benchmarks/run-side-by-side.sh [SIZES] [PRESETS] [ROUNDS] [PEERS]      default: "10 50 100" "lan" 2 "go"
 #
+# SIZES     ascending. A library for the JVM that forms no cluster in any round is left out of the larger sizes
 # PEERS     go (HashiCorp memberlist), hazelcast, jgroups, pekko, scalecube, gossip (ours without Serf's layer),
 #           bare (sockets without a protocol); or all
 # EXTRA     further options for all programs, such as "-quick" or "-fails 1"
@@ -87,22 +88,37 @@ measure() {
   esac >> "$out" || echo "# $impl failed" >&2
 }
 
+# Prints how many clusters have formed so far.
+clusters() {
+  grep -c '"metric":"converge_ms"' "$out" || true
+}
+
 reversed=
 for impl in $order; do
   reversed="$impl $reversed"
 done
 for preset in $presets; do
+  running=$order
   for n in $sizes; do
+    formed="ours gossip bare go"
     round=1
     while [ "$round" -le "$rounds" ]; do
       echo "# n=$n $preset round $round of $rounds, load $(cut -d ' ' -f 1-3 /proc/loadavg)" >&2
       # each finds the machine as the one before has left it: every other round goes backwards
       [ $((round % 2)) -eq 1 ] && turns=$order || turns=$reversed
       for impl in $turns; do
-        measure "$impl" -n "$n" -config "$preset" -run "$round"
+        case " $running " in
+          *" $impl "*)
+            before=$(clusters)
+            measure "$impl" -n "$n" -config "$preset" -run "$round"
+            [ "$(clusters)" -eq "$before" ] || formed="$formed $impl"
+            ;;
+          *) echo "# $impl is left out: it formed no smaller cluster" >&2 ;;
+        esac
       done
       round=$((round + 1))
     done
+    running=$formed
   done
 done
 

@@ -87,10 +87,7 @@ public final class ClusterBenchmark {
 			throw new IllegalArgumentException("-exchange needs memberlist's protocol");
 		}
 		if (options.warmUp) {
-			BenchmarkCluster other = new BenchmarkCluster(options, peers.apply(options));
-			other.create();
-			other.join();
-			other.close();
+			WarmUp.run(options, () -> peers.apply(options));
 		}
 		new ClusterBenchmark(options, peers, out).run();
 	}
