@@ -1,6 +1,7 @@
 package io.membership.gossip;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
@@ -23,8 +24,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class BroadcastQueues {
 
+	/** The order in which lanes are drained. */
+	private enum Turn {
+
+		/** The lanes that other parts create, in the order of their creation. */
+		PARTS,
+
+		/** The broadcasts of {@link Memberlist#broadcast}. */
+		USER,
+
+		/** The messages for failed members. */
+		TO_THE_DEAD
+
+	}
+
 	/** A queue, and the members that its broadcasts go to; {@code null} for all. */
-	private record Lane(TransmitLimitedQueue queue, @Nullable Predicate<Member> audience) {
+	private record Lane(Turn turn, TransmitLimitedQueue queue, @Nullable Predicate<Member> audience) {
 
 		/** Whether a broadcast waits for a member; {@code null} for an unknown node. */
 		private boolean hasFor(@Nullable Member target) {
@@ -86,9 +101,9 @@ final class BroadcastQueues {
 		this.nodes = nodes;
 		this.config = config;
 		this.user = newQueue(nodes, multiplier, callbacks);
-		this.lanes.add(new Lane(this.user, null));
+		add(new Lane(Turn.USER, this.user, null));
 		this.toTheDead = newQueue(() -> 1, multiplier, Runnable::run);
-		this.lanes.add(new Lane(this.toTheDead, (member) -> member.status() == MemberStatus.FAILED));
+		add(new Lane(Turn.TO_THE_DEAD, this.toTheDead, (member) -> member.status() == MemberStatus.FAILED));
 		this.userShare = config.gossip().userBroadcastShare();
 		this.metrics = metrics;
 	}
@@ -150,10 +165,13 @@ final class BroadcastQueues {
 	}
 
 	private TransmitLimitedQueue newLane(TransmitLimitedQueue queue, @Nullable Predicate<Member> audience) {
-		// before the last two: the queue of the application and the one for failed
-		// members
-		this.lanes.add(this.lanes.size() - 2, new Lane(queue, audience));
+		add(new Lane(Turn.PARTS, queue, audience));
 		return queue;
+	}
+
+	private void add(Lane lane) {
+		this.lanes.add(lane);
+		this.lanes.sort(Comparator.comparing(Lane::turn));
 	}
 
 	/**
