@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -55,7 +54,7 @@ public final class SimulatedCluster {
 
 	private final List<SimulatedMember> members = new ArrayList<>();
 
-	private List<Set<SimulatedMember>> partition = List.of();
+	private final Agreement agreement = new Agreement(this.members);
 
 	private SimulatedCluster(long seed, UnaryOperator<ClusterConfig> settings) {
 		this.simulation = new Simulation(seed);
@@ -165,7 +164,7 @@ public final class SimulatedCluster {
 	 */
 	public void partition(List<? extends Collection<SimulatedMember>> groups) {
 		log("network", "separates " + groups.stream().map(Object::toString).collect(Collectors.joining(" and ")));
-		this.partition = groups.stream().map(Set::copyOf).toList();
+		this.agreement.partition(groups);
 		this.simulation.network()
 			.partition(groups.stream().map((group) -> group.stream().map(SimulatedMember::address).toList()).toList());
 	}
@@ -173,7 +172,7 @@ public final class SimulatedCluster {
 	/** Ends a partition and all losses. */
 	public void heal() {
 		log("network", "heals");
-		this.partition = List.of();
+		this.agreement.partition(List.of());
 		this.simulation.network().heal();
 		this.simulation.network().loss(0);
 	}
@@ -209,19 +208,13 @@ public final class SimulatedCluster {
 	public void awaitAgreement(Duration limit) {
 		Duration end = now().plus(limit);
 		// not after every event: to compare all views is slow
-		while (!agreed() || !listenersHaveCaughtUp()) {
+		while (!agreed() || !this.agreement.listenersHaveCaughtUp()) {
 			if (now().compareTo(end) >= 0) {
 				throw late(agreed() ? "the listeners of all running members have received their events"
 						: "all running members see each other, and no other member, alive", limit);
 			}
 			this.simulation.runFor(LOOK);
 		}
-	}
-
-	private boolean listenersHaveCaughtUp() {
-		return this.members.stream()
-			.filter(SimulatedMember::isResponsive)
-			.allMatch(SimulatedMember::listenersHaveCaughtUp);
 	}
 
 	/**
@@ -260,24 +253,7 @@ public final class SimulatedCluster {
 	 * @return whether they agree now
 	 */
 	public boolean agreed() {
-		List<SimulatedMember> running = this.members.stream().filter(SimulatedMember::isResponsive).toList();
-		return running.stream().allMatch((member) -> member.sees(expectedBy(member, running)));
-	}
-
-	private Set<String> expectedBy(SimulatedMember member, List<SimulatedMember> running) {
-		return running.stream()
-			.filter((other) -> sideOf(other) == sideOf(member))
-			.map(SimulatedMember::name)
-			.collect(Collectors.toCollection(TreeSet::new));
-	}
-
-	/** The number of the group; the one of all others comes last. */
-	private int sideOf(SimulatedMember member) {
-		int side = 0;
-		while (side < this.partition.size() && !this.partition.get(side).contains(member)) {
-			side++;
-		}
-		return side;
+		return this.agreement.viewsAgree();
 	}
 
 	/**
