@@ -150,6 +150,10 @@ final class JavaPeer implements Peer, EventDelegate, UserDelegate, ConflictDeleg
 		this.memberlist.broadcast(Broadcast.unique(bytes(message)));
 	}
 
+	void multicast(String message, Runnable finished) {
+		this.memberlist.multicast(Broadcast.unique(bytes(message), finished));
+	}
+
 	@Override
 	public Duration ping(String to) {
 		return await(this.memberlist.ping(member(to)));

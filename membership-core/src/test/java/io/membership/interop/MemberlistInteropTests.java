@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.membership.testing.RequiresGoMemberlist;
 import org.junit.jupiter.api.Test;
@@ -112,6 +113,25 @@ class MemberlistInteropTests {
 		}
 		eventually()
 			.untilAsserted(() -> assertThat(b.messages()).contains("broadcast 0", "broadcast 10", "broadcast 19"));
+	}
+
+	@Test
+	void aMulticastReachesAJavaMemberDirectlyAndAGoMemberByGossip() {
+		JavaPeer sender = (JavaPeer) this.cluster.start(Kind.JAVA.namedInCluster("sender"));
+		Peer java = joined(sender, Kind.JAVA.namedInCluster("java"));
+		Peer go = this.cluster.start(Kind.GO.namedInCluster("go"));
+		assertThat(go.join(sender.joinAddress())).isEqualTo(1);
+		this.cluster.awaitAgreement(sender, java, go);
+		AtomicBoolean finished = new AtomicBoolean();
+
+		sender.multicast("to all", () -> finished.set(true));
+
+		eventually().untilAsserted(() -> {
+			assertThat(finished).isTrue();
+			// gossip repeats a message, multicast does not
+			assertThat(go.messages()).containsOnly("to all");
+			assertThat(java.messages()).containsExactly("to all");
+		});
 	}
 
 	@ParameterizedTest
