@@ -1,6 +1,7 @@
 package io.membership.gossip;
 
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -9,9 +10,11 @@ import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Traffic;
+import io.membership.wire.Message;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -173,6 +176,26 @@ class IntroductionsTests {
 			this.cluster.run(Duration.ofMillis(900));
 			assertThat(returned.status(leaver.name)).isEqualTo(MemberStatus.LEFT);
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "9900, true", "10100, false" })
+	void aSeedTellsAReturningMemberWhatItMissedOnlyIfItRefutesWithinTenSeconds(long millis, boolean told) {
+		SimulatedMember seed = this.cluster.start("seed", SimulatedCluster::quiet);
+		ScriptedPeer returning = ScriptedPeer.joined(this.cluster, "returning", seed);
+		returning.tell(seed, returning.dead("returning", 1));
+		returning.exchange(seed, true, returning.entry(1, MemberStatus.ALIVE));
+		ScriptedPeer.joined(this.cluster, "missed", seed);
+		this.cluster.run(Duration.ofMillis(millis));
+		returning.heard.clear();
+
+		returning.tell(seed, new Message.Alive(2, "returning", returning.address.getAddress().getAddress(),
+				returning.address.getPort(), null, ScriptedPeer.VSN, Message.Alive.MULTICAST));
+
+		assertThat(seed.status("returning")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(returning.heard(Message.User.class,
+				(user) -> new String(user.payload(), StandardCharsets.ISO_8859_1).contains("missed")))
+			.hasSize(told ? 1 : 0);
 	}
 
 	@Test

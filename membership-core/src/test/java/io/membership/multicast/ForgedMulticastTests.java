@@ -49,6 +49,21 @@ class ForgedMulticastTests {
 	}
 
 	@Test
+	void aNodeThatReportsMissingMessagesGetsRequestsOnlyWhileItIsAMember() {
+		this.reader.addStranger();
+		this.reader.real(1);
+		this.reader.forged(new Digest(List.of(new Position(MulticastReader.STREAM, 1, 9))));
+		this.reader.run(Duration.ofMillis(80));
+		assertThat(this.reader.receivers).contains(this.reader.stranger);
+
+		this.reader.removeStranger();
+		this.reader.receivers.clear();
+		this.reader.run(Duration.ofSeconds(5));
+
+		assertThat(this.reader.receivers).isNotEmpty().doesNotContain(this.reader.stranger);
+	}
+
+	@Test
 	void aReportOfAStrangerBringsItNoRequests() {
 		this.reader.real(1);
 		this.reader.forged(new Digest(List.of(new Position(MulticastReader.STREAM, 1, 9))));

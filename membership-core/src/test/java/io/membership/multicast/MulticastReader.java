@@ -58,6 +58,15 @@ final class MulticastReader implements MulticastNetwork {
 		run(Duration.ofSeconds(3));
 	}
 
+	/** Makes the stranger a member. */
+	void addStranger() {
+		this.multicast.add(new TestReceiver("stranger", this.stranger, false, this.runtime.nanoTime()));
+	}
+
+	void removeStranger() {
+		this.multicast.remove("stranger");
+	}
+
 	/** Receives a message of the sender in a packet of its own. */
 	void real(long number) {
 		receive(this.sender, packet(STREAM, number, "real " + number));
