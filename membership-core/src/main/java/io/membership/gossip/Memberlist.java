@@ -294,10 +294,11 @@ public final class Memberlist implements AutoCloseable {
 	}
 
 	/**
-	 * Queues a broadcast for gossip. It replaces those waiting ones that it invalidates.
-	 * As in memberlist, only this member transmits it, to a few others; it reaches a
-	 * larger cluster if each receiver passes it on with this method. {@link #multicast}
-	 * reaches all members sooner and with fewer packets.
+	 * Queues a broadcast for gossip. It replaces those waiting ones that it invalidates;
+	 * a {@link #multicast} waits only once the event loop has queued its gossip. As in
+	 * memberlist, only this member transmits it, to a few others; it reaches a larger
+	 * cluster if each receiver passes it on with this method. {@link #multicast} reaches
+	 * all members sooner and with fewer packets.
 	 * <p>
 	 * If all members have got the same bytes by multicast in the last five seconds or so,
 	 * the first call with them counts as passing them on: the broadcast replaces waiting

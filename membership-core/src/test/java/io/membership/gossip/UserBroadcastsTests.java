@@ -197,6 +197,19 @@ class UserBroadcastsTests {
 	}
 
 	@Test
+	void aBroadcastDoesNotReplaceAMulticastThatHasNotReachedTheEventLoop() {
+		List<SimulatedMember> members = form(2, 1, false);
+		Memberlist sender = members.get(0).list;
+		sender.multicast(named("price", 1));
+		sender.broadcast(named("price", 2));
+		this.cluster.run(Duration.ofMillis(5));
+		assertThat(this.finished).isEmpty();
+		run(2);
+		assertThat(numbers(members.get(2))).contains(1, 2);
+		assertThat(this.finished).containsExactlyInAnyOrder("price 1", "price 2");
+	}
+
+	@Test
 	void aBroadcastDecidesItselfWhichWaitingOnesItsMulticastReplaces() {
 		Memberlist sender = form(2, 1, false).get(0).list;
 		sender.multicast(new Version(1, this.finished));
