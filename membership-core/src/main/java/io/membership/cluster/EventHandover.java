@@ -51,7 +51,7 @@ final class EventHandover {
 
 	/** Whether there is no other member. */
 	boolean isAlone() {
-		return this.members.presentCount() <= 1;
+		return !this.members.hasOthers();
 	}
 
 	/** Whether the cluster is small enough. */

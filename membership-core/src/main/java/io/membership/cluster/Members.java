@@ -80,6 +80,13 @@ final class Members {
 		return (int) this.entries.values().stream().filter((entry) -> entry.state.isPresent()).count();
 	}
 
+	/** Returns whether any member but the local one is alive or leaving. */
+	boolean hasOthers() {
+		return this.entries.values()
+			.stream()
+			.anyMatch((entry) -> entry.state.isPresent() && !entry.member.name().equals(this.context.name()));
+	}
+
 	/**
 	 * Takes over the members that this one knew when it was shut down. Gossip does the
 	 * same, and reports only what has changed since.

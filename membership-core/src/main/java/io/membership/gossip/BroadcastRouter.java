@@ -40,7 +40,7 @@ final class BroadcastRouter {
 
 	private final Multicast multicast;
 
-	private final IntSupplier nodes;
+	private final MemberTable table;
 
 	/** Whether the settings let this member send by multicast. */
 	private final boolean enabled;
@@ -55,13 +55,13 @@ final class BroadcastRouter {
 	 * Creates a router.
 	 * @param queues hold the messages for gossip
 	 * @param multicast sends a message to all members that understand it
-	 * @param nodes returns the size of the cluster
+	 * @param table counts the members
 	 * @param enabled whether this member may send by multicast
 	 */
-	BroadcastRouter(BroadcastQueues queues, Multicast multicast, IntSupplier nodes, boolean enabled) {
+	BroadcastRouter(BroadcastQueues queues, Multicast multicast, MemberTable table, boolean enabled) {
 		this.queues = queues;
 		this.multicast = multicast;
-		this.nodes = nodes;
+		this.table = table;
 		this.enabled = enabled;
 	}
 
@@ -110,16 +110,17 @@ final class BroadcastRouter {
 	}
 
 	/**
-	 * Sends a message directly to all members.
-	 * @return whether all understand that; if not, the message needs gossip
+	 * Sends a message directly to all members, unless this member has left: the others do
+	 * not ask it for lost packets then.
+	 * @return whether it was sent; if not, the message needs gossip
 	 */
 	private boolean multicast(byte[] encoded, @Nullable Runnable sent) {
-		return reachesAll() && this.multicast.send(encoded, sent);
+		return this.table.isSelfPresent() && reachesAll() && this.multicast.send(encoded, sent);
 	}
 
 	/** Returns whether there are other members, and all understand multicast. */
 	boolean reachesAll() {
-		return reachesAny() && receivers() == this.nodes.getAsInt() - 1;
+		return reachesAny() && !missesAny();
 	}
 
 	/** Returns whether a multicast of this member reaches any other. */
@@ -129,7 +130,7 @@ final class BroadcastRouter {
 
 	/** Returns whether any other member needs gossip, because multicast misses it. */
 	boolean missesAny() {
-		return receivers() < this.nodes.getAsInt() - 1;
+		return receivers() < this.table.othersCount();
 	}
 
 	/** Returns whether a multicast of this member reaches another one. */
@@ -157,7 +158,7 @@ final class BroadcastRouter {
 		}
 		if (!atHand.applied && message instanceof Message.Alive alive) {
 			this.coveredIntroductions.put(ByteBuffer.wrap(encoded), Boolean.TRUE);
-			if (trusted && this.multicast.receivers() == this.nodes.getAsInt() - 1) {
+			if (trusted && this.multicast.receivers() == this.table.othersCount()) {
 				// this member may be gossiping the same
 				withdraw(alive.node(), encoded);
 			}
@@ -184,7 +185,7 @@ final class BroadcastRouter {
 
 	/** Creates a lane that is drained before the broadcasts of the application. */
 	BroadcastLane newLane() {
-		return laneOf(this.queues.newLane(null, this.nodes));
+		return laneOf(this.queues.newLane(null, this.table::clusterSize));
 	}
 
 	/** Creates such a lane whose oldest broadcasts go first. */

@@ -78,12 +78,21 @@ final class MemberTable {
 		return this.order.size();
 	}
 
-	/** Returns the number of alive and suspected nodes, with the local one. */
-	int presentCount() {
-		return this.present;
+	/** Returns the number of alive and suspected nodes, without the local one. */
+	int othersCount() {
+		return isSelfPresent() ? this.present - 1 : this.present;
 	}
 
-	/** Returns the number of present nodes, at least one, as all formulas use it. */
+	/** Returns whether the local node has announced itself and has not left. */
+	boolean isSelfPresent() {
+		NodeRecord self = get(this.context.name());
+		return self != null && self.status().isPresent();
+	}
+
+	/**
+	 * Returns the number of present nodes, at least one, as all formulas use it. The
+	 * local node counts only until it leaves.
+	 */
 	int clusterSize() {
 		return Math.max(1, this.present);
 	}

@@ -326,10 +326,10 @@ public final class Memberlist implements AutoCloseable {
 	 * Each member that understands {@linkplain GossipConfig#multicast() multicast} gets
 	 * it directly, and asks for it again if the packet is lost. It receives the messages
 	 * of this member once and in their order, unless it is cut off for seconds, is short
-	 * of memory, has known this member for less than two seconds, or gets more than 4,096
-	 * later messages before a lost one. Other members, such as those written in Go, get
-	 * the message by gossip. Gossip can bring a message more than once, also to members
-	 * that have got it directly.
+	 * of memory, has known this member for less than two seconds, has seen it leave, or
+	 * gets more than 4,096 later messages before a lost one. Other members, such as those
+	 * written in Go, get the message by gossip. Gossip can bring a message more than
+	 * once, also to members that have got it directly.
 	 * <p>
 	 * The method acts like {@link #broadcast}, and so reaches only a few members, if
 	 * multicast is off for this member or too many messages wait: 4 MiB, or less with a

@@ -71,7 +71,7 @@ final class SuppliedBroadcasts {
 	private void tick() {
 		start();
 		int packets = Math.max(1, this.context.config().gossip().nodes());
-		if (!this.question.isOpen() && this.answers.isEmpty() && this.table.presentCount() > 1) {
+		if (!this.question.isOpen() && this.answers.isEmpty() && this.table.othersCount() > 0) {
 			this.question.<List<List<byte[]>>>ask(() -> ask(packets), (provided) -> {
 				if (provided != null) {
 					this.answers.addAll(provided);

@@ -73,10 +73,11 @@ final class Suspicion {
 	/**
 	 * Returns whether the local member has seen that the process has ended, and another
 	 * member accuses it, too.
-	 * @param nodes the size of the cluster; in one of two there is no other member
+	 * @param others the number of other present members; if the suspect is the only one,
+	 * no second member can accuse it
 	 */
-	boolean isProven(int nodes) {
-		return this.proven && (this.accusers.size() > 1 || nodes <= 2);
+	boolean isProven(int others) {
+		return this.proven && (this.accusers.size() > 1 || others <= 1);
 	}
 
 	/** Returns whether one member is the only accuser. */

@@ -71,7 +71,7 @@ final class Suspicions {
 			return false;
 		}
 		boolean counts = suspicion.confirm(from);
-		if (suspicion.isProven(this.table.clusterSize())) {
+		if (suspicion.isProven(this.table.othersCount())) {
 			// after the accusation itself, which the caller may gossip
 			this.context.runtime().execute(() -> conclude(node, suspicion));
 		}
@@ -90,7 +90,7 @@ final class Suspicions {
 		if (suspicion != null) {
 			suspicion.prove();
 			suspicion.corroborate();
-			if (suspicion.isProven(this.table.clusterSize())) {
+			if (suspicion.isProven(this.table.othersCount())) {
 				conclude(node, suspicion);
 			}
 			else {

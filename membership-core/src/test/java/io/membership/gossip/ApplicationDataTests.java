@@ -32,6 +32,17 @@ class ApplicationDataTests {
 	private final List<String> finished = new ArrayList<>();
 
 	@Test
+	void aMemberThatHasLeftStillGossipsTheQueueOfTheApplicationToTheOnlyOtherMember() {
+		TransmitLimitedQueue queue = new TransmitLimitedQueue(() -> 2, 4, 100);
+		SimulatedMember a = start("a", Delegates.none().withBroadcasts(queue::take));
+		ScriptedPeer peer = peer("p1", a);
+		this.cluster.await(a.list.leave(Duration.ofSeconds(1)));
+		queue.queue(Broadcast.unique(utf8("last")));
+		this.cluster.run(Duration.ofSeconds(1));
+		assertThat(peer.heard(Message.User.class)).isNotEmpty();
+	}
+
+	@Test
 	void aQueueOfTheApplicationIsGossipedAsOftenAsItsLimitSays() {
 		TransmitLimitedQueue queue = new TransmitLimitedQueue(() -> 4, 4, 100);
 		SimulatedMember a = start("a", Delegates.none().withBroadcasts(queue::take));

@@ -45,6 +45,17 @@ class ExitWatchTests {
 		crashAndExpectTheVerdict(returned);
 	}
 
+	@Test
+	void aMemberThatHasLeftStillWaitsForASecondAccuser() {
+		List<SimulatedMember> members = settled(3);
+		SimulatedMember left = members.get(0);
+		this.cluster.await(left.list.leave(Duration.ofSeconds(1)));
+		members.get(1).pause(Duration.ofSeconds(2));
+		members.get(2).crash();
+		this.cluster.run(Duration.ofSeconds(1));
+		assertThat(left.status("m2")).isEqualTo(MemberStatus.SUSPECT);
+	}
+
 	/** A NAT that has dropped a connection does not pass on its end either. */
 	@Test
 	void aWatcherWithoutAConnectionLooksWhenAnotherMemberAccuses() {

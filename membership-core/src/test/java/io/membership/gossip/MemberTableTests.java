@@ -122,7 +122,7 @@ class MemberTableTests {
 		this.table.purge();
 		assertThat(names()).containsExactlyInAnyOrder("self", "n3", "n4", "n5");
 		assertThat(this.view.all()).extracting(Member::name).containsExactlyInAnyOrder("self", "n3", "n4", "n5");
-		assertThat(this.table.presentCount()).isEqualTo(2);
+		assertThat(this.table.clusterSize()).isEqualTo(2);
 	}
 
 	// S15
@@ -135,7 +135,7 @@ class MemberTableTests {
 		this.runtime.now = 1000 * SECOND;
 		this.table.purge();
 		assertThat(names()).containsExactlyInAnyOrder("self", "n1", "n2");
-		assertThat(this.table.presentCount()).isEqualTo(3);
+		assertThat(this.table.clusterSize()).isEqualTo(3);
 	}
 
 	// U5
@@ -180,7 +180,7 @@ class MemberTableTests {
 			trimAt(i * SECOND);
 		}
 		assertThat(names()).containsExactlyInAnyOrder("self", "n1", "n2");
-		assertThat(this.table.presentCount()).isEqualTo(3);
+		assertThat(this.table.clusterSize()).isEqualTo(3);
 	}
 
 	@Test
@@ -195,7 +195,7 @@ class MemberTableTests {
 		this.table.remove(node("n2"));
 		assertThat(this.table.knowsAddress(shared.getAddress())).isFalse();
 		assertThat(this.table.presentAddresses()).contains(next).doesNotContain(shared);
-		assertThat(this.table.presentCount()).isEqualTo(2);
+		assertThat(this.table.clusterSize()).isEqualTo(2);
 	}
 
 	@Test

@@ -115,6 +115,29 @@ class UserBroadcastsTests {
 		assertThat(transmits() - before).as("eight by each member, as with gossip alone").isBetween(8L * 40, 8L * 41);
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 3 })
+	void aMulticastAfterALeaveReachesTheOnlyMemberWithoutMulticast(int with) {
+		List<SimulatedMember> members = form(with, 1, false);
+		this.cluster.await(members.get(0).list.leave(Duration.ofSeconds(5)));
+		members.get(0).list.multicast(Broadcast.unique(message(1)));
+		run(2);
+		assertThat(members.subList(1, with + 1)).allSatisfy((member) -> assertThat(numbers(member)).contains(1));
+	}
+
+	@Test
+	void aMemberThatHasLeftStillRelaysToTheOnlyMemberWithoutMulticast() {
+		List<SimulatedMember> members = form(2, 1, false);
+		members.get(0).list.multicast(Broadcast.unique(message(1)));
+		this.cluster.simulation.network().cut(members.get(0).address, members.get(2).address);
+		// the message is under way while its receiver leaves
+		members.get(1).list.leave(Duration.ofSeconds(5));
+		this.cluster.run(Duration.ofMillis(10));
+		members.get(1).list.broadcast(Broadcast.unique(message(1)));
+		run(2);
+		assertThat(numbers(members.get(2))).contains(1);
+	}
+
 	@Test
 	void aMemberThatHasMulticastSwitchedOffGossipsToAll() {
 		List<SimulatedMember> members = form(2, 1, false);
