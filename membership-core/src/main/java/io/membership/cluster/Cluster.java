@@ -488,12 +488,13 @@ public final class Cluster implements AutoCloseable {
 	}
 
 	/** Adds whether gossip suspects the member; Serf has no status for that. */
-	private ClusterMember seenByGossip(ClusterMember member) {
+	private ClusterMember seenByGossip(MemberEntry entry) {
+		ClusterMember member = entry.toMember();
 		return this.memberlist.member(member.name()).map(member::seenAs).orElse(member);
 	}
 
 	private boolean isGoneForGood(String name) {
-		ClusterMember member = this.core.persistent().view().get(name);
+		MemberEntry member = this.core.persistent().view().get(name);
 		return member == null || member.state() == MemberState.LEFT;
 	}
 
@@ -503,7 +504,7 @@ public final class Cluster implements AutoCloseable {
 			.sorted()
 			.stream()
 			.filter((member) -> member.state() == MemberState.FAILED)
-			.map(ClusterMember::name)
+			.map(MemberEntry::name)
 			.collect(Collectors.toCollection(LinkedHashSet::new));
 	}
 

@@ -82,10 +82,7 @@ final class ClusterCore implements ProtocolLayer {
 			this.persistent.snapshot().read();
 		}
 		memberlist().start();
-		Member self = memberlist().localMember();
-		this.persistent.view()
-			.started(new ClusterMember(self.name(), self.address(), this.persistent.tags().get(), MemberState.ALIVE,
-					false, self.since(), 0, self.versions(), null));
+		this.persistent.view().started(memberlist().localMember(), this.persistent.tags().get());
 	}
 
 	/**

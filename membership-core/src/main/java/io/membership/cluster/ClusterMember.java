@@ -2,7 +2,6 @@ package io.membership.cluster;
 
 import java.net.InetSocketAddress;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
 
 import io.membership.Addresses;
@@ -41,11 +40,6 @@ public record ClusterMember(String name, InetSocketAddress address, Map<String, 
 		boolean suspect, Instant since, long statusTime, ProtocolVersions versions, @Nullable Instant reapAt,
 		boolean channels, long channelsSince) implements ChannelMember {
 
-	/**
-	 * Base of the time in the tag that announces channel support; it keeps the tag short.
-	 */
-	private static final int TIME_RADIX = 36;
-
 	/** Copies the tags. */
 	public ClusterMember {
 		tags = SortedTags.copyOf(tags);
@@ -65,8 +59,13 @@ public record ClusterMember(String name, InetSocketAddress address, Map<String, 
 	 */
 	public ClusterMember(String name, InetSocketAddress address, Map<String, String> announced, MemberState state,
 			boolean suspect, Instant since, long statusTime, ProtocolVersions versions, @Nullable Instant reapAt) {
-		this(name, address, ownTags(announced), state, suspect, since, statusTime, versions, reapAt,
-				announced.containsKey(StateChannel.TAG) && run(announced) >= 0, Math.abs(run(announced)));
+		this(name, address, state, suspect, since, statusTime, versions, reapAt, AnnouncedTags.of(announced));
+	}
+
+	private ClusterMember(String name, InetSocketAddress address, MemberState state, boolean suspect, Instant since,
+			long statusTime, ProtocolVersions versions, @Nullable Instant reapAt, AnnouncedTags tags) {
+		this(name, address, tags.own(), state, suspect, since, statusTime, versions, reapAt, tags.channels(),
+				tags.channelsSince());
 	}
 
 	/**
@@ -98,32 +97,6 @@ public record ClusterMember(String name, InetSocketAddress address, Map<String, 
 		return new ClusterMember(this.name, this.address, this.tags, this.state,
 				member.status() == MemberStatus.SUSPECT, member.since(), this.statusTime, this.versions, this.reapAt,
 				this.channels, this.channelsSince);
-	}
-
-	/**
-	 * Returns the value of the tag that announces channel support.
-	 * @param since when its run began; negative if it has closed them all
-	 */
-	static String channelsTag(long since) {
-		return Long.toString(since, TIME_RADIX);
-	}
-
-	private static Map<String, String> ownTags(Map<String, String> announced) {
-		if (!announced.containsKey(StateChannel.TAG)) {
-			return announced;
-		}
-		Map<String, String> own = new HashMap<>(announced);
-		own.remove(StateChannel.TAG);
-		return own;
-	}
-
-	private static long run(Map<String, String> announced) {
-		try {
-			return Math.max(-Long.MAX_VALUE, Long.parseLong(announced.getOrDefault(StateChannel.TAG, "0"), TIME_RADIX));
-		}
-		catch (NumberFormatException ex) {
-			return 0;
-		}
 	}
 
 	@Override

@@ -2,6 +2,7 @@ package io.membership.cluster;
 
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 
 import io.membership.cluster.ClusterMetrics.Counter;
 import io.membership.channel.Channels;
@@ -24,8 +25,8 @@ final class ClusterParts {
 
 	private final Clocks clocks;
 
-	/** The members that this one knew when it was shut down; {@code null} before. */
-	private final @Nullable List<MemberEntry> former;
+	/** Whether this member has run before, and has kept its members and clocks. */
+	private final boolean restarted;
 
 	private final ClusterSnapshot snapshot;
 
@@ -86,7 +87,7 @@ final class ClusterParts {
 		this.context = context;
 		this.gossip = gossip;
 		this.clocks = (before != null) ? before.clocks : Clocks.create(context);
-		this.former = (before != null) ? List.copyOf(before.members.all()) : null;
+		this.restarted = before != null;
 		this.snapshot = persistent.snapshot();
 		this.listeners = listeners;
 		LoopCalls calls = persistent.calls();
@@ -101,8 +102,8 @@ final class ClusterParts {
 				memberlist::setAckPayload, context.metrics()) : null;
 		MemberChanges changes = new MemberChanges(persistent.view(), this.channels, this.coordinates, delivery);
 		IntentBuffer early = new IntentBuffer(context.memory().share(MemoryBudget.Use.INTENTS));
-		this.members = new Members(context, new Retention(config), changes, new LeavingWatch(context, memberlist),
-				early);
+		this.members = new Members(context, persistent.view(), new Retention(config), changes,
+				new LeavingWatch(context, memberlist, persistent.view()), early);
 		IntentRules rules = new IntentRules(context, this.clocks.member(), lifecycle, this.members, early,
 				this::refute);
 		this.broadcasts = new Broadcasts(context, gossip, () -> this.members.all().size(),
@@ -149,23 +150,23 @@ final class ClusterParts {
 	void start() {
 		ClusterConfig config = this.context.config();
 		this.snapshot.restore(this.clocks, this.events::ignoreBefore, this.queryReceiver::ignoreBefore);
-		if (this.former != null) {
-			this.members.takeOver(this.former);
+		if (this.restarted) {
+			this.members.takeOver();
 			this.events.ignoreBefore(this.clocks.event().time());
 			this.queryReceiver.ignoreBefore(this.clocks.query().time());
 		}
 		this.clocks.show(this.context.metrics());
 		this.snapshot.start(this.context.runtime(), this.clocks.member()::time,
 				() -> this.context.metrics().increment(Counter.SNAPSHOT_ERRORS));
-		this.context.after(config.members().reconnectTimeout(),
-				() -> this.snapshot.retain(this.members.statusTimes().keySet()));
+		this.context.after(config.members().reconnectTimeout(), () -> this.snapshot
+			.retain(this.members.all().stream().map(MemberEntry::name).collect(Collectors.toSet())));
 		if (this.coordinates != null) {
 			this.coordinates.start();
 		}
 		this.reaper.start();
 		this.broadcasts.start();
 		this.reconnector.start();
-		this.exchange.newcomer(this.former == null && !config.events().replayOnJoin()
+		this.exchange.newcomer(!this.restarted && !config.events().replayOnJoin()
 				&& this.snapshot.others(this.context.name()).isEmpty());
 		this.snapshot.others(this.context.name()).forEach(this.gossip::lookFor);
 		this.rejoin.start();

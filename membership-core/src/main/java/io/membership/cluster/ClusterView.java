@@ -3,46 +3,51 @@ package io.membership.cluster;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
+import io.membership.gossip.Member;
 import io.membership.runtime.NameTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members as readers on other threads see them. Thread-safe; only the event loop
- * writes, except for {@link #started}.
+ * The table of members, for the event loop and for readers on other threads. It outlasts
+ * a run of this member. Thread-safe; only the event loop writes, except for
+ * {@link #started}.
  */
 final class ClusterView {
 
-	private final NameTable<ClusterMember> members = new NameTable<>(ClusterMember::name);
+	private final NameTable<MemberEntry> members = new NameTable<>(MemberEntry::name);
 
-	void put(ClusterMember member) {
+	void put(MemberEntry member) {
 		this.members.put(member);
 	}
 
 	/**
 	 * Shows the local member as soon as it has started, unless the event loop has shown
-	 * it already.
+	 * it already. It keeps the status time of its previous run.
 	 */
-	void started(ClusterMember self) {
-		this.members.putUnless(self, ClusterMember::isPresent);
+	void started(Member self, Map<String, String> tags) {
+		MemberEntry before = get(self.name());
+		this.members.putUnless(MemberEntry.alive(self, tags, (before != null) ? before.statusTime() : 0),
+				MemberEntry::isPresent);
 	}
 
 	void remove(String name) {
 		this.members.remove(name);
 	}
 
-	@Nullable ClusterMember get(String name) {
+	@Nullable MemberEntry get(CharSequence name) {
 		return this.members.get(name);
 	}
 
-	/** Returns the members in no particular order. */
-	Collection<ClusterMember> all() {
+	/** Returns the members in the order in which they became known. */
+	Collection<MemberEntry> all() {
 		return this.members.values();
 	}
 
 	/** Returns the members sorted by name. */
-	List<ClusterMember> sorted() {
-		return this.members.values().stream().sorted(Comparator.comparing(ClusterMember::name)).toList();
+	List<MemberEntry> sorted() {
+		return this.members.values().stream().sorted(Comparator.comparing(MemberEntry::name)).toList();
 	}
 
 	int count(MemberState state) {

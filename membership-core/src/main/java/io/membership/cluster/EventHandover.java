@@ -68,9 +68,9 @@ final class EventHandover {
 		this.unreached.values().removeIf((since) -> now - since > LEFT_OUT.toNanos());
 		Queue<Member> targets = new ArrayDeque<>();
 		for (MemberEntry entry : this.members.in(MemberState.ALIVE)) {
-			String name = entry.member.name();
+			String name = entry.name();
 			if (!name.equals(this.context.name()) && !this.unreached.containsKey(name)) {
-				targets.add(entry.member);
+				targets.add(entry.member());
 			}
 		}
 		new Round(targets, done).start();

@@ -1,7 +1,7 @@
 package io.membership.cluster;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 import io.membership.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
 final class FormerMembers {
 
 	/** Memory for a member in this layer, without its name and tags. */
-	private static final int MEMBER_BYTES = 1000;
+	private static final int MEMBER_BYTES = 800;
 
 	/** How often this layer holds a byte of the name or of the tags. */
 	private static final int COPIES = 3;
 
 	private final MemoryBudget.Share memory;
 
-	/** Members that are gone, the longest gone first. */
-	private final Set<MemberEntry> gone = new LinkedHashSet<>();
+	/** The cost of each member that is gone, by name; the longest gone first. */
+	private final Map<String, Integer> gone = new LinkedHashMap<>();
 
 	FormerMembers(MemoryBudget.Share memory) {
 		this.memory = memory;
@@ -29,22 +29,24 @@ final class FormerMembers {
 
 	/** Notes that a member is gone. */
 	void add(MemberEntry entry) {
-		remove(entry);
-		entry.cost = MEMBER_BYTES + COPIES * (entry.member.name().length() + entry.member.metadata().length);
-		this.memory.add(entry.cost);
-		this.gone.add(entry);
+		remove(entry.name());
+		int cost = MEMBER_BYTES + COPIES * (entry.name().length() + entry.member().metadata().length);
+		this.memory.add(cost);
+		this.gone.put(entry.name(), cost);
 	}
 
 	/** Notes that a member has returned or is forgotten. */
-	void remove(MemberEntry entry) {
-		if (this.gone.remove(entry)) {
-			this.memory.add(-entry.cost);
+	void remove(String name) {
+		Integer cost = this.gone.remove(name);
+		if (cost != null) {
+			this.memory.add(-cost);
 		}
 	}
 
-	/** Returns the member to forget now; {@code null} if there is memory for all. */
-	@Nullable MemberEntry surplus() {
-		return (this.memory.used() > this.memory.limit() && !this.gone.isEmpty()) ? this.gone.iterator().next() : null;
+	/** Returns the name to forget now; {@code null} if there is memory for all. */
+	@Nullable String surplus() {
+		boolean full = this.memory.used() > this.memory.limit();
+		return (full && !this.gone.isEmpty()) ? this.gone.keySet().iterator().next() : null;
 	}
 
 }

@@ -59,19 +59,18 @@ final class IntentRules {
 		if (entry == null) {
 			return this.intents.store(IntentBuffer.Type.LEAVE, leave.node(), leave.ltime(), this.context.now());
 		}
-		if (Long.compareUnsigned(leave.ltime(), entry.statusTime) <= 0) {
+		if (Long.compareUnsigned(leave.ltime(), entry.statusTime()) <= 0) {
 			return false;
 		}
 		if (leave.node().equals(this.context.name()) && this.lifecycle.isStaying()) {
 			this.refutation.run();
 			return false;
 		}
-		entry.statusTime(leave.ltime(), true);
-		switch (entry.state) {
+		MemberEntry timed = entry.withStatusTime(leave.ltime(), true);
+		switch (entry.state()) {
 			case ALIVE, LEAVING -> {
-				this.members.leaving(entry);
-				this.members.show(entry);
-				pruneIfWanted(entry, leave,
+				this.members.show(this.members.leaving(timed));
+				pruneIfWanted(leave,
 						this.context.config()
 							.leave()
 							.broadcastTimeout()
@@ -79,13 +78,12 @@ final class IntentRules {
 			}
 			case FAILED -> {
 				// the retention period runs from the failure
-				entry.state = MemberState.LEFT;
-				this.members.changed(entry, MemberEventType.LEAVE);
-				pruneIfWanted(entry, leave, Duration.ZERO);
+				this.members.changed(timed.withState(MemberState.LEFT), MemberEventType.LEAVE);
+				pruneIfWanted(leave, Duration.ZERO);
 			}
 			case LEFT -> {
-				this.members.show(entry);
-				pruneIfWanted(entry, leave, Duration.ZERO);
+				this.members.show(timed);
+				pruneIfWanted(leave, Duration.ZERO);
 			}
 		}
 		return true;
@@ -103,15 +101,23 @@ final class IntentRules {
 		if (entry == null) {
 			return this.intents.store(IntentBuffer.Type.JOIN, join.node(), join.ltime(), this.context.now());
 		}
-		if (Long.compareUnsigned(join.ltime(), entry.statusTime) <= 0) {
+		if (Long.compareUnsigned(join.ltime(), entry.statusTime()) <= 0) {
 			return false;
 		}
-		entry.statusTime(join.ltime(), false);
-		if (entry.state == MemberState.LEAVING) {
-			entry.state = MemberState.ALIVE;
-		}
-		this.members.show(entry);
+		MemberEntry timed = entry.withStatusTime(join.ltime(), false);
+		this.members.show((entry.state() == MemberState.LEAVING) ? timed.withState(MemberState.ALIVE) : timed);
 		return true;
+	}
+
+	/**
+	 * Returns whether {@link #merge} needs to see a time of a push/pull. Most repeat the
+	 * known time of a present member. For this member, or one that is gone, the same time
+	 * may come with the news of a leave.
+	 */
+	boolean mayBeNews(CharSequence name, long time) {
+		MemberEntry entry = this.members.get(name);
+		return entry == null || time != entry.statusTime() || !entry.isPresent()
+				|| entry.name().equals(this.context.name());
 	}
 
 	/**
@@ -140,7 +146,7 @@ final class IntentRules {
 
 	private void mergeSelf(long time, boolean left) {
 		MemberEntry self = this.members.get(this.context.name());
-		int later = (self != null) ? Long.compareUnsigned(time, self.statusTime) : 0;
+		int later = (self != null) ? Long.compareUnsigned(time, self.statusTime()) : 0;
 		if ((later > 0 || (left && later == 0)) && this.clock.witness(time)) {
 			this.refutation.run();
 		}
@@ -155,11 +161,13 @@ final class IntentRules {
 			// if it joins, it has returned: only the time counts
 			this.intents.store(IntentBuffer.Type.JOIN, name, time, this.context.now());
 		}
-		else if (!entry.state.isPresent() && Long.compareUnsigned(time, entry.statusTime) >= 0) {
-			entry.statusTime(time, true);
-			if (entry.state == MemberState.FAILED) {
-				entry.state = MemberState.LEFT;
-				this.members.changed(entry, MemberEventType.LEAVE);
+		else if (!entry.isPresent() && Long.compareUnsigned(time, entry.statusTime()) >= 0) {
+			MemberEntry left = entry.withStatusTime(time, true).withState(MemberState.LEFT);
+			if (entry.hasFailed()) {
+				this.members.changed(left, MemberEventType.LEAVE);
+			}
+			else if (time != entry.statusTime() || !entry.status().leaveTime()) {
+				this.members.show(left);
 			}
 		}
 	}
@@ -169,16 +177,11 @@ final class IntentRules {
 		return name.isEmpty() || name.length() > MAX_NAME_LENGTH;
 	}
 
-	private void pruneIfWanted(MemberEntry entry, SerfMessage.Leave leave, Duration delay) {
-		if (!leave.prune()) {
-			return;
-		}
-		this.context.after(delay, () -> {
+	private void pruneIfWanted(SerfMessage.Leave leave, Duration delay) {
+		if (leave.prune()) {
 			// a member that is still present is not pruned
-			if (this.members.get(entry.member.name()) == entry && !entry.state.isPresent()) {
-				this.members.forget(entry);
-			}
-		});
+			this.context.after(delay, () -> this.members.forgetGone(leave.node()));
+		}
 	}
 
 }

@@ -103,7 +103,7 @@ final class Intents {
 		this.clocks.show(this.context.metrics());
 		boolean alone = this.members.in(MemberState.ALIVE)
 			.stream()
-			.allMatch((entry) -> entry.member.name().equals(this.context.name()));
+			.allMatch((entry) -> entry.name().equals(this.context.name()));
 		byte[] encoded = SerfCodec.encode(leave);
 		if (alone) {
 			announced.run();

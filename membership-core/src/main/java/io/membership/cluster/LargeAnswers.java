@@ -110,7 +110,7 @@ final class LargeAnswers {
 			}
 			offer.reserved = true;
 			this.fetching++;
-			this.gossip.request(entry.member, new AnswerRequest(offer.query.time(), offer.query.id()).encode(),
+			this.gossip.request(entry.member(), new AnswerRequest(offer.query.time(), offer.query.id()).encode(),
 					(answer) -> arrived(offer, answer), (cause) -> failed(offer, cause));
 		}
 	}

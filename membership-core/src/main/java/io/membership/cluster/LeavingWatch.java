@@ -1,6 +1,7 @@
 package io.membership.cluster;
 
 import java.time.Duration;
+import java.util.function.Consumer;
 
 import io.membership.gossip.Memberlist;
 
@@ -18,29 +19,39 @@ final class LeavingWatch {
 
 	private final Memberlist memberlist;
 
-	LeavingWatch(ClusterContext context, Memberlist memberlist) {
+	private final ClusterView view;
+
+	LeavingWatch(ClusterContext context, Memberlist memberlist, ClusterView view) {
 		this.context = context;
 		this.memberlist = memberlist;
+		this.view = view;
 	}
 
 	/**
 	 * Starts to look after a member that is leaving.
-	 * @param entry the member
+	 * @param name its name
 	 * @param stays called if it answers although it should have left
 	 */
-	void begin(MemberEntry entry, Runnable stays) {
-		this.context.after(LONGEST_LEAVE, () -> {
-			if (entry.state == MemberState.LEAVING) {
-				this.memberlist.ping(entry.member).whenComplete((roundTrip, failure) -> {
-					if (entry.state == MemberState.LEAVING && failure == null) {
-						stays.run();
-					}
-					else if (entry.state == MemberState.LEAVING) {
-						begin(entry, stays);
-					}
-				});
+	void begin(String name, Consumer<MemberEntry> stays) {
+		this.context.after(LONGEST_LEAVE, () -> ifLeaving(name, (entry) -> ping(entry, stays)));
+	}
+
+	private void ping(MemberEntry asked, Consumer<MemberEntry> stays) {
+		this.memberlist.ping(asked.member()).whenComplete((roundTrip, failure) -> ifLeaving(asked.name(), (entry) -> {
+			if (failure == null) {
+				stays.accept(entry);
 			}
-		});
+			else {
+				begin(entry.name(), stays);
+			}
+		}));
+	}
+
+	private void ifLeaving(String name, Consumer<MemberEntry> action) {
+		MemberEntry entry = this.view.get(name);
+		if (entry != null && entry.state() == MemberState.LEAVING) {
+			action.accept(entry);
+		}
 	}
 
 }

@@ -21,7 +21,7 @@ final class MemberChanges {
 
 	/**
 	 * Creates the publisher.
-	 * @param view exposes the members to readers
+	 * @param view the table of members
 	 * @param channels notified of each change
 	 * @param coordinates drops the coordinates of forgotten members; {@code null} if
 	 * coordinates are off
@@ -35,15 +35,15 @@ final class MemberChanges {
 	}
 
 	/** Publishes the current state of a member without notifying the listeners. */
-	void show(ClusterMember member) {
+	void show(MemberEntry member) {
 		this.view.put(member);
 		this.channels.changed(member);
 	}
 
 	/** Publishes the current state of a member and notifies the listeners. */
-	void changed(ClusterMember member, MemberEventType type) {
+	void changed(MemberEntry member, MemberEventType type) {
 		show(member);
-		this.delivery.tell(new ClusterEvent.Membership(type, List.of(member)));
+		this.delivery.tell(new ClusterEvent.Membership(type, List.of(member.toMember())));
 	}
 
 	/** Notifies the listeners that gossip suspects a member, or no longer does. */
@@ -52,13 +52,13 @@ final class MemberChanges {
 	}
 
 	/** Removes a member and notifies the listeners. */
-	void forgotten(ClusterMember last) {
+	void forgotten(MemberEntry last) {
 		this.view.remove(last.name());
 		if (this.coordinates != null) {
 			this.coordinates.forget(last.name());
 		}
 		this.channels.forgotten(last);
-		this.delivery.tell(new ClusterEvent.Membership(MemberEventType.REAP, List.of(last)));
+		this.delivery.tell(new ClusterEvent.Membership(MemberEventType.REAP, List.of(last.toMember())));
 	}
 
 }

@@ -2,20 +2,15 @@ package io.membership.cluster;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 import io.membership.Addresses;
 import io.membership.SafeText;
-import io.membership.channel.StateChannel;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberStatus;
 import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.NameTable;
-import io.membership.wire.Tags;
-import io.membership.wire.WireException;
+import io.membership.wire.StatusTimes;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,23 +34,25 @@ final class Members {
 
 	private final LeavingWatch leavings;
 
-	private final NameTable<MemberEntry> entries = new NameTable<>((entry) -> entry.member.name());
+	private final ClusterView entries;
 
 	private final IntentBuffer intents;
 
 	private final FormerMembers former;
 
 	/**
-	 * Creates an empty membership.
+	 * Creates the membership.
 	 * @param context settings, runtime and metrics of this member
+	 * @param entries the table of members, which only {@code changes} writes
 	 * @param retention how long a missing member is remembered
 	 * @param changes publishes each change
 	 * @param leavings looks after members that are leaving
 	 * @param intents the intents of members that have not joined yet
 	 */
-	Members(ClusterContext context, Retention retention, MemberChanges changes, LeavingWatch leavings,
-			IntentBuffer intents) {
+	Members(ClusterContext context, ClusterView entries, Retention retention, MemberChanges changes,
+			LeavingWatch leavings, IntentBuffer intents) {
 		this.context = context;
+		this.entries = entries;
 		this.retention = retention;
 		this.changes = changes;
 		this.leavings = leavings;
@@ -63,100 +60,92 @@ final class Members {
 		this.former = new FormerMembers(context.memory().share(MemoryBudget.Use.FORMER_MEMBERS));
 	}
 
-	@Nullable MemberEntry get(String name) {
+	@Nullable MemberEntry get(CharSequence name) {
 		return this.entries.get(name);
 	}
 
 	Collection<MemberEntry> all() {
-		return this.entries.values();
+		return this.entries.all();
 	}
 
 	List<MemberEntry> in(MemberState state) {
-		return this.entries.values().stream().filter((entry) -> entry.state == state).toList();
+		return this.entries.all().stream().filter((entry) -> entry.state() == state).toList();
 	}
 
 	/** Returns the number of members that are alive or leaving. */
 	int presentCount() {
-		return (int) this.entries.values().stream().filter((entry) -> entry.state.isPresent()).count();
+		return (int) this.entries.all().stream().filter(MemberEntry::isPresent).count();
 	}
 
 	/** Returns whether any member but the local one is alive or leaving. */
 	boolean hasOthers() {
-		return this.entries.values()
-			.stream()
-			.anyMatch((entry) -> entry.state.isPresent() && !entry.member.name().equals(this.context.name()));
+		return all().stream().anyMatch((entry) -> entry.isPresent() && !entry.name().equals(this.context.name()));
 	}
 
 	/**
 	 * Takes over the members that this one knew when it was shut down. Gossip does the
 	 * same, and reports only what has changed since.
 	 */
-	void takeOver(Collection<MemberEntry> former) {
-		for (MemberEntry entry : former) {
-			this.entries.put(entry);
-			if (!entry.state.isPresent()) {
-				this.former.add(entry);
-			}
-			if (!entry.member.name().equals(this.context.name())) {
-				show(entry);
-			}
-		}
+	void takeOver() {
+		this.entries.all().stream().filter((entry) -> !entry.isPresent()).forEach(this.former::add);
 	}
 
 	/** Applies a join reported by gossip. */
 	void joined(Member member) {
-		MemberEntry entry = this.entries.get(member.name());
-		if (entry == null) {
-			entry = new MemberEntry(member, tagsOf(member));
-			IntentBuffer.Intent intent = this.intents.get(member.name());
-			if (intent != null) {
-				this.intents.remove(member.name());
-				entry.statusTime(intent.time(), intent.type() == IntentBuffer.Type.LEAVE);
-				if (intent.type() == IntentBuffer.Type.LEAVE) {
-					leaving(entry);
-				}
-			}
-			this.entries.put(entry);
+		MemberEntry before = this.entries.get(member.name());
+		MemberEntry entry = MemberEntry.alive(member, AnnouncedTags.decode(member),
+				(before != null) ? before.statusTime() : 0);
+		if (before == null) {
+			entry = withEarlyIntent(entry);
 		}
 		else {
-			boolean flapped = entry.state == MemberState.FAILED
-					&& this.context.now() - entry.goneNanos < this.context.config().members().flapTimeout().toNanos();
+			boolean flapped = before.hasFailed() && this.context.now()
+					- before.status().goneNanos() < this.context.config().members().flapTimeout().toNanos();
 			if (flapped) {
 				this.context.metrics().increment(ClusterMetrics.Counter.FLAPS);
 			}
-			entry.present(MemberState.ALIVE);
-			this.former.remove(entry);
-			refresh(entry, member);
+			this.former.remove(member.name());
 		}
 		changed(entry, MemberEventType.JOIN);
+	}
+
+	private MemberEntry withEarlyIntent(MemberEntry entry) {
+		IntentBuffer.Intent intent = this.intents.get(entry.name());
+		if (intent == null) {
+			return entry;
+		}
+		this.intents.remove(entry.name());
+		boolean leave = intent.type() == IntentBuffer.Type.LEAVE;
+		MemberEntry timed = entry.withStatusTime(intent.time(), leave);
+		return leave ? leaving(timed) : timed;
 	}
 
 	/** Applies a leave or failure reported by gossip. */
 	void gone(Member member) {
 		MemberEntry entry = this.entries.get(member.name());
-		if (entry == null || !entry.state.isPresent()) {
+		if (entry == null || !entry.isPresent()) {
 			return;
 		}
 		// a member that has announced its own end has not failed, even if that news
 		// overtakes its intent to leave
-		boolean left = entry.state == MemberState.LEAVING || member.status() == MemberStatus.LEFT;
-		entry.gone(left ? MemberState.LEFT : MemberState.FAILED, this.context.now(),
-				this.context.runtime().wallClock());
-		changed(entry, left ? MemberEventType.LEAVE : MemberEventType.FAILED);
+		boolean left = entry.state() == MemberState.LEAVING || member.status() == MemberStatus.LEFT;
+		changed(entry.gone(left ? MemberState.LEFT : MemberState.FAILED, this.context.now(),
+				this.context.runtime().wallClock()), left ? MemberEventType.LEAVE : MemberEventType.FAILED);
 		remember(entry);
 	}
 
 	private void remember(MemberEntry entry) {
 		this.former.add(entry);
-		for (MemberEntry surplus = this.former.surplus(); surplus != null; surplus = this.former.surplus()) {
-			forget(surplus);
+		for (String surplus = this.former.surplus(); surplus != null; surplus = this.former.surplus()) {
+			this.former.remove(surplus);
+			forgetGone(surplus);
 		}
 	}
 
 	/** Reports that gossip suspects a node, or no longer does. */
 	void suspicion(Member member) {
 		MemberEntry entry = this.entries.get(member.name());
-		ClusterMember known = (entry != null) ? this.retention.toMember(entry) : ClusterMember.of(member);
+		ClusterMember known = (entry != null) ? entry.toMember() : ClusterMember.of(member);
 		this.changes.suspicion(known.seenAs(member));
 	}
 
@@ -165,12 +154,11 @@ final class Members {
 	 * channel, or closed its last one, does not concern the listeners.
 	 */
 	void updated(Member member) {
-		MemberEntry entry = this.entries.get(member.name());
-		if (entry == null) {
+		MemberEntry before = this.entries.get(member.name());
+		if (before == null) {
 			return;
 		}
-		MemberEntry before = new MemberEntry(entry.member, entry.tags);
-		refresh(entry, member);
+		MemberEntry entry = before.withMember(member, AnnouncedTags.decode(member));
 		if (onlyChannelsDiffer(before, entry)) {
 			show(entry);
 		}
@@ -180,42 +168,30 @@ final class Members {
 	}
 
 	private static boolean onlyChannelsDiffer(MemberEntry before, MemberEntry after) {
-		return !before.tags.equals(after.tags) && withoutChannels(before.tags).equals(withoutChannels(after.tags))
-				&& before.member.address().equals(after.member.address())
-				&& before.member.versions().equals(after.member.versions());
+		return !before.announced().equals(after.announced()) && before.tags().equals(after.tags())
+				&& before.address().equals(after.address())
+				&& before.member().versions().equals(after.member().versions());
 	}
 
-	private static Map<String, String> withoutChannels(Map<String, String> tags) {
-		Map<String, String> others = new HashMap<>(tags);
-		others.remove(StateChannel.TAG);
-		return others;
-	}
-
-	/** Marks a present member as leaving. */
-	void leaving(MemberEntry entry) {
-		boolean already = entry.state == MemberState.LEAVING;
-		entry.state = MemberState.LEAVING;
-		if (!already && !entry.member.name().equals(this.context.name())) {
-			this.leavings.begin(entry, () -> {
-				entry.state = MemberState.ALIVE;
-				show(entry);
-			});
+	/** Returns a present member as leaving, and looks after it from now on. */
+	MemberEntry leaving(MemberEntry entry) {
+		if (entry.state() != MemberState.LEAVING && !entry.name().equals(this.context.name())) {
+			this.leavings.begin(entry.name(), (staying) -> show(staying.withState(MemberState.ALIVE)));
 		}
+		return entry.withState(MemberState.LEAVING);
 	}
 
-	/** Returns the member states for a push/pull. */
+	/** Returns a view of the member states for a push/pull. */
 	Map<String, Long> statusTimes() {
-		Map<String, Long> times = new LinkedHashMap<>(this.entries.size() * 4 / 3 + 1);
-		this.entries.values().forEach((entry) -> times.put(entry.member.name(), entry.statusTime));
-		return times;
+		return new StatusTimes<>(all(), MemberEntry::name, MemberEntry::statusTime);
 	}
 
 	/** Forgets members that have been gone long enough, and old intents. */
 	void reap() {
 		long now = this.context.now();
 		List<MemberEntry> expired = new ArrayList<>();
-		for (MemberEntry entry : this.entries.values()) {
-			if (!entry.state.isPresent() && now - entry.goneNanos > this.retention.timeout(entry).toNanos()) {
+		for (MemberEntry entry : this.entries.all()) {
+			if (!entry.isPresent() && now - entry.status().goneNanos() > this.retention.timeout(entry).toNanos()) {
 				expired.add(entry);
 			}
 		}
@@ -226,49 +202,42 @@ final class Members {
 	/** Forgets a failed or left member at once. Returns whether there was one. */
 	boolean forgetGone(String name) {
 		MemberEntry entry = this.entries.get(name);
-		if (entry == null || entry.state.isPresent()) {
+		if (entry == null || entry.isPresent()) {
 			return false;
 		}
 		forget(entry);
 		return true;
 	}
 
-	/** Forgets a member that is gone. */
-	void forget(MemberEntry entry) {
-		this.entries.remove(entry.member.name());
-		this.former.remove(entry);
-		this.changes.forgotten(this.retention.toMember(entry));
+	private void forget(MemberEntry entry) {
+		this.former.remove(entry.name());
+		this.changes.forgotten(this.retention.withReapTime(entry));
 		log(entry, MemberEventType.REAP);
 	}
 
-	private void refresh(MemberEntry entry, Member member) {
-		entry.member = member;
-		entry.tags = tagsOf(member);
-	}
-
-	/** Publishes a change as an event. */
+	/** Stores a changed entry, and publishes it as an event. */
 	void changed(MemberEntry entry, MemberEventType type) {
-		this.changes.changed(this.retention.toMember(entry), type);
+		this.changes.changed(this.retention.withReapTime(entry), type);
 		log(entry, type);
 	}
 
-	/** Publishes a change without an event. */
+	/** Stores a changed entry, and publishes it without an event. */
 	void show(MemberEntry entry) {
-		this.changes.show(this.retention.toMember(entry));
+		this.changes.show(this.retention.withReapTime(entry));
 	}
 
 	private static void log(MemberEntry entry, MemberEventType type) {
 		if (!logger.isInfoEnabled()) {
 			return;
 		}
-		String tags = LoggedTags.of(withoutChannels(entry.tags));
+		String tags = LoggedTags.of(entry.tags());
 		logger.atInfo()
-			.addKeyValue("member", SafeText.of(entry.member.name()))
-			.addKeyValue("address", Addresses.format(entry.member.address()))
+			.addKeyValue("member", SafeText.of(entry.name()))
+			.addKeyValue("address", Addresses.format(entry.address()))
 			.addKeyValue("event", type.serfName())
 			.addKeyValue("tags", tags)
-			.log("Member {} ({}) {}, tags {}", SafeText.of(entry.member.name()),
-					Addresses.format(entry.member.address()), words(type), tags);
+			.log("Member {} ({}) {}, tags {}", SafeText.of(entry.name()), Addresses.format(entry.address()),
+					words(type), tags);
 	}
 
 	private static String words(MemberEventType type) {
@@ -279,16 +248,6 @@ final class Members {
 			case UPDATE -> "has changed";
 			case REAP -> "is forgotten";
 		};
-	}
-
-	private static Map<String, String> tagsOf(Member member) {
-		try {
-			return SortedTags.copyOf(Tags.decode(member.metadata()));
-		}
-		catch (WireException ex) {
-			logger.atDebug().addKeyValue("member", member).log("Tags of {} cannot be decoded", member);
-			return Map.of();
-		}
 	}
 
 }

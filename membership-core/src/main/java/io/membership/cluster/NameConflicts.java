@@ -139,7 +139,7 @@ final class NameConflicts {
 		int forThisMember = 0;
 		for (QueryAnswer answer : answers) {
 			MemberEntry voter = this.members.get(answer.from());
-			if (voter == null || !voter.state.isPresent() || answer.from().equals(this.context.name())) {
+			if (voter == null || !voter.isPresent() || answer.from().equals(this.context.name())) {
 				continue;
 			}
 			try {
@@ -193,12 +193,12 @@ final class NameConflicts {
 	}
 
 	private static SerfMessage.MemberRecord toRecord(MemberEntry entry) {
-		Member member = entry.member;
+		Member member = entry.member();
 		ProtocolVersions versions = member.versions();
 		return new SerfMessage.MemberRecord(member.name(), member.address().getAddress().getAddress(),
-				member.address().getPort(), entry.tags, entry.state.ordinal() + 1, versions.protocolMin(),
-				versions.protocolMax(), versions.protocolCurrent(), versions.delegateMin(), versions.delegateMax(),
-				versions.delegateCurrent());
+				member.address().getPort(), AnnouncedTags.decode(member), entry.state().ordinal() + 1,
+				versions.protocolMin(), versions.protocolMax(), versions.protocolCurrent(), versions.delegateMin(),
+				versions.delegateMax(), versions.delegateCurrent());
 	}
 
 }

@@ -101,8 +101,8 @@ final class NameRetreat {
 	private List<String> others() {
 		List<String> addresses = new ArrayList<>();
 		for (MemberEntry entry : this.members.all()) {
-			if (entry.state != MemberState.LEFT && !entry.member.name().equals(this.context.name())) {
-				addresses.add(Addresses.format(entry.member.address()));
+			if (entry.state() != MemberState.LEFT && !entry.name().equals(this.context.name())) {
+				addresses.add(Addresses.format(entry.address()));
 			}
 		}
 		while (addresses.size() > JOINED_MEMBERS) {

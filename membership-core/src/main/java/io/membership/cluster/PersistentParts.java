@@ -8,7 +8,7 @@ import io.membership.runtime.Subscribers;
  *
  * @param lifecycle its state
  * @param tags the tags set by the application
- * @param view the members as readers see them
+ * @param view the table of members
  * @param subscribers the listeners
  * @param snapshot the snapshot of an earlier run
  * @param calls brings calls of other threads to the event loop

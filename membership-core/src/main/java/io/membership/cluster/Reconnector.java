@@ -45,13 +45,11 @@ final class Reconnector {
 		}
 		Set<InetSocketAddress> present = this.members.all()
 			.stream()
-			.filter((entry) -> entry.state.isPresent())
-			.map((entry) -> entry.member.address())
+			.filter(MemberEntry::isPresent)
+			.map(MemberEntry::address)
 			.collect(Collectors.toSet());
 		// where another member is now, the failed one will not be found
-		List<MemberEntry> failed = allFailed.stream()
-			.filter((entry) -> !present.contains(entry.member.address()))
-			.toList();
+		List<MemberEntry> failed = allFailed.stream().filter((entry) -> !present.contains(entry.address())).toList();
 		if (!this.lifecycle.isStaying() || failed.isEmpty()) {
 			return;
 		}
@@ -60,7 +58,7 @@ final class Reconnector {
 			return;
 		}
 		MemberEntry chosen = failed.get(this.context.runtime().random().nextInt(failed.size()));
-		this.memberlist.join(List.of(Addresses.format(chosen.member.address())))
+		this.memberlist.join(List.of(Addresses.format(chosen.address())))
 			.whenComplete((result, failure) -> logger.atDebug().log("Reconnect ended: {}", result));
 	}
 

@@ -166,10 +166,10 @@ final class Replies {
 	private List<Member> helpers(int count, String asker) {
 		List<Member> possible = new ArrayList<>();
 		for (MemberEntry entry : this.members.in(MemberState.ALIVE)) {
-			String name = entry.member.name();
-			if (entry.member.versions().protocolMax() >= RELAY_SINCE && !name.equals(this.context.name())
+			String name = entry.name();
+			if (entry.member().versions().protocolMax() >= RELAY_SINCE && !name.equals(this.context.name())
 					&& !name.equals(asker)) {
-				possible.add(entry.member);
+				possible.add(entry.member());
 			}
 		}
 		RandomGenerator random = this.context.runtime().random();
@@ -205,10 +205,10 @@ final class Replies {
 	private boolean isMember(String name, InetSocketAddress address) {
 		// old senders leave the name in the header empty
 		if (name.isEmpty()) {
-			return this.members.all().stream().anyMatch((entry) -> entry.member.address().equals(address));
+			return this.members.all().stream().anyMatch((entry) -> entry.address().equals(address));
 		}
 		MemberEntry entry = this.members.get(name);
-		return entry != null && entry.member.address().equals(address);
+		return entry != null && entry.address().equals(address);
 	}
 
 	private CompletableFuture<Void> send(String name, InetSocketAddress address, byte[] encoded) {

@@ -18,12 +18,12 @@ final class Retention {
 
 	/** Returns how long a member is remembered after it is gone. */
 	Duration timeout(MemberEntry entry) {
-		if (entry.state != MemberState.FAILED) {
+		if (entry.state() != MemberState.FAILED) {
 			return this.config.members().tombstoneTimeout();
 		}
 		Duration usual = this.config.members().reconnectTimeout();
 		try {
-			return this.config.members().reconnectTimeoutOverride().timeout(entry.toMember(usual), usual);
+			return this.config.members().reconnectTimeoutOverride().timeout(entry.reapedAfter(usual).toMember(), usual);
 		}
 		catch (RuntimeException ex) {
 			logger.atWarn().setCause(ex).log("The override of the reconnect time-out threw an exception");
@@ -31,9 +31,9 @@ final class Retention {
 		}
 	}
 
-	/** Returns a member as readers see it. */
-	ClusterMember toMember(MemberEntry entry) {
-		return entry.toMember(entry.state.isPresent() ? null : timeout(entry));
+	/** Returns the entry with the time at which it will be forgotten, if it is gone. */
+	MemberEntry withReapTime(MemberEntry entry) {
+		return entry.isPresent() ? entry : entry.reapedAfter(timeout(entry));
 	}
 
 }

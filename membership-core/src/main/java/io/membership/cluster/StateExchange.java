@@ -88,8 +88,8 @@ final class StateExchange {
 		List<String> left = new ArrayList<>();
 		this.members.in(MemberState.LEFT).forEach((entry) -> {
 			// a Serf agent would apply the leave to the member's next life
-			if (entry.leaveTime && !this.isClaimed.test(entry.member.name())) {
-				left.add(entry.member.name());
+			if (entry.status().leaveTime() && !this.isClaimed.test(entry.name())) {
+				left.add(entry.name());
 			}
 		});
 		return SerfCodec.encode(new SerfMessage.PushPull(this.clocks.member().time(), this.members.statusTimes(), left,
@@ -99,7 +99,7 @@ final class StateExchange {
 	void merge(byte[] state, boolean join) {
 		SerfMessage.PushPull remote;
 		try {
-			if (!(SerfCodec.decode(state) instanceof SerfMessage.PushPull decoded)) {
+			if (!(SerfCodec.decode(state, this.rules::mayBeNews) instanceof SerfMessage.PushPull decoded)) {
 				this.metrics.increment(ClusterMetrics.Counter.UNDECODABLE);
 				return;
 			}

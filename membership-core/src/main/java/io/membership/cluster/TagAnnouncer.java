@@ -86,7 +86,7 @@ final class TagAnnouncer implements ChannelSupport {
 
 	@Override
 	public void announce() {
-		ClusterMember self = this.view.get(this.context.name());
+		MemberEntry self = this.view.get(this.context.name());
 		if (self == null || (self.channels() ? self.channelsSince() : -self.channelsSince()) == this.channels) {
 			return;
 		}
@@ -110,7 +110,7 @@ final class TagAnnouncer implements ChannelSupport {
 	private static Map<String, String> withTag(Map<String, String> tags, long channels) {
 		Map<String, String> all = new TreeMap<>(tags);
 		if (channels != 0) {
-			all.put(StateChannel.TAG, ClusterMember.channelsTag(channels));
+			all.put(StateChannel.TAG, AnnouncedTags.channelsTag(channels));
 		}
 		return all;
 	}

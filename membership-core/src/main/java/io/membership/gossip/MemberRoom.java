@@ -24,7 +24,7 @@ final class MemberRoom {
 	 * Memory for a member in all layers, without its name and metadata. Measured by
 	 * {@code MemoryBudgetTests}.
 	 */
-	private static final int MEMBER_BYTES = 1400;
+	private static final int MEMBER_BYTES = 1100;
 
 	/** How often the layers together hold a byte of the name or of the metadata. */
 	private static final int COPIES = 4;

@@ -25,7 +25,7 @@ public final class KeyedHash {
 	 * @param text the text
 	 * @return any number
 	 */
-	public static long of(String text) {
+	public static long of(CharSequence text) {
 		long hash = KEY;
 		for (int i = 0; i < text.length(); i++) {
 			hash = add(hash, text.charAt(i));

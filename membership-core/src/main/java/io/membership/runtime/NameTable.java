@@ -49,7 +49,7 @@ public final class NameTable<V> {
 	 * @param name its name
 	 * @return the value, or {@code null} if there is none
 	 */
-	public @Nullable V get(String name) {
+	public @Nullable V get(CharSequence name) {
 		Rows current = this.rows;
 		int position = current.find(name, KeyedHash.of(name));
 		return (position >= 0) ? current.at(position) : null;
@@ -169,14 +169,14 @@ public final class NameTable<V> {
 		}
 
 		/** Returns the position of a name, or -1. */
-		private int find(String name, long hash) {
+		private int find(CharSequence name, long hash) {
 			for (int slot = first(hash);; slot = next(slot)) {
 				int entry = this.slots[slot];
 				if (entry == 0) {
 					return -1;
 				}
 				V value = (((entry ^ (int) hash) & ~this.positionBits) == 0) ? at(position(entry)) : null;
-				if (value != null && NameTable.this.names.apply(value).equals(name)) {
+				if (value != null && NameTable.this.names.apply(value).contentEquals(name)) {
 					return position(entry);
 				}
 			}

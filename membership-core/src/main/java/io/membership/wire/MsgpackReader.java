@@ -324,17 +324,29 @@ final class MsgpackReader {
 	}
 
 	String text() throws WireException {
-		int length = shortRawHeader();
-		if (length < 0) {
-			expect(nextType() == MsgpackType.BYTES);
-			length = header();
-		}
+		int length = textHeader();
 		if (length == 0) {
 			return "";
 		}
 		String text = new String(this.buf, position(), length, StandardCharsets.UTF_8);
 		stepOver(length);
 		return text;
+	}
+
+	/** Reads text, which is valid only until the next use of the view. */
+	CharSequence text(TextView view) throws WireException {
+		int length = textHeader();
+		stepOver(length);
+		return view.over(this.buf, this.position - length, length);
+	}
+
+	private int textHeader() throws WireException {
+		int length = shortRawHeader();
+		if (length >= 0) {
+			return length;
+		}
+		expect(nextType() == MsgpackType.BYTES);
+		return header();
 	}
 
 	byte[] bytes() throws WireException {

@@ -87,6 +87,19 @@ public final class SerfCodec {
 	}
 
 	/**
+	 * Decodes a message. Of the Lamport times of members in a push/pull, it checks all
+	 * and keeps some.
+	 * @param bytes type byte and body
+	 * @param filter chooses the times to keep
+	 * @return the message
+	 * @throws WireException if it is empty, of unknown type, or malformed
+	 */
+	public static SerfMessage decode(byte[] bytes, StatusTimes.Filter filter) throws WireException {
+		return (type(bytes, 0, bytes.length) == SerfMessageType.PUSH_PULL)
+				? new MsgpackReader(bytes, 1, bytes.length).read(SerfSchemas.Events.pushPull(filter)) : decode(bytes);
+	}
+
+	/**
 	 * Encodes a filter of a query.
 	 * @param filter the filter
 	 * @return kind and body

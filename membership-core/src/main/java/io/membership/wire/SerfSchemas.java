@@ -61,16 +61,22 @@ final class SerfSchemas {
 		private static final Schema<EventSlot> EVENT_SLOT = schema(EventSlot::new, u64("LTime", EventSlot::ltime),
 				value("Events", list(EVENT), EventSlot::events));
 
-		static final Schema<PushPull> PUSH_PULL = schema(PushPull::new, u64("LTime", PushPull::ltime),
-				value("StatusLTimes", map(Form.U64), PushPull::statusLtimes),
-				value("LeftMembers", list(Form.TEXT), PushPull::leftMembers), u64("EventLTime", PushPull::eventLtime),
-				value("Events", list(nullable(EVENT_SLOT)), PushPull::events), u64("QueryLTime", PushPull::queryLtime));
+		static final Schema<PushPull> PUSH_PULL = pushPull((name, time) -> true);
 
 		static final Schema<UserEvent> USER_EVENT = schema(UserEvent::new, u64("LTime", UserEvent::ltime),
 				text("Name", UserEvent::name), bytes("Payload", UserEvent::payload), bool("CC", UserEvent::coalesce),
 				text(TRACE_PARENT, UserEvent::traceParent).omitEmpty());
 
 		private Events() {
+		}
+
+		static Schema<PushPull> pushPull(StatusTimes.Filter filter) {
+			return schema(PushPull::new, u64("LTime", PushPull::ltime),
+					value("StatusLTimes", StatusTimes.form(filter), PushPull::statusLtimes),
+					value("LeftMembers", list(Form.TEXT), PushPull::leftMembers),
+					u64("EventLTime", PushPull::eventLtime),
+					value("Events", list(nullable(EVENT_SLOT)), PushPull::events),
+					u64("QueryLTime", PushPull::queryLtime));
 		}
 
 	}

@@ -18,7 +18,7 @@ class FormerMembersTests extends ClusterScenario {
 		MemoryBudget.Share memory = node(0).cluster().memory().share(MemoryBudget.Use.FORMER_MEMBERS);
 		assertThat(finish(node(0).cluster().forget("n1"))).isFalse();
 		crashSecond();
-		assertThat(memory.used()).isGreaterThan(1000);
+		assertThat(memory.used()).isGreaterThan(800);
 		assertThat(finish(node(0).cluster().forget("n1"))).isTrue();
 		assertThat(memory.used()).isZero();
 		assertThat(node(0).state("n1")).isNull();

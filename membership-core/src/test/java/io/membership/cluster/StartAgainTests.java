@@ -3,6 +3,7 @@ package io.membership.cluster;
 import java.io.IOException;
 import java.util.Map;
 
+import io.membership.runtime.MemoryBudget;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -89,6 +90,22 @@ class StartAgainTests extends ClusterScenario {
 		assertThat(node.state("n0")).isEqualTo(MemberState.LEFT);
 		node.cluster().start();
 		assertThat(node.state("n0")).isEqualTo(MemberState.ALIVE);
+	}
+
+	@Test
+	void aMemberKeepsTheTimeOfItsLeaveAndChargesItsFormerMembersAgain() throws IOException {
+		form(2);
+		stop(node(1));
+		expect(() -> node(0).state("n1") == MemberState.LEFT, 1);
+		stop(node(0));
+		long time = node(0).member("n0").statusTime();
+		node(0).cluster().start();
+		run(1);
+		assertThat(node(0).member("n0").statusTime()).isPositive().isGreaterThanOrEqualTo(time);
+		MemoryBudget.Share memory = node(0).cluster().memory().share(MemoryBudget.Use.FORMER_MEMBERS);
+		assertThat(memory.used()).isPositive();
+		assertThat(finish(node(0).cluster().forget("n1"))).isTrue();
+		assertThat(memory.used()).isZero();
 	}
 
 	@Test

@@ -1,6 +1,8 @@
 package io.membership.gossip;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.lang.ref.Reference;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -49,11 +51,11 @@ class MemoryBudgetTests {
 
 	/**
 	 * The name of a member in bytes, and the number of its tags of 40 bytes each. On a
-	 * 64-bit JVM with compressed pointers they take 720, 1160 and 3100 bytes; readers and
+	 * 64-bit JVM with compressed pointers they take 510, 980 and 2930 bytes; readers and
 	 * listeners add to that.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "12, 0, 900", "30, 2, 1500", "200, 11, 3600" })
+	@CsvSource({ "12, 0, 650", "30, 2, 1250", "200, 11, 3400" })
 	@Tag("slow")
 	void theEstimatesAreHonest(int nameBytes, int tags, int limit) throws IOException {
 		Cluster member = start(SimulatedCluster::quiet);
@@ -96,6 +98,32 @@ class MemoryBudgetTests {
 		assertThat(allocated / members).as("bytes for a member, on both sides").isLessThan(700);
 	}
 
+	@Test
+	@Tag("slow")
+	void aKnownMemberTakesLessThan350BytesWithSerfsLayer() throws IOException {
+		int members = 10_000;
+		Cluster first = clusterKnowing(members);
+		Cluster late = start(SimulatedCluster::quiet);
+		this.cluster.run(Duration.ofMinutes(1));
+		long before = usedHeap();
+		join(late, first);
+		// until it has gossiped them, too
+		this.cluster.run(Duration.ofMinutes(5));
+		assertThat(late.metrics().members(MemberState.ALIVE)).isEqualTo(members + 2);
+		assertThat((usedHeap() - before) / members).as("bytes for a member").isBetween(150L, 350L);
+	}
+
+	@Test
+	void serfsPartOfAnExchangeAllocatesLittleMoreThanItsBytes() throws IOException {
+		int members = 2000;
+		Cluster first = clusterKnowing(members);
+		Cluster second = start(SimulatedCluster::quiet);
+		join(second, first);
+		assertThat(second.metrics().members(MemberState.ALIVE)).isEqualTo(members + 2);
+		long allocated = Allocations.of(() -> join(second, first));
+		assertThat(allocated / members).as("bytes for a member, on both sides").isLessThan(900);
+	}
+
 	/** Returns two members that agree about many others, which do not exist. */
 	private List<SimulatedMember> knowingMany(int count) {
 		SimulatedMember first = startQuietly("first");
@@ -111,12 +139,26 @@ class MemoryBudgetTests {
 		return List.of(first, second);
 	}
 
+	/** Returns a member with Serf's layer that knows many others, which do not exist. */
+	private Cluster clusterKnowing(int count) throws IOException {
+		Cluster member = start(SimulatedCluster::quiet);
+		join(member, new ScriptedPeer(this.cluster, "peer"), 0, count, 10, 0);
+		// until the gossip of them has ended
+		this.cluster.run(Duration.ofMinutes(5));
+		return member;
+	}
+
 	/** Starts a member that neither probes nor records events. */
 	private SimulatedMember startQuietly(String name) {
 		return this.cluster.start(name, this.cluster.simulation.nextAddress(),
 				(config) -> SimulatedCluster.trusting(SimulatedCluster.quiet(config)),
 				Delegates.none().withEvents((event) -> {
 				}));
+	}
+
+	private void join(Cluster member, Cluster seed) {
+		this.cluster
+			.await(member.memberlist().join(List.of(Addresses.format(seed.memberlist().localMember().address()))));
 	}
 
 	private void join(Cluster member, ScriptedPeer peer, int from, int to, int nameBytes, int tags) {
@@ -289,13 +331,22 @@ class MemoryBudgetTests {
 		Deque<Long> readings = new ArrayDeque<>();
 		Eventually.await("a heap that does not shrink any more").until(() -> {
 			System.gc();
-			readings.addFirst(Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory());
+			readings.addFirst(heapAfterCollection());
 			return readings.stream()
 				.limit(STEADY)
 				.filter((reading) -> reading < readings.getFirst() + 100_000)
 				.count() == STEADY;
 		});
 		return readings.getFirst();
+	}
+
+	/** The current usage would include the buffers that threads have taken since. */
+	private static long heapAfterCollection() {
+		return ManagementFactory.getMemoryPoolMXBeans()
+			.stream()
+			.filter((pool) -> pool.getType() == MemoryType.HEAP)
+			.mapToLong((pool) -> pool.getCollectionUsage().getUsed())
+			.sum();
 	}
 
 }

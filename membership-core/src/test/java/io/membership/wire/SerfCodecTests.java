@@ -1,7 +1,9 @@
 package io.membership.wire;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -13,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /** What the decoder of Serf's messages forgives, and what it does not. */
@@ -84,6 +87,37 @@ class SerfCodecTests {
 		assertThat(query.noBroadcast()).isTrue();
 		assertThat(((SerfMessage.QueryResponse) decode("05 81 a5466c616773 02")).ack()).isFalse();
 		assertThat(((SerfMessage.QueryResponse) decode("05 81 a5466c616773 03")).ack()).isTrue();
+	}
+
+	@Test
+	void aFilterSeesAllStatusTimesAndChoosesThoseToKeep() throws WireException {
+		Map<String, Long> times = Map.of("a", 1L, "", 2L, "k\u00f6ln", 300L, "n".repeat(40), -2L);
+		byte[] encoded = SerfCodec.encode(new SerfMessage.PushPull(1, times, List.of("a"), 2, List.of(), 3));
+		Map<String, Long> seen = new HashMap<>();
+		SerfMessage decoded = SerfCodec.decode(encoded, (name, time) -> {
+			seen.put(new StringBuilder(name).toString(), time);
+			return time > 1;
+		});
+		assertThat(seen).isEqualTo(times);
+		assertThat(decoded)
+			.isEqualTo(new SerfMessage.PushPull(1, Map.of("", 2L, "k\u00f6ln", 300L), List.of("a"), 2, List.of(), 3));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "81 a161 ff", "81 a161 a161", "81 01 01", "81 a561 01", "82 a161 01" })
+	void malformedStatusTimesAreRefusedEvenIfNoneIsKept(String times) {
+		byte[] encoded = HexFormat.of().parseHex(("02 92 01" + times).replace(" ", ""));
+		assertThatExceptionOfType(WireException.class)
+			.isThrownBy(() -> SerfCodec.decode(encoded, (name, time) -> false));
+	}
+
+	@Test
+	void aViewOfStatusTimesIsEncodedLikeAMap() {
+		Map<String, Long> view = new StatusTimes<>(List.of("bb", "a"), (name) -> name, (name) -> 200L * name.length());
+		Map<String, Long> copy = new LinkedHashMap<>(view);
+		assertThat(copy).containsExactly(Map.entry("bb", 400L), Map.entry("a", 200L));
+		assertThat(StatusTimes.form((name, time) -> true).encode(0, view))
+			.isEqualTo(Form.map(Form.U64).encode(0, copy));
 	}
 
 	@Test

@@ -1,0 +1,72 @@
+package io.membership.cluster;
+
+import java.util.HashMap;
+import java.util.Map;
+
+import io.membership.channel.StateChannel;
+import io.membership.gossip.Member;
+import io.membership.wire.Tags;
+import io.membership.wire.WireException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The tags that a member announces: those of its application, and the meaning of the one
+ * that announces channel support. Immutable.
+ *
+ * @param own the tags of the application, sorted by name
+ * @param channels whether the member takes part in channels
+ * @param channelsSince when its run began, if it has opened a channel in it; otherwise 0
+ */
+record AnnouncedTags(Map<String, String> own, boolean channels, long channelsSince) {
+
+	private static final Logger logger = LoggerFactory.getLogger(AnnouncedTags.class);
+
+	/**
+	 * Base of the time in the tag that announces channel support; it keeps the tag short.
+	 */
+	private static final int TIME_RADIX = 36;
+
+	private static final AnnouncedTags NONE = new AnnouncedTags(Map.of(), false, 0);
+
+	/** Splits all tags of a member. */
+	static AnnouncedTags of(Map<String, String> all) {
+		String tag = all.get(StateChannel.TAG);
+		if (tag == null) {
+			return all.isEmpty() ? NONE : new AnnouncedTags(SortedTags.copyOf(all), false, 0);
+		}
+		Map<String, String> own = new HashMap<>(all);
+		own.remove(StateChannel.TAG);
+		long run = run(tag);
+		return new AnnouncedTags(SortedTags.copyOf(own), run >= 0, Math.abs(run));
+	}
+
+	/** Returns all tags of a member, sorted by name; none if they are malformed. */
+	static Map<String, String> decode(Member member) {
+		try {
+			return SortedTags.copyOf(Tags.decode(member.metadata()));
+		}
+		catch (WireException ex) {
+			logger.atDebug().addKeyValue("member", member).log("Tags of {} cannot be decoded", member);
+			return Map.of();
+		}
+	}
+
+	/**
+	 * Returns the value of the tag that announces channel support.
+	 * @param since when its run began; negative if it has closed them all
+	 */
+	static String channelsTag(long since) {
+		return Long.toString(since, TIME_RADIX);
+	}
+
+	private static long run(String tag) {
+		try {
+			return Math.max(-Long.MAX_VALUE, Long.parseLong(tag, TIME_RADIX));
+		}
+		catch (NumberFormatException ex) {
+			return 0;
+		}
+	}
+
+}
