@@ -185,12 +185,18 @@ final class StateMachine {
 
 	/**
 	 * Notes that a node has sent something, although not in which incarnation: if it is
-	 * considered gone, it is told so.
+	 * considered gone, or has yet to outbid the former owner of its name, it is told so.
 	 */
 	void heardFrom(String name, InetSocketAddress address) {
 		NodeRecord node = this.table.get(name);
-		if (node != null && !node.status().isPresent() && node.isAt(address) && !this.context.isSelf(name)) {
+		if (node == null || !node.isAt(address) || this.context.isSelf(name)) {
+			return;
+		}
+		if (!node.status().isPresent()) {
 			this.corrections.tellTheReturned(node);
+		}
+		else if (isOfFormerOwner(name, node.incarnation()) && node.isCorrectionDue(this.context)) {
+			this.corrections.tellTheSuccessor(node);
 		}
 	}
 

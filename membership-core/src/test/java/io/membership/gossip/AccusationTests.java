@@ -185,6 +185,26 @@ class AccusationTests {
 		assertThat(this.a.status("b")).isEqualTo(MemberStatus.FAILED);
 	}
 
+	@Test
+	void aNewOwnerThatHasNotOutbidTheFormerOneIsAskedAgainAtItsNextPing() {
+		this.b.tell(this.a, this.b.dead("b", 5));
+		this.b.acks = false;
+		ScriptedPeer moved = new ScriptedPeer(this.cluster, "b");
+		this.c.tell(this.a, moved.alive(1));
+		this.cluster.run(Duration.ofSeconds(3));
+		Message.Ping ping = new Message.Ping(1, "a", null, 0, "b");
+
+		moved.heard.clear();
+		moved.tell(this.a, ping);
+		assertThat(moved.heard(Message.Suspect.class)).containsExactly(new Message.Suspect(5, "b", "a"));
+
+		moved.tell(this.a, moved.alive(6));
+		this.cluster.run(Duration.ofSeconds(3));
+		moved.heard.clear();
+		moved.tell(this.a, ping);
+		assertThat(moved.heard(Message.Suspect.class)).isEmpty();
+	}
+
 	// S35
 	@Test
 	void whoIsSaidToBeDeadByAnotherHasFailed() {
