@@ -102,7 +102,7 @@ final class Accusations {
 
 	private boolean isAlone(NodeRecord target) {
 		return this.context.config().suspicion().stallGuard()
-				&& (target.suspicion == null || target.suspicion.isOnlyOf(this.context.name()));
+				&& (target.suspicion() == null || target.suspicion().isOnlyOf(this.context.name()));
 	}
 
 	private void doubt(NodeRecord target) {

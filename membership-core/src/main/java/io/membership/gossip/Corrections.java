@@ -67,7 +67,7 @@ final class Corrections {
 	 * Until it does, this member ignores accusations of it, even true ones.
 	 */
 	void tellTheSuccessor(NodeRecord node) {
-		long former = (node.dispute != null) ? node.dispute.formerIncarnation : -1;
+		long former = (node.dispute() != null) ? node.dispute().formerIncarnation : -1;
 		if (node.incarnation() <= former && !Incarnations.isReserved(former)) {
 			send(node, new Message.Suspect(former, node.name, this.context.name()));
 		}

@@ -124,7 +124,7 @@ final class NameClaims {
 	 */
 	void left(Message.Dead dead) {
 		NodeRecord node = this.table.get(dead.node());
-		NameDispute dispute = (node != null && !node.status().isPresent()) ? node.dispute : null;
+		NameDispute dispute = (node != null && !node.status().isPresent()) ? node.dispute() : null;
 		if (dispute != null && dispute.claim != null && dead.from().equals(dead.node())
 				&& dead.incarnation() >= dispute.claim.incarnation()) {
 			dispute.claim = null;

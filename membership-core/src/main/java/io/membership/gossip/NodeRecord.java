@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The mutable state of one node: the latest {@link Member}, and what this member tracks
- * about it. It takes 56 bytes for each known member, so rare state belongs in an object
- * that exists only when needed. Confined to the event loop.
+ * about it. It takes 48 bytes for each known member, so rare state belongs in
+ * {@link Trouble}. Confined to the event loop.
  */
 final class NodeRecord implements Receiver {
 
@@ -31,19 +31,14 @@ final class NodeRecord implements Receiver {
 	/** When multicast began to reach it. */
 	long reachedNanos;
 
-	@Nullable Suspicion suspicion;
-
 	/** Whether a probe of this node has not ended yet. */
 	boolean probed;
 
 	/** How many probes in a row had no answer and did not count. */
 	byte voidProbes;
 
-	/** Exists once another address has claimed the name. */
-	@Nullable NameDispute dispute;
-
-	/** Exists once the node was corrected, or UDP to it has not worked. */
-	private @Nullable Limits limits;
+	/** Exists once something was wrong with the node. */
+	private @Nullable Trouble trouble;
 
 	/** Whether a user has forgotten this node; readers do not see it any more. */
 	boolean hidden;
@@ -144,40 +139,72 @@ final class NodeRecord implements Receiver {
 	}
 
 	private Limits limits(NodeContext context) {
-		if (this.limits == null) {
-			this.limits = new Limits(new RateLimit(context.config().probe().interval()),
+		Trouble known = trouble();
+		if (known.limits == null) {
+			known.limits = new Limits(new RateLimit(context.config().probe().interval()),
 					new RateLimit(UDP_WARN_INTERVAL));
 		}
-		return this.limits;
+		return known.limits;
+	}
+
+	private Trouble trouble() {
+		if (this.trouble == null) {
+			this.trouble = new Trouble();
+		}
+		return this.trouble;
+	}
+
+	/** Returns the running suspicion of the node, if there is one. */
+	@Nullable Suspicion suspicion() {
+		return (this.trouble != null) ? this.trouble.suspicion : null;
+	}
+
+	void startSuspicion(Suspicion suspicion) {
+		trouble().suspicion = suspicion;
+	}
+
+	void endSuspicion() {
+		if (this.trouble != null) {
+			this.trouble.suspicion = null;
+		}
 	}
 
 	/** Drops what belongs to a run of the local member that has ended. */
 	void forgetRun() {
-		this.suspicion = null;
+		endSuspicion();
 		this.voidProbes = 0;
 		this.probed = false;
-		if (this.dispute != null) {
-			this.dispute.claim = null;
-			this.dispute.claimInCheck = false;
+		NameDispute dispute = dispute();
+		if (dispute != null) {
+			dispute.claim = null;
+			dispute.claimInCheck = false;
 		}
+	}
+
+	/** Returns the dispute about the name, if another address has ever claimed it. */
+	@Nullable NameDispute dispute() {
+		return (this.trouble != null) ? this.trouble.dispute : null;
 	}
 
 	/** Returns the dispute about the name, and opens it if there is none. */
 	NameDispute openDispute() {
-		if (this.dispute == null) {
-			this.dispute = new NameDispute();
+		Trouble known = trouble();
+		if (known.dispute == null) {
+			known.dispute = new NameDispute();
 		}
-		return this.dispute;
+		return known.dispute;
 	}
 
 	/** Returns the claim of another address that waits for the name. */
 	Message.@Nullable Alive claim() {
-		return (this.dispute != null) ? this.dispute.claim : null;
+		NameDispute dispute = dispute();
+		return (dispute != null) ? dispute.claim : null;
 	}
 
 	/** Returns whether it is proven that the node is not at its address any more. */
 	boolean isVacant() {
-		return this.dispute != null && this.dispute.vacant;
+		NameDispute dispute = dispute();
+		return dispute != null && dispute.vacant;
 	}
 
 	/** Returns whether a message has the metadata and versions that are known. */
@@ -196,6 +223,18 @@ final class NodeRecord implements Receiver {
 	/** Returns name and address, safe to log. */
 	String describe() {
 		return SafeText.of(this.name) + " (" + Addresses.format(address()) + ")";
+	}
+
+	/** State that few nodes ever need. */
+	private static final class Trouble {
+
+		private @Nullable Suspicion suspicion;
+
+		private @Nullable NameDispute dispute;
+
+		/** Exists once the node was corrected, or UDP to it has not worked. */
+		private @Nullable Limits limits;
+
 	}
 
 	private record Limits(RateLimit corrections, RateLimit udpWarnings) {

@@ -206,7 +206,7 @@ final class Rejoiner {
 	/** Whether a node at another address has, or had until lately, this member's name. */
 	private boolean isNameTaken() {
 		NodeRecord self = this.table.get(this.context.name());
-		return self != null && self.dispute != null && self.dispute.conflictReported;
+		return self != null && self.dispute() != null && self.dispute().conflictReported;
 	}
 
 	/** Lists the failures, of which each part is safe to log, on a line that ends. */

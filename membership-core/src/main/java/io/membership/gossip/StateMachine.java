@@ -129,7 +129,7 @@ final class StateMachine {
 		if (node == null) {
 			return;
 		}
-		if (node.suspicion != null) {
+		if (node.suspicion() != null) {
 			if (this.suspicions.confirm(node, suspect.from())) {
 				this.broadcasts.membership(node.name, suspect, null);
 			}
@@ -207,7 +207,7 @@ final class StateMachine {
 	 */
 	boolean isOfFormerOwner(String name, long incarnation) {
 		NodeRecord node = this.table.get(name);
-		NameDispute dispute = (node != null) ? node.dispute : null;
+		NameDispute dispute = (node != null) ? node.dispute() : null;
 		return dispute != null && incarnation <= dispute.formerIncarnation
 				&& this.context.now() - dispute.movedNanos <= this.context.config().gossip().toTheDeadTime().toNanos();
 	}

@@ -56,7 +56,7 @@ final class Suspicions {
 		int wanted = Formulas.wantedConfirmations(config.suspicion().multiplier(), this.table.clusterSize());
 		Suspicion suspicion = new Suspicion(from, wanted, shortestTimeout(), longestTimeout(), this.context.now(),
 				this.context.stalls().totalNanos());
-		node.suspicion = suspicion;
+		node.startSuspicion(suspicion);
 		this.context.metrics().increment(SuspicionOutcome.STARTED);
 		arm(node, suspicion);
 		if (this.table.clusterSize() <= ALL_WATCH) {
@@ -66,7 +66,7 @@ final class Suspicions {
 
 	/** Registers an accuser; returns whether to gossip the accusation. */
 	boolean confirm(NodeRecord node, String from) {
-		Suspicion suspicion = node.suspicion;
+		Suspicion suspicion = node.suspicion();
 		if (suspicion == null) {
 			return false;
 		}
@@ -86,7 +86,7 @@ final class Suspicions {
 	 * verdict follows as soon as another member accuses the node, too.
 	 */
 	void prove(NodeRecord node) {
-		Suspicion suspicion = node.suspicion;
+		Suspicion suspicion = node.suspicion();
 		if (suspicion != null) {
 			suspicion.prove();
 			suspicion.corroborate();
@@ -100,8 +100,8 @@ final class Suspicions {
 	}
 
 	private void conclude(NodeRecord node, Suspicion suspicion) {
-		if (node.suspicion == suspicion) {
-			node.suspicion = null;
+		if (node.suspicion() == suspicion) {
+			node.endSuspicion();
 			this.context.metrics().increment(SuspicionOutcome.EXPIRED);
 			this.verdict.accept(new Message.Dead(node.incarnation(), node.name, this.context.name()));
 		}
@@ -109,9 +109,9 @@ final class Suspicions {
 
 	/** Shortens the suspicion of a node, if there is one, as all confirmations would. */
 	void corroborate(NodeRecord node) {
-		if (node.suspicion != null) {
-			node.suspicion.corroborate();
-			arm(node, node.suspicion);
+		if (node.suspicion() != null) {
+			node.suspicion().corroborate();
+			arm(node, node.suspicion());
 		}
 	}
 
@@ -120,8 +120,8 @@ final class Suspicions {
 	 * members have declared the node dead already and no longer probe it.
 	 */
 	void failedElsewhere(NodeRecord node) {
-		if (node.suspicion != null && node.suspicion.hasAskedForAdvice()) {
-			conclude(node, node.suspicion);
+		if (node.suspicion() != null && node.suspicion().hasAskedForAdvice()) {
+			conclude(node, node.suspicion());
 		}
 	}
 
@@ -134,7 +134,7 @@ final class Suspicions {
 	 * move, and asks another one for its state.
 	 */
 	void watch(NodeRecord node) {
-		Suspicion suspicion = node.suspicion;
+		Suspicion suspicion = node.suspicion();
 		if (suspicion != null && this.context.config().suspicion().stallGuard() && suspicion.startWatch()) {
 			watch(node, suspicion);
 		}
@@ -142,14 +142,14 @@ final class Suspicions {
 
 	private void watch(NodeRecord node, Suspicion suspicion) {
 		this.context.stalls().after(this.context.config().probe().timeout().toNanos(), () -> {
-			if (node.suspicion != suspicion) {
+			if (node.suspicion() != suspicion) {
 				return;
 			}
 			this.pinger.ping(node, (answered) -> {
-				if (answered && node.suspicion == suspicion && suspicion.reprieve(this.context.now())) {
+				if (answered && node.suspicion() == suspicion && suspicion.reprieve(this.context.now())) {
 					arm(node, suspicion);
 				}
-				else if (!answered && node.suspicion == suspicion && suspicion.needsAdvice(this.context.now())) {
+				else if (!answered && node.suspicion() == suspicion && suspicion.needsAdvice(this.context.now())) {
 					this.catchUp.run();
 				}
 			});
@@ -170,7 +170,7 @@ final class Suspicions {
 
 	/** Ends the suspicion of a node, if there is one, without a verdict. */
 	void end(NodeRecord node) {
-		node.suspicion = null;
+		node.endSuspicion();
 	}
 
 	private void arm(NodeRecord node, Suspicion suspicion) {
@@ -179,7 +179,7 @@ final class Suspicions {
 
 	private void expire(NodeRecord node, Suspicion suspicion) {
 		// a timer of a suspicion that has ended, or whose end has moved, is stale
-		if (node.suspicion != suspicion || suspicion.remaining(this.context.now()) > 0) {
+		if (node.suspicion() != suspicion || suspicion.remaining(this.context.now()) > 0) {
 			return;
 		}
 		long held = suspicion.isOnlyOf(this.context.name()) ? this.brake.remaining(this.context.now()) : 0;
@@ -203,7 +203,7 @@ final class Suspicions {
 
 	private void probeOnceMore(NodeRecord node, Suspicion suspicion) {
 		this.pinger.ping(node, (answered) -> {
-			if (node.suspicion != suspicion) {
+			if (node.suspicion() != suspicion) {
 				return;
 			}
 			if (answered) {

@@ -69,7 +69,7 @@ final class Transitions {
 	 */
 	void alive(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
 		MemberStatus before = node.status();
-		if (node.suspicion != null) {
+		if (node.suspicion() != null) {
 			this.suspicions.end(node);
 			this.context.metrics().increment(SuspicionOutcome.REFUTED);
 		}
@@ -83,9 +83,9 @@ final class Transitions {
 			dispute.formerIncarnation = known.incarnation();
 			dispute.movedNanos = this.context.now();
 		}
-		if (node.dispute != null) {
-			node.dispute.claim = null;
-			node.dispute.vacant = false;
+		if (node.dispute() != null) {
+			node.dispute().claim = null;
+			node.dispute().vacant = false;
 		}
 		change(node, next);
 		if (!before.isPresent()) {
@@ -153,7 +153,7 @@ final class Transitions {
 	/** Marks a node as failed, or as left if it says so itself, and reports that. */
 	void gone(NodeRecord node, Message.Dead dead) {
 		MemberStatus before = node.status();
-		if (node.suspicion != null) {
+		if (node.suspicion() != null) {
 			this.suspicions.end(node);
 			this.context.metrics().increment(SuspicionOutcome.OVERTAKEN);
 		}

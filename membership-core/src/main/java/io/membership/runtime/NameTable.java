@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds values by their names. Each layer has such a table of all members, so an entry
- * takes about 12 bytes, where a map of the JDK takes 40 to 50.
+ * takes about 11 bytes, where a map of the JDK takes 40 to 50.
  * <p>
  * The values lie in one array, in the order in which their names were added. A second
  * array is a hash table with linear probing: a slot holds a position in the first array,
@@ -147,7 +147,7 @@ public final class NameTable<V> {
 
 		private final @Nullable Object[] values;
 
-		/** Zero for a free slot. A third of the slots or more stay free. */
+		/** Zero for a free slot. A quarter of the slots or more stay free. */
 		private final int[] slots;
 
 		/** The bits of a slot that hold its position, plus one. */
@@ -159,7 +159,7 @@ public final class NameTable<V> {
 
 		private Rows(int capacity) {
 			this.values = new Object[capacity];
-			this.slots = new int[capacity + capacity / 2];
+			this.slots = new int[capacity + capacity / 3 + 1];
 			this.positionBits = -1 >>> Integer.numberOfLeadingZeros(capacity);
 		}
 
