@@ -151,7 +151,7 @@ final class GossipParts {
 		// sending
 		CodecSettings settings = codecSettings(config, memory);
 		PacketCodec packetCodec = new PacketCodec(settings);
-		StreamCodec frames = new StreamCodec(settings);
+		StreamCodec frames = new StreamCodec(settings, view::knownName);
 		this.queues = new BroadcastQueues(config, this.table::clusterSize, () -> 2 * config.members().max(), metrics,
 				this::callBack, memory.share(MemoryBudget.Use.BROADCASTS));
 		this.broadcasts = new BroadcastRouter(this.queues, this.multicast, this.table, config.gossip().multicast());
@@ -206,8 +206,7 @@ final class GossipParts {
 		Newcomers newcomers = new Newcomers(this.context, this.table, this.addressRules, local, this.acks, this.pinger,
 				this.sender, gate, this.sponsor, this::ask);
 		// full states
-		LocalState localState = new LocalState(this.context, this.table, this.claims, delegates.user(),
-				layered ? runtime::execute : runtime.blocking());
+		LocalState localState = new LocalState(this.context, this.table, this.claims, delegates.user(), layered);
 		this.pushPull = new PushPull(this.context, this.table, this.streams, localState, new StateMerger(this.context,
 				this.table, gate, newcomers, credibility, this.introductions, this.delegation), this.sponsor,
 				this.delegation);

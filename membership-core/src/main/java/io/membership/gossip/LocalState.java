@@ -4,11 +4,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import io.membership.runtime.Inquiry;
+import io.membership.runtime.NodeRuntime;
 import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,6 +26,8 @@ final class LocalState {
 
 	private static final int MAX_USER_STATE = 20 * 1024 * 1024;
 
+	private static final byte[] NO_STATE = {};
+
 	private record Waiting(boolean join, Consumer<Message.PushPull> consumer, long token) {
 	}
 
@@ -37,11 +39,13 @@ final class LocalState {
 
 	private final @Nullable UserDelegate user;
 
+	private final boolean layered;
+
 	private final Inquiry question;
 
 	private final Deque<Waiting> waiting = new ArrayDeque<>();
 
-	private byte[] previous = {};
+	private byte[] previous = NO_STATE;
 
 	private long nextToken;
 
@@ -51,15 +55,18 @@ final class LocalState {
 	 * @param table the known nodes
 	 * @param claims knows the names that are about to move
 	 * @param user the delegate that is asked, if there is one
-	 * @param questions runs the questions to the delegate
+	 * @param layered whether the delegate is a protocol layer, which answers on the event
+	 * loop
 	 */
 	LocalState(NodeContext context, MemberTable table, NameClaims claims, @Nullable UserDelegate user,
-			Executor questions) {
+			boolean layered) {
 		this.context = context;
 		this.table = table;
 		this.claims = claims;
 		this.user = user;
-		this.question = new Inquiry(context.runtime(), questions);
+		this.layered = layered;
+		NodeRuntime runtime = context.runtime();
+		this.question = new Inquiry(runtime, layered ? runtime::execute : runtime.blocking());
 	}
 
 	/**
@@ -73,13 +80,12 @@ final class LocalState {
 			consumer.accept(new Message.PushPull(join, nodes(), this.previous));
 			return;
 		}
-		Waiting request = new Waiting(join, consumer, this.nextToken++);
-		this.waiting.add(request);
-		this.context.stalls().after(this.context.config().pushPull().userStateTimeout().toNanos(), () -> {
-			if (this.waiting.removeIf((other) -> other.token() == request.token())) {
-				answer(request);
-			}
-		});
+		long token = this.nextToken++;
+		this.waiting.add(new Waiting(join, consumer, token));
+		// the timer must not hold the consumer, which holds the state of the other side
+		this.context.stalls()
+			.after(this.context.config().pushPull().userStateTimeout().toNanos(),
+					() -> serve((request) -> request.token() == token));
 		ask(this.user, join);
 	}
 
@@ -94,10 +100,11 @@ final class LocalState {
 				this.previous = state;
 			}
 			// one answer serves all exchanges that wait for the same
-			Predicate<Waiting> isServed = (request) -> request.join() == join && request.token() < next;
-			List<Waiting> served = this.waiting.stream().filter(isServed).toList();
-			this.waiting.removeIf(isServed);
-			served.forEach(this::answer);
+			serve((request) -> request.join() == join && request.token() < next);
+			if (this.layered) {
+				// a layer is never late, and its state grows with the cluster
+				this.previous = NO_STATE;
+			}
 			Waiting unserved = this.waiting.peek();
 			if (unserved != null) {
 				ask(delegate, unserved.join());
@@ -124,13 +131,17 @@ final class LocalState {
 		return null;
 	}
 
-	private void answer(Waiting request) {
-		request.consumer().accept(new Message.PushPull(request.join(), nodes(), this.previous));
+	private void serve(Predicate<Waiting> which) {
+		List<Waiting> served = this.waiting.stream().filter(which).toList();
+		this.waiting.removeIf(which);
+		for (Waiting request : served) {
+			request.consumer().accept(new Message.PushPull(request.join(), nodes(), this.previous));
+		}
 	}
 
 	private List<Message.NodeState> nodes() {
 		List<Message.NodeState> nodes = new ArrayList<>(this.table.size());
-		for (NodeRecord node : this.table.all()) {
+		for (NodeRecord node : this.table.oldestFirst()) {
 			if (!this.claims.isClaimed(node)) {
 				nodes.add(node.state());
 			}

@@ -120,6 +120,15 @@ final class MemberTable {
 		return Collections.unmodifiableList(this.order);
 	}
 
+	/**
+	 * Returns the nodes in the order in which they became known. They lie in memory in
+	 * about that order, and similar entries are neighbors, so a push/pull is faster and
+	 * smaller than in the probe order.
+	 */
+	Collection<NodeRecord> oldestFirst() {
+		return this.byName.values();
+	}
+
 	boolean knowsAddress(InetAddress address) {
 		return this.addresses.containsHost(address);
 	}

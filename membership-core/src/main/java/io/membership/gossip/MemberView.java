@@ -50,6 +50,12 @@ final class MemberView {
 		return this.members.get(name);
 	}
 
+	/** Returns a name as a string; without a new one if the member is known. */
+	String knownName(CharSequence name) {
+		Member known = this.members.get(name);
+		return (known != null) ? known.name() : name.toString();
+	}
+
 	List<Member> present() {
 		return lists().present();
 	}

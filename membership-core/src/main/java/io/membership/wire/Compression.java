@@ -1,12 +1,13 @@
 package io.membership.wire;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
-import static io.membership.wire.Field.bytes;
 import static io.membership.wire.Field.u8;
+import static io.membership.wire.Field.value;
 import static io.membership.wire.Schema.schema;
 
 /**
@@ -23,7 +24,12 @@ final class Compression {
 
 	private static final int LZW = 0;
 
-	private static final Schema<Body> BODY = schema(Body::new, u8("Algo", Body::algo), bytes("Buf", Body::buf));
+	/** Reads the codes in place, and writes none: {@link #message} appends them. */
+	private static final Form<ByteBuffer> CODES = new Form.OfFunctions<>(ByteBuffer.allocate(0), (codes) -> true,
+			MsgpackReader::bytesInPlace, (codes) -> MsgpackOutput.rawHeaderSize(0),
+			(buf, at, codes) -> MsgpackOutput.rawHeader(buf, at, 0));
+
+	private static final Schema<Body> BODY = schema(Body::new, u8("Algo", Body::algo), value("Buf", CODES, Body::buf));
 
 	/** All bytes before the length of the codes. */
 	private static final byte[] HEADER = header();
@@ -74,11 +80,8 @@ final class Compression {
 		if (body.algo() != LZW) {
 			throw new WireException(WireDrop.COMPRESSION_INVALID, "cannot decompress unknown algorithm " + body.algo());
 		}
-		byte[] codes = body.buf();
-		if (codes == null) {
-			throw new WireException(WireDrop.COMPRESSION_INVALID, "compressed data is truncated");
-		}
-		return this.decoder.decode(codes, 0, codes.length, max);
+		ByteBuffer codes = body.buf();
+		return this.decoder.decode(codes.array(), codes.position(), codes.remaining(), max);
 	}
 
 	private byte[] message(int length) {
@@ -90,7 +93,7 @@ final class Compression {
 
 	/** A message without codes ends with their length, which takes one byte. */
 	private static byte[] header() {
-		byte[] empty = BODY.encode(MessageType.COMPRESS.code(), new Body(LZW, new byte[0]));
+		byte[] empty = BODY.encode(MessageType.COMPRESS.code(), new Body(LZW, CODES.zero()));
 		return Arrays.copyOf(empty, empty.length - 1);
 	}
 
@@ -100,7 +103,7 @@ final class Compression {
 	 * @param algo the algorithm
 	 * @param buf the compressed message
 	 */
-	private record Body(int algo, byte @Nullable [] buf) {
+	private record Body(int algo, ByteBuffer buf) {
 	}
 
 }

@@ -56,8 +56,7 @@ final class Field<T, V extends @Nullable Object> {
 
 	/** An integer of 32 bits, unsigned. */
 	static <T> Field<T, Long> u32(String name, ToLongFunction<T> getter) {
-		return new Field<>(name, 0L, MsgpackReader::unsigned32,
-				new FieldWriter.OfNumber<>(name, getter, 0, 0xffff_ffffL));
+		return new Field<>(name, 0L, Field::unsigned32, new FieldWriter.OfNumber<>(name, getter, 0, 0xffff_ffffL));
 	}
 
 	/** An integer of 64 bits, unsigned: values of 2^63 and more are negative here. */
@@ -76,7 +75,7 @@ final class Field<T, V extends @Nullable Object> {
 	 * that does.
 	 */
 	static <T> Field<T, Integer> i32(String name, ToLongFunction<T> getter) {
-		return new Field<>(name, 0, MsgpackReader::nearest32,
+		return new Field<>(name, 0, Field::nearest32,
 				new FieldWriter.OfNumber<>(name, getter, Long.MIN_VALUE, Long.MAX_VALUE));
 	}
 
@@ -90,6 +89,11 @@ final class Field<T, V extends @Nullable Object> {
 
 	static <T> Field<T, String> text(String name, Function<T, String> getter) {
 		return new Field<>(name, "", MsgpackReader::text, new FieldWriter.OfText<>(getter));
+	}
+
+	/** The name of a member; the reader may know it already. */
+	static <T> Field<T, String> memberName(String name, Function<T, String> getter) {
+		return new Field<>(name, "", (in) -> in.names.read(in), new FieldWriter.OfText<>(getter));
 	}
 
 	/** Bytes, or {@code null} for nil. */
@@ -106,6 +110,16 @@ final class Field<T, V extends @Nullable Object> {
 	/** A value of any form. */
 	static <T, V extends @Nullable Object> Field<T, V> value(String name, Form<V> form, Function<T, V> getter) {
 		return new Field<>(name, form.zero(), form::read, new FieldWriter.OfForm<>(form, getter));
+	}
+
+	private static long unsigned32(MsgpackReader in) throws WireException {
+		long value = in.integer();
+		MsgpackReader.expect(value >>> 32 == 0);
+		return value;
+	}
+
+	private static int nearest32(MsgpackReader in) throws WireException {
+		return (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, in.integer()));
 	}
 
 	private static byte[] key(String name) {

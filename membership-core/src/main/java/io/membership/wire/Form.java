@@ -27,7 +27,7 @@ interface Form<V extends @Nullable Object> {
 			(value) -> MsgpackOutput.MAX_NUMBER_BYTES, MsgpackOutput::decimal);
 
 	/** A list of floating-point numbers. */
-	Form<double[]> DECIMALS = of(new double[0], (value) -> value.length == 0, MsgpackReader::decimals,
+	Form<double[]> DECIMALS = of(new double[0], (value) -> value.length == 0, Form::readDecimals,
 			(value) -> MsgpackOutput.headerSize(value.length) + value.length * MsgpackOutput.MAX_NUMBER_BYTES,
 			MsgpackOutput::decimals);
 
@@ -89,6 +89,15 @@ interface Form<V extends @Nullable Object> {
 	static <V> Form<@Nullable V> nullable(Form<V> form) {
 		return of(null, (value) -> value == null, form::read, (value) -> (value == null) ? 1 : form.size(value),
 				(buf, at, value) -> (value == null) ? MsgpackOutput.nil(buf, at) : form.write(buf, at, value));
+	}
+
+	/** Reads floating-point numbers; nil is read as 0. */
+	private static double[] readDecimals(MsgpackReader in) throws WireException {
+		double[] decimals = new double[in.entries(MsgpackType.ARRAY)];
+		for (int i = 0; i < decimals.length; i++) {
+			decimals[i] = in.skippedNil() ? 0 : in.decimal();
+		}
+		return decimals;
 	}
 
 	private static <V extends @Nullable Object> Form<V> of(V zero, Predicate<V> empty, ValueReader<V> reader,

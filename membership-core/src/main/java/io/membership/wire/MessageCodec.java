@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 
 import io.membership.Internal;
 
@@ -113,6 +114,12 @@ public final class MessageCodec {
 	 * exceeded, or the body is malformed
 	 */
 	public static Message decodeStream(byte[] buf, int off, int len) throws WireException {
+		return decodeStream(buf, off, len, CharSequence::toString);
+	}
+
+	/** Decodes a message in its stream form, and looks up the names of a state. */
+	static Message decodeStream(byte[] buf, int off, int len, Function<CharSequence, String> names)
+			throws WireException {
 		MessageType type = type(buf, off, len);
 		MsgpackReader in = body(buf, off, len);
 		return switch (type) {
@@ -123,7 +130,7 @@ public final class MessageCodec {
 				int length = in.read(UserHeader.SCHEMA).checkedLength();
 				yield new Message.User(in.tail(length));
 			}
-			case PUSH_PULL -> pushPull(in);
+			case PUSH_PULL -> pushPull(in, names);
 			case INDIRECT_PING, NACK, SUSPECT, ALIVE, DEAD, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
 				throw notLegal(type);
 		};
@@ -185,10 +192,13 @@ public final class MessageCodec {
 				+ WireBytes.orEmpty(node.meta()).length + WireBytes.orEmpty(node.vsn()).length;
 	}
 
-	private static Message.PushPull pushPull(MsgpackReader in) throws WireException {
+	private static Message.PushPull pushPull(MsgpackReader in, Function<CharSequence, String> names)
+			throws WireException {
 		PushPullHeader header = in.read(PushPullHeader.SCHEMA);
 		int count = header.checkedNodes();
 		int stateLength = header.checkedStateLength();
+		TextView view = new TextView();
+		in.names = (reader) -> names.apply(reader.text(view));
 		// the count is unverified until the nodes have been read
 		List<Message.NodeState> nodes = new ArrayList<>(Math.min(count, in.remaining() / MIN_USUAL_NODE_BYTES));
 		for (int i = 0; i < count; i++) {

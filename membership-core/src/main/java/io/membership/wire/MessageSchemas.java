@@ -13,6 +13,7 @@ import io.membership.wire.Message.Suspect;
 import static io.membership.wire.Field.bool;
 import static io.membership.wire.Field.bytes;
 import static io.membership.wire.Field.i32;
+import static io.membership.wire.Field.memberName;
 import static io.membership.wire.Field.repeatedBytes;
 import static io.membership.wire.Field.text;
 import static io.membership.wire.Field.u16;
@@ -70,7 +71,7 @@ final class MessageSchemas {
 
 		static final Schema<ErrorReply> ERROR = schema(ErrorReply::new, text("Error", ErrorReply::error));
 
-		static final Schema<NodeState> NODE_STATE = schema(NodeState::new, text("Name", NodeState::name),
+		static final Schema<NodeState> NODE_STATE = schema(NodeState::new, memberName("Name", NodeState::name),
 				bytes("Addr", NodeState::addr), u16("Port", NodeState::port), bytes("Meta", NodeState::meta),
 				u32("Incarnation", NodeState::incarnation), i32("State", NodeState::state),
 				repeatedBytes("Vsn", NodeState::vsn), u16("Ext", NodeState::extensions).omitEmpty());

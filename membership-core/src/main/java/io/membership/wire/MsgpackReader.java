@@ -1,5 +1,6 @@
 package io.membership.wire;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -26,6 +27,9 @@ final class MsgpackReader {
 	private static final int FIXED_RAW_LENGTH = 0x1f;
 
 	byte[] buf;
+
+	/** Reads the names of members. */
+	Form.ValueReader<String> names = MsgpackReader::text;
 
 	private int position;
 
@@ -98,11 +102,6 @@ final class MsgpackReader {
 			throw malformed("truncated");
 		}
 		return Arrays.copyOfRange(this.buf, from, from + length);
-	}
-
-	/** Returns all remaining bytes. */
-	byte[] rest() {
-		return Arrays.copyOfRange(this.buf, position(), this.end);
 	}
 
 	/** Returns whether the next value is nil; if so, reads it. */
@@ -244,15 +243,6 @@ final class MsgpackReader {
 		return entries;
 	}
 
-	/** Reads floating-point numbers; nil is read as 0. */
-	double[] decimals() throws WireException {
-		double[] decimals = new double[entries(MsgpackType.ARRAY)];
-		for (int i = 0; i < decimals.length; i++) {
-			decimals[i] = skippedNil() ? 0 : decimal();
-		}
-		return decimals;
-	}
-
 	long integer() throws WireException {
 		if (this.position < this.end && this.buf[this.position] >= 0) {
 			return this.buf[this.position++];
@@ -282,13 +272,6 @@ final class MsgpackReader {
 		return this.lastNumber;
 	}
 
-	/** Reads an unsigned integer of 32 bits. */
-	long unsigned32() throws WireException {
-		long value = integer();
-		expect(value >>> 32 == 0);
-		return value;
-	}
-
 	/** Reads all 64 bits of an unsigned integer. */
 	long unsigned64() throws WireException {
 		MsgpackFormat format = nextFormat();
@@ -298,11 +281,6 @@ final class MsgpackReader {
 		long value = integer();
 		expect(value >= 0);
 		return value;
-	}
-
-	/** Reads an integer, and returns the nearest one of 32 bits. */
-	int nearest32() throws WireException {
-		return (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, integer()));
 	}
 
 	double decimal() throws WireException {
@@ -366,6 +344,16 @@ final class MsgpackReader {
 		return (length != 0) ? Arrays.copyOfRange(this.buf, this.position - length, this.position) : NO_BYTES;
 	}
 
+	/** Reads bytes, usually without a copy: the result shares the reader's buffer. */
+	ByteBuffer bytesInPlace() throws WireException {
+		if (nextType() != MsgpackType.BYTES) {
+			return ByteBuffer.wrap(bytes());
+		}
+		int length = header();
+		stepOver(length);
+		return ByteBuffer.wrap(this.buf, this.position - length, length);
+	}
+
 	/** Reads a few bytes that most structs have in common; equal ones share an array. */
 	byte[] repeatedBytes() throws WireException {
 		int from = this.position;
@@ -395,7 +383,7 @@ final class MsgpackReader {
 		return bytes;
 	}
 
-	private static void expect(boolean condition) throws WireException {
+	static void expect(boolean condition) throws WireException {
 		if (!condition) {
 			throw malformed("field has the wrong type or range");
 		}

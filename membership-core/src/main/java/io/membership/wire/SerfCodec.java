@@ -160,7 +160,7 @@ public final class SerfCodec {
 	private static SerfMessage.Relay relay(MsgpackReader in) throws WireException {
 		RelayHeader header = in.read(SerfSchemas.Queries.RELAY_HEADER);
 		SocketAddress address = header.address();
-		byte[] message = in.rest();
+		byte[] message = in.tail(in.remaining());
 		if (message.length == 0) {
 			throw new WireException(WireDrop.EMPTY, "nothing to relay");
 		}

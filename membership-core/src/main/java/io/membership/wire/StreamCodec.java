@@ -1,6 +1,7 @@
 package io.membership.wire;
 
 import java.util.Arrays;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.membership.Internal;
@@ -37,16 +38,29 @@ public final class StreamCodec {
 
 	private final Supplier<Nonces> nonces;
 
+	private final Function<CharSequence, String> names;
+
 	/**
-	 * Creates a codec.
+	 * Creates a codec that knows no members.
 	 * @param settings the settings of the member
 	 */
 	public StreamCodec(CodecSettings settings) {
-		this(settings, () -> Nonces.random(1));
+		this(settings, CharSequence::toString);
 	}
 
-	StreamCodec(CodecSettings settings, Supplier<Nonces> nonces) {
+	/**
+	 * Creates a codec that reuses the names of known members when it decodes a state.
+	 * @param settings the settings of the member
+	 * @param names returns an equal string for a name, which is untrusted and valid only
+	 * during the call; must be thread-safe
+	 */
+	public StreamCodec(CodecSettings settings, Function<CharSequence, String> names) {
+		this(settings, names, () -> Nonces.random(1));
+	}
+
+	StreamCodec(CodecSettings settings, Function<CharSequence, String> names, Supplier<Nonces> nonces) {
 		this.settings = settings;
+		this.names = names;
 		this.nonces = nonces;
 		this.label = new Label(settings);
 	}
@@ -181,7 +195,7 @@ public final class StreamCodec {
 		if (!isLegal(buf[at], reply)) {
 			throw unknownType(buf[at]);
 		}
-		return MessageCodec.decodeStream(buf, at, end - at);
+		return MessageCodec.decodeStream(buf, at, end - at, this.names);
 	}
 
 	private int decrypt(byte[] frame, int off, byte[] out) throws WireException {

@@ -95,12 +95,12 @@ class MemoryBudgetTests {
 		int members = 2000;
 		List<SimulatedMember> pair = knowingMany(members);
 		long allocated = Allocations.of(() -> this.cluster.await(pair.get(1).join(pair.get(0))));
-		assertThat(allocated / members).as("bytes for a member, on both sides").isLessThan(700);
+		assertThat(allocated / members).as("bytes for a member, on both sides").isLessThan(560);
 	}
 
 	@Test
 	@Tag("slow")
-	void aKnownMemberTakesLessThan350BytesWithSerfsLayer() throws IOException {
+	void aKnownMemberTakesLessThan320BytesWithSerfsLayer() throws IOException {
 		int members = 10_000;
 		Cluster first = clusterKnowing(members);
 		Cluster late = start(SimulatedCluster::quiet);
@@ -110,7 +110,7 @@ class MemoryBudgetTests {
 		// until it has gossiped them, too
 		this.cluster.run(Duration.ofMinutes(5));
 		assertThat(late.metrics().members(MemberState.ALIVE)).isEqualTo(members + 2);
-		assertThat((usedHeap() - before) / members).as("bytes for a member").isBetween(150L, 350L);
+		assertThat((usedHeap() - before) / members).as("bytes for a member").isBetween(150L, 320L);
 	}
 
 	@Test
@@ -121,7 +121,7 @@ class MemoryBudgetTests {
 		join(second, first);
 		assertThat(second.metrics().members(MemberState.ALIVE)).isEqualTo(members + 2);
 		long allocated = Allocations.of(() -> join(second, first));
-		assertThat(allocated / members).as("bytes for a member, on both sides").isLessThan(900);
+		assertThat(allocated / members).as("bytes for a member, on both sides").isLessThan(720);
 	}
 
 	/** Returns two members that agree about many others, which do not exist. */

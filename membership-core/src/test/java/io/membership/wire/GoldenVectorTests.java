@@ -84,7 +84,7 @@ class GoldenVectorTests {
 	@MethodSource("streams")
 	void aFrameIsEncodedAsThePeerDoes(Vector vector) throws WireException {
 		Message message = decode(vector);
-		StreamCodec codec = new StreamCodec(vector.sender(), vector::nonces);
+		StreamCodec codec = new StreamCodec(vector.sender(), CharSequence::toString, vector::nonces);
 		byte[] encoded = vector.isReply() ? codec.encodeReply(message) : codec.encodeRequest(message);
 		if (vector.isV2Codec() && usesLargeInteger(vector.message())) {
 			// Its codec spells integers over 127 in another way. We must understand it.

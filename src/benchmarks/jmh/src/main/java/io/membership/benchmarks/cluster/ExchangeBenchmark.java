@@ -46,9 +46,9 @@ final class ExchangeBenchmark {
 			Memberlist second = start("b", transports);
 			int others = this.options.n - 2;
 			MadeUpSeed.tell(first, others);
-			double heap = ProcessReadings.liveHeapKibibytes();
+			double heap = quietHeapKibibytes();
 			MadeUpSeed.tell(second, others);
-			record("heap_bytes_per_known_member", 1024 * (ProcessReadings.liveHeapKibibytes() - heap) / others, "B");
+			record("heap_bytes_per_known_member", 1024 * (quietHeapKibibytes() - heap) / others, "B");
 
 			long warm = System.nanoTime() + TimeUnit.SECONDS.toNanos(this.options.settleSeconds);
 			do {
@@ -60,6 +60,15 @@ final class ExchangeBenchmark {
 				throw new IllegalStateException("A member knows " + second.members().size() + " of " + this.options.n);
 			}
 		}
+	}
+
+	/**
+	 * Waits for the exchange that follows a join within 2 s. Its state is no part of the
+	 * figure.
+	 */
+	private static double quietHeapKibibytes() throws InterruptedException {
+		TimeUnit.SECONDS.sleep(4);
+		return ProcessReadings.liveHeapKibibytes();
 	}
 
 	private void measure(Memberlist first, Memberlist second, CountingTransports transports) throws Exception {
