@@ -17,13 +17,17 @@ import io.membership.runtime.StableHash;
  * The names of the members, hashed, form a ring. A sender divides the ring after itself
  * into arcs and sends the packet to the first member of each, which passes it on to the
  * rest of its arc in the same way (El-Ansary et al., "Efficient Broadcast in Structured
- * P2P Networks", 2003). So each member gets the packet once, no member sends it to all,
- * and every sender has another tree. The members of a relay that has failed hear of the
- * messages from any other member and ask for them.
+ * P2P Networks", 2003). So no member sends the packet to all, and every sender has
+ * another tree. The members of a relay that has failed hear of the messages from any
+ * other member and ask for them.
  * <p>
  * A relay may not know a new member yet, and a new member cannot tell which messages it
  * has missed. So the sender reaches new members directly. All members are new to a
  * newcomer, so it uses no relays at first.
+ * <p>
+ * Each member gets the packet once, except in the second half of the time for which it is
+ * new: then it also gets it from a relay, and drops that copy. Without this overlap, the
+ * sender and a relay that has learned of the member later would both leave it out.
  */
 final class BroadcastTree {
 

@@ -99,6 +99,19 @@ class BroadcastTreeTests {
 		assertThat(this.cluster.members.stream().mapToInt((member) -> member.packets).sum()).isEqualTo(599);
 	}
 
+	@Test
+	void aNewMemberGetsTwoPacketsInItsSecondSecondAndDropsOne() {
+		for (Member newcomer : this.cluster.members.subList(100, 120)) {
+			this.cluster.members.forEach((member) -> member.know(newcomer, false));
+		}
+		this.cluster.run(Duration.ofMillis(1500));
+		this.sender.publish("news");
+		this.cluster.run(Duration.ofSeconds(1));
+		assertThat(this.cluster.members.stream().mapToInt((member) -> member.packets).sum()).isBetween(600, 619);
+		assertThat(this.cluster.members.subList(100, 120))
+			.allSatisfy((member) -> assertThat(member.delivered).containsExactly("news"));
+	}
+
 	/** The members that pass the messages of the sender on. */
 	private List<Member> relays() {
 		this.sender.publish("first");
