@@ -70,8 +70,11 @@ final class QuerySender {
 		OutgoingQuery query = new OutgoingQuery(request, listener, this.calls, this.listeners, this.context,
 				(cancelled) -> this.context.runtime().execute(() -> this.pending.close(cancelled)));
 		try {
-			if (this.context.config().protocolVersion() < FIRST_PROTOCOL) {
-				throw new IllegalStateException("Feature not supported");
+			int protocol = this.context.config().protocolVersion();
+			if (protocol < FIRST_PROTOCOL) {
+				throw new IllegalStateException(
+						"Queries need Serf protocol " + FIRST_PROTOCOL + " or higher, but membership.versions.serf is "
+								+ protocol + ". Raise it, or remove the property");
 			}
 			Duration timeout = request.timeout();
 			if (request.relayFactor() < 0 || request.relayFactor() > 255 || (timeout != null && timeout.isNegative())) {

@@ -327,7 +327,8 @@ class QueryTests extends ClusterScenario {
 	void aProtocolWithoutQueriesRefusesThem() {
 		ListeningNode old = start("old", (config) -> config.withProtocolVersion(3));
 		assertThat(failure(old.cluster().query(QueryRequest.of("load", bytes("")), new Answers()).result()))
-			.hasMessage("Feature not supported");
+			.hasMessage("Queries need Serf protocol 4 or higher, but membership.versions.serf is 3. "
+					+ "Raise it, or remove the property");
 	}
 
 	private QueryResult ask(QueryRequest request) {
