@@ -1,11 +1,15 @@
 package io.membership.gossip;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
+import io.membership.Timings;
 import io.membership.multicast.Multicast;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
@@ -36,6 +40,14 @@ final class BroadcastRouter {
 
 	}
 
+	/** Time after a join at which the others no longer count this member as new. */
+	private static final Duration SETTLED = Timings.INTRODUCTION.plusSeconds(1);
+
+	/** Most messages that a newcomer repeats. */
+	private static final int MAX_FIRST_NEWS = 64;
+
+	private final NodeContext context;
+
 	private final BroadcastQueues queues;
 
 	private final Multicast multicast;
@@ -51,18 +63,39 @@ final class BroadcastRouter {
 	/** The latest such messages that may be held back until a node has answered. */
 	private final Map<ByteBuffer, Boolean> coveredIntroductions = new RecentMap<>(256);
 
+	/** The news that this member has sent as a newcomer; {@code null} if it is none. */
+	private @Nullable List<byte[]> firstNews;
+
 	/**
 	 * Creates a router.
+	 * @param context the member
 	 * @param queues hold the messages for gossip
 	 * @param multicast sends a message to all members that understand it
 	 * @param table counts the members
-	 * @param enabled whether this member may send by multicast
 	 */
-	BroadcastRouter(BroadcastQueues queues, Multicast multicast, MemberTable table, boolean enabled) {
+	BroadcastRouter(NodeContext context, BroadcastQueues queues, Multicast multicast, MemberTable table) {
+		this.context = context;
 		this.queues = queues;
 		this.multicast = multicast;
 		this.table = table;
-		this.enabled = enabled;
+		this.enabled = context.config().gossip().multicast();
+	}
+
+	/**
+	 * Notes that this member has joined, and plans to send the news of its first seconds
+	 * once more. The others do not ask a new member for its earlier messages, because
+	 * they cannot tell whether those were meant for them.
+	 */
+	void joined() {
+		if (this.firstNews != null) {
+			return;
+		}
+		List<byte[]> news = new ArrayList<>();
+		this.firstNews = news;
+		this.context.stalls().after(SETTLED.toNanos(), () -> {
+			this.firstNews = null;
+			news.forEach((encoded) -> multicast(encoded, null));
+		});
 	}
 
 	/**
@@ -97,6 +130,24 @@ final class BroadcastRouter {
 		}
 		else if (message instanceof Message.Dead) {
 			this.queues.toTheDead(node, encoded);
+		}
+		else {
+			keepIfNew(encoded);
+		}
+	}
+
+	/** Sends a message of a lane directly to all members, if all understand that. */
+	private boolean multicastOfLane(byte[] encoded, @Nullable Runnable sent) {
+		boolean direct = multicast(encoded, sent);
+		if (direct) {
+			keepIfNew(encoded);
+		}
+		return direct;
+	}
+
+	private void keepIfNew(byte[] encoded) {
+		if (this.firstNews != null && this.firstNews.size() < MAX_FIRST_NEWS) {
+			this.firstNews.add(encoded);
 		}
 	}
 
@@ -204,7 +255,7 @@ final class BroadcastRouter {
 	}
 
 	private BroadcastLane laneOf(TransmitLimitedQueue queue) {
-		return new BroadcastLane(queue, this::isCovered, this::multicast, this.queues::queued);
+		return new BroadcastLane(queue, this::isCovered, this::multicastOfLane, this.queues::queued);
 	}
 
 }

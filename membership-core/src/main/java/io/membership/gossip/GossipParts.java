@@ -154,7 +154,7 @@ final class GossipParts {
 		StreamCodec frames = new StreamCodec(settings, view::knownName);
 		this.queues = new BroadcastQueues(config, this.table::clusterSize, () -> 2 * config.members().max(), metrics,
 				this::callBack, memory.share(MemoryBudget.Use.BROADCASTS));
-		this.broadcasts = new BroadcastRouter(this.queues, this.multicast, this.table, config.gossip().multicast());
+		this.broadcasts = new BroadcastRouter(this.context, this.queues, this.multicast, this.table);
 		this.userBroadcasts = new UserBroadcasts(this.context, this.queues, this.broadcasts, this.multicast,
 				this::callBack);
 		this.sender = new PacketSender(transport, packetCodec, this.queues, this.multicast, view, metrics,

@@ -108,6 +108,7 @@ final class Introductions {
 			this.sponsor.found(seed);
 		}
 		this.joined = true;
+		this.broadcasts.joined();
 		try {
 			merge.run();
 		}

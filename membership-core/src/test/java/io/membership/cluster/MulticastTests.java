@@ -2,6 +2,7 @@ package io.membership.cluster;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 import io.membership.gossip.MemberStatus;
 import io.membership.simulation.Traffic;
@@ -36,6 +37,27 @@ class MulticastTests extends ClusterScenario {
 		this.simulation.network().cut(node(4).address(), node(0).address());
 		node(0).cluster().publish("hello", bytes(""), false);
 		expect(() -> node(4).userEvents().equals(List.of("hello=")), 4);
+	}
+
+	@Test
+	void theFirstNewsOfANewcomerReachesTheMembersThatHaveLostIt() {
+		form(10, (config) -> config, (gossip) -> gossip.withPushPull((each) -> each.withInterval(Duration.ZERO)));
+		List<ListeningNode> unlucky = List.copyOf(this.nodes.subList(5, 10));
+		ListeningNode late = start("late", (config) -> config);
+		finish(late.join(node(0)));
+		this.simulation.runFor(Duration.ofMillis(20));
+
+		unlucky.forEach((node) -> this.simulation.network().cut(late.address(), node.address()));
+		late.cluster().updateTags(Map.of("role", "web"));
+		late.cluster().publish("hello", bytes(""), false);
+		this.simulation.runFor(Duration.ofMillis(3));
+		unlucky.forEach((node) -> this.simulation.network().restore(late.address(), node.address()));
+		run(4);
+
+		assertThat(this.nodes).allSatisfy((node) -> {
+			assertThat(node.member("late").tags()).containsEntry("role", "web");
+			assertThat(node.userEvents()).containsExactly("hello=");
+		});
 	}
 
 	@Test
