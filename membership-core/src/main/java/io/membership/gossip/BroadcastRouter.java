@@ -131,7 +131,7 @@ final class BroadcastRouter {
 		else if (message instanceof Message.Dead) {
 			this.queues.toTheDead(node, encoded);
 		}
-		else {
+		else if (this.context.isSelf(node)) {
 			keepIfNew(encoded);
 		}
 	}
