@@ -62,6 +62,8 @@ public final class Cluster implements AutoCloseable {
 
 	private final Memberlist memberlist;
 
+	private final MemberReader reader;
+
 	private final KeyManager keys;
 
 	/** The end of the present run, or of the previous one until the next start. */
@@ -79,6 +81,7 @@ public final class Cluster implements AutoCloseable {
 		this.config = config;
 		this.core = core;
 		this.memberlist = memberlist;
+		this.reader = new MemberReader(core.persistent().view(), memberlist);
 		this.keys = new ClusterKeys(new KeyRounds(this::query), this::presentNames, this::failedNames,
 				this::isGoneForGood);
 	}
@@ -153,7 +156,7 @@ public final class Cluster implements AutoCloseable {
 	 * @return a snapshot, sorted by name
 	 */
 	public List<ClusterMember> members() {
-		return this.core.persistent().view().sorted().stream().map(this::seenByGossip).toList();
+		return this.reader.all();
 	}
 
 	/**
@@ -162,7 +165,7 @@ public final class Cluster implements AutoCloseable {
 	 * @return the member, or empty if it is unknown
 	 */
 	public Optional<ClusterMember> member(String name) {
-		return Optional.ofNullable(this.core.persistent().view().get(name)).map(this::seenByGossip);
+		return this.reader.named(name);
 	}
 
 	/**
@@ -485,12 +488,6 @@ public final class Cluster implements AutoCloseable {
 			throw calls().notRunning();
 		}
 		return parts;
-	}
-
-	/** Adds whether gossip suspects the member; Serf has no status for that. */
-	private ClusterMember seenByGossip(MemberEntry entry) {
-		ClusterMember member = entry.toMember();
-		return this.memberlist.member(member.name()).map(member::seenAs).orElse(member);
 	}
 
 	private boolean isGoneForGood(String name) {

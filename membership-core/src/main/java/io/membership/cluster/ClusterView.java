@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.membership.gossip.Member;
 import io.membership.runtime.NameTable;
@@ -18,8 +19,11 @@ final class ClusterView {
 
 	private final NameTable<MemberEntry> members = new NameTable<>(MemberEntry::name);
 
+	private final AtomicLong version = new AtomicLong();
+
 	void put(MemberEntry member) {
 		this.members.put(member);
+		this.version.incrementAndGet();
 	}
 
 	/**
@@ -30,10 +34,17 @@ final class ClusterView {
 		MemberEntry before = get(self.name());
 		this.members.putUnless(MemberEntry.alive(self, tags, (before != null) ? before.statusTime() : 0),
 				MemberEntry::isPresent);
+		this.version.incrementAndGet();
 	}
 
 	void remove(String name) {
 		this.members.remove(name);
+		this.version.incrementAndGet();
+	}
+
+	/** Returns a number that grows after each change. */
+	long version() {
+		return this.version.get();
 	}
 
 	@Nullable MemberEntry get(CharSequence name) {
