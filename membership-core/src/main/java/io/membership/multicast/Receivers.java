@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 import io.membership.Timings;
 import io.membership.multicast.MulticastMessage.Arc;
@@ -113,7 +112,8 @@ final class Receivers {
 	/** Returns a new list of the members in an arc, in the order of the ring. */
 	List<Receiver> within(Arc arc) {
 		if (this.ring == null) {
-			this.ring = newRing();
+			this.ring = new ArrayList<>(this.byName.values());
+			this.ring.sort(RING_ORDER);
 		}
 		int from = firstAfter(this.ring, arc.after());
 		int to = firstAfter(this.ring, arc.until());
@@ -123,18 +123,6 @@ final class Receivers {
 		List<Receiver> members = new ArrayList<>(this.ring.subList(from, this.ring.size()));
 		members.addAll(this.ring.subList(0, to));
 		return members;
-	}
-
-	/** Sorts the members, and hashes each name only once. */
-	private List<Receiver> newRing() {
-		record Placed(long position, Receiver receiver) {
-		}
-		return this.byName.values()
-			.stream()
-			.map((receiver) -> new Placed(positionOf(receiver), receiver))
-			.sorted(Comparator.comparingLong(Placed::position).thenComparing((placed) -> placed.receiver().name()))
-			.map(Placed::receiver)
-			.collect(Collectors.toCollection(ArrayList::new));
 	}
 
 	private static int firstAfter(List<Receiver> ring, long position) {
