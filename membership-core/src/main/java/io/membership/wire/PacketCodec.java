@@ -40,9 +40,8 @@ public final class PacketCodec {
 		this.settings = settings;
 		this.label = new Label(settings);
 		AesGcm cipher = new AesGcm(settings.keyring(), nonces);
-		Compression compression = new Compression();
-		this.encoder = new PacketEncoder(settings, this.label, cipher, compression);
-		this.decoder = new PacketDecoder(settings, this.label, cipher, compression);
+		this.encoder = new PacketEncoder(settings, this.label, cipher);
+		this.decoder = new PacketDecoder(settings, this.label, cipher);
 	}
 
 	/**

@@ -17,15 +17,12 @@ final class PacketEncoder {
 
 	private final byte[][] authenticated;
 
-	private final Compression compression;
-
 	private final Checksum checksum = new Checksum();
 
-	PacketEncoder(CodecSettings settings, Label label, AesGcm cipher, Compression compression) {
+	PacketEncoder(CodecSettings settings, Label label, AesGcm cipher) {
 		this.settings = settings;
 		this.label = label;
 		this.cipher = cipher;
-		this.compression = compression;
 		this.authenticated = new byte[][] { label.bytes() };
 	}
 
@@ -44,7 +41,7 @@ final class PacketEncoder {
 	private byte[] layered(byte[] message, boolean crc) {
 		byte[] body = message;
 		if (this.settings.compression()) {
-			byte[] compressed = this.compression.compressIfShorter(message);
+			byte[] compressed = Compression.forPackets().compressIfShorter(message);
 			body = (compressed != null) ? compressed : message;
 		}
 		byte[] header = this.label.header();
