@@ -21,18 +21,22 @@ interface Nonces {
 	 */
 	static Nonces random(int perDraw) {
 		SecureRandom random = new SecureRandom();
-		byte[] drawn = new byte[perDraw * AesGcm.NONCE];
 		return new Nonces() {
 
-			private int at = drawn.length;
+			/** Stays empty in a member that encrypts nothing. */
+			private byte[] drawn = {};
+
+			private int at;
 
 			@Override
 			public void next(byte[] out, int off) {
-				if (this.at == drawn.length) {
-					random.nextBytes(drawn);
+				if (this.at == this.drawn.length) {
+					byte[] next = (this.at == 0) ? new byte[perDraw * AesGcm.NONCE] : this.drawn;
+					random.nextBytes(next);
+					this.drawn = next;
 					this.at = 0;
 				}
-				System.arraycopy(drawn, this.at, out, off, AesGcm.NONCE);
+				System.arraycopy(this.drawn, this.at, out, off, AesGcm.NONCE);
 				this.at += AesGcm.NONCE;
 			}
 		};
