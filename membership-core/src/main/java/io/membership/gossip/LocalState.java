@@ -17,16 +17,15 @@ import org.slf4j.LoggerFactory;
 /**
  * Collects the state that this member sends in a push/pull exchange: every node that it
  * knows, and the application's state. The user delegate is asked off the event loop, one
- * question at a time; if it takes too long, its previous answer is used. Confined to the
- * event loop.
+ * question at a time; if it takes too long, its previous answer is used. The delegate of
+ * a {@link ProtocolLayer} answers on the loop, so it needs no time-out, and its answer is
+ * not kept. Confined to the event loop.
  */
 final class LocalState {
 
 	private static final Logger logger = LoggerFactory.getLogger(LocalState.class);
 
 	private static final int MAX_USER_STATE = 20 * 1024 * 1024;
-
-	private static final byte[] NO_STATE = {};
 
 	private record Waiting(boolean join, Consumer<Message.PushPull> consumer, long token) {
 	}
@@ -45,7 +44,7 @@ final class LocalState {
 
 	private final Deque<Waiting> waiting = new ArrayDeque<>();
 
-	private byte[] previous = NO_STATE;
+	private byte[] previous = {};
 
 	private long nextToken;
 
@@ -55,8 +54,7 @@ final class LocalState {
 	 * @param table the known nodes
 	 * @param claims knows the names that are about to move
 	 * @param user the delegate that is asked, if there is one
-	 * @param layered whether the delegate is a protocol layer, which answers on the event
-	 * loop
+	 * @param layered whether it is the delegate of a layer
 	 */
 	LocalState(NodeContext context, MemberTable table, NameClaims claims, @Nullable UserDelegate user,
 			boolean layered) {
@@ -82,10 +80,11 @@ final class LocalState {
 		}
 		long token = this.nextToken++;
 		this.waiting.add(new Waiting(join, consumer, token));
-		// the timer must not hold the consumer, which holds the state of the other side
-		this.context.stalls()
-			.after(this.context.config().pushPull().userStateTimeout().toNanos(),
-					() -> serve((request) -> request.token() == token));
+		if (!this.layered) {
+			// only the token: the timer outlives the exchange, and would keep its states
+			long timeout = this.context.config().pushPull().userStateTimeout().toNanos();
+			this.context.stalls().after(timeout, () -> answer((request) -> request.token() == token, this.previous));
+		}
 		ask(this.user, join);
 	}
 
@@ -96,15 +95,12 @@ final class LocalState {
 		// the answer may lack what happens after the question
 		long next = this.nextToken;
 		this.question.<byte[]>ask(() -> stateOf(delegate, join), (state) -> {
-			if (state != null) {
-				this.previous = state;
+			byte[] sent = (state != null) ? state : this.previous;
+			if (!this.layered) {
+				this.previous = sent;
 			}
 			// one answer serves all exchanges that wait for the same
-			serve((request) -> request.join() == join && request.token() < next);
-			if (this.layered) {
-				// a layer is never late, and its state grows with the cluster
-				this.previous = NO_STATE;
-			}
+			answer((request) -> request.join() == join && request.token() < next, sent);
 			Waiting unserved = this.waiting.peek();
 			if (unserved != null) {
 				ask(delegate, unserved.join());
@@ -121,22 +117,24 @@ final class LocalState {
 			logger.atWarn()
 				.addKeyValue("bytes", state.length)
 				.addKeyValue("limit", MAX_USER_STATE)
-				.log("The application's state has {} bytes, which is more than the {} of a push/pull; the previous one "
-						+ "is sent", state.length, MAX_USER_STATE);
+				.log("The application's state has {} bytes, which is more than the {} of a push/pull; {} is sent",
+						state.length, MAX_USER_STATE, fallback());
 		}
 		catch (Exception | VirtualMachineError | AssertionError | LinkageError ex) {
 			this.context.metrics().listeners().failed(ex);
-			logger.atWarn().setCause(ex).log("A delegate has thrown an exception; the previous state is sent");
+			logger.atWarn().setCause(ex).log("A delegate has thrown an exception; {} is sent", fallback());
 		}
 		return null;
 	}
 
-	private void serve(Predicate<Waiting> which) {
-		List<Waiting> served = this.waiting.stream().filter(which).toList();
-		this.waiting.removeIf(which);
-		for (Waiting request : served) {
-			request.consumer().accept(new Message.PushPull(request.join(), nodes(), this.previous));
-		}
+	private String fallback() {
+		return this.layered ? "an empty state" : "the previous state";
+	}
+
+	private void answer(Predicate<Waiting> isServed, byte[] state) {
+		List<Waiting> served = this.waiting.stream().filter(isServed).toList();
+		this.waiting.removeIf(isServed);
+		served.forEach((request) -> request.consumer().accept(new Message.PushPull(request.join(), nodes(), state)));
 	}
 
 	private List<Message.NodeState> nodes() {
