@@ -208,12 +208,21 @@ final class BroadcastRouter {
 			this.covered = null;
 		}
 		if (!atHand.applied && message instanceof Message.Alive alive) {
-			this.coveredIntroductions.put(ByteBuffer.wrap(encoded), Boolean.TRUE);
+			if (!isKnown(alive)) {
+				this.coveredIntroductions.put(ByteBuffer.wrap(encoded), Boolean.TRUE);
+			}
 			if (trusted && this.multicast.receivers() == this.table.othersCount()) {
 				// this member may be gossiping the same
 				withdraw(alive.node(), encoded);
 			}
 		}
+	}
+
+	/** Returns whether a message is old news, rather than held back. */
+	private boolean isKnown(Message.Alive alive) {
+		NodeRecord node = this.table.get(alive.node());
+		return node != null && node.status().isPresent() && alive.incarnation() == node.incarnation()
+				&& node.isAt(AddressRules.ofWire(alive.addr(), alive.port()));
 	}
 
 	/**
