@@ -34,13 +34,14 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 
 	private final TransportHandler handler;
 
-	private final Channel channel;
-
 	private final InetSocketAddress from;
 
 	private final TimerQueue.Timer deadline;
 
 	private State state = State.READING;
+
+	/** {@code null} after the end, because the handler may still keep this stream. */
+	private @Nullable Channel channel;
 
 	private @Nullable FrameBuffer buffer;
 
@@ -113,29 +114,28 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 
 	@Override
 	public void send(byte[] frame) {
-		if (!this.channel.eventLoop().inEventLoop()) {
+		if (!this.streams.runtime().inEventLoop()) {
 			this.streams.runtime().execute(() -> send(frame));
 			return;
 		}
-		if (this.state == State.ANSWERING) {
+		Channel open = this.channel;
+		if (this.state == State.ANSWERING && open != null) {
 			// the request has been handled
-			if (this.buffer != null) {
-				this.buffer.release();
-			}
+			releaseBuffer();
 			if (!this.streams.budget().take(frame.length)) {
 				drop(TransportDrop.BYTE_BUDGET);
 				return;
 			}
 			this.replyBytes = frame.length;
 			this.state = State.WRITING;
-			this.writer = new FrameWriter(this.channel, frame, this::written);
+			this.writer = new FrameWriter(open, frame, this::written);
 			this.writer.write();
 		}
 	}
 
 	@Override
 	public void close() {
-		if (!this.channel.eventLoop().inEventLoop()) {
+		if (!this.streams.runtime().inEventLoop()) {
 			this.streams.runtime().execute(this::close);
 			return;
 		}
@@ -149,9 +149,14 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 		if (this.state == State.ANSWERING) {
 			this.state = State.HELD;
 			this.deadline.cancel();
-			if (this.buffer != null) {
-				this.buffer.release();
-			}
+			releaseBuffer();
+		}
+	}
+
+	private void releaseBuffer() {
+		if (this.buffer != null) {
+			this.buffer.release();
+			this.buffer = null;
 		}
 	}
 
@@ -164,7 +169,7 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 		// may overtake the reply. So say that we are done, and let the peer close first.
 		this.state = State.LINGERING;
 		this.linger = this.streams.timers().schedule(LINGER, this::end);
-		StreamTls.shutdownOutput(this.channel);
+		StreamTls.shutdownOutput(future.channel());
 	}
 
 	@Override
@@ -244,12 +249,14 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 		if (this.linger != null) {
 			this.linger.cancel();
 		}
-		if (this.buffer != null) {
-			this.buffer.release();
-		}
+		releaseBuffer();
 		this.streams.budget().giveBack(this.replyBytes);
 		this.writer = null;
-		this.channel.close();
+		Channel open = this.channel;
+		this.channel = null;
+		if (open != null) {
+			open.close();
+		}
 	}
 
 	private enum State {

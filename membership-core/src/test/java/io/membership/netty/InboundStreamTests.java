@@ -92,6 +92,24 @@ class InboundStreamTests extends AllSockets {
 	}
 
 	@Test
+	void aHeldStreamThatHasEndedKeepsNeitherSocketNorBuffer() throws IOException {
+		TestNode node = new TestNode(this.factory).start();
+		AtomicReference<FrameReply> reply = new AtomicReference<>();
+		node.onFrame = (frame, answer) -> {
+			answer.hold();
+			reply.set(answer);
+		};
+		try (Socket socket = node.connect()) {
+			socket.getOutputStream().write(TestFrames.frame(10));
+			socket.shutdownOutput();
+			assertThat(socket.getInputStream().read()).isEqualTo(-1);
+		}
+		node.onLoop(() -> reply.get().close());
+		assertThat(reply.get()).extracting("channel", "buffer").containsOnlyNulls();
+		assertThat(node.drops).isEmpty();
+	}
+
+	@Test
 	void aPeerThatHasSaidEverythingStillGetsItsReply() throws IOException {
 		TestNode node = new TestNode(this.factory).start();
 		AtomicReference<FrameReply> reply = new AtomicReference<>();
