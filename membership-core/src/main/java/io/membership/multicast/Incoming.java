@@ -83,6 +83,10 @@ final class Incoming {
 		this.reportedUntil = this.active;
 	}
 
+	Stream stream() {
+		return this.stream;
+	}
+
 	/** Whether nothing is missing. */
 	boolean isComplete() {
 		return this.reception.isComplete();

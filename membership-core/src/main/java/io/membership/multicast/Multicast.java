@@ -252,7 +252,8 @@ public final class Multicast {
 				// The numbers alone prove nothing: a forged packet may have taken them.
 				return false;
 			}
-			boolean first = this.archive.keep(data.stream(), data.first(), data.parts().size(), packet,
+			// the name of the stream that is known already, not the copy in this packet
+			boolean first = this.archive.keep(stream.stream(), data.first(), data.parts().size(), packet,
 					this.runtime.nanoTime());
 			stream.receive(from, data);
 			return first;
