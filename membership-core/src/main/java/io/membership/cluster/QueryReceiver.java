@@ -41,6 +41,7 @@ final class QueryReceiver {
 
 	private final LamportBuffer<Long, Boolean> seen;
 
+	/** The handlers by the name of their query without its prefix. */
 	private final Map<String, InternalQuery> internal = new HashMap<>();
 
 	/** Matches tags off the event loop, because expressions take time. */
@@ -80,7 +81,7 @@ final class QueryReceiver {
 	 * @param handler the handler
 	 */
 	void handle(String suffix, InternalQuery handler) {
-		this.internal.put(QueryRequest.INTERNAL_PREFIX + suffix, handler);
+		this.internal.put(suffix, handler);
 	}
 
 	/** Marks all queries before a time as old, as recorded by a snapshot. */
@@ -137,7 +138,7 @@ final class QueryReceiver {
 			this.delivery.tell(new ClusterEvent.Query(incoming));
 			return;
 		}
-		InternalQuery handler = this.internal.get(query.name());
+		InternalQuery handler = this.internal.get(query.name().substring(QueryRequest.INTERNAL_PREFIX.length()));
 		if (handler != null) {
 			handler.asked(incoming);
 		}
