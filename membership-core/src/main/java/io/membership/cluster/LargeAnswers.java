@@ -42,7 +42,7 @@ final class LargeAnswers {
 	/** The accepted offers of each open query, by member. */
 	private final Map<OutgoingQuery, Map<String, Offer>> accepted = new HashMap<>();
 
-	private final Deque<Offer> waiting = new ArrayDeque<>();
+	private final Deque<Offer> waiting = new ArrayDeque<>(0);
 
 	private int fetching;
 

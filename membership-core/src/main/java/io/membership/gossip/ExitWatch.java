@@ -88,7 +88,7 @@ final class ExitWatch {
 	private final Map<String, Long> lookedAfter = new RecentMap<>(REMEMBERED);
 
 	/** The connections that other members keep to this one, the oldest first. */
-	private final Deque<FrameReply> held = new ArrayDeque<>();
+	private final Deque<FrameReply> held = new ArrayDeque<>(0);
 
 	/** The members to watch, as of {@link #tableVersion}. */
 	private List<NodeRecord> toWatch = List.of();

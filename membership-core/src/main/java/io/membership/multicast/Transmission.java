@@ -72,10 +72,10 @@ final class Transmission {
 
 	private final Pace repeats;
 
-	private final Deque<Message> waiting = new ArrayDeque<>();
+	private final Deque<Message> waiting = new ArrayDeque<>(0);
 
 	/** Packets of other members to pass on. They go first. */
-	private final Deque<Relayed> relayed = new ArrayDeque<>();
+	private final Deque<Relayed> relayed = new ArrayDeque<>(0);
 
 	private long waitingBytes;
 

@@ -30,7 +30,7 @@ final class HandOver implements Executor {
 	private final Boundary boundary;
 
 	/** Confined to the event loop. */
-	private final Queue<Runnable> waiting = new ArrayDeque<>();
+	private final Queue<Runnable> waiting = new ArrayDeque<>(0);
 
 	/** Confined to the event loop. */
 	private boolean holding;

@@ -7,6 +7,7 @@ import java.lang.ref.Reference;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
@@ -88,6 +89,31 @@ class MemoryBudgetTests {
 		this.cluster.run(Duration.ofMinutes(1));
 		assertThat(late.list.count(MemberStatus.ALIVE)).isEqualTo(members + 3);
 		assertThat((usedHeap() - before) / members).as("bytes for a member").isBetween(150L, 300L);
+	}
+
+	@Test
+	@Tag("slow")
+	void aMemberOfASmallClusterTakesLessThan34KiB() throws IOException {
+		// so that the classes are loaded
+		List<Cluster> members = clusterOfTen();
+		long before = usedHeap();
+		for (int i = 0; i < 30; i++) {
+			members.addAll(clusterOfTen());
+		}
+		// the time-outs of simulated streams hold their frames
+		this.cluster.run(Duration.ofMinutes(1));
+		assertThat((usedHeap() - before) / 300).as("bytes for a member").isBetween(15 * 1024L, 34 * 1024L);
+		assertThat(members).allMatch((member) -> member.metrics().members(MemberState.ALIVE) == 10);
+	}
+
+	private List<Cluster> clusterOfTen() throws IOException {
+		List<Cluster> members = new ArrayList<>(List.of(start(SimulatedCluster::quiet)));
+		while (members.size() < 10) {
+			Cluster member = start(SimulatedCluster::quiet);
+			join(member, members.get(0));
+			members.add(member);
+		}
+		return members;
 	}
 
 	@Test
