@@ -44,6 +44,8 @@ final class ExchangeBenchmark {
 			CountingTransports transports = new CountingTransports(factory);
 			Memberlist first = start("a", transports);
 			Memberlist second = start("b", transports);
+			// an event loop allocates fixed arrays at its first packet
+			second.ping(first.localMember()).get();
 			int others = this.options.n - 2;
 			MadeUpSeed.tell(first, others);
 			double heap = quietHeapKibibytes();
