@@ -91,7 +91,7 @@ final class Compression {
 			throw new WireException(WireDrop.COMPRESSION_INVALID, "cannot decompress unknown algorithm " + body.algo());
 		}
 		ByteBuffer codes = body.buf();
-		return this.decoder.decode(codes.array(), codes.position(), codes.remaining(), max);
+		return this.decoder.decode(codes.array(), codes.arrayOffset() + codes.position(), codes.remaining(), max);
 	}
 
 	private byte[] message(int length) {
