@@ -45,7 +45,7 @@ final class ExchangeBenchmark {
 			Memberlist first = start("a", transports);
 			Memberlist second = start("b", transports);
 			// an event loop allocates fixed arrays at its first packet
-			second.ping(first.localMember()).get();
+			second.ping(second.localMember()).get();
 			int others = this.options.n - 2;
 			MadeUpSeed.tell(first, others);
 			double heap = quietHeapKibibytes();
