@@ -34,19 +34,9 @@ final class Compression {
 	/** All bytes before the length of the codes. */
 	private static final byte[] HEADER = header();
 
-	private static final ThreadLocal<Compression> OF_THREAD = ThreadLocal.withInitial(Compression::new);
-
 	private final LzwEncoder encoder = new LzwEncoder();
 
 	private final LzwDecoder decoder = new LzwDecoder();
-
-	/**
-	 * Returns the instance for the packets of this thread. Its tables hold nothing
-	 * between two calls, so all members of an event loop use the same ones.
-	 */
-	static Compression forPackets() {
-		return OF_THREAD.get();
-	}
 
 	/** Compresses, even if the result is longer. */
 	byte[] compress(byte[] in) {

@@ -187,7 +187,7 @@ final class LzwEncoder {
 
 	/**
 	 * Returns the size of the table, a power of two. A fifth of it stays empty even with
-	 * an entry for each byte of input. A full packet takes 8 KiB, which a thread keeps.
+	 * an entry for each byte of input. A full packet takes 8 KiB, which a member keeps.
 	 */
 	private static int slots(int maxInput) {
 		int needed = (int) Math.max(256, Math.min(maxInput + maxInput / 4L, 1 << MAX_TABLE_BITS));

@@ -40,8 +40,9 @@ public final class PacketCodec {
 		this.settings = settings;
 		this.label = new Label(settings);
 		AesGcm cipher = new AesGcm(settings.keyring(), nonces);
-		this.encoder = new PacketEncoder(settings, this.label, cipher);
-		this.decoder = new PacketDecoder(settings, this.label, cipher);
+		Compression compression = new Compression();
+		this.encoder = new PacketEncoder(settings, this.label, cipher, compression);
+		this.decoder = new PacketDecoder(settings, this.label, cipher, compression);
 	}
 
 	/**

@@ -16,16 +16,19 @@ final class PacketDecoder {
 
 	private final byte[][] authenticated;
 
+	private final Compression compression;
+
 	private final Checksum checksum = new Checksum();
 
 	private final MsgpackReader reader = new MsgpackReader();
 
 	private byte[] plain = {};
 
-	PacketDecoder(CodecSettings settings, Label label, AesGcm cipher) {
+	PacketDecoder(CodecSettings settings, Label label, AesGcm cipher, Compression compression) {
 		this.settings = settings;
 		this.label = label;
 		this.cipher = cipher;
+		this.compression = compression;
 		this.authenticated = new byte[][] { label.bytes() };
 	}
 
@@ -85,8 +88,7 @@ final class PacketDecoder {
 
 	private void unwrap(byte[] buf, int off, int end, PacketSink sink) throws WireException {
 		if (end > off && buf[off] == MessageType.COMPRESS.code()) {
-			byte[] inner = Compression.forPackets()
-				.decompress(buf, off, end - off, this.settings.maxPacketDecompressedBytes());
+			byte[] inner = this.compression.decompress(buf, off, end - off, this.settings.maxPacketDecompressedBytes());
 			if (inner.length > 0 && inner[0] == MessageType.COMPRESS.code()) {
 				throw nesting();
 			}

@@ -17,12 +17,15 @@ final class PacketEncoder {
 
 	private final byte[][] authenticated;
 
+	private final Compression compression;
+
 	private final Checksum checksum = new Checksum();
 
-	PacketEncoder(CodecSettings settings, Label label, AesGcm cipher) {
+	PacketEncoder(CodecSettings settings, Label label, AesGcm cipher, Compression compression) {
 		this.settings = settings;
 		this.label = label;
 		this.cipher = cipher;
+		this.compression = compression;
 		this.authenticated = new byte[][] { label.bytes() };
 	}
 
@@ -41,7 +44,7 @@ final class PacketEncoder {
 	private byte[] layered(byte[] message, boolean crc) {
 		byte[] body = message;
 		if (this.settings.compression()) {
-			byte[] compressed = Compression.forPackets().compressIfShorter(message);
+			byte[] compressed = this.compression.compressIfShorter(message);
 			body = (compressed != null) ? compressed : message;
 		}
 		byte[] header = this.label.header();
