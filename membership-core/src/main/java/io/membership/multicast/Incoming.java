@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 import io.membership.multicast.MulticastMessage.Data;
 import io.membership.multicast.MulticastMessage.Limits;
@@ -21,10 +22,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Incoming {
 
-	/** Waiting times before each request for the same missing messages. */
-	private static final List<Duration> PATIENCE = List.of(Duration.ofMillis(5), Duration.ofMillis(50),
-			Duration.ofMillis(50), Duration.ofMillis(100), Duration.ofMillis(200), Duration.ofMillis(400),
-			Duration.ofMillis(800));
+	/**
+	 * Waiting times before each request for the same missing messages. At 20 % packet
+	 * loss, all twelve fail for one gap in 200,000.
+	 */
+	private static final List<Duration> PATIENCE = IntStream.of(5, 50, 50, 100, 100, 100, 200, 200, 200, 200, 400, 400)
+		.mapToObj(Duration::ofMillis)
+		.toList();
 
 	/** How long a stream is reported to others after its last message. */
 	private static final Duration REPORTED = Duration.ofSeconds(5);
