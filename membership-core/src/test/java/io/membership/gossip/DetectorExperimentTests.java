@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -44,10 +45,17 @@ class DetectorExperimentTests {
 		assertThat(guard).isLessThanOrEqualTo(swim / 200);
 	}
 
+	/** Most seeds give fewer than ten, but about one in ten gives dozens. */
 	@Test
 	void theFalseVerdictsOfAnUnwellMemberReachFewOthers() {
-		Setup setup = new Setup(MEMBERS, 4, Anomaly.HELD, Duration.ofMillis(16_384), Duration.ofMillis(1024), 1);
-		assertThat(DetectorExperiment.run(setup, Detector.LIFEGUARD).atHealthy()).isLessThan(MEMBERS / 4);
+		long[] reached = new long[5];
+		for (int i = 0; i < reached.length; i++) {
+			Setup setup = new Setup(MEMBERS, 4, Anomaly.HELD, Duration.ofMillis(16_384), Duration.ofMillis(1024),
+					i + 1);
+			reached[i] = DetectorExperiment.run(setup, Detector.LIFEGUARD).atHealthy();
+		}
+		Arrays.sort(reached);
+		assertThat(reached[reached.length / 2]).as("median of %s", Arrays.toString(reached)).isLessThan(MEMBERS / 4);
 	}
 
 	/** Runs the whole experiment, which takes minutes, and rewrites the page. */
