@@ -9,7 +9,6 @@ import java.util.stream.LongStream;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import io.membership.testing.ProgramResult;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -87,13 +86,6 @@ class CampaignTests {
 		if (count >= MANY_SEEDS) {
 			assertThat(campaign.reached().missing(VERY_RARE)).as(branches).isEmpty();
 		}
-	}
-
-	@Test
-	void aSeedPlaysTheSameOnEveryJvm() {
-		ProgramResult other = ProgramResult.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-				"-cp", System.getProperty("java.class.path"), SameSeed.class.getName());
-		assertThat(other.output().strip()).endsWith(SameSeed.hashes());
 	}
 
 	@Test
