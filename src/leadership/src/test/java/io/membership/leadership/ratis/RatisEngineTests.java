@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.membership.leadership.consensus.ConsensusClient;
 import io.membership.leadership.Consistency;
+import io.membership.leadership.consensus.ConsensusClient;
 import io.membership.leadership.consensus.VoterGroup;
 import io.membership.leadership.table.Answer;
 import io.membership.leadership.table.Command;
@@ -73,7 +73,9 @@ class RatisEngineTests {
 				String leader = voters.leader();
 				voters.group().voters().stream().filter((voter) -> !voter.equals(leader)).forEach(voters::stop);
 				assertThat(read(client, Consistency.STALE).sessions()).hasSize(1);
-				assertThatIOException().isThrownBy(() -> read(client, Consistency.CONSISTENT));
+				// until its lease ends, the leader may answer without asking the others
+				await("the end of the lease").untilAsserted(
+						() -> assertThatIOException().isThrownBy(() -> read(client, Consistency.CONSISTENT)));
 				assertThatIOException().isThrownBy(() -> send(client, new Command.Renew(session)));
 			}
 		}
