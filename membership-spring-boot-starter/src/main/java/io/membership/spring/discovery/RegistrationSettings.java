@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param metadata further attributes by name
  * @param followReadiness whether it is critical while the application does not accept
  * traffic; otherwise it is passing from the start
- * @param deregisterDelay how long the shutdown waits after the deregistration, so that
- * callers are notified before the web server stops
+ * @param deregisterDelay how long the web server still accepts requests after the other
+ * members know of the deregistration
  */
 public record RegistrationSettings(String name, @Nullable String id, String node, String address, int port,
 		boolean secure, List<String> tags, Map<String, String> metadata, boolean followReadiness,

@@ -2,11 +2,11 @@ package io.membership.spring.discovery;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 
 import io.membership.catalog.LocalServices;
+import io.membership.gossip.Memberlist;
 import io.membership.runtime.Futures;
+import io.membership.spring.lifecycle.MembershipLeaveLifecycle;
 import io.membership.spring.lifecycle.MembershipLifecycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,16 +21,18 @@ import org.springframework.core.Ordered;
 /**
  * Registers the application as soon as its web server runs, whenever its port becomes
  * known: a child context may start the web server later, and an asynchronous multicaster
- * may report it later. Deregisters the application first on shutdown: before the member
- * leaves, and well before the web server stops accepting connections, so that callers
- * stop using the application before it stops answering. The graceful shutdown that
- * follows completes requests in progress.
+ * may report it later.
+ * <p>
+ * Deregisters the application first when its context closes. Once the other members know,
+ * the web server accepts connections for the deregister delay: a caller may have chosen
+ * this instance just before. The graceful shutdown that follows completes requests in
+ * progress.
  */
 public final class ServiceRegistrationLifecycle extends MembershipLifecycle implements
 		ApplicationListener<ContextClosedEvent>, ApplicationContextAware, Ordered, ApplicationService.Listener {
 
-	/** The highest phase starts last and stops first. */
-	public static final int PHASE = DEFAULT_PHASE;
+	/** Stops right after the other members have acknowledged the leave. */
+	public static final int PHASE = MembershipLeaveLifecycle.PHASE - 1;
 
 	/**
 	 * Limits the wait, because an unreachable catalog must not delay the shutdown
@@ -46,10 +48,10 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 
 	private final LocalServices services;
 
-	private final BooleanSupplier othersPresent;
+	private final Memberlist memberlist;
 
-	/** Time of the deregistration, by {@link System#nanoTime()}; {@code null} before. */
-	private final AtomicReference<@Nullable Long> deregistered = new AtomicReference<>();
+	/** Whether the application has been registered since the last stop. */
+	private volatile boolean published;
 
 	private volatile boolean running;
 
@@ -62,15 +64,15 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 	 * @param service the service to register
 	 * @param registrar registers and deregisters it
 	 * @param services notified when the health of the application changes
-	 * @param othersPresent whether there are other members that need time to be notified
+	 * @param memberlist tells whether there are other members
 	 */
 	public ServiceRegistrationLifecycle(ApplicationService service, ServiceRegistrar registrar, LocalServices services,
-			BooleanSupplier othersPresent) {
+			Memberlist memberlist) {
 		super(PHASE);
 		this.service = service;
 		this.registrar = registrar;
 		this.services = services;
-		this.othersPresent = othersPresent;
+		this.memberlist = memberlist;
 		service.listener(this);
 	}
 
@@ -114,18 +116,22 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 		}
 	}
 
-	/** Completes when other members have had time to be notified. */
+	/** Completes when callers have had time to make the calls that they have begun. */
 	@Override
 	protected CompletableFuture<?> end() {
 		this.running = false;
 		deregister();
-		Long since = this.deregistered.get();
-		if (since == null) {
+		if (!this.published) {
 			return CompletableFuture.completedFuture(null);
 		}
+		this.published = false;
 		Duration delay = this.service.settings().deregisterDelay();
-		long left = this.othersPresent.getAsBoolean() ? delay.toNanos() - (System.nanoTime() - since) : 0;
-		return CompletableFuture.allOf(told(), (left > 0) ? after(Duration.ofNanos(left)) : told());
+		return (delay.isZero() || isAlone()) ? told() : told().thenCompose((nothing) -> after(delay));
+	}
+
+	private boolean isAlone() {
+		String self = this.service.settings().node();
+		return this.memberlist.members().stream().allMatch((member) -> member.name().equals(self));
 	}
 
 	private static CompletableFuture<?> after(Duration delay) {
@@ -164,9 +170,9 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 		if (this.registered || !this.running) {
 			return;
 		}
-		this.deregistered.set(null);
 		this.registrar.register(this.service);
 		this.registered = true;
+		this.published = true;
 		// the application may have become ready in between
 		healthChanged();
 		logger.info("Registered as a service. name={} id={} port={}", this.service.settings().name(), this.service.id(),
@@ -177,7 +183,6 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 		if (!this.registered) {
 			return;
 		}
-		this.deregistered.set(System.nanoTime());
 		this.registered = false;
 		try {
 			this.registrar.deregister(this.service);

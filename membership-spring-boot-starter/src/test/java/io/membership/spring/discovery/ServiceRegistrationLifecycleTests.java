@@ -6,10 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceRegistration;
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistFixture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,6 +27,7 @@ import org.springframework.context.support.GenericApplicationContext;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.BDDMockito.given;
@@ -41,7 +47,7 @@ class ServiceRegistrationLifecycleTests {
 
 	private CompletableFuture<@Nullable Void> spread = CompletableFuture.completedFuture(null);
 
-	private boolean othersPresent = true;
+	private final Memberlist memberlist = mock(Memberlist.class);
 
 	@BeforeEach
 	void recordWhatIsSaid() {
@@ -54,6 +60,8 @@ class ServiceRegistrationLifecycleTests {
 			.setHealth(anyString(), any());
 		willAnswer((call) -> this.spread).given(this.services).whenSpread();
 		given(this.services.whenInSync()).willReturn(CompletableFuture.completedFuture(null));
+		// this member has left by the time the lifecycle stops
+		given(this.memberlist.members()).willReturn(List.of(MemberlistFixture.member("other", MemberStatus.ALIVE)));
 	}
 
 	@Test
@@ -115,16 +123,16 @@ class ServiceRegistrationLifecycleTests {
 	}
 
 	@Test
-	void theShutdownGoesOnWhenTheOthersHaveHeardOfItAndNotBeforeTheDelay() {
+	void theDelayBeginsWhenTheOthersHaveHeardOfTheDeregistration() {
 		ApplicationService service = service(true, Duration.ofMillis(200));
 		service.serverStarted(4711);
 		this.spread = new CompletableFuture<>();
 		ServiceRegistrationLifecycle lifecycle = lifecycle(service);
 		lifecycle.start();
 		CompletableFuture<Void> stopped = new CompletableFuture<>();
-		long start = System.nanoTime();
 		lifecycle.stop(() -> stopped.complete(null));
-		assertThat(stopped).isNotDone();
+		assertThatExceptionOfType(TimeoutException.class).isThrownBy(() -> stopped.get(300, TimeUnit.MILLISECONDS));
+		long start = System.nanoTime();
 		this.spread.complete(null);
 		await("the end of the stop").until(stopped::isDone);
 		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(Duration.ofMillis(190));
@@ -151,10 +159,10 @@ class ServiceRegistrationLifecycleTests {
 	}
 
 	@Test
-	void whoIsAloneWaitsForNobody() {
+	void aMemberThatIsAloneStopsWithoutDelay() {
 		ApplicationService service = service(true, Duration.ofMinutes(1));
 		service.serverStarted(4711);
-		this.othersPresent = false;
+		given(this.memberlist.members()).willReturn(List.of(MemberlistFixture.member("node", MemberStatus.ALIVE)));
 		ServiceRegistrationLifecycle lifecycle = lifecycle(service);
 		lifecycle.start();
 		CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -208,7 +216,7 @@ class ServiceRegistrationLifecycleTests {
 
 	private ServiceRegistrationLifecycle lifecycle(ApplicationService service) {
 		ServiceRegistrationLifecycle lifecycle = new ServiceRegistrationLifecycle(service,
-				new LocalServiceRegistrar(this.services), this.services, () -> this.othersPresent);
+				new LocalServiceRegistrar(this.services), this.services, this.memberlist);
 		lifecycle.setApplicationContext(this.context);
 		return lifecycle;
 	}

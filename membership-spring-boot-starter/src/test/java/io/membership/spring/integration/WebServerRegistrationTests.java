@@ -1,6 +1,7 @@
 package io.membership.spring.integration;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -75,6 +76,24 @@ class WebServerRegistrationTests {
 		context.getBean(LateEvents.class).deliver();
 		await("the registration").until(() -> services(context).size() == 1);
 		assertThat(services(context).get(0).service().port()).isEqualTo(port(context));
+	}
+
+	@Test
+	void theDeregisterDelayFollowsALeaveThatTakesLong() {
+		Cluster silent = run(new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE))
+			.getBean(Cluster.class);
+		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class).run(
+				"--spring.application.name=stock", "--server.port=0", "--server.address=127.0.0.1",
+				"--membership.bind-address=127.0.0.1", "--membership.bind-port=0", "--membership.node-name=leaving",
+				"--membership.probe.interval=10m", "--membership.probe.exit-watch=false",
+				"--membership.leave.propagate-delay=1s", "--membership.services.registration.deregister-delay=900ms",
+				"--membership.join=127.0.0.1:" + silent.memberlist().localMember().address().getPort());
+		this.contexts.add(context);
+		await("the join").until(() -> context.getBean(Cluster.class).members().size() == 2);
+		silent.shutdown().join();
+		long start = System.nanoTime();
+		context.close();
+		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(1850));
 	}
 
 	@Test

@@ -6,7 +6,6 @@ import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDiscovery;
 import io.membership.cluster.Cluster;
-import io.membership.spring.LocalNode;
 import io.membership.spring.LocalNodes;
 import io.membership.spring.autoconfigure.FurtherBeans;
 import io.membership.spring.autoconfigure.Own;
@@ -104,9 +103,8 @@ final class FurtherServiceBeans implements ImportBeanDefinitionRegistrar {
 
 	static ServiceRegistrationLifecycle registration(String name, ApplicationService service, LocalServices services,
 			Own<LocalNodes> nodes) {
-		LocalNode node = nodes.get().get(name).orElseThrow();
 		return new ServiceRegistrationLifecycle(service, new LocalServiceRegistrar(services), services,
-				() -> node.counts().present() > 1);
+				nodes.get().get(name).orElseThrow().memberlist());
 	}
 
 	private static MembershipServicesProperties properties(Environment environment, String name) {

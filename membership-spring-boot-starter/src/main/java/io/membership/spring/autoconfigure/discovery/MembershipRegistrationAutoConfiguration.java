@@ -2,7 +2,6 @@ package io.membership.spring.autoconfigure.discovery;
 
 import io.membership.catalog.LocalServices;
 import io.membership.cluster.Cluster;
-import io.membership.spring.LocalNode;
 import io.membership.spring.LocalNodes;
 import io.membership.spring.autoconfigure.Own;
 import io.membership.spring.discovery.ApplicationService;
@@ -48,10 +47,9 @@ public final class MembershipRegistrationAutoConfiguration {
 	@ConditionalOnMissingBean
 	ServiceRegistrationLifecycle membershipServiceRegistrationLifecycle(ApplicationService service,
 			Own<LocalServices> services, Own<LocalNodes> nodes, ObjectProvider<ServiceRegistrar> registrar) {
-		LocalNode node = nodes.get().primary();
 		return new ServiceRegistrationLifecycle(service,
 				registrar.getIfAvailable(() -> new LocalServiceRegistrar(services.get())), services.get(),
-				() -> node.counts().present() > 1);
+				nodes.get().primary().memberlist());
 	}
 
 	/** Separate, because an application without a web server may lack the module. */

@@ -87,10 +87,11 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 	 * @param followReadiness Whether the instance is critical, and gets no calls, while
 	 * the application does not accept traffic. Otherwise it is passing as soon as it is
 	 * registered.
-	 * @param deregisterDelay Shortest time between the deregistration and the stop of the
-	 * web server at shutdown, for calls that are about to be made. Raise it if callers
-	 * keep lists of instances themselves; each shutdown takes that much longer. Does not
-	 * apply to a member that is alone.
+	 * @param deregisterDelay Time at shutdown for which the web server still accepts
+	 * requests after the other members know of the deregistration, for callers that have
+	 * just chosen this instance. Raise it if callers can pause for longer or keep lists of
+	 * instances themselves; each shutdown takes that much longer. Does not apply to a
+	 * member that is alone.
 	 */
 	public record Registration(@DefaultValue("true") boolean enabled, @Nullable String name, @Nullable String id,
 			@Nullable String address, @DefaultValue("0") int port, @DefaultValue("auto") Scheme scheme,
