@@ -1,15 +1,11 @@
 package io.membership.gossip;
 
 import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
-import io.membership.Timings;
 import io.membership.multicast.Multicast;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
@@ -40,12 +36,6 @@ final class BroadcastRouter {
 
 	}
 
-	/** Time after a join at which the others no longer count this member as new. */
-	private static final Duration SETTLED = Timings.INTRODUCTION.plusSeconds(1);
-
-	/** Most messages that a newcomer repeats. */
-	private static final int MAX_FIRST_NEWS = 64;
-
 	private final NodeContext context;
 
 	private final BroadcastQueues queues;
@@ -53,6 +43,8 @@ final class BroadcastRouter {
 	private final Multicast multicast;
 
 	private final MemberTable table;
+
+	private final FirstNews firstNews;
 
 	/** Whether the settings let this member send by multicast. */
 	private final boolean enabled;
@@ -62,9 +54,6 @@ final class BroadcastRouter {
 
 	/** The latest such messages that may be held back until a node has answered. */
 	private final Map<ByteBuffer, Boolean> coveredIntroductions = new RecentMap<>(256);
-
-	/** The news that this member has sent as a newcomer; {@code null} if it is none. */
-	private @Nullable List<byte[]> firstNews;
 
 	/**
 	 * Creates a router.
@@ -78,24 +67,13 @@ final class BroadcastRouter {
 		this.queues = queues;
 		this.multicast = multicast;
 		this.table = table;
+		this.firstNews = new FirstNews(context.stalls(), (encoded) -> multicast(encoded, null));
 		this.enabled = context.config().gossip().multicast();
 	}
 
-	/**
-	 * Notes that this member has joined, and plans to send the news of its first seconds
-	 * once more. The others do not ask a new member for its earlier messages, because
-	 * they cannot tell whether those were meant for them.
-	 */
+	/** Notes that this member has joined. */
 	void joined() {
-		if (this.firstNews != null) {
-			return;
-		}
-		List<byte[]> news = new ArrayList<>();
-		this.firstNews = news;
-		this.context.stalls().after(SETTLED.toNanos(), () -> {
-			this.firstNews = null;
-			news.forEach((encoded) -> multicast(encoded, null));
-		});
+		this.firstNews.joined();
 	}
 
 	/**
@@ -132,7 +110,7 @@ final class BroadcastRouter {
 			this.queues.toTheDead(node, encoded);
 		}
 		else if (this.context.isSelf(node)) {
-			keepIfNew(encoded);
+			this.firstNews.sent(encoded);
 		}
 	}
 
@@ -140,15 +118,9 @@ final class BroadcastRouter {
 	private boolean multicastOfLane(byte[] encoded, @Nullable Runnable sent) {
 		boolean direct = multicast(encoded, sent);
 		if (direct) {
-			keepIfNew(encoded);
+			this.firstNews.sent(encoded);
 		}
 		return direct;
-	}
-
-	private void keepIfNew(byte[] encoded) {
-		if (this.firstNews != null && this.firstNews.size() < MAX_FIRST_NEWS) {
-			this.firstNews.add(encoded);
-		}
 	}
 
 	/**

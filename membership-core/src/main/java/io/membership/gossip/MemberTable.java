@@ -121,9 +121,8 @@ final class MemberTable {
 	}
 
 	/**
-	 * Returns the nodes in the order in which they became known. They lie in memory in
-	 * about that order, and similar entries are neighbors, so a push/pull is faster and
-	 * smaller than in the probe order.
+	 * Returns the nodes in the order in which they became known. Similar entries are
+	 * often neighbors in it, so a push/pull compresses better than in the probe order.
 	 */
 	Collection<NodeRecord> oldestFirst() {
 		return this.byName.values();

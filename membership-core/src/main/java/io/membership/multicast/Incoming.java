@@ -61,6 +61,9 @@ final class Incoming {
 	/** The first missing message at the latest request. */
 	private long wanted;
 
+	/** The end of the stream at the first of these requests. */
+	private long wantedUntil;
+
 	private boolean asking;
 
 	/**
@@ -98,7 +101,7 @@ final class Incoming {
 
 	/** Delivers what waits for earlier messages, and asks for nothing more. */
 	void close() {
-		lost(this.reception.giveUp());
+		lost(this.reception.giveUp(end()));
 	}
 
 	/** Returns the time at which the latest messages arrived. */
@@ -153,10 +156,15 @@ final class Incoming {
 	private void askIfIncomplete() {
 		if (!this.asking && !this.reception.isComplete()) {
 			this.asking = true;
-			this.requests = 0;
-			this.wanted = this.reception.next();
+			beginRequests();
 			this.runtime.schedule(PATIENCE.get(0).toNanos(), this::ask);
 		}
+	}
+
+	private void beginRequests() {
+		this.requests = 0;
+		this.wanted = this.reception.next();
+		this.wantedUntil = end();
 	}
 
 	private void ask() {
@@ -165,12 +173,13 @@ final class Incoming {
 			return;
 		}
 		if (this.reception.next() != this.wanted) {
-			this.wanted = this.reception.next();
-			this.requests = 0;
+			beginRequests();
 		}
 		if (this.requests == PATIENCE.size()) {
 			this.asking = false;
-			lost(this.reception.giveUp());
+			// a later gap has not had all its requests
+			lost(this.reception.giveUp(this.wantedUntil));
+			askIfIncomplete();
 			return;
 		}
 		InetSocketAddress to = this.members.addressOf(this.stream.sender());

@@ -113,15 +113,15 @@ final class Reception {
 		while (this.end > Math.max(this.next, sent) && !this.held.containsKey(this.end - 1)) {
 			this.end--;
 		}
-		return skipTo(Math.min(first, this.end));
+		return giveUp(first);
 	}
 
 	/**
-	 * Gives up all messages that are missing.
-	 * @return their number
+	 * Gives up the missing messages before a number.
+	 * @return how many they are
 	 */
-	long giveUp() {
-		return skipTo(this.end);
+	long giveUp(long until) {
+		return skipTo(Math.min(until, this.end));
 	}
 
 	/**

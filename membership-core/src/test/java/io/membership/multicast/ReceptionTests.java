@@ -34,9 +34,9 @@ class ReceptionTests {
 	}
 
 	@Test
-	void whatIsGivenUpHoldsNothingBack() {
+	void messagesThatAreGivenUpHoldNothingBack() {
 		arrive(2, 5);
-		assertThat(this.reception.giveUp()).isEqualTo(3);
+		assertThat(this.reception.giveUp(6)).isEqualTo(3);
 		assertThat(this.delivered).containsExactly("2", "5");
 		assertThat(this.reception.isComplete()).isTrue();
 	}

@@ -89,8 +89,8 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 	 * registered.
 	 * @param deregisterDelay Time at shutdown for which the web server still accepts
 	 * requests after the other members know of the deregistration, for callers that have
-	 * just chosen this instance. Raise it if callers can pause for longer or keep lists of
-	 * instances themselves; each shutdown takes that much longer. Does not apply to a
+	 * just chosen this instance. Raise it if callers can pause for longer or keep lists
+	 * of instances themselves; each shutdown takes that much longer. Does not apply to a
 	 * member that is alone.
 	 */
 	public record Registration(@DefaultValue("true") boolean enabled, @Nullable String name, @Nullable String id,
