@@ -50,7 +50,7 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 
 	private final Memberlist memberlist;
 
-	/** Whether the application has been registered since the last stop. */
+	/** Whether the application has been registered since the last withdrawal. */
 	private volatile boolean published;
 
 	private volatile boolean running;
@@ -102,10 +102,13 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 		}
 	}
 
-	/** Deregisters the application: the context of its web server closes. */
+	/**
+	 * Deregisters the application, because the child context of its web server closes.
+	 * Blocks, because that context stops the server next.
+	 */
 	@Override
 	public void portLost() {
-		deregister();
+		withdraw().join();
 	}
 
 	/** Deregisters the application, first of all when its own context closes. */
@@ -116,10 +119,14 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 		}
 	}
 
-	/** Completes when callers have had time to make the calls that they have begun. */
 	@Override
 	protected CompletableFuture<?> end() {
 		this.running = false;
+		return withdraw();
+	}
+
+	/** Deregisters, and completes when callers have had time for their last calls. */
+	private CompletableFuture<?> withdraw() {
 		deregister();
 		if (!this.published) {
 			return CompletableFuture.completedFuture(null);

@@ -139,6 +139,17 @@ class ServiceRegistrationLifecycleTests {
 	}
 
 	@Test
+	void theWebServerOfAChildContextStopsOnlyAfterTheDelay() {
+		ApplicationService service = service(true, Duration.ofMillis(200));
+		service.serverStarted(4711);
+		lifecycle(service).start();
+		long start = System.nanoTime();
+		service.serverStopping();
+		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(Duration.ofMillis(190));
+		assertThat(this.said).endsWith("deregister orders-4711-node");
+	}
+
+	@Test
 	void aBusyCommonPoolDoesNotDelayTheShutdown() {
 		CompletableFuture<Void> busy = new CompletableFuture<>();
 		for (int i = 0; i < 2 * ForkJoinPool.getCommonPoolParallelism() + 2; i++) {

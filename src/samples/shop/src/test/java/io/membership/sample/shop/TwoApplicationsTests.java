@@ -30,8 +30,12 @@ class TwoApplicationsTests {
 	/** Long enough that at any moment calls are under way at each instance. */
 	private static final Map<String, Object> WORK = Map.of("stock.work", "100ms");
 
-	/** Longer than the shutdown waits before it stops the web server. */
-	private static final Map<String, Object> LONG_WORK = Map.of("stock.work", "1800ms");
+	/**
+	 * Calls outlast the deregister delay. The delay covers the pauses of a caller on a
+	 * busy machine, which can exceed the default.
+	 */
+	private static final Map<String, Object> LONG_WORK = Map.of("stock.work", "1800ms",
+			"membership.services.registration.deregister-delay", "1s");
 
 	private final Applications applications = new Applications();
 
