@@ -151,9 +151,10 @@ final class Gossiper {
 	}
 
 	private boolean isAudience(NodeRecord node) {
-		if (this.context.isSelf(node.name) || !this.queues.hasFor(this.view.get(node.name))) {
-			return false;
-		}
+		return mayListen(node) && !this.context.isSelf(node.name) && this.queues.hasFor(this.view.get(node.name));
+	}
+
+	private boolean mayListen(NodeRecord node) {
 		return switch (node.status()) {
 			case ALIVE, SUSPECT -> true;
 			case FAILED -> this.context.now()
