@@ -34,7 +34,7 @@ jobs:
           java-version: ${{ matrix.java }}
           cache: maven
       # Includes the applications on each supported version of Spring Boot (src/compatibility).
-      - run: .ci/run
+      - run: .ci/run --all
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

@@ -140,6 +140,7 @@ class HostileTrafficTests {
 	// H3, X12
 	@Test
 	@Tag("slow")
+	@Tag("simulation")
 	void membersThatComeAndGoAHundredThousandTimesLeaveNothingBehind() {
 		SimulatedMember a = this.cluster.start("a", (config) -> SimulatedCluster.trusting(config)
 			.withProbe((probe) -> probe.withInterval(Duration.ofMillis(501))));
