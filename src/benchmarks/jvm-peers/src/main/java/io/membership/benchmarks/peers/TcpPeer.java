@@ -10,8 +10,12 @@ abstract class TcpPeer implements Peer {
 
 	private static final int FIRST_PORT = 27000;
 
-	/** Some libraries open a second port, a hundred above the first. */
-	private static final int PORTS = 200;
+	private static final int MAX_MEMBERS = 200;
+
+	/** Some libraries open a second port, this far above the first. */
+	private static final int OFFSET = 100;
+
+	private static final int PORTS = 2 * MAX_MEMBERS;
 
 	private final SocketCounters sockets = new SocketCounters(FIRST_PORT, FIRST_PORT + PORTS - 1);
 
@@ -27,10 +31,10 @@ abstract class TcpPeer implements Peer {
 	}
 
 	static int port(int index) {
-		if (index >= PORTS / 2) {
-			throw new IllegalArgumentException("-n is too large: at most " + PORTS / 2 + " members have a port");
+		if (index >= MAX_MEMBERS) {
+			throw new IllegalArgumentException("-n is too large: at most " + MAX_MEMBERS + " members have a port");
 		}
-		return FIRST_PORT + index;
+		return FIRST_PORT + index / OFFSET * 2 * OFFSET + index % OFFSET;
 	}
 
 	/** The address of a member is its name, too. */
