@@ -99,6 +99,10 @@ public final class ClusterBenchmark {
 		if (!converge()) {
 			return;
 		}
+		if (this.options.idleSeconds > 0 || this.options.sustain) {
+			// a member of a peer can know all others before it listens for broadcasts
+			TimeUnit.SECONDS.sleep(this.options.settleSeconds);
+		}
 		if (this.options.idleSeconds > 0) {
 			rest();
 		}
@@ -145,7 +149,6 @@ public final class ClusterBenchmark {
 	}
 
 	private void rest() throws InterruptedException {
-		TimeUnit.SECONDS.sleep(this.options.settleSeconds);
 		Traffic before = this.peer.traffic();
 		double cpuBefore = ProcessReadings.cpuSeconds();
 		double machineBefore = ProcessReadings.machineCpuSeconds();
