@@ -25,7 +25,7 @@ func main() {
 	flag.StringVar(&o.config, "config", "lan", "preset: lan or local")
 	flag.IntVar(&o.run, "run", 1, "number of this run in the records")
 	flag.IntVar(&o.parallelJoins, "join-par", 16, "joins at the same time")
-	settle := flag.Int("settle", 8, "seconds from convergence to the idle measurement")
+	settle := flag.Int("settle", 8, "seconds from convergence to the idle or sustained measurement")
 	idle := flag.Int("idle", 20, "seconds of the idle measurement, 0 for none")
 	flag.IntVar(&o.broadcasts, "bcasts", 5, "single broadcasts")
 	flag.IntVar(&o.leaves, "leaves", 3, "members that leave")

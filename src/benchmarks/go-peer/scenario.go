@@ -53,6 +53,9 @@ func (s *scenario) run() error {
 	if done, err := s.converge(); !done {
 		return err
 	}
+	if s.options.idle > 0 || s.options.sustain {
+		time.Sleep(s.options.settle)
+	}
 	if s.options.idle > 0 {
 		s.rest()
 	}
@@ -110,7 +113,6 @@ func (s *scenario) converge() (bool, error) {
 }
 
 func (s *scenario) rest() {
-	time.Sleep(s.options.settle)
 	before, used, machine, start := s.sent.now(), cpu(), machineCPU(), time.Now()
 	time.Sleep(s.options.idle)
 	seconds := time.Since(start).Seconds()

@@ -15,7 +15,7 @@ final class ClusterOptions {
 			  -loops L          event-loop threads that the members share (1, as in an application)
 			  -join-par P       joins at the same time (16)
 			  -join-gap-ms MS   pause before each join (0)
-			  -settle S         seconds from convergence to the idle measurement (8)
+			  -settle S         seconds from convergence to the idle or sustained measurement (8)
 			  -idle S           seconds of the idle measurement, 0 for none (20)
 			  -bcasts B         single broadcasts (5)
 			  -leaves L         members that leave (3)
