@@ -25,12 +25,13 @@
 	</developers>
 
 	<modules>
-		<module>src/bom</module>
-		<module>src/test-support</module>
+		<module>src/modules/bom</module>
+		<module>src/testing/test-support</module>
 		<module>membership-core</module>
+		<module>src/modules/simulation</module>
 		<module>membership-spring-boot-starter</module>
-		<module>src/starter-test</module>
-		<module>src/leadership</module>
+		<module>src/modules/starter-test</module>
+		<module>src/modules/leadership</module>
 		<module>sample-app</module>
 		<module>src/samples/stock</module>
 		<module>src/samples/shop</module>
@@ -107,9 +108,8 @@
 			</dependency>
 			<dependency>
 				<groupId>io.membership</groupId>
-				<artifactId>membership-core</artifactId>
+				<artifactId>membership-simulation</artifactId>
 				<version>${project.version}</version>
-				<classifier>simulation</classifier>
 			</dependency>
 			<dependency>
 				<groupId>io.membership</groupId>
@@ -236,6 +236,11 @@
 			<plugins>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
+					<artifactId>maven-enforcer-plugin</artifactId>
+					<version>3.6.3</version>
+				</plugin>
+				<plugin>
+					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-clean-plugin</artifactId>
 					<version>3.5.0</version>
 				</plugin>
@@ -254,37 +259,6 @@
 						<parameters>true</parameters>
 					</configuration>
 					<executions>
-						<execution>
-							<id>default-compile</id>
-							<configuration>
-								<!-- Disabled: ArrayRecordComponent, because no code compares wire records, which hold bytes, by
-									equals; EnumOrdinal, because a wire number is the ordinal of its constant; BadImport
-									and OperatorPrecedence, which are matters of taste. -->
-								<!-- Lint without two categories. processing warns of each annotation that no processor
-									claims, which are most. serial: a test forbids Java serialization, but events
-									and exceptions inherit Serializable. -->
-								<compilerArgs>
-									<arg>-Xlint:all,-processing,-serial</arg>
-									<arg>-Xdoclint:all,-missing</arg>
-									<arg>-XDcompilePolicy=simple</arg>
-									<arg>--should-stop=ifError=FLOW</arg>
-									<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-									<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:BadImport:OFF -Xep:OperatorPrecedence:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
-								</compilerArgs>
-								<annotationProcessorPaths>
-									<path>
-										<groupId>com.google.errorprone</groupId>
-										<artifactId>error_prone_core</artifactId>
-										<version>${error-prone.version}</version>
-									</path>
-									<path>
-										<groupId>com.uber.nullaway</groupId>
-										<artifactId>nullaway</artifactId>
-										<version>${nullaway.version}</version>
-									</path>
-								</annotationProcessorPaths>
-							</configuration>
-						</execution>
 						<execution>
 							<id>default-testCompile</id>
 							<configuration>
@@ -367,132 +341,195 @@
 				</plugin>
 			</plugins>
 		</pluginManagement>
-
-		<plugins>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-enforcer-plugin</artifactId>
-				<version>3.6.3</version>
-				<executions>
-					<execution>
-						<id>enforce</id>
-						<goals>
-							<goal>enforce</goal>
-						</goals>
-						<configuration>
-							<rules>
-								<requireMavenVersion>
-									<version>[3.8.6,)</version>
-								</requireMavenVersion>
-								<requireJavaVersion>
-									<version>[17,)</version>
-								</requireJavaVersion>
-								<dependencyConvergence/>
-								<banDuplicatePomDependencyVersions/>
-								<bannedDependencies>
-									<searchTransitive>true</searchTransitive>
-									<excludes>
-										<!-- Actuator without security when spring-boot-health is missing: CVE-2026-40976. -->
-										<exclude>org.springframework.boot:*:(,4.0.6)</exclude>
-									</excludes>
-								</bannedDependencies>
-							</rules>
-						</configuration>
-					</execution>
-				</executions>
-			</plugin>
-			<plugin>
-				<groupId>io.spring.javaformat</groupId>
-				<artifactId>spring-javaformat-maven-plugin</artifactId>
-				<version>0.0.48</version>
-				<executions>
-					<execution>
-						<phase>validate</phase>
-						<goals>
-							<goal>validate</goal>
-						</goals>
-					</execution>
-				</executions>
-			</plugin>
-			<!-- Requires Javadoc on each package and each public type and method, but for getters, setters and overrides.
-				The compiler's doclint checks its content. -->
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-checkstyle-plugin</artifactId>
-				<version>3.6.0</version>
-				<dependencies>
-					<dependency>
-						<groupId>com.puppycrawl.tools</groupId>
-						<artifactId>checkstyle</artifactId>
-						<version>${checkstyle.version}</version>
-					</dependency>
-				</dependencies>
-				<executions>
-					<execution>
-						<id>javadoc-is-there</id>
-						<phase>process-classes</phase>
-						<goals>
-							<goal>check</goal>
-						</goals>
-						<configuration>
-							<violationSeverity>warning</violationSeverity>
-							<logViolationsToConsole>true</logViolationsToConsole>
-							<sourceDirectories>
-								<sourceDirectory>${project.build.sourceDirectory}</sourceDirectory>
-							</sourceDirectories>
-							<includeResources>false</includeResources>
-							<checkstyleRules>
-								<module name="Checker">
-									<module name="JavadocPackage"/>
-									<module name="TreeWalker">
-										<module name="MissingJavadocType">
-											<property name="scope" value="public"/>
-										</module>
-										<module name="MissingJavadocMethod">
-											<property name="scope" value="public"/>
-											<property name="allowMissingPropertyJavadoc" value="true"/>
-											<property name="tokens" value="METHOD_DEF, CTOR_DEF, ANNOTATION_FIELD_DEF"/>
-										</module>
-										<module name="AvoidStarImport"/>
-										<module name="TodoComment">
-											<property name="format" value="TODO|FIXME|XXX"/>
-										</module>
-									</module>
-								</module>
-							</checkstyleRules>
-						</configuration>
-					</execution>
-				</executions>
-			</plugin>
-			<plugin>
-				<groupId>org.jacoco</groupId>
-				<artifactId>jacoco-maven-plugin</artifactId>
-				<version>0.8.15</version>
-				<executions>
-					<execution>
-						<id>prepare-agent</id>
-						<goals>
-							<goal>prepare-agent</goal>
-						</goals>
-						<configuration>
-							<includes>
-								<include>io.membership.*</include>
-							</includes>
-						</configuration>
-					</execution>
-					<execution>
-						<id>report</id>
-						<phase>verify</phase>
-						<goals>
-							<goal>report</goal>
-						</goals>
-					</execution>
-				</executions>
-			</plugin>
-		</plugins>
 	</build>
 
 	<profiles>
+		<!-- Static analysis: dependency rules, formatting, Javadoc, Error Prone and NullAway. Active unless -DskipTests is set. -->
+		<profile>
+			<id>checks</id>
+			<activation>
+				<property>
+					<name>!skipTests</name>
+				</property>
+			</activation>
+			<build>
+				<pluginManagement>
+					<plugins>
+						<plugin>
+							<groupId>org.apache.maven.plugins</groupId>
+							<artifactId>maven-compiler-plugin</artifactId>
+							<executions>
+								<execution>
+									<id>default-compile</id>
+									<configuration>
+										<!-- Disabled: ArrayRecordComponent, because no code compares wire records, which hold bytes, by
+											equals; EnumOrdinal, because a wire number is the ordinal of its constant; BadImport
+											and OperatorPrecedence, which are matters of taste. -->
+										<!-- Lint without two categories. processing warns of each annotation that no processor
+											claims, which are most. serial: a test forbids Java serialization, but events
+											and exceptions inherit Serializable. -->
+										<compilerArgs>
+											<arg>-Xlint:all,-processing,-serial</arg>
+											<arg>-Xdoclint:all,-missing</arg>
+											<arg>-XDcompilePolicy=simple</arg>
+											<arg>--should-stop=ifError=FLOW</arg>
+											<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+											<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:BadImport:OFF -Xep:OperatorPrecedence:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+										</compilerArgs>
+										<annotationProcessorPaths>
+											<path>
+												<groupId>com.google.errorprone</groupId>
+												<artifactId>error_prone_core</artifactId>
+												<version>${error-prone.version}</version>
+											</path>
+											<path>
+												<groupId>com.uber.nullaway</groupId>
+												<artifactId>nullaway</artifactId>
+												<version>${nullaway.version}</version>
+											</path>
+										</annotationProcessorPaths>
+									</configuration>
+								</execution>
+							</executions>
+						</plugin>
+					</plugins>
+				</pluginManagement>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-enforcer-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>enforce</id>
+								<goals>
+									<goal>enforce</goal>
+								</goals>
+								<configuration>
+									<rules>
+										<requireMavenVersion>
+											<version>[3.8.6,)</version>
+										</requireMavenVersion>
+										<requireJavaVersion>
+											<version>[17,)</version>
+										</requireJavaVersion>
+										<dependencyConvergence/>
+										<banDuplicatePomDependencyVersions/>
+										<bannedDependencies>
+											<searchTransitive>true</searchTransitive>
+											<excludes>
+												<!-- Actuator without security when spring-boot-health is missing: CVE-2026-40976. -->
+												<exclude>org.springframework.boot:*:(,4.0.6)</exclude>
+											</excludes>
+										</bannedDependencies>
+									</rules>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+					<plugin>
+						<groupId>io.spring.javaformat</groupId>
+						<artifactId>spring-javaformat-maven-plugin</artifactId>
+						<version>0.0.48</version>
+						<executions>
+							<execution>
+								<phase>validate</phase>
+								<goals>
+									<goal>validate</goal>
+								</goals>
+							</execution>
+						</executions>
+					</plugin>
+					<!-- Requires Javadoc on each package and each public type and method, but for getters, setters and overrides.
+						The compiler's doclint checks its content. -->
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-checkstyle-plugin</artifactId>
+						<version>3.6.0</version>
+						<dependencies>
+							<dependency>
+								<groupId>com.puppycrawl.tools</groupId>
+								<artifactId>checkstyle</artifactId>
+								<version>${checkstyle.version}</version>
+							</dependency>
+						</dependencies>
+						<executions>
+							<execution>
+								<id>javadoc-is-there</id>
+								<phase>process-classes</phase>
+								<goals>
+									<goal>check</goal>
+								</goals>
+								<configuration>
+									<violationSeverity>warning</violationSeverity>
+									<logViolationsToConsole>true</logViolationsToConsole>
+									<sourceDirectories>
+										<sourceDirectory>${project.build.sourceDirectory}</sourceDirectory>
+									</sourceDirectories>
+									<includeResources>false</includeResources>
+									<checkstyleRules>
+										<module name="Checker">
+											<module name="JavadocPackage"/>
+											<!-- Methods in internal packages are public only to cross a package boundary. -->
+											<module name="SuppressionSingleFilter">
+												<property name="checks" value="MissingJavadocMethod"/>
+												<property name="files" value="[/\\]internal[/\\]"/>
+											</module>
+											<module name="TreeWalker">
+												<module name="MissingJavadocType">
+													<property name="scope" value="public"/>
+												</module>
+												<module name="MissingJavadocMethod">
+													<property name="scope" value="public"/>
+													<property name="allowMissingPropertyJavadoc" value="true"/>
+													<property name="tokens" value="METHOD_DEF, CTOR_DEF, ANNOTATION_FIELD_DEF"/>
+												</module>
+												<module name="AvoidStarImport"/>
+												<module name="TodoComment">
+													<property name="format" value="TODO|FIXME|XXX"/>
+												</module>
+											</module>
+										</module>
+									</checkstyleRules>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<!-- -Pcoverage: writes target/site/jacoco in each module. -->
+		<profile>
+			<id>coverage</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.jacoco</groupId>
+						<artifactId>jacoco-maven-plugin</artifactId>
+						<version>0.8.15</version>
+						<executions>
+							<execution>
+								<id>prepare-agent</id>
+								<goals>
+									<goal>prepare-agent</goal>
+								</goals>
+								<configuration>
+									<includes>
+										<include>io.membership.*</include>
+									</includes>
+								</configuration>
+							</execution>
+							<execution>
+								<id>report</id>
+								<phase>verify</phase>
+								<goals>
+									<goal>report</goal>
+								</goals>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
 		<!-- The class paths of other applications, which a build without tests need not download. -->
 		<profile>
 			<id>compatibility</id>
@@ -502,7 +539,7 @@
 				</property>
 			</activation>
 			<modules>
-				<module>src/compatibility</module>
+				<module>src/testing/compatibility</module>
 			</modules>
 		</profile>
 		<!-- -Ppeers: other cluster libraries that src/benchmarks/run-side-by-side.sh measures. -->
@@ -549,7 +586,7 @@
 				</pluginManagement>
 			</build>
 		</profile>
-		<!-- src/api-changes.sh sets these properties. -->
+		<!-- src/testing/scripts/api-changes.sh sets these properties. -->
 		<profile>
 			<id>api-changes</id>
 			<activation>
@@ -628,6 +665,18 @@
 										</requireProperty>
 									</rules>
 								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+					<plugin>
+						<groupId>org.cyclonedx</groupId>
+						<artifactId>cyclonedx-maven-plugin</artifactId>
+						<executions>
+							<execution>
+								<phase>package</phase>
+								<goals>
+									<goal>makeBom</goal>
+								</goals>
 							</execution>
 						</executions>
 					</plugin>

@@ -116,43 +116,22 @@
 
 	<build>
 		<plugins>
-			<!-- The simulator is for tests: it is an artifact of its own (classifier "simulation"), and the production jar
-				does not contain it. -->
+			<!-- The protocol is tested in the simulator, which depends on this module. Maven does not allow that cycle,
+				so the simulator's sources are compiled with the tests. -->
 			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-jar-plugin</artifactId>
+				<groupId>org.codehaus.mojo</groupId>
+				<artifactId>build-helper-maven-plugin</artifactId>
+				<version>3.6.2</version>
 				<executions>
 					<execution>
-						<id>default-jar</id>
-						<configuration>
-							<excludes>
-								<exclude>io/membership/simulation/**</exclude>
-							</excludes>
-						</configuration>
-					</execution>
-					<execution>
-						<id>simulation-jar</id>
 						<goals>
-							<goal>jar</goal>
+							<goal>add-test-source</goal>
 						</goals>
 						<configuration>
-							<classifier>simulation</classifier>
-							<includes>
-								<include>io/membership/simulation/**</include>
-							</includes>
+							<sources>
+								<source>../src/modules/simulation/src/main/java</source>
+							</sources>
 						</configuration>
-					</execution>
-				</executions>
-			</plugin>
-			<plugin>
-				<groupId>org.cyclonedx</groupId>
-				<artifactId>cyclonedx-maven-plugin</artifactId>
-				<executions>
-					<execution>
-						<phase>package</phase>
-						<goals>
-							<goal>makeBom</goal>
-						</goals>
 					</execution>
 				</executions>
 			</plugin>

@@ -123,8 +123,7 @@
 
 		<dependency>
 			<groupId>io.membership</groupId>
-			<artifactId>membership-core</artifactId>
-			<classifier>simulation</classifier>
+			<artifactId>membership-simulation</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -214,18 +213,6 @@
 								</path>
 							</annotationProcessorPaths>
 						</configuration>
-					</execution>
-				</executions>
-			</plugin>
-			<plugin>
-				<groupId>org.cyclonedx</groupId>
-				<artifactId>cyclonedx-maven-plugin</artifactId>
-				<executions>
-					<execution>
-						<phase>package</phase>
-						<goals>
-							<goal>makeBom</goal>
-						</goals>
 					</execution>
 				</executions>
 			</plugin>

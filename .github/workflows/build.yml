@@ -33,7 +33,7 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      # Includes the applications on each supported version of Spring Boot (src/compatibility).
+      # Includes the applications on each supported version of Spring Boot (src/testing/compatibility).
       - run: .ci/run --all
       - uses: actions/upload-artifact@v7
         if: failure()

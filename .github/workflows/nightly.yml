@@ -63,7 +63,7 @@ jobs:
           java-version: '17'
           cache: maven
       - run: ./mvnw -B test-compile -pl membership-core -am
-      - run: src/mutants.sh 1000
+      - run: src/testing/scripts/mutants.sh 1000
 
   # Do the fast tests notice broken code?
   mutation:
@@ -96,7 +96,7 @@ jobs:
           distribution: temurin
           java-version: '17'
           cache: maven
-      - run: src/fuzz.sh 4m
+      - run: src/testing/scripts/fuzz.sh 4m
       # The inputs that failed, in the folders from which the build runs them.
       - uses: actions/upload-artifact@v7
         if: failure()

@@ -28,8 +28,7 @@
 		</dependency>
 		<dependency>
 			<groupId>io.membership</groupId>
-			<artifactId>membership-core</artifactId>
-			<classifier>simulation</classifier>
+			<artifactId>membership-simulation</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>org.jspecify</groupId>

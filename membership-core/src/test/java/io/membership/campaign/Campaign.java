@@ -45,7 +45,8 @@ final class Campaign {
 	}
 
 	/**
-	 * Plays some seeds until one fails, for {@code src/mutants.sh}. Ends with 1 then.
+	 * Plays some seeds until one fails, for {@code src/testing/scripts/mutants.sh}. Ends
+	 * with 1 then.
 	 * @param args the first seed, and how many
 	 */
 	public static void main(String[] args) {

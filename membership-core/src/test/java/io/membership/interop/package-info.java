@@ -1,6 +1,6 @@
 /**
  * Our member together with real members of HashiCorp memberlist, each in its own process,
- * over loopback sockets. The peer's program is in {@code src/interop}.
+ * over loopback sockets. The peer's program is in {@code src/testing/interop}.
  */
 @NullMarked
 package io.membership.interop;

@@ -31,8 +31,8 @@ class BomTests {
 				deployed.addAll(read(folder, "/project/artifactId"));
 			}
 		}
-		assertThat(new TreeSet<>(
-				read(ROOT.resolve("src/bom"), "/project/dependencyManagement/dependencies/dependency/artifactId")))
+		assertThat(new TreeSet<>(read(ROOT.resolve("src/modules/bom"),
+				"/project/dependencyManagement/dependencies/dependency/artifactId")))
 			.isNotEmpty()
 			.isEqualTo(deployed);
 	}

@@ -96,7 +96,7 @@ class DocumentsTests {
 	void everyClassThatAGuideNamesExists() throws IOException {
 		Set<String> sources = new HashSet<>();
 		for (String module : List.of("membership-core", "membership-spring-boot-starter", "sample-app",
-				"src/starter-test", "src/leadership")) {
+				"src/modules/simulation", "src/modules/starter-test", "src/modules/leadership")) {
 			try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src"))) {
 				files.map((file) -> file.getFileName().toString())
 					.filter((name) -> name.endsWith(".java"))
@@ -156,7 +156,7 @@ class DocumentsTests {
 		known.add(new DefaultMessageProcessObservationConvention().getName());
 		known.add(new DefaultRemedyObservationConvention().getName());
 		List<Path> named = new ArrayList<>(documents());
-		named.add(ROOT.resolve("src/grafana/alerts.yml"));
+		named.add(ROOT.resolve("src/deploy/grafana/alerts.yml"));
 		for (Path document : named) {
 			Set<String> unknown = new TreeSet<>();
 			Matcher name = NAME.matcher(Files.readString(document));

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
 class HelmChartTests {
 
-	private static final Path FOLDER = Path.of("..", "src", "kubernetes").toAbsolutePath().normalize();
+	private static final Path FOLDER = Path.of("..", "src", "deploy", "kubernetes").toAbsolutePath().normalize();
 
 	private static final String IMAGE = "registry.example/orders:1.0.0";
 

@@ -32,7 +32,7 @@ class KubernetesTests {
 
 	@BeforeEach
 	void read() throws IOException {
-		try (Reader reader = Files.newBufferedReader(SRC.resolve("kubernetes/orders.yaml"))) {
+		try (Reader reader = Files.newBufferedReader(SRC.resolve("deploy/kubernetes/orders.yaml"))) {
 			new Yaml().loadAll(reader).forEach((it) -> this.manifests.add(JsonMapper.shared().valueToTree(it)));
 		}
 	}

@@ -157,7 +157,7 @@ class SlowListenerTests {
 
 	/** Lets Prometheus' own tool evaluate the alert for a depth that lasts. */
 	private void alert(double depth, int alerts) throws IOException {
-		Path rules = Path.of("..", "src", "grafana", "alerts.yml").toAbsolutePath().normalize();
+		Path rules = Path.of("..", "src", "deploy", "grafana", "alerts.yml").toAbsolutePath().normalize();
 		String samples = (alerts == 0) ? "[]" : "[{labels: '{}', value: " + alerts + "}]";
 		Path test = Files.writeString(this.directory.resolve("depth.yml"), """
 				rule_files: ['%s']

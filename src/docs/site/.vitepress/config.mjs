@@ -1,0 +1,76 @@
+// The pages are src/docs as they are. This file adds the navigation, and files beside the pages to which they link.
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { defineConfig } from 'vitepress'
+
+const root = fileURLToPath(new URL('../../../..', import.meta.url))
+const docs = join(root, 'src/docs')
+const version = readFileSync(join(root, 'pom.xml'), 'utf8').match(/<version>([^<]+)<\/version>/)[1]
+
+const groups = {
+  Use: ['getting-started', 'serf', 'memberlist', 'service-discovery', 'acting', 'leadership', 'testing'],
+  Operate: ['operations', 'console', 'security', 'troubleshooting', 'properties', 'meters'],
+  Understand: ['algorithm', 'architecture', 'differences-from-memberlist', 'differences-from-serf', 'performance',
+    'recovery-times', 'false-positives', 'mutation-testing', 'findings', 'behaviours', 'releasing']
+}
+
+const missing = readdirSync(docs).filter((file) => file.endsWith('.md'))
+  .filter((file) => !Object.values(groups).flat().includes(file.slice(0, -'.md'.length)))
+if (missing.length > 0) {
+  throw new Error('Add to a group of src/docs/site/.vitepress/config.mjs: ' + missing)
+}
+
+const title = (page) => readFileSync(join(docs, page + '.md'), 'utf8').match(/^# (.+)$/m)[1]
+
+const files = new Set()
+
+/** Lets a link that leaves src/docs lead to a copy of the file. */
+function copyFiles(markdown) {
+  const open = markdown.renderer.rules.link_open ?? ((tokens, index, options, env, self) =>
+    self.renderToken(tokens, index, options))
+  markdown.renderer.rules.link_open = (tokens, index, options, env, self) => {
+    const href = tokens[index].attrGet('href')
+    if (href.startsWith('../')) {
+      const file = relative(root, join(docs, href))
+      files.add(file)
+      tokens[index].attrSet('href', 'files/' + file)
+      tokens[index].attrSet('target', '_blank')
+    }
+    return open(tokens, index, options, env, self)
+  }
+}
+
+/** The pages import Vue, which is installed here and not beside them. */
+const vueOfThisFolder = {
+  name: 'vue-of-this-folder',
+  enforce: 'pre',
+  resolveId(id, importer, options) {
+    return /^vue(\/|$)/.test(id) && importer?.startsWith(docs)
+      ? this.resolve(id, fileURLToPath(import.meta.url), { ...options, skipSelf: true }) : null
+  }
+}
+
+export default defineConfig({
+  srcDir: '..',
+  srcExclude: ['site/**'],
+  outDir: '../../../target/site',
+  cacheDir: '../../../target/site-cache',
+  title: 'Membership ' + version.replace('-SNAPSHOT', ' dev'),
+  description: 'Cluster membership for Spring Boot, wire-compatible with HashiCorp memberlist and Serf',
+  cleanUrls: false,
+  markdown: { config: copyFiles },
+  vite: { plugins: [vueOfThisFolder] },
+  themeConfig: {
+    sidebar: Object.entries(groups).map(([text, pages]) =>
+      ({ text, items: pages.map((page) => ({ text: title(page), link: '/' + page })) })),
+    outline: [2, 3],
+    search: { provider: 'local' }
+  },
+  buildEnd({ outDir }) {
+    writeFileSync(join(outDir, 'index.html'), '<meta http-equiv="refresh" content="0; url=getting-started.html">')
+    for (const file of files) {
+      cpSync(join(root, file), join(outDir, 'files', file), { recursive: true })
+    }
+  }
+})

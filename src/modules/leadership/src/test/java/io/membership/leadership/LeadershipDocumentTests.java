@@ -1,0 +1,105 @@
+package io.membership.leadership;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.lang.reflect.RecordComponent;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.ToolProvider;
+
+import io.membership.leadership.actuate.LeadershipMeters;
+import io.membership.leadership.autoconfigure.MembershipLeadershipProperties;
+import io.membership.leadership.session.Candidacies;
+import io.membership.leadership.voter.VoterRunner;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+
+/** The page of this artifact names what there is, and its example compiles. */
+class LeadershipDocumentTests {
+
+	private static final String PREFIX = "membership.leadership";
+
+	private static final Pattern NAME = Pattern.compile("(?m)^\\| `(membership\\.leadership\\.[a-z.-]+)`");
+
+	private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```java\n(.*?)^```$");
+
+	private final String page;
+
+	LeadershipDocumentTests() throws IOException {
+		this.page = Files.readString(Path.of("../../docs/leadership.md"));
+	}
+
+	@Test
+	void theTablesNameEachPropertyAndMeter() {
+		Set<String> expected = new TreeSet<>();
+		addProperties(PREFIX, MembershipLeadershipProperties.class, expected);
+		SimpleMeterRegistry registry = new SimpleMeterRegistry();
+		new LeadershipMeters(mock(Candidacies.class), Optional.of(mock(VoterRunner.class)), Tags.empty())
+			.bindTo(registry);
+		registry.getMeters().forEach((meter) -> expected.add(meter.getId().getName()));
+		assertThat(new TreeSet<>(NAME.matcher(this.page).results().map((name) -> name.group(1)).toList()))
+			.isEqualTo(expected);
+	}
+
+	private static void addProperties(String prefix, Class<?> type, Set<String> names) {
+		for (RecordComponent component : type.getRecordComponents()) {
+			String name = prefix + "."
+					+ ConfigurationPropertyName.adapt(component.getName().replaceAll("([A-Z])", "-$1"), '.');
+			if (component.getType().isRecord()) {
+				addProperties(name, component.getType(), names);
+			}
+			else {
+				names.add(name);
+			}
+		}
+	}
+
+	@Test
+	void theExampleCompiles(@TempDir Path output) {
+		Matcher example = EXAMPLE.matcher(this.page);
+		assertThat(example.find()).isTrue();
+		JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+		StringWriter errors = new StringWriter();
+		List<String> options = List.of("-proc:none", "-d", output.toString(), "-classpath",
+				System.getProperty("java.class.path"));
+		boolean compiled = compiler.getTask(errors, null, null, options, null, List.of(new Source(example.group(1))))
+			.call();
+		assertThat(compiled).as("%s", errors).isTrue();
+	}
+
+	/** An example in memory. */
+	private static final class Source extends SimpleJavaFileObject {
+
+		private final String text;
+
+		private Source(String text) {
+			super(URI.create("string:///HourlyReport.java"), JavaFileObject.Kind.SOURCE);
+			this.text = text;
+		}
+
+		@Override
+		public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+			return this.text;
+		}
+
+	}
+
+}

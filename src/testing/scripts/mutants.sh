@@ -1,0 +1,55 @@
+#!/usr/bin/env bash
+# mutants.sh [SEEDS] [NAME]: breaks one rule of the protocol after the other in a copy of its class, and plays the campaign
+# with it. Prints whether the campaign notices (killed), and the seed. Ends with 1 if a mutant of the stall guard survives.
+# Rare mutants need 1000 seeds. Needs compiled classes: ./mvnw test-compile -pl membership-core -am
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/../../../membership-core"
+
+seeds=${1:-300}
+only=${2:-}
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+[ -n "${CLASSPATH:-}" ] || ../mvnw -q org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath -Dmdep.outputFile="$work/path" -Dmdep.includeScope=test
+path=target/test-classes:target/classes:${CLASSPATH:-$(cat "$work/path")}
+status=0
+
+mutant() { # name, class below io/membership, substitution
+  [[ -z $only || $1 == *$only* ]] || return 0
+  local source=src/main/java/io/membership/$2.java out="$work/classes"
+  rm -rf "$out"
+  mkdir -p "$out"
+  local mutated="$work/${2##*/}.java"
+  perl -0pe "$3" "$source" > "$mutated"
+  if cmp -s "$source" "$mutated"; then
+    echo "does not apply: $1"
+    status=1
+    return 0
+  fi
+  javac -nowarn -proc:none -parameters --release 17 -d "$out" -cp "$path" "$mutated"
+  if java -Xmx1g -cp "$out:$path" io.membership.campaign.Campaign 1 "$seeds" > "$work/output" 2>&1; then
+    echo "SURVIVED: $1"
+    [[ $1 != *stall* ]] || status=1
+  elif seed=$(sed -n 's/^seed \([0-9]*\):.*/\1/p' "$work/output" | head -1) &&
+    ! java -Xmx1g -cp "$path" io.membership.campaign.Campaign "$seed" 1 > /dev/null 2>&1; then
+    echo "not judged: $1 (seed $seed fails without the mutant, too)"
+    status=1
+  else
+    echo "killed: $1 ($(grep -m 1 -A 1 '^seed ' "$work/output" | cut -c 1-90 | paste -s -d ' '))"
+  fi
+}
+
+mutant 'no void probes after a stall' gossip/ProbeRound 's/&& this\.target\.voidProbes < MAX_VOID_PROBES/&& false/'
+mutant 'suspicions not extended after a stall' gossip/Suspicions 's/guarded && suspicion\.extendForStalls\(/false && suspicion.extendForStalls(/'
+mutant 'no fresh probe after a stall' gossip/Suspicions 's/guarded && suspicion\.takeFreshProbeNeeded\(\)/false/'
+mutant 'no indirect probes' gossip/ProbeRound 's/this\.expectedNacks \+= this\.indirectPinger\.askOthers\([^;]*;//'
+mutant 'no gossip to the dead' gossip/Gossiper 's/case FAILED -> this\.context[^;]*;/case FAILED -> false;/'
+mutant 'the gone are never told' gossip/Corrections 's/(void tellTheDead\(NodeRecord node\) \{)/$1 if (node != null) return;/'
+mutant 'the accuser is never told' gossip/Corrections 's/accuser != null && accuser/false \&\& accuser/'
+mutant 'a repeated accuser counts' gossip/Suspicion 's/!this\.accusers\.add\(from\) \|\|/(!this.accusers.add(from) \&\& false) ||/'
+mutant 'a contradiction of the same incarnation is not told' gossip/Corrections 's/(void tellTheOwner\(NodeRecord node\) \{)/$1 if (node != null) return;/'
+mutant 'no refutation' gossip/LocalMember 's/(void refute\(NodeRecord self, long accused\) \{)/$1 if (self != null) return;/'
+mutant 'no look for lost members' gossip/LostMembers 's/(void lookFor\(String name, InetSocketAddress address\) \{)/$1 if (name != null) return;/'
+mutant 'a rotation ignores failed members' cluster/keys/KeyRotator 's/if \(!lost\.isEmpty\(\)\)/if (false)/'
+mutant 'forged services are not corrected' catalog/CatalogReplica 's/if \(!this\.own\.isContradictedBy\(update\)\)/if (true)/'
+mutant 'missed user events are not repeated' cluster/UserEvents 's/if \(deliver\(one\)\)/if (false)/'
+exit $status

@@ -1,0 +1,145 @@
+package io.membership.testing;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A PromQL expression of the dashboard or of the alert rules.
+ *
+ * @param where the panel or rule that it belongs to
+ * @param expression the expression, ready to be evaluated
+ */
+public record PrometheusQuery(String where, String expression) {
+
+	/** The folder of the dashboard and the alert rules. */
+	public static final Path FOLDER = folder();
+
+	/** Meters of the artifact {@code membership-leadership} begin with this. */
+	private static final String LEADERSHIP = "membership_leadership_";
+
+	private static Path folder() {
+		for (Path root = Path.of("").toAbsolutePath(); root != null; root = root.getParent()) {
+			Path found = root.resolve("src/deploy/grafana");
+			if (Files.exists(found)) {
+				return found;
+			}
+		}
+		throw new IllegalStateException("The tests do not run in the folder of the project");
+	}
+
+	/**
+	 * Returns the expressions of the dashboard.
+	 * @return one for each target of a panel
+	 * @throws IOException if the dashboard cannot be read
+	 */
+	public static List<PrometheusQuery> ofDashboard() throws IOException {
+		List<PrometheusQuery> queries = new ArrayList<>();
+		for (JsonNode panel : panels()) {
+			for (JsonNode target : panel.path("targets")) {
+				queries.add(new PrometheusQuery("panel '" + panel.path("title").asString() + "'",
+						filled(target.path("expr").asString())));
+			}
+		}
+		return queries;
+	}
+
+	/**
+	 * Returns the dashboard.
+	 * @return its JSON
+	 * @throws IOException if it cannot be read
+	 */
+	public static JsonNode dashboard() throws IOException {
+		return JsonMapper.shared().readTree(FOLDER.resolve("dashboard.json"));
+	}
+
+	/**
+	 * Returns all panels, also those inside a collapsed row, and the rows themselves.
+	 * @return their JSON
+	 * @throws IOException if the dashboard cannot be read
+	 */
+	public static List<JsonNode> panels() throws IOException {
+		return dashboard().path("panels")
+			.valueStream()
+			.flatMap((panel) -> Stream.concat(Stream.of(panel), panel.path("panels").valueStream()))
+			.toList();
+	}
+
+	/** As Grafana fills the variables in when everything is selected. */
+	private static String filled(String expression) {
+		return expression.replace("$job", ".*")
+			.replace("$cluster", ".*")
+			.replace("$instance", ".*")
+			.replace("$__rate_interval", "10s");
+	}
+
+	/**
+	 * Returns the expressions of the alert rules.
+	 * @return one for each rule
+	 * @throws IOException if the rules cannot be read
+	 */
+	public static List<PrometheusQuery> ofAlertRules() throws IOException {
+		List<PrometheusQuery> queries = new ArrayList<>();
+		for (JsonNode group : yaml("alerts.yml").path("groups")) {
+			for (JsonNode rule : group.path("rules")) {
+				queries.add(new PrometheusQuery("rule " + rule.path("alert").asString(),
+						rule.path("expr").asString().strip()));
+			}
+		}
+		return queries;
+	}
+
+	/**
+	 * Returns the series that the tests of the alert rules feed.
+	 * @return one for each series
+	 * @throws IOException if the tests cannot be read
+	 */
+	public static List<PrometheusQuery> ofAlertTests() throws IOException {
+		List<PrometheusQuery> queries = new ArrayList<>();
+		for (JsonNode test : yaml("alerts-test.yml").path("tests")) {
+			for (JsonNode series : test.path("input_series")) {
+				queries.add(new PrometheusQuery("test '" + test.path("name").asString() + "'",
+						series.path("series").asString()));
+			}
+		}
+		return queries;
+	}
+
+	private static JsonNode yaml(String file) throws IOException {
+		try (Reader reader = Files.newBufferedReader(FOLDER.resolve(file))) {
+			return JsonMapper.shared().valueToTree(new Yaml().load(reader));
+		}
+	}
+
+	/**
+	 * Returns the same with comparisons that answer 0 or 1 instead of leaving out what is
+	 * false: it returns data exactly if both sides of every comparison do.
+	 * @return the changed query
+	 */
+	public PrometheusQuery whetherOrNotItFires() {
+		return new PrometheusQuery(this.where, this.expression.replaceAll(" (==|!=|<=|>=|<|>) ", " $1 bool "));
+	}
+
+	/**
+	 * Returns whether only an application with {@code membership-leadership} has the
+	 * data. Its own tests evaluate these.
+	 * @return whether this is about leaders and locks
+	 */
+	public boolean isOfLeadership() {
+		return this.expression.contains(LEADERSHIP);
+	}
+
+	@Override
+	public String toString() {
+		return this.where + ": " + this.expression;
+	}
+
+}
