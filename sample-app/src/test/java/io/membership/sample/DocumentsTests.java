@@ -6,7 +6,6 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -17,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.membership.spring.metrics.ClusterMeter;
 import io.membership.spring.discovery.ApplicationService;
+import io.membership.spring.metrics.MeterDefinition;
 import io.membership.spring.observation.DefaultMessageProcessObservationConvention;
 import io.membership.spring.observation.DefaultMessageSendObservationConvention;
 import io.membership.spring.observation.DefaultRemedyObservationConvention;
@@ -96,8 +95,8 @@ class DocumentsTests {
 	void everyClassThatAGuideNamesExists() throws IOException {
 		Set<String> sources = new HashSet<>();
 		for (String module : List.of("membership-core", "membership-spring-boot-starter", "sample-app",
-				"src/modules/simulation", "src/modules/starter-test", "src/modules/leadership")) {
-			try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src"))) {
+				"src/modules")) {
+			try (Stream<Path> files = Files.walk(ROOT.resolve(module))) {
 				files.map((file) -> file.getFileName().toString())
 					.filter((name) -> name.endsWith(".java"))
 					.forEach((name) -> sources.add(name.substring(0, name.length() - ".java".length())));
@@ -149,7 +148,7 @@ class DocumentsTests {
 		Set<String> known = properties();
 		// a map of groups in Boot's metadata
 		known.add("management.endpoint.health.group.readiness.include");
-		Arrays.stream(ClusterMeter.values()).map(ClusterMeter::meterName).forEach(known::add);
+		AllMeters.list().stream().map(MeterDefinition::meterName).forEach(known::add);
 		known.add(ApplicationService.MANAGEMENT_PORT);
 		known.add(ApplicationService.MANAGEMENT_PATH);
 		known.add(new DefaultMessageSendObservationConvention().getName());
@@ -183,7 +182,7 @@ class DocumentsTests {
 	}
 
 	/** The Java sources and metadata of all modules that are no tests. */
-	private static List<Path> mainSources() throws IOException {
+	static List<Path> mainSources() throws IOException {
 		List<Path> sources = new ArrayList<>();
 		for (String folder : List.of("membership-core", "membership-spring-boot-starter", "sample-app", "src")) {
 			try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) {

@@ -6,7 +6,9 @@ import io.membership.gossip.Memberlist;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 
 /**
  * Auto-configuration of a cluster member: the {@link Cluster} to inject, or with
@@ -25,5 +27,10 @@ import org.springframework.context.annotation.Import;
 		LocalNodeConfiguration.class, MessagingConfiguration.class, FurtherClusterBeans.class,
 		LifecycleConfiguration.class, AgentConfiguration.class })
 public final class MembershipAutoConfiguration {
+
+	@Bean
+	static OptionalModules membershipOptionalModules(Environment environment) {
+		return new OptionalModules(environment);
+	}
 
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * data before the first event. Only the meters of channels and remedies appear with the
  * first channel or remedy.
  */
-public enum ClusterMeter {
+public enum ClusterMeter implements MeterDefinition {
 
 	/** Members by their status as this member sees it. */
 	MEMBERS("membership.members", Meter.Type.GAUGE, "members",
@@ -306,64 +306,34 @@ public enum ClusterMeter {
 		this.tags = List.of(tags);
 	}
 
-	/**
-	 * Returns the name of the meter in Micrometer's dotted form.
-	 * @return the name
-	 */
+	@Override
 	public String meterName() {
 		return this.meterName;
 	}
 
-	/**
-	 * Returns the type of the meter.
-	 * @return gauge, counter or timer
-	 */
+	@Override
 	public Meter.Type type() {
 		return this.type;
 	}
 
-	/**
-	 * Returns the base unit.
-	 * @return the unit, or {@code null} for a plain number
-	 */
+	@Override
 	public @Nullable String unit() {
 		return this.unit;
 	}
 
-	/**
-	 * Returns the description of the meter.
-	 * @return a sentence
-	 */
+	@Override
 	public String description() {
 		return this.description;
 	}
 
-	/**
-	 * Returns the tags, each with all its values.
-	 * @return the tags; empty if there are none
-	 */
+	@Override
 	public List<MeterTag> tags() {
 		return this.tags;
 	}
 
-	/**
-	 * Returns whether the meter exists with Serf's protocol only.
-	 * @return {@code false} if it also exists with memberlist's protocol
-	 */
+	@Override
 	public boolean isSerfOnly() {
 		return SERF_ONLY.contains(this);
-	}
-
-	/**
-	 * Returns the name of the time series in Prometheus, following Micrometer's naming
-	 * convention.
-	 * @return the name of the sample; for a timer, {@code _bucket}, {@code _count},
-	 * {@code _sum} and {@code _max} are appended
-	 */
-	public String prometheusName() {
-		String name = this.meterName.replace('.', '_');
-		String suffix = (this.unit == null || name.endsWith("_" + this.unit)) ? "" : "_" + this.unit;
-		return name + suffix + ((this.type == Meter.Type.COUNTER) ? "_total" : "");
 	}
 
 }

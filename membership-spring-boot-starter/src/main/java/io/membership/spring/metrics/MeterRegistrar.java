@@ -10,14 +10,22 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 
 /**
- * Registers meters with the name, unit and description of their {@link ClusterMeter}.
+ * Registers meters with the name, unit and description of their {@link MeterDefinition}.
  *
  * @param registry where to register them
  * @param commonTags tags of every meter
  */
-record MeterRegistrar(MeterRegistry registry, Tags commonTags) {
+public record MeterRegistrar(MeterRegistry registry, Tags commonTags) {
 
-	<T> void gauge(ClusterMeter meter, Tags tags, T source, ToDoubleFunction<T> value) {
+	/**
+	 * Registers a gauge.
+	 * @param <T> the type of the source
+	 * @param meter the definition
+	 * @param tags the tag values
+	 * @param source the object to measure
+	 * @param value reads the current value
+	 */
+	public <T> void gauge(MeterDefinition meter, Tags tags, T source, ToDoubleFunction<T> value) {
 		Gauge.builder(meter.meterName(), source, value)
 			.description(meter.description())
 			.baseUnit(meter.unit())
@@ -25,7 +33,15 @@ record MeterRegistrar(MeterRegistry registry, Tags commonTags) {
 			.register(this.registry);
 	}
 
-	<T> void counter(ClusterMeter meter, Tags tags, T source, ToDoubleFunction<T> value) {
+	/**
+	 * Registers a counter.
+	 * @param <T> the type of the source
+	 * @param meter the definition
+	 * @param tags the tag values
+	 * @param source the object to measure
+	 * @param value reads the current value
+	 */
+	public <T> void counter(MeterDefinition meter, Tags tags, T source, ToDoubleFunction<T> value) {
 		FunctionCounter.builder(meter.meterName(), source, value)
 			.description(meter.description())
 			.baseUnit(meter.unit())
@@ -37,7 +53,7 @@ record MeterRegistrar(MeterRegistry registry, Tags commonTags) {
 	 * Registers a timer. Each bucket is a series of its own, so only a timer whose
 	 * quantiles are worth it has a few.
 	 */
-	Timer timer(ClusterMeter meter, Tags tags, Duration... buckets) {
+	Timer timer(MeterDefinition meter, Tags tags, Duration... buckets) {
 		return Timer.builder(meter.meterName())
 			.description(meter.description())
 			.tags(this.commonTags.and(tags))

@@ -43,7 +43,13 @@ public record MeterTag(String key, List<String> values) {
 		return new MeterTag(key, List.of(values));
 	}
 
-	static MeterTag of(String key, Class<? extends Enum<?>> values) {
+	/**
+	 * Returns a tag whose values are the constants of an enum.
+	 * @param key key of the tag
+	 * @param values the enum
+	 * @return the tag
+	 */
+	public static MeterTag of(String key, Class<? extends Enum<?>> values) {
 		return new MeterTag(key, Arrays.stream(values.getEnumConstants()).map(MeterTag::valueOf).toList());
 	}
 
@@ -56,7 +62,7 @@ public record MeterTag(String key, List<String> values) {
 	 * @param constant the constant
 	 * @return its name in lower case
 	 */
-	static String valueOf(Enum<?> constant) {
+	public static String valueOf(Enum<?> constant) {
 		return valueOf(constant.name());
 	}
 

@@ -1,7 +1,6 @@
 package io.membership.sample.monitoring;
 
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,7 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.membership.sample.AllMeters;
 import io.membership.spring.metrics.ClusterMeter;
+import io.membership.spring.metrics.MeterDefinition;
 import io.membership.spring.metrics.MeterTag;
 import io.membership.testing.PrometheusQuery;
 import io.micrometer.core.instrument.Meter;
@@ -27,7 +28,8 @@ class DashboardMeterTests {
 
 	private static final Pattern MATCHER = Pattern.compile("([a-z]+)(?:=|!=|=~|!~)\"([^\"]*)\"");
 
-	private static final Map<String, ClusterMeter> METERS = Arrays.stream(ClusterMeter.values())
+	private static final Map<String, MeterDefinition> METERS = AllMeters.list()
+		.stream()
 		.flatMap((meter) -> series(meter).map((series) -> Map.entry(series, meter)))
 		.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 
@@ -61,13 +63,13 @@ class DashboardMeterTests {
 
 	@Test
 	void everyMeterIsOnTheDashboard() throws IOException {
-		Set<ClusterMeter> shown = PrometheusQuery.ofDashboard()
+		Set<MeterDefinition> shown = PrometheusQuery.ofDashboard()
 			.stream()
 			.filter((query) -> !query.isOfLeadership())
 			.flatMap((query) -> seriesIn(query).stream())
 			.map(METERS::get)
 			.collect(Collectors.toSet());
-		assertThat(shown).containsExactlyInAnyOrder(ClusterMeter.values());
+		assertThat(shown).containsExactlyInAnyOrderElementsOf(AllMeters.list());
 	}
 
 	@Test
@@ -130,12 +132,12 @@ class DashboardMeterTests {
 			.collect(Collectors.toCollection(TreeSet::new));
 	}
 
-	private static Stream<String> series(ClusterMeter meter) {
+	private static Stream<String> series(MeterDefinition meter) {
 		if (meter.type() != Meter.Type.TIMER) {
 			return Stream.of(meter.prometheusName());
 		}
 		Stream<String> suffixes = Stream.of("_count", "_sum", "_max");
-		return ((meter == ClusterMeter.PROBE_ROUND_TRIP) ? Stream.concat(suffixes, Stream.of("_bucket")) : suffixes)
+		return (meter.equals(ClusterMeter.PROBE_ROUND_TRIP) ? Stream.concat(suffixes, Stream.of("_bucket")) : suffixes)
 			.map(meter.prometheusName()::concat);
 	}
 

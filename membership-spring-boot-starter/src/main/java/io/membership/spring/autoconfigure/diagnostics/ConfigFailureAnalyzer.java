@@ -26,7 +26,7 @@ final class ConfigFailureAnalyzer extends AbstractFailureAnalyzer<ConfigExceptio
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, ConfigException cause) {
-		String property = "membership." + cause.setting();
+		String property = (cause.setting().startsWith("management.") ? "" : "membership.") + cause.setting();
 		return new FailureAnalysis("The property " + property + " is invalid: " + cause.problem() + origin(property),
 				"Change " + property + ". " + cause.action(), cause);
 	}

@@ -1,4 +1,4 @@
-package io.membership.spring.docs;
+package io.membership.sample;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,11 +16,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.membership.gossip.MemberlistConfig;
-import io.membership.spring.docs.ConfigurationMetadata.Property;
-import io.membership.spring.metrics.ClusterMeter;
+import io.membership.sample.ConfigurationMetadata.Property;
+import io.membership.spring.metrics.MeterDefinition;
 import io.membership.spring.metrics.MeterTag;
 import io.micrometer.core.instrument.Meter;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.convert.DurationStyle;
@@ -68,7 +67,7 @@ class DocumentationTests {
 	}
 
 	@Test
-	void theTableOfMetersIsThatOfTheEnum() throws IOException {
+	void theTableOfMetersIsThatOfTheDefinitions() throws IOException {
 		StringBuilder text = new StringBuilder(GENERATED).append("# Meters\n\n")
 			.append("Every combination of tag values exists from the start, except those of channels and remedies: these appear "
 					+ "with the first channel or remedy. No member's name is ever a tag.\n\nA timer has `_count`, `_sum` "
@@ -76,13 +75,13 @@ class DocumentationTests {
 					+ "`serf` do not exist with `membership.protocol=memberlist`.\n\n")
 			.append("| meter | in Prometheus | protocol | type | unit | tags | description |\n")
 			.append("| --- | --- | --- | --- | --- | --- | --- |\n");
-		for (ClusterMeter meter : ClusterMeter.values()) {
+		for (MeterDefinition meter : AllMeters.list()) {
 			text.append(row(meter));
 		}
 		check("meters.md", text.toString());
 	}
 
-	private static String row(ClusterMeter meter) {
+	private static String row(MeterDefinition meter) {
 		return "| `%s` | `%s` | %s | %s | %s | %s | %s |\n".formatted(meter.meterName(),
 				meter.prometheusName() + ((meter.type() == Meter.Type.TIMER) ? "_*" : ""),
 				meter.isSerfOnly() ? "`serf`" : "any", meter.type().name().toLowerCase(Locale.ROOT),

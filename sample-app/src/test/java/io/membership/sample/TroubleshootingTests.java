@@ -1,4 +1,4 @@
-package io.membership.spring.docs;
+package io.membership.sample;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
@@ -37,13 +36,11 @@ class TroubleshootingTests {
 	/** Each text of the sources, with the literals that a plus sign joins in one. */
 	private static List<String> texts() throws IOException {
 		List<String> texts = new ArrayList<>();
-		for (String module : List.of("../membership-core", ".")) {
-			try (Stream<Path> files = Files.walk(Path.of(module, "src/main/java"))) {
-				for (Path file : files.filter((each) -> each.toString().endsWith(".java")).toList()) {
-					Matcher literal = LITERAL.matcher(Files.readString(file).replaceAll("\"\\s*\\+\\s*\"", ""));
-					while (literal.find()) {
-						texts.add(literal.group(1));
-					}
+		for (Path file : DocumentsTests.mainSources()) {
+			if (file.toString().endsWith(".java")) {
+				Matcher literal = LITERAL.matcher(Files.readString(file).replaceAll("\"\\s*\\+\\s*\"", ""));
+				while (literal.find()) {
+					texts.add(literal.group(1));
 				}
 			}
 		}

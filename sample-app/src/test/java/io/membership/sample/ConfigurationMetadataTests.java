@@ -1,11 +1,11 @@
-package io.membership.spring.docs;
+package io.membership.sample;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import io.membership.spring.docs.ConfigurationMetadata.Property;
+import io.membership.sample.ConfigurationMetadata.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

@@ -1,19 +1,19 @@
-package io.membership.spring.docs;
+package io.membership.sample;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 import com.jayway.jsonpath.JsonPath;
-import io.membership.spring.autoconfigure.MembershipProperties;
 import org.jspecify.annotations.Nullable;
 
-/** What the annotation processor has written for editors, as it is in the jar. */
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+
+/** The configuration metadata of the starter and of the optional modules. */
 final class ConfigurationMetadata {
 
 	private ConfigurationMetadata() {
@@ -27,20 +27,20 @@ final class ConfigurationMetadata {
 	}
 
 	static List<Map<String, Object>> items(String kind) {
-		return JsonPath.read(read(), "$." + kind);
-	}
-
-	private static String read() {
+		List<Map<String, Object>> items = new ArrayList<>();
 		try {
-			URI classes = MembershipProperties.class.getProtectionDomain().getCodeSource().getLocation().toURI();
-			return Files.readString(Path.of(classes).resolve("META-INF/spring-configuration-metadata.json"));
+			for (Resource resource : new PathMatchingResourcePatternResolver()
+				.getResources("classpath*:META-INF/spring-configuration-metadata.json")) {
+				String json = resource.getContentAsString(StandardCharsets.UTF_8);
+				if (json.contains("io.membership.")) {
+					items.addAll(JsonPath.<List<Map<String, Object>>>read(json, "$." + kind));
+				}
+			}
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		catch (URISyntaxException ex) {
-			throw new IllegalStateException(ex);
-		}
+		return items;
 	}
 
 	/**

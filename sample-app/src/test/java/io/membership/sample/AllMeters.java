@@ -1,0 +1,19 @@
+package io.membership.sample;
+
+import java.util.List;
+
+import io.membership.spring.metrics.ClusterMeter;
+import io.membership.spring.metrics.MeterDefinition;
+
+/** The meters of the starter and of the optional modules that the sample includes. */
+public final class AllMeters {
+
+	private AllMeters() {
+	}
+
+	public static List<MeterDefinition> list() {
+		List<List<MeterDefinition>> byModule = List.of(List.of(ClusterMeter.values()));
+		return byModule.stream().flatMap(List::stream).toList();
+	}
+
+}
