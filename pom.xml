@@ -75,13 +75,15 @@
 		<nullaway.version>0.14.3</nullaway.version>
 		<checkstyle.version>12.3.1</checkstyle.version>
 
+		<!-- interop: needs another program, a browser or root. slow: takes more than a few seconds. -Pfull runs both. -->
+		<excludedGroups>interop,slow</excludedGroups>
 		<!-- true: tests fail, instead of being skipped, if the Go peer, Prometheus or another program is missing. -->
 		<interop.required>false</interop.required>
 		<!-- Set by JaCoCo; empty here for builds that skip it. -->
 		<argLine/>
 		<test.heap>1g</test.heap>
-		<!-- Many tests wait for other processes, so two JVMs share the test classes of a module. -->
-		<forkCount>2</forkCount>
+		<!-- JVMs that share the test classes of a module. Each pays for its warm-up, so only large modules use two. -->
+		<forkCount>1</forkCount>
 		<!-- Most tests end before the optimizing compiler pays off. Long campaigns are faster with -Dtest.jit=4. -->
 		<test.jit>1</test.jit>
 		<!-- Further options of the JVMs that run tests. -->
@@ -530,17 +532,68 @@
 				</plugins>
 			</build>
 		</profile>
-		<!-- The class paths of other applications, which a build without tests need not download. -->
+		<!-- -Pfull: all tests. A test fails if a program that it needs is missing. -->
 		<profile>
-			<id>compatibility</id>
-			<activation>
-				<property>
-					<name>!skipTests</name>
-				</property>
-			</activation>
+			<id>full</id>
+			<properties>
+				<excludedGroups/>
+				<interop.required>true</interop.required>
+			</properties>
 			<modules>
 				<module>src/testing/compatibility</module>
 			</modules>
+		</profile>
+		<!-- -Pcompatibility: adds only the applications on other Spring Boot versions to the default build. -->
+		<profile>
+			<id>compatibility</id>
+			<modules>
+				<module>src/testing/compatibility</module>
+			</modules>
+		</profile>
+		<!-- A test that is selected with -Dtest runs regardless of its tags. -->
+		<profile>
+			<id>selected-tests</id>
+			<activation>
+				<property>
+					<name>test</name>
+				</property>
+			</activation>
+			<properties>
+				<excludedGroups/>
+			</properties>
+		</profile>
+		<!-- -DskipTests unbinds the test goals, because Maven downloads the test dependencies even for a skipped goal. -->
+		<profile>
+			<id>no-tests</id>
+			<activation>
+				<property>
+					<name>skipTests</name>
+				</property>
+			</activation>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-compiler-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>default-testCompile</id>
+								<phase>none</phase>
+							</execution>
+						</executions>
+					</plugin>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-surefire-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>default-test</id>
+								<phase>none</phase>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
 		</profile>
 		<!-- -Ppeers: other cluster libraries that src/benchmarks/run-side-by-side.sh measures. -->
 		<profile>
@@ -559,7 +612,6 @@
 			</activation>
 			<properties>
 				<jacoco.skip>true</jacoco.skip>
-				<forkCount>1</forkCount>
 				<test.jit>4</test.jit>
 				<!-- Jazzer applies the limit to one input, JUnit to none. -->
 				<test.timeout>30 s</test.timeout>
@@ -572,6 +624,7 @@
 							<groupId>org.apache.maven.plugins</groupId>
 							<artifactId>maven-surefire-plugin</artifactId>
 							<configuration>
+								<forkCount>1</forkCount>
 								<reuseForks>false</reuseForks>
 								<systemPropertyVariables>
 									<JAZZER_FUZZ>true</JAZZER_FUZZ>

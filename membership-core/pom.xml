@@ -13,6 +13,10 @@
 	<name>Membership Core</name>
 	<description>Gossip membership and failure detection: SWIM and Lifeguard on memberlist's wire protocol</description>
 
+	<properties>
+		<forkCount>2</forkCount>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>org.jspecify</groupId>

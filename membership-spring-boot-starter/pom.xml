@@ -13,6 +13,10 @@
 	<name>Membership Spring Boot Starter</name>
 	<description>Makes a Spring Boot application a member of a gossip cluster</description>
 
+	<properties>
+		<forkCount>2</forkCount>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>io.membership</groupId>

@@ -49,17 +49,16 @@ check_ports() {
 }
 
 build() {
-  say "Building (the first time takes a few minutes)"
+  say "Building (the first time takes about a minute)"
   # The wrapper downloads its Maven version; without access to it, use an installed Maven.
   local maven=./mvnw
   if ! "$maven" --version > /dev/null 2>&1; then
     command -v mvn > /dev/null || "$maven" --version
     maven=mvn
   fi
-  # Build the jar only; ./mvnw verify runs checks, tests and reports.
-  "$maven" -q -B -ntp package -pl sample-app -am -Dmaven.test.skip=true -Dspring-javaformat.validate.skip=true \
-    -Dcheckstyle.skip=true -Djacoco.skip=true -Dcyclonedx.skip=true -Dspring-boot.aot.skip=true \
-    -Dmaven.compiler.failOnWarning=false
+  # -am would also build the modules that only tests use. The breadth-first collector downloads POMs in parallel.
+  "$maven" -q -B package -DskipTests -Daether.dependencyCollector.impl=bf -Dspring-boot.aot.skip -am \
+    -pl 'sample-app,!src/testing/test-support,!src/modules/starter-test,!src/modules/simulation'
 }
 
 # Prints the command-line arguments of member $1.

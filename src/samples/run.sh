@@ -35,17 +35,16 @@ check_ports() {
 }
 
 build() {
-  say "Building (the first time takes a few minutes)"
+  say "Building (the first time takes about a minute)"
   # The wrapper downloads its Maven version; without access to it, use an installed Maven.
   local maven=./mvnw
   if ! "$maven" --version > /dev/null 2>&1; then
     command -v mvn > /dev/null || "$maven" --version
     maven=mvn
   fi
-  # Build the jars only; ./mvnw verify runs checks, tests and reports.
-  "$maven" -q -B -ntp ${MAVEN_OPTIONS:-} package -pl src/samples/shop,src/samples/stock -am -DskipTests \
-    -Dspring-javaformat.validate.skip=true -Dcheckstyle.skip=true -Djacoco.skip=true -Dcyclonedx.skip=true \
-    -Dmaven.compiler.failOnWarning=false
+  # -am would also build the modules that only tests use. The breadth-first collector downloads POMs in parallel.
+  "$maven" -q -B ${MAVEN_OPTIONS:-} package -DskipTests -Daether.dependencyCollector.impl=bf -am \
+    -pl 'src/samples/shop,src/samples/stock,!src/testing/test-support,!src/modules/starter-test,!src/modules/simulation'
 }
 
 # Prints the command that runs application $1 as number $2.

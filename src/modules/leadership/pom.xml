@@ -124,4 +124,13 @@
 			</plugin>
 		</plugins>
 	</build>
+	<profiles>
+		<!-- The slow tests mostly wait for elections. -->
+		<profile>
+			<id>full</id>
+			<properties>
+				<forkCount>2</forkCount>
+			</properties>
+		</profile>
+	</profiles>
 </project>

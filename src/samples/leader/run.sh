@@ -17,16 +17,16 @@ java=java
 if [ -n "${JAVA_HOME:-}" ] && [ -x "$JAVA_HOME/bin/java" ]; then java=$JAVA_HOME/bin/java; fi
 command -v "$java" > /dev/null || { echo "No java found. A JDK 17 or newer is needed: set JAVA_HOME or the PATH." >&2; exit 1; }
 
-echo "Building (the first time takes a few minutes)"
+echo "Building (the first time takes about a minute)"
 # The wrapper downloads its Maven version; without access to it, use an installed Maven.
 maven=./mvnw
 if ! "$maven" --version > /dev/null 2>&1; then
   command -v mvn > /dev/null || "$maven" --version
   maven=mvn
 fi
-"$maven" -q -B -ntp ${MAVEN_OPTIONS:-} package -pl src/samples/leader -am -DskipTests \
-  -Dspring-javaformat.validate.skip=true -Dcheckstyle.skip=true -Djacoco.skip=true -Dcyclonedx.skip=true \
-  -Dmaven.compiler.failOnWarning=false
+# -am would also build the modules that only tests use. The breadth-first collector downloads POMs in parallel.
+"$maven" -q -B ${MAVEN_OPTIONS:-} package -DskipTests -Daether.dependencyCollector.impl=bf -am \
+  -pl 'src/samples/leader,!src/testing/test-support,!src/modules/starter-test,!src/modules/simulation'
 
 folder=$(mktemp -d)
 # A later build replaces the jar, and a running JVM still reads from its own.
