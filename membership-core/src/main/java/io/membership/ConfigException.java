@@ -19,7 +19,8 @@ public class ConfigException extends IllegalArgumentException {
 	/**
 	 * Creates the exception.
 	 * @param setting the setting, in dotted lower-case form, for example {@code
-	 * probe.timeout}
+	 * probe.timeout}. A setting that has no Spring Boot property is named by its record
+	 * and component, for example {@code LeaveConfig.propagateDelay}
 	 * @param problem the problem, naming the value (never a secret)
 	 * @param action the remedy
 	 */
@@ -32,7 +33,7 @@ public class ConfigException extends IllegalArgumentException {
 
 	/**
 	 * Returns the invalid setting.
-	 * @return dotted lower-case name, without prefix
+	 * @return dotted name, without prefix
 	 */
 	public String setting() {
 		return this.setting;

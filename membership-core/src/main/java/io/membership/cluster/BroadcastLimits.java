@@ -47,10 +47,10 @@ public record BroadcastLimits(Duration checkInterval, int depthWarning, int maxD
 
 	/** Checks the settings. */
 	void check() {
-		SettingRules.positive("broadcasts.check-interval", this.checkInterval);
-		SettingRules.between("broadcasts.depth-warning", this.depthWarning, 1, Integer.MAX_VALUE);
-		SettingRules.between("broadcasts.max-depth", this.maxDepth, 1, Integer.MAX_VALUE);
-		SettingRules.between("broadcasts.min-depth", this.minDepth, 0, Integer.MAX_VALUE);
+		SettingRules.positive("BroadcastLimits.checkInterval", this.checkInterval);
+		SettingRules.between("BroadcastLimits.depthWarning", this.depthWarning, 1, Integer.MAX_VALUE);
+		SettingRules.between("BroadcastLimits.maxDepth", this.maxDepth, 1, Integer.MAX_VALUE);
+		SettingRules.between("BroadcastLimits.minDepth", this.minDepth, 0, Integer.MAX_VALUE);
 	}
 
 }

@@ -31,8 +31,8 @@ public record LeaveConfig(Duration broadcastTimeout, Duration propagateDelay) {
 
 	/** Checks the settings. */
 	void check() {
-		SettingRules.positive("leave.broadcast-timeout", this.broadcastTimeout);
-		SettingRules.notNegative("leave.propagate-delay", this.propagateDelay);
+		SettingRules.positive("LeaveConfig.broadcastTimeout", this.broadcastTimeout);
+		SettingRules.notNegative("LeaveConfig.propagateDelay", this.propagateDelay);
 	}
 
 }

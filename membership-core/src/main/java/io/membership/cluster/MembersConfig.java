@@ -91,12 +91,12 @@ public record MembersConfig(Duration reapInterval, Duration reconnectInterval, D
 
 	/** Checks the settings. */
 	void check() {
-		SettingRules.positive("members.reap-interval", this.reapInterval);
-		SettingRules.positive("members.reconnect-interval", this.reconnectInterval);
+		SettingRules.positive("MembersConfig.reapInterval", this.reapInterval);
+		SettingRules.positive("MembersConfig.reconnectInterval", this.reconnectInterval);
 		SettingRules.positive("members.reconnect-timeout", this.reconnectTimeout);
 		SettingRules.positive("members.tombstone-timeout", this.tombstoneTimeout);
-		SettingRules.positive("members.recent-intent-timeout", this.recentIntentTimeout);
-		SettingRules.notNegative("members.flap-timeout", this.flapTimeout);
+		SettingRules.positive("MembersConfig.recentIntentTimeout", this.recentIntentTimeout);
+		SettingRules.notNegative("MembersConfig.flapTimeout", this.flapTimeout);
 	}
 
 }

@@ -119,7 +119,7 @@ public record GossipConfig(Duration interval, int nodes, Duration toTheDeadTime,
 		SettingRules.notNegative("gossip.to-the-dead-time", this.toTheDeadTime);
 		SettingRules.between("gossip.retransmit-multiplier", this.retransmitMultiplier, 1, 1000);
 		SettingRules.between("gossip.udp-buffer-size", this.udpBufferSize, 1000, 65507);
-		SettingRules.between("gossip.user-broadcast-share", this.userBroadcastShare, 0, 90);
+		SettingRules.between("GossipConfig.userBroadcastShare", this.userBroadcastShare, 0, 90);
 		SettingRules.between("gossip.max-broadcasts", this.maxBroadcasts, 1, 10_000_000);
 		if (this.bandwidth < 0) {
 			throw new ConfigException("gossip.bandwidth", this.bandwidth + " is negative.",

@@ -33,7 +33,7 @@ public record PushPullConfig(Duration interval, Duration userStateTimeout) {
 	/** Checks the settings. */
 	void check() {
 		SettingRules.notNegative("push-pull.interval", this.interval);
-		SettingRules.positive("push-pull.user-state-timeout", this.userStateTimeout);
+		SettingRules.positive("PushPullConfig.userStateTimeout", this.userStateTimeout);
 	}
 
 }

@@ -61,7 +61,7 @@ final class RefusalAdvice {
 					new Diagnosis.Finding("opens more connections than this member takes",
 							"Raise membership.transport.max-inbound-streams and max-inbound-streams-per-address.")),
 			entry(TransportDrop.BYTE_BUDGET, new Diagnosis.Finding("sends more than this member has memory for",
-					"Raise membership.limits.memory and membership.transport.inbound-byte-budget.")));
+					"Raise membership.limits.memory and TransportConfig.inboundByteBudget.")));
 
 	private RefusalAdvice() {
 	}

@@ -51,7 +51,7 @@ public record SuspicionConfig(int multiplier, int maxTimeoutMultiplier, boolean 
 	void check() {
 		SettingRules.between("suspicion.multiplier", this.multiplier, 1, 100);
 		SettingRules.between("suspicion.max-timeout-multiplier", this.maxTimeoutMultiplier, 1, 100);
-		SettingRules.between("suspicion.accusation-share", this.accusationShare, 1, 100);
+		SettingRules.between("SuspicionConfig.accusationShare", this.accusationShare, 1, 100);
 	}
 
 }

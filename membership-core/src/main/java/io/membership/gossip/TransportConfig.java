@@ -135,8 +135,8 @@ public record TransportConfig(Duration tcpTimeout, boolean compression, List<Cid
 		SettingRules.between("transport.max-inbound-streams", this.maxInboundStreams, 1, 65535);
 		SettingRules.between("transport.max-inbound-streams-per-address", this.maxInboundStreamsPerAddress, 1, 65535);
 		if (this.inboundByteBudget < 1024 * 1024) {
-			throw new ConfigException("transport.inbound-byte-budget", this.inboundByteBudget + " bytes is too little.",
-					"Set at least 1 MiB.");
+			throw new ConfigException("TransportConfig.inboundByteBudget",
+					this.inboundByteBudget + " bytes is too little.", "Set at least 1 MiB.");
 		}
 	}
 

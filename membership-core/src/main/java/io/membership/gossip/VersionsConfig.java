@@ -45,13 +45,13 @@ public record VersionsConfig(int gossip, int delegateMin, int delegateMax, int d
 	/** Checks the settings. */
 	void check() {
 		SettingRules.between("versions.gossip", this.gossip, ProtocolVersions.MIN, ProtocolVersions.MAX);
-		SettingRules.between("versions.delegate-min", this.delegateMin, 0, 255);
-		SettingRules.between("versions.delegate-max", this.delegateMax, this.delegateMin, 255);
+		SettingRules.between("VersionsConfig.delegateMin", this.delegateMin, 0, 255);
+		SettingRules.between("VersionsConfig.delegateMax", this.delegateMax, this.delegateMin, 255);
 		if (this.delegateCurrent < this.delegateMin || this.delegateCurrent > this.delegateMax) {
-			throw new ConfigException("versions.delegate-current",
+			throw new ConfigException("VersionsConfig.delegateCurrent",
 					this.delegateCurrent + " is not among the versions that this member understands, "
 							+ this.delegateMin + " to " + this.delegateMax + ".",
-					"Set versions.delegate-min and versions.delegate-max so that they include it.");
+					"Set VersionsConfig.delegateMin and VersionsConfig.delegateMax so that they include it.");
 		}
 	}
 

@@ -53,8 +53,9 @@ class SettingsTests {
 	void anApplicationMustUnderstandTheVersionThatItSpeaks() {
 		MemberlistConfig config = MemberlistConfig.lan("a").withVersions((versions) -> versions.withDelegateCurrent(3));
 		assertThatThrownBy(config::check).isInstanceOf(ConfigException.class)
-			.hasMessage("Invalid versions.delegate-current: 3 is not among the versions that this member understands, "
-					+ "0 to 0. Set versions.delegate-min and versions.delegate-max so that they include it.");
+			.hasMessage(
+					"Invalid VersionsConfig.delegateCurrent: 3 is not among the versions that this member understands, "
+							+ "0 to 0. Set VersionsConfig.delegateMin and VersionsConfig.delegateMax so that they include it.");
 	}
 
 	// M3

@@ -1,18 +1,13 @@
 package io.membership.spring.autoconfigure;
 
 import io.membership.ConfigException;
-import io.membership.cluster.BroadcastLimits;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.EventsConfig;
-import io.membership.cluster.LeaveConfig;
 import io.membership.cluster.MembersConfig;
 import io.membership.cluster.QueryLimits;
-import io.membership.cluster.ReconnectTimeoutOverride;
 import io.membership.cluster.SnapshotConfig;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.spring.autoconfigure.properties.BroadcastsProperties;
 import io.membership.spring.autoconfigure.properties.EventsProperties;
-import io.membership.spring.autoconfigure.properties.LeaveProperties;
 import io.membership.spring.autoconfigure.properties.MembersProperties;
 import io.membership.spring.autoconfigure.properties.QueriesProperties;
 import io.membership.spring.autoconfigure.properties.SnapshotProperties;
@@ -31,15 +26,17 @@ final class ClusterConfigMapper {
 	ClusterConfig map(MemberlistConfig gossip) {
 		refuseWhatSerfNeedsItself();
 		MembershipProperties from = this.properties;
-		return new ClusterConfig(gossip, from.tags(), from.versions().serf(), members(), events(), queries(),
-				broadcasts(), leave(), snapshot(), from.encryption().keyringFile(), from.coordinates());
+		ClusterConfig defaults = ClusterConfig.of(gossip);
+		return new ClusterConfig(gossip, from.tags(), from.versions().serf(), members(defaults.members()), events(),
+				queries(), defaults.broadcasts(), defaults.leave(), snapshot(), from.encryption().keyringFile(),
+				from.coordinates());
 	}
 
-	private MembersConfig members() {
+	private MembersConfig members(MembersConfig defaults) {
 		MembersProperties from = this.properties.members();
-		return new MembersConfig(from.reapInterval(), from.reconnectInterval(), from.reconnectTimeout(),
-				from.tombstoneTimeout(), from.recentIntentTimeout(), from.flapTimeout(), from.nameConflictResolution(),
-				ReconnectTimeoutOverride.NONE);
+		return defaults.withReconnectTimeout(from.reconnectTimeout())
+			.withTombstoneTimeout(from.tombstoneTimeout())
+			.withNameConflictResolution(from.nameConflictResolution());
 	}
 
 	private EventsConfig events() {
@@ -58,16 +55,6 @@ final class ClusterConfigMapper {
 				from.timeoutMultiplier(), from.buffer());
 	}
 
-	private BroadcastLimits broadcasts() {
-		BroadcastsProperties from = this.properties.broadcasts();
-		return new BroadcastLimits(from.checkInterval(), from.depthWarning(), from.maxDepth(), from.minDepth());
-	}
-
-	private LeaveConfig leave() {
-		LeaveProperties from = this.properties.leave();
-		return new LeaveConfig(from.broadcastTimeout(), from.propagateDelay());
-	}
-
 	private SnapshotConfig snapshot() {
 		SnapshotProperties from = this.properties.snapshot();
 		return new SnapshotConfig(from.path(), from.rejoinAfterLeave());
@@ -79,16 +66,6 @@ final class ClusterConfigMapper {
 		if (StringUtils.hasLength(from.metadata())) {
 			throw new ConfigException("metadata", "Serf's protocol uses the metadata for its tags.",
 					"Use membership.tags, or set membership.protocol=memberlist.");
-		}
-		refuse("versions.delegate-min", from.versions().delegateMin());
-		refuse("versions.delegate-max", from.versions().delegateMax());
-		refuse("versions.delegate-current", from.versions().delegateCurrent());
-	}
-
-	private static void refuse(String setting, int version) {
-		if (version != 0) {
-			throw new ConfigException(setting, "with Serf's protocol, these versions are Serf's.",
-					"Use membership.versions.serf, or set membership.protocol=memberlist.");
 		}
 	}
 

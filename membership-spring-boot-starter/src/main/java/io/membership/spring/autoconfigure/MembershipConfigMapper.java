@@ -16,7 +16,6 @@ import io.membership.gossip.PushPullConfig;
 import io.membership.gossip.SeedsConfig;
 import io.membership.gossip.SuspicionConfig;
 import io.membership.gossip.TransportConfig;
-import io.membership.gossip.VersionsConfig;
 import io.membership.spring.autoconfigure.properties.EncryptionProperties;
 import io.membership.spring.autoconfigure.properties.GossipProperties;
 import io.membership.spring.autoconfigure.properties.MembersProperties;
@@ -25,7 +24,6 @@ import io.membership.spring.autoconfigure.properties.PushPullProperties;
 import io.membership.spring.autoconfigure.properties.SeedsProperties;
 import io.membership.spring.autoconfigure.properties.SuspicionProperties;
 import io.membership.spring.autoconfigure.properties.TransportProperties;
-import io.membership.spring.autoconfigure.properties.VersionsProperties;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;
@@ -60,7 +58,8 @@ final class MembershipConfigMapper {
 				or(from.metadata(), "").getBytes(StandardCharsets.UTF_8), from.events().queueCapacity(),
 				network(preset.network()), seeds(preset.seeds()), encryption(), gossip(preset.gossip()),
 				probe(preset.probe()), suspicion(preset.suspicion()), pushPull(preset.pushPull()),
-				transport(preset.transport()), members(preset.members()), versions(), limits());
+				transport(preset.transport()), members(preset.members()),
+				preset.versions().withGossip(from.versions().gossip()), limits());
 	}
 
 	private NetworkConfig network(NetworkConfig preset) {
@@ -95,8 +94,8 @@ final class MembershipConfigMapper {
 		GossipProperties from = this.properties.gossip();
 		return new GossipConfig(or(from.interval(), preset.interval()), or(from.nodes(), preset.nodes()),
 				or(from.toTheDeadTime(), preset.toTheDeadTime()),
-				or(from.retransmitMultiplier(), preset.retransmitMultiplier()), from.immediate(),
-				PacketSizes.bytes("gossip.udp-buffer-size", from.udpBufferSize()), from.userBroadcastShare(),
+				or(from.retransmitMultiplier(), preset.retransmitMultiplier()), preset.immediate(),
+				PacketSizes.bytes("gossip.udp-buffer-size", from.udpBufferSize()), preset.userBroadcastShare(),
 				from.maxBroadcasts(), from.multicast(), from.bandwidth().toBytes());
 	}
 
@@ -110,12 +109,12 @@ final class MembershipConfigMapper {
 	private SuspicionConfig suspicion(SuspicionConfig preset) {
 		SuspicionProperties from = this.properties.suspicion();
 		return new SuspicionConfig(or(from.multiplier(), preset.multiplier()), from.maxTimeoutMultiplier(),
-				from.stallGuard(), from.accusationShare());
+				from.stallGuard(), preset.accusationShare());
 	}
 
 	private PushPullConfig pushPull(PushPullConfig preset) {
 		PushPullProperties from = this.properties.pushPull();
-		return new PushPullConfig(or(from.interval(), preset.interval()), from.userStateTimeout());
+		return new PushPullConfig(or(from.interval(), preset.interval()), preset.userStateTimeout());
 	}
 
 	private TransportConfig transport(TransportConfig preset) {
@@ -123,7 +122,7 @@ final class MembershipConfigMapper {
 		return new TransportConfig(or(from.tcpTimeout(), preset.tcpTimeout()), from.compression(),
 				withText(from.cidrsAllowed()).stream().map(CidrBlock::parse).toList(), from.strictSource(),
 				from.skipInboundLabelCheck(), from.maxInboundStreams(), from.maxInboundStreamsPerAddress(),
-				from.inboundByteBudget().toBytes(), preset.tls(), from.packets());
+				preset.inboundByteBudget(), preset.tls(), from.packets());
 	}
 
 	private MemberTableConfig members(MemberTableConfig preset) {
@@ -134,11 +133,6 @@ final class MembershipConfigMapper {
 
 	private LimitsConfig limits() {
 		return new LimitsConfig(this.properties.limits().memory().toBytes());
-	}
-
-	private VersionsConfig versions() {
-		VersionsProperties from = this.properties.versions();
-		return new VersionsConfig(from.gossip(), from.delegateMin(), from.delegateMax(), from.delegateCurrent());
 	}
 
 	private static <T> T or(@Nullable T value, T preset) {

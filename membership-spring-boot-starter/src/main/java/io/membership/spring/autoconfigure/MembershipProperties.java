@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.spring.autoconfigure.properties.BroadcastsProperties;
 import io.membership.spring.autoconfigure.properties.EncryptionProperties;
 import io.membership.spring.autoconfigure.properties.EventHandlerProperties;
 import io.membership.spring.autoconfigure.properties.EventsProperties;
@@ -98,8 +97,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param limits Limits for data from other nodes.
  * @param events User events, and how events reach the listeners.
  * @param queries Limits and time-outs of queries.
- * @param broadcasts Limits of each of the three broadcast queues: joins and leaves, user
- * events, queries.
  * @param leave Departure from the cluster.
  * @param versions Protocol versions that the member speaks. Change them only for a
  * cluster with old members.
@@ -133,7 +130,6 @@ public record MembershipProperties(@DefaultValue("true") boolean enabled, @Defau
 		@NestedConfigurationProperty TransportProperties transport,
 		@NestedConfigurationProperty MembersProperties members, @NestedConfigurationProperty LimitsProperties limits,
 		@NestedConfigurationProperty EventsProperties events, @NestedConfigurationProperty QueriesProperties queries,
-		@NestedConfigurationProperty BroadcastsProperties broadcasts,
 		@NestedConfigurationProperty LeaveProperties leave, @NestedConfigurationProperty VersionsProperties versions,
 		@NestedConfigurationProperty SnapshotProperties snapshot, @NestedConfigurationProperty QuorumProperties quorum,
 		@NestedConfigurationProperty RpcProperties rpc, @DefaultValue List<String> eventHandlers,
@@ -156,7 +152,6 @@ public record MembershipProperties(@DefaultValue("true") boolean enabled, @Defau
 		limits = PropertyGroups.orDefaults(limits, LimitsProperties.class);
 		events = PropertyGroups.orDefaults(events, EventsProperties.class);
 		queries = PropertyGroups.orDefaults(queries, QueriesProperties.class);
-		broadcasts = PropertyGroups.orDefaults(broadcasts, BroadcastsProperties.class);
 		leave = PropertyGroups.orDefaults(leave, LeaveProperties.class);
 		versions = PropertyGroups.orDefaults(versions, VersionsProperties.class);
 		snapshot = PropertyGroups.orDefaults(snapshot, SnapshotProperties.class);

@@ -10,7 +10,6 @@ import java.util.Map;
 
 import io.membership.ConfigException;
 import io.membership.Keyring;
-import io.membership.cluster.BroadcastLimits;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.EventsConfig;
 import io.membership.cluster.QueryLimits;
@@ -38,30 +37,29 @@ class ClusterPropertiesTests {
 	}
 
 	@Test
-	void everySettingOfTheCoreCanBeSet() {
+	void everyPropertyReachesItsSetting() {
 		ClusterConfig config = map(everySetting());
 		assertThat(config.tags()).isEqualTo(Map.of("role", "web", "Zone-1", "a b"));
 		assertThat(config.queries()).isEqualTo(new QueryLimits(2048, 512, 4096, 7, 8));
 		assertThat(config.events().coalescing()).isEqualTo(new EventsConfig.Coalescing(Duration.ofSeconds(1),
 				Duration.ofSeconds(2), Duration.ofSeconds(3), Duration.ofSeconds(4)));
-		assertThat(config.broadcasts()).isEqualTo(new BroadcastLimits(Duration.ofSeconds(5), 6, 7, 8));
 		assertThat(config.snapshot().path()).isEqualTo(Path.of("some", "snapshot"));
 		assertThat(config.events().sizeLimit()).isEqualTo(9216);
-		// nothing is left at its default: a setting without a property would be
+		// only customizers reach these
 		ClusterConfig defaults = ClusterConfig.of(GOSSIP);
 		assertThat(SettingsOf.leftAt(defaults, config)).filteredOn((setting) -> !setting.startsWith("memberlist."))
-			.containsExactly("members.reconnectTimeoutOverride");
+			.containsExactlyInAnyOrder("members.reconnectTimeoutOverride", "members.reapInterval",
+					"members.reconnectInterval", "members.recentIntentTimeout", "members.flapTimeout",
+					"broadcasts.checkInterval", "broadcasts.depthWarning", "broadcasts.maxDepth", "broadcasts.minDepth",
+					"leave.broadcastTimeout", "leave.propagateDelay");
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "versions.serf,1", "events.size-limit,0B", "events.size-limit,9217B", "events.size-limit,3GB",
 			"events.buffer,0", "queries.size-limit,0B", "queries.response-size-limit,64KB",
 			"queries.stream-response-size-limit,20MB", "queries.timeout-multiplier,0", "queries.buffer,0",
-			"events.coalesce.user-period,-1s", "broadcasts.check-interval,0s", "broadcasts.max-depth,0",
-			"members.reap-interval,0s", "members.reconnect-interval,-1s", "members.reconnect-timeout,0s",
-			"members.tombstone-timeout,0s", "leave.broadcast-timeout,0s", "leave.propagate-delay,-1s",
-			"members.recent-intent-timeout,0s", "members.flap-timeout,-1s", "metadata,a", "versions.delegate-min,1",
-			"versions.delegate-current,1" })
+			"events.coalesce.user-period,-1s", "members.reconnect-timeout,0s", "members.tombstone-timeout,0s",
+			"metadata,a" })
 	void aBadValueIsAnErrorThatNamesItsProperty(String property, String value) {
 		assertThatExceptionOfType(ConfigException.class)
 			.isThrownBy(() -> map(Map.of("membership." + property, value)).check())
@@ -104,12 +102,6 @@ class ClusterPropertiesTests {
 		properties.put("membership.versions.serf", "4");
 		properties.put("membership.members.reconnect-timeout", "1h");
 		properties.put("membership.members.tombstone-timeout", "2h");
-		properties.put("membership.members.reap-interval", "3s");
-		properties.put("membership.members.reconnect-interval", "4s");
-		properties.put("membership.leave.broadcast-timeout", "6s");
-		properties.put("membership.leave.propagate-delay", "7s");
-		properties.put("membership.members.recent-intent-timeout", "8s");
-		properties.put("membership.members.flap-timeout", "9s");
 		properties.put("membership.events.size-limit", "9KB");
 		properties.put("membership.events.buffer", "10");
 		properties.put("membership.queries.size-limit", "2KB");
@@ -121,10 +113,6 @@ class ClusterPropertiesTests {
 		properties.put("membership.events.coalesce.member-quiescent-period", "2s");
 		properties.put("membership.events.coalesce.user-period", "3s");
 		properties.put("membership.events.coalesce.user-quiescent-period", "4s");
-		properties.put("membership.broadcasts.check-interval", "5s");
-		properties.put("membership.broadcasts.depth-warning", "6");
-		properties.put("membership.broadcasts.max-depth", "7");
-		properties.put("membership.broadcasts.min-depth", "8");
 		properties.put("membership.snapshot.path", "some/snapshot");
 		properties.put("membership.snapshot.rejoin-after-leave", "true");
 		properties.put("membership.encryption.keyring-file", "some/keyring");

@@ -76,8 +76,7 @@ class MembershipAutoConfigurationTests {
 			MembershipOperationsEndpointAutoConfiguration.class, MembershipSanitizingAutoConfiguration.class);
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner().withConfiguration(ALL)
-		.withPropertyValues("membership.bind-address=127.0.0.1", "membership.bind-port=0", "membership.profile=local",
-				"membership.leave.propagate-delay=0s");
+		.withPropertyValues("membership.bind-address=127.0.0.1", "membership.bind-port=0", "membership.profile=local");
 
 	private final ApplicationContextRunner memberlistRunner = this.runner
 		.withPropertyValues("membership.protocol=memberlist");
@@ -252,8 +251,7 @@ class MembershipAutoConfigurationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "membership.leave.timeout=-1s", "membership.wait-for-join=-1s",
-			"membership.encryption.required=true", "membership.metadata=a", "membership.versions.delegate-max=1",
-			"membership.versions.serf=6" })
+			"membership.encryption.required=true", "membership.metadata=a", "membership.versions.serf=6" })
 	void whatCannotBeDoneStopsTheStart(String property) {
 		this.runner.withPropertyValues(property).run((context) -> assertThat(context).hasFailed());
 	}
@@ -290,7 +288,7 @@ class MembershipAutoConfigurationTests {
 	void anEndpointThatDoesSomethingIsThereOnlyWhereItIsAllowed() {
 		WebApplicationContextRunner web = new WebApplicationContextRunner().withConfiguration(ALL)
 			.withPropertyValues("membership.bind-address=127.0.0.1", "membership.bind-port=0",
-					"membership.leave.propagate-delay=0s", "management.endpoints.web.exposure.include=*");
+					"management.endpoints.web.exposure.include=*");
 		web.run((context) -> assertThat(context).hasSingleBean(ClusterKeysEndpoint.class)
 			.doesNotHaveBean(ClusterEventsEndpoint.class)
 			.doesNotHaveBean(ClusterQueriesEndpoint.class)

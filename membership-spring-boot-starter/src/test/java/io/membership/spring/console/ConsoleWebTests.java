@@ -174,8 +174,7 @@ class ConsoleWebTests {
 	private static ConfigurableApplicationContext start(String... properties) {
 		return SpringApplication.run(Application.class,
 				with(properties, "--server.port=0", "--membership.bind-address=127.0.0.1", "--membership.bind-port=0",
-						"--membership.profile=local", "--membership.leave.propagate-delay=0s",
-						"--management.endpoints.web.exposure.include=*"));
+						"--membership.profile=local", "--management.endpoints.web.exposure.include=*"));
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -150,8 +150,7 @@ class AgentIntegrationTests {
 
 	private ConfigurableApplicationContext start(Class<?> application, String name, String... properties) {
 		List<String> arguments = new ArrayList<>(List.of("--membership.node-name=" + name, "--membership.profile=local",
-				"--membership.bind-port=0", "--membership.bind-address=127.0.0.1", "--spring.main.banner-mode=off",
-				"--membership.leave.propagate-delay=0s"));
+				"--membership.bind-port=0", "--membership.bind-address=127.0.0.1", "--spring.main.banner-mode=off"));
 		for (String property : properties) {
 			arguments.add("--" + property);
 		}

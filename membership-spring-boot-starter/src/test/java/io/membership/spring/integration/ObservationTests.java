@@ -57,7 +57,7 @@ class ObservationTests {
 				MembershipObservationAutoConfiguration.class, MembershipServicesAutoConfiguration.class))
 		.withBean(Methods.class)
 		.withPropertyValues("membership.bind-address=127.0.0.1", "membership.bind-port=0", "membership.profile=local",
-				"membership.node-name=self", "membership.leave.propagate-delay=0s");
+				"membership.node-name=self");
 
 	@Test
 	void aQueryAndItsHandlerAreObserved() {

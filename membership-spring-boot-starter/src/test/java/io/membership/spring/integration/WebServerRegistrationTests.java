@@ -86,7 +86,7 @@ class WebServerRegistrationTests {
 				"--spring.application.name=stock", "--server.port=0", "--server.address=127.0.0.1",
 				"--membership.bind-address=127.0.0.1", "--membership.bind-port=0", "--membership.node-name=leaving",
 				"--membership.probe.interval=10m", "--membership.probe.exit-watch=false",
-				"--membership.leave.propagate-delay=1s", "--membership.services.registration.deregister-delay=900ms",
+				"--membership.services.registration.deregister-delay=900ms",
 				"--membership.join=127.0.0.1:" + silent.memberlist().localMember().address().getPort());
 		this.contexts.add(context);
 		await("the join").until(() -> context.getBean(Cluster.class).members().size() == 2);

@@ -1,6 +1,9 @@
 package io.membership.spring.interop;
 
+import java.time.Duration;
+
 import io.membership.spring.OnQuery;
+import io.membership.spring.autoconfigure.ClusterConfigCustomizer;
 import io.membership.spring.event.UserEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -9,6 +12,8 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 
 /**
@@ -27,6 +32,12 @@ class InteropApplication {
 
 	public static void main(String[] arguments) {
 		SpringApplication.run(InteropApplication.class, arguments);
+	}
+
+	@Bean
+	@ConditionalOnProperty("interop.reap-interval")
+	static ClusterConfigCustomizer reapInterval(@Value("${interop.reap-interval}") Duration interval) {
+		return (config) -> config.withMembers((members) -> members.withReapInterval(interval));
 	}
 
 	@EventListener

@@ -66,7 +66,7 @@ final class MixedCluster implements AutoCloseable {
 		this.red = app("red", Map.of("membership.tags.role", "web", "membership.tags.dc", "west", "membership.join",
 				later(this.one::address)));
 		this.blue = app("blue", Map.of("membership.tags.role", "cache", "membership.members.reconnect-timeout", "1s",
-				"membership.members.tombstone-timeout", "1s", "membership.members.reap-interval", "500ms"));
+				"membership.members.tombstone-timeout", "1s", "interop.reap-interval", "500ms"));
 	}
 
 	/** What is known only when the first agent runs. */

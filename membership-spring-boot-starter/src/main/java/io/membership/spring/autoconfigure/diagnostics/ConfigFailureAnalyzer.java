@@ -26,6 +26,10 @@ final class ConfigFailureAnalyzer extends AbstractFailureAnalyzer<ConfigExceptio
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, ConfigException cause) {
+		if (Character.isUpperCase(cause.setting().charAt(0))) {
+			return new FailureAnalysis("The setting " + cause.setting() + " is invalid: " + cause.problem(),
+					"Change the customizer bean that sets it. " + cause.action(), cause);
+		}
 		String property = (cause.setting().startsWith("management.") ? "" : "membership.") + cause.setting();
 		return new FailureAnalysis("The property " + property + " is invalid: " + cause.problem() + origin(property),
 				"Change " + property + ". " + cause.action(), cause);

@@ -45,12 +45,8 @@ final class CatalogConfigMapper {
 			throw new ConfigException("services.drain.after", properties.after() + " is not positive.",
 					"Use a duration such as 30s, or switch it off with membership.services.drain.enabled=false.");
 		}
-		if (properties.healthScore() < 1) {
-			throw new ConfigException("services.drain.health-score", properties.healthScore() + " is not positive.",
-					"Use 1 to 7. A healthy member has the score 0.");
-		}
 		return new CatalogConfig.Drain(properties.enabled(), HealthStatus.valueOf(properties.status().name()),
-				properties.after(), share("services.drain.stalled", properties.stalled()), properties.healthScore(),
+				properties.after(), CatalogConfig.Drain.DEFAULT.stalled(), CatalogConfig.Drain.DEFAULT.healthScore(),
 				share("services.drain.share", properties.share()));
 	}
 

@@ -152,20 +152,12 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 	 * @param after How long the member must be overloaded, on balance, and how long it
 	 * must then be well before it returns. Raise it if short peaks take instances out of
 	 * rotation; callers then suffer for longer.
-	 * @param stalled Share of the time, in percent, for which a healthy member may be
-	 * stalled: throttled, starved of CPU or collecting garbage. Raise it for applications
-	 * that are often throttled and still answer.
-	 * @param healthScore Lowest health score of the member that counts as overloaded. The
-	 * score is 0 for a healthy member and 7 at worst, and rises when the member misses
-	 * answers of others. Raise it if packet loss takes instances out of rotation that
-	 * still answer well; lower it to spare callers slow instances earlier.
 	 * @param share Largest share of the instances of a service, in percent, that may be
 	 * out of rotation together. One is always allowed. Raise it if the others can take
 	 * the load.
 	 */
 	public record Drain(@DefaultValue("true") boolean enabled, @DefaultValue("warning") DrainStatus status,
-			@DefaultValue("30s") Duration after, @DefaultValue("25") int stalled, @DefaultValue("4") int healthScore,
-			@DefaultValue("33") int share) {
+			@DefaultValue("30s") Duration after, @DefaultValue("33") int share) {
 
 	}
 

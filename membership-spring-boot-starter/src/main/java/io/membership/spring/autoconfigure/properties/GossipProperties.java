@@ -23,17 +23,10 @@ import org.springframework.util.unit.DataSize;
  * a broadcast, which is multiplier * ceil(log10(n + 1)) for n members. Raise it where
  * packets are lost, so that more changes arrive without waiting for a push/pull. Each
  * broadcast then costs more traffic.
- * @param immediate Whether a new broadcast leaves at once, within a budget of two early
- * rounds, rather than at the next round. Changes arrive sooner at the cost of small
- * bursts. Set it to false for the timing of memberlist.
  * @param udpBufferSize Size of the largest UDP packet that the member sends, which also
  * limits the size of broadcasts, user events and queries. Raise it only where the path
  * carries larger packets, because IP drops a packet if a single fragment is lost. Lower
  * it if the path has a smaller MTU.
- * @param userBroadcastShare Share of each packet, in percent, that broadcasts of the
- * application are guaranteed when membership traffic would fill it. Raise it if
- * broadcasts must arrive in time even while many members come and go; membership changes
- * then spread more slowly.
  * @param maxBroadcasts Number of broadcasts of the application that may wait to be sent.
  * Beyond it, the member drops the most often transmitted ones. Raise it for bursts; each
  * waiting broadcast takes memory.
@@ -48,8 +41,7 @@ import org.springframework.util.unit.DataSize;
  * @since 0.1.0
  */
 public record GossipProperties(@Nullable Duration interval, @Nullable Integer nodes, @Nullable Duration toTheDeadTime,
-		@Nullable Integer retransmitMultiplier, @DefaultValue("true") boolean immediate,
-		@DefaultValue("1400B") DataSize udpBufferSize, @DefaultValue("25") int userBroadcastShare,
+		@Nullable Integer retransmitMultiplier, @DefaultValue("1400B") DataSize udpBufferSize,
 		@DefaultValue("4096") int maxBroadcasts, @DefaultValue("true") boolean multicast,
 		@DefaultValue("128KB") DataSize bandwidth) {
 

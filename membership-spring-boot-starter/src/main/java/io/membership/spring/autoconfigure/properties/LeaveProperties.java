@@ -12,16 +12,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * like a short failure, and no member should move work meanwhile.
  * @param timeout Longest time that the shutdown waits for the leave. Raise it in large
  * clusters or on slow links; a shutdown can then take that much longer.
- * @param broadcastTimeout Longest time to wait until the removal of another member has
- * been gossiped. Raise it in very large clusters, where gossip takes longer. Requires
- * Serf's protocol.
- * @param propagateDelay Longest time that a leaving member waits until all others have
- * acknowledged its leave. They usually do so within milliseconds, and a member that is
- * alone does not wait. Raise it on networks that lose many packets. Requires Serf's
- * protocol.
  * @since 0.1.0
  */
-public record LeaveProperties(@DefaultValue("true") boolean onShutdown, @DefaultValue("5s") Duration timeout,
-		@DefaultValue("5s") Duration broadcastTimeout, @DefaultValue("1s") Duration propagateDelay) {
+public record LeaveProperties(@DefaultValue("true") boolean onShutdown, @DefaultValue("5s") Duration timeout) {
 
 }

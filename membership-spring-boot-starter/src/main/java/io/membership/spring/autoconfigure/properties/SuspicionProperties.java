@@ -18,13 +18,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param stallGuard Whether the member postpones its own accusations when it was itself
  * stalled, for example by garbage collection or CPU limits. Set it to false only to get
  * exactly the behavior of memberlist.
- * @param accusationShare Percentage of the cluster that the member suspects by itself, at
- * least three members, before it considers itself the cause. Then it accuses no others
- * until they answer again, or for the longest time-out of a suspicion. Raise it if many
- * members fail together; 100 switches this off, and so does stall-guard when it is false.
  * @since 0.1.0
  */
 public record SuspicionProperties(@Nullable Integer multiplier, @DefaultValue("6") int maxTimeoutMultiplier,
-		@DefaultValue("true") boolean stallGuard, @DefaultValue("10") int accusationShare) {
+		@DefaultValue("true") boolean stallGuard) {
 
 }

@@ -7,7 +7,6 @@ import io.membership.runtime.PacketProtocol;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.springframework.util.unit.DataSize;
 
 /**
  * Packets and streams: time-outs, accepted addresses and limits.
@@ -33,9 +32,6 @@ import org.springframework.util.unit.DataSize;
  * in which many members join at once; each connection takes a socket and buffers.
  * @param maxInboundStreamsPerAddress Same limit for the connections from one address.
  * Raise it if many members share an address, as behind NAT.
- * @param inboundByteBudget Memory for messages that are being received over TCP, all
- * connections together. A connection that would exceed it is closed. Raise it for very
- * large clusters or a large state of the application.
  * @param packets Protocol that carries packets, the same in the whole cluster. Choose tcp
  * where the network or a service mesh lets no UDP pass, and for a cluster with Prometheus
  * Alertmanager. Packets then travel on TCP connections that stay open, and no UDP port is
@@ -45,7 +41,6 @@ import org.springframework.util.unit.DataSize;
 public record TransportProperties(@Nullable Duration tcpTimeout, @DefaultValue("true") boolean compression,
 		@DefaultValue List<String> cidrsAllowed, @DefaultValue("true") boolean strictSource,
 		@DefaultValue("false") boolean skipInboundLabelCheck, @DefaultValue("256") int maxInboundStreams,
-		@DefaultValue("64") int maxInboundStreamsPerAddress, @DefaultValue("64MB") DataSize inboundByteBudget,
-		@DefaultValue("udp") PacketProtocol packets) {
+		@DefaultValue("64") int maxInboundStreamsPerAddress, @DefaultValue("udp") PacketProtocol packets) {
 
 }

@@ -11,17 +11,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * peers understand in any case.
  * @param serf Version of Serf's protocol to speak, 2 to 5. Lower it only while members
  * with an old version of Serf are in the cluster; tags need 3 and queries 4.
- * @param delegateMin Lowest version of the application's own protocol that this member
- * understands. Requires memberlist's protocol.
- * @param delegateMax Highest version of the application's own protocol that this member
- * understands. Requires memberlist's protocol.
- * @param delegateCurrent Version of the application's own protocol that this member
- * speaks. Members that do not understand it refuse this one. Requires memberlist's
- * protocol.
  * @since 0.1.0
  */
-public record VersionsProperties(@DefaultValue("2") int gossip, @DefaultValue("5") int serf,
-		@DefaultValue("0") int delegateMin, @DefaultValue("0") int delegateMax,
-		@DefaultValue("0") int delegateCurrent) {
+public record VersionsProperties(@DefaultValue("2") int gossip, @DefaultValue("5") int serf) {
 
 }

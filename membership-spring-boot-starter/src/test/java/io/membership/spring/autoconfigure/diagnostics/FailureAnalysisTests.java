@@ -7,11 +7,14 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.UserDelegate;
 import io.membership.spring.OnUserEvent;
+import io.membership.spring.autoconfigure.ClusterConfigCustomizer;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.testing.Ports;
 import org.junit.jupiter.api.Test;
@@ -47,7 +50,7 @@ class FailureAnalysisTests {
 			"transport.cidrs-allowed=ten|The property membership.transport.cidrs-allowed is invalid: 'ten'|Use CIDR notation",
 			"metadata=a|The property membership.metadata is invalid: Serf's protocol uses|Use membership.tags",
 			"events.size-limit=10KB|The property membership.events.size-limit is invalid|Send larger data reliably",
-			"members.reap-interval=0s|The property membership.members.reap-interval is invalid|Use a positive duration",
+			"members.reconnect-timeout=0s|The property membership.members.reconnect-timeout is invalid|Use a positive duration",
 			"queries.buffer=0|The property membership.queries.buffer is invalid: 0 is out of range|Use a number from 1",
 			"event-handlers=nonsense:x=./a.sh|The property membership.event-handlers is invalid|[FILTER=]SCRIPT",
 			"event-handler.timeout=0s|The property membership.event-handler is invalid|Change its settings",
@@ -70,6 +73,13 @@ class FailureAnalysisTests {
 			.contains(description)
 			.contains(action)
 			.doesNotContain("c2VjcmV0");
+	}
+
+	@Test
+	void aBadSettingWithoutAPropertyPointsToTheCustomizer(CapturedOutput output) {
+		assertThatThrownBy(() -> run("--spring.main.sources=" + WithBadCustomizer.class.getName()));
+		assertThat(output).contains("The setting MembersConfig.reapInterval is invalid: PT0S")
+			.contains("Change the customizer bean that sets it.");
 	}
 
 	@Test
@@ -236,6 +246,15 @@ class FailureAnalysisTests {
 		UserDelegate myDelegate() {
 			return new UserDelegate() {
 			};
+		}
+
+	}
+
+	static class WithBadCustomizer implements ClusterConfigCustomizer {
+
+		@Override
+		public ClusterConfig customize(ClusterConfig config) {
+			return config.withMembers((members) -> members.withReapInterval(Duration.ZERO));
 		}
 
 	}

@@ -249,8 +249,7 @@ class MembershipServicesAutoConfigurationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "drain.after, 0s", "drain.health-score, 0", "drain.share, 101", "drain.stalled, -1",
-			"warning-weight, 200" })
+	@CsvSource({ "drain.after, 0s", "drain.share, 101", "warning-weight, 200" })
 	void aValueThatMakesNoSenseIsNamedWithItsProperty(String property, String value) {
 		this.runner.withPropertyValues("membership.services." + property + "=" + value)
 			.run((context) -> assertThat(context).getFailure()

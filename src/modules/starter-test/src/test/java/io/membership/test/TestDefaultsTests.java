@@ -79,7 +79,6 @@ class TestDefaultsTests {
 		@Test
 		void waitsForNothing() {
 			assertThat(this.properties.waitForJoin()).isZero();
-			assertThat(this.cluster.config().leave().propagateDelay()).isZero();
 			assertThat(this.agent.server()).isNull();
 		}
 
@@ -94,7 +93,7 @@ class TestDefaultsTests {
 	}
 
 	@Nested
-	@SpringBootTest(properties = { "membership.node-name=of-the-test", "membership.leave.propagate-delay=3s" })
+	@SpringBootTest(properties = "membership.node-name=of-the-test")
 	@TestPropertySource(properties = "membership.profile=wan")
 	class PropertiesOfTheTest {
 
@@ -104,7 +103,6 @@ class TestDefaultsTests {
 		@Test
 		void takePrecedence() {
 			assertThat(this.cluster.config().memberlist().name()).isEqualTo("of-the-test");
-			assertThat(this.cluster.config().leave().propagateDelay()).isEqualTo(Duration.ofSeconds(3));
 			assertThat(this.cluster.config().memberlist().probe().interval()).isEqualTo(Duration.ofSeconds(5));
 		}
 
