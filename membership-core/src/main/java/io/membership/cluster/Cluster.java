@@ -3,17 +3,12 @@ package io.membership.cluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 import io.membership.ConfigException;
 import io.membership.Subscription;
@@ -21,13 +16,9 @@ import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.coordinate.Coordinate;
-import io.membership.cluster.keys.ClusterKeys;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
-import io.membership.gossip.MemberlistConfig;
-import io.membership.runtime.Futures;
-import io.membership.runtime.LoopCalls;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
 import io.membership.runtime.TransportFactory;
@@ -51,40 +42,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-@SuppressWarnings("DoNotCallSuggester")
-public final class Cluster implements AutoCloseable {
-
-	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
-
-	private final ClusterConfig config;
-
-	private final ClusterCore core;
-
-	private final Memberlist memberlist;
-
-	private final MemberReader reader;
-
-	private final KeyManager keys;
-
-	/** The end of the present run, or of the previous one until the next start. */
-	private volatile End end = new End();
-
-	private static final class End {
-
-		private final AtomicBoolean begun = new AtomicBoolean();
-
-		private final CompletableFuture<Void> reached = new CompletableFuture<>();
-
-	}
-
-	private Cluster(ClusterConfig config, ClusterCore core, Memberlist memberlist) {
-		this.config = config;
-		this.core = core;
-		this.memberlist = memberlist;
-		this.reader = new MemberReader(core.persistent().view(), memberlist);
-		this.keys = new ClusterKeys(new KeyRounds(this::query), this::presentNames, this::failedNames,
-				this::isGoneForGood);
-	}
+public interface Cluster extends AutoCloseable {
 
 	/**
 	 * Creates a member without starting it. A listener that {@linkplain #subscribe
@@ -94,7 +52,7 @@ public final class Cluster implements AutoCloseable {
 	 * @return the member
 	 * @throws ConfigException if a setting is invalid
 	 */
-	public static Cluster create(ClusterConfig config, TransportFactory transports) {
+	static Cluster create(ClusterConfig config, TransportFactory transports) {
 		return create(config, GossipHooks.none(), transports);
 	}
 
@@ -106,18 +64,8 @@ public final class Cluster implements AutoCloseable {
 	 * @return the member
 	 * @throws ConfigException if a setting is invalid
 	 */
-	public static Cluster create(ClusterConfig config, GossipHooks hooks, TransportFactory transports) {
-		config.check();
-		ClusterCore core = new ClusterCore(config, hooks,
-				MemoryBudget.of(config.memberlist().limits().memory(), transports.maxMemory()));
-		MemberlistConfig gossip = config.memberlist()
-			.withMetadata(ClusterConfig.encodeTags(config.tags(), config.protocolVersion()))
-			.withVersions((versions) -> versions.withDelegateMin(ClusterConfig.PROTOCOL_MIN)
-				.withDelegateMax(ClusterConfig.PROTOCOL_MAX)
-				.withDelegateCurrent(config.protocolVersion()));
-		Memberlist memberlist = Memberlist.create(gossip, core, transports);
-		core.memberlist(memberlist);
-		return new Cluster(config, core, memberlist);
+	static Cluster create(ClusterConfig config, GossipHooks hooks, TransportFactory transports) {
+		return DefaultCluster.create(config, hooks, transports);
 	}
 
 	/**
@@ -127,17 +75,7 @@ public final class Cluster implements AutoCloseable {
 	 * @throws ConfigException if the snapshot file cannot be read
 	 * @throws IllegalStateException if it is running, or its shutdown has not ended
 	 */
-	public void start() throws IOException {
-		End last = this.end;
-		if (last.begun.get()) {
-			if (!last.reached.isDone()) {
-				throw new IllegalStateException("Member '" + this.config.memberlist().name()
-						+ "' is shutting down; wait until the future of shutdown() completes");
-			}
-			this.end = new End();
-		}
-		this.core.start();
-	}
+	void start() throws IOException;
 
 	/**
 	 * Joins the cluster through known addresses.
@@ -146,36 +84,28 @@ public final class Cluster implements AutoCloseable {
 	 * @return the number of members reached, and the failures; fails with an
 	 * {@link IllegalStateException} once this member has begun to leave
 	 */
-	public CompletableFuture<JoinResult> join(Collection<String> addresses, boolean ignoreOld) {
-		return onParts((parts) -> parts.arrivals().join(addresses, ignoreOld));
-	}
+	CompletableFuture<JoinResult> join(Collection<String> addresses, boolean ignoreOld);
 
 	/**
 	 * Returns all known members, including left and failed ones that are still
 	 * remembered.
 	 * @return a snapshot, sorted by name
 	 */
-	public List<ClusterMember> members() {
-		return this.reader.all();
-	}
+	List<ClusterMember> members();
 
 	/**
 	 * Looks up a member.
 	 * @param name its name
 	 * @return the member, or empty if it is unknown
 	 */
-	public Optional<ClusterMember> member(String name) {
-		return this.reader.named(name);
-	}
+	Optional<ClusterMember> member(String name);
 
 	/**
 	 * Returns the members that the snapshot named when this run began: those that were
 	 * alive or had failed at the end of the previous run.
 	 * @return the names, without this member's own; empty without a snapshot
 	 */
-	public Set<String> remembered() {
-		return this.core.persistent().snapshot().others(this.config.memberlist().name()).keySet();
-	}
+	Set<String> remembered();
 
 	/**
 	 * Replaces the tags of this member and announces them.
@@ -184,14 +114,7 @@ public final class Cluster implements AutoCloseable {
 	 * {@link ConfigException} if they are too large, and with an
 	 * {@link IllegalStateException} once this member has begun to leave
 	 */
-	public CompletableFuture<Void> updateTags(Map<String, String> tags) {
-		return onParts((parts) -> {
-			if (!this.core.isRunning()) {
-				return CompletableFuture.failedFuture(calls().notRunning());
-			}
-			return calls().follow(parts.tags().change(tags));
-		});
-	}
+	CompletableFuture<Void> updateTags(Map<String, String> tags);
 
 	/**
 	 * Sends a user event to the whole cluster, this member included. The events of one
@@ -206,9 +129,7 @@ public final class Cluster implements AutoCloseable {
 	 * with an {@link IllegalStateException} if as many events wait as
 	 * {@link EventsConfig#queueCapacity()} allows
 	 */
-	public CompletableFuture<@Nullable Void> publish(String name, byte[] payload, boolean coalesce) {
-		return publish(name, payload, coalesce, null);
-	}
+	CompletableFuture<@Nullable Void> publish(String name, byte[] payload, boolean coalesce);
 
 	/**
 	 * Sends a user event that belongs to a trace. Members that use this library get the
@@ -222,14 +143,8 @@ public final class Cluster implements AutoCloseable {
 	 * stops an event
 	 * @return as {@link #publish(String, byte[], boolean)} does
 	 */
-	public CompletableFuture<@Nullable Void> publish(String name, byte[] payload, boolean coalesce,
-			@Nullable String traceParent) {
-		EventContent content = new EventContent(name, payload.clone(), coalesce, TraceParent.orNull(traceParent));
-		return Futures.attempt(() -> {
-			UserEvents.checkSize(this.config, name, content.payload());
-			return call((parts, result) -> parts.outgoing().publish(content, result));
-		});
-	}
+	CompletableFuture<@Nullable Void> publish(String name, byte[] payload, boolean coalesce,
+			@Nullable String traceParent);
 
 	/**
 	 * Leaves the cluster: announces an intent first, so other members do not mistake the
@@ -240,9 +155,7 @@ public final class Cluster implements AutoCloseable {
 	 * member, or this one has left before. Fails with an {@link IllegalStateException}
 	 * while another leave is in progress
 	 */
-	public CompletableFuture<@Nullable Void> leave() {
-		return onParts((parts) -> parts.departures().leave());
-	}
+	CompletableFuture<@Nullable Void> leave();
 
 	/**
 	 * Declares a failed member left, so no member tries to reconnect to it. A member that
@@ -253,19 +166,14 @@ public final class Cluster implements AutoCloseable {
 	 * {@link TimeoutException} after the broadcast time-out, and with an
 	 * {@link IllegalArgumentException} for this member itself
 	 */
-	public CompletableFuture<@Nullable Void> forceLeave(String name, boolean prune) {
-		return onParts((parts) -> this.core.isRunning() ? parts.departures().force(name, prune)
-				: CompletableFuture.failedFuture(calls().notRunning()));
-	}
+	CompletableFuture<@Nullable Void> forceLeave(String name, boolean prune);
 
 	/**
 	 * Forgets a failed or left member at once, on this member only.
 	 * @param name its name
 	 * @return whether a member was forgotten
 	 */
-	public CompletableFuture<Boolean> forget(String name) {
-		return call((parts, result) -> result.complete(parts.members().forgetGone(name)));
-	}
+	CompletableFuture<Boolean> forget(String name);
 
 	/**
 	 * Returns the network coordinate of a member: this member's own, or the latest one
@@ -273,11 +181,7 @@ public final class Cluster implements AutoCloseable {
 	 * @param name name of the member
 	 * @return the coordinate, or empty if it is unknown
 	 */
-	public Optional<Coordinate> coordinate(String name) {
-		ClusterParts parts = this.core.parts();
-		Coordinates coordinates = (parts != null) ? parts.coordinates() : null;
-		return Optional.ofNullable((coordinates != null) ? coordinates.of(name) : null);
-	}
+	Optional<Coordinate> coordinate(String name);
 
 	/**
 	 * Sends a query to the cluster, this member included if it matches the filters.
@@ -286,19 +190,13 @@ public final class Cluster implements AutoCloseable {
 	 * @return the query; its futures fail with an {@link IllegalStateException} if this
 	 * member is not running
 	 */
-	public PendingQuery query(QueryRequest request, QueryListener listener) {
-		ClusterParts parts = this.core.parts();
-		return (parts != null && this.core.isRunning()) ? parts.queries().ask(request, listener)
-				: new RefusedQuery(calls().notRunning());
-	}
+	PendingQuery query(QueryRequest request, QueryListener listener);
 
 	/**
 	 * Returns the default time-out of queries, which grows with the cluster.
 	 * @return gossip interval times multiplier times ceil(log10(members + 1))
 	 */
-	public Duration defaultQueryTimeout() {
-		return QueryTimeout.of(this.config, this.memberlist);
-	}
+	Duration defaultQueryTimeout();
 
 	/**
 	 * Adds a listener. It receives all later events, on another thread and one at a time.
@@ -309,18 +207,14 @@ public final class Cluster implements AutoCloseable {
 	 * @return ends the subscription
 	 * @see ClusterMetrics#listeners()
 	 */
-	public Subscription subscribe(ClusterListener listener) {
-		return subscribe(listener, false);
-	}
+	Subscription subscribe(ClusterListener listener);
 
 	/**
 	 * Adds a listener whose events are collected until {@link Subscription#resume()}.
 	 * @param listener receives the events, as for {@link #subscribe}
 	 * @return resumes and ends the subscription
 	 */
-	public Subscription subscribePaused(ClusterListener listener) {
-		return subscribe(listener, true);
-	}
+	Subscription subscribePaused(ClusterListener listener);
 
 	/**
 	 * Adds a listener for some kinds of events, which are collected until
@@ -330,37 +224,26 @@ public final class Cluster implements AutoCloseable {
 	 * @param kinds the kinds of events that it receives
 	 * @return resumes and ends the subscription
 	 */
-	public Subscription subscribePaused(ClusterListener listener, Set<Class<? extends ClusterEvent>> kinds) {
-		return this.core.persistent()
-			.subscribers()
-			.add(listener.getClass().getName(), listener::clusterEvent, true,
-					(event) -> kinds.contains(event.getClass()));
-	}
+	Subscription subscribePaused(ClusterListener listener, Set<Class<? extends ClusterEvent>> kinds);
 
 	/**
 	 * Returns the manager of the encryption keys of the whole cluster.
 	 * @return the manager
 	 */
-	public KeyManager keys() {
-		return this.keys;
-	}
+	KeyManager keys();
 
 	/**
 	 * Returns the lifecycle state of this member.
 	 * @return the state
 	 */
-	public ClusterState state() {
-		return this.core.persistent().lifecycle().state();
-	}
+	ClusterState state();
 
 	/**
 	 * Returns the current tags of this member, without the tag that the cluster itself
 	 * adds ({@link StateChannel#TAG}).
 	 * @return all tags, sorted by name
 	 */
-	public Map<String, String> tags() {
-		return this.core.persistent().tags().get();
-	}
+	Map<String, String> tags();
 
 	/**
 	 * Opens a channel on which members that run this library share a state. When the
@@ -373,9 +256,7 @@ public final class Cluster implements AutoCloseable {
 	 * without tags, or already has an open channel of that name
 	 * @throws ConfigException if there is no room for the tag
 	 */
-	public StateChannel channel(StateChannelConfig settings, ReplicatedState state) {
-		return requireRunning().channels().open(settings, state);
-	}
+	StateChannel channel(StateChannelConfig settings, ReplicatedState state);
 
 	/**
 	 * Returns the event loop, the clock and the randomness of this member, for layers
@@ -383,9 +264,7 @@ public final class Cluster implements AutoCloseable {
 	 * @return the runtime
 	 * @throws IllegalStateException if this member was not started
 	 */
-	public NodeRuntime runtime() {
-		return context().runtime();
-	}
+	NodeRuntime runtime();
 
 	/**
 	 * Returns the memory for what other nodes say, for layers built on this member. Each
@@ -393,122 +272,42 @@ public final class Cluster implements AutoCloseable {
 	 * @return the budget, which {@link io.membership.gossip.LimitsConfig#memory()} sizes
 	 * @throws IllegalStateException if this member was not started
 	 */
-	public MemoryBudget memory() {
-		return context().memory();
-	}
-
-	private ClusterContext context() {
-		ClusterParts parts = this.core.parts();
-		if (parts == null) {
-			throw new IllegalStateException("Member '" + this.config.memberlist().name() + "' was not started");
-		}
-		return parts.context();
-	}
+	MemoryBudget memory();
 
 	/**
 	 * Returns the counters and gauges of this member.
 	 * @return a live view of the metrics
 	 */
-	public ClusterMetrics metrics() {
-		return this.core.metrics();
-	}
+	ClusterMetrics metrics();
 
 	/**
 	 * Returns the settings.
 	 * @return the configuration
 	 */
-	public ClusterConfig config() {
-		return this.config;
-	}
+	ClusterConfig config();
 
 	/**
 	 * Returns the gossip layer below.
 	 * @return the member of the gossip cluster
 	 */
-	public Memberlist memberlist() {
-		return this.memberlist;
-	}
+	Memberlist memberlist();
 
 	/**
 	 * Stops this member without announcing a leave. First writes pending changes to the
 	 * snapshot, which may take a quarter of a second. Idempotent.
 	 * @return completes when the sockets are closed
 	 */
-	public CompletableFuture<Void> shutdown() {
-		End present = this.end;
-		if (present.begun.compareAndSet(false, true)) {
-			this.core.stop().thenCompose((drained) -> this.memberlist.shutdown()).whenComplete((ok, failure) -> {
-				calls().close();
-				present.reached.complete(null);
-			});
-		}
-		return present.reached;
-	}
+	CompletableFuture<Void> shutdown();
 
 	/**
 	 * Registers an action to run after this member has been shut down, for layers built
 	 * on it.
 	 * @param action the action; must not block
 	 */
-	public void whenShutDown(Runnable action) {
-		this.end.reached.thenRun(action);
-	}
+	void whenShutDown(Runnable action);
 
 	/** Shuts the member down and waits up to 5 s until its sockets are closed. */
 	@Override
-	public void close() {
-		Futures.await(shutdown(), CLOSE_TIMEOUT);
-	}
-
-	/** Calls the parts; the future fails if the member was not started. */
-	private <T extends @Nullable Object> CompletableFuture<T> onParts(
-			Function<ClusterParts, CompletableFuture<T>> operation) {
-		ClusterParts parts = this.core.parts();
-		return (parts != null) ? Futures.attempt(() -> operation.apply(parts))
-				: CompletableFuture.failedFuture(calls().notRunning());
-	}
-
-	/** Runs a call on the event loop; the future fails if the member is not running. */
-	private <T extends @Nullable Object> CompletableFuture<T> call(BiConsumer<ClusterParts, LoopCalls.Result<T>> work) {
-		return onParts((parts) -> this.core.isRunning() ? calls().call((result) -> work.accept(parts, result))
-				: CompletableFuture.failedFuture(calls().notRunning()));
-	}
-
-	private Subscription subscribe(ClusterListener listener, boolean paused) {
-		return this.core.persistent().subscribers().add(listener.getClass().getName(), listener::clusterEvent, paused);
-	}
-
-	private LoopCalls calls() {
-		return this.core.persistent().calls();
-	}
-
-	private ClusterParts requireRunning() {
-		ClusterParts parts = this.core.parts();
-		if (parts == null || !this.core.isRunning()) {
-			throw calls().notRunning();
-		}
-		return parts;
-	}
-
-	private boolean isGoneForGood(String name) {
-		MemberEntry member = this.core.persistent().view().get(name);
-		return member == null || member.state() == MemberState.LEFT;
-	}
-
-	private Set<String> failedNames() {
-		return this.core.persistent()
-			.view()
-			.sorted()
-			.stream()
-			.filter((member) -> member.state() == MemberState.FAILED)
-			.map(MemberEntry::name)
-			.collect(Collectors.toCollection(LinkedHashSet::new));
-	}
-
-	private Set<String> presentNames() {
-		Set<String> names = new LinkedHashSet<>();
-		this.memberlist.members().forEach((member) -> names.add(member.name()));
-		return names;
-	}
+	void close();
 
 }

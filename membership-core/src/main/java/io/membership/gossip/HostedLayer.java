@@ -34,7 +34,7 @@ final class HostedLayer implements GossipCore.Layer {
 
 	@Override
 	public void bound(GossipCore core, Calls calls, GossipParts parts) {
-		Memberlist onLoop = new Memberlist(core.config(), core, calls);
+		Memberlist onLoop = new DefaultMemberlist(core.config(), core, calls);
 		this.layer.bound(parts.context.runtime(), new Access(onLoop, parts));
 	}
 

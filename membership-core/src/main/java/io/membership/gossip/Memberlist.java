@@ -1,7 +1,6 @@
 package io.membership.gossip;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
@@ -16,7 +15,6 @@ import io.membership.channel.ChannelFigures;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
-import io.membership.runtime.Futures;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
 import io.membership.runtime.TransportFactory;
@@ -37,28 +35,7 @@ import io.membership.runtime.TransportFactory;
  *
  * @since 0.1.0
  */
-public final class Memberlist implements AutoCloseable {
-
-	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
-
-	private final MemberlistConfig config;
-
-	private final GossipCore core;
-
-	private final Calls calls;
-
-	/**
-	 * Creates the API of a member.
-	 * @param config its settings
-	 * @param core the member
-	 * @param calls moves calls to the event loop, and their results to the executor of
-	 * the caller
-	 */
-	Memberlist(MemberlistConfig config, GossipCore core, Calls calls) {
-		this.config = config;
-		this.core = core;
-		this.calls = calls;
-	}
+public interface Memberlist extends AutoCloseable {
 
 	/**
 	 * Creates a member that is not started yet.
@@ -68,27 +45,8 @@ public final class Memberlist implements AutoCloseable {
 	 * @return the member
 	 * @throws ConfigException if a setting is invalid or contradicts another one
 	 */
-	public static Memberlist create(MemberlistConfig config, Delegates delegates, TransportFactory transports) {
-		config.check();
-		return of(new GossipCore(config, delegates, null, transports, InetAddress::getAllByName), config);
-	}
-
-	/**
-	 * Creates a member that carries another protocol, and is not started yet.
-	 * @param config the settings
-	 * @param layer the protocol above; its delegates are called on the event loop
-	 * @param transports creates the transport
-	 * @return the member
-	 * @throws ConfigException if a setting is invalid or contradicts another one
-	 */
-	public static Memberlist create(MemberlistConfig config, ProtocolLayer layer, TransportFactory transports) {
-		config.check();
-		return of(new GossipCore(config, layer.delegates(), new HostedLayer(layer), transports,
-				InetAddress::getAllByName), config);
-	}
-
-	private static Memberlist of(GossipCore core, MemberlistConfig config) {
-		return new Memberlist(config, core, core.calls());
+	static Memberlist create(MemberlistConfig config, Delegates delegates, TransportFactory transports) {
+		return DefaultMemberlist.create(config, delegates, transports);
 	}
 
 	/**
@@ -97,17 +55,13 @@ public final class Memberlist implements AutoCloseable {
 	 * @throws IOException if the address or port cannot be bound
 	 * @throws IllegalStateException if it is running, or its shutdown has not ended
 	 */
-	public void start() throws IOException {
-		this.core.start();
-	}
+	void start() throws IOException;
 
 	/**
 	 * Returns whether the member has been started and not shut down.
 	 * @return {@code true} while it runs
 	 */
-	public boolean isRunning() {
-		return this.core.isRunning();
-	}
+	boolean isRunning();
 
 	/**
 	 * Joins the cluster through known addresses, and exchanges the full state with each
@@ -118,54 +72,42 @@ public final class Memberlist implements AutoCloseable {
 	 * unreachable address never fails the future. Fails with an
 	 * {@link IllegalStateException} once this member has begun to leave
 	 */
-	public CompletableFuture<JoinResult> join(Collection<String> addresses) {
-		return this.calls.join(addresses);
-	}
+	CompletableFuture<JoinResult> join(Collection<String> addresses);
 
 	/**
 	 * Returns the present members (alive or suspected), including the local one.
 	 * Lock-free; the list is rebuilt at most once per change.
 	 * @return an immutable list in no particular order
 	 */
-	public List<Member> members() {
-		return this.core.view().present();
-	}
+	List<Member> members();
 
 	/**
 	 * Returns all known members, including failed and left ones that are still
 	 * remembered.
 	 * @return an immutable list in no particular order
 	 */
-	public List<Member> allMembers() {
-		return this.core.view().all();
-	}
+	List<Member> allMembers();
 
 	/**
 	 * Counts the known members by status. Takes constant time.
 	 * @param status the status
 	 * @return the number of members
 	 */
-	public int count(MemberStatus status) {
-		return this.core.view().count(status);
-	}
+	int count(MemberStatus status);
 
 	/**
 	 * Looks up a member, which may be a failed or left one that is still remembered.
 	 * @param name its name
 	 * @return the member, or empty if it is unknown
 	 */
-	public Optional<Member> member(String name) {
-		return Optional.ofNullable(this.core.view().get(name));
-	}
+	Optional<Member> member(String name);
 
 	/**
 	 * Returns the local member.
 	 * @return the local member
 	 * @throws IllegalStateException if it was not started
 	 */
-	public Member localMember() {
-		return this.core.localMember();
-	}
+	Member localMember();
 
 	/**
 	 * Changes the metadata of this member and announces it. An application with a
@@ -175,9 +117,7 @@ public final class Memberlist implements AutoCloseable {
 	 * {@link ConfigException} if it is too long, and with an
 	 * {@link IllegalStateException} once this member has begun to leave
 	 */
-	public CompletableFuture<Void> updateMetadata(byte[] metadata) {
-		return Futures.attempt(() -> this.calls.updateMetadata(metadata));
-	}
+	CompletableFuture<Void> updateMetadata(byte[] metadata);
 
 	/**
 	 * Asks the {@link MetadataDelegate} for the metadata of this member and announces its
@@ -186,9 +126,7 @@ public final class Memberlist implements AutoCloseable {
 	 * {@link ConfigException} if the answer is too long, and with the exception that the
 	 * delegate has thrown
 	 */
-	public CompletableFuture<Void> updateMetadata() {
-		return this.calls.updateMetadata(this.core::metadata);
-	}
+	CompletableFuture<Void> updateMetadata();
 
 	/**
 	 * Announces that this member leaves, so the others consider it left rather than
@@ -198,24 +136,18 @@ public final class Memberlist implements AutoCloseable {
 	 * has been gossiped often enough, or immediately if no other member is present; fails
 	 * with {@link java.util.concurrent.TimeoutException} after the time-out
 	 */
-	public CompletableFuture<Void> leave(Duration timeout) {
-		return this.calls.leave(timeout);
-	}
+	CompletableFuture<Void> leave(Duration timeout);
 
 	/**
 	 * Stops without an announcement. Unless this member has left before, the others will
 	 * consider it failed. Idempotent.
 	 * @return completes when the sockets are closed
 	 */
-	public CompletableFuture<Void> shutdown() {
-		return this.core.shutdown();
-	}
+	CompletableFuture<Void> shutdown();
 
 	/** Shuts the member down and waits up to 5 s until its sockets are closed. */
 	@Override
-	public void close() {
-		Futures.await(shutdown(), CLOSE_TIMEOUT);
-	}
+	void close();
 
 	/**
 	 * Pings a member once by UDP.
@@ -223,9 +155,7 @@ public final class Memberlist implements AutoCloseable {
 	 * @return the round-trip time; fails with {@link PingTimeoutException} if there is no
 	 * answer within the probe time-out
 	 */
-	public CompletableFuture<Duration> ping(Member member) {
-		return this.calls.ping(member.name(), member.address());
-	}
+	CompletableFuture<Duration> ping(Member member);
 
 	/**
 	 * Finds out why this member does or does not see others: resolves its seeds, pings
@@ -233,18 +163,14 @@ public final class Memberlist implements AutoCloseable {
 	 * itself. Works the same with a protocol on top.
 	 * @return the result, within about five seconds
 	 */
-	public CompletableFuture<Diagnosis> diagnose() {
-		return this.calls.diagnose();
-	}
+	CompletableFuture<Diagnosis> diagnose();
 
 	/**
 	 * Returns Lifeguard's local health score. 0 is healthy; a higher score means that
 	 * this member is likely to be slow or badly connected itself.
 	 * @return the score, at least 0 and less than the configured maximum
 	 */
-	public int healthScore() {
-		return this.core.metrics().healthScore();
-	}
+	int healthScore();
 
 	/**
 	 * Sends a message to a member by UDP. It may be lost, duplicated or reordered.
@@ -254,9 +180,7 @@ public final class Memberlist implements AutoCloseable {
 	 * @return completes when the packet has been handed to the network; fails with an
 	 * {@link IllegalArgumentException} if the message does not fit into a packet
 	 */
-	public CompletableFuture<Void> sendBestEffort(Member to, byte[] message) {
-		return Futures.attempt(() -> this.calls.sendBestEffort(to.address(), to.name(), message));
-	}
+	CompletableFuture<Void> sendBestEffort(Member to, byte[] message);
 
 	/**
 	 * Sends a message to an address by UDP.
@@ -265,9 +189,7 @@ public final class Memberlist implements AutoCloseable {
 	 * @return completes when the packet has been handed to the network
 	 * @see #sendBestEffort(Member, byte[])
 	 */
-	public CompletableFuture<Void> sendBestEffort(InetSocketAddress to, byte[] message) {
-		return Futures.attempt(() -> this.calls.sendBestEffort(to, "", message));
-	}
+	CompletableFuture<Void> sendBestEffort(InetSocketAddress to, byte[] message);
 
 	/**
 	 * Sends a message to a member by TCP.
@@ -277,9 +199,7 @@ public final class Memberlist implements AutoCloseable {
 	 * {@link IOException}, or with an {@link IllegalArgumentException} if there are too
 	 * many
 	 */
-	public CompletableFuture<Void> sendReliable(Member to, byte[] message) {
-		return sendReliable(to.address(), message);
-	}
+	CompletableFuture<Void> sendReliable(Member to, byte[] message);
 
 	/**
 	 * Sends a message to an address by TCP.
@@ -289,9 +209,7 @@ public final class Memberlist implements AutoCloseable {
 	 * {@link IOException}, or with an {@link IllegalArgumentException} if there are too
 	 * many
 	 */
-	public CompletableFuture<Void> sendReliable(InetSocketAddress to, byte[] message) {
-		return Futures.attempt(() -> this.calls.sendReliable(to, message));
-	}
+	CompletableFuture<Void> sendReliable(InetSocketAddress to, byte[] message);
 
 	/**
 	 * Queues a broadcast for gossip. It replaces those waiting ones that it invalidates;
@@ -307,18 +225,14 @@ public final class Memberlist implements AutoCloseable {
 	 * @throws IllegalArgumentException if it is longer than {@link #maxBroadcastBytes()}
 	 * @throws IllegalStateException if this member is not running
 	 */
-	public void broadcast(Broadcast broadcast) {
-		this.calls.broadcast(broadcast);
-	}
+	void broadcast(Broadcast broadcast);
 
 	/**
 	 * Returns the size of the largest message that fits into a broadcast with the current
 	 * settings.
 	 * @return the number of bytes
 	 */
-	public int maxBroadcastBytes() {
-		return this.calls.maxBroadcastBytes();
-	}
+	int maxBroadcastBytes();
 
 	/**
 	 * Sends a new message to all present members. Never blocks.
@@ -349,9 +263,7 @@ public final class Memberlist implements AutoCloseable {
 	 * @throws IllegalStateException if this member is not running
 	 * @since 0.1.0
 	 */
-	public void multicast(Broadcast broadcast) {
-		this.calls.multicast(broadcast);
-	}
+	void multicast(Broadcast broadcast);
 
 	/**
 	 * Returns the size of the largest message that fits into a {@link #multicast} with
@@ -361,9 +273,7 @@ public final class Memberlist implements AutoCloseable {
 	 * @throws IllegalStateException if this member was not started
 	 * @since 0.1.0
 	 */
-	public int maxMulticastBytes() {
-		return this.calls.maxMulticastBytes();
-	}
+	int maxMulticastBytes();
 
 	/**
 	 * Opens a channel, on which members share a state of the application. It carries
@@ -376,17 +286,13 @@ public final class Memberlist implements AutoCloseable {
 	 * @throws IllegalStateException if this member is not running, has an open channel of
 	 * that name, or speaks Serf's protocol, for which the cluster opens channels
 	 */
-	public StateChannel channel(StateChannelConfig settings, ReplicatedState state) {
-		return this.core.channels().open(settings, state);
-	}
+	StateChannel channel(StateChannelConfig settings, ReplicatedState state);
 
 	/**
 	 * Returns the metrics of the channels of this member, with either protocol.
 	 * @return the live figures
 	 */
-	public ChannelFigures channelFigures() {
-		return this.core.channelFigures();
-	}
+	ChannelFigures channelFigures();
 
 	/**
 	 * Forgets a failed or left member at once, and stops trying to reach it.
@@ -394,17 +300,13 @@ public final class Memberlist implements AutoCloseable {
 	 * @return {@code true} if it was forgotten; {@code false} if it is unknown or still
 	 * present
 	 */
-	public CompletableFuture<Boolean> forget(String name) {
-		return this.calls.forget(name);
-	}
+	CompletableFuture<Boolean> forget(String name);
 
 	/**
 	 * Sets the payload of the acks with which this member answers direct pings.
 	 * @param payload the bytes, a few hundred at most; empty for none
 	 */
-	public void setAckPayload(byte[] payload) {
-		this.calls.setAckPayload(payload);
-	}
+	void setAckPayload(byte[] payload);
 
 	/**
 	 * Adds a listener for all later events. Each listener has a bounded mailbox, so a
@@ -413,52 +315,40 @@ public final class Memberlist implements AutoCloseable {
 	 * @return ends the subscription
 	 * @see MemberlistMetrics#listeners()
 	 */
-	public Subscription subscribe(MemberlistListener listener) {
-		return this.core.subscribe(listener, false);
-	}
+	Subscription subscribe(MemberlistListener listener);
 
 	/**
 	 * Adds a listener whose events are collected until {@link Subscription#resume()}.
 	 * @param listener is called off the event loop
 	 * @return resumes and ends the subscription
 	 */
-	public Subscription subscribePaused(MemberlistListener listener) {
-		return this.core.subscribe(listener, true);
-	}
+	Subscription subscribePaused(MemberlistListener listener);
 
 	/**
 	 * Returns the counters and gauges of this member.
 	 * @return the live metrics
 	 */
-	public MemberlistMetrics metrics() {
-		return this.core.metrics();
-	}
+	MemberlistMetrics metrics();
 
 	/**
 	 * Returns the keyring. Changes take effect immediately; adding the first key enables
 	 * encryption.
 	 * @return the keyring
 	 */
-	public Keyring keyring() {
-		return this.config.encryption().keyring();
-	}
+	Keyring keyring();
 
 	/**
 	 * Returns whether everything that this member sends is encrypted: by a key, or by TLS
 	 * if packets travel by TCP, too.
 	 * @return whether it is encrypted
 	 */
-	public boolean isEncrypted() {
-		return this.config.isEncrypted();
-	}
+	boolean isEncrypted();
 
 	/**
 	 * Returns the settings.
 	 * @return the configuration
 	 */
-	public MemberlistConfig config() {
-		return this.config;
-	}
+	MemberlistConfig config();
 
 	/**
 	 * Returns the event loop, the clock and the randomness of this member, for layers
@@ -466,9 +356,7 @@ public final class Memberlist implements AutoCloseable {
 	 * @return the runtime
 	 * @throws IllegalStateException if this member was not started
 	 */
-	public NodeRuntime runtime() {
-		return this.core.parts().context.runtime();
-	}
+	NodeRuntime runtime();
 
 	/**
 	 * Returns the memory for what other nodes say, for layers built on this member. Each
@@ -476,18 +364,6 @@ public final class Memberlist implements AutoCloseable {
 	 * @return the budget, which {@link LimitsConfig#memory()} sizes
 	 * @throws IllegalStateException if this member was not started
 	 */
-	public MemoryBudget memory() {
-		return this.core.parts().context.memory();
-	}
-
-	/** Returns the underlying core, for tests of this package. */
-	GossipCore core() {
-		return this.core;
-	}
-
-	@Override
-	public String toString() {
-		return "Memberlist[" + this.config.name() + "]";
-	}
+	MemoryBudget memory();
 
 }

@@ -41,7 +41,7 @@ class ExitWatchFuzzTests {
 		if (!ExitWatch.isRequest(request)) {
 			return;
 		}
-		ExitWatch exits = this.member.list.core().parts().exits;
+		ExitWatch exits = ((DefaultMemberlist) this.member.list).core().parts().exits;
 		String name = new String(request, 2, request.length - 2, StandardCharsets.UTF_8);
 		InetSocketAddress stranger = new InetSocketAddress("10.250.0.1", 7946);
 		assertThat(exits.hold(stranger, request, new Connection())).isFalse();

@@ -210,7 +210,7 @@ class MemoryBudgetTests {
 			evil.tell(a, new Message.Alive(1, "forged" + i, new byte[] { 10, 9, (byte) (i >> 8), (byte) i }, 7946,
 					metadata, ScriptedPeer.VSN));
 		}
-		MemoryBudget.Share memory = a.list.core().parts().context.memory().share(Use.MEMBERS);
+		MemoryBudget.Share memory = ((DefaultMemberlist) a.list).core().parts().context.memory().share(Use.MEMBERS);
 		assertThat(memory.used()).isBetween(memory.limit() * 9 / 10, memory.limit());
 		assertThat(a.list.metrics().drops(GossipDrop.MEMORY_LIMIT)).isGreaterThan(2000);
 		assertThat(a.status("b")).isEqualTo(MemberStatus.ALIVE);

@@ -150,7 +150,7 @@ class MergeLawTests {
 	}
 
 	private static int extensions(SimulatedMember member, String name) {
-		return member.list.core().parts().table.get(name).state().extensions();
+		return ((DefaultMemberlist) member.list).core().parts().table.get(name).state().extensions();
 	}
 
 }

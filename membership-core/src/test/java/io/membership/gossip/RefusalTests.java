@@ -120,7 +120,8 @@ class RefusalTests {
 	void thePeerWithTooManyConnectionsIsNamed() {
 		SimulatedMember a = this.cluster.start("a",
 				(config) -> config.withTransport((transport) -> transport.withMaxInboundStreams(1)));
-		a.list.core().parts().inbound.dropped(TransportDrop.STREAM_LIMIT, new InetSocketAddress("10.0.0.9", 40000));
+		((DefaultMemberlist) a.list).core().parts().inbound.dropped(TransportDrop.STREAM_LIMIT,
+				new InetSocketAddress("10.0.0.9", 40000));
 		assertThat(this.log.at(Level.WARN)).singleElement()
 			.asString()
 			.startsWith("10.0.0.9 opens more connections")
@@ -155,7 +156,7 @@ class RefusalTests {
 	@Test
 	void aPeerThatIsRefusedByPacketAndByStreamIsWarnedOfOnce() {
 		SimulatedMember a = this.cluster.start("a", KEY_1);
-		Refusals refusals = a.list.core().parts().context.refusals();
+		Refusals refusals = ((DefaultMemberlist) a.list).core().parts().context.refusals();
 		for (String peer : List.of("10.0.0.7:7946", "10.0.0.7", "10.0.0.7:7946", "10.0.0.8", "10.0.0.8:7946",
 				"fd00:0:0:0:0:0:0:9", "[fd00:0:0:0:0:0:0:9]:7946", "10.0.0.7:7947")) {
 			refusals.dropped(WireDrop.DECRYPTION_FAILED, peer);
@@ -169,7 +170,7 @@ class RefusalTests {
 	@Test
 	void forgedSendersFillNeitherTheLogNorTheMemory() {
 		SimulatedMember a = this.cluster.start("a", label("red"));
-		Refusals refusals = a.list.core().parts().context.refusals();
+		Refusals refusals = ((DefaultMemberlist) a.list).core().parts().context.refusals();
 		for (int i = 0; i < 10_000; i++) {
 			refusals.dropped(WireDrop.LABEL_MISMATCH, "10.1." + i / 256 + "." + i % 256 + ":7946");
 		}

@@ -133,7 +133,8 @@ public final class PublicApi {
 
 	private static boolean isOffered(JavaClass type, JavaMember member) {
 		Set<JavaModifier> modifiers = member.getModifiers();
-		if (modifiers.contains(JavaModifier.SYNTHETIC) || modifiers.contains(JavaModifier.BRIDGE)) {
+		if (modifiers.contains(JavaModifier.SYNTHETIC) || modifiers.contains(JavaModifier.BRIDGE)
+				|| member.isAnnotatedWith(INTERNAL)) {
 			return false;
 		}
 		return modifiers.contains(JavaModifier.PUBLIC) || (modifiers.contains(JavaModifier.PROTECTED)
