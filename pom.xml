@@ -674,6 +674,7 @@
 										<!-- Public, but no API. -->
 										<excludes>
 											<exclude>@io.membership.Internal</exclude>
+											<exclude>io.membership.*.internal</exclude>
 											<exclude>io.membership.cluster.file</exclude>
 											<exclude>io.membership.cluster.snapshot</exclude>
 											<exclude>io.membership.spring.agent</exclude>

@@ -44,7 +44,7 @@ jobs:
           java-version: '17'
           cache: maven
       - run: >-
-          ./mvnw -B test -pl membership-core -am -Dtest=FalseAccusationTests -Dsurefire.failIfNoSpecifiedTests=false
+          ./mvnw -B test -pl membership-core -am -Dtest=FalseSuspicionTests -Dsurefire.failIfNoSpecifiedTests=false
           -Dmembership.detector.hours=1000000 -Dmembership.detector.pauses=10000 -Dtest.timeout=5h -Dtest.jit=4
           -Djacoco.skip=true
       - run: >-

@@ -7,12 +7,15 @@ import java.net.Socket;
 import java.nio.channels.FileChannel;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.Timer;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaPackage;
@@ -22,6 +25,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
@@ -42,7 +46,7 @@ class ArchitectureTest {
 
 	/** What must run the same in the simulator and on Netty. */
 	private static final String[] DETERMINISTIC = { "io.membership.wire..", "io.membership.channel..",
-			"io.membership.multicast..", "io.membership.gossip..", "io.membership.cluster..", "io.membership.catalog..",
+			"io.membership.gossip..", "io.membership.cluster..", "io.membership.catalog..",
 			"io.membership.coordination..", "io.membership.remedy.." };
 
 	private static final int LARGEST_CIRCLE = 3;
@@ -66,8 +70,6 @@ class ArchitectureTest {
 			.definedBy("io.membership.wire..")
 			.layer("channel")
 			.definedBy("io.membership.channel..")
-			.layer("multicast")
-			.definedBy("io.membership.multicast..")
 			.layer("gossip")
 			.definedBy("io.membership.gossip..")
 			.layer("cluster")
@@ -90,10 +92,8 @@ class ArchitectureTest {
 			.mayOnlyAccessLayers("runtime")
 			.whereLayer("channel")
 			.mayOnlyAccessLayers("wire", "runtime")
-			.whereLayer("multicast")
-			.mayOnlyAccessLayers("wire", "runtime")
 			.whereLayer("gossip")
-			.mayOnlyAccessLayers("channel", "multicast", "wire", "runtime")
+			.mayOnlyAccessLayers("channel", "wire", "runtime")
 			.whereLayer("cluster")
 			.mayOnlyAccessLayers("gossip", "channel", "wire", "runtime")
 			.whereLayer("catalog")
@@ -115,35 +115,59 @@ class ArchitectureTest {
 		slices().matching("io.membership.(*)..").should().beFreeOfCycles().allowEmptyShould(true).check(classes);
 	}
 
-	/**
-	 * A room holds one concern of the layer, which uses it and not the other way round.
-	 */
-	@Test
-	void theRoomsOfTheClusterLayerDoNotKnowTheLayer() {
-		noClasses().that()
-			.resideInAPackage("io.membership.cluster.*..")
-			.should()
-			.dependOnClassesThat()
-			.resideInAPackage("io.membership.cluster")
-			.check(classes);
-		slices().matching("io.membership.cluster.(*)..").should().beFreeOfCycles().check(classes);
+	/** Each internal package uses only those that are listed before it. */
+	@ParameterizedTest
+	@CsvSource({ "gossip, direct table send state sync probe diagnosis node",
+			"cluster, base members events query node" })
+	void theInternalPackagesOfALayerDependDownwardOnly(String layer, String order) {
+		List<String> packages = Stream.of(order.split(" "))
+			.map((name) -> "io.membership." + layer + ".internal." + name)
+			.toList();
+		for (int i = 0; i < packages.size() - 1; i++) {
+			noClasses().that()
+				.resideInAPackage(packages.get(i))
+				.should()
+				.dependOnClassesThat()
+				.resideInAnyPackage(packages.subList(i + 1, packages.size()).toArray(String[]::new))
+				.check(classes);
+		}
 	}
 
-	/**
-	 * No part of a layer needs the whole layer to exist; two or three may belong
-	 * together.
-	 */
-	@ParameterizedTest
-	@ValueSource(strings = { "io.membership.gossip", "io.membership.cluster", "io.membership.channel",
-			"io.membership.multicast", "io.membership.cluster.keys", "io.membership.cluster.snapshot" })
-	void theClassesOfALayerFormNoLargeCircle(String layer) {
-		assertThat(new ClassGraph(classes).circlesIn(layer))
-			.allSatisfy((circle) -> assertThat(circle).hasSizeLessThanOrEqualTo(LARGEST_CIRCLE));
+	@Test
+	void onlyTheTwoProtocolLayersUseTheirInternalPackages() {
+		noClasses().that()
+			.resideOutsideOfPackages("io.membership.gossip..", "io.membership.cluster..")
+			.should()
+			.dependOnClassesThat()
+			.resideInAnyPackage("io.membership.gossip.internal..", "io.membership.cluster.internal..")
+			.check(classes);
+	}
+
+	@Test
+	void keysSnapshotsAndCoordinatesDoNotDependOnTheRestOfTheClusterLayer() {
+		noClasses().that()
+			.resideInAnyPackage("..cluster.keys", "..cluster.snapshot", "..cluster.coordinate", "..cluster.file")
+			.should()
+			.dependOnClassesThat()
+			.resideInAnyPackage("io.membership.cluster", "io.membership.cluster.internal..")
+			.check(classes);
+	}
+
+	/** No part needs its whole package to exist; two or three may belong together. */
+	@Test
+	void theClassesOfAProtocolPackageFormNoLargeCycle() {
+		ClassGraph graph = new ClassGraph(classes);
+		assertThat(classes.stream().map(JavaClass::getPackageName).distinct())
+			.filteredOn((name) -> name.matches("io\\.membership\\.(gossip|cluster|channel).*"))
+			.isNotEmpty()
+			.allSatisfy((name) -> assertThat(graph.circlesIn(name))
+				.allSatisfy((cycle) -> assertThat(cycle).hasSizeLessThanOrEqualTo(LARGEST_CIRCLE)));
 	}
 
 	/** The core of a layer starts and stops it; the parts of the layer do not know it. */
 	@ParameterizedTest
-	@ValueSource(strings = { "io.membership.gossip.GossipCore", "io.membership.cluster.ClusterCore" })
+	@ValueSource(strings = { "io.membership.gossip.internal.node.GossipCore",
+			"io.membership.cluster.internal.node.ClusterCore" })
 	void hardlyAnyClassKnowsTheCoreOfALayer(String core) {
 		assertThat(new ClassGraph(classes).referrersTo(core)).hasSizeLessThanOrEqualTo(MOST_REFERRERS);
 	}

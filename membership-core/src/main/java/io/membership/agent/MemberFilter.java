@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.membership.cluster.ClusterMember;
-import io.membership.cluster.RegexCost;
+import io.membership.cluster.internal.query.RegexCost;
 
 /**
  * Selects members by expressions for their tags, status and name. An expression {@code e}

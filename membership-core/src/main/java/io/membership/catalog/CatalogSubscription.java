@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 
 import io.membership.catalog.CatalogView.Key;
 import io.membership.runtime.Mailbox;
-import io.membership.runtime.MailboxFigures;
+import io.membership.runtime.MailboxMetrics;
 
 /**
  * Delivers changes in the catalog to one listener. Its mailbox holds the keys of changed
@@ -41,7 +41,7 @@ final class CatalogSubscription implements Consumer<Key> {
 	/** The last delivered state; used by one delivery at a time. */
 	private final Map<Key, CatalogInstance> told = new HashMap<>();
 
-	CatalogSubscription(CatalogView view, CatalogListener listener, Executor executor, MailboxFigures figures,
+	CatalogSubscription(CatalogView view, CatalogListener listener, Executor executor, MailboxMetrics figures,
 			LongSupplier clock) {
 		this.view = view;
 		this.listener = listener;

@@ -9,7 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 
 import io.membership.Subscription;
-import io.membership.runtime.MailboxFigures;
+import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
@@ -30,14 +30,14 @@ public final class ServiceCatalog {
 
 	private final List<CatalogSubscription> subscriptions = new CopyOnWriteArrayList<>();
 
-	private record Open(CatalogView view, NodeRuntime runtime, BooleanSupplier stalled, MailboxFigures figures) {
+	private record Open(CatalogView view, NodeRuntime runtime, BooleanSupplier stalled, MailboxMetrics figures) {
 	}
 
 	ServiceCatalog() {
 	}
 
 	/** Called at each start of the member; the listeners of an earlier run stay. */
-	void opened(CatalogView view, NodeRuntime runtime, BooleanSupplier stalled, MailboxFigures figures) {
+	void opened(CatalogView view, NodeRuntime runtime, BooleanSupplier stalled, MailboxMetrics figures) {
 		this.open = new Open(view, runtime, stalled, figures);
 		this.subscriptions.forEach((each) -> each.follow(view));
 	}

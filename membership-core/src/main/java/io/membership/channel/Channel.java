@@ -98,7 +98,8 @@ final class Channel implements StateChannel {
 	public void broadcast(byte[] change) {
 		byte[] encoded = ChannelMessage.encode(new ChannelMessage.Change(name(), change));
 		onLoop(() -> {
-			boolean direct = !this.closed && change.length <= smallChangeBytes() && lane().multicast(encoded, null);
+			boolean direct = !this.closed && change.length <= smallChangeBytes()
+					&& lane().broadcastDirect(encoded, null);
 			if (direct) {
 				this.metrics.increment(Counter.BROADCASTS_SMALL);
 			}

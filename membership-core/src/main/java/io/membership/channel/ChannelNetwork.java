@@ -26,7 +26,7 @@ public interface ChannelNetwork {
 	 * Returns the metrics of the member's channels. Any thread.
 	 * @return the figures
 	 */
-	ChannelFigures figures();
+	MemberChannelMetrics figures();
 
 	/**
 	 * Sends a message by TCP.
@@ -58,7 +58,7 @@ public interface ChannelNetwork {
 		 * call
 		 * @return whether all members understand that; if not, the message must be queued
 		 */
-		boolean multicast(byte[] message, @Nullable Runnable sent);
+		boolean broadcastDirect(byte[] message, @Nullable Runnable sent);
 
 		/**
 		 * Queues a message that replaces nothing.

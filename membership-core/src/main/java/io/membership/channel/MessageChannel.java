@@ -6,7 +6,7 @@ import java.util.function.BiFunction;
 
 import io.membership.Internal;
 import io.membership.runtime.Mailbox;
-import io.membership.runtime.MailboxFigures;
+import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +53,7 @@ public final class MessageChannel implements AutoCloseable {
 	 * @return the channel
 	 */
 	public static MessageChannel open(String name, String self, NodeRuntime runtime, MemoryBudget memory,
-			MailboxFigures figures, BiFunction<StateChannelConfig, ReplicatedState, StateChannel> channels,
+			MailboxMetrics figures, BiFunction<StateChannelConfig, ReplicatedState, StateChannel> channels,
 			Receiver receiver) {
 		Losses losses = new Losses();
 		Mailbox<Delivery> mailbox = new Mailbox<>(receiver.getClass().getName(),

@@ -3,7 +3,9 @@ package io.membership.cluster;
 import java.util.HashMap;
 import java.util.Map;
 
+import io.membership.Internal;
 import io.membership.channel.StateChannel;
+import io.membership.cluster.internal.base.SortedTags;
 import io.membership.gossip.Member;
 import io.membership.wire.Tags;
 import io.membership.wire.WireException;
@@ -18,7 +20,8 @@ import org.slf4j.LoggerFactory;
  * @param channels whether the member takes part in channels
  * @param channelsSince when its run began, if it has opened a channel in it; otherwise 0
  */
-record AnnouncedTags(Map<String, String> own, boolean channels, long channelsSince) {
+@Internal
+public record AnnouncedTags(Map<String, String> own, boolean channels, long channelsSince) {
 
 	private static final Logger logger = LoggerFactory.getLogger(AnnouncedTags.class);
 
@@ -30,7 +33,7 @@ record AnnouncedTags(Map<String, String> own, boolean channels, long channelsSin
 	private static final AnnouncedTags NONE = new AnnouncedTags(Map.of(), false, 0);
 
 	/** Splits all tags of a member. */
-	static AnnouncedTags of(Map<String, String> all) {
+	public static AnnouncedTags of(Map<String, String> all) {
 		String tag = all.get(StateChannel.TAG);
 		if (tag == null) {
 			return all.isEmpty() ? NONE : new AnnouncedTags(SortedTags.copyOf(all), false, 0);
@@ -42,7 +45,7 @@ record AnnouncedTags(Map<String, String> own, boolean channels, long channelsSin
 	}
 
 	/** Returns all tags of a member, sorted by name; none if they are malformed. */
-	static Map<String, String> decode(Member member) {
+	public static Map<String, String> decode(Member member) {
 		try {
 			return SortedTags.copyOf(Tags.decode(member.metadata()));
 		}
@@ -56,7 +59,7 @@ record AnnouncedTags(Map<String, String> own, boolean channels, long channelsSin
 	 * Returns the value of the tag that announces channel support.
 	 * @param since when its run began; negative if it has closed them all
 	 */
-	static String channelsTag(long since) {
+	public static String channelsTag(long since) {
 		return Long.toString(since, TIME_RADIX);
 	}
 

@@ -16,6 +16,7 @@ import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.coordinate.Coordinate;
+import io.membership.cluster.internal.node.DefaultCluster;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
@@ -236,7 +237,7 @@ public interface Cluster extends AutoCloseable {
 	 * Returns the lifecycle state of this member.
 	 * @return the state
 	 */
-	ClusterState state();
+	LifecycleState state();
 
 	/**
 	 * Returns the current tags of this member, without the tag that the cluster itself

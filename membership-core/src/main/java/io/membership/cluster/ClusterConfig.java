@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 import io.membership.ConfigException;
+import io.membership.Internal;
 import io.membership.Keyring;
 import io.membership.SettingRules;
 import io.membership.cluster.keys.KeyringFile;
@@ -43,10 +44,12 @@ public record ClusterConfig(MemberlistConfig memberlist, Map<String, String> tag
 		SnapshotConfig snapshot, @Nullable Path keyringFile, boolean coordinates) {
 
 	/** Lowest Serf protocol version understood. */
-	static final int PROTOCOL_MIN = 2;
+	@Internal
+	public static final int PROTOCOL_MIN = 2;
 
 	/** Highest Serf protocol version understood. */
-	static final int PROTOCOL_MAX = 5;
+	@Internal
+	public static final int PROTOCOL_MAX = 5;
 
 	/** Copies the tags. */
 	public ClusterConfig {
@@ -163,7 +166,8 @@ public record ClusterConfig(MemberlistConfig memberlist, Map<String, String> tag
 		encodeTags(this.tags, this.protocolVersion);
 	}
 
-	static byte[] encodeTags(Map<String, String> tags, int protocol) {
+	@Internal
+	public static byte[] encodeTags(Map<String, String> tags, int protocol) {
 		try {
 			return Tags.encode(tags, protocol);
 		}

@@ -76,7 +76,7 @@ public sealed interface ClusterEvent {
 	 * @param forThisMember number of votes for this member
 	 * @param lost whether this member lost the vote and stepped back: it takes no part in
 	 * the cluster while the other node lives, and {@link Cluster#state()} is
-	 * {@link ClusterState#NAME_LOST}
+	 * {@link LifecycleState#NAME_LOST}
 	 */
 	record NameConflict(String name, InetSocketAddress other, int votes, int forThisMember,
 			boolean lost) implements ClusterEvent {

@@ -8,6 +8,7 @@ import io.membership.Addresses;
 import io.membership.SafeText;
 import io.membership.channel.ChannelMember;
 import io.membership.channel.StateChannel;
+import io.membership.cluster.internal.base.SortedTags;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberStatus;
 import io.membership.gossip.ProtocolVersions;

@@ -6,7 +6,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.IntSupplier;
 import java.util.function.ToIntFunction;
 
-import io.membership.runtime.MailboxFigures;
+import io.membership.Internal;
+import io.membership.runtime.MailboxMetrics;
 
 /**
  * Counters and gauges of a {@link Cluster}. May be read on any thread at any time.
@@ -92,9 +93,10 @@ public final class ClusterMetrics {
 
 	private final Map<MemberState, IntSupplier> members = new EnumMap<>(MemberState.class);
 
-	private final MailboxFigures listeners = new MailboxFigures();
+	private final MailboxMetrics listeners = new MailboxMetrics();
 
-	ClusterMetrics(ToIntFunction<MemberState> count) {
+	@Internal
+	public ClusterMetrics(ToIntFunction<MemberState> count) {
 		for (MemberState state : MemberState.values()) {
 			this.members.put(state, () -> count.applyAsInt(state));
 		}
@@ -133,19 +135,22 @@ public final class ClusterMetrics {
 	 * services.
 	 * @return a live view of the figures
 	 */
-	public MailboxFigures listeners() {
+	public MailboxMetrics listeners() {
 		return this.listeners;
 	}
 
-	void increment(Counter counter) {
+	@Internal
+	public void increment(Counter counter) {
 		add(counter, 1);
 	}
 
-	void add(Counter counter, long count) {
+	@Internal
+	public void add(Counter counter, long count) {
 		this.counters.addAndGet(counter.ordinal(), count);
 	}
 
-	void set(Gauge gauge, long value) {
+	@Internal
+	public void set(Gauge gauge, long value) {
 		this.gauges.set(gauge.ordinal(), value);
 	}
 

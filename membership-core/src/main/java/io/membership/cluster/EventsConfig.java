@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 
 import io.membership.ConfigException;
+import io.membership.Internal;
 import io.membership.SettingRules;
 
 /**
@@ -28,7 +29,8 @@ import io.membership.SettingRules;
 public record EventsConfig(int sizeLimit, int buffer, boolean replayOnJoin, int queueCapacity, Coalescing coalescing) {
 
 	/** Highest size limit that can be configured. */
-	static final int SANE_SIZE_LIMIT = 9216;
+	@Internal
+	public static final int SANE_SIZE_LIMIT = 9216;
 
 	/** Limited because the buffer travels in every push/pull. */
 	static final int MAX_BUFFER = 1 << 16;

@@ -2,13 +2,15 @@ package io.membership.cluster;
 
 import java.util.regex.Pattern;
 
+import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The span to which a message belongs, as in the header traceparent of W3C's Trace
  * Context. Comes from other members and from the tracer of the application.
  */
-final class TraceParent {
+@Internal
+public final class TraceParent {
 
 	/** Version, trace, span and flags. */
 	private static final Pattern FORMAT = Pattern.compile("[0-9a-f]{2}-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}");
@@ -17,7 +19,7 @@ final class TraceParent {
 	}
 
 	/** Returns the text, or {@code null} if it is not a span. */
-	static @Nullable String orNull(@Nullable String text) {
+	public static @Nullable String orNull(@Nullable String text) {
 		return (text != null && FORMAT.matcher(text).matches()) ? text : null;
 	}
 

@@ -14,7 +14,7 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterMember;
 import io.membership.gossip.Memberlist;
 import io.membership.runtime.Mailbox;
-import io.membership.runtime.MailboxFigures;
+import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.Subscribers;
 import org.jspecify.annotations.Nullable;
 
@@ -41,21 +41,21 @@ public final class Coordination {
 
 	private final Quorum quorum = new Quorum(this::status);
 
-	private final WatchedDuties watched = new WatchedDuties();
+	private final WatchedKeys watched = new WatchedKeys();
 
 	private final Owners owners;
 
 	/** The work that this member offers to do. */
 	private final Set<String> offered = ConcurrentHashMap.newKeySet();
 
-	private volatile @Nullable Watch watch;
+	private volatile @Nullable Poller poller;
 
 	private Coordination(Vantage vantage, QuorumConfig config) {
 		config.check();
 		this.vantage = vantage;
 		this.config = config;
 		this.owners = new Owners(vantage, this.quorum, this.watched, Map.of());
-		this.subscribers = new Subscribers<>(Mailbox.Limits.of(WAITING_EVENTS), new LatestState(), new MailboxFigures(),
+		this.subscribers = new Subscribers<>(Mailbox.Limits.of(WAITING_EVENTS), new LatestState(), new MailboxMetrics(),
 				(work) -> vantage.runtime().blocking().execute(work), () -> vantage.runtime().nanoTime());
 	}
 
@@ -87,8 +87,8 @@ public final class Coordination {
 	 * @throws IllegalStateException if the member was not started
 	 */
 	public void start() {
-		Watch started = new Watch(this.vantage, this.config, this.watched, this.offered, this.subscribers::tell);
-		this.watch = started;
+		Poller started = new Poller(this.vantage, this.config, this.watched, this.offered, this.subscribers::tell);
+		this.poller = started;
 		started.start();
 	}
 
@@ -119,19 +119,20 @@ public final class Coordination {
 	 * @throws IllegalArgumentException if this member offers itself for too many keys
 	 */
 	public BooleanSupplier offer(String key) {
-		if (this.offered.size() >= Offers.MAX_KEYS && !this.offered.contains(key)) {
-			throw new IllegalArgumentException("A member can offer itself for " + Offers.MAX_KEYS + " keys at most");
+		if (this.offered.size() >= OwnerCandidates.MAX_KEYS && !this.offered.contains(key)) {
+			throw new IllegalArgumentException(
+					"A member can offer itself for " + OwnerCandidates.MAX_KEYS + " keys at most");
 		}
 		this.offered.add(key);
 		return () -> this.quorum.isPresent() && isFirst(key);
 	}
 
 	private boolean isFirst(String key) {
-		Watch current = this.watch;
+		Poller current = this.poller;
 		List<ClusterMember> able = (current != null)
 				? this.vantage.members().stream().filter((member) -> current.isOffered(member.name(), key)).toList()
 				: List.of();
-		return new Duty(key, Map.of()).owners(able, 1).stream().anyMatch(this.owners::isSelf);
+		return new OwnedKey(key, Map.of()).owners(able, 1).stream().anyMatch(this.owners::isSelf);
 	}
 
 	/**
@@ -146,7 +147,7 @@ public final class Coordination {
 	}
 
 	private QuorumStatus status() {
-		Watch current = this.watch;
+		Poller current = this.poller;
 		return (current != null) ? current.status() : QuorumStatus.UNKNOWN;
 	}
 
@@ -156,7 +157,7 @@ public final class Coordination {
 		@Override
 		public @Nullable Object key(CoordinationEvent event) {
 			if (event instanceof CoordinationEvent.OwnerChanged change) {
-				return new Duty(change.key(), change.tags());
+				return new OwnedKey(change.key(), change.tags());
 			}
 			return (event instanceof CoordinationEvent.QuorumChanged
 					|| event instanceof CoordinationEvent.OldestChanged) ? event.getClass() : null;

@@ -11,13 +11,13 @@ import io.membership.cluster.ClusterMember;
 /** Notices changes of the oldest member and of owners at regular looks. */
 final class OwnerTracker {
 
-	private final WatchedDuties watched;
+	private final WatchedKeys watched;
 
-	private final Map<Duty, Optional<ClusterMember>> owners = new HashMap<>();
+	private final Map<OwnedKey, Optional<ClusterMember>> owners = new HashMap<>();
 
 	private Optional<ClusterMember> oldest = Optional.empty();
 
-	OwnerTracker(WatchedDuties watched) {
+	OwnerTracker(WatchedKeys watched) {
 		this.watched = watched;
 	}
 
@@ -35,15 +35,16 @@ final class OwnerTracker {
 			this.oldest = first;
 		}
 		this.owners.keySet().retainAll(this.watched.all());
-		for (Duty duty : this.watched.all()) {
-			if (this.watched.takeNew(duty)) {
-				this.owners.remove(duty);
+		for (OwnedKey ownedKey : this.watched.all()) {
+			if (this.watched.takeNew(ownedKey)) {
+				this.owners.remove(ownedKey);
 			}
-			Optional<ClusterMember> owner = quorum ? duty.owners(members, 1).stream().findFirst() : Optional.empty();
-			Optional<ClusterMember> before = this.owners.getOrDefault(duty, Optional.empty());
+			Optional<ClusterMember> owner = quorum ? ownedKey.owners(members, 1).stream().findFirst()
+					: Optional.empty();
+			Optional<ClusterMember> before = this.owners.getOrDefault(ownedKey, Optional.empty());
 			if (!isSame(before, owner)) {
-				events.add(new CoordinationEvent.OwnerChanged(duty.key(), duty.tags(), before, owner));
-				this.owners.put(duty, owner);
+				events.add(new CoordinationEvent.OwnerChanged(ownedKey.key(), ownedKey.tags(), before, owner));
+				this.owners.put(ownedKey, owner);
 			}
 		}
 		return events;

@@ -23,11 +23,11 @@ public final class Owners {
 
 	private final Quorum quorum;
 
-	private final WatchedDuties watched;
+	private final WatchedKeys watched;
 
 	private final Map<String, String> tags;
 
-	Owners(Vantage vantage, Quorum quorum, WatchedDuties watched, Map<String, String> tags) {
+	Owners(Vantage vantage, Quorum quorum, WatchedKeys watched, Map<String, String> tags) {
 		this.vantage = vantage;
 		this.quorum = quorum;
 		this.watched = watched;
@@ -63,7 +63,7 @@ public final class Owners {
 		if (count < 0) {
 			throw new IllegalArgumentException("The number of owners is " + count + "; use 0 or more");
 		}
-		return this.quorum.isPresent() ? new Duty(key, this.tags).owners(this.vantage.members(), count) : List.of();
+		return this.quorum.isPresent() ? new OwnedKey(key, this.tags).owners(this.vantage.members(), count) : List.of();
 	}
 
 	/**
@@ -94,7 +94,7 @@ public final class Owners {
 	 * @return ends the events
 	 */
 	public Subscription watch(String key) {
-		return this.watched.add(new Duty(key, this.tags));
+		return this.watched.add(new OwnedKey(key, this.tags));
 	}
 
 	boolean isSelf(ClusterMember member) {

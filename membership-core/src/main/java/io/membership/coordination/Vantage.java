@@ -10,7 +10,7 @@ import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterMember;
-import io.membership.cluster.ClusterState;
+import io.membership.cluster.LifecycleState;
 import io.membership.gossip.Memberlist;
 import io.membership.runtime.NodeRuntime;
 
@@ -59,7 +59,7 @@ interface Vantage {
 
 		@Override
 		public boolean takesPart() {
-			return this.cluster.state() == ClusterState.ALIVE && memberlist().isRunning();
+			return this.cluster.state() == LifecycleState.ALIVE && memberlist().isRunning();
 		}
 
 		@Override

@@ -35,7 +35,7 @@ import io.membership.SettingRules;
  * @param maxBroadcasts number of broadcasts of the application that may wait to be sent.
  * Beyond it, the member drops the most often transmitted ones. Raise it for bursts; each
  * waiting broadcast takes memory
- * @param multicast whether this member sends news directly to all members of a cluster in
+ * @param direct whether this member sends news directly to all members of a cluster in
  * which all understand that. News then takes one packet for each member, and arrives in
  * one hop, or in two in a cluster of more than 256 members. Set it to false to let all
  * news travel by gossip, as with memberlist
@@ -46,7 +46,7 @@ import io.membership.SettingRules;
  * @since 0.1.0
  */
 public record GossipConfig(Duration interval, int nodes, Duration toTheDeadTime, int retransmitMultiplier,
-		boolean immediate, int udpBufferSize, int userBroadcastShare, int maxBroadcasts, boolean multicast,
+		boolean immediate, int udpBufferSize, int userBroadcastShare, int maxBroadcasts, boolean direct,
 		long bandwidth) {
 
 	static final GossipConfig DEFAULT = new GossipConfig(Duration.ofMillis(200), 3, Duration.ofSeconds(30), 4, true,
@@ -55,53 +55,53 @@ public record GossipConfig(Duration interval, int nodes, Duration toTheDeadTime,
 	/** Returns a copy with another {@link #interval()}. */
 	public GossipConfig withInterval(Duration value) {
 		return new GossipConfig(value, this.nodes, this.toTheDeadTime, this.retransmitMultiplier, this.immediate,
-				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.multicast, this.bandwidth);
+				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.direct, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #nodes()}. */
 	public GossipConfig withNodes(int value) {
 		return new GossipConfig(this.interval, value, this.toTheDeadTime, this.retransmitMultiplier, this.immediate,
-				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.multicast, this.bandwidth);
+				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.direct, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #toTheDeadTime()}. */
 	public GossipConfig withToTheDeadTime(Duration value) {
 		return new GossipConfig(this.interval, this.nodes, value, this.retransmitMultiplier, this.immediate,
-				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.multicast, this.bandwidth);
+				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.direct, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #retransmitMultiplier()}. */
 	public GossipConfig withRetransmitMultiplier(int value) {
 		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, value, this.immediate,
-				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.multicast, this.bandwidth);
+				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.direct, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #immediate()}. */
 	public GossipConfig withImmediate(boolean value) {
 		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, this.retransmitMultiplier, value,
-				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.multicast, this.bandwidth);
+				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.direct, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #udpBufferSize()}. */
 	public GossipConfig withUdpBufferSize(int value) {
 		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, this.retransmitMultiplier,
-				this.immediate, value, this.userBroadcastShare, this.maxBroadcasts, this.multicast, this.bandwidth);
+				this.immediate, value, this.userBroadcastShare, this.maxBroadcasts, this.direct, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #userBroadcastShare()}. */
 	public GossipConfig withUserBroadcastShare(int value) {
 		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, this.retransmitMultiplier,
-				this.immediate, this.udpBufferSize, value, this.maxBroadcasts, this.multicast, this.bandwidth);
+				this.immediate, this.udpBufferSize, value, this.maxBroadcasts, this.direct, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #maxBroadcasts()}. */
 	public GossipConfig withMaxBroadcasts(int value) {
 		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, this.retransmitMultiplier,
-				this.immediate, this.udpBufferSize, this.userBroadcastShare, value, this.multicast, this.bandwidth);
+				this.immediate, this.udpBufferSize, this.userBroadcastShare, value, this.direct, this.bandwidth);
 	}
 
-	/** Returns a copy with another {@link #multicast()}. */
-	public GossipConfig withMulticast(boolean value) {
+	/** Returns a copy with another {@link #broadcastDirect()}. */
+	public GossipConfig withDirect(boolean value) {
 		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, this.retransmitMultiplier,
 				this.immediate, this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, value, this.bandwidth);
 	}
@@ -109,7 +109,7 @@ public record GossipConfig(Duration interval, int nodes, Duration toTheDeadTime,
 	/** Returns a copy with another {@link #bandwidth()}. */
 	public GossipConfig withBandwidth(long value) {
 		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, this.retransmitMultiplier,
-				this.immediate, this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.multicast, value);
+				this.immediate, this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.direct, value);
 	}
 
 	/** Checks the settings. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 import io.membership.Addresses;
+import io.membership.Internal;
 
 /**
  * An address to join, as users write it: {@code host}, {@code host:port},
@@ -16,14 +17,15 @@ import io.membership.Addresses;
  * @param host name or literal address
  * @param port the port
  */
-record JoinAddress(String host, int port) {
+@Internal
+public record JoinAddress(String host, int port) {
 
 	/** What a URL or a list has, and a host has not. */
 	private static final Pattern SEPARATOR = Pattern.compile("[/;\\s]");
 
 	/** Looks up host names. Blocks. Tests replace it. */
 	@FunctionalInterface
-	interface Resolver {
+	public interface Resolver {
 
 		InetAddress[] resolve(String host) throws UnknownHostException;
 
@@ -33,7 +35,7 @@ record JoinAddress(String host, int port) {
 	 * Parses an address.
 	 * @throws IllegalArgumentException if it is not one host with a valid port
 	 */
-	static JoinAddress parse(String text, int defaultPort) {
+	public static JoinAddress parse(String text, int defaultPort) {
 		String address = text.trim();
 		int slash = address.indexOf('/');
 		if (slash >= 0) {
@@ -87,7 +89,7 @@ record JoinAddress(String host, int port) {
 	}
 
 	/** Looks up all addresses of the host. Blocks. */
-	List<InetSocketAddress> resolve(Resolver resolver) throws UnknownHostException {
+	public List<InetSocketAddress> resolve(Resolver resolver) throws UnknownHostException {
 		List<InetSocketAddress> addresses = new ArrayList<>();
 		for (InetAddress address : resolver.resolve(this.host)) {
 			addresses.add(new InetSocketAddress(address, this.port));

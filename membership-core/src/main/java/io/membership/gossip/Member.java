@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Objects;
 
 import io.membership.Addresses;
+import io.membership.Internal;
 import io.membership.SafeText;
 import io.membership.wire.Message;
 import io.membership.wire.WireBytes;
@@ -53,7 +54,8 @@ public final class Member {
 				null), versions, since);
 	}
 
-	Member(Message.NodeState state, ProtocolVersions versions, Instant since) {
+	@Internal
+	public Member(Message.NodeState state, ProtocolVersions versions, Instant since) {
 		this.state = state;
 		this.versions = versions;
 		this.since = since;
@@ -137,7 +139,8 @@ public final class Member {
 		return this.since;
 	}
 
-	Message.NodeState state() {
+	@Internal
+	public Message.NodeState state() {
 		return this.state;
 	}
 

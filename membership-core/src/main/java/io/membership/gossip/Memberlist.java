@@ -11,10 +11,11 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.ConfigException;
 import io.membership.Keyring;
 import io.membership.Subscription;
-import io.membership.channel.ChannelFigures;
+import io.membership.channel.MemberChannelMetrics;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
+import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
 import io.membership.runtime.TransportFactory;
@@ -213,14 +214,14 @@ public interface Memberlist extends AutoCloseable {
 
 	/**
 	 * Queues a broadcast for gossip. It replaces those waiting ones that it invalidates;
-	 * a {@link #multicast} waits only once the event loop has queued its gossip. As in
-	 * memberlist, only this member transmits it, to a few others; it reaches a larger
-	 * cluster if each receiver passes it on with this method. {@link #multicast} reaches
-	 * all members sooner and with fewer packets.
+	 * a {@link #broadcastDirect} waits only once the event loop has queued its gossip. As
+	 * in memberlist, only this member transmits it, to a few others; it reaches a larger
+	 * cluster if each receiver passes it on with this method. {@link #broadcastDirect}
+	 * reaches all members sooner and with fewer packets.
 	 * <p>
-	 * If all members have got the same bytes by multicast in the last five seconds or so,
-	 * the first call with them counts as passing them on: the broadcast replaces waiting
-	 * ones and finishes, but is not transmitted.
+	 * If all members have got the same bytes by direct broadcast in the last five seconds
+	 * or so, the first call with them counts as passing them on: the broadcast replaces
+	 * waiting ones and finishes, but is not transmitted.
 	 * @param broadcast the message; asked on the thread of the caller
 	 * @throws IllegalArgumentException if it is longer than {@link #maxBroadcastBytes()}
 	 * @throws IllegalStateException if this member is not running
@@ -237,18 +238,18 @@ public interface Memberlist extends AutoCloseable {
 	/**
 	 * Sends a new message to all present members. Never blocks.
 	 * <p>
-	 * Each member that understands {@linkplain GossipConfig#multicast() multicast} gets
-	 * it directly, and asks for it again if the packet is lost. It receives the messages
-	 * of this member once and in their order, unless it is cut off for seconds, is short
-	 * of memory, has known this member for less than two seconds, has seen it leave, or
-	 * gets more than 4,096 later messages before a lost one. Other members, such as those
-	 * written in Go, get the message by gossip. Gossip can bring a message more than
-	 * once, also to members that have got it directly.
+	 * Each member that understands {@linkplain GossipConfig#direct() direct broadcast}
+	 * gets it directly, and asks for it again if the packet is lost. It receives the
+	 * messages of this member once and in their order, unless it is cut off for seconds,
+	 * is short of memory, has known this member for less than two seconds, has seen it
+	 * leave, or gets more than 4,096 later messages before a lost one. Other members,
+	 * such as those written in Go, get the message by gossip. Gossip can bring a message
+	 * more than once, also to members that have got it directly.
 	 * <p>
 	 * The method acts like {@link #broadcast}, and so reaches only a few members, if
-	 * multicast is off for this member or too many messages wait: 4 MiB, or less with a
-	 * small heap. The member logs a warning in the second case. A fast sender should wait
-	 * for {@link Broadcast#finished()} after each batch.
+	 * direct broadcast is off for this member or too many messages wait: 4 MiB, or less
+	 * with a small heap. The member logs a warning in the second case. A fast sender
+	 * should wait for {@link Broadcast#finished()} after each batch.
 	 * <p>
 	 * Call this method only where a message originates. A receiver need not pass the
 	 * message on; if it does, for the sake of Go members, it must use {@link #broadcast}.
@@ -259,21 +260,21 @@ public interface Memberlist extends AutoCloseable {
 	 * delivery. {@link Broadcast#finished()} is called off the event loop when it has
 	 * been sent and its gossip, if any, has ended.
 	 * @param broadcast the message; asked on the thread of the caller
-	 * @throws IllegalArgumentException if it is longer than {@link #maxMulticastBytes()}
+	 * @throws IllegalArgumentException if it is longer than {@link #maxDirectBytes()}
 	 * @throws IllegalStateException if this member is not running
 	 * @since 0.1.0
 	 */
-	void multicast(Broadcast broadcast);
+	void broadcastDirect(Broadcast broadcast);
 
 	/**
-	 * Returns the size of the largest message that fits into a {@link #multicast} with
-	 * the current settings. It is less than {@link #maxBroadcastBytes()}, because the
-	 * packet also carries a number and the name of this member.
+	 * Returns the size of the largest message that fits into a {@link #broadcastDirect}
+	 * with the current settings. It is less than {@link #maxBroadcastBytes()}, because
+	 * the packet also carries a number and the name of this member.
 	 * @return the number of bytes
 	 * @throws IllegalStateException if this member was not started
 	 * @since 0.1.0
 	 */
-	int maxMulticastBytes();
+	int maxDirectBytes();
 
 	/**
 	 * Opens a channel, on which members share a state of the application. It carries
@@ -292,7 +293,7 @@ public interface Memberlist extends AutoCloseable {
 	 * Returns the metrics of the channels of this member, with either protocol.
 	 * @return the live figures
 	 */
-	ChannelFigures channelFigures();
+	MemberChannelMetrics memberChannelMetrics();
 
 	/**
 	 * Forgets a failed or left member at once, and stops trying to reach it.

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 
 import io.membership.ConfigException;
+import io.membership.Internal;
 import io.membership.SafeText;
 import io.membership.SettingRules;
 
@@ -41,13 +42,15 @@ public record MemberlistConfig(String name, String label, byte[] metadata, int e
 		VersionsConfig versions, LimitsConfig limits) {
 
 	/** Largest metadata that fits into an alive message, as memberlist defines it. */
-	static final int MAX_METADATA_BYTES = 512;
+	@Internal
+	public static final int MAX_METADATA_BYTES = 512;
 
 	/** Largest label that fits into the label header. */
 	static final int MAX_LABEL_BYTES = 255;
 
 	/** Longest name, local or from the wire; longer ones would not fit into a packet. */
-	static final int MAX_NAME_BYTES = 255;
+	@Internal
+	public static final int MAX_NAME_BYTES = 255;
 
 	/** Copies the metadata. */
 	public MemberlistConfig {
@@ -112,7 +115,8 @@ public record MemberlistConfig(String name, String label, byte[] metadata, int e
 	}
 
 	/** Returns whether a key, or TLS, encrypts all traffic. The keyring can change. */
-	boolean isEncrypted() {
+	@Internal
+	public boolean isEncrypted() {
 		return !this.encryption.keyring().isEmpty() || this.transport.isAuthenticated();
 	}
 
@@ -263,7 +267,8 @@ public record MemberlistConfig(String name, String label, byte[] metadata, int e
 		checkMetadata(this.metadata);
 	}
 
-	static void checkMetadata(byte[] metadata) {
+	@Internal
+	public static void checkMetadata(byte[] metadata) {
 		if (metadata.length > MAX_METADATA_BYTES) {
 			throw new ConfigException("metadata", "it has " + metadata.length + " bytes.",
 					"Shorten it to " + MAX_METADATA_BYTES + " bytes, and carry larger data as user state.");

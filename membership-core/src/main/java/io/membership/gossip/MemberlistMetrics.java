@@ -9,8 +9,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.Stream;
 
+import io.membership.Internal;
 import io.membership.runtime.DropReason;
-import io.membership.runtime.MailboxFigures;
+import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.TransportDrop;
 import io.membership.wire.MessageType;
@@ -96,7 +97,7 @@ public final class MemberlistMetrics {
 		/**
 		 * Messages sent to all members at once that did not arrive, nor when repeated.
 		 */
-		MULTICASTS_LOST
+		DIRECT_BROADCASTS_LOST
 
 	}
 
@@ -118,7 +119,7 @@ public final class MemberlistMetrics {
 
 	private final AtomicLongArray streamBytes = new AtomicLongArray(2);
 
-	private final MailboxFigures listeners;
+	private final MailboxMetrics listeners;
 
 	private volatile int healthScore;
 
@@ -142,7 +143,8 @@ public final class MemberlistMetrics {
 
 	private volatile MemoryBudget memory = new MemoryBudget(0);
 
-	MemberlistMetrics(long nanoTime, MailboxFigures listeners) {
+	@Internal
+	public MemberlistMetrics(long nanoTime, MailboxMetrics listeners) {
 		this.listeners = listeners;
 		begin(nanoTime);
 	}
@@ -280,7 +282,7 @@ public final class MemberlistMetrics {
 	 * become of the rest. With a protocol on top, these are its figures.
 	 * @return the figures, alive
 	 */
-	public MailboxFigures listeners() {
+	public MailboxMetrics listeners() {
 		return this.listeners;
 	}
 
@@ -349,69 +351,83 @@ public final class MemberlistMetrics {
 		return this.memory.limit();
 	}
 
-	void memory(MemoryBudget budget) {
+	@Internal
+	public void memory(MemoryBudget budget) {
 		this.memory = budget;
 	}
 
-	void increment(Counter counter) {
+	@Internal
+	public void increment(Counter counter) {
 		// also from the threads that run delegates
 		this.counters.incrementAndGet(counter.ordinal());
 	}
 
-	void add(Counter counter, long amount) {
+	@Internal
+	public void add(Counter counter, long amount) {
 		this.counters.addAndGet(counter.ordinal(), amount);
 	}
 
-	void increment(ProbeOutcome outcome) {
+	@Internal
+	public void increment(ProbeOutcome outcome) {
 		add(this.probes, outcome.ordinal(), 1);
 	}
 
-	void increment(SuspicionOutcome outcome) {
+	@Internal
+	public void increment(SuspicionOutcome outcome) {
 		add(this.suspicions, outcome.ordinal(), 1);
 	}
 
-	void increment(DropReason reason) {
+	@Internal
+	public void increment(DropReason reason) {
 		// also from transport threads
 		this.drops.computeIfAbsent(reason.name(), (name) -> new AtomicLong()).incrementAndGet();
 	}
 
-	void messageReceived(MessageType type) {
+	@Internal
+	public void messageReceived(MessageType type) {
 		add(this.messagesIn, type.ordinal(), 1);
 	}
 
-	void packet(Direction direction, int bytes) {
+	@Internal
+	public void packet(Direction direction, int bytes) {
 		add(this.packets, direction.ordinal(), 1);
 		add(this.packetBytes, direction.ordinal(), bytes);
 	}
 
-	void stream(Direction direction, int bytes) {
+	@Internal
+	public void stream(Direction direction, int bytes) {
 		add(this.streams, direction.ordinal(), 1);
 		add(this.streamBytes, direction.ordinal(), bytes);
 	}
 
-	void healthScore(int value) {
+	@Internal
+	public void healthScore(int value) {
 		this.healthScore = value;
 	}
 
-	void queues(int depth, long bytes, int userDepth) {
+	@Internal
+	public void queues(int depth, long bytes, int userDepth) {
 		this.queueDepth = depth;
 		this.queueBytes = bytes;
 		this.userQueueDepth = userDepth;
 	}
 
 	/** Called at each start of the member; counters go on. */
-	void begin(long nanoTime) {
+	@Internal
+	public void begin(long nanoTime) {
 		this.heartbeatNanoTime = nanoTime;
 		this.lastPushPullNanoTime = nanoTime;
 		this.stalled = false;
 		this.healthScore = 0;
 	}
 
-	void heartbeat(long nanoTime) {
+	@Internal
+	public void heartbeat(long nanoTime) {
 		this.heartbeatNanoTime = nanoTime;
 	}
 
-	void stall(long nanos) {
+	@Internal
+	public void stall(long nanos) {
 		increment(Counter.STALLS);
 		this.lastStallNanos = nanos;
 		this.totalStallNanos.addAndGet(nanos);
@@ -420,11 +436,13 @@ public final class MemberlistMetrics {
 		}
 	}
 
-	void stalled(boolean value) {
+	@Internal
+	public void stalled(boolean value) {
 		this.stalled = value;
 	}
 
-	void pushPullSucceeded(long nanoTime) {
+	@Internal
+	public void pushPullSucceeded(long nanoTime) {
 		this.lastPushPullNanoTime = nanoTime;
 	}
 

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 
 import io.membership.ConfigException;
+import io.membership.Internal;
 import io.membership.SettingRules;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,8 @@ public record NetworkConfig(InetAddress bindAddress, int bindPort, @Nullable Ine
 
 	private static final int DEFAULT_PORT = 7946;
 
-	static final NetworkConfig DEFAULT = new NetworkConfig(wildcard(), DEFAULT_PORT, null, 0);
+	@Internal
+	public static final NetworkConfig DEFAULT = new NetworkConfig(wildcard(), DEFAULT_PORT, null, 0);
 
 	/** Returns a copy with another {@link #bindAddress()}. */
 	public NetworkConfig withBindAddress(InetAddress value) {
@@ -53,12 +55,14 @@ public record NetworkConfig(InetAddress bindAddress, int bindPort, @Nullable Ine
 	 * Returns the port of seeds that are written without one. It is never a port that the
 	 * system chose for this member.
 	 */
-	int seedPort() {
+	@Internal
+	public int seedPort() {
 		return (this.bindPort != 0) ? this.bindPort : DEFAULT_PORT;
 	}
 
 	/** Checks the settings. */
-	void check() {
+	@Internal
+	public void check() {
 		SettingRules.between("bind-port", this.bindPort, 0, 65535);
 		SettingRules.between("advertise-port", this.advertisePort, 0, 65535);
 		InetAddress told = this.advertiseAddress;

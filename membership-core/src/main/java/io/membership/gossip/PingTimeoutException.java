@@ -2,6 +2,7 @@ package io.membership.gossip;
 
 import java.io.IOException;
 
+import io.membership.Internal;
 import io.membership.SafeText;
 
 /**
@@ -13,7 +14,8 @@ public class PingTimeoutException extends IOException {
 
 	private static final long serialVersionUID = 1L;
 
-	PingTimeoutException(String member) {
+	@Internal
+	public PingTimeoutException(String member) {
 		super("No response from node " + SafeText.of(member));
 	}
 

@@ -2,6 +2,9 @@ package io.membership.gossip;
 
 import java.util.Arrays;
 
+import io.membership.Internal;
+import io.membership.gossip.internal.table.VersionRules;
+
 /**
  * The protocol versions that a member understands and speaks, and those of the
  * application protocol that it carries (delegate protocol). Each number is 0..255.
@@ -27,18 +30,21 @@ public record ProtocolVersions(int protocolMin, int protocolMax, int protocolCur
 	public static final int DEFAULT = 2;
 
 	/** The versions of a member that has sent none. */
-	static final ProtocolVersions UNKNOWN = new ProtocolVersions(0, 0, 0, 0, 0, 0);
+	@Internal
+	public static final ProtocolVersions UNKNOWN = new ProtocolVersions(0, 0, 0, 0, 0, 0);
 
 	/** Most members have the same versions, and share this object. */
 	private static volatile ProtocolVersions latest = UNKNOWN;
 
 	/** Returns the versions that a member with these settings announces. */
-	static ProtocolVersions of(MemberlistConfig config) {
+	@Internal
+	public static ProtocolVersions of(MemberlistConfig config) {
 		return new ProtocolVersions(MIN, MAX, config.versions().gossip(), config.versions().delegateMin(),
 				config.versions().delegateMax(), config.versions().delegateCurrent());
 	}
 
-	static ProtocolVersions ofWire(byte[] vsn) {
+	@Internal
+	public static ProtocolVersions ofWire(byte[] vsn) {
 		ProtocolVersions known = latest;
 		if (!Arrays.equals(vsn, 0, VersionRules.VECTOR_BYTES, known.toWire(), 0, VersionRules.VECTOR_BYTES)) {
 			known = new ProtocolVersions(vsn[0] & 0xff, vsn[1] & 0xff, vsn[2] & 0xff, vsn[3] & 0xff, vsn[4] & 0xff,
@@ -48,7 +54,8 @@ public record ProtocolVersions(int protocolMin, int protocolMax, int protocolCur
 		return known;
 	}
 
-	byte[] toWire() {
+	@Internal
+	public byte[] toWire() {
 		return new byte[] { (byte) this.protocolMin, (byte) this.protocolMax, (byte) this.protocolCurrent,
 				(byte) this.delegateMin, (byte) this.delegateMax, (byte) this.delegateCurrent };
 	}

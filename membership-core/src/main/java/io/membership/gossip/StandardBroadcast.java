@@ -1,5 +1,6 @@
 package io.membership.gossip;
 
+import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param name the name, or {@code null} for a unique one
  * @param callback called when it has left the queue; {@code null} for no call
  */
-record StandardBroadcast(byte[] message, @Nullable String name, @Nullable Runnable callback) implements Broadcast {
+@Internal
+public record StandardBroadcast(byte[] message, @Nullable String name,
+		@Nullable Runnable callback) implements Broadcast {
 
 	@Override
 	public void finished() {

@@ -7,6 +7,11 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 
+import io.membership.Internal;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.send.BroadcastTiers;
+import io.membership.gossip.internal.send.QueuedBroadcast;
+import io.membership.gossip.internal.table.Formulas;
 import io.membership.runtime.Guarded;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +72,8 @@ public final class TransmitLimitedQueue {
 	 * @param maxBytes the memory that they may take
 	 * @param callbacks calls the owners of broadcasts that have left the queue
 	 */
-	TransmitLimitedQueue(IntSupplier members, int retransmitMultiplier, IntSupplier capacity, long maxBytes,
+	@Internal
+	public TransmitLimitedQueue(IntSupplier members, int retransmitMultiplier, IntSupplier capacity, long maxBytes,
 			Executor callbacks) {
 		this(members, retransmitMultiplier, capacity, maxBytes, callbacks, false);
 	}
@@ -86,7 +92,8 @@ public final class TransmitLimitedQueue {
 	 * broadcasts goes first, and each packet carries its broadcasts in the order in which
 	 * they were queued.
 	 */
-	static TransmitLimitedQueue oldestFirst(IntSupplier members, int retransmitMultiplier, IntSupplier capacity,
+	@Internal
+	public static TransmitLimitedQueue oldestFirst(IntSupplier members, int retransmitMultiplier, IntSupplier capacity,
 			long maxBytes) {
 		return new TransmitLimitedQueue(members, retransmitMultiplier, capacity, maxBytes, Runnable::run, true);
 	}
@@ -100,7 +107,8 @@ public final class TransmitLimitedQueue {
 	}
 
 	/** Queues the encoded message of a broadcast. */
-	void queue(byte[] encoded, Broadcast broadcast) {
+	@Internal
+	public void queue(byte[] encoded, Broadcast broadcast) {
 		QueuedBroadcast item = QueuedBroadcast.of(encoded, broadcast);
 		if (item.custom == null) {
 			add(item);
@@ -131,12 +139,13 @@ public final class TransmitLimitedQueue {
 	 * @param name its name, or {@code null} for a unique one
 	 * @param finished called once when it leaves the queue for any reason
 	 */
-	void queue(byte[] encoded, @Nullable String name, @Nullable Runnable finished) {
+	public void queue(byte[] encoded, @Nullable String name, @Nullable Runnable finished) {
 		add(new QueuedBroadcast(encoded, name, null, finished));
 	}
 
 	/** Queues an item, which replaces one of the same name. Asks no broadcast. */
-	void add(QueuedBroadcast item) {
+	@Internal
+	public void add(QueuedBroadcast item) {
 		int max = this.capacity.getAsInt();
 		change((queued) -> {
 			queued.add(item, max);
@@ -145,7 +154,8 @@ public final class TransmitLimitedQueue {
 	}
 
 	/** Removes the broadcasts that another one invalidates, without queueing that one. */
-	void invalidate(Broadcast broadcast) {
+	@Internal
+	public void invalidate(Broadcast broadcast) {
 		if (this.size == 0) {
 			return;
 		}
@@ -162,12 +172,14 @@ public final class TransmitLimitedQueue {
 	}
 
 	/** Removes all broadcasts, which do not count as dropped. */
-	void clear() {
+	@Internal
+	public void clear() {
 		change(BroadcastTiers::clear);
 	}
 
 	/** Removes the broadcast of a name if it has this message. Returns whether it did. */
-	boolean withdraw(String name, byte[] encoded) {
+	@Internal
+	public boolean withdraw(String name, byte[] encoded) {
 		return this.size > 0 && change((queued) -> queued.withdraw(name, encoded));
 	}
 
@@ -183,7 +195,8 @@ public final class TransmitLimitedQueue {
 	}
 
 	/** Takes the broadcasts for one packet, which may not count as a transmission. */
-	List<byte[]> take(int overhead, int limit, boolean counts) {
+	@Internal
+	public List<byte[]> take(int overhead, int limit, boolean counts) {
 		int transmits = counts ? Formulas.retransmitLimit(this.retransmitMultiplier, this.members.getAsInt())
 				: BroadcastTiers.UNCOUNTED;
 		return change((queued) -> queued.take(overhead, limit, transmits));
@@ -218,23 +231,28 @@ public final class TransmitLimitedQueue {
 	}
 
 	/** Returns the length of the first message; 0 if there is none. */
-	int firstLength() {
+	@Internal
+	public int firstLength() {
 		return this.tiers.with(BroadcastTiers::firstLength);
 	}
 
-	long bytes() {
+	@Internal
+	public long bytes() {
 		return this.tiers.with(BroadcastTiers::bytes);
 	}
 
-	long memory() {
+	@Internal
+	public long memory() {
 		return this.tiers.with(BroadcastTiers::memory);
 	}
 
-	long transmitted() {
+	@Internal
+	public long transmitted() {
 		return this.tiers.with(BroadcastTiers::transmitted);
 	}
 
-	long transmittedBytes() {
+	@Internal
+	public long transmittedBytes() {
 		return this.tiers.with(BroadcastTiers::transmittedBytes);
 	}
 

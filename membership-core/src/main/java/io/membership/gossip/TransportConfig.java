@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.membership.ConfigException;
+import io.membership.Internal;
 import io.membership.SettingRules;
 import io.membership.runtime.PacketProtocol;
 import io.membership.runtime.TlsEngines;
@@ -125,7 +126,8 @@ public record TransportConfig(Duration tcpTimeout, boolean compression, List<Cid
 	}
 
 	/** Returns whether certificates protect everything that members send. */
-	boolean isAuthenticated() {
+	@Internal
+	public boolean isAuthenticated() {
 		return this.tls != null && this.packets == PacketProtocol.TCP;
 	}
 

@@ -112,7 +112,7 @@ final class LoopRuntime implements NodeRuntime {
 
 	@Override
 	public long heldUpNanos() {
-		return HeldUpTime.ofThisThread();
+		return PauseClock.ofThisThread();
 	}
 
 	@Override

@@ -17,7 +17,7 @@ import io.membership.coordination.Quorum;
 import io.membership.gossip.Memberlist;
 import io.membership.remedy.RemedyEvent.Kind;
 import io.membership.runtime.Mailbox;
-import io.membership.runtime.MailboxFigures;
+import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.Subscribers;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +68,7 @@ public final class Remedies {
 		this.remedies = KnownRemedy.of(remedies);
 		this.critical = critical;
 		this.subscribers = new Subscribers<>(Mailbox.Limits.of(WAITING_EVENTS), Mailbox.Rule.independent(),
-				new MailboxFigures(), (work) -> site.runtime().blocking().execute(work),
+				new MailboxMetrics(), (work) -> site.runtime().blocking().execute(work),
 				() -> site.runtime().nanoTime());
 	}
 

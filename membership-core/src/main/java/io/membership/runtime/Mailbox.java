@@ -179,7 +179,7 @@ public final class Mailbox<E> {
 
 	private final Executor executor;
 
-	private final MailboxFigures figures;
+	private final MailboxMetrics figures;
 
 	private final LongSupplier clock;
 
@@ -207,7 +207,7 @@ public final class Mailbox<E> {
 	 * @param clock monotonic time in nanoseconds
 	 */
 	public Mailbox(String name, Consumer<? super E> receiver, Executor executor, Limits limits, Rule<E> rule,
-			MailboxFigures figures, LongSupplier clock) {
+			MailboxMetrics figures, LongSupplier clock) {
 		this.name = name;
 		this.receiver = receiver;
 		this.executor = executor;

@@ -40,7 +40,7 @@ public final class MemoryBudget {
 		 * Messages that go to all members at once: those that can be repeated, and those
 		 * that wait for earlier ones.
 		 */
-		MULTICAST(5),
+		DIRECT(5),
 		/**
 		 * Shared state of this library's own channels: messages that another member may
 		 * have missed, the numbers of those that have overtaken others, and notes about

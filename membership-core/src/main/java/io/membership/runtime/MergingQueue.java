@@ -41,7 +41,7 @@ final class MergingQueue<E> {
 
 	private final Mailbox.Rule<E> rule;
 
-	private final MailboxFigures figures;
+	private final MailboxMetrics figures;
 
 	/** All waiting events, in order. */
 	private final Set<Slot<E>> queue = new LinkedHashSet<>();
@@ -57,7 +57,7 @@ final class MergingQueue<E> {
 	 * @param rule merges or drops events when the queue is full
 	 * @param figures counts waiting and merged events
 	 */
-	MergingQueue(Mailbox.Limits limits, Mailbox.Rule<E> rule, MailboxFigures figures) {
+	MergingQueue(Mailbox.Limits limits, Mailbox.Rule<E> rule, MailboxMetrics figures) {
 		this.limits = limits;
 		this.rule = rule;
 		this.figures = figures;

@@ -28,7 +28,7 @@ public final class Subscribers<E> {
 
 	private final Mailbox.Rule<E> rule;
 
-	private final MailboxFigures figures;
+	private final MailboxMetrics figures;
 
 	private final Executor executor;
 
@@ -42,7 +42,7 @@ public final class Subscribers<E> {
 	 * @param executor runs the listeners
 	 * @param clock monotonic time in nanoseconds
 	 */
-	public Subscribers(Mailbox.Limits limits, Mailbox.Rule<E> rule, MailboxFigures figures, Executor executor,
+	public Subscribers(Mailbox.Limits limits, Mailbox.Rule<E> rule, MailboxMetrics figures, Executor executor,
 			LongSupplier clock) {
 		this.limits = limits;
 		this.rule = rule;

@@ -197,8 +197,8 @@ public sealed interface Message {
 	record Alive(long incarnation, String node, byte @Nullable [] addr, int port, byte @Nullable [] meta,
 			byte @Nullable [] vsn, int extensions) implements Message {
 
-		/** Bit for multicast. */
-		public static final int MULTICAST = 1;
+		/** Bit for direct broadcast. */
+		public static final int DIRECT = 1;
 
 		/** Bit for connections that tell when a process ends. */
 		public static final int EXIT_WATCH = 2;

@@ -21,8 +21,8 @@ class AgentLogTests {
 
 	@Test
 	void aLineLooksAsInSerf() {
-		append("io.membership.cluster.Members", "EventMemberJoin: web-1 10.0.0.1");
-		append("io.membership.gossip.StateMachine", "a");
+		append("io.membership.cluster.internal.members.Members", "EventMemberJoin: web-1 10.0.0.1");
+		append("io.membership.gossip.internal.state.StateMachine", "a");
 		append("io.membership.agent.RpcServer", "b");
 		append("io.membership.agent.ScriptRunner", "c");
 		append("com.example.OrderService", "d");

@@ -124,8 +124,8 @@ class RpcGoldenVectorTests {
 		Matcher matcher = LINE.matcher(line);
 		assertThat(matcher.matches()).as(line).isTrue();
 		String logger = switch (matcher.group(3)) {
-			case "serf" -> "io.membership.cluster.Members";
-			case "memberlist" -> "io.membership.gossip.StateMachine";
+			case "serf" -> "io.membership.cluster.internal.members.Members";
+			case "memberlist" -> "io.membership.gossip.internal.state.StateMachine";
 			case "agent.ipc" -> "io.membership.agent.RpcSession";
 			default -> "io.membership.agent.Agent";
 		};

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterState;
+import io.membership.cluster.LifecycleState;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.netty.NettyTransportFactory;
 import io.membership.testing.Eventually;
@@ -142,7 +142,7 @@ class RpcServerTests {
 		client.ask("handshake", 1, Map.of("Version", 1));
 		assertThat(client.ask("leave", 2, null)).isEmpty();
 		open(this.left, "the application to hear of the leave");
-		assertThat(this.one.state()).isEqualTo(ClusterState.LEFT);
+		assertThat(this.one.state()).isEqualTo(LifecycleState.LEFT);
 		this.one.close();
 		assertThat(client.ask("event", 3, Map.of("Name", "deploy"))).contains("not running");
 		assertThat(client.ask("tags", 4, Map.of("Tags", Map.of("a", "b")))).isNotEmpty();

@@ -35,9 +35,10 @@ class CampaignTests {
 	private static final List<String> RARE = List.of("MemberlistMetrics VOID", "MemberlistMetrics TCP",
 			"MemberlistMetrics INDIRECT", "MemberlistMetrics ACCUSATIONS_SUPPRESSED",
 			"MemberlistMetrics ACCUSATION_BRAKES", "MemberlistMetrics REFUTED", "MemberlistMetrics OVERTAKEN",
-			"MemberlistMetrics NAME_CONFLICTS", "MemberlistMetrics MULTICASTS_LOST", "ClusterMetrics NAME_CONFLICTS",
-			"ClusterMetrics SNAPSHOT_ERRORS", "CatalogMetrics UPDATES_REFUSED", "ChannelMetrics EXCHANGES_FAILED",
-			"ChannelMetrics BROADCASTS_LARGE", "dropped DECRYPTION_FAILED", "dropped WRONG_NODE");
+			"MemberlistMetrics NAME_CONFLICTS", "MemberlistMetrics DIRECT_BROADCASTS_LOST",
+			"ClusterMetrics NAME_CONFLICTS", "ClusterMetrics SNAPSHOT_ERRORS", "CatalogMetrics UPDATES_REFUSED",
+			"ChannelMetrics EXCHANGES_FAILED", "ChannelMetrics BROADCASTS_LARGE", "dropped DECRYPTION_FAILED",
+			"dropped WRONG_NODE");
 
 	private static final int MANY_SEEDS = 1000;
 

@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 import io.membership.catalog.ForgedServices;
 import io.membership.catalog.ServiceDiscovery;
 import io.membership.channel.ForgedMessages;
-import io.membership.multicast.ForgedMulticasts;
+import io.membership.gossip.internal.direct.ForgedDirectMessages;
 import io.membership.wire.Message;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
@@ -50,7 +50,7 @@ final class Lies {
 			case 6 -> serf(new SerfMessage.UserEvent(number(), "forged", text(), false));
 			case 7 -> new Message.User(service());
 			case 8 -> new Message.User(channel());
-			case 9, 10 -> new Message.User(multicast());
+			case 9, 10 -> new Message.User(direct());
 			default -> new Message.Alive(number(), this.name, this.address.getAddress().getAddress(),
 					this.address.getPort(), new byte[this.random.nextInt(600)], version());
 		};
@@ -94,12 +94,12 @@ final class Lies {
 		};
 	}
 
-	private byte[] multicast() {
+	private byte[] direct() {
 		long run = this.random.nextInt(3);
 		return switch (this.random.nextInt(3)) {
-			case 0 -> ForgedMulticasts.report(this.name, run, 1 + number());
-			case 1 -> ForgedMulticasts.limits(this.name, run, 1 + number());
-			default -> ForgedMulticasts.message(this.name, run, 1 + number(),
+			case 0 -> ForgedDirectMessages.report(this.name, run, 1 + number());
+			case 1 -> ForgedDirectMessages.limits(this.name, run, 1 + number());
+			default -> ForgedDirectMessages.message(this.name, run, 1 + number(),
 					SerfCodec.encode(new SerfMessage.UserEvent(number(), "forged", text(), false)));
 		};
 	}

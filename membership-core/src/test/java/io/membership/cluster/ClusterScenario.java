@@ -20,23 +20,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /** Whole clusters that speak Serf's protocol, in virtual time. */
-abstract class ClusterScenario {
+public abstract class ClusterScenario {
 
 	private final SimulatedMembers members = new SimulatedMembers(11);
 
-	final Simulation simulation = this.members.simulation();
+	public final Simulation simulation = this.members.simulation();
 
-	final List<ListeningNode> nodes = new ArrayList<>();
+	public final List<ListeningNode> nodes = new ArrayList<>();
 
-	final void form(int count) {
+	public final void form(int count) {
 		form(count, (config) -> config);
 	}
 
-	final void form(int count, UnaryOperator<ClusterConfig> settings) {
+	public final void form(int count, UnaryOperator<ClusterConfig> settings) {
 		form(count, settings, (gossip) -> gossip);
 	}
 
-	final void form(int count, UnaryOperator<ClusterConfig> settings, UnaryOperator<MemberlistConfig> gossip) {
+	public final void form(int count, UnaryOperator<ClusterConfig> settings, UnaryOperator<MemberlistConfig> gossip) {
 		for (int i = 0; i < count; i++) {
 			ListeningNode node = start("n" + i, settings, gossip);
 			if (i > 0) {
@@ -48,11 +48,11 @@ abstract class ClusterScenario {
 		run(5);
 	}
 
-	final ListeningNode start(String name, UnaryOperator<ClusterConfig> settings) {
+	public final ListeningNode start(String name, UnaryOperator<ClusterConfig> settings) {
 		return start(name, settings, (gossip) -> gossip);
 	}
 
-	final ListeningNode start(String name, UnaryOperator<ClusterConfig> settings,
+	public final ListeningNode start(String name, UnaryOperator<ClusterConfig> settings,
 			UnaryOperator<MemberlistConfig> gossip) {
 		ListeningNode node = this.members.start(name, this.simulation.nextAddress(), gossip, settings);
 		this.nodes.add(node);
@@ -66,15 +66,15 @@ abstract class ClusterScenario {
 		return node;
 	}
 
-	final ListeningNode node(int index) {
+	public final ListeningNode node(int index) {
 		return this.nodes.get(index);
 	}
 
-	final void run(int seconds) {
+	public final void run(int seconds) {
 		this.members.run(seconds);
 	}
 
-	final void expect(BooleanSupplier condition, int seconds) {
+	public final void expect(BooleanSupplier condition, int seconds) {
 		this.members.expect(condition, seconds);
 	}
 
@@ -82,19 +82,19 @@ abstract class ClusterScenario {
 		return this.members.timeline();
 	}
 
-	final <T> T finish(CompletableFuture<T> future) {
+	public final <T> T finish(CompletableFuture<T> future) {
 		return this.members.await(future);
 	}
 
 	/** What a future fails with. */
-	final Throwable failure(CompletableFuture<?> future) {
+	public final Throwable failure(CompletableFuture<?> future) {
 		expect(future::isDone, 60);
 		Throwable thrown = catchThrowable(future::join);
 		return (thrown instanceof CompletionException && thrown.getCause() != null) ? thrown.getCause() : thrown;
 	}
 
 	/** Brings a message to a node as if it was gossiped. */
-	final void inject(ListeningNode to, SerfMessage message) {
+	public final void inject(ListeningNode to, SerfMessage message) {
 		ListeningNode from = this.nodes.stream()
 			.filter((node) -> node != to && this.simulation.isBound(node.address()))
 			.reduce((first, second) -> second)
@@ -104,7 +104,7 @@ abstract class ClusterScenario {
 	}
 
 	/** Publishes many events at once, and returns them as listeners record them. */
-	static List<String> burst(ListeningNode from, int count) {
+	public static List<String> burst(ListeningNode from, int count) {
 		List<String> sent = new ArrayList<>();
 		for (int i = 0; i < count; i++) {
 			from.cluster().publish("event-" + i, bytes(from.name()), false);
@@ -113,12 +113,12 @@ abstract class ClusterScenario {
 		return sent;
 	}
 
-	static byte[] bytes(String text) {
+	public static byte[] bytes(String text) {
 		return text.getBytes(StandardCharsets.UTF_8);
 	}
 
 	/** Hears of everything that comes back for a query. */
-	static final class Answers implements QueryListener {
+	public static final class Answers implements QueryListener {
 
 		final List<String> acks = Collections.synchronizedList(new ArrayList<>());
 

@@ -43,7 +43,8 @@ class CostTests extends ClusterScenario {
 		run(10);
 		assertThat(packetsSince(before) / 600.0).isLessThan(2.05);
 		assertThat(this.nodes).allSatisfy(
-				(node) -> assertThat(node.cluster().memberlist().metrics().count(Counter.MULTICASTS_LOST)).isZero());
+				(node) -> assertThat(node.cluster().memberlist().metrics().count(Counter.DIRECT_BROADCASTS_LOST))
+					.isZero());
 	}
 
 	@Test

@@ -30,7 +30,7 @@ class LeaveTests extends ClusterScenario {
 	void aMemberThatIsAloneLeavesAtOnce() {
 		form(1);
 		assertThat(timeToLeave(node(0))).isLessThan(Duration.ofMillis(1));
-		assertThat(node(0).cluster().state()).isEqualTo(ClusterState.LEFT);
+		assertThat(node(0).cluster().state()).isEqualTo(LifecycleState.LEFT);
 	}
 
 	@Test

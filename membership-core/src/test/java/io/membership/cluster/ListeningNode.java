@@ -63,7 +63,7 @@ public final class ListeningNode {
 		return this.member.cluster();
 	}
 
-	List<ClusterEvent> events() {
+	public List<ClusterEvent> events() {
 		return this.member.events();
 	}
 
@@ -76,7 +76,7 @@ public final class ListeningNode {
 	}
 
 	/** The address as a join takes it. */
-	String text() {
+	public String text() {
 		return address().getAddress().getHostAddress() + ":" + address().getPort();
 	}
 
@@ -85,18 +85,18 @@ public final class ListeningNode {
 	}
 
 	/** The process dies; another one with the same settings starts at once. */
-	ListeningNode crashAndRestart() {
+	public ListeningNode crashAndRestart() {
 		faults().crash();
 		return restart();
 	}
 
 	/** Another process with the same settings at the same address. */
-	ListeningNode restart() {
+	public ListeningNode restart() {
 		return new ListeningNode(this.world, name(), address(), this.settings).start();
 	}
 
 	/** From now on every query is answered so. */
-	void answer(Consumer<ReceivedQuery> with) {
+	public void answer(Consumer<ReceivedQuery> with) {
 		this.member.onQuery(with);
 	}
 
@@ -105,15 +105,15 @@ public final class ListeningNode {
 	}
 
 	/** How many members are alive, as far as this one knows. */
-	int alive() {
+	public int alive() {
 		return cluster().metrics().members(MemberState.ALIVE);
 	}
 
-	ClusterMember member(String name) {
+	public ClusterMember member(String name) {
 		return cluster().member(name).orElseThrow();
 	}
 
-	@Nullable MemberState state(String name) {
+	public @Nullable MemberState state(String name) {
 		return this.member.stateOf(name);
 	}
 
@@ -121,7 +121,7 @@ public final class ListeningNode {
 		return this.member.changesOf(name);
 	}
 
-	List<String> userEvents() {
+	public List<String> userEvents() {
 		return this.member.userEvents();
 	}
 
@@ -132,7 +132,7 @@ public final class ListeningNode {
 			.toList();
 	}
 
-	long count(ClusterMetrics.Counter counter) {
+	public long count(ClusterMetrics.Counter counter) {
 		return cluster().metrics().count(counter);
 	}
 

@@ -182,8 +182,8 @@ class MembershipTests extends ClusterScenario {
 
 	@Test
 	void aForcedLeaveWithPruneOfOneThatIsLeavingForgetsItOnceItIsGone() {
-		// with multicast, a member is leaving and gone in one packet
-		form(3, (config) -> config, (config) -> config.withGossip((gossip) -> gossip.withMulticast(false)));
+		// with direct broadcast, a member is leaving and gone in one packet
+		form(3, (config) -> config, (config) -> config.withGossip((gossip) -> gossip.withDirect(false)));
 		CompletableFuture<?> left = node(2).cluster().leave();
 		expect(() -> node(0).state("n2") == MemberState.LEAVING, 5);
 		node(0).cluster().forceLeave("n2", true);
@@ -337,17 +337,17 @@ class MembershipTests extends ClusterScenario {
 	void theStatesOfAMemberFollowOneAnotherWithSerfsTexts() {
 		form(2);
 		Cluster cluster = node(1).cluster();
-		assertThat(cluster.state()).isEqualTo(ClusterState.ALIVE);
+		assertThat(cluster.state()).isEqualTo(LifecycleState.ALIVE);
 		CompletableFuture<?> leaving = cluster.leave();
-		assertThat(cluster.state()).isEqualTo(ClusterState.LEAVING);
+		assertThat(cluster.state()).isEqualTo(LifecycleState.LEAVING);
 		assertThat(failure(cluster.leave())).hasMessage("Leave already in progress");
 		finish(leaving);
-		assertThat(cluster.state()).isEqualTo(ClusterState.LEFT);
+		assertThat(cluster.state()).isEqualTo(LifecycleState.LEFT);
 		assertThat(finish(cluster.leave())).isNull();
 		assertThat(failure(cluster.join(List.of(node(0).text()), false)))
 			.hasMessage("Serf can't Join after Leave or Shutdown");
 		cluster.shutdown();
-		assertThat(cluster.state()).isEqualTo(ClusterState.SHUTDOWN);
+		assertThat(cluster.state()).isEqualTo(LifecycleState.SHUTDOWN);
 		assertThat(failure(cluster.leave())).hasMessage("Leave called after Shutdown");
 		assertThat(failure(cluster.join(List.of(node(0).text()), false)))
 			.hasMessage("Serf can't Join after Leave or Shutdown");

@@ -43,7 +43,7 @@ class OpenCallsTests extends ClusterScenario {
 		form(2);
 		Cluster cluster = node(0).cluster();
 		CompletableFuture<?> leave = cluster.leave();
-		expect(() -> cluster.state() == ClusterState.LEAVING && !leave.isDone(), 1);
+		expect(() -> cluster.state() == LifecycleState.LEAVING && !leave.isDone(), 1);
 		finish(cluster.shutdown());
 		assertThat(failure(leave)).isInstanceOf(IllegalStateException.class).hasMessage("Member 'n0' is not running");
 	}

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
+import io.membership.cluster.internal.base.LamportClock;
+import io.membership.cluster.internal.members.IntentBuffer;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;

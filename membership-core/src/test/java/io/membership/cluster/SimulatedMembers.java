@@ -25,13 +25,13 @@ public final class SimulatedMembers {
 	}
 
 	/** A member that is not started yet. */
-	ListeningNode create(String name, InetSocketAddress address, UnaryOperator<MemberlistConfig> gossip,
+	public ListeningNode create(String name, InetSocketAddress address, UnaryOperator<MemberlistConfig> gossip,
 			UnaryOperator<ClusterConfig> settings) {
 		return ListeningNode.create(this.world, name, address, gossip, settings);
 	}
 
 	/** A member that runs. */
-	ListeningNode start(String name, InetSocketAddress address, UnaryOperator<MemberlistConfig> gossip,
+	public ListeningNode start(String name, InetSocketAddress address, UnaryOperator<MemberlistConfig> gossip,
 			UnaryOperator<ClusterConfig> settings) {
 		return create(name, address, gossip, settings).start();
 	}
@@ -63,7 +63,7 @@ public final class SimulatedMembers {
 		return this.world.timeline();
 	}
 
-	<T> T await(CompletableFuture<T> future) {
+	public <T> T await(CompletableFuture<T> future) {
 		return this.world.await(future);
 	}
 

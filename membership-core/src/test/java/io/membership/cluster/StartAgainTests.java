@@ -18,10 +18,10 @@ class StartAgainTests extends ClusterScenario {
 		Cluster cluster = node(1).cluster();
 		finish(cluster.updateTags(Map.of("role", "web")));
 		stop(node(1));
-		assertThat(cluster.state()).isEqualTo(ClusterState.SHUTDOWN);
+		assertThat(cluster.state()).isEqualTo(LifecycleState.SHUTDOWN);
 		run(30);
 		cluster.start();
-		assertThat(cluster.state()).isEqualTo(ClusterState.ALIVE);
+		assertThat(cluster.state()).isEqualTo(LifecycleState.ALIVE);
 		expect(() -> this.nodes.stream().allMatch((node) -> node.alive() == 4), 2);
 		run(60);
 		assertThat(this.nodes).allSatisfy((node) -> {
@@ -112,7 +112,7 @@ class StartAgainTests extends ClusterScenario {
 	void aMemberThatRunsIsNotStartedTwice() {
 		form(2);
 		assertThatIllegalStateException().isThrownBy(() -> node(1).cluster().start()).withMessageContaining("'n1'");
-		assertThat(node(1).cluster().state()).isEqualTo(ClusterState.ALIVE);
+		assertThat(node(1).cluster().state()).isEqualTo(LifecycleState.ALIVE);
 		node(1).cluster().shutdown();
 		assertThatIllegalStateException().isThrownBy(() -> node(1).cluster().start()).withMessageContaining("shutdown");
 	}

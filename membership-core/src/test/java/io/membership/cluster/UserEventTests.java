@@ -11,6 +11,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.membership.ConfigException;
 import io.membership.Subscription;
+import io.membership.cluster.internal.base.SerfBroadcastQueue;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Network;
 import io.membership.wire.SerfMessage;
@@ -232,7 +233,7 @@ class UserEventTests extends ClusterScenario {
 	void aDeepQueueIsWarnedOfAtALimitedRate() {
 		ListAppender<ILoggingEvent> log = new ListAppender<>();
 		log.start();
-		Logger logger = (Logger) LoggerFactory.getLogger(BroadcastQueue.class);
+		Logger logger = (Logger) LoggerFactory.getLogger(SerfBroadcastQueue.class);
 		logger.addAppender(log);
 		try {
 			ListeningNode lonely = start("lonely", (config) -> config

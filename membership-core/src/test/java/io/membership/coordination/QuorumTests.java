@@ -180,7 +180,7 @@ class QuorumTests {
 
 	@Test
 	void aMemberThatMeetsNoOtherSaysOnceThatItHasNoQuorum() {
-		try (RecordedLog log = new RecordedLog(Watch.class.getName())) {
+		try (RecordedLog log = new RecordedLog(Poller.class.getName())) {
 			SimulatedCluster cluster = SimulatedCluster.of(1)
 				.settings((config) -> config.withMemberlist(
 						(gossip) -> gossip.withSeeds((seeds) -> seeds.withAddresses(List.of("10.9.9.9:7946")))))

@@ -11,6 +11,10 @@ import java.util.function.UnaryOperator;
 
 import ch.qos.logback.classic.Level;
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.gossip.internal.diagnosis.Diagnoser;
+import io.membership.gossip.internal.diagnosis.Findings;
+import io.membership.gossip.internal.node.GossipCore;
+import io.membership.gossip.internal.sync.Reconnector;
 import io.membership.simulation.LinkConditions;
 import io.membership.wire.WireDrop;
 import org.junit.jupiter.api.AfterEach;
@@ -77,7 +81,7 @@ class DiagnosisTests {
 
 	@Test
 	void theFirstFailureToJoinNamesEachAddressOnce() {
-		try (RecordedLog joins = new RecordedLog(Rejoiner.class.getName())) {
+		try (RecordedLog joins = new RecordedLog(Reconnector.class.getName())) {
 			this.cluster.start("a", seeds("10.0.0.9:7946"));
 			this.cluster.run(Duration.ofSeconds(20));
 			assertThat(joins.at(Level.INFO)).singleElement()

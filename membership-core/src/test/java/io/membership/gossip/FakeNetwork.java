@@ -13,25 +13,25 @@ import io.membership.runtime.HostNetwork;
 import org.jspecify.annotations.Nullable;
 
 /** A host with interfaces and routes at will. */
-final class FakeNetwork implements HostNetwork {
+public final class FakeNetwork implements HostNetwork {
 
 	private final List<Link> links = new ArrayList<>();
 
 	private final Map<InetAddress, InetAddress> routes = new LinkedHashMap<>();
 
-	@Nullable String podIp;
+	public @Nullable String podIp;
 
-	FakeNetwork link(String name, int index, String... addresses) {
+	public FakeNetwork link(String name, int index, String... addresses) {
 		this.links.add(new Link(name, index, Arrays.stream(addresses).map(FakeNetwork::ip).toList()));
 		return this;
 	}
 
-	FakeNetwork route(String to, String source) {
+	public FakeNetwork route(String to, String source) {
 		this.routes.put(ip(to), ip(source));
 		return this;
 	}
 
-	FakeNetwork defaultRoute(String source) {
+	public FakeNetwork defaultRoute(String source) {
 		return route("192.0.2.1", source);
 	}
 
@@ -50,7 +50,7 @@ final class FakeNetwork implements HostNetwork {
 		return this.podIp;
 	}
 
-	static InetAddress ip(String text) {
+	public static InetAddress ip(String text) {
 		InetAddress address = Addresses.literal(text);
 		if (address == null) {
 			throw new IllegalArgumentException(text);

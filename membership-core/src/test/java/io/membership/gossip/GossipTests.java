@@ -10,7 +10,8 @@ import java.util.Set;
 
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
-import io.membership.runtime.MailboxFigures;
+import io.membership.gossip.internal.send.BroadcastQueues;
+import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.MemoryBudget;
 import io.membership.simulation.Traffic;
 import io.membership.wire.Message;
@@ -207,7 +208,7 @@ class GossipTests {
 	void theApplicationGetsItsShareOfFullPacketsAndNoMore() {
 		MemberlistConfig config = MemberlistConfig.lan("a").withGossip((gossip) -> gossip.withUserBroadcastShare(25));
 		BroadcastQueues queues = new BroadcastQueues(config, () -> 1000, () -> 100_000,
-				new MemberlistMetrics(0, new MailboxFigures()), Runnable::run,
+				new MemberlistMetrics(0, new MailboxMetrics()), Runnable::run,
 				new MemoryBudget(1L << 30).share(MemoryBudget.Use.BROADCASTS));
 		for (int i = 0; i < 5000; i++) {
 			queues.membership("n" + i,
@@ -230,7 +231,7 @@ class GossipTests {
 	void aBroadcastThatNeedsMoreThanTheShareOfOnePacketIsNotStarvedEither() {
 		MemberlistConfig config = MemberlistConfig.lan("a").withGossip((gossip) -> gossip.withUserBroadcastShare(10));
 		BroadcastQueues queues = new BroadcastQueues(config, () -> 1000, () -> 100_000,
-				new MemberlistMetrics(0, new MailboxFigures()), Runnable::run,
+				new MemberlistMetrics(0, new MailboxMetrics()), Runnable::run,
 				new MemoryBudget(1L << 30).share(MemoryBudget.Use.BROADCASTS));
 		queues.user().queue(user(1300), null, null);
 		for (int i = 0; i < 5000; i++) {

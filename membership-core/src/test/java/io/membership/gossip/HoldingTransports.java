@@ -22,21 +22,21 @@ import org.jspecify.annotations.Nullable;
  * Transports that can hold back all that a member sends and receives, while its timers go
  * on: the anomaly of Lifeguard's experiment. What was held back follows later, in order.
  */
-final class HoldingTransports implements TransportFactory {
+public final class HoldingTransports implements TransportFactory {
 
 	private final TransportFactory real;
 
 	private final Map<InetSocketAddress, HoldingTransport> transports = new HashMap<>();
 
-	HoldingTransports(TransportFactory real) {
+	public HoldingTransports(TransportFactory real) {
 		this.real = real;
 	}
 
-	void hold(InetSocketAddress member) {
+	public void hold(InetSocketAddress member) {
 		this.transports.get(member).holding = true;
 	}
 
-	void release(InetSocketAddress member) {
+	public void release(InetSocketAddress member) {
 		HoldingTransport transport = this.transports.get(member);
 		transport.runtime().execute(transport::release);
 	}

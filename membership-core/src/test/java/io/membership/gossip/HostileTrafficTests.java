@@ -20,6 +20,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.membership.Keyring;
 import io.membership.gossip.MemberEvent.Type;
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.runtime.Transport;
 import io.membership.runtime.TransportDrop;
 import io.membership.wire.Message;

@@ -100,7 +100,7 @@ class MembershipTests {
 				"m4 has failed");
 		this.cluster.run(Duration.ofSeconds(1));
 		List<Type> suspected = List.of(Type.JOINED, Type.SUSPECTED, Type.FAILED);
-		// the multicast of the verdict can overtake the gossip of the suspicion
+		// the direct broadcast of the verdict can overtake the gossip of the suspicion
 		assertThat(members.subList(0, 4)).extracting((member) -> member.eventsAbout("m4"))
 			.contains(suspected)
 			.isSubsetOf(List.of(suspected, List.of(Type.JOINED, Type.FAILED)));

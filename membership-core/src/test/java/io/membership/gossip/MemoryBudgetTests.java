@@ -27,6 +27,7 @@ import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.MemoryBudget.Use;
 import io.membership.testing.Allocations;
@@ -155,7 +156,7 @@ class MemoryBudgetTests {
 		SimulatedMember first = startQuietly("first");
 		Message.NodeState[] others = new Message.NodeState[count];
 		Arrays.setAll(others, (i) -> new Message.NodeState("node-" + i, new byte[] { 10, 9, (byte) (i >> 8), (byte) i },
-				7946, null, 1, MemberStatus.ALIVE.ordinal(), ScriptedPeer.VSN, Message.Alive.MULTICAST));
+				7946, null, 1, MemberStatus.ALIVE.ordinal(), ScriptedPeer.VSN, Message.Alive.DIRECT));
 		new ScriptedPeer(this.cluster, "peer").exchange(first, false, others);
 		// until the gossip of them has ended
 		this.cluster.run(Duration.ofMinutes(5));

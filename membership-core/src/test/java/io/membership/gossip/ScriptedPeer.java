@@ -28,38 +28,38 @@ import org.jspecify.annotations.Nullable;
  * does just what the test says. It writes down every message that it gets. To begin with
  * it answers pings as a healthy node does, and refutes nothing.
  */
-final class ScriptedPeer implements TransportHandler {
+public final class ScriptedPeer implements TransportHandler {
 
 	/** A message that was received; those of one packet have the same packet number. */
-	record Heard(Duration at, InetSocketAddress from, Message message, int packet) {
+	public record Heard(Duration at, InetSocketAddress from, Message message, int packet) {
 	}
 
 	/** memberlist's version vector. */
-	static final byte[] VSN = { 1, 5, 2, 0, 0, 0 };
+	public static final byte[] VSN = { 1, 5, 2, 0, 0, 0 };
 
 	private static final Duration MOMENT = Duration.ofMillis(5);
 
 	final String name;
 
-	final InetSocketAddress address;
+	public final InetSocketAddress address;
 
-	final List<Heard> heard = new ArrayList<>();
+	public final List<Heard> heard = new ArrayList<>();
 
-	byte[] vsn = VSN;
+	public byte[] vsn = VSN;
 
 	/** Whether it answers pings that are meant for it. */
-	boolean acks = true;
+	public boolean acks = true;
 
 	/** Whether it answers indirect pings with an ack, as if it had reached the target. */
-	boolean reachesOthers;
+	public boolean reachesOthers;
 
 	/** Whether it answers indirect pings with a nack when asked to. */
-	boolean nacks;
+	public boolean nacks;
 
-	boolean acksOnStreams = true;
+	public boolean acksOnStreams = true;
 
 	/** What it answers in a push/pull. */
-	List<Message.NodeState> state = List.of();
+	public List<Message.NodeState> state = List.of();
 
 	private final SimulatedCluster cluster;
 
@@ -71,11 +71,11 @@ final class ScriptedPeer implements TransportHandler {
 
 	private int packetCount;
 
-	ScriptedPeer(SimulatedCluster cluster, String name) {
+	public ScriptedPeer(SimulatedCluster cluster, String name) {
 		this(cluster, name, cluster.simulation.nextAddress(), "");
 	}
 
-	ScriptedPeer(SimulatedCluster cluster, String name, InetSocketAddress address, String label) {
+	public ScriptedPeer(SimulatedCluster cluster, String name, InetSocketAddress address, String label) {
 		this.cluster = cluster;
 		this.name = name;
 		this.address = address;
@@ -95,7 +95,7 @@ final class ScriptedPeer implements TransportHandler {
 	}
 
 	/** A peer that is known to some members as alive. */
-	static ScriptedPeer joined(SimulatedCluster cluster, String name, SimulatedMember... members) {
+	public static ScriptedPeer joined(SimulatedCluster cluster, String name, SimulatedMember... members) {
 		ScriptedPeer peer = new ScriptedPeer(cluster, name);
 		for (SimulatedMember member : members) {
 			peer.tell(member, peer.alive(1));
@@ -103,40 +103,41 @@ final class ScriptedPeer implements TransportHandler {
 		return peer;
 	}
 
-	Message.Alive alive(long incarnation) {
+	public Message.Alive alive(long incarnation) {
 		return alive(incarnation, new byte[0]);
 	}
 
-	Message.Alive alive(long incarnation, byte[] meta) {
+	public Message.Alive alive(long incarnation, byte[] meta) {
 		return alive(this.name, incarnation, this.address, meta, this.vsn);
 	}
 
-	static Message.Alive alive(String name, long incarnation, InetSocketAddress address, byte[] meta, byte[] vsn) {
+	public static Message.Alive alive(String name, long incarnation, InetSocketAddress address, byte[] meta,
+			byte[] vsn) {
 		return new Message.Alive(incarnation, name, address.getAddress().getAddress(), address.getPort(), meta, vsn);
 	}
 
-	Message.Suspect suspect(String node, long incarnation) {
+	public Message.Suspect suspect(String node, long incarnation) {
 		return new Message.Suspect(incarnation, node, this.name);
 	}
 
-	Message.Dead dead(String node, long incarnation) {
+	public Message.Dead dead(String node, long incarnation) {
 		return new Message.Dead(incarnation, node, this.name);
 	}
 
 	/** The entry of this peer in a push/pull. */
-	Message.NodeState entry(long incarnation, MemberStatus status) {
+	public Message.NodeState entry(long incarnation, MemberStatus status) {
 		return new Message.NodeState(this.name, this.address.getAddress().getAddress(), this.address.getPort(), null,
 				incarnation, status.ordinal(), this.vsn);
 	}
 
 	/** Sends messages in one packet and gives the receiver a moment to handle it. */
-	void tell(SimulatedMember to, Message... messages) {
+	public void tell(SimulatedMember to, Message... messages) {
 		send(to.address, messages);
 		this.cluster.run(MOMENT);
 	}
 
 	/** Sends messages in one packet. */
-	void send(InetSocketAddress to, Message... messages) {
+	public void send(InetSocketAddress to, Message... messages) {
 		List<byte[]> parts = new ArrayList<>();
 		for (Message message : messages) {
 			parts.add(MessageCodec.encode(message));
@@ -145,12 +146,12 @@ final class ScriptedPeer implements TransportHandler {
 	}
 
 	/** Sends bytes as they are. */
-	void send(InetSocketAddress to, byte[] packet) {
+	public void send(InetSocketAddress to, byte[] packet) {
 		this.transport.runtime().execute(() -> this.transport.sendPacket(to, packet, null));
 	}
 
 	/** One push/pull; returns the answer. */
-	Message.PushPull exchange(SimulatedMember with, boolean join, Message.NodeState... nodes) {
+	public Message.PushPull exchange(SimulatedMember with, boolean join, Message.NodeState... nodes) {
 		return (Message.PushPull) request(with, new Message.PushPull(join, List.of(nodes), new byte[0]));
 	}
 
@@ -160,7 +161,7 @@ final class ScriptedPeer implements TransportHandler {
 	}
 
 	/** One request frame as it is; returns the reply frame. */
-	byte[] requestBytes(SimulatedMember to, byte[] frame) {
+	public byte[] requestBytes(SimulatedMember to, byte[] frame) {
 		List<Object> outcome = new ArrayList<>();
 		Transport.ExchangeCallback callback = new Transport.ExchangeCallback() {
 
@@ -194,11 +195,11 @@ final class ScriptedPeer implements TransportHandler {
 		}
 	}
 
-	<T extends Message> List<T> heard(Class<T> type) {
+	public <T extends Message> List<T> heard(Class<T> type) {
 		return heard(type, (message) -> true);
 	}
 
-	<T extends Message> List<T> heard(Class<T> type, Predicate<T> which) {
+	public <T extends Message> List<T> heard(Class<T> type, Predicate<T> which) {
 		return this.heard.stream().map(Heard::message).filter(type::isInstance).map(type::cast).filter(which).toList();
 	}
 

@@ -19,53 +19,53 @@ import io.membership.simulation.Simulation;
 /**
  * A cluster in the simulator, told as a script: start, join, cut, pause, heal, expect.
  */
-final class SimulatedCluster {
+public final class SimulatedCluster {
 
-	final Simulation simulation;
+	public final Simulation simulation;
 
-	final List<SimulatedMember> members = new ArrayList<>();
+	public final List<SimulatedMember> members = new ArrayList<>();
 
 	private final UnaryOperator<MemberlistConfig> settings;
 
-	SimulatedCluster(long seed) {
+	public SimulatedCluster(long seed) {
 		this(seed, (config) -> config);
 	}
 
-	SimulatedCluster(long seed, UnaryOperator<MemberlistConfig> settings) {
+	public SimulatedCluster(long seed, UnaryOperator<MemberlistConfig> settings) {
 		this.simulation = new Simulation(seed);
 		this.settings = settings;
 	}
 
 	/** Settings with which members believe what scripted peers say of others. */
-	static MemberlistConfig trusting(MemberlistConfig config) {
+	public static MemberlistConfig trusting(MemberlistConfig config) {
 		return config.withTransport((transport) -> transport.withStrictSource(false));
 	}
 
 	/** Settings with which nothing happens by itself but gossip, for hours. */
-	static MemberlistConfig quiet(MemberlistConfig config) {
+	public static MemberlistConfig quiet(MemberlistConfig config) {
 		return unassisted(config).withProbe((probe) -> probe.withInterval(Duration.ofHours(6)));
 	}
 
 	/** Settings with which members probe and gossip, but exchange no states. */
-	static MemberlistConfig unassisted(MemberlistConfig config) {
+	public static MemberlistConfig unassisted(MemberlistConfig config) {
 		return trusting(config).withPushPull((pushPull) -> pushPull.withInterval(Duration.ZERO))
 			.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withEnabled(false)));
 	}
 
 	/** Starts a member with the settings of the cluster. */
-	SimulatedMember start(String name) {
+	public SimulatedMember start(String name) {
 		return start(name, this.simulation.nextAddress(), (config) -> config);
 	}
 
-	SimulatedMember start(String name, UnaryOperator<MemberlistConfig> more) {
+	public SimulatedMember start(String name, UnaryOperator<MemberlistConfig> more) {
 		return start(name, this.simulation.nextAddress(), more);
 	}
 
-	SimulatedMember start(String name, InetSocketAddress address, UnaryOperator<MemberlistConfig> more) {
+	public SimulatedMember start(String name, InetSocketAddress address, UnaryOperator<MemberlistConfig> more) {
 		return start(name, address, more, Delegates.none());
 	}
 
-	SimulatedMember start(String name, InetSocketAddress address, UnaryOperator<MemberlistConfig> more,
+	public SimulatedMember start(String name, InetSocketAddress address, UnaryOperator<MemberlistConfig> more,
 			Delegates delegates) {
 		MemberlistConfig preset = MemberlistConfig.lan(name)
 			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort()));
@@ -76,7 +76,7 @@ final class SimulatedCluster {
 	}
 
 	/** Starts members named {@code m0}, {@code m1}, ... without joining them. */
-	List<SimulatedMember> startAll(int count) {
+	public List<SimulatedMember> startAll(int count) {
 		List<SimulatedMember> started = new ArrayList<>();
 		for (int i = 0; i < count; i++) {
 			started.add(start("m" + i));
@@ -85,7 +85,7 @@ final class SimulatedCluster {
 	}
 
 	/** Starts members and joins all through the first, and waits until all agree. */
-	List<SimulatedMember> form(int count) {
+	public List<SimulatedMember> form(int count) {
 		List<SimulatedMember> started = startAll(count);
 		for (SimulatedMember member : started.subList(1, count)) {
 			member.join(started.get(0));
@@ -95,28 +95,28 @@ final class SimulatedCluster {
 	}
 
 	/** Runs the world until a condition holds, and fails if it does not in time. */
-	void expect(BooleanSupplier condition, Duration within, String what) {
+	public void expect(BooleanSupplier condition, Duration within, String what) {
 		if (!this.simulation.runUntil(condition, within)) {
 			throw new AssertionError(
 					"seed " + this.simulation.seed() + ": not within " + within + ": " + what + "\n" + describe());
 		}
 	}
 
-	void run(Duration duration) {
+	public void run(Duration duration) {
 		this.simulation.runFor(duration);
 	}
 
-	<T> T await(CompletableFuture<T> future) {
+	public <T> T await(CompletableFuture<T> future) {
 		expect(future::isDone, Duration.ofMinutes(2), "the call ends");
 		return future.join();
 	}
 
-	List<SimulatedMember> running() {
+	public List<SimulatedMember> running() {
 		return this.members.stream().filter((member) -> member.running).toList();
 	}
 
 	/** Whether every running member holds exactly the running members for alive. */
-	boolean agreed() {
+	public boolean agreed() {
 		return agreed(running());
 	}
 
@@ -130,17 +130,17 @@ final class SimulatedCluster {
 		return group.stream().allMatch((member) -> member.alive().equals(names));
 	}
 
-	boolean everyoneSees(String name, MemberStatus status) {
+	public boolean everyoneSees(String name, MemberStatus status) {
 		return running().stream()
 			.filter((member) -> !member.name.equals(name))
 			.allMatch((member) -> member.status(name) == status);
 	}
 
-	void partition(List<SimulatedMember> left, List<SimulatedMember> right) {
+	public void partition(List<SimulatedMember> left, List<SimulatedMember> right) {
 		this.simulation.network().partition(List.of(addresses(left), addresses(right)));
 	}
 
-	void heal() {
+	public void heal() {
 		this.simulation.network().heal();
 	}
 
@@ -157,19 +157,19 @@ final class SimulatedCluster {
 	}
 
 	/** One member of the simulated cluster, and what its listeners have been told. */
-	static final class SimulatedMember {
+	public static final class SimulatedMember {
 
 		final SimulatedCluster cluster;
 
-		final String name;
+		public final String name;
 
-		final InetSocketAddress address;
+		public final InetSocketAddress address;
 
-		final Memberlist list;
+		public final Memberlist list;
 
-		final List<MemberEvent> events = new ArrayList<>();
+		public final List<MemberEvent> events = new ArrayList<>();
 
-		final List<byte[]> messages = new ArrayList<>();
+		public final List<byte[]> messages = new ArrayList<>();
 
 		boolean running = true;
 
@@ -201,7 +201,7 @@ final class SimulatedCluster {
 			}
 		}
 
-		CompletableFuture<JoinResult> join(SimulatedMember... others) {
+		public CompletableFuture<JoinResult> join(SimulatedMember... others) {
 			return this.list.join(List.of(others)
 				.stream()
 				.map((other) -> other.address.getAddress().getHostAddress() + ":" + other.address.getPort())
@@ -209,22 +209,22 @@ final class SimulatedCluster {
 		}
 
 		/** Stops without a word, as if the power had gone. */
-		void crash() {
+		public void crash() {
 			this.running = false;
 			this.cluster.simulation.node(this.address).crash();
 		}
 
-		void pause(Duration duration) {
+		public void pause(Duration duration) {
 			this.cluster.simulation.node(this.address).pause(duration);
 		}
 
-		void leave() {
+		public void leave() {
 			this.cluster.await(this.list.leave(Duration.ofSeconds(10)));
 			this.running = false;
 			this.list.shutdown();
 		}
 
-		Set<String> alive() {
+		public Set<String> alive() {
 			return this.list.members()
 				.stream()
 				.filter((member) -> member.status() == MemberStatus.ALIVE)
@@ -232,11 +232,11 @@ final class SimulatedCluster {
 				.collect(Collectors.toCollection(TreeSet::new));
 		}
 
-		MemberStatus status(String other) {
+		public MemberStatus status(String other) {
 			return this.list.member(other).map(Member::status).orElse(null);
 		}
 
-		List<MemberEvent.Type> eventsAbout(String other) {
+		public List<MemberEvent.Type> eventsAbout(String other) {
 			return this.events.stream()
 				.filter((event) -> event.member().name().equals(other))
 				.map(MemberEvent::type)

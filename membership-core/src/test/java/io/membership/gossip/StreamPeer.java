@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  * A node of the simulated network that ignores packets and treats each stream as the test
  * says: answers, closes, or stays mute.
  */
-final class StreamPeer implements TransportHandler {
+public final class StreamPeer implements TransportHandler {
 
 	final InetSocketAddress address;
 
-	final List<Message> requests = new ArrayList<>();
+	public final List<Message> requests = new ArrayList<>();
 
 	private final StreamCodec streams = new StreamCodec(new CodecSettings("", false, Keyring.empty(), true, true, false,
 			2, CodecSettings.DEFAULT_MAX_PACKET_DECOMPRESSED_BYTES,
@@ -52,7 +52,7 @@ final class StreamPeer implements TransportHandler {
 	}
 
 	/** A peer that takes what it is sent and says nothing. */
-	static StreamPeer mute(SimulatedCluster cluster) {
+	public static StreamPeer mute(SimulatedCluster cluster) {
 		return new StreamPeer(cluster, (request, reply) -> {
 		});
 	}

@@ -13,6 +13,7 @@ import java.util.zip.CRC32;
 import io.membership.Keyring;
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.runtime.DropReason;
 import io.membership.runtime.TransportDrop;
 import io.membership.wire.Message;
@@ -28,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** What a member sends and answers, packet by packet and stream by stream. */
-class TrafficTests {
+public class TrafficTests {
 
 	private final SimulatedCluster cluster = new SimulatedCluster(5,
 			(config) -> SimulatedCluster.quiet(config).withTransport((transport) -> transport.withCompression(false)));
@@ -314,7 +315,7 @@ class TrafficTests {
 			.array();
 	}
 
-	static Keyring key(int fill) {
+	public static Keyring key(int fill) {
 		byte[] key = new byte[16];
 		Arrays.fill(key, (byte) fill);
 		return Keyring.of(List.of(key));

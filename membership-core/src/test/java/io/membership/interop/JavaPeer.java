@@ -150,8 +150,8 @@ final class JavaPeer implements Peer, EventDelegate, UserDelegate, ConflictDeleg
 		this.memberlist.broadcast(Broadcast.unique(bytes(message)));
 	}
 
-	void multicast(String message, Runnable finished) {
-		this.memberlist.multicast(Broadcast.unique(bytes(message), finished));
+	void broadcastDirect(String message, Runnable finished) {
+		this.memberlist.broadcastDirect(Broadcast.unique(bytes(message), finished));
 	}
 
 	@Override

@@ -116,7 +116,7 @@ class MemberlistInteropTests {
 	}
 
 	@Test
-	void aMulticastReachesAJavaMemberDirectlyAndAGoMemberByGossip() {
+	void aDirectBroadcastReachesAJavaMemberDirectlyAndAGoMemberByGossip() {
 		JavaPeer sender = (JavaPeer) this.cluster.start(Kind.JAVA.namedInCluster("sender"));
 		Peer java = joined(sender, Kind.JAVA.namedInCluster("java"));
 		Peer go = this.cluster.start(Kind.GO.namedInCluster("go"));
@@ -124,11 +124,11 @@ class MemberlistInteropTests {
 		this.cluster.awaitAgreement(sender, java, go);
 		AtomicBoolean finished = new AtomicBoolean();
 
-		sender.multicast("to all", () -> finished.set(true));
+		sender.broadcastDirect("to all", () -> finished.set(true));
 
 		eventually().untilAsserted(() -> {
 			assertThat(finished).isTrue();
-			// gossip repeats a message, multicast does not
+			// gossip repeats a message, direct broadcast does not
 			assertThat(go.messages()).containsOnly("to all");
 			assertThat(java.messages()).containsExactly("to all");
 		});

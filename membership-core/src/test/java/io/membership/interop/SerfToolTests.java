@@ -216,11 +216,12 @@ class SerfToolTests {
 	@Test
 	void theMonitorShowsTheLog() throws Exception {
 		start("", Keyring.empty(), Map.of());
-		this.log.append(AgentLog.Level.INFO, "io.membership.cluster.Members", "before", Instant.now());
+		this.log.append(AgentLog.Level.INFO, "io.membership.cluster.internal.members.Members", "before", Instant.now());
 		TestProcess monitor = this.java.stream(this.folder.resolve("monitor.txt"), "monitor", "-log-level=info");
 		this.open.add(monitor);
 		eventually(() -> assertThat(monitor.log()).contains("before"));
-		this.log.append(AgentLog.Level.DEBUG, "io.membership.cluster.Members", "too fine", Instant.now());
+		this.log.append(AgentLog.Level.DEBUG, "io.membership.cluster.internal.members.Members", "too fine",
+				Instant.now());
 		this.log.append(AgentLog.Level.ERR, "com.example.OrderService", "after", Instant.now());
 		eventually(() -> assertThat(monitor.log()).contains("after"));
 		assertThat(monitor.log())

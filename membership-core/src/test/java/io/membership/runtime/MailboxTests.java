@@ -82,7 +82,7 @@ class MailboxTests {
 
 	private final List<String> received = new ArrayList<>();
 
-	private final MailboxFigures figures = new MailboxFigures();
+	private final MailboxMetrics figures = new MailboxMetrics();
 
 	private final Mailbox<Event> mailbox = mailbox(new Limits(3, 10));
 
@@ -331,7 +331,7 @@ class MailboxTests {
 	void withManyThreadsNoChangeOfAKeyIsLostOrOutOfOrder() throws Exception {
 		int steps = 20_000;
 		List<String> keys = List.of("k0", "k1", "k2", "k3");
-		MailboxFigures counted = new MailboxFigures();
+		MailboxMetrics counted = new MailboxMetrics();
 		Map<String, Integer> known = new ConcurrentHashMap<>();
 		List<String> wrong = Collections.synchronizedList(new ArrayList<>());
 		AtomicInteger inside = new AtomicInteger();

@@ -11,8 +11,8 @@ public final class ChannelFixture {
 	 * @param channels names of the channels
 	 * @return the figures
 	 */
-	public static ChannelFigures figures(String... channels) {
-		ChannelFigures figures = new ChannelFigures();
+	public static MemberChannelMetrics figures(String... channels) {
+		MemberChannelMetrics figures = new MemberChannelMetrics();
 		for (String channel : channels) {
 			open(figures, channel);
 		}
@@ -24,7 +24,7 @@ public final class ChannelFixture {
 	 * @param figures the figures of the member
 	 * @param channel name of the channel
 	 */
-	public static void open(ChannelFigures figures, String channel) {
+	public static void open(MemberChannelMetrics figures, String channel) {
 		figures.of(channel);
 	}
 

@@ -13,14 +13,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import io.membership.Subscription;
-import io.membership.channel.ChannelFigures;
+import io.membership.channel.MemberChannelMetrics;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.MemberlistMetrics.Direction;
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
 import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
-import io.membership.runtime.MailboxFigures;
-import io.membership.runtime.NodeRuntime;
 import io.membership.runtime.MailboxFixture;
+import io.membership.runtime.MailboxMetrics;
+import io.membership.runtime.NodeRuntime;
 import io.membership.wire.MessageType;
 
 import static org.mockito.ArgumentMatchers.any;
@@ -54,7 +54,7 @@ public final class MemberlistFixture {
 	public static Memberlist memberlist(MemberlistConfig config, Member... members) {
 		Memberlist memberlist = mock(Memberlist.class);
 		List<Member> all = List.of(members);
-		MemberlistMetrics metrics = new MemberlistMetrics(System.nanoTime(), new MailboxFigures());
+		MemberlistMetrics metrics = new MemberlistMetrics(System.nanoTime(), new MailboxMetrics());
 		given(memberlist.isRunning()).willReturn(true);
 		NodeRuntime runtime = mock(NodeRuntime.class);
 		given(runtime.wallClock()).willReturn(Instant.EPOCH);
@@ -63,7 +63,7 @@ public final class MemberlistFixture {
 		given(memberlist.keyring()).willReturn(config.encryption().keyring());
 		given(memberlist.isEncrypted()).willReturn(config.isEncrypted());
 		given(memberlist.metrics()).willReturn(metrics);
-		given(memberlist.channelFigures()).willReturn(new ChannelFigures());
+		given(memberlist.memberChannelMetrics()).willReturn(new MemberChannelMetrics());
 		given(memberlist.allMembers()).willReturn(all);
 		given(memberlist.members()).willReturn(all.stream().filter((member) -> member.status().isPresent()).toList());
 		given(memberlist.localMember()).willReturn(members[0]);

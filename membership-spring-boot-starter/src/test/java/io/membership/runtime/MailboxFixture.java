@@ -7,7 +7,7 @@ public final class MailboxFixture {
 	}
 
 	/** Counts everything but drops, which have a reason of their own. */
-	public static void countEverything(MailboxFigures figures) {
+	public static void countEverything(MailboxMetrics figures) {
 		figures.delivered(1);
 		figures.merged(1);
 		figures.failed(new IllegalStateException("counted"));

@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterMetrics.Counter;
-import io.membership.cluster.ClusterState;
+import io.membership.cluster.LifecycleState;
 import io.membership.cluster.MemberState;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
@@ -71,7 +71,7 @@ public final class ClusterHealthIndicator extends AbstractHealthIndicator implem
 	 * Adds details of Serf's protocol. A member is down while another node has its name.
 	 */
 	private static void describeSerf(Health.Builder builder, Cluster cluster) {
-		if (cluster.state() == ClusterState.NAME_LOST) {
+		if (cluster.state() == LifecycleState.NAME_LOST) {
 			builder.down();
 		}
 		builder.withDetail("memberState", cluster.state().text())

@@ -1,9 +1,9 @@
 package io.membership.spring.metrics;
 
 import io.membership.catalog.ServiceDiscovery;
-import io.membership.channel.ChannelFigures;
 import io.membership.channel.ChannelMetrics;
 import io.membership.channel.ChannelMetrics.Counter;
+import io.membership.channel.MemberChannelMetrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -16,7 +16,7 @@ import org.springframework.aop.framework.AopInfrastructureBean;
  */
 public final class ChannelMeters implements MeterBinder, AopInfrastructureBean {
 
-	private final ChannelFigures figures;
+	private final MemberChannelMetrics figures;
 
 	private final Tags commonTags;
 
@@ -25,7 +25,7 @@ public final class ChannelMeters implements MeterBinder, AopInfrastructureBean {
 	 * @param figures the metrics of the member's channels
 	 * @param commonTags tags of every meter
 	 */
-	public ChannelMeters(ChannelFigures figures, Tags commonTags) {
+	public ChannelMeters(MemberChannelMetrics figures, Tags commonTags) {
 		this.figures = figures;
 		this.commonTags = commonTags;
 	}

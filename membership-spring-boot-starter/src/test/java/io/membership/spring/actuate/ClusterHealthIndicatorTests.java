@@ -9,7 +9,7 @@ import io.membership.Keyring;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterFixture;
 import io.membership.cluster.ClusterMetrics;
-import io.membership.cluster.ClusterState;
+import io.membership.cluster.LifecycleState;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberStatus;
 import io.membership.gossip.Memberlist;
@@ -40,12 +40,12 @@ class ClusterHealthIndicatorTests {
 		Cluster cluster = mock(Cluster.class);
 		given(cluster.memberlist()).willReturn(memberlist);
 		given(cluster.metrics()).willReturn(ClusterFixture.cluster().metrics());
-		given(cluster.state()).willReturn(ClusterState.ALIVE);
+		given(cluster.state()).willReturn(LifecycleState.ALIVE);
 		ClusterHealthIndicator indicator = new ClusterHealthIndicator(
 				LocalNodes.of(new Clusters(cluster, Map.of())).primary(), this.now::get);
 		assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
 		assertThat(indicator.health().getDetails()).containsEntry("memberState", "alive");
-		given(cluster.state()).willReturn(ClusterState.NAME_LOST);
+		given(cluster.state()).willReturn(LifecycleState.NAME_LOST);
 		assertThat(indicator.health().getStatus()).isEqualTo(Status.DOWN);
 		assertThat(indicator.health().getDetails()).containsEntry("memberState", "name_lost")
 			.containsEntry("nameConflicts", 0L)

@@ -170,7 +170,7 @@ class MembershipPropertiesTests {
 		properties.put("membership.transport.tcp-timeout", "17s");
 		properties.put("membership.members.dead-node-reclaim-time", "19s");
 		properties.put("membership.members.dead-member-retention", "20s");
-		properties.put("membership.gossip.multicast", "false");
+		properties.put("membership.gossip.direct", "false");
 		properties.put("membership.gossip.bandwidth", "1MB");
 		properties.put("membership.probe.exit-watch", "false");
 		properties.put("membership.members.max", "21");

@@ -8,8 +8,8 @@ import java.util.Set;
 
 import io.membership.catalog.CatalogMetrics;
 import io.membership.catalog.ServiceDiscovery;
-import io.membership.channel.ChannelFigures;
 import io.membership.channel.ChannelFixture;
+import io.membership.channel.MemberChannelMetrics;
 import io.membership.cluster.ClusterFixture;
 import io.membership.gossip.MemberStatus;
 import io.membership.gossip.Memberlist;
@@ -100,16 +100,16 @@ class ClusterMeterTests {
 	@Test
 	void aChannelHasMetersFromTheMomentItIsOpenedAndVeryManyShareOneName() {
 		MeterRegistry registry = new SimpleMeterRegistry();
-		ChannelFigures figures = new ChannelFigures();
+		MemberChannelMetrics figures = new MemberChannelMetrics();
 		new ChannelMeters(figures, Tags.empty()).bindTo(registry);
 		assertThat(registry.getMeters()).isEmpty();
 		for (int i = 0; i < 100; i++) {
 			ChannelFixture.open(figures, "channel-" + i);
 		}
 		assertThat(registry.get("membership.channel.drops").tag("reason", "refused").meters())
-			.hasSize(ChannelFigures.MAX_NAMES + 1)
+			.hasSize(MemberChannelMetrics.MAX_NAMES + 1)
 			.extracting((meter) -> meter.getId().getTag("channel"))
-			.contains("channel-0", ChannelFigures.OTHERS)
+			.contains("channel-0", MemberChannelMetrics.OTHERS)
 			.doesNotContain("channel-99");
 	}
 

@@ -53,7 +53,7 @@ final class FurtherClusterMeters implements MeterBinder, FurtherObservers, AopIn
 		for (LocalNode node : this.nodes.get().further()) {
 			Tags tags = ClusterNameTag.of(this.properties, node.clusterName());
 			new GossipMeters(node, tags).bindTo(registry);
-			new ChannelMeters(node.memberlist().channelFigures(), tags).bindTo(registry);
+			new ChannelMeters(node.memberlist().memberChannelMetrics(), tags).bindTo(registry);
 			node.cluster().ifPresent((cluster) -> new ClusterMeters(cluster, tags).bindTo(registry));
 			timers(node.clusterName()).bindTo(registry);
 			FurtherBeans.find(this.beans, ServiceDiscovery.class, node.clusterName())

@@ -49,7 +49,7 @@ public final class MembershipMetricsAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	ChannelMeters membershipChannelMeters(Own<LocalNodes> nodes, MembershipProperties properties) {
-		return new ChannelMeters(nodes.get().primary().memberlist().channelFigures(),
+		return new ChannelMeters(nodes.get().primary().memberlist().memberChannelMetrics(),
 				ClusterNameTag.ofPrimary(properties));
 	}
 

@@ -30,7 +30,7 @@ import org.springframework.util.unit.DataSize;
  * @param maxBroadcasts Number of broadcasts of the application that may wait to be sent.
  * Beyond it, the member drops the most often transmitted ones. Raise it for bursts; each
  * waiting broadcast takes memory.
- * @param multicast Whether this member sends news directly to all members of a cluster in
+ * @param direct Whether this member sends news directly to all members of a cluster in
  * which all understand that. News then takes one packet for each member, and arrives in
  * one hop, or in two in a cluster of more than 256 members. Set it to false to let all
  * news travel by gossip, as with memberlist.
@@ -42,7 +42,7 @@ import org.springframework.util.unit.DataSize;
  */
 public record GossipProperties(@Nullable Duration interval, @Nullable Integer nodes, @Nullable Duration toTheDeadTime,
 		@Nullable Integer retransmitMultiplier, @DefaultValue("1400B") DataSize udpBufferSize,
-		@DefaultValue("4096") int maxBroadcasts, @DefaultValue("true") boolean multicast,
+		@DefaultValue("4096") int maxBroadcasts, @DefaultValue("true") boolean direct,
 		@DefaultValue("128KB") DataSize bandwidth) {
 
 }

@@ -17,8 +17,8 @@ import io.membership.gossip.UserDelegate;
 import io.membership.runtime.TransportFactory;
 
 /**
- * A member of the gossip layer alone. Its application sends each broadcast by multicast,
- * so receivers pass nothing on.
+ * A member of the gossip layer alone. Its application sends each broadcast by direct
+ * broadcast, so receivers pass nothing on.
  */
 final class MemberlistBenchmarkMember extends MembershipMember implements UserDelegate {
 
@@ -63,7 +63,7 @@ final class MemberlistBenchmarkMember extends MembershipMember implements UserDe
 	@Override
 	protected void broadcast(long id, byte[] message) {
 		this.received.add(id);
-		this.memberlist.multicast(Broadcast.unique(message));
+		this.memberlist.broadcastDirect(Broadcast.unique(message));
 	}
 
 	@Override

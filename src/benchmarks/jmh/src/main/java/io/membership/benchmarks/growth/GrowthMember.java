@@ -52,7 +52,7 @@ final class GrowthMember implements UserDelegate {
 
 	void broadcast(byte[] message) {
 		this.informed = true;
-		this.memberlist.multicast(Broadcast.unique(message));
+		this.memberlist.broadcastDirect(Broadcast.unique(message));
 	}
 
 	@Override

@@ -1,0 +1,36 @@
+package io.membership.cluster;
+
+import java.util.Locale;
+
+/**
+ * Lifecycle state of a {@link Cluster}.
+ *
+ * @since 0.1.0
+ */
+public enum LifecycleState {
+
+	/** Created, not started yet. */
+	NEW,
+	/** Running as a member. */
+	ALIVE,
+	/** Announcing that it leaves. */
+	LEAVING,
+	/** Has left; still serving. */
+	LEFT,
+	/** Shut down. */
+	SHUTDOWN,
+	/**
+	 * Has stepped back, because most of the cluster considers another node to be the
+	 * member of its name. Returns to {@link #ALIVE} when that node is gone.
+	 */
+	NAME_LOST;
+
+	/**
+	 * Returns the name for display and for machine-readable output.
+	 * @return the name in lower case
+	 */
+	public String text() {
+		return name().toLowerCase(Locale.ROOT);
+	}
+
+}

@@ -1,0 +1,69 @@
+package io.membership.cluster.internal.base;
+
+import java.util.List;
+import java.util.function.IntSupplier;
+
+import io.membership.cluster.BroadcastLimits;
+import io.membership.cluster.ClusterMetrics;
+import io.membership.gossip.internal.node.ProtocolLayer;
+
+/**
+ * Serf's three queues of broadcasts. Gossip drains them in this order: intents, queries,
+ * user events. Confined to the event loop.
+ */
+public final class Broadcasts {
+
+	private final ClusterContext context;
+
+	private final SerfBroadcastQueue intents;
+
+	private final SerfBroadcastQueue queries;
+
+	private final SerfBroadcastQueue events;
+
+	/**
+	 * Creates the queues.
+	 * @param context the world of this member
+	 * @param gossip creates the lanes below
+	 * @param members supplies the number of known members
+	 * @param maxBytes the largest message that fits into a packet
+	 */
+	public Broadcasts(ClusterContext context, ProtocolLayer.Context gossip, IntSupplier members, IntSupplier maxBytes) {
+		this.context = context;
+		BroadcastLimits limits = context.config().broadcasts();
+		IntSupplier limit = () -> (limits.minDepth() > 0) ? Math.max(limits.minDepth(), 2 * members.getAsInt())
+				: limits.maxDepth();
+		// gossip drains its lanes in the order of their creation
+		this.intents = new SerfBroadcastQueue("intent", gossip.newLane(), limit, maxBytes, context.metrics(),
+				ClusterMetrics.Gauge.INTENT_QUEUE);
+		this.queries = new SerfBroadcastQueue("query", gossip.newLane(), limit, maxBytes, context.metrics(),
+				ClusterMetrics.Gauge.QUERY_QUEUE);
+		this.events = new SerfBroadcastQueue("event", gossip.newOrderedLane(), limit, maxBytes, context.metrics(),
+				ClusterMetrics.Gauge.EVENT_QUEUE);
+	}
+
+	/** Starts to check the depth of the queues at intervals. */
+	public void start() {
+		this.context.after(this.context.config().broadcasts().checkInterval(), this::check);
+	}
+
+	public SerfBroadcastQueue intents() {
+		return this.intents;
+	}
+
+	public SerfBroadcastQueue queries() {
+		return this.queries;
+	}
+
+	public SerfBroadcastQueue events() {
+		return this.events;
+	}
+
+	private void check() {
+		int depthWarning = this.context.config().broadcasts().depthWarning();
+		long now = this.context.now();
+		List.of(this.intents, this.queries, this.events).forEach((queue) -> queue.check(depthWarning, now));
+		start();
+	}
+
+}

@@ -1,0 +1,34 @@
+package io.membership.cluster.internal.base;
+
+import java.util.function.LongSupplier;
+
+import io.membership.cluster.ClusterMetrics;
+
+/**
+ * Serf's three Lamport clocks. Confined to the event loop.
+ *
+ * @param member orders membership changes
+ * @param event orders user events
+ * @param query orders queries
+ */
+public record Clocks(LamportClock member, LamportClock event, LamportClock query) {
+
+	/** Returns new clocks, which start at 1 as in Serf. */
+	public static Clocks create(ClusterContext context) {
+		ClusterMetrics metrics = context.metrics();
+		LongSupplier wallClock = () -> context.runtime().wallClock().toEpochMilli();
+		Runnable refused = () -> metrics.increment(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED);
+		Clocks clocks = new Clocks(new LamportClock(wallClock, refused), new LamportClock(wallClock, refused),
+				new LamportClock(wallClock, refused));
+		clocks.show(metrics);
+		return clocks;
+	}
+
+	/** Publishes the times to readers on other threads. */
+	public void show(ClusterMetrics metrics) {
+		metrics.set(ClusterMetrics.Gauge.MEMBER_TIME, this.member.time());
+		metrics.set(ClusterMetrics.Gauge.EVENT_TIME, this.event.time());
+		metrics.set(ClusterMetrics.Gauge.QUERY_TIME, this.query.time());
+	}
+
+}

@@ -1,0 +1,35 @@
+package io.membership.cluster.internal.base;
+
+import java.time.Duration;
+
+import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.ClusterMetrics;
+import io.membership.runtime.MemoryBudget;
+import io.membership.runtime.NodeRuntime;
+
+/**
+ * The settings, runtime and metrics that all parts of a running member share.
+ *
+ * @param config the settings
+ * @param runtime the event loop, the clock and the randomness
+ * @param metrics counters and gauges
+ * @param memory the memory for what other nodes say
+ */
+public record ClusterContext(ClusterConfig config, NodeRuntime runtime, ClusterMetrics metrics, MemoryBudget memory) {
+
+	/** Returns the name of this member. */
+	public String name() {
+		return this.config.memberlist().name();
+	}
+
+	/** Returns the monotonic time in nanoseconds. */
+	public long now() {
+		return this.runtime.nanoTime();
+	}
+
+	/** Runs a task on the event loop after a delay. */
+	public void after(Duration delay, Runnable task) {
+		this.runtime.schedule(delay.toNanos(), task);
+	}
+
+}

@@ -1,0 +1,252 @@
+package io.membership.cluster.internal.base;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+
+import io.membership.runtime.MemoryBudget;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which user events or queries are new. Confined to the event loop.
+ * <p>
+ * Gossip delivers a message many times and in any order. As in Serf, a ring with one slot
+ * for each of the latest Lamport times remembers the entries of that time. An entry older
+ * than the ring cannot be distinguished from a repetition and is dropped. A new entry
+ * replaces the contents of a slot that holds an earlier time.
+ * <p>
+ * The entries of all slots share a budget of bytes. When it is used up, the earliest
+ * slots are dropped in favour of a later entry, and their times count as old from then
+ * on: a flood shortens the ring, but later messages still get through.
+ *
+ * @param <K> identifies an entry among those of the same time; must have value equality
+ * @param <E> the entries
+ */
+public final class LamportBuffer<K, E> {
+
+	/** Number of slots in Serf, for events and for queries. */
+	public static final int DEFAULT_SIZE = 512;
+
+	/**
+	 * Most entries of one slot. Several members may choose the same time at the same
+	 * moment; a thousand that do so are an attack on the memory.
+	 */
+	static final int MAX_PER_SLOT = 1024;
+
+	/**
+	 * Budget in bytes for all entries. Far more than a cluster sends within 512 times,
+	 * and, as a push/pull carries all of it, far below the limit of a push/pull.
+	 */
+	static final long MAX_BYTES = 8 * 1024 * 1024;
+
+	/** Estimated overhead of an entry in bytes. */
+	private static final int ENTRY_BYTES = 256;
+
+	/** How to handle an entry. */
+	public enum Verdict {
+
+		/** Not seen before: deliver it and pass it on. */
+		NEW,
+
+		/** Seen before. */
+		DUPLICATE,
+
+		/** Older than the ring, or than {@link LamportBuffer#ignoreBefore}. */
+		OLD,
+
+		/** So far ahead that the clock refused to follow. */
+		TOO_FAR_AHEAD,
+
+		/** Too many entries of this time, or of this and later times. */
+		CROWDED
+
+	}
+
+	/**
+	 * The remembered entries of one Lamport time.
+	 *
+	 * @param time the time, unsigned
+	 * @param entries the entries, in the order of arrival
+	 */
+	public record Slot<E>(long time, List<E> entries) {
+	}
+
+	private static final class Seen<K, E> {
+
+		private final long time;
+
+		private final Map<K, E> entries = new LinkedHashMap<>(2);
+
+		private long bytes;
+
+		private Seen(long time) {
+			this.time = time;
+		}
+
+	}
+
+	private final LamportClock clock;
+
+	private final int size;
+
+	/** Empty until the first message: many clusters never see an event or a query. */
+	private @Nullable Seen<K, E>[] slots;
+
+	private final ToIntFunction<E> length;
+
+	private final MemoryBudget.Share memory;
+
+	private final long maxBytes;
+
+	private long minTime;
+
+	private long bytes;
+
+	/**
+	 * Creates an empty buffer.
+	 * @param clock the clock of the events or queries
+	 * @param size the number of slots
+	 * @param length computes the size in bytes of an entry and its key
+	 * @param memory the memory for all entries, of which it uses {@value #MAX_BYTES}
+	 * bytes at most
+	 */
+	@SuppressWarnings({ "unchecked", "rawtypes" })
+	public LamportBuffer(LamportClock clock, int size, ToIntFunction<E> length, MemoryBudget.Share memory) {
+		this.clock = clock;
+		this.size = size;
+		this.slots = new Seen[0];
+		this.length = length;
+		this.memory = memory;
+		this.maxBytes = Math.min(MAX_BYTES, memory.limit());
+	}
+
+	/**
+	 * Judges an entry, and remembers it if it is new. Advances the clock beyond its time.
+	 * @param time the entry's Lamport time, unsigned
+	 * @param key identifies it among entries of the same time
+	 * @param entry the entry
+	 * @return the verdict
+	 */
+	public Verdict offer(long time, K key, E entry) {
+		if (!this.clock.witness(time)) {
+			return Verdict.TOO_FAR_AHEAD;
+		}
+		if (Long.compareUnsigned(time, floor()) < 0) {
+			return Verdict.OLD;
+		}
+		if (this.slots.length == 0) {
+			this.slots = Arrays.copyOf(this.slots, this.size);
+		}
+		int index = (int) Long.remainderUnsigned(time, this.size);
+		Seen<K, E> seen = this.slots[index];
+		if (seen == null || seen.time != time) {
+			free(index);
+			seen = new Seen<>(time);
+			this.slots[index] = seen;
+		}
+		if (seen.entries.containsKey(key)) {
+			return Verdict.DUPLICATE;
+		}
+		long needed = (long) ENTRY_BYTES + this.length.applyAsInt(entry);
+		if (seen.entries.size() >= MAX_PER_SLOT || !makeRoom(needed, time)) {
+			return Verdict.CROWDED;
+		}
+		seen.entries.put(key, entry);
+		seen.bytes += needed;
+		this.bytes += needed;
+		this.memory.add(needed);
+		return Verdict.NEW;
+	}
+
+	/** Drops the earliest slots until there is room. */
+	private boolean makeRoom(long needed, long time) {
+		while (this.bytes + needed > this.maxBytes) {
+			int earliest = earliestBefore(time);
+			if (earliest < 0) {
+				return false;
+			}
+			Seen<K, E> seen = this.slots[earliest];
+			if (seen != null) {
+				ignoreBefore(seen.time + 1);
+			}
+			free(earliest);
+		}
+		return true;
+	}
+
+	/**
+	 * Returns the slot of the earliest time if that is before a given one; otherwise -1.
+	 */
+	private int earliestBefore(long time) {
+		int earliest = -1;
+		long found = time;
+		for (int i = 0; i < this.slots.length; i++) {
+			Seen<K, E> seen = this.slots[i];
+			if (seen != null && Long.compareUnsigned(seen.time, found) < 0) {
+				earliest = i;
+				found = seen.time;
+			}
+		}
+		return earliest;
+	}
+
+	private void free(int index) {
+		Seen<K, E> seen = this.slots[index];
+		if (seen != null) {
+			this.bytes -= seen.bytes;
+			this.memory.add(-seen.bytes);
+			this.slots[index] = null;
+		}
+	}
+
+	/**
+	 * Returns the first time whose entries are still accepted.
+	 * @return the time, unsigned
+	 */
+	public long floor() {
+		long now = this.clock.time();
+		long first = (Long.compareUnsigned(now, this.size) > 0) ? now - this.size : 0;
+		return (Long.compareUnsigned(first, this.minTime) > 0) ? first : this.minTime;
+	}
+
+	/**
+	 * Marks all times before a time as old. Used by a join that ignores old events, and
+	 * for times that a snapshot records as delivered. A time before the current limit has
+	 * no effect.
+	 * @param time the first time that is not old, unsigned
+	 */
+	public void ignoreBefore(long time) {
+		if (Long.compareUnsigned(time, this.minTime) > 0) {
+			this.minTime = time;
+		}
+	}
+
+	/**
+	 * Returns the first time that is not old, after {@link #ignoreBefore} and after
+	 * dropping slots for lack of room.
+	 * @return the time, unsigned; 0 without a limit
+	 */
+	long minTime() {
+		return this.minTime;
+	}
+
+	/**
+	 * Returns the remembered entries, for a push/pull.
+	 * @return the slots that hold entries, the earliest first
+	 */
+	public List<Slot<E>> slots() {
+		List<Slot<E>> filled = new ArrayList<>();
+		for (Seen<K, E> seen : this.slots) {
+			if (seen != null) {
+				filled.add(new Slot<>(seen.time, List.copyOf(seen.entries.values())));
+			}
+		}
+		filled.sort(Comparator.comparing(Slot::time, Long::compareUnsigned));
+		return filled;
+	}
+
+}

@@ -1,0 +1,128 @@
+package io.membership.cluster.internal.base;
+
+import java.util.function.LongSupplier;
+
+/**
+ * A Lamport clock, of which Serf has three: an unsigned 64-bit counter that orders events
+ * of different members. Confined to the event loop.
+ * <p>
+ * The times come from the network unauthenticated. In Serf, a single forged time near
+ * 2^64 makes the counter jump or wrap, and every later event looks old. Here a message
+ * moves a clock that knows its cluster's time by {@value #MAX_JUMP} at most. The clocks
+ * that members exchange with their states are followed at any distance, so that clusters
+ * of different age can merge, but no time is followed that a cluster cannot have reached
+ * today. That limit moves on faster than any cluster counts, so even after a forged jump
+ * there are later times for all.
+ */
+public final class LamportClock {
+
+	/** Largest jump that a message can cause once the clock knows its cluster's time. */
+	public static final long MAX_JUMP = 1L << 20;
+
+	/**
+	 * Limit at the start of 1970, to which one is added in each millisecond since. High
+	 * enough for a device whose wall clock is wrong.
+	 */
+	public static final long LIMIT_AT_EPOCH = 1L << 41;
+
+	private final LongSupplier wallClockMillis;
+
+	private final Runnable onRefused;
+
+	private long time = 1;
+
+	private boolean started;
+
+	private long refused;
+
+	/**
+	 * Creates a clock.
+	 * @param wallClockMillis the milliseconds since 1970
+	 * @param onRefused called when a time is refused
+	 */
+	LamportClock(LongSupplier wallClockMillis, Runnable onRefused) {
+		this.wallClockMillis = wallClockMillis;
+		this.onRefused = onRefused;
+	}
+
+	/**
+	 * Returns the current time.
+	 * @return the time, unsigned
+	 */
+	public long time() {
+		return this.time;
+	}
+
+	/**
+	 * Advances the time by one.
+	 * @return the new time, unsigned
+	 */
+	public long increment() {
+		correct();
+		return ++this.time;
+	}
+
+	/**
+	 * Records the time of a message from another member: afterwards this clock is ahead
+	 * of it.
+	 * @param seen the time, unsigned
+	 * @return {@code false} if it was refused because it is implausibly far ahead; the
+	 * message with that time should be dropped
+	 */
+	public boolean witness(long seen) {
+		correct();
+		if (Long.compareUnsigned(seen, this.time) < 0) {
+			return true;
+		}
+		boolean tooFar = this.started && Long.compareUnsigned(seen - this.time, MAX_JUMP) > 0;
+		if (tooFar || Long.compareUnsigned(seen, limitFor(seen)) >= 0) {
+			this.refused++;
+			this.onRefused.run();
+			return false;
+		}
+		// This member's own time comes back, too; only a later one is another member's.
+		this.started |= seen != this.time;
+		this.time = seen + 1;
+		return true;
+	}
+
+	/**
+	 * Adopts the clock of another member, or that of an earlier run, however far ahead it
+	 * is. Never sets this clock back.
+	 * @param known the time, unsigned
+	 * @return {@code false} if it was refused because no cluster can have reached it
+	 */
+	public boolean adopt(long known) {
+		boolean before = this.started;
+		this.started = false;
+		boolean adopted = witness(known);
+		this.started |= before;
+		return adopted;
+	}
+
+	/**
+	 * Begins again if the time is one that others refuse: the wall clock was far ahead
+	 * when this clock followed it, and has been set right since.
+	 */
+	private void correct() {
+		if (Long.compareUnsigned(this.time, limitFor(this.time)) > 0) {
+			this.time = 1;
+			this.started = false;
+		}
+	}
+
+	/** Reads the wall clock only for a time that may exceed the limit. */
+	private long limitFor(long checked) {
+		boolean usual = Long.compareUnsigned(checked, LIMIT_AT_EPOCH) < 0;
+		return LIMIT_AT_EPOCH + (usual ? 0 : Math.max(0, this.wallClockMillis.getAsLong()));
+	}
+
+	/**
+	 * Returns how many times were refused so far.
+	 * @return the number
+	 */
+	long refused() {
+		return this.refused;
+	}
+
+}

@@ -1,0 +1,45 @@
+package io.membership.cluster.internal.base;
+
+import java.util.concurrent.atomic.AtomicReference;
+
+import io.membership.cluster.LifecycleState;
+import org.jspecify.annotations.Nullable;
+
+/** Holds the {@link LifecycleState} of a member. Thread-safe. */
+public final class Lifecycle {
+
+	private final AtomicReference<@Nullable LifecycleState> state = new AtomicReference<>(LifecycleState.NEW);
+
+	public LifecycleState state() {
+		LifecycleState present = this.state.get();
+		return (present != null) ? present : LifecycleState.NEW;
+	}
+
+	/** Returns whether this member runs and does not intend to leave. */
+	public boolean isStaying() {
+		return state() == LifecycleState.ALIVE;
+	}
+
+	/**
+	 * Moves from one state to another.
+	 * @return whether the member was in the first state
+	 */
+	public boolean change(LifecycleState from, LifecycleState to) {
+		return this.state.compareAndSet(from, to);
+	}
+
+	/** Prepares another start. The member must not be running. */
+	public void renew() {
+		this.state.set(LifecycleState.NEW);
+	}
+
+	/**
+	 * Moves to {@link LifecycleState#SHUTDOWN} from any state.
+	 * @return the state before
+	 */
+	public LifecycleState end() {
+		LifecycleState before = this.state.getAndSet(LifecycleState.SHUTDOWN);
+		return (before != null) ? before : LifecycleState.NEW;
+	}
+
+}

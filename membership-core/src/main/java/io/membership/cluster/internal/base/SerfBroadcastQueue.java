@@ -1,0 +1,151 @@
+package io.membership.cluster.internal.base;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.IntSupplier;
+
+import io.membership.cluster.ClusterMetrics;
+import io.membership.gossip.internal.send.BroadcastQueue;
+import io.membership.runtime.RateLimit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One of Serf's broadcast queues. Each new message enforces the limit; checking only at
+ * intervals, as Serf does, loses against a flood. Confined to the event loop.
+ */
+public final class SerfBroadcastQueue {
+
+	private static final Logger logger = LoggerFactory.getLogger(SerfBroadcastQueue.class);
+
+	/** Limits repeated warnings: the gauges show a queue that stays deep. */
+	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(10));
+
+	private final String name;
+
+	private final BroadcastQueue lane;
+
+	private final IntSupplier limit;
+
+	private final IntSupplier maxBytes;
+
+	private final ClusterMetrics metrics;
+
+	private final ClusterMetrics.Gauge gauge;
+
+	private int waiting;
+
+	SerfBroadcastQueue(String name, BroadcastQueue lane, IntSupplier limit, IntSupplier maxBytes,
+			ClusterMetrics metrics, ClusterMetrics.Gauge gauge) {
+		this.name = name;
+		this.lane = lane;
+		this.limit = limit;
+		this.maxBytes = maxBytes;
+		this.metrics = metrics;
+		this.gauge = gauge;
+	}
+
+	/**
+	 * Rejects a message of this member that is larger than a packet. Serf queues such a
+	 * message, and no member ever receives it.
+	 * @param encoded the bytes
+	 * @param packetBytes the configured packet size
+	 * @throws IllegalArgumentException if it is too large
+	 */
+	public void requireRoom(byte[] encoded, int packetBytes) {
+		if (!fits(encoded)) {
+			throw new IllegalArgumentException(this.name + " of " + encoded.length + " bytes exceeds the "
+					+ this.maxBytes.getAsInt() + " bytes that a packet carries;" + " raise gossip.udp-buffer-size ("
+					+ packetBytes + " bytes) on every member, or send less");
+		}
+	}
+
+	/** Returns whether a message fits into a packet. */
+	public boolean fits(byte[] encoded) {
+		return encoded.length <= this.maxBytes.getAsInt();
+	}
+
+	/**
+	 * Sends a message of this member to all others: directly if all understand that, else
+	 * by gossip.
+	 * @param encoded the bytes
+	 * @param finished called when it has been sent or gossiped, or was dropped
+	 */
+	public void announce(byte[] encoded, @Nullable Runnable finished) {
+		if (!broadcastDirect(encoded, finished)) {
+			queue(encoded, finished);
+		}
+	}
+
+	/**
+	 * Sends a message of this member directly to all others.
+	 * @param encoded the bytes
+	 * @param sent called when it has been sent
+	 * @return whether all members understand that
+	 */
+	public boolean broadcastDirect(byte[] encoded, @Nullable Runnable sent) {
+		return this.lane.broadcastDirect(encoded, sent);
+	}
+
+	/**
+	 * Queues a message. Drops one that is larger than a packet, which a member with
+	 * larger packets may have sent.
+	 * @param encoded the bytes
+	 * @param finished called when it has been gossiped or dropped
+	 */
+	public void queue(byte[] encoded, @Nullable Runnable finished) {
+		if (!fits(encoded)) {
+			logger.atDebug()
+				.addKeyValue("queue", this.name)
+				.addKeyValue("bytes", encoded.length)
+				.log("A message is larger than a packet and is not passed on");
+			if (finished != null) {
+				finished.run();
+			}
+			return;
+		}
+		this.waiting++;
+		this.lane.queue(encoded, () -> {
+			this.waiting--;
+			show();
+			if (finished != null) {
+				finished.run();
+			}
+		});
+		this.lane.prune(this.limit.getAsInt());
+		show();
+	}
+
+	/**
+	 * Queues messages if they fit into one packet together.
+	 * @param encoded the bytes of each
+	 */
+	public void queueFew(List<byte[]> encoded) {
+		if (encoded.stream().mapToInt((message) -> message.length).sum() <= this.maxBytes.getAsInt()) {
+			encoded.forEach((message) -> queue(message, null));
+		}
+	}
+
+	/**
+	 * Checks the depth of the queue.
+	 * @return whether it logged a warning
+	 */
+	boolean check(int depthWarning, long now) {
+		// the limit shrinks with the cluster
+		this.lane.prune(this.limit.getAsInt());
+		if (this.waiting < depthWarning || !this.warnings.tryAcquire(now)) {
+			return false;
+		}
+		logger.atWarn()
+			.addKeyValue("queue", this.name)
+			.addKeyValue("depth", this.waiting)
+			.log("The {} queue has {} broadcasts waiting to be gossiped", this.name, this.waiting);
+		return true;
+	}
+
+	private void show() {
+		this.metrics.set(this.gauge, this.waiting);
+	}
+
+}

@@ -1,0 +1,69 @@
+package io.membership.cluster.internal.members;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+
+import io.membership.cluster.MemberState;
+import io.membership.gossip.Member;
+import io.membership.runtime.NameTable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table of members, for the event loop and for readers on other threads. It outlasts
+ * a run of this member. Thread-safe; only the event loop writes, except for
+ * {@link #started}.
+ */
+public final class ClusterView {
+
+	private final NameTable<MemberEntry> members = new NameTable<>(MemberEntry::name);
+
+	private final AtomicLong version = new AtomicLong();
+
+	void put(MemberEntry member) {
+		this.members.put(member);
+		this.version.incrementAndGet();
+	}
+
+	/**
+	 * Shows the local member as soon as it has started, unless the event loop has shown
+	 * it already. It keeps the status time of its previous run.
+	 */
+	public void started(Member self, Map<String, String> tags) {
+		MemberEntry before = get(self.name());
+		this.members.putUnless(MemberEntry.alive(self, tags, (before != null) ? before.statusTime() : 0),
+				MemberEntry::isPresent);
+		this.version.incrementAndGet();
+	}
+
+	void remove(String name) {
+		this.members.remove(name);
+		this.version.incrementAndGet();
+	}
+
+	/** Returns a number that grows after each change. */
+	long version() {
+		return this.version.get();
+	}
+
+	public @Nullable MemberEntry get(CharSequence name) {
+		return this.members.get(name);
+	}
+
+	/** Returns the members in the order in which they became known. */
+	public Collection<MemberEntry> all() {
+		return this.members.values();
+	}
+
+	/** Returns the members sorted by name. */
+	public List<MemberEntry> sorted() {
+		return this.members.values().stream().sorted(Comparator.comparing(MemberEntry::name)).toList();
+	}
+
+	public int count(MemberState state) {
+		return (int) this.members.values().stream().filter((member) -> member.state() == state).count();
+	}
+
+}

@@ -1,0 +1,52 @@
+package io.membership.cluster.internal.members;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+import io.membership.runtime.MemoryBudget;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the memory of the members that are gone, which are remembered for a day. When it
+ * is used up, the longest gone one must make room. Confined to the event loop.
+ */
+final class FormerMembers {
+
+	/** Memory for a member in this layer, without its name and tags. */
+	private static final int MEMBER_BYTES = 800;
+
+	/** How often this layer holds a byte of the name or of the tags. */
+	private static final int COPIES = 3;
+
+	private final MemoryBudget.Share memory;
+
+	/** The cost of each member that is gone, by name; the longest gone first. */
+	private final Map<String, Integer> gone = new LinkedHashMap<>();
+
+	FormerMembers(MemoryBudget.Share memory) {
+		this.memory = memory;
+	}
+
+	/** Notes that a member is gone. */
+	void add(MemberEntry entry) {
+		remove(entry.name());
+		int cost = MEMBER_BYTES + COPIES * (entry.name().length() + entry.member().metadata().length);
+		this.memory.add(cost);
+		this.gone.put(entry.name(), cost);
+	}
+
+	/** Notes that a member has returned or is forgotten. */
+	void remove(String name) {
+		Integer cost = this.gone.remove(name);
+		if (cost != null) {
+			this.memory.add(-cost);
+		}
+	}
+
+	/** Returns the name to forget now; {@code null} if there is memory for all. */
+	@Nullable String surplus() {
+		boolean full = this.memory.used() > this.memory.limit();
+		return (full && !this.gone.isEmpty()) ? this.gone.keySet().iterator().next() : null;
+	}
+
+}

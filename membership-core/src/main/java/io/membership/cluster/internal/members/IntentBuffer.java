@@ -1,0 +1,128 @@
+package io.membership.cluster.internal.members;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.membership.runtime.MemoryBudget;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the latest intent to join or to leave of each member that is not known yet: an
+ * intent may arrive before the member itself is known. The newest Lamport time wins.
+ * Confined to the event loop.
+ * <p>
+ * The names are unauthenticated, so their number is bounded; the oldest intent makes room
+ * for a new one.
+ */
+public final class IntentBuffer {
+
+	/** Number of members whose intents are kept. */
+	static final int MAX_INTENTS = 8192;
+
+	/** The intention of a member. */
+	public enum Type {
+
+		JOIN, LEAVE
+
+	}
+
+	/**
+	 * An intent.
+	 *
+	 * @param type the intention
+	 * @param time its Lamport time, unsigned
+	 * @param storedAt arrival time, in nanoseconds of the event loop's clock
+	 */
+	public record Intent(Type type, long time, long storedAt) {
+	}
+
+	/** Estimated memory of an intent without the name. */
+	private static final int INTENT_BYTES = 200;
+
+	private final MemoryBudget.Share memory;
+
+	/** Intents by member name, in the order of arrival. */
+	private final Map<String, Intent> intents = new LinkedHashMap<>();
+
+	/**
+	 * Creates an empty buffer.
+	 * @param memory the memory for the intents
+	 */
+	public IntentBuffer(MemoryBudget.Share memory) {
+		this.memory = memory;
+	}
+
+	/**
+	 * Stores an intent unless one that is as new or newer is known.
+	 * @param type the intention
+	 * @param node the member's name
+	 * @param time the intent's Lamport time, unsigned
+	 * @param now the event loop's time in nanoseconds
+	 * @return whether it was stored and should be passed on
+	 */
+	public boolean store(Type type, String node, long time, long now) {
+		Intent known = this.intents.get(node);
+		if (known != null && Long.compareUnsigned(time, known.time()) <= 0) {
+			return false;
+		}
+		remove(node);
+		while (this.intents.size() >= MAX_INTENTS || !this.memory.take(costOf(node))) {
+			if (this.intents.isEmpty()) {
+				return false;
+			}
+			remove(this.intents.keySet().iterator().next());
+		}
+		this.intents.put(node, new Intent(type, time, now));
+		return true;
+	}
+
+	/**
+	 * Returns the latest intent of a member.
+	 * @param node the member's name
+	 * @return the intent, or {@code null} if none is known
+	 */
+	public @Nullable Intent get(String node) {
+		return this.intents.get(node);
+	}
+
+	/**
+	 * Forgets the intent of a member.
+	 * @param node the member's name
+	 */
+	void remove(String node) {
+		if (this.intents.remove(node) != null) {
+			this.memory.add(-costOf(node));
+		}
+	}
+
+	private static int costOf(String node) {
+		return INTENT_BYTES + node.length();
+	}
+
+	/**
+	 * Forgets intents older than a time-out.
+	 * @param now the event loop's time in nanoseconds
+	 * @param timeoutNanos highest age of an intent
+	 * @return the number of forgotten intents
+	 */
+	int expire(long now, long timeoutNanos) {
+		int before = this.intents.size();
+		List<String> old = this.intents.entrySet()
+			.stream()
+			.filter((entry) -> now - entry.getValue().storedAt() > timeoutNanos)
+			.map(Map.Entry::getKey)
+			.toList();
+		old.forEach(this::remove);
+		return before - this.intents.size();
+	}
+
+	/**
+	 * Returns the number of members whose intents are kept.
+	 * @return the number
+	 */
+	int size() {
+		return this.intents.size();
+	}
+
+}

@@ -1,0 +1,192 @@
+package io.membership.cluster.internal.members;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+
+import io.membership.cluster.MemberEventType;
+import io.membership.cluster.MemberState;
+import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.internal.base.LamportClock;
+import io.membership.cluster.internal.base.Lifecycle;
+import io.membership.wire.SerfMessage;
+
+/**
+ * Applies what members say about joining and leaving, with its Lamport time: intents, and
+ * the states of others in a push/pull. The latest statement about a member counts.
+ * Confined to the event loop.
+ */
+public final class IntentRules {
+
+	private static final int MAX_NAME_LENGTH = 255;
+
+	private final ClusterContext context;
+
+	private final LamportClock clock;
+
+	private final Lifecycle lifecycle;
+
+	private final Members members;
+
+	private final IntentBuffer intents;
+
+	private final Runnable refutation;
+
+	/**
+	 * Creates the rules.
+	 * @param context settings, runtime and metrics of this member
+	 * @param clock the Lamport clock of the membership
+	 * @param lifecycle the state of this member
+	 * @param members the members that the rules change
+	 * @param intents keeps the intents of members that have not joined yet
+	 * @param refutation announces that this member stays when another member claims that
+	 * it leaves
+	 */
+	public IntentRules(ClusterContext context, LamportClock clock, Lifecycle lifecycle, Members members,
+			IntentBuffer intents, Runnable refutation) {
+		this.context = context;
+		this.clock = clock;
+		this.lifecycle = lifecycle;
+		this.members = members;
+		this.intents = intents;
+		this.refutation = refutation;
+	}
+
+	/**
+	 * Applies an intent to leave, sent by the member itself or forced by another one.
+	 * @return whether the intent is new and should be passed on
+	 */
+	boolean leave(SerfMessage.Leave leave) {
+		if (isImpossible(leave.node()) || !this.clock.witness(leave.ltime())) {
+			return false;
+		}
+		MemberEntry entry = this.members.get(leave.node());
+		if (entry == null) {
+			return this.intents.store(IntentBuffer.Type.LEAVE, leave.node(), leave.ltime(), this.context.now());
+		}
+		if (Long.compareUnsigned(leave.ltime(), entry.statusTime()) <= 0) {
+			return false;
+		}
+		if (leave.node().equals(this.context.name()) && this.lifecycle.isStaying()) {
+			this.refutation.run();
+			return false;
+		}
+		MemberEntry timed = entry.withStatusTime(leave.ltime(), true);
+		switch (entry.state()) {
+			case ALIVE, LEAVING -> {
+				this.members.show(this.members.leaving(timed));
+				pruneIfWanted(leave,
+						this.context.config()
+							.leave()
+							.broadcastTimeout()
+							.plus(this.context.config().leave().propagateDelay()));
+			}
+			case FAILED -> {
+				// the retention period runs from the failure
+				this.members.changed(timed.withState(MemberState.LEFT), MemberEventType.LEAVE);
+				pruneIfWanted(leave, Duration.ZERO);
+			}
+			case LEFT -> {
+				this.members.show(timed);
+				pruneIfWanted(leave, Duration.ZERO);
+			}
+		}
+		return true;
+	}
+
+	/**
+	 * Applies an intent to join.
+	 * @return whether the intent is new and should be passed on
+	 */
+	boolean join(SerfMessage.Join join) {
+		if (isImpossible(join.node()) || !this.clock.witness(join.ltime())) {
+			return false;
+		}
+		MemberEntry entry = this.members.get(join.node());
+		if (entry == null) {
+			return this.intents.store(IntentBuffer.Type.JOIN, join.node(), join.ltime(), this.context.now());
+		}
+		if (Long.compareUnsigned(join.ltime(), entry.statusTime()) <= 0) {
+			return false;
+		}
+		MemberEntry timed = entry.withStatusTime(join.ltime(), false);
+		this.members.show((entry.state() == MemberState.LEAVING) ? timed.withState(MemberState.ALIVE) : timed);
+		return true;
+	}
+
+	/**
+	 * Returns whether {@link #merge} needs to see a time of a push/pull. Most repeat the
+	 * known time of a present member. For this member, or one that is gone, the same time
+	 * may come with the news of a leave.
+	 */
+	public boolean mayBeNews(CharSequence name, long time) {
+		MemberEntry entry = this.members.get(name);
+		return entry == null || time != entry.statusTime() || !entry.isPresent()
+				|| entry.name().equals(this.context.name());
+	}
+
+	/**
+	 * Applies the member states of a push/pull, after gossip has applied its own part.
+	 * <p>
+	 * The other side may not know yet that a member has returned, so no present member
+	 * leaves because of this. A Serf agent infers a later leave from the time of the
+	 * known one, and may hold a member that lives for leaving. So a member that learns of
+	 * a later time than its own announces itself again.
+	 */
+	public void merge(SerfMessage.PushPull remote) {
+		// not an immutable set: many names with one hash would make it slow
+		Set<String> left = new HashSet<>(remote.leftMembers());
+		remote.statusLtimes().forEach((name, time) -> {
+			if (name.equals(this.context.name()) && this.lifecycle.isStaying()) {
+				mergeSelf(time, left.contains(name));
+			}
+			else if (left.contains(name)) {
+				leftElsewhere(name, time);
+			}
+			else {
+				join(new SerfMessage.Join(time, name));
+			}
+		});
+	}
+
+	private void mergeSelf(long time, boolean left) {
+		MemberEntry self = this.members.get(this.context.name());
+		int later = (self != null) ? Long.compareUnsigned(time, self.statusTime()) : 0;
+		if ((later > 0 || (left && later == 0)) && this.clock.witness(time)) {
+			this.refutation.run();
+		}
+	}
+
+	private void leftElsewhere(String name, long time) {
+		if (isImpossible(name) || !this.clock.witness(time)) {
+			return;
+		}
+		MemberEntry entry = this.members.get(name);
+		if (entry == null) {
+			// if it joins, it has returned: only the time counts
+			this.intents.store(IntentBuffer.Type.JOIN, name, time, this.context.now());
+		}
+		else if (!entry.isPresent() && Long.compareUnsigned(time, entry.statusTime()) >= 0) {
+			MemberEntry left = entry.withStatusTime(time, true).withState(MemberState.LEFT);
+			if (entry.hasFailed()) {
+				this.members.changed(left, MemberEventType.LEAVE);
+			}
+			else if (time != entry.statusTime() || !entry.status().leaveTime()) {
+				this.members.show(left);
+			}
+		}
+	}
+
+	/** Returns whether gossip would reject this name, so no member can have it. */
+	private static boolean isImpossible(String name) {
+		return name.isEmpty() || name.length() > MAX_NAME_LENGTH;
+	}
+
+	private void pruneIfWanted(SerfMessage.Leave leave, Duration delay) {
+		if (leave.prune()) {
+			// a member that is still present is not pruned
+			this.context.after(delay, () -> this.members.forgetGone(leave.node()));
+		}
+	}
+
+}

@@ -1,0 +1,34 @@
+package io.membership.cluster.internal.members;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+import io.membership.SafeText;
+
+/**
+ * Formats tags for the log. Hides values that look like secrets, by the names that Spring
+ * Boot's endpoints go by, and passwords in URLs. Pure functions.
+ */
+final class LoggedTags {
+
+	private static final String HIDDEN = "******";
+
+	private static final Pattern SECRET = Pattern
+		.compile(".*(password|passwd|secret|token|credential|vcap_services).*|.*key");
+
+	private static final Pattern USER_INFO = Pattern.compile("(?<=://)[^/@]*:[^/@]*(?=@)");
+
+	private LoggedTags() {
+	}
+
+	static String of(Map<String, String> tags) {
+		Map<String, String> shown = new TreeMap<>();
+		tags.forEach(
+				(name, value) -> shown.put(SafeText.of(name), SECRET.matcher(name.toLowerCase(Locale.ROOT)).matches()
+						? HIDDEN : SafeText.of(USER_INFO.matcher(value).replaceAll(HIDDEN))));
+		return shown.toString();
+	}
+
+}

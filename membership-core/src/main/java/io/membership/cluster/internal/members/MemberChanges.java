@@ -1,0 +1,69 @@
+package io.membership.cluster.internal.members;
+
+import java.util.List;
+
+import io.membership.channel.Channels;
+import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.ClusterMember;
+import io.membership.cluster.MemberEventType;
+import io.membership.cluster.internal.base.EventDispatcher;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Publishes membership changes to readers, channels and listeners. Confined to the event
+ * loop.
+ */
+public final class MemberChanges {
+
+	private final ClusterView view;
+
+	private final Channels channels;
+
+	private final @Nullable Coordinates coordinates;
+
+	private final EventDispatcher eventDispatcher;
+
+	/**
+	 * Creates the publisher.
+	 * @param view the table of members
+	 * @param channels notified of each change
+	 * @param coordinates drops the coordinates of forgotten members; {@code null} if
+	 * coordinates are off
+	 * @param eventDispatcher passes the events to the listeners
+	 */
+	public MemberChanges(ClusterView view, Channels channels, @Nullable Coordinates coordinates,
+			EventDispatcher eventDispatcher) {
+		this.view = view;
+		this.channels = channels;
+		this.coordinates = coordinates;
+		this.eventDispatcher = eventDispatcher;
+	}
+
+	/** Publishes the current state of a member without notifying the listeners. */
+	void show(MemberEntry member) {
+		this.view.put(member);
+		this.channels.changed(member);
+	}
+
+	/** Publishes the current state of a member and notifies the listeners. */
+	void changed(MemberEntry member, MemberEventType type) {
+		show(member);
+		this.eventDispatcher.tell(new ClusterEvent.Membership(type, List.of(member.toMember())));
+	}
+
+	/** Notifies the listeners that gossip suspects a member, or no longer does. */
+	void suspicion(ClusterMember member) {
+		this.eventDispatcher.tell(new ClusterEvent.Suspicion(member));
+	}
+
+	/** Removes a member and notifies the listeners. */
+	void forgotten(MemberEntry last) {
+		this.view.remove(last.name());
+		if (this.coordinates != null) {
+			this.coordinates.forget(last.name());
+		}
+		this.channels.forgotten(last);
+		this.eventDispatcher.tell(new ClusterEvent.Membership(MemberEventType.REAP, List.of(last.toMember())));
+	}
+
+}

@@ -1,0 +1,138 @@
+package io.membership.cluster.internal.members;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+
+import io.membership.channel.ChannelMember;
+import io.membership.cluster.AnnouncedTags;
+import io.membership.cluster.ClusterMember;
+import io.membership.cluster.MemberState;
+import io.membership.gossip.Member;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What this layer adds to a member of gossip. Immutable, so the event loop, the channels
+ * and readers on other threads share one entry. It takes 32 bytes; the five times larger
+ * {@link ClusterMember} exists only while a reader or a listener holds it.
+ *
+ * @param member the member at its latest join or update
+ * @param announced its tags
+ * @param status its state, with the details that few members need
+ * @param statusTime Lamport time of the latest change of the state, unsigned
+ */
+public record MemberEntry(Member member, AnnouncedTags announced, Status status,
+		long statusTime) implements ChannelMember {
+
+	/** Returns the entry of a member that has joined. */
+	static MemberEntry alive(Member member, Map<String, String> tags, long statusTime) {
+		return new MemberEntry(member, AnnouncedTags.of(tags), Status.ALIVE, statusTime);
+	}
+
+	public MemberState state() {
+		return this.status.state();
+	}
+
+	MemberEntry withMember(Member updated, Map<String, String> tags) {
+		return new MemberEntry(updated, AnnouncedTags.of(tags), this.status, this.statusTime);
+	}
+
+	MemberEntry withState(MemberState state) {
+		return with(this.status.with(state, this.status.leaveTime()), this.statusTime);
+	}
+
+	MemberEntry withStatusTime(long time, boolean leave) {
+		return with(this.status.with(state(), leave), time);
+	}
+
+	MemberEntry gone(MemberState state, long now, Instant wallClock) {
+		return with(new Status(state, this.status.leaveTime(), now, wallClock, null), this.statusTime);
+	}
+
+	/** Returns a copy that tells readers when a member that is gone will be forgotten. */
+	MemberEntry reapedAfter(Duration timeout) {
+		Instant gone = this.status.gone();
+		return (gone == null) ? this
+				: with(new Status(state(), this.status.leaveTime(), this.status.goneNanos(), gone, gone.plus(timeout)),
+						this.statusTime);
+	}
+
+	private MemberEntry with(Status newStatus, long time) {
+		return new MemberEntry(this.member, this.announced, newStatus, time);
+	}
+
+	/** Returns the member as readers see it. */
+	ClusterMember toMember() {
+		Instant gone = this.status.gone();
+		return new ClusterMember(name(), address(), tags(), state(), false, (gone != null) ? gone : this.member.since(),
+				this.statusTime, this.member.versions(), this.status.reapAt(), channels(), channelsSince());
+	}
+
+	@Override
+	public String name() {
+		return this.member.name();
+	}
+
+	@Override
+	public InetSocketAddress address() {
+		return this.member.address();
+	}
+
+	@Override
+	public Map<String, String> tags() {
+		return this.announced.own();
+	}
+
+	@Override
+	public boolean channels() {
+		return this.announced.channels();
+	}
+
+	@Override
+	public long channelsSince() {
+		return this.announced.channelsSince();
+	}
+
+	@Override
+	public boolean isPresent() {
+		return state().isPresent();
+	}
+
+	@Override
+	public boolean hasLeft() {
+		return state() == MemberState.LEFT;
+	}
+
+	@Override
+	public boolean hasFailed() {
+		return state() == MemberState.FAILED;
+	}
+
+	@Override
+	public String toString() {
+		return toMember().toString();
+	}
+
+	/**
+	 * The state of a member. Nearly all members share {@link #ALIVE}.
+	 *
+	 * @param state the state
+	 * @param leaveTime whether the status time is that of a leave
+	 * @param goneNanos when the member left or failed, by the event loop's clock
+	 * @param gone the same by the wall clock; {@code null} while it is present
+	 * @param reapAt when it will be forgotten; {@code null} while it is present
+	 */
+	public record Status(MemberState state, boolean leaveTime, long goneNanos, @Nullable Instant gone,
+			@Nullable Instant reapAt) {
+
+		private static final Status ALIVE = new Status(MemberState.ALIVE, false, 0, null, null);
+
+		private Status with(MemberState newState, boolean leave) {
+			return (newState == MemberState.ALIVE && !leave) ? ALIVE
+					: new Status(newState, leave, this.goneNanos, this.gone, this.reapAt);
+		}
+
+	}
+
+}

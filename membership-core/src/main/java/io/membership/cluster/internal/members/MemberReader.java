@@ -1,0 +1,66 @@
+package io.membership.cluster.internal.members;
+
+import java.lang.ref.WeakReference;
+import java.util.List;
+import java.util.Optional;
+
+import io.membership.cluster.ClusterMember;
+import io.membership.gossip.Member;
+import io.membership.gossip.Memberlist;
+
+/**
+ * Builds the {@link ClusterMember members} that callers read, from the tables of both
+ * layers. Thread-safe.
+ */
+public final class MemberReader {
+
+	/**
+	 * The members at one moment.
+	 *
+	 * @param version the version of the view
+	 * @param ofGossip the list of gossip, which replaces it after each change
+	 * @param members the result
+	 */
+	private record Snapshot(long version, List<Member> ofGossip, List<ClusterMember> members) {
+	}
+
+	private final ClusterView view;
+
+	private final Memberlist memberlist;
+
+	/** Weak, because it takes half as much memory as all tables together. */
+	private volatile WeakReference<Snapshot> latest = new WeakReference<>(null);
+
+	public MemberReader(ClusterView view, Memberlist memberlist) {
+		this.view = view;
+		this.memberlist = memberlist;
+	}
+
+	/**
+	 * Returns all members, sorted by name. Callers share a list until a member changes or
+	 * the garbage collector runs.
+	 */
+	@SuppressWarnings("ReferenceEquality")
+	public List<ClusterMember> all() {
+		// read first: a change while the list is built makes the next caller rebuild it
+		long version = this.view.version();
+		List<Member> ofGossip = this.memberlist.allMembers();
+		Snapshot snapshot = this.latest.get();
+		if (snapshot == null || snapshot.version() != version || snapshot.ofGossip() != ofGossip) {
+			snapshot = new Snapshot(version, ofGossip, this.view.sorted().stream().map(this::seenByGossip).toList());
+			this.latest = new WeakReference<>(snapshot);
+		}
+		return snapshot.members();
+	}
+
+	public Optional<ClusterMember> named(String name) {
+		return Optional.ofNullable(this.view.get(name)).map(this::seenByGossip);
+	}
+
+	/** Adds whether gossip suspects the member; Serf has no status for that. */
+	private ClusterMember seenByGossip(MemberEntry entry) {
+		ClusterMember member = entry.toMember();
+		return this.memberlist.member(member.name()).map(member::seenAs).orElse(member);
+	}
+
+}

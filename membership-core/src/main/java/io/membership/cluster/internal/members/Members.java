@@ -1,0 +1,259 @@
+package io.membership.cluster.internal.members;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+import io.membership.Addresses;
+import io.membership.SafeText;
+import io.membership.cluster.AnnouncedTags;
+import io.membership.cluster.ClusterMember;
+import io.membership.cluster.ClusterMetrics;
+import io.membership.cluster.MemberEventType;
+import io.membership.cluster.MemberState;
+import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.gossip.Member;
+import io.membership.gossip.MemberStatus;
+import io.membership.runtime.MemoryBudget;
+import io.membership.wire.StatusTimes;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The membership as Serf defines it: the members of gossip, refined by intents. Gossip
+ * remembers only briefly whether a missing member left or failed. Serf records it with an
+ * intent to leave, which the member spreads with a Lamport time before it goes. Failed
+ * and left members are remembered for a while, so they can be looked up and reconnected.
+ * Confined to the event loop.
+ */
+public final class Members {
+
+	private static final Logger logger = LoggerFactory.getLogger(Members.class);
+
+	private final ClusterContext context;
+
+	private final Retention retention;
+
+	private final MemberChanges changes;
+
+	private final LeaveTimeout leavings;
+
+	private final ClusterView entries;
+
+	private final IntentBuffer intents;
+
+	private final FormerMembers former;
+
+	/**
+	 * Creates the membership.
+	 * @param context settings, runtime and metrics of this member
+	 * @param entries the table of members, which only {@code changes} writes
+	 * @param retention how long a missing member is remembered
+	 * @param changes publishes each change
+	 * @param leavings looks after members that are leaving
+	 * @param intents the intents of members that have not joined yet
+	 */
+	public Members(ClusterContext context, ClusterView entries, Retention retention, MemberChanges changes,
+			LeaveTimeout leavings, IntentBuffer intents) {
+		this.context = context;
+		this.entries = entries;
+		this.retention = retention;
+		this.changes = changes;
+		this.leavings = leavings;
+		this.intents = intents;
+		this.former = new FormerMembers(context.memory().share(MemoryBudget.Use.FORMER_MEMBERS));
+	}
+
+	public @Nullable MemberEntry get(CharSequence name) {
+		return this.entries.get(name);
+	}
+
+	public Collection<MemberEntry> all() {
+		return this.entries.all();
+	}
+
+	public List<MemberEntry> in(MemberState state) {
+		return this.entries.all().stream().filter((entry) -> entry.state() == state).toList();
+	}
+
+	/** Returns the number of members that are alive or leaving. */
+	public int presentCount() {
+		return (int) this.entries.all().stream().filter(MemberEntry::isPresent).count();
+	}
+
+	/** Returns whether any member but the local one is alive or leaving. */
+	public boolean hasOthers() {
+		return all().stream().anyMatch((entry) -> entry.isPresent() && !entry.name().equals(this.context.name()));
+	}
+
+	/**
+	 * Takes over the members that this one knew when it was shut down. Gossip does the
+	 * same, and reports only what has changed since.
+	 */
+	public void takeOver() {
+		this.entries.all().stream().filter((entry) -> !entry.isPresent()).forEach(this.former::add);
+	}
+
+	/** Applies a join reported by gossip. */
+	public void joined(Member member) {
+		MemberEntry before = this.entries.get(member.name());
+		MemberEntry entry = MemberEntry.alive(member, AnnouncedTags.decode(member),
+				(before != null) ? before.statusTime() : 0);
+		if (before == null) {
+			entry = withEarlyIntent(entry);
+		}
+		else {
+			boolean flapped = before.hasFailed() && this.context.now()
+					- before.status().goneNanos() < this.context.config().members().flapTimeout().toNanos();
+			if (flapped) {
+				this.context.metrics().increment(ClusterMetrics.Counter.FLAPS);
+			}
+			this.former.remove(member.name());
+		}
+		changed(entry, MemberEventType.JOIN);
+	}
+
+	private MemberEntry withEarlyIntent(MemberEntry entry) {
+		IntentBuffer.Intent intent = this.intents.get(entry.name());
+		if (intent == null) {
+			return entry;
+		}
+		this.intents.remove(entry.name());
+		boolean leave = intent.type() == IntentBuffer.Type.LEAVE;
+		MemberEntry timed = entry.withStatusTime(intent.time(), leave);
+		return leave ? leaving(timed) : timed;
+	}
+
+	/** Applies a leave or failure reported by gossip. */
+	public void gone(Member member) {
+		MemberEntry entry = this.entries.get(member.name());
+		if (entry == null || !entry.isPresent()) {
+			return;
+		}
+		// a member that has announced its own end has not failed, even if that news
+		// overtakes its intent to leave
+		boolean left = entry.state() == MemberState.LEAVING || member.status() == MemberStatus.LEFT;
+		changed(entry.gone(left ? MemberState.LEFT : MemberState.FAILED, this.context.now(),
+				this.context.runtime().wallClock()), left ? MemberEventType.LEAVE : MemberEventType.FAILED);
+		remember(entry);
+	}
+
+	private void remember(MemberEntry entry) {
+		this.former.add(entry);
+		for (String surplus = this.former.surplus(); surplus != null; surplus = this.former.surplus()) {
+			this.former.remove(surplus);
+			forgetGone(surplus);
+		}
+	}
+
+	/** Reports that gossip suspects a node, or no longer does. */
+	public void suspicion(Member member) {
+		MemberEntry entry = this.entries.get(member.name());
+		ClusterMember known = (entry != null) ? entry.toMember() : ClusterMember.of(member);
+		this.changes.suspicion(known.seenAs(member));
+	}
+
+	/**
+	 * Applies an update reported by gossip. A member that has only opened its first
+	 * channel, or closed its last one, does not concern the listeners.
+	 */
+	public void updated(Member member) {
+		MemberEntry before = this.entries.get(member.name());
+		if (before == null) {
+			return;
+		}
+		MemberEntry entry = before.withMember(member, AnnouncedTags.decode(member));
+		if (onlyChannelsDiffer(before, entry)) {
+			show(entry);
+		}
+		else {
+			changed(entry, MemberEventType.UPDATE);
+		}
+	}
+
+	private static boolean onlyChannelsDiffer(MemberEntry before, MemberEntry after) {
+		return !before.announced().equals(after.announced()) && before.tags().equals(after.tags())
+				&& before.address().equals(after.address())
+				&& before.member().versions().equals(after.member().versions());
+	}
+
+	/** Returns a present member as leaving, and looks after it from now on. */
+	MemberEntry leaving(MemberEntry entry) {
+		if (entry.state() != MemberState.LEAVING && !entry.name().equals(this.context.name())) {
+			this.leavings.begin(entry.name(), (staying) -> show(staying.withState(MemberState.ALIVE)));
+		}
+		return entry.withState(MemberState.LEAVING);
+	}
+
+	/** Returns a view of the member states for a push/pull. */
+	public Map<String, Long> statusTimes() {
+		return new StatusTimes<>(all(), MemberEntry::name, MemberEntry::statusTime);
+	}
+
+	/** Forgets members that have been gone long enough, and old intents. */
+	void reap() {
+		long now = this.context.now();
+		List<MemberEntry> expired = new ArrayList<>();
+		for (MemberEntry entry : this.entries.all()) {
+			if (!entry.isPresent() && now - entry.status().goneNanos() > this.retention.timeout(entry).toNanos()) {
+				expired.add(entry);
+			}
+		}
+		expired.forEach(this::forget);
+		this.intents.expire(now, this.context.config().members().recentIntentTimeout().toNanos());
+	}
+
+	/** Forgets a failed or left member at once. Returns whether there was one. */
+	public boolean forgetGone(String name) {
+		MemberEntry entry = this.entries.get(name);
+		if (entry == null || entry.isPresent()) {
+			return false;
+		}
+		forget(entry);
+		return true;
+	}
+
+	private void forget(MemberEntry entry) {
+		this.former.remove(entry.name());
+		this.changes.forgotten(this.retention.withReapTime(entry));
+		log(entry, MemberEventType.REAP);
+	}
+
+	/** Stores a changed entry, and publishes it as an event. */
+	void changed(MemberEntry entry, MemberEventType type) {
+		this.changes.changed(this.retention.withReapTime(entry), type);
+		log(entry, type);
+	}
+
+	/** Stores a changed entry, and publishes it without an event. */
+	void show(MemberEntry entry) {
+		this.changes.show(this.retention.withReapTime(entry));
+	}
+
+	private static void log(MemberEntry entry, MemberEventType type) {
+		if (!logger.isInfoEnabled()) {
+			return;
+		}
+		String tags = LoggedTags.of(entry.tags());
+		logger.atInfo()
+			.addKeyValue("member", SafeText.of(entry.name()))
+			.addKeyValue("address", Addresses.format(entry.address()))
+			.addKeyValue("event", type.serfName())
+			.addKeyValue("tags", tags)
+			.log("Member {} ({}) {}, tags {}", SafeText.of(entry.name()), Addresses.format(entry.address()),
+					words(type), tags);
+	}
+
+	private static String words(MemberEventType type) {
+		return switch (type) {
+			case JOIN -> "has joined";
+			case LEAVE -> "has left";
+			case FAILED -> "has failed";
+			case UPDATE -> "has changed";
+			case REAP -> "is forgotten";
+		};
+	}
+
+}

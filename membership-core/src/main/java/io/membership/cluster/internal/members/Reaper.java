@@ -1,0 +1,28 @@
+package io.membership.cluster.internal.members;
+
+import io.membership.cluster.internal.base.ClusterContext;
+
+/**
+ * Forgets members that failed or left long ago, at intervals. Confined to the event loop.
+ */
+public final class Reaper {
+
+	private final ClusterContext context;
+
+	private final Members members;
+
+	public Reaper(ClusterContext context, Members members) {
+		this.context = context;
+		this.members = members;
+	}
+
+	public void start() {
+		this.context.after(this.context.config().members().reapInterval(), this::run);
+	}
+
+	private void run() {
+		this.members.reap();
+		start();
+	}
+
+}

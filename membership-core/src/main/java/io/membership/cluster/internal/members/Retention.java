@@ -1,0 +1,41 @@
+package io.membership.cluster.internal.members;
+
+import java.time.Duration;
+
+import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.MemberState;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides how long this member remembers a failed or left member. */
+public final class Retention {
+
+	private static final Logger logger = LoggerFactory.getLogger(Retention.class);
+
+	private final ClusterConfig config;
+
+	public Retention(ClusterConfig config) {
+		this.config = config;
+	}
+
+	/** Returns how long a member is remembered after it is gone. */
+	Duration timeout(MemberEntry entry) {
+		if (entry.state() != MemberState.FAILED) {
+			return this.config.members().tombstoneTimeout();
+		}
+		Duration usual = this.config.members().reconnectTimeout();
+		try {
+			return this.config.members().reconnectTimeoutOverride().timeout(entry.reapedAfter(usual).toMember(), usual);
+		}
+		catch (RuntimeException ex) {
+			logger.atWarn().setCause(ex).log("The override of the reconnect time-out threw an exception");
+			return usual;
+		}
+	}
+
+	/** Returns the entry with the time at which it will be forgotten, if it is gone. */
+	MemberEntry withReapTime(MemberEntry entry) {
+		return entry.isPresent() ? entry : entry.reapedAfter(timeout(entry));
+	}
+
+}

@@ -1,0 +1,123 @@
+package io.membership.cluster.internal.members;
+
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.SafeText;
+import io.membership.channel.ChannelSupport;
+import io.membership.channel.StateChannel;
+import io.membership.cluster.AnnouncedTags;
+import io.membership.cluster.Cluster;
+import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.internal.base.LocalTags;
+import io.membership.gossip.Memberlist;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Announces the tags of this member: those set by the application, and the one that
+ * advertises its channels.
+ */
+public final class TagAnnouncer implements ChannelSupport {
+
+	private static final Logger logger = LoggerFactory.getLogger(TagAnnouncer.class);
+
+	/** Members that speak an older Serf protocol have only one tag. */
+	private static final int FIRST_PROTOCOL_WITH_TAGS = 3;
+
+	private final ClusterContext context;
+
+	private final Memberlist memberlist;
+
+	private final ClusterView view;
+
+	private final LocalTags tags;
+
+	/**
+	 * Held while an announcement is encoded and queued. The application and the event
+	 * loop both announce, and the last announcement must have the latest tags of both.
+	 */
+	private final Object announcing = new Object();
+
+	/** When this run began, by the wall clock. */
+	private final long since;
+
+	/**
+	 * When this run began if this member has an open channel, negative if it has closed
+	 * all, 0 if there was none in this run. So others can tell a member that has closed
+	 * its channels from one that has started again without them.
+	 */
+	private volatile long channels;
+
+	public TagAnnouncer(ClusterContext context, Memberlist memberlist, ClusterView view, LocalTags tags) {
+		this.context = context;
+		this.memberlist = memberlist;
+		this.view = view;
+		this.tags = tags;
+		this.since = Math.max(1, context.runtime().wallClock().toEpochMilli());
+	}
+
+	/** Changes the tags set by the application, see {@link Cluster#updateTags(Map)}. */
+	public CompletableFuture<Void> change(Map<String, String> wanted) {
+		synchronized (this.announcing) {
+			byte[] encoded = encode(withTag(wanted, this.channels));
+			this.tags.set(wanted);
+			return this.memberlist.updateMetadata(encoded);
+		}
+	}
+
+	@Override
+	public void requireRoom() {
+		int protocol = this.context.config().protocolVersion();
+		if (protocol < FIRST_PROTOCOL_WITH_TAGS) {
+			throw new IllegalStateException("A channel needs Serf protocol " + FIRST_PROTOCOL_WITH_TAGS
+					+ " or higher, but it is set to " + protocol);
+		}
+		// the longer of both values
+		encode(withTag(this.tags.get(), -this.since));
+	}
+
+	@Override
+	public void want(boolean wanted) {
+		if (wanted) {
+			this.channels = this.since;
+		}
+		else if (this.channels != 0) {
+			this.channels = -this.since;
+		}
+	}
+
+	@Override
+	public void announce() {
+		MemberEntry self = this.view.get(this.context.name());
+		if (self == null || (self.channels() ? self.channelsSince() : -self.channelsSince()) == this.channels) {
+			return;
+		}
+		try {
+			synchronized (this.announcing) {
+				this.memberlist.updateMetadata(encode(withTag(this.tags.get(), this.channels)));
+			}
+		}
+		catch (IllegalArgumentException ex) {
+			logger.atWarn()
+				.addKeyValue("reason", ex.getMessage())
+				.log("There is no room for the tag {}, so other members will not use channels with this one: {}",
+						StateChannel.TAG, SafeText.of(ex.getMessage()));
+		}
+	}
+
+	private byte[] encode(Map<String, String> announced) {
+		return ClusterConfig.encodeTags(announced, this.context.config().protocolVersion());
+	}
+
+	private static Map<String, String> withTag(Map<String, String> tags, long channels) {
+		Map<String, String> all = new TreeMap<>(tags);
+		if (channels != 0) {
+			all.put(StateChannel.TAG, AnnouncedTags.channelsTag(channels));
+		}
+		return all;
+	}
+
+}

@@ -1,0 +1,7 @@
+/**
+ * Serf's member table: tags, join and leave intents, reconnecting and reaping.
+ */
+@NullMarked
+package io.membership.cluster.internal.members;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,221 @@
+package io.membership.cluster.internal.node;
+
+import java.io.IOException;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.ClusterMetrics;
+import io.membership.cluster.GossipHooks;
+import io.membership.cluster.LifecycleState;
+import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.internal.base.ClusterSnapshot;
+import io.membership.cluster.internal.base.Lifecycle;
+import io.membership.cluster.internal.base.LocalTags;
+import io.membership.cluster.internal.members.ClusterView;
+import io.membership.cluster.internal.members.Coordinates;
+import io.membership.gossip.Delegates;
+import io.membership.gossip.Member;
+import io.membership.gossip.MemberEvent;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.UserDelegate;
+import io.membership.gossip.internal.node.ProtocolLayer;
+import io.membership.runtime.LimitedExecutor;
+import io.membership.runtime.LoopCalls;
+import io.membership.runtime.Mailbox;
+import io.membership.runtime.MailboxMetrics;
+import io.membership.runtime.MemoryBudget;
+import io.membership.runtime.NodeRuntime;
+import io.membership.runtime.Subscribers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs Serf's protocol as a layer on gossip: starts and stops the parts, and forwards
+ * gossip's callbacks to them.
+ */
+final class ClusterCore implements ProtocolLayer {
+
+	private final ClusterConfig config;
+
+	/**
+	 * Number of listeners that can block at the same time without delaying others.
+	 */
+	private static final int LISTENER_THREADS = 8;
+
+	/**
+	 * Number of threads for the replies to queries. Separate, because a listener may wait
+	 * for them.
+	 */
+	private static final int REPLY_THREADS = 4;
+
+	private static final int COMPLETION_THREADS = 4;
+
+	private final GossipHooks hooks;
+
+	private final ClusterMetrics metrics;
+
+	private final PersistentParts persistent;
+
+	private @Nullable Memberlist memberlist;
+
+	/** Set once the sockets are bound. */
+	private volatile @Nullable ClusterParts parts;
+
+	/**
+	 * Creates a member that is not started.
+	 * @param config the settings
+	 * @param hooks the hooks of the application into gossip
+	 * @param memory limits what waits for listeners
+	 */
+	ClusterCore(ClusterConfig config, GossipHooks hooks, MemoryBudget memory) {
+		this.config = config;
+		this.hooks = hooks;
+		ClusterView view = new ClusterView();
+		this.metrics = new ClusterMetrics(view::count);
+		Subscribers<ClusterEvent> subscribers = new Subscribers<>(
+				Mailbox.Limits.of(config.events().queueCapacity(), memory), new EventRule(), this.metrics.listeners(),
+				(work) -> running().listeners().execute(work), () -> running().context().now());
+		this.persistent = new PersistentParts(new Lifecycle(), new LocalTags(config.tags()), view, subscribers,
+				new ClusterSnapshot(config.snapshot().path(), config.snapshot().rejoinAfterLeave()),
+				new LoopCalls("Member '" + config.memberlist().name() + "' is not running"));
+	}
+
+	/** Sets the gossip layer below, before the start. */
+	void memberlist(Memberlist created) {
+		this.memberlist = created;
+	}
+
+	/** Starts the member. Blocks. */
+	void start() throws IOException {
+		if (!memberlist().isRunning()) {
+			this.persistent.lifecycle().renew();
+			this.persistent.snapshot().read();
+		}
+		memberlist().start();
+		this.persistent.view().started(memberlist().localMember(), this.persistent.tags().get());
+	}
+
+	/**
+	 * Returns whether the member has been started and not shut down, and has its name.
+	 */
+	boolean isRunning() {
+		LifecycleState state = this.persistent.lifecycle().state();
+		return this.parts != null && memberlist().isRunning() && state != LifecycleState.SHUTDOWN
+				&& state != LifecycleState.NAME_LOST;
+	}
+
+	/**
+	 * Stops this layer in any state.
+	 * @return completes when the gossip layer may be shut down
+	 */
+	CompletableFuture<Void> stop() {
+		LifecycleState before = this.persistent.lifecycle().end();
+		ClusterParts present = this.parts;
+		if (before == LifecycleState.NEW || present == null) {
+			return CompletableFuture.completedFuture(null);
+		}
+		return present.shutdown().begin();
+	}
+
+	PersistentParts persistent() {
+		return this.persistent;
+	}
+
+	ClusterMetrics metrics() {
+		return this.metrics;
+	}
+
+	/** Returns the parts, or {@code null} before the sockets are bound. */
+	@Nullable ClusterParts parts() {
+		return this.parts;
+	}
+
+	// called by gossip
+
+	@Override
+	public Delegates delegates() {
+		return Delegates.none()
+			.withEvents(this::memberEvent)
+			.withUser(new Messages())
+			.withConflict((existing, other) -> running().conflicts().conflict(existing, other))
+			.withPing((member, roundTrip, payload) -> {
+				Coordinates coordinates = running().coordinates();
+				if (coordinates != null) {
+					coordinates.pinged(member, roundTrip, payload);
+				}
+			})
+			.withMerge(this.hooks.merge())
+			.withAlive(this.hooks.alive())
+			.withObserver(this.hooks.observer());
+	}
+
+	@Override
+	public MailboxMetrics listeners() {
+		return this.metrics.listeners();
+	}
+
+	@Override
+	public void bound(NodeRuntime runtime, Context context) {
+		this.parts = new ClusterParts(new ClusterContext(this.config, runtime, this.metrics, context.memory()), context,
+				context.memberlist(), this.persistent, new LimitedExecutor(runtime.blocking(), LISTENER_THREADS),
+				new LimitedExecutor(runtime.blocking(), REPLY_THREADS), this.parts);
+		this.persistent.calls().open(runtime, new LimitedExecutor(runtime.blocking(), COMPLETION_THREADS));
+		this.persistent.lifecycle().change(LifecycleState.NEW, LifecycleState.ALIVE);
+	}
+
+	@Override
+	public void started() {
+		running().start();
+	}
+
+	@Override
+	public void joining() {
+		running().arrivals().joining();
+	}
+
+	@Override
+	public void joined(int reached) {
+		running().arrivals().joined(reached);
+	}
+
+	private void memberEvent(MemberEvent event) {
+		Member member = event.member();
+		switch (event.type()) {
+			case JOINED -> running().members().joined(member);
+			case UPDATED -> running().members().updated(member);
+			case LEFT, FAILED -> running().members().gone(member);
+			case SUSPECTED, RECOVERED -> running().members().suspicion(member);
+		}
+	}
+
+	private ClusterParts running() {
+		return Objects.requireNonNull(this.parts, "not started");
+	}
+
+	private Memberlist memberlist() {
+		return Objects.requireNonNull(this.memberlist, "not created");
+	}
+
+	/** Receives messages and states that other members send through gossip. */
+	private final class Messages implements UserDelegate {
+
+		@Override
+		public void message(byte[] message) {
+			running().inbox().receive(message);
+		}
+
+		@Override
+		public byte[] localState(boolean join) {
+			return running().exchange().local();
+		}
+
+		@Override
+		public void mergeRemoteState(byte[] remote, boolean join) {
+			running().exchange().merge(remote, join);
+			running().clocks().show(ClusterCore.this.metrics);
+		}
+
+	}
+
+}

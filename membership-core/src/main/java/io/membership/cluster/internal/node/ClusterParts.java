@@ -1,0 +1,281 @@
+package io.membership.cluster.internal.node;
+
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+
+import io.membership.channel.Channels;
+import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.ClusterMetrics.Counter;
+import io.membership.cluster.internal.base.Broadcasts;
+import io.membership.cluster.internal.base.Clocks;
+import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.internal.base.ClusterSnapshot;
+import io.membership.cluster.internal.base.EventCoalescing;
+import io.membership.cluster.internal.base.EventDispatcher;
+import io.membership.cluster.internal.base.Lifecycle;
+import io.membership.cluster.internal.events.EventHandover;
+import io.membership.cluster.internal.events.EventOrder;
+import io.membership.cluster.internal.events.OutgoingEvents;
+import io.membership.cluster.internal.events.UserEvents;
+import io.membership.cluster.internal.members.Coordinates;
+import io.membership.cluster.internal.members.FailedMemberReconnector;
+import io.membership.cluster.internal.members.IntentBuffer;
+import io.membership.cluster.internal.members.IntentRules;
+import io.membership.cluster.internal.members.Intents;
+import io.membership.cluster.internal.members.LeaveTimeout;
+import io.membership.cluster.internal.members.MemberChanges;
+import io.membership.cluster.internal.members.MemberEntry;
+import io.membership.cluster.internal.members.Members;
+import io.membership.cluster.internal.members.Reaper;
+import io.membership.cluster.internal.members.Retention;
+import io.membership.cluster.internal.members.TagAnnouncer;
+import io.membership.cluster.internal.query.Claimants;
+import io.membership.cluster.internal.query.LargeAnswers;
+import io.membership.cluster.internal.query.NameConflicts;
+import io.membership.cluster.internal.query.NameRetreat;
+import io.membership.cluster.internal.query.OfferedAnswers;
+import io.membership.cluster.internal.query.PendingQueries;
+import io.membership.cluster.internal.query.QueryReceiver;
+import io.membership.cluster.internal.query.QuerySender;
+import io.membership.cluster.internal.query.Replies;
+import io.membership.cluster.keys.KeyRequests;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.node.ProtocolLayer;
+import io.membership.runtime.LoopCalls;
+import io.membership.runtime.MemoryBudget;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the parts of a running member in order: each part gets exactly the collaborators
+ * that it uses.
+ */
+final class ClusterParts {
+
+	private final ClusterContext context;
+
+	private final ProtocolLayer.Context gossip;
+
+	private final Clocks clocks;
+
+	/** Whether this member has run before, and has kept its members and clocks. */
+	private final boolean restarted;
+
+	private final ClusterSnapshot snapshot;
+
+	private final Executor listeners;
+
+	private final TagAnnouncer tags;
+
+	private final Channels channels;
+
+	private final @Nullable Coordinates coordinates;
+
+	private final Members members;
+
+	private final Broadcasts broadcasts;
+
+	private final Intents intents;
+
+	private final UserEvents events;
+
+	private final OutgoingEvents outgoing;
+
+	private final QueryReceiver queryReceiver;
+
+	private final QuerySender queries;
+
+	private final NameConflicts conflicts;
+
+	private final Shutdown shutdown;
+
+	private final Inbox inbox;
+
+	private final StateExchange exchange;
+
+	private final Arrivals arrivals;
+
+	private final Departures departures;
+
+	private final Reaper reaper;
+
+	private final FailedMemberReconnector failedMemberReconnector;
+
+	private final SnapshotRejoin rejoin;
+
+	/**
+	 * Builds the parts; none of them runs before {@link #start()}.
+	 * @param context the world of the member
+	 * @param gossip the operations that the layer may use of gossip
+	 * @param memberlist the gossip layer
+	 * @param persistent the parts that exist since the creation of the member
+	 * @param listeners runs the listeners of the application
+	 * @param replyListeners runs the listeners of this member's queries
+	 * @param before the parts of the member's previous run, if there was one
+	 */
+	ClusterParts(ClusterContext context, ProtocolLayer.Context gossip, Memberlist memberlist,
+			PersistentParts persistent, Executor listeners, Executor replyListeners, @Nullable ClusterParts before) {
+		ClusterConfig config = context.config();
+		Lifecycle lifecycle = persistent.lifecycle();
+		this.context = context;
+		this.gossip = gossip;
+		this.clocks = (before != null) ? before.clocks : Clocks.create(context);
+		this.restarted = before != null;
+		this.snapshot = persistent.snapshot();
+		this.listeners = listeners;
+		LoopCalls calls = persistent.calls();
+		EventCoalescing coalescing = new EventCoalescing(context.runtime(), config.events().coalescing(),
+				persistent.subscribers()::tell);
+		EventDispatcher eventDispatcher = new EventDispatcher(this.snapshot, coalescing);
+
+		this.tags = new TagAnnouncer(context, memberlist, persistent.view(), persistent.tags());
+		this.channels = new Channels(context.name(), context.runtime(), gossip.channelNetwork(), persistent.view()::all,
+				this.tags);
+		this.coordinates = config.coordinates() ? new Coordinates(context.name(), context.runtime().random(),
+				memberlist::setAckPayload, context.metrics()) : null;
+		MemberChanges changes = new MemberChanges(persistent.view(), this.channels, this.coordinates, eventDispatcher);
+		IntentBuffer early = new IntentBuffer(context.memory().share(MemoryBudget.Use.INTENTS));
+		this.members = new Members(context, persistent.view(), new Retention(config), changes,
+				new LeaveTimeout(context, memberlist, persistent.view()), early);
+		IntentRules rules = new IntentRules(context, this.clocks.member(), lifecycle, this.members, early,
+				this::refute);
+		this.broadcasts = new Broadcasts(context, gossip, () -> this.members.all().size(),
+				memberlist::maxBroadcastBytes);
+		this.intents = new Intents(context, gossip, this.clocks, this.members, rules, this.broadcasts, this.snapshot);
+		this.events = new UserEvents(context, this.clocks, this.broadcasts,
+				new EventOrder(context, gossip::catchUp, eventDispatcher::tell));
+		this.outgoing = new OutgoingEvents(context, this.events, this.broadcasts.events(),
+				new EventHandover(context, gossip, this.members), memberlist::maxBroadcastBytes);
+
+		PendingQueries pending = new PendingQueries(context.name(), new LargeAnswers(context, gossip, this.members));
+		Claimants claimants = new Claimants(context::now);
+		Replies replies = new Replies(context, gossip, memberlist, this.members, pending, claimants, calls,
+				this::receive);
+		OfferedAnswers offered = new OfferedAnswers(context, replies, pending, calls);
+		gossip.answerRequests(offered::fetch);
+		this.queryReceiver = new QueryReceiver(context, this.clocks.query(), persistent.tags(), this.broadcasts,
+				replies, offered, eventDispatcher);
+		this.queries = new QuerySender(context, this.clocks, memberlist, this.members, this.broadcasts, pending,
+				this.queryReceiver, calls, replyListeners);
+		this.shutdown = new Shutdown(context, pending, this.outgoing, coalescing, this.snapshot);
+		NameRetreat retreat = new NameRetreat(context, lifecycle, gossip, this.members, this::join);
+		this.conflicts = new NameConflicts(context, lifecycle, memberlist, this.members, this.queries, claimants,
+				eventDispatcher, gossip, retreat::begin);
+		this.queryReceiver.handle(NameConflicts.QUERY, this.conflicts::asked);
+		KeyRequests
+			.create(config.memberlist().encryption().keyring(), config.keyringFile(), context.runtime().blocking())
+			.register(config.queries().responseSizeLimit(),
+					(operation, handler) -> this.queryReceiver.handle(operation, handler::accept));
+		this.inbox = new Inbox(context, this.clocks, this.channels, this.intents, this.events, pending,
+				this.queryReceiver, replies);
+
+		this.exchange = new StateExchange(context.metrics(), this.clocks, this.members, rules, this.events,
+				this.outgoing, gossip::isClaimed);
+		this.arrivals = new Arrivals(context, lifecycle, memberlist, this.exchange, this.intents, calls);
+		this.departures = new Departures(context, lifecycle, gossip, this.intents, this.outgoing, calls);
+		this.reaper = new Reaper(context, this.members);
+		this.failedMemberReconnector = new FailedMemberReconnector(context, lifecycle, this.members, memberlist);
+		this.rejoin = new SnapshotRejoin(context.runtime(), this.snapshot.others(context.name()).values(),
+				(address) -> memberlist.join(List.of(address)), lifecycle::isStaying);
+	}
+
+	/** Starts the periodic tasks. Event loop only. */
+	void start() {
+		ClusterConfig config = this.context.config();
+		this.snapshot.restore(this.clocks, this.events::ignoreBefore, this.queryReceiver::ignoreBefore);
+		if (this.restarted) {
+			this.members.takeOver();
+			this.events.ignoreBefore(this.clocks.event().time());
+			this.queryReceiver.ignoreBefore(this.clocks.query().time());
+		}
+		this.clocks.show(this.context.metrics());
+		this.snapshot.start(this.context.runtime(), this.clocks.member()::time,
+				() -> this.context.metrics().increment(Counter.SNAPSHOT_ERRORS));
+		this.context.after(config.members().reconnectTimeout(), () -> this.snapshot
+			.retain(this.members.all().stream().map(MemberEntry::name).collect(Collectors.toSet())));
+		if (this.coordinates != null) {
+			this.coordinates.start();
+		}
+		this.reaper.start();
+		this.broadcasts.start();
+		this.failedMemberReconnector.start();
+		this.exchange.newcomer(!this.restarted && !config.events().replayOnJoin()
+				&& this.snapshot.others(this.context.name()).isEmpty());
+		this.snapshot.others(this.context.name()).forEach(this.gossip::lookFor);
+		this.rejoin.start();
+	}
+
+	ClusterContext context() {
+		return this.context;
+	}
+
+	Clocks clocks() {
+		return this.clocks;
+	}
+
+	/** Returns the executor of the application's listeners; it keeps no order. */
+	Executor listeners() {
+		return this.listeners;
+	}
+
+	TagAnnouncer tags() {
+		return this.tags;
+	}
+
+	Channels channels() {
+		return this.channels;
+	}
+
+	@Nullable Coordinates coordinates() {
+		return this.coordinates;
+	}
+
+	Members members() {
+		return this.members;
+	}
+
+	OutgoingEvents outgoing() {
+		return this.outgoing;
+	}
+
+	QuerySender queries() {
+		return this.queries;
+	}
+
+	NameConflicts conflicts() {
+		return this.conflicts;
+	}
+
+	Shutdown shutdown() {
+		return this.shutdown;
+	}
+
+	Inbox inbox() {
+		return this.inbox;
+	}
+
+	StateExchange exchange() {
+		return this.exchange;
+	}
+
+	Arrivals arrivals() {
+		return this.arrivals;
+	}
+
+	Departures departures() {
+		return this.departures;
+	}
+
+	private void refute() {
+		this.intents.join();
+	}
+
+	private void join(List<String> addresses) {
+		this.arrivals.join(addresses, false);
+	}
+
+	private void receive(byte[] message) {
+		this.inbox.receive(message);
+	}
+
+}

@@ -1,0 +1,345 @@
+package io.membership.cluster.internal.node;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import io.membership.Subscription;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannel;
+import io.membership.channel.StateChannelConfig;
+import io.membership.cluster.Cluster;
+import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.ClusterListener;
+import io.membership.cluster.ClusterMember;
+import io.membership.cluster.ClusterMetrics;
+import io.membership.cluster.GossipHooks;
+import io.membership.cluster.LifecycleState;
+import io.membership.cluster.MemberState;
+import io.membership.cluster.PendingQuery;
+import io.membership.cluster.QueryListener;
+import io.membership.cluster.QueryRequest;
+import io.membership.cluster.TraceParent;
+import io.membership.cluster.coordinate.Coordinate;
+import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.internal.events.EventContent;
+import io.membership.cluster.internal.events.UserEvents;
+import io.membership.cluster.internal.members.Coordinates;
+import io.membership.cluster.internal.members.MemberEntry;
+import io.membership.cluster.internal.members.MemberReader;
+import io.membership.cluster.internal.query.KeyRounds;
+import io.membership.cluster.internal.query.QueryTimeout;
+import io.membership.cluster.internal.query.RefusedQuery;
+import io.membership.cluster.keys.ClusterKeys;
+import io.membership.cluster.keys.KeyManager;
+import io.membership.gossip.JoinResult;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.node.DefaultMemberlist;
+import io.membership.runtime.Futures;
+import io.membership.runtime.LoopCalls;
+import io.membership.runtime.MemoryBudget;
+import io.membership.runtime.NodeRuntime;
+import io.membership.runtime.TransportFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements {@link Cluster} by passing calls from application threads to the event loop.
+ */
+public final class DefaultCluster implements Cluster {
+
+	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+	private final ClusterConfig config;
+
+	private final ClusterCore core;
+
+	private final Memberlist memberlist;
+
+	private final MemberReader reader;
+
+	private final KeyManager keys;
+
+	/** The end of the present run, or of the previous one until the next start. */
+	private volatile End end = new End();
+
+	private static final class End {
+
+		private final AtomicBoolean begun = new AtomicBoolean();
+
+		private final CompletableFuture<Void> reached = new CompletableFuture<>();
+
+	}
+
+	private DefaultCluster(ClusterConfig config, ClusterCore core, Memberlist memberlist) {
+		this.config = config;
+		this.core = core;
+		this.memberlist = memberlist;
+		this.reader = new MemberReader(core.persistent().view(), memberlist);
+		this.keys = new ClusterKeys(new KeyRounds(this::query), this::presentNames, this::failedNames,
+				this::isGoneForGood);
+	}
+
+	public static Cluster create(ClusterConfig config, GossipHooks hooks, TransportFactory transports) {
+		config.check();
+		ClusterCore core = new ClusterCore(config, hooks,
+				MemoryBudget.of(config.memberlist().limits().memory(), transports.maxMemory()));
+		MemberlistConfig gossip = config.memberlist()
+			.withMetadata(ClusterConfig.encodeTags(config.tags(), config.protocolVersion()))
+			.withVersions((versions) -> versions.withDelegateMin(ClusterConfig.PROTOCOL_MIN)
+				.withDelegateMax(ClusterConfig.PROTOCOL_MAX)
+				.withDelegateCurrent(config.protocolVersion()));
+		Memberlist memberlist = DefaultMemberlist.create(gossip, core, transports);
+		core.memberlist(memberlist);
+		return new DefaultCluster(config, core, memberlist);
+	}
+
+	@Override
+	public void start() throws IOException {
+		End last = this.end;
+		if (last.begun.get()) {
+			if (!last.reached.isDone()) {
+				throw new IllegalStateException("Member '" + this.config.memberlist().name()
+						+ "' is shutting down; wait until the future of shutdown() completes");
+			}
+			this.end = new End();
+		}
+		this.core.start();
+	}
+
+	@Override
+	public CompletableFuture<JoinResult> join(Collection<String> addresses, boolean ignoreOld) {
+		return onParts((parts) -> parts.arrivals().join(addresses, ignoreOld));
+	}
+
+	@Override
+	public List<ClusterMember> members() {
+		return this.reader.all();
+	}
+
+	@Override
+	public Optional<ClusterMember> member(String name) {
+		return this.reader.named(name);
+	}
+
+	@Override
+	public Set<String> remembered() {
+		return this.core.persistent().snapshot().others(this.config.memberlist().name()).keySet();
+	}
+
+	@Override
+	public CompletableFuture<Void> updateTags(Map<String, String> tags) {
+		return onParts((parts) -> {
+			if (!this.core.isRunning()) {
+				return CompletableFuture.failedFuture(calls().notRunning());
+			}
+			return calls().follow(parts.tags().change(tags));
+		});
+	}
+
+	@Override
+	public CompletableFuture<@Nullable Void> publish(String name, byte[] payload, boolean coalesce) {
+		return publish(name, payload, coalesce, null);
+	}
+
+	@Override
+	public CompletableFuture<@Nullable Void> publish(String name, byte[] payload, boolean coalesce,
+			@Nullable String traceParent) {
+		EventContent content = new EventContent(name, payload.clone(), coalesce, TraceParent.orNull(traceParent));
+		return Futures.attempt(() -> {
+			UserEvents.checkSize(this.config, name, content.payload());
+			return call((parts, result) -> parts.outgoing().publish(content, result));
+		});
+	}
+
+	@Override
+	public CompletableFuture<@Nullable Void> leave() {
+		return onParts((parts) -> parts.departures().leave());
+	}
+
+	@Override
+	public CompletableFuture<@Nullable Void> forceLeave(String name, boolean prune) {
+		return onParts((parts) -> this.core.isRunning() ? parts.departures().force(name, prune)
+				: CompletableFuture.failedFuture(calls().notRunning()));
+	}
+
+	@Override
+	public CompletableFuture<Boolean> forget(String name) {
+		return call((parts, result) -> result.complete(parts.members().forgetGone(name)));
+	}
+
+	@Override
+	public Optional<Coordinate> coordinate(String name) {
+		ClusterParts parts = this.core.parts();
+		Coordinates coordinates = (parts != null) ? parts.coordinates() : null;
+		return Optional.ofNullable((coordinates != null) ? coordinates.of(name) : null);
+	}
+
+	@Override
+	public PendingQuery query(QueryRequest request, QueryListener listener) {
+		ClusterParts parts = this.core.parts();
+		return (parts != null && this.core.isRunning()) ? parts.queries().ask(request, listener)
+				: new RefusedQuery(calls().notRunning());
+	}
+
+	@Override
+	public Duration defaultQueryTimeout() {
+		return QueryTimeout.of(this.config, this.memberlist);
+	}
+
+	@Override
+	public Subscription subscribe(ClusterListener listener) {
+		return subscribe(listener, false);
+	}
+
+	@Override
+	public Subscription subscribePaused(ClusterListener listener) {
+		return subscribe(listener, true);
+	}
+
+	@Override
+	public Subscription subscribePaused(ClusterListener listener, Set<Class<? extends ClusterEvent>> kinds) {
+		return this.core.persistent()
+			.subscribers()
+			.add(listener.getClass().getName(), listener::clusterEvent, true,
+					(event) -> kinds.contains(event.getClass()));
+	}
+
+	@Override
+	public KeyManager keys() {
+		return this.keys;
+	}
+
+	@Override
+	public LifecycleState state() {
+		return this.core.persistent().lifecycle().state();
+	}
+
+	@Override
+	public Map<String, String> tags() {
+		return this.core.persistent().tags().get();
+	}
+
+	@Override
+	public StateChannel channel(StateChannelConfig settings, ReplicatedState state) {
+		return requireRunning().channels().open(settings, state);
+	}
+
+	@Override
+	public NodeRuntime runtime() {
+		return context().runtime();
+	}
+
+	@Override
+	public MemoryBudget memory() {
+		return context().memory();
+	}
+
+	private ClusterContext context() {
+		ClusterParts parts = this.core.parts();
+		if (parts == null) {
+			throw new IllegalStateException("Member '" + this.config.memberlist().name() + "' was not started");
+		}
+		return parts.context();
+	}
+
+	@Override
+	public ClusterMetrics metrics() {
+		return this.core.metrics();
+	}
+
+	@Override
+	public ClusterConfig config() {
+		return this.config;
+	}
+
+	@Override
+	public Memberlist memberlist() {
+		return this.memberlist;
+	}
+
+	@Override
+	public CompletableFuture<Void> shutdown() {
+		End present = this.end;
+		if (present.begun.compareAndSet(false, true)) {
+			this.core.stop().thenCompose((drained) -> this.memberlist.shutdown()).whenComplete((ok, failure) -> {
+				calls().close();
+				present.reached.complete(null);
+			});
+		}
+		return present.reached;
+	}
+
+	@Override
+	public void whenShutDown(Runnable action) {
+		this.end.reached.thenRun(action);
+	}
+
+	@Override
+	public void close() {
+		Futures.await(shutdown(), CLOSE_TIMEOUT);
+	}
+
+	/** Calls the parts; the future fails if the member was not started. */
+	private <T extends @Nullable Object> CompletableFuture<T> onParts(
+			Function<ClusterParts, CompletableFuture<T>> operation) {
+		ClusterParts parts = this.core.parts();
+		return (parts != null) ? Futures.attempt(() -> operation.apply(parts))
+				: CompletableFuture.failedFuture(calls().notRunning());
+	}
+
+	/** Runs a call on the event loop; the future fails if the member is not running. */
+	private <T extends @Nullable Object> CompletableFuture<T> call(BiConsumer<ClusterParts, LoopCalls.Result<T>> work) {
+		return onParts((parts) -> this.core.isRunning() ? calls().call((result) -> work.accept(parts, result))
+				: CompletableFuture.failedFuture(calls().notRunning()));
+	}
+
+	private Subscription subscribe(ClusterListener listener, boolean paused) {
+		return this.core.persistent().subscribers().add(listener.getClass().getName(), listener::clusterEvent, paused);
+	}
+
+	private LoopCalls calls() {
+		return this.core.persistent().calls();
+	}
+
+	private ClusterParts requireRunning() {
+		ClusterParts parts = this.core.parts();
+		if (parts == null || !this.core.isRunning()) {
+			throw calls().notRunning();
+		}
+		return parts;
+	}
+
+	private boolean isGoneForGood(String name) {
+		MemberEntry member = this.core.persistent().view().get(name);
+		return member == null || member.state() == MemberState.LEFT;
+	}
+
+	private Set<String> failedNames() {
+		return this.core.persistent()
+			.view()
+			.sorted()
+			.stream()
+			.filter((member) -> member.state() == MemberState.FAILED)
+			.map(MemberEntry::name)
+			.collect(Collectors.toCollection(LinkedHashSet::new));
+	}
+
+	private Set<String> presentNames() {
+		Set<String> names = new LinkedHashSet<>();
+		this.memberlist.members().forEach((member) -> names.add(member.name()));
+		return names;
+	}
+
+}

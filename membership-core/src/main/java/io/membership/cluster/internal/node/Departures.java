@@ -1,0 +1,83 @@
+package io.membership.cluster.internal.node;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+
+import io.membership.cluster.Cluster;
+import io.membership.cluster.LifecycleState;
+import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.internal.base.Lifecycle;
+import io.membership.cluster.internal.events.OutgoingEvents;
+import io.membership.cluster.internal.members.Intents;
+import io.membership.gossip.internal.node.ProtocolLayer;
+import io.membership.runtime.LoopCalls;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets members leave on request of the application: this member, or a failed one.
+ * Thread-safe.
+ */
+final class Departures {
+
+	private final ClusterContext context;
+
+	private final Lifecycle lifecycle;
+
+	private final ProtocolLayer.Context gossip;
+
+	private final Intents intents;
+
+	private final OutgoingEvents events;
+
+	private final LoopCalls calls;
+
+	Departures(ClusterContext context, Lifecycle lifecycle, ProtocolLayer.Context gossip, Intents intents,
+			OutgoingEvents events, LoopCalls calls) {
+		this.context = context;
+		this.lifecycle = lifecycle;
+		this.gossip = gossip;
+		this.intents = intents;
+		this.events = events;
+		this.calls = calls;
+	}
+
+	/** Leaves the cluster, see {@link Cluster#leave()}. */
+	CompletableFuture<@Nullable Void> leave() {
+		// the cluster knows another node by this name, which must not be told to have
+		// left
+		this.lifecycle.change(LifecycleState.NAME_LOST, LifecycleState.LEFT);
+		if (!this.lifecycle.change(LifecycleState.ALIVE, LifecycleState.LEAVING)) {
+			return switch (this.lifecycle.state()) {
+				case LEFT -> CompletableFuture.completedFuture(null);
+				case LEAVING -> CompletableFuture.failedFuture(new IllegalStateException("Leave already in progress"));
+				default -> CompletableFuture.failedFuture(new IllegalStateException("Leave called after Shutdown"));
+			};
+		}
+		Duration limit = this.context.config().leave().propagateDelay();
+		return this.calls.call((result) -> {
+			Runnable left = () -> {
+				this.lifecycle.change(LifecycleState.LEAVING, LifecycleState.LEFT);
+				result.complete(null);
+			};
+			this.events.whenEmpty(() -> {
+				this.gossip.leave(this.intents::leave, limit, left);
+				this.context.after(limit, left);
+			}, this.context.config().leave().broadcastTimeout());
+		});
+	}
+
+	/** Declares a failed member left, see {@link Cluster#forceLeave}. */
+	CompletableFuture<@Nullable Void> force(String name, boolean prune) {
+		if (name.equals(this.context.name())) {
+			return CompletableFuture.failedFuture(new IllegalArgumentException(
+					"A member cannot force itself to leave; use leave() on '" + name + "'"));
+		}
+		return this.calls.call((result) -> {
+			this.intents.leave(name, prune, () -> result.complete(null));
+			this.context.after(this.context.config().leave().broadcastTimeout(),
+					() -> result.fail(new TimeoutException("timed out broadcasting node removal")));
+		});
+	}
+
+}

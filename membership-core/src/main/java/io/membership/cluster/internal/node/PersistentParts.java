@@ -1,0 +1,23 @@
+package io.membership.cluster.internal.node;
+
+import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.internal.base.ClusterSnapshot;
+import io.membership.cluster.internal.base.Lifecycle;
+import io.membership.cluster.internal.base.LocalTags;
+import io.membership.cluster.internal.members.ClusterView;
+import io.membership.runtime.LoopCalls;
+import io.membership.runtime.Subscribers;
+
+/**
+ * The parts that a member has from its creation on, before it is started.
+ *
+ * @param lifecycle its state
+ * @param tags the tags set by the application
+ * @param view the table of members
+ * @param subscribers the listeners
+ * @param snapshot the snapshot of an earlier run
+ * @param calls brings calls of other threads to the event loop
+ */
+record PersistentParts(Lifecycle lifecycle, LocalTags tags, ClusterView view, Subscribers<ClusterEvent> subscribers,
+		ClusterSnapshot snapshot, LoopCalls calls) {
+}

@@ -1,0 +1,65 @@
+package io.membership.cluster.internal.node;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.cluster.EventsConfig;
+import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.internal.base.ClusterSnapshot;
+import io.membership.cluster.internal.base.EventCoalescing;
+import io.membership.cluster.internal.events.OutgoingEvents;
+import io.membership.cluster.internal.query.PendingQueries;
+
+/**
+ * Stops a running member: delivers the events that are held back, closes the queries and
+ * writes the snapshot.
+ */
+final class Shutdown {
+
+	/** Longest wait for the disk. */
+	private static final Duration DRAIN = Duration.ofMillis(250);
+
+	private final ClusterContext context;
+
+	private final PendingQueries queries;
+
+	private final OutgoingEvents events;
+
+	private final EventCoalescing coalescing;
+
+	private final ClusterSnapshot snapshot;
+
+	private final CompletableFuture<Void> drained = new CompletableFuture<>();
+
+	Shutdown(ClusterContext context, PendingQueries queries, OutgoingEvents events, EventCoalescing coalescing,
+			ClusterSnapshot snapshot) {
+		this.context = context;
+		this.queries = queries;
+		this.events = events;
+		this.coalescing = coalescing;
+		this.snapshot = snapshot;
+	}
+
+	/**
+	 * Drains the member. Any thread.
+	 * @return completes when everything is written, or the disk takes too long
+	 */
+	CompletableFuture<Void> begin() {
+		boolean nothingToKeep = this.context.config().snapshot().path() == null
+				&& this.context.config().events().coalescing().equals(EventsConfig.Coalescing.OFF);
+		this.context.runtime().execute(this::drain);
+		if (nothingToKeep) {
+			this.drained.complete(null);
+		}
+		return this.drained;
+	}
+
+	private void drain() {
+		this.queries.closeAll();
+		this.events.close();
+		this.coalescing.close();
+		this.snapshot.close().whenComplete((ok, failure) -> this.drained.complete(null));
+		this.context.after(DRAIN, () -> this.drained.complete(null));
+	}
+
+}

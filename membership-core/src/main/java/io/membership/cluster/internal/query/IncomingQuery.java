@@ -1,0 +1,149 @@
+package io.membership.cluster.internal.query;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.membership.SafeText;
+import io.membership.cluster.QueryLimits;
+import io.membership.cluster.ReceivedQuery;
+import io.membership.cluster.TraceParent;
+import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.keys.KeyQuery;
+import io.membership.wire.SerfCodec;
+import io.membership.wire.SerfMessage;
+import org.jspecify.annotations.Nullable;
+
+/** A query that this member received, and its answer. Thread-safe. */
+public final class IncomingQuery implements ReceivedQuery, KeyQuery {
+
+	/** Prefix of Serf's errors, which mention keys for every query. */
+	private static final String REFUSED = "failed to respond to key query: ";
+
+	private static final Duration MAX_TIME = Duration.ofDays(1);
+
+	private final ClusterContext context;
+
+	private final Replies replies;
+
+	private final OfferedAnswers offered;
+
+	private final SerfMessage.Query message;
+
+	private final long received;
+
+	private final long timeout;
+
+	private final AtomicBoolean answered = new AtomicBoolean();
+
+	IncomingQuery(ClusterContext context, Replies replies, OfferedAnswers offered, SerfMessage.Query message) {
+		this.context = context;
+		this.replies = replies;
+		this.offered = offered;
+		this.message = message;
+		this.received = context.now();
+		this.timeout = Math.max(0, Math.min(message.timeoutNanos(), MAX_TIME.toNanos()));
+	}
+
+	SerfMessage.Query message() {
+		return this.message;
+	}
+
+	/** Size of the query in bytes. */
+	public int size() {
+		byte[] payload = this.message.payload();
+		return this.message.name().length() + ((payload != null) ? payload.length : 0);
+	}
+
+	@Override
+	public long time() {
+		return this.message.ltime();
+	}
+
+	@Override
+	public int id() {
+		return (int) this.message.id();
+	}
+
+	@Override
+	public String name() {
+		return this.message.name();
+	}
+
+	@Override
+	public byte[] payload() {
+		byte[] payload = this.message.payload();
+		return (payload != null) ? payload.clone() : new byte[0];
+	}
+
+	@Override
+	public String source() {
+		return this.message.sourceNode();
+	}
+
+	@Override
+	public Duration remaining() {
+		return Duration.ofNanos(Math.max(0, this.received + this.timeout - this.context.now()));
+	}
+
+	@Override
+	public Optional<String> traceParent() {
+		return Optional.ofNullable(TraceParent.orNull(this.message.traceParent()));
+	}
+
+	@Override
+	public boolean fits(byte[] payload) {
+		return encode(payload).length <= limits().responseSizeLimit();
+	}
+
+	@Override
+	public CompletableFuture<@Nullable Void> respond(byte[] payload) {
+		byte[] encoded = encode(payload);
+		boolean packet = encoded.length <= limits().responseSizeLimit();
+		boolean stream = this.message.takesOffers() && limits().streamResponseSizeLimit() > 0;
+		if (!packet && !(stream && payload.length <= limits().streamResponseSizeLimit())) {
+			String problem = stream ? tooLarge(limits().streamResponseSizeLimit(), payload.length)
+					: tooLarge(limits().responseSizeLimit(), encoded.length);
+			this.replies.tooLarge(this.message, problem, stream ? "stream-response-size-limit" : "response-size-limit");
+			return CompletableFuture.failedFuture(new IllegalArgumentException(REFUSED + SafeText.of(problem)));
+		}
+		if (!this.answered.compareAndSet(false, true)) {
+			return CompletableFuture.failedFuture(new IllegalStateException(REFUSED + "response already sent"));
+		}
+		if (remaining().isZero()) {
+			return CompletableFuture.failedFuture(new IllegalStateException(REFUSED + "response is past the deadline"));
+		}
+		CompletableFuture<@Nullable Void> sent = packet ? this.replies.send(this.message, encoded)
+				: this.offered.offer(this.message, payload.clone(), remaining());
+		return sent.whenComplete((ok, failure) -> {
+			if (failure != null) {
+				this.answered.set(false);
+			}
+		});
+	}
+
+	private static String tooLarge(int limit, int size) {
+		return "response exceeds limit of " + limit + " bytes: it has " + size;
+	}
+
+	@Override
+	public void refuse(String reason) {
+		this.replies.refuse(this.message, SafeText.of(reason));
+	}
+
+	private QueryLimits limits() {
+		return this.context.config().queries();
+	}
+
+	private byte[] encode(byte[] payload) {
+		return SerfCodec.encode(new SerfMessage.QueryResponse(this.message.ltime(), this.message.id(),
+				this.context.name(), 0, payload));
+	}
+
+	@Override
+	public String toString() {
+		return "Query[" + SafeText.of(name()) + " from " + SafeText.of(source()) + "]";
+	}
+
+}

@@ -1,0 +1,216 @@
+package io.membership.cluster.internal.query;
+
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+import io.membership.Addresses;
+import io.membership.SafeText;
+import io.membership.cluster.AnnouncedTags;
+import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.ClusterMetrics;
+import io.membership.cluster.QueryAnswer;
+import io.membership.cluster.QueryListener;
+import io.membership.cluster.QueryRequest;
+import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.internal.base.EventDispatcher;
+import io.membership.cluster.internal.base.Lifecycle;
+import io.membership.cluster.internal.members.MemberEntry;
+import io.membership.cluster.internal.members.Members;
+import io.membership.gossip.Member;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.ProtocolVersions;
+import io.membership.gossip.internal.node.ProtocolLayer;
+import io.membership.runtime.RateLimit;
+import io.membership.wire.SerfCodec;
+import io.membership.wire.SerfMessage;
+import io.membership.wire.WireException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Resolves conflicts in which two nodes use one name: this member asks the cluster which
+ * of the two it knows, and steps back if most of the voters know the other one. Confined
+ * to the event loop.
+ * <p>
+ * The vote counts only against a node that lives. After a restart at another address, the
+ * cluster knows this member's own former address for a while; no node answers there, and
+ * the name stays.
+ * <p>
+ * In Serf, a vote without answers is lost. Here it decides nothing: a member that cannot
+ * be reached should not lose its name for that. Only answers of present members count, so
+ * that a forged voter has no vote.
+ */
+public final class NameConflicts {
+
+	private static final Logger logger = LoggerFactory.getLogger(NameConflicts.class);
+
+	public static final String QUERY = "conflict";
+
+	private final ClusterContext context;
+
+	private final Lifecycle lifecycle;
+
+	private final Memberlist memberlist;
+
+	private final Members members;
+
+	private final QuerySender queries;
+
+	private final Claimants claimants;
+
+	private final EventDispatcher eventDispatcher;
+
+	private final ProtocolLayer.Context gossip;
+
+	private final Consumer<InetSocketAddress> retreat;
+
+	/** Limits the lines about a conflict that goes on. */
+	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(10));
+
+	private boolean warns;
+
+	private boolean deciding;
+
+	/**
+	 * Creates the arbiter.
+	 * @param context the world of this member
+	 * @param lifecycle the state of this member
+	 * @param memberlist knows this member's address
+	 * @param members the members whose votes count
+	 * @param queries asks for the votes
+	 * @param claimants takes the address of each other node
+	 * @param eventDispatcher takes events for the listeners
+	 * @param gossip asks the other node for its name
+	 * @param retreat makes this member step back in favour of the node at an address
+	 */
+	public NameConflicts(ClusterContext context, Lifecycle lifecycle, Memberlist memberlist, Members members,
+			QuerySender queries, Claimants claimants, EventDispatcher eventDispatcher, ProtocolLayer.Context gossip,
+			Consumer<InetSocketAddress> retreat) {
+		this.context = context;
+		this.lifecycle = lifecycle;
+		this.memberlist = memberlist;
+		this.members = members;
+		this.queries = queries;
+		this.claimants = claimants;
+		this.eventDispatcher = eventDispatcher;
+		this.gossip = gossip;
+		this.retreat = retreat;
+	}
+
+	/** Called when another node claims the name of a known member. */
+	public void conflict(Member existing, Member other) {
+		this.claimants.add(other.address());
+		if (!existing.name().equals(this.context.name())) {
+			// gossip has logged it
+			return;
+		}
+		this.context.metrics().increment(ClusterMetrics.Counter.NAME_CONFLICTS);
+		if (!this.context.config().members().nameConflictResolution() || !this.lifecycle.isStaying() || this.deciding) {
+			return;
+		}
+		this.deciding = true;
+		this.gossip.askForOwnName(other.address(), (lives) -> {
+			if (lives) {
+				vote(other.address());
+				return;
+			}
+			this.deciding = false;
+			logger.atInfo()
+				.addKeyValue("other", Addresses.format(other.address()))
+				.log("The cluster still knows this member at {}, where no node answers to its name; this member "
+						+ "keeps the name", Addresses.format(other.address()));
+		});
+	}
+
+	private void vote(InetSocketAddress other) {
+		this.warns = this.warnings.tryAcquire(this.context.now());
+		logger.atLevel(this.warns ? Level.WARN : Level.DEBUG)
+			.addKeyValue("member", SafeText.of(this.context.name()))
+			.addKeyValue("other", Addresses.format(other))
+			.log("The node at {} uses the name of this member, {}; asking the cluster which of the two it knows",
+					Addresses.format(other), SafeText.of(this.context.name()));
+		QueryRequest request = QueryRequest.of(QueryRequest.INTERNAL_PREFIX + QUERY,
+				this.context.name().getBytes(StandardCharsets.UTF_8));
+		this.queries.ask(request, new QueryListener() {
+		}).result().whenComplete((result, failure) -> this.context.runtime().execute(() -> {
+			this.deciding = false;
+			if (failure == null && this.lifecycle.isStaying()) {
+				decide(other, result.answers());
+			}
+		}));
+	}
+
+	private void decide(InetSocketAddress other, List<QueryAnswer> answers) {
+		InetSocketAddress own = this.memberlist.localMember().address();
+		int votes = 0;
+		int forThisMember = 0;
+		for (QueryAnswer answer : answers) {
+			MemberEntry voter = this.members.get(answer.from());
+			if (voter == null || !voter.isPresent() || answer.from().equals(this.context.name())) {
+				continue;
+			}
+			try {
+				if (SerfCodec.decode(answer.payload()) instanceof SerfMessage.ConflictResponse response) {
+					votes++;
+					SerfMessage.MemberRecord known = response.member();
+					// a voter that does not know the name counts against this member, as
+					// in Serf
+					if (known != null && known.port() == own.getPort()
+							&& Claimants.isSame(own.getAddress(), known.addr())) {
+						forThisMember++;
+					}
+				}
+			}
+			catch (WireException ex) {
+				logger.atDebug().log("Vote of {} cannot be decoded", SafeText.of(answer.from()));
+			}
+		}
+		boolean lost = votes > 0 && forThisMember < votes / 2 + 1;
+		logger.atLevel((lost || this.warns) ? Level.WARN : Level.DEBUG)
+			.addKeyValue("other", Addresses.format(other))
+			.addKeyValue("votes", votes)
+			.addKeyValue("forThisMember", forThisMember)
+			.log(lost
+					? "Most of the cluster knows the node at {} by the name of this member; this member steps back "
+							+ "({} of {} votes for it)"
+					: "This member keeps its name, which the node at {} still uses, too ({} of {} votes for this member)",
+					Addresses.format(other), forThisMember, votes);
+		this.eventDispatcher
+			.tell(new ClusterEvent.NameConflict(this.context.name(), other, votes, forThisMember, lost));
+		if (lost) {
+			this.retreat.accept(other);
+		}
+	}
+
+	/**
+	 * Answers the query of another member for the node that this member knows by a name.
+	 */
+	public void asked(IncomingQuery query) {
+		String name = new String(query.payload(), StandardCharsets.UTF_8);
+		if (name.equals(this.context.name())) {
+			// no member votes about its own name
+			return;
+		}
+		MemberEntry known = this.members.get(name);
+		query.respond(SerfCodec.encode(new SerfMessage.ConflictResponse((known != null) ? toRecord(known) : null)))
+			.whenComplete((ok, failure) -> {
+				if (failure != null) {
+					logger.atDebug().log("No vote: {}", failure.getMessage());
+				}
+			});
+	}
+
+	private static SerfMessage.MemberRecord toRecord(MemberEntry entry) {
+		Member member = entry.member();
+		ProtocolVersions versions = member.versions();
+		return new SerfMessage.MemberRecord(member.name(), member.address().getAddress().getAddress(),
+				member.address().getPort(), AnnouncedTags.decode(member), entry.state().ordinal() + 1,
+				versions.protocolMin(), versions.protocolMax(), versions.protocolCurrent(), versions.delegateMin(),
+				versions.delegateMax(), versions.delegateCurrent());
+	}
+
+}

@@ -1,0 +1,167 @@
+package io.membership.cluster.internal.query;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.SafeText;
+import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.runtime.LoopCalls;
+import io.membership.runtime.MemoryBudget;
+import io.membership.wire.ByteWriter;
+import io.membership.wire.SerfCodec;
+import io.membership.wire.SerfMessage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the answers of this member that are too large for a packet, until the sender of
+ * the query has fetched them: offers each one by packets, the first of which may be lost,
+ * and returns it on request. So the sender decides when it has room for an answer.
+ * Confined to the event loop, except for {@link #offer}.
+ */
+public final class OfferedAnswers {
+
+	private static final Duration FIRST_REPEAT = Duration.ofMillis(200);
+
+	private static final Duration LAST_REPEAT = Duration.ofSeconds(5);
+
+	/** How often an answer can be fetched, in case a connection breaks. */
+	private static final int FETCHES = 3;
+
+	/** How long an answer that was fetched can be fetched again. */
+	private static final Duration KEPT = Duration.ofSeconds(15);
+
+	private final ClusterContext context;
+
+	private final Replies replies;
+
+	private final PendingQueries pending;
+
+	private final LoopCalls calls;
+
+	private final MemoryBudget.Share memory;
+
+	private final Map<AnswerRequest, Offer> offers = new HashMap<>();
+
+	/**
+	 * Creates an empty table.
+	 * @param context the world of this member
+	 * @param replies sends the offers
+	 * @param pending the queries of this member, which take answers at once
+	 * @param calls brings answers to the event loop
+	 */
+	public OfferedAnswers(ClusterContext context, Replies replies, PendingQueries pending, LoopCalls calls) {
+		this.context = context;
+		this.replies = replies;
+		this.pending = pending;
+		this.calls = calls;
+		this.memory = context.memory().share(MemoryBudget.Use.ANSWERS);
+	}
+
+	/**
+	 * Offers an answer to the sender of a query. Any thread.
+	 * @param query the query
+	 * @param payload the answer; must not change
+	 * @param remaining the time until the deadline
+	 * @return completes off the event loop when the answer was fetched; fails if it was
+	 * not until the deadline, or there is no memory for it
+	 */
+	CompletableFuture<@Nullable Void> offer(SerfMessage.Query query, byte[] payload, Duration remaining) {
+		return this.calls.call((fetched) -> {
+			if (this.pending.contains(query)) {
+				this.pending
+					.receive(new SerfMessage.QueryResponse(query.ltime(), query.id(), this.context.name(), 0, payload));
+				fetched.complete(null);
+				return;
+			}
+			if (!this.memory.take(payload.length)) {
+				String reason = "no memory for an answer of " + payload.length + " bytes";
+				this.replies.refuse(query, reason);
+				fetched.fail(new IOException("There is " + reason + "; raise membership.limits.memory"));
+				return;
+			}
+			Offer offer = new Offer(query, payload, fetched);
+			Offer before = this.offers.put(offer.key, offer);
+			if (before != null) {
+				this.memory.add(-before.payload.length);
+			}
+			offer.send(FIRST_REPEAT);
+			this.context.after(remaining, () -> offer.end(new IOException(
+					"'" + SafeText.of(query.sourceNode()) + "' did not fetch the answer before the deadline")));
+		});
+	}
+
+	/** Returns the answer that another member fetches; {@code null} if there is none. */
+	public byte @Nullable [] fetch(byte[] request) {
+		AnswerRequest key = AnswerRequest.decode(request);
+		Offer offer = (key != null) ? this.offers.get(key) : null;
+		return (offer != null) ? offer.fetch() : null;
+	}
+
+	private final class Offer {
+
+		private final AnswerRequest key;
+
+		private final SerfMessage.Query query;
+
+		private final byte[] payload;
+
+		private final LoopCalls.Result<@Nullable Void> fetched;
+
+		private int fetches;
+
+		private Offer(SerfMessage.Query query, byte[] payload, LoopCalls.Result<@Nullable Void> fetched) {
+			this.key = new AnswerRequest(query.ltime(), query.id());
+			this.query = query;
+			this.payload = payload;
+			this.fetched = fetched;
+		}
+
+		/** Sends the offer, and repeats it until the answer is fetched. */
+		private void send(Duration repeat) {
+			if (this.fetches > 0 || OfferedAnswers.this.offers.get(this.key) != this) {
+				return;
+			}
+			byte[] size = new ByteWriter().number(this.payload.length).toByteArray();
+			OfferedAnswers.this.replies
+				.send(this.query,
+						SerfCodec.encode(new SerfMessage.QueryResponse(this.query.ltime(), this.query.id(),
+								OfferedAnswers.this.context.name(), SerfMessage.QueryResponse.FLAG_OFFER, size)))
+				.whenComplete((sent, failure) -> {
+					if (failure != null) {
+						OfferedAnswers.this.context.runtime().execute(() -> end(failure));
+					}
+				});
+			Duration next = repeat.multipliedBy(2);
+			OfferedAnswers.this.context.after(repeat,
+					() -> send((next.compareTo(LAST_REPEAT) < 0) ? next : LAST_REPEAT));
+		}
+
+		private byte[] fetch() {
+			this.fetches++;
+			this.fetched.complete(null);
+			if (this.fetches == FETCHES) {
+				remove();
+			}
+			else if (this.fetches == 1) {
+				OfferedAnswers.this.context.after(KEPT, this::remove);
+			}
+			return this.payload;
+		}
+
+		private void end(Throwable cause) {
+			this.fetched.fail(cause);
+			remove();
+		}
+
+		private void remove() {
+			if (OfferedAnswers.this.offers.remove(this.key, this)) {
+				OfferedAnswers.this.memory.add(-this.payload.length);
+			}
+		}
+
+	}
+
+}

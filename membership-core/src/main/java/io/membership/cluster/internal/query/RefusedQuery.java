@@ -1,0 +1,31 @@
+package io.membership.cluster.internal.query;
+
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.cluster.PendingQuery;
+import io.membership.cluster.QueryResult;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A query that was not sent because the member is not running.
+ *
+ * @param cause fails its futures
+ */
+public record RefusedQuery(IllegalStateException cause) implements PendingQuery {
+
+	@Override
+	public CompletableFuture<@Nullable Void> sent() {
+		return CompletableFuture.failedFuture(this.cause);
+	}
+
+	@Override
+	public CompletableFuture<QueryResult> result() {
+		return CompletableFuture.failedFuture(this.cause);
+	}
+
+	@Override
+	public void cancel() {
+		// nothing was sent
+	}
+
+}

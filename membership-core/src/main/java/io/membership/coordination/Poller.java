@@ -1,0 +1,201 @@
+package io.membership.coordination;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+import io.membership.ConfigException;
+import io.membership.channel.StateChannelConfig;
+import io.membership.cluster.ClusterMember;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.runtime.NodeRuntime;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Looks at the members once a second during one run of a member, and reports what has
+ * changed. Confined to the event loop, except for {@link #status()}.
+ */
+final class Poller {
+
+	/** Result of the last look, for readers on other threads. */
+	private record Look(long at, QuorumStatus quorum) {
+	}
+
+	/** Name of the channel by which members learn the offers of the others. */
+	private static final String CHANNEL = "offers";
+
+	/** A member without a quorum says so this long after its start. */
+	private static final long REPORT_NANOS = Duration.ofMinutes(1).toNanos();
+
+	/** The loop may be late by this many looks before the member doubts itself. */
+	private static final int LATE = 3;
+
+	private static final Logger logger = LoggerFactory.getLogger(Poller.class);
+
+	private final Vantage vantage;
+
+	private final NodeRuntime runtime;
+
+	private final Consumer<CoordinationEvent> listener;
+
+	private final MissingMembers missing;
+
+	private final long patienceNanos;
+
+	private final QuorumTracker quorum;
+
+	private final SplitTracker splits = new SplitTracker();
+
+	private final OwnerTracker owners;
+
+	private final Set<String> offered;
+
+	private final OwnerCandidates ownerCandidates;
+
+	private final long begin;
+
+	private boolean met;
+
+	private boolean reported;
+
+	private boolean refused;
+
+	private volatile Look last;
+
+	Poller(Vantage vantage, QuorumConfig config, WatchedKeys watched, Set<String> offered,
+			Consumer<CoordinationEvent> listener) {
+		this.vantage = vantage;
+		this.runtime = vantage.runtime();
+		this.listener = listener;
+		this.owners = new OwnerTracker(watched);
+		this.offered = offered;
+		this.ownerCandidates = new OwnerCandidates(vantage.memberlist().config().name(), this.runtime);
+		this.begin = this.runtime.nanoTime();
+		this.missing = new MissingMembers(vantage.remembered(), this.runtime.wallClock(), vantage.listsFailed(),
+				config.window());
+		this.patienceNanos = patience(vantage.memberlist().config());
+		this.quorum = new QuorumTracker(config, this.patienceNanos);
+		this.last = new Look(this.begin, QuorumStatus.UNKNOWN);
+	}
+
+	/**
+	 * The time after which the others may have given up a silent member: the shortest
+	 * time-out of a suspicion.
+	 */
+	private static long patience(MemberlistConfig config) {
+		return Math.max(LATE * Coordination.INTERVAL.toNanos(),
+				config.probe().interval().toNanos() * config.suspicion().multiplier());
+	}
+
+	void start() {
+		this.runtime.execute(this::look);
+	}
+
+	/**
+	 * Returns the quorum. A member that was stopped until this moment does not trust its
+	 * last look.
+	 */
+	QuorumStatus status() {
+		Look seen = this.last;
+		boolean trusted = seen.quorum().state() != QuorumState.PRESENT
+				|| (this.runtime.nanoTime() - seen.at() <= this.patienceNanos && this.vantage.takesPart());
+		return trusted ? seen.quorum() : seen.quorum().with(QuorumState.LOST);
+	}
+
+	/** Returns whether a member offers to do some work. Any thread. */
+	boolean isOffered(String member, String key) {
+		return this.ownerCandidates.has(member, key);
+	}
+
+	private void look() {
+		this.runtime.schedule(Coordination.INTERVAL.toNanos(), this::look);
+		long now = this.runtime.nanoTime();
+		List<ClusterMember> members = this.vantage.members();
+		QuorumStatus before = this.last.quorum();
+		QuorumStatus status = this.quorum.look(now, sight(members));
+		this.last = new Look(now, status);
+		if (status.state() != before.state()) {
+			log(before.state(), status);
+			this.listener.accept(new CoordinationEvent.QuorumChanged(status));
+		}
+		else if (status.state() == QuorumState.FORMING && !this.reported && now - this.begin >= REPORT_NANOS) {
+			this.reported = true;
+			logForming(status);
+		}
+		offer();
+		this.splits.look(members, now).forEach(this.listener);
+		this.owners.look(members, status.state() == QuorumState.PRESENT).forEach(this.listener);
+	}
+
+	/** Announces the work that this member offers to do. */
+	private void offer() {
+		if (this.offered.isEmpty()) {
+			return;
+		}
+		try {
+			if (!this.ownerCandidates.isOpen()) {
+				this.ownerCandidates.channel(
+						this.vantage.channel(StateChannelConfig.of(CHANNEL).withEventLoop(), this.ownerCandidates));
+			}
+			// the channel opens in a task of its own
+			this.runtime.execute(() -> this.ownerCandidates.offer(this.offered));
+		}
+		catch (IllegalStateException | ConfigException ex) {
+			if (!this.refused && this.vantage.takesPart()) {
+				this.refused = true;
+				logger.atWarn()
+					.addKeyValue("reason", ex.getMessage())
+					.log("This member runs no work of a single owner, because it cannot announce it: {}",
+							ex.getMessage());
+			}
+		}
+	}
+
+	private void logForming(QuorumStatus status) {
+		if (this.met) {
+			logger.atWarn()
+				.addKeyValue("answering", status.answering())
+				.addKeyValue("required", status.required())
+				.log("This member has had no quorum since its start: {} of {} members answer, and {} must",
+						status.answering(), status.expected(), status.required());
+		}
+		else {
+			logger.warn("This member has met no other since its start, so it has no quorum");
+		}
+	}
+
+	/** A member that leaves, and one that has just started, have nothing to report. */
+	private void log(QuorumState before, QuorumStatus status) {
+		if (status.state() == QuorumState.LOST && this.vantage.takesPart()) {
+			logger.atWarn()
+				.addKeyValue("answering", status.answering())
+				.addKeyValue("required", status.required())
+				.log("This member has lost its quorum: {} of {} members answer, and {} must", status.answering(),
+						status.expected(), status.required());
+		}
+		else if (before == QuorumState.LOST) {
+			logger.atInfo()
+				.addKeyValue("answering", status.answering())
+				.log("This member has a quorum again: {} of {} members answer", status.answering(), status.expected());
+		}
+	}
+
+	private QuorumTracker.Sight sight(List<ClusterMember> members) {
+		int answering = 0;
+		int expected = this.missing.look(members, this.runtime.wallClock());
+		for (ClusterMember member : members) {
+			answering += (member.isPresent() && !member.suspect()) ? 1 : 0;
+			expected += member.hasLeft() ? 0 : 1;
+		}
+		this.met |= answering > 1;
+		Memberlist memberlist = this.vantage.memberlist();
+		boolean formed = this.met || (expected <= 1 && memberlist.config().seeds().isEmpty());
+		int worst = memberlist.config().probe().awarenessMaxMultiplier() - 1;
+		boolean doubts = expected > 1 && worst > 0 && memberlist.healthScore() >= worst;
+		return new QuorumTracker.Sight(answering, expected, formed, this.vantage.takesPart(), doubts);
+	}
+
+}

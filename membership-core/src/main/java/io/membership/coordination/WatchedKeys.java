@@ -1,0 +1,39 @@
+package io.membership.coordination;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.membership.Subscription;
+
+/** The keys whose owners the application watches. Thread-safe. */
+final class WatchedKeys {
+
+	/** How often each is watched. */
+	private final ConcurrentMap<OwnedKey, Integer> duties = new ConcurrentHashMap<>();
+
+	/** Those that were watched since the last look, perhaps not for the first time. */
+	private final Set<OwnedKey> news = ConcurrentHashMap.newKeySet();
+
+	Subscription add(OwnedKey ownedKey) {
+		this.news.add(ownedKey);
+		this.duties.merge(ownedKey, 1, Integer::sum);
+		AtomicBoolean open = new AtomicBoolean(true);
+		return () -> {
+			if (open.compareAndSet(true, false)) {
+				this.duties.computeIfPresent(ownedKey, (key, count) -> (count > 1) ? count - 1 : null);
+			}
+		};
+	}
+
+	/** Returns whether the present owner of a duty is news for a watcher. */
+	boolean takeNew(OwnedKey ownedKey) {
+		return this.news.remove(ownedKey);
+	}
+
+	Set<OwnedKey> all() {
+		return this.duties.keySet();
+	}
+
+}

@@ -1,0 +1,160 @@
+package io.membership.gossip.internal.diagnosis;
+
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+import io.membership.Addresses;
+import io.membership.Keyring;
+import io.membership.gossip.Diagnosis;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistMetrics;
+import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.state.LocalMember;
+import io.membership.gossip.internal.sync.Joiner;
+import io.membership.gossip.internal.sync.SeedSource;
+import io.membership.gossip.internal.table.LocalAddress;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.NodeContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out why this member does not see others: tries all seeds, and adds what it
+ * remembers. Logs the findings if no seed was reached some time after the start. Confined
+ * to the event loop.
+ */
+public final class Diagnoser {
+
+	/** Time after the start in which a seed should have been reached. */
+	static final Duration PATIENCE = Duration.ofSeconds(30);
+
+	private static final Logger logger = LoggerFactory.getLogger(Diagnoser.class);
+
+	private final NodeContext context;
+
+	private final LocalAddress local;
+
+	private final MemberTable table;
+
+	private final LocalMember self;
+
+	private final SeedSource seeds;
+
+	private final Joiner joiner;
+
+	private final SeedCheck.Tools tools;
+
+	/** Those that wait for the check that runs. */
+	private final List<Consumer<Diagnosis>> waiting = new ArrayList<>();
+
+	/**
+	 * Creates the part.
+	 * @param context the member
+	 * @param local its address
+	 * @param table the known members
+	 * @param self knows whether this member is leaving
+	 * @param seeds knows the addresses to join
+	 * @param joiner remembers the attempts to join them
+	 * @param tools tries them
+	 */
+	public Diagnoser(NodeContext context, LocalAddress local, MemberTable table, LocalMember self, SeedSource seeds,
+			Joiner joiner, SeedCheck.Tools tools) {
+		this.context = context;
+		this.local = local;
+		this.table = table;
+		this.self = self;
+		this.seeds = seeds;
+		this.joiner = joiner;
+		this.tools = tools;
+	}
+
+	/**
+	 * Watches the first join. It has succeeded if the others have left or failed since.
+	 */
+	public void start() {
+		if (!this.seeds.isEmpty()) {
+			this.context.stalls().after(PATIENCE.toNanos(), () -> {
+				if (isAlone() && !hasMetOthers()) {
+					diagnose(this::warn);
+				}
+			});
+		}
+	}
+
+	/**
+	 * Tries the seeds; takes up to {@link SeedCheck#LIMIT}.
+	 * @param done receives the result; calls at the same time share one
+	 */
+	public void diagnose(Consumer<Diagnosis> done) {
+		this.waiting.add(done);
+		if (this.waiting.size() == 1) {
+			new SeedCheck(this.context, this.local, this.tools, this.seeds.known(), this::checked).start();
+		}
+	}
+
+	private void checked(List<SeedCheck.Seed> checked) {
+		Diagnosis diagnosis = describe(checked);
+		List<Consumer<Diagnosis>> all = List.copyOf(this.waiting);
+		this.waiting.clear();
+		all.forEach((done) -> done.accept(diagnosis));
+	}
+
+	private boolean isAlone() {
+		return this.table.clusterSize() <= 1 && !this.self.isLeaving();
+	}
+
+	private boolean hasMetOthers() {
+		return this.table.size() > 1;
+	}
+
+	private Diagnosis describe(List<SeedCheck.Seed> checked) {
+		MemberlistConfig config = this.context.config();
+		MemberlistMetrics metrics = this.context.metrics();
+		Diagnosis.Self self = new Diagnosis.Self(config.name(), Addresses.format(this.local.bound()),
+				Addresses.format(this.local.advertised()), this.local.reason(), this.table.clusterSize());
+		Diagnosis.Condition condition = new Diagnosis.Condition(this.context.runtime().wallClock(),
+				metrics.healthScore(), metrics.count(Counter.STALLS), Duration.ofNanos(metrics.maxStallNanos()));
+		Findings findings = new Findings(this.context, this.local, isAlone());
+		findings.ofProviders(this.seeds.providers());
+		findings.ofSeeds(checked);
+		findings.ofRefusals(this.context.refusals().latest());
+		findings.ofCondition(condition);
+		return new Diagnosis(self, checked.stream().map((seed) -> seed.describe(this.joiner::lastAttempt)).toList(),
+				this.seeds.providers(), this.context.refusals().latest(), condition, fingerprints(config),
+				findings.all());
+	}
+
+	private static Diagnosis.Fingerprints fingerprints(MemberlistConfig config) {
+		List<String> keys = config.encryption().keyring().keys().stream().map(Keyring::fingerprint).toList();
+		return new Diagnosis.Fingerprints(keys,
+				config.label().isEmpty() ? null : Keyring.fingerprint(config.label().getBytes(StandardCharsets.UTF_8)));
+	}
+
+	/** Does not warn of a member that is meant to be the first of its cluster. */
+	private void warn(Diagnosis diagnosis) {
+		if (!isAlone() || hasMetOthers() || diagnosis.findings().contains(Findings.ONLY_SELF)) {
+			return;
+		}
+		logger.atWarn()
+			.addKeyValue("member", diagnosis.self().name())
+			.addKeyValue("findings", diagnosis.findings().size())
+			.log("Member {} has reached no other member within {} s. It advertises the address {} ({}).{}",
+					diagnosis.self().name(), PATIENCE.toSeconds(), diagnosis.self().advertised(),
+					diagnosis.self().reason(),
+					diagnosis.findings()
+						.stream()
+						.map((finding) -> System.lineSeparator() + "  - " + finding)
+						.collect(Collectors.joining()));
+	}
+
+	/** Returns whether an address is only known on this machine. */
+	static boolean isLoopback(InetSocketAddress address) {
+		return address.getAddress().isLoopbackAddress();
+	}
+
+}

@@ -1,0 +1,231 @@
+package io.membership.gossip.internal.diagnosis;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import io.membership.Addresses;
+import io.membership.SafeText;
+import io.membership.gossip.Diagnosis;
+import io.membership.gossip.JoinAddress;
+import io.membership.gossip.PingTimeoutException;
+import io.membership.gossip.internal.send.Pinger;
+import io.membership.gossip.internal.send.Streams;
+import io.membership.gossip.internal.table.LocalAddress;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.wire.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves all seeds, and pings each of their addresses by UDP and by TCP, at the same
+ * time. Used once. Confined to the event loop.
+ */
+public final class SeedCheck {
+
+	/** The longest that a check takes. */
+	static final Duration LIMIT = Duration.ofSeconds(5);
+
+	private static final Duration TCP_TIMEOUT = Duration.ofSeconds(4);
+
+	/** Addresses that one check pings. */
+	private static final int MAX_TARGETS = 32;
+
+	private static final String NO_ANSWER = "no answer in time";
+
+	private final NodeContext context;
+
+	private final LocalAddress local;
+
+	private final Tools tools;
+
+	private final List<Seed> seeds = new ArrayList<>();
+
+	private final Consumer<List<Seed>> done;
+
+	private int targets;
+
+	/** The answers that are missing, and one for the start itself. */
+	private int pending = 1;
+
+	private boolean over;
+
+	/**
+	 * Creates the check.
+	 * @param context the member
+	 * @param local its address
+	 * @param tools reach the seeds
+	 * @param seeds the addresses to check
+	 * @param done receives the results
+	 */
+	SeedCheck(NodeContext context, LocalAddress local, Tools tools, List<String> seeds, Consumer<List<Seed>> done) {
+		this.context = context;
+		this.local = local;
+		this.tools = tools;
+		this.done = done;
+		seeds.forEach((seed) -> this.seeds.add(new Seed(seed)));
+	}
+
+	void start() {
+		this.context.stalls().after(LIMIT.toNanos(), this::end);
+		this.pending += this.seeds.size();
+		this.seeds.forEach(this::resolve);
+		answered();
+	}
+
+	private void resolve(Seed seed) {
+		this.context.runtime().blocking().execute(() -> {
+			List<Target> found = new ArrayList<>();
+			String error = null;
+			try {
+				for (InetSocketAddress address : JoinAddress
+					.parse(seed.text, this.context.config().network().seedPort())
+					.resolve(this.tools.resolver())) {
+					found.add(new Target(address, this.local.isReachedBy(address)));
+				}
+			}
+			catch (UnknownHostException ex) {
+				error = "the host name is unknown";
+			}
+			catch (IllegalArgumentException ex) {
+				error = SafeText.of(ex.getMessage());
+			}
+			String problem = error;
+			this.context.runtime().execute(() -> resolved(seed, found, problem));
+		});
+	}
+
+	private void resolved(Seed seed, List<Target> found, @Nullable String error) {
+		if (this.over) {
+			return;
+		}
+		seed.error = error;
+		for (Target target : found) {
+			if (this.targets++ < MAX_TARGETS) {
+				seed.targets.add(target);
+				if (!target.isSelf) {
+					this.pending += 2;
+					ping(target);
+					pingByStream(target);
+				}
+			}
+		}
+		answered();
+	}
+
+	private void ping(Target target) {
+		// a node answers a ping without a name, whatever its own is
+		this.tools.pinger().ping("", target.address, (roundTrip) -> {
+			target.udp = roundTrip;
+			answered();
+		}, (cause) -> {
+			target.udpError = (cause instanceof PingTimeoutException) ? NO_ANSWER : String.valueOf(cause.getMessage());
+			answered();
+		});
+	}
+
+	private void pingByStream(Target target) {
+		long start = this.context.now();
+		Message.Ping ping = this.tools.pinger().newPing(0, "");
+		this.tools.streams().exchange(target.address, ping, TCP_TIMEOUT, new Streams.ReplyHandler() {
+
+			@Override
+			public void replied(Message reply) {
+				target.tcp = Duration.ofNanos(Math.max(1, SeedCheck.this.context.now() - start));
+				answered();
+			}
+
+			@Override
+			public void failed(IOException cause) {
+				target.tcpFailure = cause;
+				answered();
+			}
+
+		});
+	}
+
+	private void answered() {
+		this.pending--;
+		if (this.pending == 0) {
+			end();
+		}
+	}
+
+	private void end() {
+		if (!this.over) {
+			this.over = true;
+			this.done.accept(this.seeds);
+		}
+	}
+
+	/**
+	 * Reaches other members.
+	 *
+	 * @param resolver resolves host names
+	 * @param pinger pings by UDP
+	 * @param streams pings by TCP
+	 */
+	public record Tools(JoinAddress.Resolver resolver, Pinger pinger, Streams streams) {
+
+	}
+
+	/** A seed and the result so far. */
+	static final class Seed {
+
+		final String text;
+
+		final List<Target> targets = new ArrayList<>();
+
+		@Nullable String error = "no answer of the name server in time";
+
+		Seed(String text) {
+			this.text = text;
+		}
+
+		Diagnosis.Seed describe(Function<InetSocketAddress, Diagnosis.@Nullable Attempt> lastJoin) {
+			return new Diagnosis.Seed(SafeText.of(this.text),
+					this.targets.stream().map((target) -> target.describe(lastJoin.apply(target.address))).toList(),
+					this.error);
+		}
+
+	}
+
+	/** An address of a seed and the answers so far. */
+	static final class Target {
+
+		final InetSocketAddress address;
+
+		final boolean isSelf;
+
+		@Nullable Duration udp;
+
+		String udpError = NO_ANSWER;
+
+		@Nullable Duration tcp;
+
+		@Nullable IOException tcpFailure;
+
+		Target(InetSocketAddress address, boolean isSelf) {
+			this.address = address;
+			this.isSelf = isSelf;
+		}
+
+		private Diagnosis.Target describe(Diagnosis.@Nullable Attempt lastJoin) {
+			IOException failure = this.tcpFailure;
+			String tcpError = (failure != null) ? String.valueOf(failure.getMessage()) : NO_ANSWER;
+			return new Diagnosis.Target(Addresses.format(this.address), this.isSelf,
+					this.isSelf ? null : answer(this.udp, this.udpError),
+					this.isSelf ? null : answer(this.tcp, tcpError), lastJoin);
+		}
+
+		private static Diagnosis.Answer answer(@Nullable Duration roundTrip, String error) {
+			return new Diagnosis.Answer(roundTrip, (roundTrip != null) ? null : error);
+		}
+
+	}
+
+}

@@ -1,0 +1,204 @@
+package io.membership.gossip.internal.node;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+
+import io.membership.Addresses;
+import io.membership.gossip.Broadcast;
+import io.membership.gossip.Diagnosis;
+import io.membership.gossip.JoinResult;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.send.PacketSender;
+import io.membership.gossip.internal.send.QueuedBroadcast;
+import io.membership.gossip.internal.send.UserBroadcasts;
+import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.runtime.LoopCalls;
+import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
+
+/**
+ * Moves calls of the application, or of the protocol above, to the event loop, and their
+ * results back to the executor of the caller. Thread-safe.
+ */
+public final class Calls {
+
+	private static final int MAX_STREAM_MESSAGE = 20 * 1024 * 1024;
+
+	/** Largest UDP payload, minus the overhead of labels, encryption and CRC. */
+	private static final int MAX_PACKET_MESSAGE = 65507 - 512;
+
+	private final LoopCalls calls;
+
+	private final Supplier<GossipParts> parts;
+
+	/**
+	 * Creates the calls of a member that may not be started yet.
+	 * @param calls moves calls to the event loop
+	 * @param parts returns the parts of the member; called only after the start
+	 */
+	Calls(LoopCalls calls, Supplier<GossipParts> parts) {
+		this.calls = calls;
+		this.parts = parts;
+	}
+
+	public CompletableFuture<JoinResult> join(Collection<String> addresses) {
+		return this.calls.call((result) -> {
+			if (parts().self.isLeaving()) {
+				result.fail(hasLeft());
+			}
+			else {
+				parts().joiner.join(addresses, (attempt) -> result.complete(attempt.result()));
+			}
+		});
+	}
+
+	CompletableFuture<Void> updateMetadata(byte[] changed) {
+		MemberlistConfig.checkMetadata(changed);
+		byte[] copy = changed.clone();
+		return this.calls.call((result) -> announce(copy, result));
+	}
+
+	/**
+	 * Asks the application for the metadata and announces the answer. Asks one question
+	 * at a time, so that the announced metadata is the latest.
+	 */
+	CompletableFuture<Void> updateMetadata(Supplier<byte[]> question) {
+		return this.calls.call((result) -> CompletableFuture.supplyAsync(question, parts().metadataQuestions)
+			.whenComplete((metadata, failure) -> parts().context.runtime().execute(() -> {
+				if (failure != null) {
+					result.fail(failure);
+				}
+				else {
+					announce(metadata, result);
+				}
+			})));
+	}
+
+	private void announce(byte[] metadata, LoopCalls.Result<Void> result) {
+		if (parts().self.isLeaving()) {
+			result.fail(hasLeft());
+		}
+		else {
+			parts().self.announce(metadata);
+			result.complete(null);
+		}
+	}
+
+	private IllegalStateException hasLeft() {
+		return new IllegalStateException("Member '" + parts().context.name()
+				+ "' has left the cluster; shut it down and start it again to join");
+	}
+
+	CompletableFuture<Void> leave(Duration timeout) {
+		return this.calls.call((result) -> {
+			parts().leaving.announce(() -> null, timeout.toNanos(), () -> result.complete(null));
+			parts().context.stalls()
+				.after(timeout.toNanos(), () -> result
+					.fail(new TimeoutException("not every member has acknowledged the leave within " + timeout)));
+		});
+	}
+
+	public CompletableFuture<Diagnosis> diagnose() {
+		return this.calls.call((result) -> parts().diagnoser.diagnose((diagnosis) -> result.complete(diagnosis)));
+	}
+
+	CompletableFuture<Duration> ping(String name, InetSocketAddress address) {
+		return this.calls.call((result) -> parts().pinger.ping(name, address, (roundTrip) -> result.complete(roundTrip),
+				(cause) -> result.fail(cause)));
+	}
+
+	CompletableFuture<Void> sendBestEffort(InetSocketAddress to, String name, byte[] message) {
+		if (message.length > MAX_PACKET_MESSAGE) {
+			throw new IllegalArgumentException("A message of " + message.length + " bytes does not fit into a packet ("
+					+ MAX_PACKET_MESSAGE + " bytes); send it reliably");
+		}
+		byte[] encoded = MessageCodec.encode(new Message.User(message.clone()));
+		return this.calls.call((result) -> {
+			NodeRecord node = parts().table.get(name);
+			boolean crc = node != null && node.isAt(to) && PacketSender.knowsCrc(node);
+			parts().sender.sendAlone(to, encoded, crc, (cause) -> result
+				.fail(new IOException("Cannot send to " + Addresses.format(to) + ": " + cause.getMessage(), cause)));
+			// a write failure is reported before this runs
+			parts().context.runtime().execute(() -> result.complete(null));
+		});
+	}
+
+	CompletableFuture<Void> sendReliable(InetSocketAddress to, byte[] message) {
+		if (message.length > MAX_STREAM_MESSAGE) {
+			throw new IllegalArgumentException(
+					"A message of " + message.length + " bytes is over the limit of " + MAX_STREAM_MESSAGE + " bytes");
+		}
+		byte[] copy = message.clone();
+		return this.calls.call((result) -> parts().streams.send(to, new Message.User(copy),
+				parts().context.config().transport().tcpTimeout(), () -> result.complete(null),
+				(cause) -> result.fail(cause)));
+	}
+
+	/**
+	 * Queues a broadcast on the thread of the caller, because the broadcast may be asked.
+	 */
+	void broadcast(Broadcast broadcast) {
+		byte[] encoded = encode(broadcast, this::maxBroadcastBytes);
+		GossipParts running = parts();
+		running.userBroadcasts.gossip(encoded, broadcast);
+		this.calls.run(running.queues::queued);
+	}
+
+	/** Asks a broadcast on the thread of the caller, then sends it on the event loop. */
+	void broadcastDirect(Broadcast broadcast) {
+		QueuedBroadcast item = QueuedBroadcast.of(encode(broadcast, this::maxDirectBytes), broadcast);
+		UserBroadcasts broadcasts = parts().userBroadcasts;
+		broadcasts.invalidate(broadcast);
+		this.calls.run(() -> broadcasts.broadcastDirect(item));
+	}
+
+	private byte[] encode(Broadcast broadcast, IntSupplier limit) {
+		if (!this.calls.isOpen()) {
+			throw this.calls.notRunning();
+		}
+		byte[] message = broadcast.message();
+		if (message.length > limit.getAsInt()) {
+			throw new IllegalArgumentException("A broadcast of " + message.length
+					+ " bytes does not fit into a packet (" + limit.getAsInt() + " bytes); send it reliably");
+		}
+		return MessageCodec.encode(new Message.User(message.clone()));
+	}
+
+	int maxBroadcastBytes() {
+		return parts().sender.maxMessageBytes();
+	}
+
+	int maxDirectBytes() {
+		// one byte is the type of a user message
+		return parts().directBroadcast.maxMessageBytes() - 1;
+	}
+
+	CompletableFuture<Boolean> forget(String name) {
+		return this.calls.call((result) -> {
+			NodeRecord node = parts().table.get(name);
+			boolean forgotten = node != null && !node.status().isPresent() && !node.hidden
+					&& !parts().context.isSelf(name);
+			if (forgotten && node != null) {
+				parts().table.hide(node);
+				parts().lost.forget(name);
+			}
+			result.complete(forgotten);
+		});
+	}
+
+	void setAckPayload(byte[] payload) {
+		byte[] copy = payload.clone();
+		this.calls.run(() -> parts().pings.ackPayload(copy));
+	}
+
+	private GossipParts parts() {
+		return this.parts.get();
+	}
+
+}

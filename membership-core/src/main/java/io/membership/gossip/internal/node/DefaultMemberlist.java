@@ -1,0 +1,274 @@
+package io.membership.gossip.internal.node;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.ConfigException;
+import io.membership.Keyring;
+import io.membership.Subscription;
+import io.membership.channel.MemberChannelMetrics;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannel;
+import io.membership.channel.StateChannelConfig;
+import io.membership.gossip.Broadcast;
+import io.membership.gossip.Delegates;
+import io.membership.gossip.Diagnosis;
+import io.membership.gossip.JoinResult;
+import io.membership.gossip.Member;
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistListener;
+import io.membership.gossip.MemberlistMetrics;
+import io.membership.runtime.Futures;
+import io.membership.runtime.MemoryBudget;
+import io.membership.runtime.NodeRuntime;
+import io.membership.runtime.TransportFactory;
+
+/**
+ * Implements {@link Memberlist} by passing calls from application threads to the event
+ * loop.
+ */
+public final class DefaultMemberlist implements Memberlist {
+
+	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+	private final MemberlistConfig config;
+
+	private final GossipCore core;
+
+	private final Calls calls;
+
+	/**
+	 * Creates the API of a member.
+	 * @param config its settings
+	 * @param core the member
+	 * @param calls moves calls to the event loop, and their results to the executor of
+	 * the caller
+	 */
+	DefaultMemberlist(MemberlistConfig config, GossipCore core, Calls calls) {
+		this.config = config;
+		this.core = core;
+		this.calls = calls;
+	}
+
+	public static Memberlist create(MemberlistConfig config, Delegates delegates, TransportFactory transports) {
+		config.check();
+		return of(new GossipCore(config, delegates, null, transports, InetAddress::getAllByName), config);
+	}
+
+	/**
+	 * Creates a member that carries another protocol, and is not started yet.
+	 * @param config the settings
+	 * @param layer the protocol above; its delegates are called on the event loop
+	 * @param transports creates the transport
+	 * @return the member
+	 * @throws ConfigException if a setting is invalid or contradicts another one
+	 */
+	public static Memberlist create(MemberlistConfig config, ProtocolLayer layer, TransportFactory transports) {
+		config.check();
+		return of(new GossipCore(config, layer.delegates(), new HostedLayer(layer), transports,
+				InetAddress::getAllByName), config);
+	}
+
+	private static Memberlist of(GossipCore core, MemberlistConfig config) {
+		return new DefaultMemberlist(config, core, core.calls());
+	}
+
+	@Override
+	public void start() throws IOException {
+		this.core.start();
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.core.isRunning();
+	}
+
+	@Override
+	public CompletableFuture<JoinResult> join(Collection<String> addresses) {
+		return this.calls.join(addresses);
+	}
+
+	@Override
+	public List<Member> members() {
+		return this.core.view().present();
+	}
+
+	@Override
+	public List<Member> allMembers() {
+		return this.core.view().all();
+	}
+
+	@Override
+	public int count(MemberStatus status) {
+		return this.core.view().count(status);
+	}
+
+	@Override
+	public Optional<Member> member(String name) {
+		return Optional.ofNullable(this.core.view().get(name));
+	}
+
+	@Override
+	public Member localMember() {
+		return this.core.localMember();
+	}
+
+	@Override
+	public CompletableFuture<Void> updateMetadata(byte[] metadata) {
+		return Futures.attempt(() -> this.calls.updateMetadata(metadata));
+	}
+
+	@Override
+	public CompletableFuture<Void> updateMetadata() {
+		return this.calls.updateMetadata(this.core::metadata);
+	}
+
+	@Override
+	public CompletableFuture<Void> leave(Duration timeout) {
+		return this.calls.leave(timeout);
+	}
+
+	@Override
+	public CompletableFuture<Void> shutdown() {
+		return this.core.shutdown();
+	}
+
+	@Override
+	public void close() {
+		Futures.await(shutdown(), CLOSE_TIMEOUT);
+	}
+
+	@Override
+	public CompletableFuture<Duration> ping(Member member) {
+		return this.calls.ping(member.name(), member.address());
+	}
+
+	@Override
+	public CompletableFuture<Diagnosis> diagnose() {
+		return this.calls.diagnose();
+	}
+
+	@Override
+	public int healthScore() {
+		return this.core.metrics().healthScore();
+	}
+
+	@Override
+	public CompletableFuture<Void> sendBestEffort(Member to, byte[] message) {
+		return Futures.attempt(() -> this.calls.sendBestEffort(to.address(), to.name(), message));
+	}
+
+	@Override
+	public CompletableFuture<Void> sendBestEffort(InetSocketAddress to, byte[] message) {
+		return Futures.attempt(() -> this.calls.sendBestEffort(to, "", message));
+	}
+
+	@Override
+	public CompletableFuture<Void> sendReliable(Member to, byte[] message) {
+		return sendReliable(to.address(), message);
+	}
+
+	@Override
+	public CompletableFuture<Void> sendReliable(InetSocketAddress to, byte[] message) {
+		return Futures.attempt(() -> this.calls.sendReliable(to, message));
+	}
+
+	@Override
+	public void broadcast(Broadcast broadcast) {
+		this.calls.broadcast(broadcast);
+	}
+
+	@Override
+	public int maxBroadcastBytes() {
+		return this.calls.maxBroadcastBytes();
+	}
+
+	@Override
+	public void broadcastDirect(Broadcast broadcast) {
+		this.calls.broadcastDirect(broadcast);
+	}
+
+	@Override
+	public int maxDirectBytes() {
+		return this.calls.maxDirectBytes();
+	}
+
+	@Override
+	public StateChannel channel(StateChannelConfig settings, ReplicatedState state) {
+		return this.core.channels().open(settings, state);
+	}
+
+	@Override
+	public MemberChannelMetrics memberChannelMetrics() {
+		return this.core.memberChannelMetrics();
+	}
+
+	@Override
+	public CompletableFuture<Boolean> forget(String name) {
+		return this.calls.forget(name);
+	}
+
+	@Override
+	public void setAckPayload(byte[] payload) {
+		this.calls.setAckPayload(payload);
+	}
+
+	@Override
+	public Subscription subscribe(MemberlistListener listener) {
+		return this.core.subscribe(listener, false);
+	}
+
+	@Override
+	public Subscription subscribePaused(MemberlistListener listener) {
+		return this.core.subscribe(listener, true);
+	}
+
+	@Override
+	public MemberlistMetrics metrics() {
+		return this.core.metrics();
+	}
+
+	@Override
+	public Keyring keyring() {
+		return this.config.encryption().keyring();
+	}
+
+	@Override
+	public boolean isEncrypted() {
+		return this.config.isEncrypted();
+	}
+
+	@Override
+	public MemberlistConfig config() {
+		return this.config;
+	}
+
+	@Override
+	public NodeRuntime runtime() {
+		return this.core.parts().context.runtime();
+	}
+
+	@Override
+	public MemoryBudget memory() {
+		return this.core.parts().context.memory();
+	}
+
+	/** Returns the underlying core, for tests of this package. */
+	public GossipCore core() {
+		return this.core;
+	}
+
+	@Override
+	public String toString() {
+		return "Memberlist[" + this.config.name() + "]";
+	}
+
+}

@@ -1,0 +1,392 @@
+package io.membership.gossip.internal.node;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+
+import io.membership.Addresses;
+import io.membership.Subscription;
+import io.membership.channel.Channels;
+import io.membership.channel.MemberChannelMetrics;
+import io.membership.gossip.Delegates;
+import io.membership.gossip.JoinAddress;
+import io.membership.gossip.Member;
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistListener;
+import io.membership.gossip.MemberlistMetrics;
+import io.membership.gossip.MetadataDelegate;
+import io.membership.gossip.ProtocolVersions;
+import io.membership.gossip.SeedProvider;
+import io.membership.gossip.internal.sync.EarlySeeds;
+import io.membership.gossip.internal.sync.Reconnector;
+import io.membership.gossip.internal.sync.SeedAddresses;
+import io.membership.gossip.internal.table.LocalAddress;
+import io.membership.gossip.internal.table.MemberView;
+import io.membership.gossip.internal.table.Notice;
+import io.membership.runtime.HostNetwork;
+import io.membership.runtime.LimitedExecutor;
+import io.membership.runtime.LoopCalls;
+import io.membership.runtime.Mailbox;
+import io.membership.runtime.MailboxMetrics;
+import io.membership.runtime.MemoryBudget;
+import io.membership.runtime.NodeRuntime;
+import io.membership.runtime.Subscribers;
+import io.membership.runtime.Transport;
+import io.membership.runtime.TransportFactory;
+import io.membership.runtime.TransportOptions;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts and stops one member, any number of times. Its {@link GossipParts}, created by
+ * each start, implement the protocol; they take over what the member knew before.
+ * Thread-safe.
+ */
+public final class GossipCore {
+
+	private static final Logger logger = LoggerFactory.getLogger(GossipCore.class);
+
+	/**
+	 * More than one, because code that is attached to a future may block on another call.
+	 */
+	private static final int COMPLETION_THREADS = 8;
+
+	/**
+	 * The protocol above gossip. Called on the event loop, except for {@link #bound}.
+	 */
+	interface Layer extends Reconnector.FirstJoin {
+
+		/** Returns the layer's figures for the listeners of the application. */
+		MailboxMetrics listeners();
+
+		/**
+		 * Called when the sockets are bound, on the thread that starts the member.
+		 * @param core the member
+		 * @param calls API whose futures complete on the event loop
+		 * @param parts the parts of the member
+		 */
+		void bound(GossipCore core, Calls calls, GossipParts parts);
+
+		/** Called when the member has started. */
+		void started();
+
+	}
+
+	/** One run of the member, from the start to the end of the shutdown. */
+	private static final class Run {
+
+		private final CompletableFuture<Transport> bound = new CompletableFuture<>();
+
+		private final AtomicBoolean closing = new AtomicBoolean();
+
+		private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+	}
+
+	private final MemberlistConfig config;
+
+	private final Delegates delegates;
+
+	private final @Nullable Layer layer;
+
+	private final TransportFactory transports;
+
+	private final JoinAddress.Resolver resolver;
+
+	private final MemberView view = new MemberView();
+
+	/** The present run; {@code null} while the member is stopped. */
+	private final AtomicReference<@Nullable Run> run = new AtomicReference<>();
+
+	/**
+	 * Moves calls of the application to the event loop, and completes their futures off
+	 * it.
+	 */
+	private final LoopCalls applicationCalls;
+
+	/** Moves calls of the layer to the event loop, and completes their futures there. */
+	private final LoopCalls layerCalls;
+
+	private final Calls calls;
+
+	private final MemberlistMetrics metrics;
+
+	private final MemberChannelMetrics memberChannelMetrics = new MemberChannelMetrics();
+
+	private final Subscribers<Notice> subscribers;
+
+	private volatile @Nullable GossipParts parts;
+
+	/**
+	 * Creates a member that is not started.
+	 * @param config the settings
+	 * @param delegates the callbacks of the application or the layer
+	 * @param layer the protocol above, if there is one
+	 * @param transports binds the sockets
+	 * @param resolver resolves the host names of seeds
+	 */
+	public GossipCore(MemberlistConfig config, Delegates delegates, @Nullable Layer layer, TransportFactory transports,
+			JoinAddress.Resolver resolver) {
+		this.config = config;
+		this.delegates = delegates;
+		this.layer = layer;
+		this.transports = transports;
+		this.resolver = resolver;
+		this.applicationCalls = new LoopCalls("Member '" + config.name() + "' is not running");
+		this.layerCalls = new LoopCalls("Member '" + config.name() + "' is not running");
+		this.calls = new Calls(this.applicationCalls, this::parts);
+		MailboxMetrics listeners = (layer != null) ? layer.listeners() : new MailboxMetrics();
+		this.metrics = new MemberlistMetrics(0, listeners);
+		this.subscribers = new Subscribers<>(Mailbox.Limits.of(config.eventQueueCapacity(), memory(config, transports)),
+				new Notice.Rule(), listeners, (work) -> parts().context.runtime().blocking().execute(work),
+				() -> parts().context.now());
+	}
+
+	/**
+	 * Binds the sockets and starts the protocol.
+	 * @throws IOException if the address cannot be bound; the start can then be repeated
+	 * @throws IllegalStateException if the member runs, or its shutdown has not ended
+	 */
+	public void start() throws IOException {
+		Run started = new Run();
+		if (!this.run.compareAndSet(null, started)) {
+			throw new IllegalStateException("Member '" + this.config.name()
+					+ "' is running; shut it down first, and wait until the shutdown has ended");
+		}
+		try {
+			byte[] provided = (this.delegates.metadata() != null) ? metadata() : null;
+			DetachableTransport transport = bind();
+			try {
+				start(transport, provided);
+			}
+			catch (IOException | RuntimeException ex) {
+				transport.close();
+				throw ex;
+			}
+			started.bound.complete(transport);
+		}
+		catch (IOException | RuntimeException ex) {
+			this.run.set(null);
+			started.bound.completeExceptionally(ex);
+			throw ex;
+		}
+	}
+
+	/** A port that the system chose stays the same, if it is still free. */
+	private DetachableTransport bind() throws IOException {
+		int port = this.config.network().bindPort();
+		GossipParts before = this.parts;
+		if (port == 0 && before != null) {
+			try {
+				return new DetachableTransport(
+						this.transports.bind(transportOptions(before.transport.boundAddress().getPort())));
+			}
+			catch (IOException ex) {
+				logger.atDebug().setCause(ex).log("The port of the previous run is taken, using another one");
+			}
+		}
+		return new DetachableTransport(this.transports.bind(transportOptions(port)));
+	}
+
+	private void start(DetachableTransport transport, byte @Nullable [] provided) throws UnknownHostException {
+		SeedProvider provider = this.config.seeds().provider();
+		EarlySeeds early = (provider != null) ? new EarlySeeds(provider) : null;
+		LocalAddress local = LocalAddress.choose(this.config.network(), transport.boundAddress(),
+				transport.hostNetwork(), () -> seedAddresses(transport, early));
+		MemoryBudget memory = memory(this.config, this.transports);
+		this.metrics.memory(memory);
+		GossipParts started = new GossipParts(this.config.withSeeds((seeds) -> seeds.withProvider(early)), memory,
+				local, transport, this.delegates, this.layer, this.view, this.subscribers, this.metrics,
+				this.memberChannelMetrics, this.resolver, this.parts);
+		this.parts = started;
+		NodeRuntime runtime = transport.runtime();
+		this.applicationCalls.open(runtime, new LimitedExecutor(runtime.blocking(), COMPLETION_THREADS));
+		this.layerCalls.open(runtime, Runnable::run);
+		if (this.layer != null) {
+			this.layer.bound(this, new Calls(this.layerCalls, this::parts), started);
+		}
+		// makes the local member visible to readers; the event loop repeats this
+		this.view.put(new Member(this.config.name(), local.advertised(), MemberStatus.ALIVE,
+				(provided != null) ? provided : this.config.metadata(), 1, ProtocolVersions.of(this.config),
+				transport.runtime().wallClock()));
+		transport.runtime().execute(() -> begin(started, provided));
+		transport.start(started.inbound);
+		warnIfPlaintext(local);
+		logger.atInfo()
+			.addKeyValue("member", this.config.name())
+			.addKeyValue("bound", Addresses.format(transport.boundAddress()))
+			.addKeyValue("advertised", Addresses.format(local.advertised()))
+			.addKeyValue("reason", local.reason())
+			.addKeyValue("encrypted", this.config.isEncrypted())
+			.log("Cluster member {} started at {} ({})", this.config.name(), Addresses.format(local.advertised()),
+					local.reason());
+	}
+
+	/** Each run has a budget, because it begins with what it takes over. */
+	private static MemoryBudget memory(MemberlistConfig config, TransportFactory transports) {
+		return MemoryBudget.of(config.limits().memory(), transports.maxMemory());
+	}
+
+	private List<InetSocketAddress> seedAddresses(Transport transport, @Nullable EarlySeeds early) {
+		return new SeedAddresses(this.resolver, transport.runtime().blocking()).resolve(this.config.seeds().addresses(),
+				early, this.config.network().seedPort());
+	}
+
+	/** Runs as the first task on the event loop. */
+	private void begin(GossipParts started, byte @Nullable [] provided) {
+		if (this.layer != null) {
+			this.layer.started();
+		}
+		started.start(provided);
+	}
+
+	/** Returns the metadata of this member, for which it may ask the application. */
+	byte[] metadata() {
+		MetadataDelegate delegate = this.delegates.metadata();
+		if (delegate == null) {
+			return this.config.metadata();
+		}
+		byte[] metadata = delegate.metadata(MemberlistConfig.MAX_METADATA_BYTES).clone();
+		MemberlistConfig.checkMetadata(metadata);
+		return metadata;
+	}
+
+	MemberlistConfig config() {
+		return this.config;
+	}
+
+	boolean isRunning() {
+		Run current = this.run.get();
+		return current != null && !current.closing.get();
+	}
+
+	/** Returns the calls whose futures complete off the event loop. */
+	public Calls calls() {
+		return this.calls;
+	}
+
+	/** Adds a listener of the application. */
+	Subscription subscribe(MemberlistListener listener, boolean paused) {
+		return this.subscribers.add(listener.getClass().getName(), (notice) -> {
+			if (notice instanceof Notice.Change change) {
+				listener.memberEvent(change.event());
+			}
+			else if (notice instanceof Notice.Message message) {
+				// other listeners own their messages
+				listener.message(message.payload().clone());
+			}
+		}, paused);
+	}
+
+	MemberView view() {
+		return this.view;
+	}
+
+	Member localMember() {
+		Member self = this.view.get(this.config.name());
+		if (self == null) {
+			throw new IllegalStateException("Member '" + this.config.name() + "' is not started");
+		}
+		return self;
+	}
+
+	/**
+	 * Closes the sockets and fails all pending calls. Idempotent.
+	 * @return completes when the sockets are closed
+	 */
+	CompletableFuture<Void> shutdown() {
+		Run current = this.run.get();
+		if (current == null) {
+			return CompletableFuture.completedFuture(null);
+		}
+		if (current.closing.compareAndSet(false, true)) {
+			this.applicationCalls.refuse();
+			this.layerCalls.refuse();
+			current.bound.thenCompose(Transport::close).whenComplete((ok, failure) -> {
+				logger.atInfo()
+					.addKeyValue("member", this.config.name())
+					.log("Cluster member {} stopped", this.config.name());
+				this.layerCalls.close();
+				this.applicationCalls.close();
+				this.run.compareAndSet(current, null);
+				current.closed.complete(null);
+			});
+		}
+		return current.closed;
+	}
+
+	/**
+	 * Returns the channels of the application.
+	 * @throws IllegalStateException if the member is not running, or has a layer above it
+	 */
+	Channels channels() {
+		Channels channels = parts().channels;
+		if (!isRunning()) {
+			throw new IllegalStateException("Member '" + this.config.name() + "' is not running");
+		}
+		if (channels == null) {
+			throw new IllegalStateException("The channels of member '" + this.config.name()
+					+ "' are those of the protocol above memberlist's; open them with Cluster.channel");
+		}
+		return channels;
+	}
+
+	MemberChannelMetrics memberChannelMetrics() {
+		return this.memberChannelMetrics;
+	}
+
+	/** Returns the metrics of the member, which go on over a restart. */
+	MemberlistMetrics metrics() {
+		return this.metrics;
+	}
+
+	/**
+	 * Returns the parts, which are confined to the event loop.
+	 * @throws IllegalStateException if the member was not started
+	 */
+	public GossipParts parts() {
+		GossipParts started = this.parts;
+		if (started == null) {
+			throw new IllegalStateException("Member '" + this.config.name() + "' is not started");
+		}
+		return started;
+	}
+
+	private TransportOptions transportOptions(int port) {
+		InetSocketAddress bind = new InetSocketAddress(this.config.network().bindAddress(), port);
+		TransportOptions defaults = TransportOptions.of(bind, this.config.transport().tcpTimeout());
+		return new TransportOptions(bind, this.config.transport().tcpTimeout(), defaults.maxFrameBytes(),
+				this.config.transport().maxInboundStreams(), this.config.transport().maxInboundStreamsPerAddress(),
+				Math.min(this.config.transport().inboundByteBudget(),
+						memory(this.config, this.transports).share(MemoryBudget.Use.STREAMS).limit()),
+				defaults.udpReceiveBufferBytes(), this.config.transport().tls(), this.config.transport().packets());
+	}
+
+	private void warnIfPlaintext(LocalAddress local) {
+		if (!this.config.isEncrypted() && isReachable(local)) {
+			logger.atWarn()
+				.addKeyValue("member", this.config.name())
+				.addKeyValue("address", Addresses.format(local.advertised()))
+				.log("Gossip is not encrypted: every host that reaches this port can read and forge the membership. "
+						+ "Set membership.encryption.keys, or bind to a loopback address");
+		}
+	}
+
+	/** No host reaches a simulated member, which has no network of a machine. */
+	private boolean isReachable(LocalAddress local) {
+		if (local.network() == HostNetwork.NONE) {
+			return false;
+		}
+		InetAddress advertised = local.advertised().getAddress();
+		return !this.config.network().bindAddress().isLoopbackAddress()
+				|| (advertised != null && !advertised.isLoopbackAddress());
+	}
+
+}

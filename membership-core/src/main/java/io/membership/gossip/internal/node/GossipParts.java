@@ -1,0 +1,405 @@
+package io.membership.gossip.internal.node;
+
+import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.concurrent.Executor;
+
+import io.membership.channel.ChannelNetwork;
+import io.membership.channel.ChannelSupport;
+import io.membership.channel.Channels;
+import io.membership.channel.MemberChannelMetrics;
+import io.membership.gossip.BroadcastDelegate;
+import io.membership.gossip.Delegates;
+import io.membership.gossip.JoinAddress;
+import io.membership.gossip.Member;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistMetrics;
+import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.diagnosis.Diagnoser;
+import io.membership.gossip.internal.diagnosis.EncryptionMonitor;
+import io.membership.gossip.internal.diagnosis.SeedCheck;
+import io.membership.gossip.internal.direct.DirectBroadcast;
+import io.membership.gossip.internal.direct.DirectNetwork;
+import io.membership.gossip.internal.probe.IndirectPinger;
+import io.membership.gossip.internal.probe.PingResponder;
+import io.membership.gossip.internal.probe.ProbeRound;
+import io.membership.gossip.internal.probe.Prober;
+import io.membership.gossip.internal.probe.SocketFailureDetector;
+import io.membership.gossip.internal.probe.SuspicionPolicy;
+import io.membership.gossip.internal.send.AckHandlers;
+import io.membership.gossip.internal.send.AckedDelivery;
+import io.membership.gossip.internal.send.BroadcastQueues;
+import io.membership.gossip.internal.send.BroadcastRouter;
+import io.membership.gossip.internal.send.Gossiper;
+import io.membership.gossip.internal.send.LayerRequests;
+import io.membership.gossip.internal.send.MemberNetwork;
+import io.membership.gossip.internal.send.PacketSender;
+import io.membership.gossip.internal.send.Pinger;
+import io.membership.gossip.internal.send.StateRepair;
+import io.membership.gossip.internal.send.Streams;
+import io.membership.gossip.internal.send.SuppliedBroadcasts;
+import io.membership.gossip.internal.send.UserBroadcasts;
+import io.membership.gossip.internal.state.AddressValidator;
+import io.membership.gossip.internal.state.AliveGate;
+import io.membership.gossip.internal.state.AliveValidator;
+import io.membership.gossip.internal.state.Awareness;
+import io.membership.gossip.internal.state.Introductions;
+import io.membership.gossip.internal.state.LocalMember;
+import io.membership.gossip.internal.state.NameClaims;
+import io.membership.gossip.internal.state.NameOwnerCheck;
+import io.membership.gossip.internal.state.Sponsor;
+import io.membership.gossip.internal.state.StateMachine;
+import io.membership.gossip.internal.state.SuspicionLimiter;
+import io.membership.gossip.internal.state.Suspicions;
+import io.membership.gossip.internal.state.Transitions;
+import io.membership.gossip.internal.sync.Joiner;
+import io.membership.gossip.internal.sync.LeaveAnnouncement;
+import io.membership.gossip.internal.sync.LocalState;
+import io.membership.gossip.internal.sync.PushPull;
+import io.membership.gossip.internal.sync.Reconciler;
+import io.membership.gossip.internal.sync.ReconnectProbe;
+import io.membership.gossip.internal.sync.Reconnector;
+import io.membership.gossip.internal.sync.SeedSource;
+import io.membership.gossip.internal.sync.StateMerger;
+import io.membership.gossip.internal.table.AddressRules;
+import io.membership.gossip.internal.table.DelegateDispatcher;
+import io.membership.gossip.internal.table.LocalAddress;
+import io.membership.gossip.internal.table.LostMembers;
+import io.membership.gossip.internal.table.MemberCapacity;
+import io.membership.gossip.internal.table.MemberOfChannel;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.MemberView;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.Notice;
+import io.membership.gossip.internal.table.OpenJoins;
+import io.membership.gossip.internal.table.Vetoes;
+import io.membership.runtime.LimitedExecutor;
+import io.membership.runtime.MemoryBudget;
+import io.membership.runtime.NodeRuntime;
+import io.membership.runtime.Subscribers;
+import io.membership.wire.CodecSettings;
+import io.membership.wire.Message;
+import io.membership.wire.PacketCodec;
+import io.membership.wire.StreamCodec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the parts of one member, from the sockets up, and passes each part its
+ * collaborators. Where two parts need each other, the earlier one gets a callback to the
+ * later one; these callbacks are the private methods at the end. Parts exist only while
+ * the sockets are bound.
+ */
+public final class GossipParts {
+
+	private static final int MAX_PACKET_DECOMPRESSED = 256 * 1024;
+
+	private static final int MAX_STREAM_DECOMPRESSED = 40 * 1024 * 1024;
+
+	private static final int VETO_THREADS = 2;
+
+	public final NodeContext context;
+
+	final LocalAddress local;
+
+	final DetachableTransport transport;
+
+	public final MemberTable table;
+
+	/** The members that this one knew when it was shut down, until the start. */
+	private @Nullable MemberTable former;
+
+	public final AckHandlers acks;
+
+	final DirectBroadcast directBroadcast;
+
+	final BroadcastQueues queues;
+
+	final BroadcastRouter broadcasts;
+
+	final UserBroadcasts userBroadcasts;
+
+	final PacketSender sender;
+
+	final Streams streams;
+
+	final ChannelNetwork channelNetwork;
+
+	/** The channels of the application; {@code null} if there is a layer with its own. */
+	final @Nullable Channels channels;
+
+	final DelegateDispatcher delegateDispatcher;
+
+	/** Asks the application for its metadata. */
+	final Executor metadataQuestions;
+
+	private final @Nullable SuppliedBroadcasts supplied;
+
+	final AddressRules addressRules;
+
+	final Pinger pinger;
+
+	final NameOwnerCheck nameOwnerCheck;
+
+	final NameClaims claims;
+
+	final LostMembers lost;
+
+	final LocalMember self;
+
+	final Sponsor sponsor;
+
+	final Introductions introductions;
+
+	final StateMachine state;
+
+	final LeaveAnnouncement leaving;
+
+	final PushPull pushPull;
+
+	final Joiner joiner;
+
+	final Reconnector reconnector;
+
+	final ReconnectProbe returns;
+
+	final Diagnoser diagnoser;
+
+	public final SocketFailureDetector exits;
+
+	/** Requests of the layer above. */
+	final LayerRequests layerRequests;
+
+	final Prober prober;
+
+	final PingResponder pings;
+
+	final Gossiper gossiper;
+
+	final EncryptionMonitor encryptionMonitor;
+
+	private final InboundPackets packets;
+
+	public final Inbound inbound;
+
+	/**
+	 * Builds the parts of a member whose sockets are bound.
+	 * @param config the settings
+	 * @param memory the memory for what other nodes say
+	 * @param local the address of the member
+	 * @param transport its sockets
+	 * @param delegates the callbacks of the application or the layer
+	 * @param layer the protocol above, which is notified of the first join on the event
+	 * loop; {@code null} if there is none
+	 * @param view publishes the members to readers on other threads
+	 * @param subscribers the listeners of the application
+	 * @param metrics the counters and gauges of the member
+	 * @param memberChannelMetrics counts what the channels do
+	 * @param resolver resolves the host names of seeds
+	 * @param before the parts of the member's previous run, if there was one
+	 */
+	GossipParts(MemberlistConfig config, MemoryBudget memory, LocalAddress local, DetachableTransport transport,
+			Delegates delegates, Reconnector.@Nullable FirstJoin layer, MemberView view,
+			Subscribers<Notice> subscribers, MemberlistMetrics metrics, MemberChannelMetrics memberChannelMetrics,
+			JoinAddress.Resolver resolver, @Nullable GossipParts before) {
+		NodeRuntime runtime = transport.runtime();
+		boolean layered = layer != null;
+		this.context = NodeContext.create(config, runtime, metrics, memory);
+		this.local = local;
+		this.transport = transport;
+		this.directBroadcast = new DirectBroadcast(config.name(), runtime, new DirectPackets(), memory);
+		this.table = new MemberTable(this.context, view, this.directBroadcast);
+		this.former = (before != null) ? before.table : null;
+
+		// sending
+		CodecSettings settings = codecSettings(config, memory);
+		PacketCodec packetCodec = new PacketCodec(settings);
+		StreamCodec frames = new StreamCodec(settings, view::knownName);
+		this.queues = new BroadcastQueues(config, this.table::clusterSize, () -> 2 * config.members().max(), metrics,
+				this::callBack, memory.share(MemoryBudget.Use.BROADCASTS));
+		this.broadcasts = new BroadcastRouter(this.context, this.queues, this.directBroadcast, this.table);
+		this.userBroadcasts = new UserBroadcasts(this.context, this.queues, this.broadcasts, this.directBroadcast,
+				this::callBack);
+		this.sender = new PacketSender(transport, packetCodec, this.queues, this.directBroadcast, view, metrics,
+				config.gossip().udpBufferSize());
+		this.streams = new Streams(transport, frames, metrics);
+		OpenJoins joins = new OpenJoins(this.context);
+		this.addressRules = new AddressRules(config.transport().cidrsAllowed(), () -> isStrict(config), this.table,
+				joins);
+
+		// the application
+		Vetoes vetoes = new Vetoes(this.context, new LimitedExecutor(runtime.blocking(), VETO_THREADS));
+		this.channelNetwork = new MemberNetwork(this.context, this.streams, this.sender, this.broadcasts,
+				memberChannelMetrics);
+		this.channels = layered ? null : new Channels(config.name(), runtime, this.channelNetwork,
+				() -> view.all().stream().map(MemberOfChannel::new).toList(), ChannelSupport.EVERY_MEMBER);
+		this.table.onForgotten(this::forgotten);
+		this.delegateDispatcher = new DelegateDispatcher(this.context, delegates, subscribers, vetoes, this.channels);
+
+		this.metadataQuestions = new LimitedExecutor(runtime.blocking(), 1);
+		BroadcastDelegate supplier = delegates.broadcasts();
+		this.supplied = (supplier != null) ? new SuppliedBroadcasts(this.context, this.table, supplier,
+				this.broadcasts.newOnceLane(), this.sender.maxMessageBytes()) : null;
+
+		// the state of the members
+		this.acks = new AckHandlers(0);
+		this.pinger = new Pinger(this.context, local, this.table, this.acks, this.sender, this.delegateDispatcher);
+		this.nameOwnerCheck = new NameOwnerCheck(this.context, this.pinger,
+				new Streams(transport.network(), frames, metrics));
+		Awareness awareness = new Awareness(config.probe().awarenessMaxMultiplier(), metrics);
+		SuspicionLimiter brake = new SuspicionLimiter(config.suspicion().accusationShare());
+		Suspicions suspicions = new Suspicions(this.context, this.table, brake, this.pinger, this::catchUp,
+				this::declareDead);
+		StateRepair stateRepair = new StateRepair(this.context, this.table, this.sender);
+		this.claims = new NameClaims(this.context, this.table, this.pinger, stateRepair, this.delegateDispatcher,
+				this.nameOwnerCheck, this::declareDead, this::retryClaim);
+		this.lost = new LostMembers(this.context, this.table);
+		Transitions transitions = new Transitions(this.context, local, this.table, suspicions, this.claims, this.lost,
+				this.delegateDispatcher);
+		this.self = new LocalMember(this.context, local, this.table, this.broadcasts, awareness, suspicions, this.lost,
+				transitions);
+		MemberCapacity room = new MemberCapacity(this.context, this.table, transitions::evict);
+		AliveValidator aliveValidator = new AliveValidator(this.context, this.table, this.addressRules, room,
+				this::ask);
+		this.sponsor = new Sponsor(this.context, this.table, this.broadcasts, this.sender);
+		this.introductions = new Introductions(this.context, this.table, this.broadcasts, this.directBroadcast,
+				this.sponsor);
+		this.state = new StateMachine(this.context, local, this.table, this.broadcasts, suspicions, this.claims,
+				stateRepair, room, aliveValidator, transitions, this.self, this.introductions);
+		AliveGate gate = new AliveGate(this.context, local, this.table, vetoes, delegates.alive(), this.state);
+
+		AddressValidator addressValidator = new AddressValidator(this.context, this.table, this.addressRules, local,
+				this.acks, this.pinger, this.sender, gate, this.sponsor, this::ask);
+		// full states
+		LocalState localState = new LocalState(this.context, this.table, this.claims, delegates.user(), layered);
+		this.pushPull = new PushPull(
+				this.context, this.table, this.streams, localState, new StateMerger(this.context, this.table, gate,
+						addressValidator, aliveValidator, this.introductions, this.delegateDispatcher),
+				this.sponsor, this.delegateDispatcher);
+		Reconciler reconciler = new Reconciler(this.context, this.self, this.pushPull);
+		this.joiner = new Joiner(this.context, local, resolver, this.pushPull, reconciler, joins, this.self::introduce);
+		this.leaving = new LeaveAnnouncement(this.context, joins, this.self, this.broadcasts,
+				new AckedDelivery(this.context, this.table, this.acks, this.pinger, this.sender));
+		SeedSource seeds = new SeedSource(this.context);
+		this.reconnector = new Reconnector(this.context, this.table, joins, seeds, this.joiner, this.lost, layer);
+		this.returns = new ReconnectProbe(this.context, this.table, joins, this.lost, this.pinger, this.joiner,
+				stateRepair);
+		this.diagnoser = new Diagnoser(this.context, local, this.table, this.self, seeds, this.joiner,
+				new SeedCheck.Tools(resolver, this.pinger, this.streams));
+
+		// probes and gossip
+		IndirectPinger indirectPinger = new IndirectPinger(this.context, this.table, this.pinger, this.sender,
+				this.streams);
+		SuspicionPolicy suspicionPolicy = new SuspicionPolicy(this.context, this.table, awareness, brake, suspicions,
+				this.state, this.pushPull);
+		this.exits = new SocketFailureDetector(this.context, this.table, this.acks, this.pinger, indirectPinger,
+				this.sender, this.streams, suspicionPolicy);
+		this.prober = new Prober(this.context, this.table,
+				(target, observer) -> new ProbeRound(this.context, this.acks, this.pinger, indirectPinger, awareness,
+						suspicionPolicy, this.exits, this.delegateDispatcher, target, observer)
+					.start());
+		this.pings = new PingResponder(this.context, local, this.addressRules, this.acks, this.sender, this.pinger,
+				this.state, addressValidator);
+		this.gossiper = new Gossiper(this.context, this.table, view, this.queues, this.sender);
+		this.encryptionMonitor = new EncryptionMonitor(this.context, this.table, EncryptionMonitor.WARN_AT);
+		this.layerRequests = new LayerRequests(this.context, this.streams);
+		this.packets = new InboundPackets(this.context, packetCodec, this.acks, this.pings, this.addressRules, gate,
+				addressValidator, this.delegateDispatcher, this.directBroadcast, this.broadcasts,
+				layered ? null : this.userBroadcasts, this.exits);
+		this.inbound = new Inbound(this.context.refusals(), frames, this.packets, new InboundRequests(this.context,
+				frames, this.pings, this.pushPull, this.delegateDispatcher, this.exits, this.layerRequests));
+	}
+
+	/**
+	 * Starts the timers of the parts. Called on the event loop.
+	 * @param metadata the metadata that the application provides, if it has a delegate
+	 */
+	void start(byte @Nullable [] metadata) {
+		if (this.former != null) {
+			this.table.takeOver(this.former);
+			this.former = null;
+		}
+		this.self.begin(metadata);
+		this.context.stalls().start();
+		this.prober.start();
+		this.exits.start();
+		this.gossiper.start();
+		if (this.supplied != null) {
+			this.supplied.start();
+		}
+		this.pushPull.start();
+		this.reconnector.start();
+		this.returns.start();
+		this.diagnoser.start();
+		this.encryptionMonitor.start();
+	}
+
+	private static CodecSettings codecSettings(MemberlistConfig config, MemoryBudget memory) {
+		return new CodecSettings(config.label(), config.transport().skipInboundLabelCheck(),
+				config.encryption().keyring(), config.encryption().verifyIncoming(),
+				config.encryption().verifyOutgoing(), config.transport().compression(), config.versions().gossip(),
+				MAX_PACKET_DECOMPRESSED,
+				(int) Math.min(MAX_STREAM_DECOMPRESSED, memory.share(MemoryBudget.Use.STREAMS).limit()));
+	}
+
+	/**
+	 * Returns whether replies must go only to known members, because the traffic is not
+	 * authenticated.
+	 */
+	private static boolean isStrict(MemberlistConfig config) {
+		return config.transport().strictSource() && !config.transport().isAuthenticated()
+				&& (config.encryption().keyring().isEmpty() || !config.encryption().verifyIncoming());
+	}
+
+	private void callBack(Runnable callback) {
+		this.delegateDispatcher.callback(callback);
+	}
+
+	/** Carries direct broadcast in the packets of this member. */
+	private final class DirectPackets implements DirectNetwork {
+
+		@Override
+		public int maxMessageBytes() {
+			return GossipParts.this.sender.maxMessageBytes();
+		}
+
+		@Override
+		public void send(Collection<InetSocketAddress> to, byte[] message) {
+			GossipParts.this.sender.sendAlone(to, message);
+		}
+
+		@Override
+		public void deliver(InetSocketAddress from, byte[] message) {
+			GossipParts.this.packets.covered(from, message);
+		}
+
+		@Override
+		public void lost(long count) {
+			GossipParts.this.context.metrics().add(Counter.DIRECT_BROADCASTS_LOST, count);
+			catchUp();
+		}
+
+	}
+
+	private void forgotten(Member member) {
+		if (this.channels != null) {
+			this.channels.forgotten(new MemberOfChannel(member));
+		}
+	}
+
+	private void catchUp() {
+		this.pushPull.now(1);
+	}
+
+	private void ask(InetSocketAddress address) {
+		this.pushPull.ask(address);
+	}
+
+	private void declareDead(Message.Dead dead) {
+		this.state.dead(dead);
+	}
+
+	private void retryClaim(Message.Alive alive) {
+		this.state.alive(alive);
+	}
+
+}

@@ -1,0 +1,56 @@
+package io.membership.gossip.internal.node;
+
+import java.net.InetSocketAddress;
+
+import io.membership.gossip.internal.table.Refusals;
+import io.membership.runtime.DropReason;
+import io.membership.runtime.FrameScanner;
+import io.membership.runtime.TransportHandler;
+import io.membership.wire.StreamCodec;
+import org.jspecify.annotations.Nullable;
+
+/** Receives everything that arrives at the sockets. Confined to the event loop. */
+public final class Inbound implements TransportHandler {
+
+	private final Refusals refusals;
+
+	private final StreamCodec streams;
+
+	private final InboundPackets packets;
+
+	private final InboundRequests requests;
+
+	Inbound(Refusals refusals, StreamCodec streams, InboundPackets packets, InboundRequests requests) {
+		this.refusals = refusals;
+		this.streams = streams;
+		this.packets = packets;
+		this.requests = requests;
+	}
+
+	@Override
+	public void packet(InetSocketAddress from, byte[] packet) {
+		this.packets.packet(from, packet);
+	}
+
+	@Override
+	public void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
+		this.requests.frame(from, frame, reply);
+	}
+
+	@Override
+	public void dropped(DropReason reason, @Nullable InetSocketAddress from) {
+		// the port of a connection changes each time
+		this.refusals.dropped(reason, (from != null) ? from.getAddress().getHostAddress() : null);
+	}
+
+	@Override
+	public FrameScanner requestScanner() {
+		return this.streams.requestScanner();
+	}
+
+	@Override
+	public FrameScanner replyScanner() {
+		return this.streams.replyScanner();
+	}
+
+}

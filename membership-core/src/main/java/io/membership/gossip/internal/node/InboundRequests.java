@@ -1,0 +1,276 @@
+package io.membership.gossip.internal.node;
+
+import java.net.InetSocketAddress;
+import java.util.concurrent.Executor;
+
+import io.membership.Addresses;
+import io.membership.gossip.MemberlistMetrics.Direction;
+import io.membership.gossip.internal.probe.PingResponder;
+import io.membership.gossip.internal.probe.SocketFailureDetector;
+import io.membership.gossip.internal.send.LayerRequests;
+import io.membership.gossip.internal.sync.PushPull;
+import io.membership.gossip.internal.table.DelegateDispatcher;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.runtime.DropReason;
+import io.membership.runtime.FrameRefusedException;
+import io.membership.runtime.LimitedExecutor;
+import io.membership.runtime.MemoryBudget;
+import io.membership.runtime.TransportDrop;
+import io.membership.runtime.TransportHandler.FrameReply;
+import io.membership.wire.Message;
+import io.membership.wire.MessageHandler;
+import io.membership.wire.StreamCodec;
+import io.membership.wire.WireDrop;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decodes the requests that arrive on streams, dispatches each to its handler and sends
+ * the answer. Errors in them are counted, never thrown. Confined to the event loop.
+ */
+final class InboundRequests {
+
+	private static final Logger logger = LoggerFactory.getLogger(InboundRequests.class);
+
+	private static final int CODEC_THREADS = 2;
+
+	/** Estimated memory of an entry of a push/pull. */
+	private static final int NODE_BYTES = 400;
+
+	private final NodeContext context;
+
+	private final StreamCodec codec;
+
+	private final PingResponder pings;
+
+	private final PushPull pushPull;
+
+	private final DelegateDispatcher delegateDispatcher;
+
+	private final SocketFailureDetector exits;
+
+	private final LayerRequests layerRequests;
+
+	private final MemoryBudget.Share memory;
+
+	/**
+	 * Encodes and decodes frames, few at a time because a small frame can hold a large
+	 * message.
+	 */
+	private final Executor codecs;
+
+	InboundRequests(NodeContext context, StreamCodec codec, PingResponder pings, PushPull pushPull,
+			DelegateDispatcher delegateDispatcher, SocketFailureDetector exits, LayerRequests layerRequests) {
+		this.context = context;
+		this.codec = codec;
+		this.pings = pings;
+		this.pushPull = pushPull;
+		this.delegateDispatcher = delegateDispatcher;
+		this.exits = exits;
+		this.layerRequests = layerRequests;
+		this.memory = context.memory().share(MemoryBudget.Use.STREAMS);
+		this.codecs = new LimitedExecutor(context.runtime().blocking(), CODEC_THREADS);
+	}
+
+	/** Handles the request in a frame. */
+	void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
+		this.context.metrics().stream(Direction.IN, frame.length);
+		this.codecs.execute(() -> {
+			try {
+				handle(from, this.codec.decodeRequest(frame), reply);
+			}
+			catch (FrameRefusedException ex) {
+				this.context.runtime().execute(() -> refuse(from, ex, reply));
+			}
+			catch (OutOfMemoryError ex) {
+				this.context.runtime().execute(() -> refuse(from, noMemory(), reply));
+			}
+		});
+	}
+
+	/** Passes a message to the event loop if there is memory for it. */
+	private void handle(InetSocketAddress from, Message message, FrameReply reply) throws FrameRefusedException {
+		long size = sizeOf(message);
+		if (!this.memory.take(size)) {
+			throw noMemory();
+		}
+		this.context.runtime().execute(() -> {
+			Request request = new Request(from, reply, size);
+			try {
+				this.context.metrics().messageReceived(message.type());
+				message.accept(request);
+			}
+			finally {
+				request.handled();
+			}
+			logger.atTrace()
+				.addKeyValue("from", Addresses.format(from))
+				.addKeyValue("type", message.type())
+				.log("Request");
+		});
+	}
+
+	private static long sizeOf(Message message) {
+		if (message instanceof Message.PushPull state) {
+			return state.userState().length + (long) NODE_BYTES * state.nodes().size();
+		}
+		return (message instanceof Message.User user) ? user.payload().length : 0;
+	}
+
+	private static FrameRefusedException noMemory() {
+		return new FrameRefusedException(TransportDrop.BYTE_BUDGET, "no memory for the message");
+	}
+
+	private void dropped(DropReason reason, InetSocketAddress from) {
+		// the port of a connection changes each time
+		this.context.refusals().dropped(reason, from.getAddress().getHostAddress());
+	}
+
+	private void send(FrameReply reply, Message message) {
+		this.codecs.execute(() -> {
+			try {
+				byte[] frame = this.codec.encodeReply(message);
+				this.context.runtime().execute(() -> {
+					this.context.metrics().stream(Direction.OUT, frame.length);
+					reply.send(frame);
+				});
+			}
+			catch (OutOfMemoryError ex) {
+				this.context.runtime().execute(reply::close);
+			}
+		});
+	}
+
+	/**
+	 * Refuses a frame. The peer learns of a mistake in its configuration, as with
+	 * memberlist: an answer in another key informs it just as well as the text.
+	 */
+	private void refuse(InetSocketAddress from, FrameRefusedException refusal, FrameReply reply) {
+		dropped(refusal.reason(), from);
+		if (refusal.reason() == WireDrop.NOT_ENCRYPTED || refusal.reason() == WireDrop.UNEXPECTED_ENCRYPTION
+				|| refusal.reason() == WireDrop.DECRYPTION_FAILED) {
+			send(reply, new Message.ErrorReply(String.valueOf(refusal.getMessage())));
+		}
+		else {
+			reply.close();
+		}
+	}
+
+	/** Handles the message of one stream, and answers it. */
+	private final class Request implements MessageHandler {
+
+		private final InetSocketAddress from;
+
+		private final FrameReply reply;
+
+		/** The memory that was taken for the message. */
+		private long memory;
+
+		/** Whether the message is still needed after its handler has returned. */
+		private boolean merging;
+
+		Request(InetSocketAddress from, FrameReply reply, long memory) {
+			this.from = from;
+			this.reply = reply;
+			this.memory = memory;
+		}
+
+		private void handled() {
+			if (!this.merging) {
+				release();
+			}
+		}
+
+		private void release() {
+			InboundRequests.this.memory.add(-this.memory);
+			this.memory = 0;
+		}
+
+		@Override
+		public void ping(Message.Ping ping) {
+			Message.Ack ack = InboundRequests.this.pings.streamPing(ping);
+			if (ack == null) {
+				this.reply.close();
+			}
+			else {
+				send(this.reply, ack);
+			}
+		}
+
+		@Override
+		public void user(Message.User user) {
+			if (SocketFailureDetector.isRequest(user.payload())
+					&& InboundRequests.this.exits.hold(this.from, user.payload(), this.reply)) {
+				return;
+			}
+			if (InboundRequests.this.layerRequests.isRequest(user.payload())) {
+				answer(user.payload());
+				return;
+			}
+			this.reply.close();
+			// memberlist does not deliver an empty message on a stream either
+			if (user.payload().length > 0) {
+				InboundRequests.this.delegateDispatcher.userMessage(user.payload());
+			}
+		}
+
+		private void answer(byte[] request) {
+			byte[] answer = InboundRequests.this.layerRequests.answer(request);
+			if (answer != null) {
+				send(this.reply, new Message.User(answer));
+			}
+			else {
+				this.reply.close();
+			}
+		}
+
+		@Override
+		public void pushPull(Message.PushPull remote) {
+			InboundRequests.this.pushPull.respond(this.from, remote, (state) -> send(this.reply, state),
+					this.reply::close, this::release);
+			this.merging = true;
+		}
+
+		@Override
+		public void indirectPing(Message.IndirectPing request) {
+			refuse();
+		}
+
+		@Override
+		public void ack(Message.Ack ack) {
+			refuse();
+		}
+
+		@Override
+		public void nack(Message.Nack nack) {
+			refuse();
+		}
+
+		@Override
+		public void alive(Message.Alive alive) {
+			refuse();
+		}
+
+		@Override
+		public void suspect(Message.Suspect suspect) {
+			refuse();
+		}
+
+		@Override
+		public void dead(Message.Dead dead) {
+			refuse();
+		}
+
+		@Override
+		public void errorReply(Message.ErrorReply error) {
+			refuse();
+		}
+
+		private void refuse() {
+			dropped(WireDrop.UNKNOWN_TYPE, this.from);
+			this.reply.close();
+		}
+
+	}
+
+}

@@ -1,0 +1,200 @@
+package io.membership.gossip.internal.probe;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+
+import io.membership.Addresses;
+import io.membership.SafeText;
+import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
+import io.membership.gossip.internal.send.AckHandlers;
+import io.membership.gossip.internal.send.Pinger;
+import io.membership.gossip.internal.state.Awareness;
+import io.membership.gossip.internal.table.DelegateDispatcher;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.NodeRecord;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One probe of one member: a direct ping; if no ack arrives in time, pings through other
+ * members and by TCP; without any answer until the end of the interval, a suspicion.
+ * Helpers that cannot reach the member either send a nack. If even the nacks are missing,
+ * this member is probably cut off itself, and its health score rises (Lifeguard, section
+ * IV.A). Confined to the event loop.
+ * <p>
+ * If the host of the member refuses the connection of the TCP ping, the process has
+ * ended. Then the probe ends after one interval, whatever the health of this member.
+ */
+public final class ProbeRound {
+
+	private static final Logger logger = LoggerFactory.getLogger(ProbeRound.class);
+
+	/**
+	 * How many probes of one member in a row may be void. Without a limit, a member that
+	 * is throttled every second would never find a dead one.
+	 */
+	private static final int MAX_VOID_PROBES = 3;
+
+	private final NodeContext context;
+
+	private final AckHandlers acks;
+
+	private final Pinger pinger;
+
+	private final IndirectPinger indirectPinger;
+
+	private final SuspicionPolicy suspicionPolicy;
+
+	private final SocketFailureDetector exits;
+
+	private final DelegateDispatcher delegateDispatcher;
+
+	private final NodeRecord target;
+
+	private final Prober.Observer observer;
+
+	private final long incarnation;
+
+	private final InetSocketAddress address;
+
+	private final long sequence;
+
+	private final long start;
+
+	private final long deadline;
+
+	private final long stallMark;
+
+	private boolean indirect;
+
+	private boolean done;
+
+	private boolean answeredByStream;
+
+	private boolean refused;
+
+	private int expectedNacks;
+
+	private int receivedNacks;
+
+	public ProbeRound(NodeContext context, AckHandlers acks, Pinger pinger, IndirectPinger indirectPinger,
+			Awareness awareness, SuspicionPolicy suspicionPolicy, SocketFailureDetector exits,
+			DelegateDispatcher delegateDispatcher, NodeRecord target, Prober.Observer observer) {
+		this.context = context;
+		this.acks = acks;
+		this.pinger = pinger;
+		this.indirectPinger = indirectPinger;
+		this.suspicionPolicy = suspicionPolicy;
+		this.exits = exits;
+		this.delegateDispatcher = delegateDispatcher;
+		this.target = target;
+		this.observer = observer;
+		this.incarnation = target.incarnation();
+		this.address = target.address();
+		this.sequence = acks.nextSequence();
+		this.start = context.now();
+		this.deadline = this.start + awareness.scale(context.config().probe().interval().toNanos());
+		this.stallMark = context.stalls().totalNanos();
+	}
+
+	/** Sends the direct ping and starts its timer. */
+	public void start() {
+		this.acks.register(this.sequence, this::acked, () -> this.receivedNacks++);
+		this.context.stalls()
+			.afterUnless(this.context.config().probe().timeout().toNanos(), () -> this.done, this::askOthers);
+
+		this.pinger.send(this.target, this.sequence, (cause) -> askOthers());
+	}
+
+	private void acked(byte @Nullable [] payload) {
+		if (this.done) {
+			return;
+		}
+		this.suspicionPolicy.answered();
+		this.target.confirmed = true;
+		this.target.voidProbes = 0;
+		if (this.indirect) {
+			end(ProbeOutcome.INDIRECT);
+			return;
+		}
+		this.delegateDispatcher.reportPing(this.target, Duration.ofNanos(Math.max(1, this.context.now() - this.start)),
+				payload);
+		end(ProbeOutcome.DIRECT);
+	}
+
+	private void askOthers() {
+		if (this.done || this.indirect) {
+			return;
+		}
+		this.indirect = true;
+		this.context.stalls().after(this.deadline - this.context.now(), this::timedOut);
+		this.expectedNacks += this.indirectPinger.askOthers(this.target, this.sequence);
+		this.indirectPinger.pingByStream(this.target, this.sequence, this.deadline - this.context.now(),
+				() -> this.answeredByStream = true, this::refused);
+	}
+
+	private void refused() {
+		if (this.done) {
+			return;
+		}
+		this.refused = true;
+		// the host answers promptly, so this member needs no more time than a healthy one
+		long end = this.start + this.context.config().probe().interval().toNanos();
+		this.context.stalls().after(end - this.context.now(), this::timedOut);
+		this.observer.gone();
+		this.exits.refused(this.target);
+	}
+
+	private void timedOut() {
+		if (this.done) {
+			return;
+		}
+		this.acks.remove(this.sequence);
+		if (!this.address.equals(this.target.address())) {
+			// the name has moved: the former owner was silent, not the present one
+			end(ProbeOutcome.VOID);
+			return;
+		}
+		if (this.answeredByStream) {
+			this.target.confirmed = true;
+			warnOfUdp();
+			end(ProbeOutcome.TCP);
+			return;
+		}
+		if (this.context.config().suspicion().stallGuard() && this.context.stalls().totalNanos() != this.stallMark
+				&& this.target.voidProbes < MAX_VOID_PROBES) {
+			// this member was stalled and may have missed the answer
+			this.target.voidProbes++;
+			this.suspicionPolicy.stalled();
+			end(ProbeOutcome.VOID);
+			return;
+		}
+		this.target.voidProbes = 0;
+		end(ProbeOutcome.FAILED);
+		if (this.refused) {
+			this.suspicionPolicy.gone(this.target, this.incarnation);
+		}
+		else {
+			this.suspicionPolicy.unanswered(this.target, this.incarnation,
+					(this.expectedNacks > 0) ? Math.max(0, this.expectedNacks - this.receivedNacks) : 1);
+		}
+	}
+
+	private void warnOfUdp() {
+		if (!this.target.isUdpWarningDue(this.context)) {
+			return;
+		}
+		logger.atWarn()
+			.addKeyValue("member", SafeText.of(this.target.name))
+			.addKeyValue("address", Addresses.format(this.target.address()))
+			.log("Member {} answers by TCP but not by UDP; check the network's rules for UDP", this.target.describe());
+	}
+
+	private void end(ProbeOutcome outcome) {
+		this.done = true;
+		this.context.metrics().increment(outcome);
+		this.observer.ended(outcome);
+	}
+
+}

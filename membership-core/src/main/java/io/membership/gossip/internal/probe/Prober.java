@@ -1,0 +1,182 @@
+package io.membership.gossip.internal.probe;
+
+import java.util.function.Consumer;
+
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.NodeRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Probes one member after the other, in the random order of the table, one in each probe
+ * interval (SWIM, section 4.3: round-robin randomised probing bounds the time until a
+ * failure is noticed). Confined to the event loop.
+ */
+public final class Prober {
+
+	/** Starts the probe of one member. */
+	@FunctionalInterface
+	public interface Probe {
+
+		/**
+		 * Starts a probe.
+		 * @param target the member
+		 * @param observer is told what becomes of it, never before this method returns
+		 */
+		void start(NodeRecord target, Observer observer);
+
+	}
+
+	/** Learns what becomes of a probe. */
+	public interface Observer {
+
+		/** The process of the member has ended. The outcome follows. */
+		void gone();
+
+		/**
+		 * The probe is over. Called once.
+		 * @param outcome the outcome
+		 */
+		void ended(ProbeOutcome outcome);
+
+	}
+
+	/**
+	 * How many more members are probed within an interval in which one turned out to be
+	 * gone.
+	 */
+	private static final int EXTRA_PROBES = 4;
+
+	private final NodeContext context;
+
+	private final MemberTable table;
+
+	private final Probe probe;
+
+	private int nextIndex;
+
+	private long nextDue;
+
+	private boolean probing;
+
+	private @Nullable NodeRecord again;
+
+	private boolean tickMissed;
+
+	private int extraProbes;
+
+	public Prober(NodeContext context, MemberTable table, Probe probe) {
+		this.context = context;
+		this.table = table;
+		this.probe = probe;
+	}
+
+	/** Starts the rounds, the first one after a random part of the interval. */
+	public void start() {
+		long interval = interval();
+		long stagger = this.context.runtime().random().nextLong(interval);
+		this.nextDue = this.context.now() + stagger;
+		this.context.stalls().after(stagger, this::tick);
+	}
+
+	private void tick() {
+		long now = this.context.now();
+		this.nextDue = Math.max(this.nextDue + interval(), now);
+		this.context.stalls().after(this.nextDue - now, this::tick);
+		this.extraProbes = EXTRA_PROBES;
+		probeNext();
+	}
+
+	private void probeNext() {
+		// A probe without an answer lasts a whole interval, several if this member is
+		// degraded; the next one then follows at once.
+		this.tickMissed = this.probing;
+		if (this.tickMissed) {
+			return;
+		}
+		NodeRecord target = nextTarget();
+		if (target != null) {
+			this.probing = true;
+			start(target, (outcome) -> ended(target, outcome));
+		}
+	}
+
+	private void start(NodeRecord target, Consumer<ProbeOutcome> ended) {
+		target.probed = true;
+		this.probe.start(target, new Observer() {
+
+			@Override
+			public void gone() {
+				probeOthers();
+			}
+
+			@Override
+			public void ended(ProbeOutcome outcome) {
+				target.probed = false;
+				ended.accept(outcome);
+			}
+
+		});
+	}
+
+	/**
+	 * Processes often end together, when a host or a whole zone restarts: looks at the
+	 * next members at once.
+	 */
+	private void probeOthers() {
+		while (this.extraProbes > 0) {
+			this.extraProbes--;
+			NodeRecord target = nextTarget();
+			if (target != null && target.status() == MemberStatus.ALIVE && !target.probed) {
+				start(target, (outcome) -> {
+				});
+			}
+		}
+	}
+
+	private void ended(NodeRecord target, ProbeOutcome outcome) {
+		if (outcome == ProbeOutcome.VOID) {
+			// the result does not count: the next round probes the same member
+			this.again = target;
+		}
+		this.probing = false;
+		if (this.tickMissed) {
+			// not before the round has drawn its conclusions
+			this.context.runtime().execute(this::probeNext);
+		}
+	}
+
+	private @Nullable NodeRecord nextTarget() {
+		NodeRecord repeated = this.again;
+		this.again = null;
+		if (repeated != null && isCandidate(repeated)) {
+			return repeated;
+		}
+		for (int checked = 0; checked <= this.table.size(); checked++) {
+			if (this.nextIndex >= this.table.size()) {
+				this.table.purge();
+				this.table.shuffle();
+				this.nextIndex = 0;
+				if (this.table.size() == 0) {
+					return null;
+				}
+			}
+			NodeRecord node = this.table.at(this.nextIndex++);
+			if (isCandidate(node)) {
+				return node;
+			}
+		}
+		return null;
+	}
+
+	private boolean isCandidate(NodeRecord node) {
+		return node.status().isPresent() && !this.context.isSelf(node.name) && this.table.get(node.name) == node;
+	}
+
+	private long interval() {
+		return this.context.config().probe().interval().toNanos();
+	}
+
+}

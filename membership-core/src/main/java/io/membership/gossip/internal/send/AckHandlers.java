@@ -1,0 +1,89 @@
+package io.membership.gossip.internal.send;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the handlers that wait for acks. The ack or the time-out removes a handler,
+ * whichever comes first; a nack leaves it in place. An ack or nack with an unknown
+ * sequence number is ignored. Confined to the event loop.
+ */
+public final class AckHandlers {
+
+	/** Receives the payload of an ack. */
+	@FunctionalInterface
+	public interface AckHandler {
+
+		void acked(byte @Nullable [] payload);
+
+	}
+
+	private record Entry(AckHandler ack, Runnable nack) {
+	}
+
+	private static final long SEQUENCE_MASK = 0xffff_ffffL;
+
+	private final Map<Long, Entry> entries = new HashMap<>();
+
+	private long sequence;
+
+	public AckHandlers(long firstSequence) {
+		this.sequence = firstSequence;
+	}
+
+	/**
+	 * Returns the next sequence number: unsigned 32 bits; it wraps around and skips those
+	 * in use.
+	 */
+	public long nextSequence() {
+		do {
+			this.sequence = (this.sequence + 1) & SEQUENCE_MASK;
+		}
+		while (this.entries.containsKey(this.sequence));
+		return this.sequence;
+	}
+
+	/** Returns a sequence number that strangers cannot guess. */
+	public long randomSequence(RandomGenerator random) {
+		long drawn;
+		do {
+			drawn = random.nextLong() & SEQUENCE_MASK;
+		}
+		while (this.entries.containsKey(drawn));
+		return drawn;
+	}
+
+	public void register(long sequence, AckHandler ack, Runnable nack) {
+		this.entries.put(sequence, new Entry(ack, nack));
+	}
+
+	/**
+	 * Removes the handler of a ping that has timed out or could not be sent.
+	 * @return whether it was still waiting
+	 */
+	public boolean remove(long sequence) {
+		return this.entries.remove(sequence) != null;
+	}
+
+	public void acked(long sequence, byte @Nullable [] payload) {
+		Entry entry = this.entries.remove(sequence);
+		if (entry != null) {
+			entry.ack().acked(payload);
+		}
+	}
+
+	public void nacked(long sequence) {
+		Entry entry = this.entries.get(sequence);
+		if (entry != null) {
+			entry.nack().run();
+		}
+	}
+
+	public int size() {
+		return this.entries.size();
+	}
+
+}

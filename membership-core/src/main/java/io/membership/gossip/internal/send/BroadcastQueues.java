@@ -1,0 +1,312 @@
+package io.membership.gossip.internal.send;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
+import io.membership.gossip.Member;
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistMetrics;
+import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.TransmitLimitedQueue;
+import io.membership.runtime.MemoryBudget;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Queues the broadcasts of the membership and of the application, and divides a packet
+ * between them. {@link BroadcastRouter} decides which messages need gossip.
+ * <p>
+ * Membership goes first, but if it would fill packet after packet, the application gets a
+ * share: it earns a part of the room in every packet, and once it has earned enough for
+ * its next message, that much is reserved. (In memberlist user broadcasts can starve for
+ * as long as membership traffic lasts: its issue 299.) Confined to the event loop, except
+ * for the queue of the application.
+ */
+public final class BroadcastQueues {
+
+	/** The order in which lanes are drained. */
+	private enum Turn {
+
+		/** The lanes that other parts create, in the order of their creation. */
+		PARTS,
+
+		/** The broadcasts of {@link Memberlist#broadcast}. */
+		USER,
+
+		/** The messages for failed members. */
+		TO_THE_DEAD
+
+	}
+
+	/** A queue, and the members that its broadcasts go to; {@code null} for all. */
+	private record Lane(Turn turn, TransmitLimitedQueue queue, @Nullable Predicate<Member> audience) {
+
+		/** Whether a broadcast waits for a member; {@code null} for an unknown node. */
+		private boolean hasFor(@Nullable Member target) {
+			return this.queue.size() > 0 && (this.audience == null || (target != null && this.audience.test(target)));
+		}
+
+	}
+
+	/** Half of the memory divided by the usual number of lanes. */
+	private static final int LANES_IN_MEMORY = 10;
+
+	private final TransmitLimitedQueue membership;
+
+	/** Holds the broadcasts of {@link Memberlist#broadcast}. */
+	private final TransmitLimitedQueue user;
+
+	/** The queues of the application's side in the order in which they are drained. */
+	private final List<Lane> lanes = new ArrayList<>();
+
+	private final IntSupplier nodes;
+
+	private final MemberlistConfig config;
+
+	private final int userShare;
+
+	private final MemberlistMetrics metrics;
+
+	/** Tells failed members that they are considered failed. */
+	private final TransmitLimitedQueue toTheDead;
+
+	private final MemoryBudget.Share memory;
+
+	private final Executor callbacks;
+
+	private Runnable onQueued = () -> {
+	};
+
+	private int credit;
+
+	private long reportedDrops;
+
+	private long reportedTransmits;
+
+	/**
+	 * Creates empty queues.
+	 * @param config the settings
+	 * @param nodes returns the size of the cluster
+	 * @param maxMembership returns how many broadcasts about members may wait
+	 * @param metrics shows the size of the queues
+	 * @param callbacks calls the owners of broadcasts of {@link Memberlist#broadcast}
+	 * @param memory the memory for all queues
+	 */
+	public BroadcastQueues(MemberlistConfig config, IntSupplier nodes, IntSupplier maxMembership,
+			MemberlistMetrics metrics, Executor callbacks, MemoryBudget.Share memory) {
+		this.memory = memory;
+		this.callbacks = callbacks;
+		int multiplier = config.gossip().retransmitMultiplier();
+		this.membership = new TransmitLimitedQueue(nodes, multiplier, maxMembership, memory.limit() / 2, Runnable::run);
+		this.nodes = nodes;
+		this.config = config;
+		this.user = newQueue(nodes, multiplier, callbacks);
+		add(new Lane(Turn.USER, this.user, null));
+		this.toTheDead = newQueue(() -> 1, multiplier, Runnable::run);
+		add(new Lane(Turn.TO_THE_DEAD, this.toTheDead, (member) -> member.status() == MemberStatus.FAILED));
+		this.userShare = config.gossip().userBroadcastShare();
+		this.metrics = metrics;
+	}
+
+	/** Sets the listener that is called after every new broadcast. */
+	void onQueued(Runnable listener) {
+		this.onQueued = listener;
+	}
+
+	/** Queues a message about a node. It replaces an older one about the same node. */
+	public void membership(String node, byte[] encoded, @Nullable Runnable finished) {
+		this.membership.queue(encoded, node, finished);
+		queued();
+	}
+
+	/** Queues a message about a node that goes only to failed members. */
+	void toTheDead(String node, byte[] encoded) {
+		this.toTheDead.queue(encoded, node, null);
+		queued();
+	}
+
+	/**
+	 * Stops the gossip of a message about a node.
+	 * @return whether it was still queued
+	 */
+	boolean withdraw(String node, byte[] encoded) {
+		boolean queued = this.membership.withdraw(node, encoded);
+		if (queued) {
+			report();
+		}
+		return queued;
+	}
+
+	/**
+	 * Creates a queue that is drained before that of {@link #user}, and whose oldest
+	 * broadcasts go first.
+	 */
+	TransmitLimitedQueue newOrderedLane() {
+		return newLane(TransmitLimitedQueue.oldestFirst(this.nodes, this.config.gossip().retransmitMultiplier(),
+				this.config.gossip()::maxBroadcasts, laneMemory()), null);
+	}
+
+	/** Creates a queue for broadcasts to some members; {@code null} for all. */
+	TransmitLimitedQueue newLane(@Nullable Predicate<Member> audience, IntSupplier size) {
+		return newLane(newQueue(size, this.config.gossip().retransmitMultiplier(), Runnable::run), audience);
+	}
+
+	/** Creates a queue that transmits each broadcast once. */
+	TransmitLimitedQueue newOnceLane() {
+		return newLane(newQueue(() -> 1, 1, Runnable::run), null);
+	}
+
+	/**
+	 * Creates a queue for broadcasts of the application to some members. Any thread may
+	 * use it, like that of {@link #user}.
+	 */
+	TransmitLimitedQueue newUserLane(Predicate<Member> audience) {
+		return newLane(newQueue(this.nodes, this.config.gossip().retransmitMultiplier(), this.callbacks), audience);
+	}
+
+	private TransmitLimitedQueue newLane(TransmitLimitedQueue queue, @Nullable Predicate<Member> audience) {
+		add(new Lane(Turn.PARTS, queue, audience));
+		return queue;
+	}
+
+	private void add(Lane lane) {
+		this.lanes.add(lane);
+		this.lanes.sort(Comparator.comparing(Lane::turn));
+	}
+
+	/**
+	 * Returns the queue of the application, which any thread may use. {@link #queued}
+	 * must follow on the event loop.
+	 */
+	public TransmitLimitedQueue user() {
+		return this.user;
+	}
+
+	/** Takes the broadcasts for one packet to an unknown node. */
+	public List<byte[]> take(int overhead, int free) {
+		return take(overhead, free, null, true);
+	}
+
+	/**
+	 * Takes the broadcasts for one packet.
+	 * @param overhead bytes that each message costs in addition
+	 * @param free bytes that are free in the packet
+	 * @param target the member that the packet goes to, if known
+	 * @param counts whether this is one of the limited transmissions of the broadcasts
+	 * @return the encoded messages, those about the membership first
+	 */
+	List<byte[]> take(int overhead, int free, @Nullable Member target, boolean counts) {
+		if (isEmpty()) {
+			return new ArrayList<>();
+		}
+		int reserved = reserve(overhead, free, target);
+		List<byte[]> parts = new ArrayList<>(this.membership.take(overhead, free - reserved, counts));
+		int left = free - bytesOf(parts, overhead);
+		int offered = left;
+		for (Lane lane : this.lanes) {
+			if (!lane.hasFor(target)) {
+				continue;
+			}
+			for (byte[] part : lane.queue().take(overhead, left, counts)) {
+				parts.add(part);
+				left -= overhead + part.length;
+			}
+		}
+		if (reserved > 0) {
+			this.credit = Math.max(0, this.credit - (offered - left));
+		}
+		report();
+		return parts;
+	}
+
+	/** Returns the room that messages take in a packet. */
+	static int bytesOf(List<byte[]> parts, int overhead) {
+		int bytes = 0;
+		for (byte[] part : parts) {
+			bytes += overhead + part.length;
+		}
+		return bytes;
+	}
+
+	boolean isEmpty() {
+		return this.membership.size() == 0 && userSize() == 0;
+	}
+
+	/** Returns the size of all waiting broadcasts. */
+	long bytes() {
+		return this.membership.bytes() + sum(TransmitLimitedQueue::bytes);
+	}
+
+	/** Whether any broadcast waits for a member. */
+	boolean hasFor(@Nullable Member target) {
+		if (this.membership.size() > 0) {
+			return true;
+		}
+		for (Lane lane : this.lanes) {
+			if (lane.hasFor(target)) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private int reserve(int overhead, int free, @Nullable Member target) {
+		int next = this.lanes.stream()
+			.filter((lane) -> lane.hasFor(target))
+			.mapToInt((lane) -> lane.queue().firstLength())
+			.findFirst()
+			.orElse(0);
+		if (next == 0 || free <= 0) {
+			this.credit = 0;
+			return 0;
+		}
+		this.credit = Math.min(free, this.credit + free * this.userShare / 100);
+		return (this.credit >= next + overhead) ? Math.min(this.credit, free) : 0;
+	}
+
+	private TransmitLimitedQueue newQueue(IntSupplier size, int multiplier, Executor callbacks) {
+		return new TransmitLimitedQueue(size, multiplier, this.config.gossip()::maxBroadcasts, laneMemory(), callbacks);
+	}
+
+	/** Each queue of the application's side may take a part of the other half. */
+	private long laneMemory() {
+		return this.memory.limit() / LANES_IN_MEMORY;
+	}
+
+	private int userSize() {
+		return (int) sum(TransmitLimitedQueue::size);
+	}
+
+	private long sum(ToLongFunction<TransmitLimitedQueue> figure) {
+		long sum = 0;
+		for (Lane lane : this.lanes) {
+			sum += figure.applyAsLong(lane.queue());
+		}
+		return sum;
+	}
+
+	/** Gossips soon, because there is something new to gossip. */
+	public void queued() {
+		report();
+		this.onQueued.run();
+	}
+
+	private void report() {
+		int userSize = userSize();
+		this.metrics.queues(this.membership.size() + userSize, bytes(), userSize);
+		this.memory.add(this.membership.memory() + sum(TransmitLimitedQueue::memory) - this.memory.used());
+		long drops = sum(TransmitLimitedQueue::dropped);
+		this.metrics.add(Counter.BROADCASTS_DROPPED, drops - this.reportedDrops);
+		this.reportedDrops = drops;
+		long transmits = this.membership.transmitted() + sum(TransmitLimitedQueue::transmitted);
+		this.metrics.add(Counter.TRANSMITS, transmits - this.reportedTransmits);
+		this.reportedTransmits = transmits;
+	}
+
+}

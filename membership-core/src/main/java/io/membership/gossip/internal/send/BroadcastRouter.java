@@ -1,0 +1,252 @@
+package io.membership.gossip.internal.send;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+
+import io.membership.gossip.Member;
+import io.membership.gossip.TransmitLimitedQueue;
+import io.membership.gossip.internal.direct.DirectBroadcast;
+import io.membership.gossip.internal.table.AddressRules;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.gossip.internal.table.RecentMap;
+import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides how a message is sent: by {@link DirectBroadcast} if all members understand it,
+ * otherwise into the {@link BroadcastQueues} for gossip. A message that has arrived by
+ * direct broadcast is <em>covered</em>: its sender sends it to all members, so this one
+ * need not pass it on. Confined to the event loop.
+ */
+public final class BroadcastRouter {
+
+	/** A message that its sender sends to every member. */
+	private static final class Covered {
+
+		private final Message message;
+
+		private final byte[] encoded;
+
+		/** Whether this member has accepted it as news. */
+		private boolean applied;
+
+		private Covered(Message message, byte[] encoded) {
+			this.message = message;
+			this.encoded = encoded;
+		}
+
+	}
+
+	private final NodeContext context;
+
+	private final BroadcastQueues queues;
+
+	private final DirectBroadcast directBroadcast;
+
+	private final MemberTable table;
+
+	private final JoinRetransmitter joinRetransmitter;
+
+	/** Whether the settings let this member send by direct broadcast. */
+	private final boolean enabled;
+
+	/** The message at hand, if its sender sends it to every member. */
+	private @Nullable Covered covered;
+
+	/** The latest such messages that may be held back until a node has answered. */
+	private final Map<ByteBuffer, Boolean> coveredIntroductions = new RecentMap<>(256);
+
+	/**
+	 * Creates a router.
+	 * @param context the member
+	 * @param queues hold the messages for gossip
+	 * @param directBroadcast sends a message to all members that understand it
+	 * @param table counts the members
+	 */
+	public BroadcastRouter(NodeContext context, BroadcastQueues queues, DirectBroadcast directBroadcast,
+			MemberTable table) {
+		this.context = context;
+		this.queues = queues;
+		this.directBroadcast = directBroadcast;
+		this.table = table;
+		this.joinRetransmitter = new JoinRetransmitter(context.stalls(), (encoded) -> broadcastDirect(encoded, null));
+		this.enabled = context.config().gossip().direct();
+	}
+
+	/** Notes that this member has joined. */
+	public void joined() {
+		this.joinRetransmitter.joined();
+	}
+
+	/**
+	 * Queues a message about a node. It replaces an older one about the same node, and is
+	 * encoded here, once.
+	 */
+	public void membership(String node, Message message, @Nullable Runnable finished) {
+		byte[] encoded = (this.covered != null && this.covered.message == message) ? this.covered.encoded
+				: MessageCodec.encode(message);
+		if (!isCovered(encoded)) {
+			this.queues.membership(node, encoded, finished);
+		}
+		else if (finished != null) {
+			finished.run();
+		}
+	}
+
+	/** Queues a message about a node, even if its sender sends it to all members. */
+	public void gossip(String node, Message message) {
+		this.queues.membership(node, MessageCodec.encode(message), null);
+	}
+
+	/**
+	 * Sends a message in which this member is the first to say something about a node:
+	 * directly to all members if they understand that, else as
+	 * {@link #membership(String, Message, Runnable)}.
+	 */
+	public void announce(String node, Message message, @Nullable Runnable finished) {
+		byte[] encoded = MessageCodec.encode(message);
+		if (!broadcastDirect(encoded, finished)) {
+			this.queues.membership(node, encoded, finished);
+		}
+		else if (message instanceof Message.Dead) {
+			this.queues.toTheDead(node, encoded);
+		}
+		else if (this.context.isSelf(node)) {
+			this.joinRetransmitter.sent(encoded);
+		}
+	}
+
+	/** Sends a message of a lane directly to all members, if all understand that. */
+	private boolean directOfQueue(byte[] encoded, @Nullable Runnable sent) {
+		boolean direct = broadcastDirect(encoded, sent);
+		if (direct) {
+			this.joinRetransmitter.sent(encoded);
+		}
+		return direct;
+	}
+
+	/**
+	 * Sends a message directly to all members, if all understand that; otherwise does
+	 * nothing.
+	 * @return whether it was sent
+	 */
+	public boolean broadcastDirect(Message message) {
+		return broadcastDirect(MessageCodec.encode(message), null);
+	}
+
+	/**
+	 * Sends a message directly to all members, unless this member has left: the others do
+	 * not ask it for lost packets then.
+	 * @return whether it was sent; if not, the message needs gossip
+	 */
+	private boolean broadcastDirect(byte[] encoded, @Nullable Runnable sent) {
+		return this.table.isSelfPresent() && reachesAll() && this.directBroadcast.send(encoded, sent);
+	}
+
+	/** Returns whether there are other members, and all understand direct broadcast. */
+	public boolean reachesAll() {
+		return reachesAny() && !missesAny();
+	}
+
+	/** Returns whether a direct broadcast of this member reaches any other. */
+	boolean reachesAny() {
+		return receivers() > 0;
+	}
+
+	/**
+	 * Returns whether any other member needs gossip, because direct broadcast misses it.
+	 */
+	boolean missesAny() {
+		return receivers() < this.table.othersCount();
+	}
+
+	/** Returns whether a direct broadcast of this member reaches another one. */
+	boolean reaches(String name) {
+		return this.enabled && this.directBroadcast.reaches(name);
+	}
+
+	private int receivers() {
+		return this.enabled ? this.directBroadcast.receivers() : 0;
+	}
+
+	/**
+	 * Handles a message that its sender sends to all members, and that needs no gossip
+	 * for this reason.
+	 * @param trusted whether the sender is a member; a stranger must not end any gossip
+	 */
+	public void handleCovered(Message message, byte[] encoded, boolean trusted, Runnable handling) {
+		Covered atHand = new Covered(message, encoded);
+		this.covered = atHand;
+		try {
+			handling.run();
+		}
+		finally {
+			this.covered = null;
+		}
+		if (!atHand.applied && message instanceof Message.Alive alive) {
+			if (!isKnown(alive)) {
+				this.coveredIntroductions.put(ByteBuffer.wrap(encoded), Boolean.TRUE);
+			}
+			if (trusted && this.directBroadcast.receivers() == this.table.othersCount()) {
+				// this member may be gossiping the same
+				withdraw(alive.node(), encoded);
+			}
+		}
+	}
+
+	/** Returns whether a message is old news, rather than held back. */
+	private boolean isKnown(Message.Alive alive) {
+		NodeRecord node = this.table.get(alive.node());
+		return node != null && node.status().isPresent() && alive.incarnation() == node.incarnation()
+				&& node.isAt(AddressRules.ofWire(alive.addr(), alive.port()));
+	}
+
+	/**
+	 * Stops the gossip of a message about a node.
+	 * @return whether it was still queued
+	 */
+	public boolean withdraw(String node, byte[] encoded) {
+		return this.queues.withdraw(node, encoded);
+	}
+
+	private boolean isCovered(byte[] encoded) {
+		if (this.covered != null) {
+			boolean same = Arrays.equals(this.covered.encoded, encoded);
+			this.covered.applied |= same;
+			return same && reachesAll();
+		}
+		return !this.coveredIntroductions.isEmpty()
+				&& this.coveredIntroductions.remove(ByteBuffer.wrap(encoded)) != null && reachesAll();
+	}
+
+	/** Creates a lane that is drained before the broadcasts of the application. */
+	public BroadcastQueue newLane() {
+		return laneOf(this.queues.newLane(null, this.table::clusterSize));
+	}
+
+	/** Creates such a lane whose oldest broadcasts go first. */
+	public BroadcastQueue newOrderedLane() {
+		return laneOf(this.queues.newOrderedLane());
+	}
+
+	/** Creates such a lane for broadcasts that go only to some members. */
+	BroadcastQueue newLane(Predicate<Member> audience, IntSupplier size) {
+		return laneOf(this.queues.newLane(audience, size));
+	}
+
+	/** Creates such a lane that transmits each broadcast once. */
+	public BroadcastQueue newOnceLane() {
+		return laneOf(this.queues.newOnceLane());
+	}
+
+	private BroadcastQueue laneOf(TransmitLimitedQueue queue) {
+		return new BroadcastQueue(queue, this::isCovered, this::directOfQueue, this.queues::queued);
+	}
+
+}

@@ -1,0 +1,175 @@
+package io.membership.gossip.internal.send;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+import io.membership.gossip.GossipConfig;
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.MemberView;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.gossip.internal.table.RecentMap;
+
+/**
+ * Sends the queued broadcasts to a few random members in every gossip interval, and to
+ * members that failed a short while ago, so that they can refute.
+ * <p>
+ * A new broadcast need not wait for the next round: a few rounds may run early, from a
+ * budget that the regular rounds refill. While more broadcasts wait than one round
+ * carries, rounds follow each other as fast as {@link GossipConfig#bandwidth()} allows.
+ * An idle member sets no timer. Confined to the event loop.
+ */
+public final class Gossiper {
+
+	private static final int MAX_EARLY_ROUNDS = 2;
+
+	private static final long MIN_PAUSE_NANOS = 1_000_000;
+
+	/** Most nodes of a small cluster, with those that are gone. */
+	private static final int SMALL = 32;
+
+	private final NodeContext context;
+
+	private final MemberTable table;
+
+	private final MemberView view;
+
+	private final BroadcastQueues queues;
+
+	private final PacketSender sender;
+
+	private int earlyRounds = MAX_EARLY_ROUNDS;
+
+	private long rounds;
+
+	/** The number of the latest round that each node of a small cluster was in. */
+	private final Map<String, Long> latestRounds = new RecentMap<>(2 * SMALL);
+
+	private boolean earlyPending;
+
+	/** Whether a timer for the next round runs. */
+	private boolean ticking;
+
+	/** A time of a regular round, which keeps members out of step after a rest. */
+	private long phase;
+
+	/** Whether the latest round went to an alive member; if not, haste is useless. */
+	private boolean heard;
+
+	public Gossiper(NodeContext context, MemberTable table, MemberView view, BroadcastQueues queues,
+			PacketSender sender) {
+		this.context = context;
+		this.table = table;
+		this.view = view;
+		this.queues = queues;
+		this.sender = sender;
+	}
+
+	public void start() {
+		this.queues.onQueued(this::queued);
+		tickAfter(this.context.runtime().random().nextLong(interval()));
+	}
+
+	private void queued() {
+		if (!this.ticking) {
+			tickAfter(interval() - (this.context.now() - this.phase) % interval());
+		}
+		if (this.context.config().gossip().immediate()) {
+			soon();
+		}
+	}
+
+	private void soon() {
+		if (this.earlyPending || this.earlyRounds == 0) {
+			return;
+		}
+		this.earlyPending = true;
+		// after everything else of this turn, so that related broadcasts share packets
+		this.context.runtime().execute(() -> {
+			this.earlyPending = false;
+			if (this.earlyRounds > 0 && !this.queues.isEmpty() && round()) {
+				this.earlyRounds--;
+			}
+		});
+	}
+
+	private void tick() {
+		this.phase = this.context.now();
+		long pause = pause();
+		if (pause == interval()) {
+			this.earlyRounds = Math.min(MAX_EARLY_ROUNDS, this.earlyRounds + 1);
+		}
+		this.ticking = false;
+		if (!this.queues.isEmpty() || this.earlyRounds < MAX_EARLY_ROUNDS) {
+			tickAfter(pause);
+			round();
+		}
+	}
+
+	private void tickAfter(long nanos) {
+		this.context.stalls().after(nanos, this::tick);
+		this.ticking = true;
+	}
+
+	/** Returns the time until the next round, in nanoseconds. */
+	private long pause() {
+		GossipConfig config = this.context.config().gossip();
+		long roundBytes = (long) config.nodes() * config.udpBufferSize();
+		if (config.bandwidth() == 0 || this.queues.bytes() <= roundBytes || !this.heard) {
+			return interval();
+		}
+		return Math.min(interval(), Math.max(MIN_PAUSE_NANOS, roundBytes * 1_000_000_000L / config.bandwidth()));
+	}
+
+	private long interval() {
+		return this.context.config().gossip().interval().toNanos();
+	}
+
+	private boolean round() {
+		if (this.queues.isEmpty()) {
+			return false;
+		}
+		List<NodeRecord> chosen = audience(this.context.config().gossip().nodes());
+		// suspected and failed members hardly listen; in a small cluster they would use
+		// up the few transmissions that the others need
+		this.heard = chosen.stream().anyMatch((node) -> node.status() == MemberStatus.ALIVE);
+		boolean sent = false;
+		for (NodeRecord node : chosen) {
+			// some broadcasts are only for some members, so there may be nothing to send
+			sent |= this.sender.gossip(node, !this.heard || node.status() == MemberStatus.ALIVE);
+		}
+		return sent;
+	}
+
+	/**
+	 * Chooses random members; in a small cluster, those that have waited longest. There
+	 * the few transmissions of a broadcast are enough for all, if none gets two of them.
+	 */
+	private List<NodeRecord> audience(int count) {
+		if (this.table.size() > SMALL) {
+			return this.table.random(count, this::isAudience);
+		}
+		List<NodeRecord> all = this.table.random(SMALL, this::isAudience);
+		all.sort(Comparator.comparingLong((node) -> this.latestRounds.getOrDefault(node.name, 0L)));
+		List<NodeRecord> chosen = all.subList(0, Math.min(count, all.size()));
+		this.rounds++;
+		chosen.forEach((node) -> this.latestRounds.put(node.name, this.rounds));
+		return chosen;
+	}
+
+	private boolean isAudience(NodeRecord node) {
+		return mayListen(node) && !this.context.isSelf(node.name) && this.queues.hasFor(this.view.get(node.name));
+	}
+
+	private boolean mayListen(NodeRecord node) {
+		return switch (node.status()) {
+			case ALIVE, SUSPECT -> true;
+			case FAILED -> this.context.now()
+					- node.statusChangedNanos <= this.context.config().gossip().toTheDeadTime().toNanos();
+			case LEFT -> false;
+		};
+	}
+
+}

@@ -1,0 +1,55 @@
+package io.membership.gossip.internal.send;
+
+import io.membership.gossip.Broadcast;
+import io.membership.gossip.StandardBroadcast;
+import io.membership.gossip.TransmitLimitedQueue;
+import org.jspecify.annotations.Nullable;
+
+/** A broadcast in a {@link TransmitLimitedQueue}. The queue guards its mutable fields. */
+public final class QueuedBroadcast {
+
+	final byte[] message;
+
+	final @Nullable String name;
+
+	public final @Nullable Broadcast custom;
+
+	final @Nullable Runnable finished;
+
+	/** Grows with each broadcast, or falls if the oldest goes first. */
+	public long id;
+
+	/** The tier in which it waits; {@code null} outside the queue. */
+	@Nullable BroadcastTier tier;
+
+	@Nullable QueuedBroadcast previous;
+
+	@Nullable QueuedBroadcast next;
+
+	int transmits;
+
+	/**
+	 * Creates a broadcast outside the queue.
+	 * @param message the bytes to transmit
+	 * @param name replaces a waiting broadcast of the same name; {@code null} for a
+	 * unique one
+	 * @param custom the broadcast if it decides itself what it invalidates
+	 * @param finished called when it has left the queue; {@code null} for no call
+	 */
+	public QueuedBroadcast(byte[] message, @Nullable String name, @Nullable Broadcast custom,
+			@Nullable Runnable finished) {
+		this.message = message;
+		this.name = name;
+		this.custom = custom;
+		this.finished = finished;
+	}
+
+	/** Creates the item for a broadcast of the application and its encoded message. */
+	public static QueuedBroadcast of(byte[] encoded, Broadcast broadcast) {
+		if (broadcast instanceof StandardBroadcast standard) {
+			return new QueuedBroadcast(encoded, standard.name(), null, standard.callback());
+		}
+		return new QueuedBroadcast(encoded, null, broadcast, broadcast::finished);
+	}
+
+}

@@ -1,0 +1,129 @@
+package io.membership.gossip.internal.send;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+import io.membership.gossip.BroadcastDelegate;
+import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.runtime.AsyncCall;
+import io.membership.runtime.RateLimit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gossips the messages that a {@link BroadcastDelegate} provides. Asks it off the event
+ * loop ahead of time, for one round of packets, because a packet cannot wait for the
+ * application. Queues the messages of one answer only after those of the previous one
+ * have left: two answers can contain the same message, which must not go into one packet
+ * twice. Confined to the event loop.
+ */
+public final class SuppliedBroadcasts {
+
+	private static final Logger logger = LoggerFactory.getLogger(SuppliedBroadcasts.class);
+
+	/** Length of a part of a compound packet, and the type of a user message. */
+	private static final int OVERHEAD = 3;
+
+	private static final Duration WARN_INTERVAL = Duration.ofSeconds(30);
+
+	private final NodeContext context;
+
+	private final MemberTable table;
+
+	private final BroadcastDelegate delegate;
+
+	private final AsyncCall question;
+
+	/** Transmits each message once. */
+	private final BroadcastQueue lane;
+
+	private final int limit;
+
+	/** The answers that wait for the lane. */
+	private final Deque<List<byte[]>> answers = new ArrayDeque<>(0);
+
+	private final RateLimit warnings = new RateLimit(WARN_INTERVAL);
+
+	/**
+	 * Creates the part.
+	 * @param context the member
+	 * @param table the known nodes
+	 * @param delegate provides the messages
+	 * @param lane transmits each message once
+	 * @param maxMessageBytes length of the longest message that fits into a packet
+	 */
+	public SuppliedBroadcasts(NodeContext context, MemberTable table, BroadcastDelegate delegate, BroadcastQueue lane,
+			int maxMessageBytes) {
+		this.context = context;
+		this.table = table;
+		this.delegate = delegate;
+		this.question = new AsyncCall(context.runtime(), context.runtime().blocking());
+		this.lane = lane;
+		this.limit = maxMessageBytes + OVERHEAD;
+	}
+
+	public void start() {
+		this.context.stalls().after(this.context.config().gossip().interval().toNanos(), this::tick);
+	}
+
+	private void tick() {
+		start();
+		int packets = Math.max(1, this.context.config().gossip().nodes());
+		if (!this.question.isOpen() && this.answers.isEmpty() && this.table.othersCount() > 0) {
+			this.question.<List<List<byte[]>>>ask(() -> ask(packets), (provided) -> {
+				if (provided != null) {
+					this.answers.addAll(provided);
+					next();
+				}
+			});
+		}
+	}
+
+	private List<List<byte[]>> ask(int packets) {
+		List<List<byte[]>> provided = new ArrayList<>();
+		try {
+			while (provided.size() < packets) {
+				List<byte[]> messages = this.delegate.broadcasts(OVERHEAD, this.limit);
+				if (messages.isEmpty()) {
+					break;
+				}
+				provided.add(messages.stream().filter(this::fits).map(byte[]::clone).toList());
+			}
+		}
+		catch (Exception | StackOverflowError | AssertionError | LinkageError ex) {
+			this.context.metrics().listeners().failed(ex);
+			if (this.warnings.tryAcquire(this.context.now())) {
+				logger.atWarn().setCause(ex).log("A delegate has thrown an exception instead of providing broadcasts");
+			}
+		}
+		return provided;
+	}
+
+	private boolean fits(byte[] message) {
+		if (message.length + OVERHEAD <= this.limit) {
+			return true;
+		}
+		this.context.metrics().increment(Counter.BROADCASTS_DROPPED);
+		if (this.warnings.tryAcquire(this.context.now())) {
+			logger.atWarn()
+				.addKeyValue("bytes", message.length)
+				.addKeyValue("limit", this.limit - OVERHEAD)
+				.log("A delegate has provided a broadcast of {} bytes, but a packet has room for {}; send it reliably",
+						message.length, this.limit - OVERHEAD);
+		}
+		return false;
+	}
+
+	/** Queues the next answer once all messages of the previous one have left. */
+	private void next() {
+		while (this.lane.size() == 0 && !this.answers.isEmpty()) {
+			this.answers.remove().forEach((message) -> this.lane.queue(message, this::next));
+		}
+	}
+
+}

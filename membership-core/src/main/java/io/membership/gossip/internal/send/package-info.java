@@ -1,0 +1,8 @@
+/**
+ * Outbound traffic: packets, streams, pings, and the queues of broadcasts that are
+ * piggybacked on them.
+ */
+@NullMarked
+package io.membership.gossip.internal.send;
+
+import org.jspecify.annotations.NullMarked;

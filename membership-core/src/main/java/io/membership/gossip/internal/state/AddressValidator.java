@@ -1,0 +1,336 @@
+package io.membership.gossip.internal.state;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+import io.membership.gossip.GossipDrop;
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.ProtocolVersions;
+import io.membership.gossip.internal.send.AckHandlers;
+import io.membership.gossip.internal.send.PacketSender;
+import io.membership.gossip.internal.send.Pinger;
+import io.membership.gossip.internal.table.AddressRules;
+import io.membership.gossip.internal.table.LocalAddress;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.MessageChecks;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds back what strangers say about unknown nodes until the node itself has answered a
+ * ping at the address that they name.
+ * <p>
+ * In a cluster without encryption any host can announce a node. If members believed it,
+ * one forged packet would make all of them probe an address of the forger's choice, and a
+ * flood of them would fill the member table. So a member believes only other members, and
+ * the answers to its own questions. Everything else costs the named address
+ * {@value #MAX_PINGS} small pings from one member, and that member some memory for a
+ * moment. The oldest newcomer makes room for a new one: a real one answers soon. Confined
+ * to the event loop.
+ */
+public final class AddressValidator {
+
+	/** Newcomers that may wait for their answer at the same time. */
+	static final int MAX_WAITING = 2048;
+
+	/** Most pings to one address in each {@link #WINDOW}, for any number of names. */
+	static final int MAX_PINGS = 3;
+
+	/**
+	 * Most unanswered pings to all ports of one address in that time, so that this member
+	 * scans no ports for others.
+	 */
+	static final int MAX_PINGS_OF_HOST = 64;
+
+	/** Most pings in that time. */
+	static final int MAX_ALL_PINGS = 2048;
+
+	static final Duration WINDOW = Duration.ofSeconds(5);
+
+	private record Key(String name, InetSocketAddress address) {
+
+		// The JVM needs tens of milliseconds to link the first generated method of a
+		// record, and this is on the path of a join.
+		@Override
+		public boolean equals(Object other) {
+			return other instanceof Key that && this.name.equals(that.name) && this.address.equals(that.address);
+		}
+
+		@Override
+		public int hashCode() {
+			return 31 * this.name.hashCode() + this.address.hashCode();
+		}
+
+	}
+
+	private static final class Newcomer {
+
+		/** The announcement; {@code null} if the node has only sent a ping. */
+		private Message.@Nullable Alive alive;
+
+		private final long sequence;
+
+		private int rounds;
+
+		private Newcomer(Message.@Nullable Alive alive, long sequence) {
+			this.alive = alive;
+			this.sequence = sequence;
+		}
+
+	}
+
+	private final NodeContext context;
+
+	private final MemberTable table;
+
+	private final AddressRules addressRules;
+
+	private final LocalAddress local;
+
+	private final AckHandlers acks;
+
+	private final Pinger pinger;
+
+	private final PacketSender sender;
+
+	private final AliveGate gate;
+
+	private final Sponsor sponsor;
+
+	private final Consumer<InetSocketAddress> asking;
+
+	private final ProtocolVersions versions;
+
+	private final Map<Key, Newcomer> waiting = new LinkedHashMap<>();
+
+	/** How many pings each address got in the present window. */
+	private final Map<InetSocketAddress, Integer> pings = new HashMap<>();
+
+	private final Map<InetAddress, Integer> pingsOfHost = new HashMap<>();
+
+	private int allPings;
+
+	private long windowStart;
+
+	private boolean ticking;
+
+	/**
+	 * Creates the part.
+	 * @param context the member
+	 * @param table the known nodes
+	 * @param addressRules decides whose word counts
+	 * @param local the address of this member
+	 * @param acks takes the answers
+	 * @param pinger creates the pings
+	 * @param sender sends them
+	 * @param gate takes the news that are believed
+	 * @param sponsor notes which member tells them
+	 * @param asking exchanges states with the node at an address
+	 */
+	public AddressValidator(NodeContext context, MemberTable table, AddressRules addressRules, LocalAddress local,
+			AckHandlers acks, Pinger pinger, PacketSender sender, AliveGate gate, Sponsor sponsor,
+			Consumer<InetSocketAddress> asking) {
+		this.context = context;
+		this.table = table;
+		this.addressRules = addressRules;
+		this.local = local;
+		this.acks = acks;
+		this.pinger = pinger;
+		this.sender = sender;
+		this.gate = gate;
+		this.sponsor = sponsor;
+		this.asking = asking;
+		this.versions = ProtocolVersions.of(context.config());
+		this.windowStart = context.now();
+	}
+
+	/**
+	 * Handles an alive message of a packet.
+	 * @param from the source of the packet
+	 */
+	public void alive(InetSocketAddress from, Message.Alive alive) {
+		if (this.addressRules.isVouchedBy(from)) {
+			int known = this.table.size();
+			this.gate.alive(alive);
+			this.sponsor.heard(from, alive, this.table.size() > known);
+		}
+		else {
+			hearsay(alive);
+		}
+	}
+
+	/** Handles a dead message: a newcomer that leaves does not come in any more. */
+	public void dead(Message.Dead dead) {
+		if (!this.waiting.isEmpty() && dead.from().equals(dead.node())) {
+			this.waiting.entrySet().removeIf((entry) -> {
+				Message.Alive alive = entry.getValue().alive;
+				boolean left = entry.getKey().name().equals(dead.node())
+						&& (alive == null || alive.incarnation() <= dead.incarnation());
+				return left && this.acks.remove(entry.getValue().sequence);
+			});
+		}
+		this.gate.dead(dead);
+	}
+
+	/**
+	 * Handles one entry of a state that another node has sent without being asked for it.
+	 * @param speaker the entry of that node, if there is one
+	 */
+	@SuppressWarnings("ReferenceEquality")
+	public // the speaker is an entry of the same list
+	void merge(Message.@Nullable NodeState speaker, Message.NodeState node) {
+		if (node.state() != MemberStatus.ALIVE.ordinal() || !this.addressRules.isStrict() || node == speaker) {
+			this.gate.merge(node);
+		}
+		else {
+			hearsay(AliveGate.aliveOf(node));
+		}
+	}
+
+	/**
+	 * Handles a ping of an unknown node, or of a gone one at a new address: if it answers
+	 * at its address, this member has missed its arrival and asks it for its state.
+	 */
+	public void heardFrom(String name, InetSocketAddress address) {
+		if (isMissed(name, address) && !MessageChecks.isTooLong(name)) {
+			hold(new Key(name, address), null);
+		}
+	}
+
+	private boolean isMissed(String name, InetSocketAddress address) {
+		NodeRecord known = this.table.get(name);
+		return known == null || (!known.status().isPresent() && known.claim() == null && !known.isAt(address));
+	}
+
+	/**
+	 * Finds the entry of the node that sends a state. The address of a connection cannot
+	 * be forged, but all processes of one machine share it.
+	 * @param from the address of the connection
+	 * @param nodes all entries
+	 * @return the only entry at that address, or {@code null}
+	 */
+	public static Message.@Nullable NodeState speakerOf(InetAddress from, List<Message.NodeState> nodes) {
+		if (from.isLoopbackAddress()) {
+			return null;
+		}
+		List<Message.NodeState> candidates = nodes.stream().filter((node) -> isAt(from, node)).limit(2).toList();
+		return (candidates.size() == 1) ? candidates.get(0) : null;
+	}
+
+	private static boolean isAt(InetAddress address, Message.NodeState node) {
+		InetSocketAddress named = AddressRules.ofWire(node.addr(), 1);
+		return named != null && address.equals(named.getAddress());
+	}
+
+	private void hearsay(Message.Alive alive) {
+		NodeRecord known = this.table.get(alive.node());
+		InetSocketAddress address = this.local.ofMember(alive, this.context.config());
+		if (address == null || (known != null && known.isAt(address)) || this.context.isSelf(alive.node())
+				|| alive.incarnation() == 0 || !this.addressRules.isMemberAllowed(address.getAddress())
+				|| MessageChecks.problemOf(alive, this.versions) != null) {
+			// nothing new, or refused there
+			this.gate.alive(alive);
+			return;
+		}
+		hold(new Key(alive.node(), address), alive);
+	}
+
+	private void hold(Key key, Message.@Nullable Alive alive) {
+		Newcomer known = this.waiting.get(key);
+		if (known != null) {
+			if (alive != null && (known.alive == null || alive.incarnation() > known.alive.incarnation())) {
+				known.alive = alive;
+			}
+			return;
+		}
+		if (this.waiting.size() >= MAX_WAITING) {
+			Iterator<Newcomer> oldest = this.waiting.values().iterator();
+			this.acks.remove(oldest.next().sequence);
+			oldest.remove();
+			this.context.metrics().increment(GossipDrop.NOT_CONFIRMED);
+		}
+		Newcomer newcomer = new Newcomer(alive, this.acks.randomSequence(this.context.runtime().random()));
+		this.waiting.put(key, newcomer);
+		this.acks.register(newcomer.sequence, (payload) -> answered(key, newcomer), () -> {
+		});
+		ping(key, newcomer);
+		if (!this.ticking) {
+			this.ticking = true;
+			tickLater();
+		}
+	}
+
+	private void answered(Key key, Newcomer newcomer) {
+		this.waiting.remove(key, newcomer);
+		this.pingsOfHost.computeIfPresent(key.address().getAddress(), (host, count) -> (count > 1) ? count - 1 : null);
+		if (newcomer.alive != null) {
+			this.gate.alive(newcomer.alive);
+			NodeRecord node = this.table.get(key.name());
+			if (node != null && node.isAt(key.address())) {
+				node.confirmed = true;
+			}
+		}
+		else if (isMissed(key.name(), key.address())) {
+			this.asking.accept(key.address());
+		}
+	}
+
+	private void ping(Key key, Newcomer newcomer) {
+		newcomer.rounds++;
+		if (isPingAllowed(key.address())) {
+			// without broadcasts, so that it is no larger than what has caused it
+			this.sender.sendAlone(key.address(),
+					MessageCodec.encode(this.pinger.newPing(newcomer.sequence, key.name())), false, null);
+		}
+	}
+
+	private boolean isPingAllowed(InetSocketAddress address) {
+		if (this.allPings >= MAX_ALL_PINGS || this.pings.getOrDefault(address, 0) >= MAX_PINGS
+				|| this.pingsOfHost.getOrDefault(address.getAddress(), 0) >= MAX_PINGS_OF_HOST) {
+			return false;
+		}
+		this.allPings++;
+		this.pings.merge(address, 1, Integer::sum);
+		this.pingsOfHost.merge(address.getAddress(), 1, Integer::sum);
+		return true;
+	}
+
+	private void tickLater() {
+		this.context.stalls().after(this.context.config().probe().timeout().toNanos(), this::tick);
+	}
+
+	private void tick() {
+		long now = this.context.now();
+		if (now - this.windowStart >= WINDOW.toNanos()) {
+			this.windowStart = now;
+			this.pings.clear();
+			this.pingsOfHost.clear();
+			this.allPings = 0;
+		}
+		this.waiting.entrySet().removeIf((entry) -> {
+			Newcomer newcomer = entry.getValue();
+			if (newcomer.rounds < MAX_PINGS) {
+				ping(entry.getKey(), newcomer);
+				return false;
+			}
+			this.acks.remove(newcomer.sequence);
+			this.context.metrics().increment(GossipDrop.NOT_CONFIRMED);
+			return true;
+		});
+		this.ticking = !this.waiting.isEmpty() || !this.pings.isEmpty();
+		if (this.ticking) {
+			tickLater();
+		}
+	}
+
+}

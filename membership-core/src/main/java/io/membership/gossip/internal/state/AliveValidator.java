@@ -1,0 +1,111 @@
+package io.membership.gossip.internal.state;
+
+import java.net.InetSocketAddress;
+import java.util.function.Consumer;
+
+import io.membership.gossip.GossipDrop;
+import io.membership.gossip.internal.table.AddressRules;
+import io.membership.gossip.internal.table.Incarnations;
+import io.membership.gossip.internal.table.MemberCapacity;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.runtime.DropReason;
+import io.membership.wire.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether hearsay about a node is believed: its address, and an incarnation that
+ * the node itself could still exceed. Asks the node where that is in doubt. Confined to
+ * the event loop.
+ */
+public final class AliveValidator {
+
+	private final NodeContext context;
+
+	private final AddressRules addressRules;
+
+	private final MemberCapacity room;
+
+	private final MemberTable table;
+
+	private final Consumer<InetSocketAddress> asking;
+
+	/** The latest unknown node that has told its incarnation itself. */
+	private Message.@Nullable NodeState introduced;
+
+	/**
+	 * Creates the part.
+	 * @param asking exchanges states with the node at an address
+	 */
+	public AliveValidator(NodeContext context, MemberTable table, AddressRules addressRules, MemberCapacity room,
+			Consumer<InetSocketAddress> asking) {
+		this.context = context;
+		this.table = table;
+		this.addressRules = addressRules;
+		this.room = room;
+		this.asking = asking;
+	}
+
+	/**
+	 * Takes note of what a node has said of itself when this member asked it at its
+	 * address. It knows its incarnation best, so its alive message, which must follow, is
+	 * believed even where hearsay is not.
+	 */
+	public void introduce(Message.NodeState node) {
+		NodeRecord known = this.table.get(node.name());
+		if (known == null) {
+			this.introduced = node;
+		}
+		else if (Incarnations.isFarAhead(node.incarnation(), known.incarnation())
+				|| (Incarnations.isReserved(known.incarnation()) && !Incarnations.isReserved(node.incarnation()))) {
+			known.incarnation(node.incarnation() - 1);
+		}
+	}
+
+	/** Asks the node at an address itself, because hearsay about it is in doubt. */
+	void ask(InetSocketAddress address) {
+		this.asking.accept(address);
+	}
+
+	/** Returns why an alive message is not believed; {@code null} if it is. */
+	@Nullable DropReason refusal(@Nullable NodeRecord node, Message.Alive alive, InetSocketAddress address) {
+		return (node != null) ? refusalOfKnown(node, alive, address) : refusalOfNew(alive, address);
+	}
+
+	/** Why a known node is not believed to be alive at an address. */
+	private @Nullable DropReason refusalOfKnown(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
+		if (Incarnations.isFarAhead(alive.incarnation(), node.incarnation())) {
+			if (!this.context.isSelf(node.name) && node.isAt(address)) {
+				ask(address);
+			}
+			return GossipDrop.INCARNATION_RESERVED;
+		}
+		if (!node.isAt(address) && !this.addressRules.isMemberAllowed(address.getAddress())) {
+			return GossipDrop.ADDRESS_NOT_ALLOWED;
+		}
+		return null;
+	}
+
+	/** Why an unknown node does not become a member. */
+	private @Nullable DropReason refusalOfNew(Message.Alive alive, InetSocketAddress address) {
+		if (alive.incarnation() == 0) {
+			// no node starts with it; it would be stored as a dead node that never lived
+			return GossipDrop.INCARNATION_RESERVED;
+		}
+		if (!this.addressRules.isMemberAllowed(address.getAddress())) {
+			return GossipDrop.ADDRESS_NOT_ALLOWED;
+		}
+		if (Incarnations.isReserved(alive.incarnation()) && !isIntroduced(alive)) {
+			ask(address);
+			return GossipDrop.INCARNATION_RESERVED;
+		}
+		return this.room.refusal(alive, address);
+	}
+
+	private boolean isIntroduced(Message.Alive alive) {
+		return this.introduced != null && this.introduced.name().equals(alive.node())
+				&& this.introduced.incarnation() == alive.incarnation();
+	}
+
+}

@@ -1,0 +1,155 @@
+package io.membership.gossip.internal.state;
+
+import java.util.List;
+
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.ProtocolVersions;
+import io.membership.gossip.internal.send.BroadcastRouter;
+import io.membership.gossip.internal.send.StateRepair;
+import io.membership.gossip.internal.table.Incarnations;
+import io.membership.gossip.internal.table.LocalAddress;
+import io.membership.gossip.internal.table.LostMembers;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.wire.Message;
+import io.membership.wire.WireBytes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Speaks for this member: announces it, refutes what others wrongly say of it, and says
+ * that it leaves. Only this class raises its incarnation. Confined to the event loop.
+ */
+public final class LocalMember {
+
+	private final NodeContext context;
+
+	private final LocalAddress local;
+
+	private final MemberTable table;
+
+	private final BroadcastRouter broadcasts;
+
+	private final Awareness awareness;
+
+	private final Suspicions suspicions;
+
+	private final LostMembers lost;
+
+	private final Transitions transitions;
+
+	private final ProtocolVersions versions;
+
+	private long incarnation;
+
+	private boolean leaving;
+
+	public LocalMember(NodeContext context, LocalAddress local, MemberTable table, BroadcastRouter broadcasts,
+			Awareness awareness, Suspicions suspicions, LostMembers lost, Transitions transitions) {
+		this.context = context;
+		this.local = local;
+		this.table = table;
+		this.broadcasts = broadcasts;
+		this.awareness = awareness;
+		this.suspicions = suspicions;
+		this.lost = lost;
+		this.transitions = transitions;
+		this.versions = ProtocolVersions.of(context.config());
+	}
+
+	/** Whether this member has announced that it leaves. */
+	public boolean isLeaving() {
+		return this.leaving;
+	}
+
+	/**
+	 * Announces this member at its start. After an earlier run it continues with the
+	 * members and the metadata that it had, and with an incarnation that the others have
+	 * not seen.
+	 * @param metadata the metadata that the application provides now; {@code null} to
+	 * keep that of the earlier run, or of the settings
+	 */
+	public void begin(byte @Nullable [] metadata) {
+		for (NodeRecord node : List.copyOf(this.table.all())) {
+			if (node.status() == MemberStatus.SUSPECT) {
+				this.suspicions.start(node, this.context.name());
+			}
+			else if (node.status() == MemberStatus.FAILED) {
+				this.lost.gone(node);
+			}
+		}
+		NodeRecord self = this.table.get(this.context.name());
+		this.incarnation = (self != null) ? self.incarnation() : 0;
+		byte[] known = (self != null) ? WireBytes.orEmpty(self.state().meta()) : this.context.config().metadata();
+		announce((metadata != null) ? metadata : known);
+	}
+
+	/** Announces this member in a new incarnation, after a change of its metadata. */
+	public void announce(byte[] metadata) {
+		NodeRecord self = this.table.get(this.context.name());
+		if (self == null) {
+			self = this.transitions.insert(this.context.name(), this.local.advertised());
+		}
+		this.incarnation = Incarnations.after(this.incarnation);
+		Message.Alive alive = new Message.Alive(this.incarnation, this.context.name(), this.local.ip(),
+				this.local.port(), (metadata.length > 0) ? metadata : null, this.versions.toWire(), extensions());
+		this.broadcasts.announce(self.name, alive, null);
+		this.transitions.alive(self, alive, this.local.advertised());
+	}
+
+	private int extensions() {
+		return (this.context.config().gossip().direct() ? Message.Alive.DIRECT : 0)
+				| (this.context.config().probe().exitWatch() ? Message.Alive.EXIT_WATCH : 0);
+	}
+
+	/**
+	 * Introduces this member to those that it has just found, so that they need not wait
+	 * until gossip brings the news.
+	 */
+	public void introduce() {
+		NodeRecord self = this.table.get(this.context.name());
+		if (self != null && !this.leaving) {
+			this.broadcasts.broadcastDirect(StateRepair.aliveOf(self));
+		}
+	}
+
+	/**
+	 * Marks this member as left.
+	 * @param gossiped called when that has been gossiped
+	 * @return the message that says so; {@code null} if this member is gone already
+	 */
+	public Message.@Nullable Dead leave(Runnable gossiped) {
+		this.leaving = true;
+		NodeRecord self = this.table.get(this.context.name());
+		if (self == null || !self.status().isPresent()) {
+			return null;
+		}
+		Message.Dead dead = new Message.Dead(self.incarnation(), self.name, self.name);
+		this.broadcasts.broadcastDirect(dead);
+		this.broadcasts.membership(self.name, dead, gossiped);
+		this.transitions.gone(self, dead);
+		return dead;
+	}
+
+	/** Compares what others say of this member with the truth. */
+	void alive(NodeRecord self, Message.Alive alive) {
+		if (alive.incarnation() < self.incarnation()) {
+			return;
+		}
+		if (alive.incarnation() > self.incarnation() || !self.isDescribedBy(alive)) {
+			refute(self, alive.incarnation());
+		}
+	}
+
+	/** Answers an accusation: this member is alive, in a higher incarnation than it. */
+	void refute(NodeRecord self, long accused) {
+		this.incarnation = Incarnations.after(Math.max(this.incarnation, accused));
+		self.incarnation(this.incarnation);
+		this.context.metrics().increment(Counter.REFUTATIONS);
+		this.awareness.apply(1);
+		this.broadcasts.membership(self.name, StateRepair.aliveOf(self), null);
+		this.table.publish(self, self.status());
+	}
+
+}

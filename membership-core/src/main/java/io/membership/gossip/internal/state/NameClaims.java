@@ -1,0 +1,283 @@
+package io.membership.gossip.internal.state;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.function.Consumer;
+
+import io.membership.Addresses;
+import io.membership.SafeText;
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.probe.IndirectPinger;
+import io.membership.gossip.internal.send.Pinger;
+import io.membership.gossip.internal.send.StateRepair;
+import io.membership.gossip.internal.table.AddressRules;
+import io.membership.gossip.internal.table.DelegateDispatcher;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.NameDispute;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.runtime.RateLimit;
+import io.membership.wire.Message;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Decides when a name may move to another address. A present member keeps its name. The
+ * name of a failed one can be reclaimed after a short time, in which a live owner would
+ * have refuted, and that of a left one immediately; but only after a ping to the known
+ * address has found no answer, because gossip may have missed this member. So a restarted
+ * container gets its name back soon (memberlist issue 157), and a forged leave gives it
+ * to no other node. The latest claim is kept and honoured when the time comes, because
+ * the claimant may not repeat it for long.
+ * <p>
+ * If the known address proves that the owner is not there any more, the owner has failed
+ * and the name moves immediately, so that members which restart with new addresses, or
+ * those of each other, are soon back. Confined to the event loop.
+ */
+public final class NameClaims {
+
+	private static final Logger logger = LoggerFactory.getLogger(NameClaims.class);
+
+	private static final long REPORT_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
+
+	/** Time after which the same conflict is worth another warning. */
+	private static final Duration WARN_INTERVAL = Duration.ofMinutes(10);
+
+	private static final long CLAIM_LIFETIME_NANOS = Duration.ofMinutes(2).toNanos();
+
+	private final NodeContext context;
+
+	private final MemberTable table;
+
+	private final Pinger pinger;
+
+	private final StateRepair stateRepair;
+
+	private final DelegateDispatcher delegateDispatcher;
+
+	private final NameOwnerCheck inquiry;
+
+	private final Consumer<Message.Dead> verdict;
+
+	private final Consumer<Message.Alive> retry;
+
+	/** The node whose claim is being honoured, after its known address was silent. */
+	private @Nullable NodeRecord silent;
+
+	/**
+	 * Creates the rules.
+	 * @param context the member
+	 * @param table the known nodes
+	 * @param pinger pings the known address of a claimed name
+	 * @param stateRepair informs an owner that answers that it is considered gone
+	 * @param delegateDispatcher is told of conflicts
+	 * @param inquiry asks the known address for the name
+	 * @param verdict declares an owner dead that is not there any more
+	 * @param retry applies a claim again when its time has come
+	 */
+	public NameClaims(NodeContext context, MemberTable table, Pinger pinger, StateRepair stateRepair,
+			DelegateDispatcher delegateDispatcher, NameOwnerCheck inquiry, Consumer<Message.Dead> verdict,
+			Consumer<Message.Alive> retry) {
+		this.context = context;
+		this.table = table;
+		this.pinger = pinger;
+		this.stateRepair = stateRepair;
+		this.delegateDispatcher = delegateDispatcher;
+		this.inquiry = inquiry;
+		this.verdict = verdict;
+		this.retry = retry;
+	}
+
+	/** Whether another address may take the name of a node. */
+	boolean isReclaimable(NodeRecord node) {
+		long reclaim = reclaimNanos();
+		return node.status() == MemberStatus.LEFT || (reclaim > 0 && !node.status().isPresent()
+				&& (node.isVacant() || this.context.now() - node.statusChangedNanos > reclaim));
+	}
+
+	/**
+	 * Whether the name of a gone node is claimed by another address. What is known of the
+	 * old owner is then not told to others, who could apply it to the new one.
+	 */
+	public boolean isClaimed(NodeRecord node) {
+		return !node.status().isPresent() && node.claim() != null
+				&& this.context.now() - node.openDispute().claimNanos <= CLAIM_LIFETIME_NANOS;
+	}
+
+	/**
+	 * Decides whether a claim from another address gets the name of a known node now. If
+	 * not, the claim is remembered.
+	 */
+	boolean mayMove(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
+		if (!isReclaimable(node)) {
+			conflict(node, alive, address);
+			return false;
+		}
+		if (reclaimNanos() == 0 || this.silent == node || node.isVacant()) {
+			return true;
+		}
+		remember(node, alive);
+		NameDispute dispute = node.openDispute();
+		if (!dispute.claimInCheck) {
+			dispute.claimInCheck = true;
+			this.pinger.ping(node, (answered) -> checked(node, answered));
+		}
+		return false;
+	}
+
+	/**
+	 * Drops a remembered claim if its node leaves before it gets the name. The known node
+	 * is gone, so the leave is that of the claimant.
+	 */
+	void left(Message.Dead dead) {
+		NodeRecord node = this.table.get(dead.node());
+		NameDispute dispute = (node != null && !node.status().isPresent()) ? node.dispute() : null;
+		if (dispute != null && dispute.claim != null && dead.from().equals(dead.node())
+				&& dead.incarnation() >= dispute.claim.incarnation()) {
+			dispute.claim = null;
+			dispute.claimWithdrawn = true;
+		}
+	}
+
+	private void checked(NodeRecord node, boolean answered) {
+		NameDispute dispute = node.openDispute();
+		dispute.claimInCheck = false;
+		Message.Alive claim = node.claim();
+		if (claim == null || this.table.get(node.name) != node || !isReclaimable(node)) {
+			return;
+		}
+		if (answered) {
+			// a live owner refutes; one that has left will soon be silent
+			this.stateRepair.tellTheDead(node);
+			honourLater(node, reclaimNanos());
+			return;
+		}
+		if (dispute.claimWithdrawn) {
+			// the leave may have overtaken this claim, so the claimant has to answer
+			honour(node);
+			return;
+		}
+		dispute.claim = null;
+		this.silent = node;
+		try {
+			this.retry.accept(claim);
+		}
+		finally {
+			this.silent = null;
+		}
+	}
+
+	private void conflict(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
+		long now = this.context.now();
+		this.context.metrics().increment(Counter.NAME_CONFLICTS);
+		if (!this.context.isSelf(node.name)) {
+			remember(node, alive);
+			gone(node);
+			inquire(node);
+		}
+		NameDispute dispute = node.openDispute();
+		if (!dispute.conflictReported || now - dispute.conflictNanos >= REPORT_INTERVAL_NANOS) {
+			dispute.conflictReported = true;
+			dispute.conflictNanos = now;
+			if (dispute.conflictWarnings == null) {
+				dispute.conflictWarnings = new RateLimit(WARN_INTERVAL);
+			}
+			logger.atLevel(dispute.conflictWarnings.tryAcquire(now) ? Level.WARN : Level.DEBUG)
+				.addKeyValue("member", SafeText.of(node.name))
+				.addKeyValue("address", Addresses.format(node.address()))
+				.addKeyValue("other", Addresses.format(address))
+				.log("Another node at {} claims the name of member {}; the known member is kept. Give each member a "
+						+ "membership.node-name of its own", Addresses.format(address), node.describe());
+			this.delegateDispatcher.reportConflict(node, alive, address);
+		}
+	}
+
+	private void inquire(NodeRecord node) {
+		NameDispute dispute = node.openDispute();
+		if (dispute.claimInquiry || reclaimNanos() == 0 || !IndirectPinger.answersByStream(node)) {
+			return;
+		}
+		dispute.claimInquiry = true;
+		InetSocketAddress known = node.address();
+		this.pinger.ping(node, (answered) -> {
+			if (answered) {
+				dispute.claimInquiry = false;
+				return;
+			}
+			this.inquiry.ask(node.name, known, (answer) -> {
+				dispute.claimInquiry = false;
+				if (answer == NameOwnerCheck.Answer.NO && this.table.get(node.name) == node && node.isAt(known)) {
+					vacate(node);
+				}
+			});
+		});
+	}
+
+	private void vacate(NodeRecord node) {
+		node.openDispute().vacant = true;
+		if (node.status().isPresent()) {
+			this.verdict.accept(new Message.Dead(node.incarnation(), node.name, this.context.name()));
+		}
+		honour(node);
+	}
+
+	/** Plans to honour a remembered claim of the name of a node that is gone. */
+	void gone(NodeRecord node) {
+		if (node.claim() != null && !node.status().isPresent() && reclaimNanos() > 0) {
+			long since = this.context.now() - node.statusChangedNanos;
+			honourLater(node, isReclaimable(node) ? 0 : reclaimNanos() - since + 1_000_000);
+		}
+	}
+
+	/** Remembers the newest claim of a name. */
+	private void remember(NodeRecord node, Message.Alive alive) {
+		Message.Alive known = node.claim();
+		boolean outdated = known != null && alive.incarnation() < known.incarnation() && alive.port() == known.port()
+				&& Arrays.equals(alive.addr(), known.addr());
+		NameDispute dispute = node.openDispute();
+		if (!alive.equals(known) && !outdated) {
+			dispute.claim = alive;
+			dispute.claimNanos = this.context.now();
+		}
+	}
+
+	private void honourLater(NodeRecord node, long delayNanos) {
+		NameDispute dispute = node.openDispute();
+		if (!dispute.claimWaits) {
+			dispute.claimWaits = true;
+			this.context.stalls().after(delayNanos, () -> {
+				dispute.claimWaits = false;
+				honour(node);
+			});
+		}
+	}
+
+	private void honour(NodeRecord node) {
+		Message.Alive claim = node.claim();
+		if (claim == null || this.table.get(node.name) != node || !isReclaimable(node)) {
+			return;
+		}
+		InetSocketAddress claimant = AddressRules.ofWire(claim.addr(), claim.port());
+		NameDispute dispute = node.openDispute();
+		if (claimant == null || !isClaimed(node)) {
+			dispute.claim = null;
+			return;
+		}
+		// the claim may be an old message about a former address of the name
+		this.pinger.ping(node.name, claimant, (roundTrip) -> {
+			if (claim.equals(node.claim()) && this.table.get(node.name) == node && isReclaimable(node)) {
+				dispute.claimWithdrawn = false;
+				this.retry.accept(claim);
+			}
+		}, (silence) -> honourLater(node, reclaimNanos()));
+	}
+
+	private long reclaimNanos() {
+		return this.context.config().members().deadNodeReclaimTime().toNanos();
+	}
+
+}

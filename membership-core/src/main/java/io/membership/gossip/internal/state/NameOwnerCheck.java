@@ -1,0 +1,79 @@
+package io.membership.gossip.internal.state;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.function.Consumer;
+
+import io.membership.gossip.internal.send.Pinger;
+import io.membership.gossip.internal.send.Streams;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.wire.Message;
+
+/**
+ * Asks whether the node at an address has a name, with a ping by TCP. Unlike silence on
+ * UDP, a refused or closed connection proves that it has not: a paused process neither
+ * refuses nor closes one. Works while this member is detached from the network. Confined
+ * to the event loop.
+ */
+public final class NameOwnerCheck {
+
+	/** Outcome of the question. */
+	public enum Answer {
+
+		/** A node with the name lives there. */
+		YES,
+		/** There is no node, or one with another name. */
+		NO,
+		/** Unknown. */
+		NONE
+
+	}
+
+	private final NodeContext context;
+
+	private final Pinger pinger;
+
+	private final Streams streams;
+
+	/**
+	 * Creates the part.
+	 * @param context the member
+	 * @param pinger creates the ping
+	 * @param streams send it even if the member is detached
+	 */
+	public NameOwnerCheck(NodeContext context, Pinger pinger, Streams streams) {
+		this.context = context;
+		this.pinger = pinger;
+		this.streams = streams;
+	}
+
+	/**
+	 * Asks the node at an address.
+	 * @param name the name
+	 * @param address its address
+	 * @param answer receives the answer
+	 */
+	public void ask(String name, InetSocketAddress address, Consumer<Answer> answer) {
+		Message.Ping ping = this.pinger.newPing(0, name);
+		this.streams.exchange(address, ping, this.context.config().transport().tcpTimeout(),
+				new Streams.ReplyHandler() {
+
+					@Override
+					public void replied(Message reply) {
+						answer.accept((reply instanceof Message.Ack) ? Answer.YES : Answer.NONE);
+					}
+
+					@Override
+					public void failed(IOException cause) {
+						answer.accept(provesAbsence(cause) ? Answer.NO : Answer.NONE);
+					}
+
+				});
+	}
+
+	private static boolean provesAbsence(IOException cause) {
+		return cause instanceof EOFException || Streams.isRefusal(cause);
+	}
+
+}

@@ -1,0 +1,261 @@
+package io.membership.gossip.internal.state;
+
+import java.net.InetSocketAddress;
+
+import io.membership.Addresses;
+import io.membership.SafeText;
+import io.membership.gossip.GossipDrop;
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.ProtocolVersions;
+import io.membership.gossip.internal.send.BroadcastRouter;
+import io.membership.gossip.internal.send.StateRepair;
+import io.membership.gossip.internal.table.AddressRules;
+import io.membership.gossip.internal.table.Incarnations;
+import io.membership.gossip.internal.table.LocalAddress;
+import io.membership.gossip.internal.table.MemberCapacity;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.MessageChecks;
+import io.membership.gossip.internal.table.NameDispute;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.runtime.DropReason;
+import io.membership.wire.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies alive, suspect and dead messages to the member table: the rules of SWIM
+ * (section 4.2), in memberlist's order.
+ * <p>
+ * Only the node itself raises its incarnation. Alive needs a higher incarnation than the
+ * known one, suspect and dead at least the known one; so an accusation beats the alive
+ * message that it answers, and only the accused can beat the accusation. Confined to the
+ * event loop.
+ */
+public final class StateMachine {
+
+	private final NodeContext context;
+
+	private final LocalAddress local;
+
+	private final MemberTable table;
+
+	private final BroadcastRouter broadcasts;
+
+	private final Suspicions suspicions;
+
+	private final NameClaims claims;
+
+	private final StateRepair stateRepair;
+
+	private final MemberCapacity room;
+
+	private final AliveValidator aliveValidator;
+
+	private final Transitions transitions;
+
+	private final LocalMember self;
+
+	private final Introductions introductions;
+
+	private final ProtocolVersions versions;
+
+	public StateMachine(NodeContext context, LocalAddress local, MemberTable table, BroadcastRouter broadcasts,
+			Suspicions suspicions, NameClaims claims, StateRepair stateRepair, MemberCapacity room,
+			AliveValidator aliveValidator, Transitions transitions, LocalMember self, Introductions introductions) {
+		this.context = context;
+		this.local = local;
+		this.table = table;
+		this.broadcasts = broadcasts;
+		this.suspicions = suspicions;
+		this.claims = claims;
+		this.stateRepair = stateRepair;
+		this.room = room;
+		this.aliveValidator = aliveValidator;
+		this.transitions = transitions;
+		this.self = self;
+		this.introductions = introductions;
+		this.versions = ProtocolVersions.of(context.config());
+	}
+
+	/** Applies an alive message. */
+	public void alive(Message.Alive alive) {
+		boolean own = this.context.isSelf(alive.node());
+		if (own && this.self.isLeaving()) {
+			return;
+		}
+		DropReason problem = MessageChecks.problemOf(alive, this.versions);
+		InetSocketAddress address = this.local.ofMember(alive, this.context.config());
+		if (problem != null || address == null) {
+			refuse((problem != null) ? problem : GossipDrop.ADDRESS_NOT_ALLOWED, alive, address);
+			return;
+		}
+		NodeRecord node = this.table.get(alive.node());
+		DropReason refused = this.aliveValidator.refusal(node, alive, address);
+		if (refused != null) {
+			refuse(refused, alive, address);
+			return;
+		}
+		boolean reclaimed = false;
+		if (node == null) {
+			node = this.transitions.insert(alive.node(), address);
+			this.room.added(node);
+		}
+		else if (!node.isAt(address)) {
+			if (!this.claims.mayMove(node, alive, address)) {
+				return;
+			}
+			reclaimed = true;
+		}
+		else if (Incarnations.isReserved(node.incarnation()) && !Incarnations.isReserved(alive.incarnation())) {
+			// a restarted node does not believe in such an incarnation, so it cannot
+			// refute
+			reclaimed = !own && this.claims.isReclaimable(node);
+			if (!own && !reclaimed) {
+				this.aliveValidator.ask(address);
+			}
+		}
+		if (own) {
+			this.self.alive(node, alive);
+		}
+		else if (reclaimed || alive.incarnation() > node.incarnation()) {
+			this.transitions.alive(node, alive, address);
+			this.introductions.spread(node, alive);
+			if (reclaimed) {
+				this.stateRepair.tellTheSuccessor(node);
+			}
+		}
+		else if (!node.status().isPresent()) {
+			this.stateRepair.tellTheDead(node);
+		}
+		else if (alive.incarnation() == node.incarnation() && node.state().extensions() == 0
+				&& alive.extensions() != 0) {
+			// the first message came through a member that does not pass on the field
+			this.transitions.extend(node, alive.extensions());
+		}
+		else if (alive.incarnation() == node.incarnation() && !node.isDescribedBy(alive)) {
+			this.stateRepair.tellTheOwner(node);
+		}
+	}
+
+	/** Applies a suspect message. */
+	public void suspect(Message.Suspect suspect) {
+		NodeRecord node = accused(suspect.node(), suspect.incarnation(), suspect.from());
+		if (node == null) {
+			return;
+		}
+		if (node.suspicion() != null) {
+			if (this.suspicions.confirm(node, suspect.from())) {
+				this.broadcasts.membership(node.name, suspect, null);
+			}
+			return;
+		}
+		if (node.status() != MemberStatus.ALIVE) {
+			return;
+		}
+		if (this.context.isSelf(node.name)) {
+			this.self.refute(node, suspect.incarnation());
+			return;
+		}
+		this.broadcasts.membership(node.name, suspect, null);
+		this.transitions.suspect(node, suspect);
+	}
+
+	/** Notes that the state of another member lists a node as failed. */
+	void failedElsewhere(Message.NodeState entry) {
+		NodeRecord node = this.table.get(entry.name());
+		if (node != null && entry.incarnation() >= node.incarnation()
+				&& node.isAt(AddressRules.ofWire(entry.addr(), entry.port()))) {
+			this.suspicions.failedElsewhere(node);
+		}
+	}
+
+	/** Applies a dead message: the node has failed, or left if it says so itself. */
+	public void dead(Message.Dead dead) {
+		this.claims.left(dead);
+		NodeRecord node = accused(dead.node(), dead.incarnation(), dead.from());
+		if (node == null) {
+			return;
+		}
+		if (!node.status().isPresent()) {
+			return;
+		}
+		if (this.context.isSelf(node.name)) {
+			if (!this.self.isLeaving()) {
+				this.suspicions.end(node);
+				this.self.refute(node, dead.incarnation());
+			}
+			return;
+		}
+		this.transitions.gone(node, dead);
+		// The verdict of an unwell member is often wrong. By gossip, the refutation can
+		// overtake it.
+		if (this.context.isSelf(dead.from()) && !isUnwell()) {
+			this.broadcasts.announce(node.name, dead, null);
+		}
+		else {
+			this.introductions.spread(node, dead);
+		}
+	}
+
+	/**
+	 * Notes that a node has sent something, although not in which incarnation: if it is
+	 * considered gone, or has yet to outbid the former owner of its name, it is told so.
+	 */
+	public void heardFrom(String name, InetSocketAddress address) {
+		NodeRecord node = this.table.get(name);
+		if (node == null || !node.isAt(address) || this.context.isSelf(name)) {
+			return;
+		}
+		if (!node.status().isPresent()) {
+			this.stateRepair.tellTheReturned(node);
+		}
+		else if (isOfFormerOwner(name, node.incarnation()) && node.isCorrectionDue(this.context)) {
+			this.stateRepair.tellTheSuccessor(node);
+		}
+	}
+
+	/**
+	 * Whether what others say of a node may mean the former owner of its name, at another
+	 * address. They may know that one for a while, and the present owner need not refute
+	 * what is said in a lower incarnation than its own.
+	 */
+	boolean isOfFormerOwner(String name, long incarnation) {
+		NodeRecord node = this.table.get(name);
+		NameDispute dispute = (node != null) ? node.dispute() : null;
+		return dispute != null && incarnation <= dispute.formerIncarnation
+				&& this.context.now() - dispute.movedNanos <= this.context.config().gossip().toTheDeadTime().toNanos();
+	}
+
+	/** Whether the health of this member is worse than one failed probe explains. */
+	private boolean isUnwell() {
+		return this.context.metrics().healthScore() > Math.max(1, this.context.config().probe().indirectChecks());
+	}
+
+	/** The node that is accused, unless the accusation is out of date or not believed. */
+	private @Nullable NodeRecord accused(String name, long incarnation, String from) {
+		if (MessageChecks.isTooLong(from)) {
+			// no member has such a name, and passed on it would not fit into a packet
+			this.context.metrics().increment(GossipDrop.NAME_INVALID);
+			return null;
+		}
+		NodeRecord node = this.table.get(name);
+		if (node != null && incarnation < node.incarnation() && this.context.isSelf(name)) {
+			this.stateRepair.tellTheAccuser(node, from, this.self.isLeaving());
+		}
+		if (node == null || incarnation < node.incarnation()) {
+			return null;
+		}
+		if (Incarnations.isFarAhead(incarnation, node.incarnation())) {
+			this.context.metrics().increment(GossipDrop.INCARNATION_RESERVED);
+			return null;
+		}
+		return node;
+	}
+
+	private void refuse(DropReason reason, Message.Alive alive, @Nullable InetSocketAddress address) {
+		this.context.refusals()
+			.dropped(reason,
+					SafeText.of(alive.node()) + ((address != null) ? " (" + Addresses.format(address) + ")" : ""));
+	}
+
+}

@@ -1,0 +1,214 @@
+package io.membership.gossip.internal.state;
+
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.util.Arrays;
+
+import io.membership.Addresses;
+import io.membership.SafeText;
+import io.membership.gossip.Member;
+import io.membership.gossip.MemberEvent;
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
+import io.membership.gossip.internal.table.DelegateDispatcher;
+import io.membership.gossip.internal.table.LocalAddress;
+import io.membership.gossip.internal.table.LostMembers;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.NameDispute;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.gossip.internal.table.VersionRules;
+import io.membership.wire.Message;
+import io.membership.wire.WireBytes;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Changes the status of nodes in the member table, and reports each change to the
+ * application and the log. Does not ask whether a change is right. Confined to the event
+ * loop.
+ */
+public final class Transitions {
+
+	private static final Logger logger = LoggerFactory.getLogger(Transitions.class);
+
+	private final NodeContext context;
+
+	private final LocalAddress local;
+
+	private final MemberTable table;
+
+	private final Suspicions suspicions;
+
+	private final NameClaims claims;
+
+	private final LostMembers lost;
+
+	private final DelegateDispatcher delegateDispatcher;
+
+	/** Most nodes have the same versions, and share these bytes. */
+	private byte @Nullable [] latestVsn;
+
+	/** Nodes that follow each other with the same metadata share these bytes. */
+	private byte @Nullable [] latestMeta;
+
+	/** Changes in the same millisecond, such as those of one state, share this time. */
+	private Instant latestTime = Instant.EPOCH;
+
+	public Transitions(NodeContext context, LocalAddress local, MemberTable table, Suspicions suspicions,
+			NameClaims claims, LostMembers lost, DelegateDispatcher delegateDispatcher) {
+		this.context = context;
+		this.local = local;
+		this.table = table;
+		this.suspicions = suspicions;
+		this.claims = claims;
+		this.lost = lost;
+		this.delegateDispatcher = delegateDispatcher;
+	}
+
+	/** Adds an unknown node, which the next message must mark as alive. */
+	NodeRecord insert(String name, InetSocketAddress address) {
+		NodeRecord node = new NodeRecord(this.context.runtime().intern(name), address, this.context.now(), wallClock());
+		this.table.add(node);
+		return node;
+	}
+
+	/**
+	 * Marks a node as alive with what its message says of it. Reports that it joined,
+	 * recovered or changed.
+	 */
+	void alive(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
+		MemberStatus before = node.status();
+		if (node.suspicion() != null) {
+			this.suspicions.end(node);
+			this.context.metrics().increment(SuspicionOutcome.REFUTED);
+		}
+		Message.NodeState known = node.state();
+		Message.NodeState next = stateOf(node, alive, address);
+		boolean moved = !next.hasAddressOf(known);
+		boolean changed = moved || !Arrays.equals(WireBytes.orEmpty(known.meta()), WireBytes.orEmpty(next.meta()))
+				|| (known.vsn() != null && !Arrays.equals(known.vsn(), next.vsn()));
+		if (moved) {
+			NameDispute dispute = node.openDispute();
+			dispute.formerIncarnation = known.incarnation();
+			dispute.movedNanos = this.context.now();
+		}
+		if (node.dispute() != null) {
+			node.dispute().claim = null;
+			node.dispute().vacant = false;
+		}
+		change(node, next);
+		if (!before.isPresent()) {
+			publish(node, before, MemberEvent.Type.JOINED);
+			this.lost.returned(node.name);
+			if (logger.isEnabledForLevel(this.delegateDispatcher.changeLevel())) {
+				logger.atLevel(this.delegateDispatcher.changeLevel())
+					.addKeyValue("member", SafeText.of(node.name))
+					.addKeyValue("address", Addresses.format(node.address()))
+					.log("Member {} has joined", node.describe());
+			}
+			if (!this.local.canSendTo(address)) {
+				logger.atWarn()
+					.addKeyValue("member", SafeText.of(node.name))
+					.log("Member {} has an IPv6 address, but this member is bound to IPv4 and cannot send to it. Remove "
+							+ "membership.bind-address to take both", node.describe());
+			}
+			return;
+		}
+		if (before == MemberStatus.SUSPECT) {
+			publish(node, before, MemberEvent.Type.RECOVERED);
+		}
+		else if (!changed) {
+			this.table.publish(node, before);
+		}
+		if (changed) {
+			publish(node, node.status(), MemberEvent.Type.UPDATED);
+		}
+	}
+
+	private Message.NodeState stateOf(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
+		byte[] vsn = alive.vsn();
+		if (vsn == null || vsn.length < VersionRules.VECTOR_BYTES) {
+			vsn = node.state().vsn();
+		}
+		if (!Arrays.equals(vsn, this.latestVsn)) {
+			this.latestVsn = vsn;
+		}
+		if (!Arrays.equals(alive.meta(), this.latestMeta)) {
+			this.latestMeta = alive.meta();
+		}
+		return new Message.NodeState(node.name, address.getAddress().getAddress(), address.getPort(), this.latestMeta,
+				alive.incarnation(), MemberStatus.ALIVE.ordinal(), this.latestVsn, alive.extensions());
+	}
+
+	/** Notes the extensions of a present node whose first message lacked them. */
+	void extend(NodeRecord node, int extensions) {
+		Message.NodeState known = node.state();
+		change(node, new Message.NodeState(known.name(), known.addr(), known.port(), known.meta(), known.incarnation(),
+				known.state(), known.vsn(), extensions));
+		this.table.publish(node, node.status());
+	}
+
+	/** Marks an alive node as suspect, and reports that. */
+	void suspect(NodeRecord node, Message.Suspect suspect) {
+		change(node, MemberStatus.SUSPECT, suspect.incarnation());
+		this.suspicions.start(node, suspect.from());
+		publish(node, MemberStatus.ALIVE, MemberEvent.Type.SUSPECTED);
+		logger.atDebug()
+			.addKeyValue("member", SafeText.of(node.name))
+			.addKeyValue("from", SafeText.of(suspect.from()))
+			.log("Member {} is suspected to have failed", node.describe());
+	}
+
+	/** Marks a node as failed, or as left if it says so itself, and reports that. */
+	void gone(NodeRecord node, Message.Dead dead) {
+		MemberStatus before = node.status();
+		if (node.suspicion() != null) {
+			this.suspicions.end(node);
+			this.context.metrics().increment(SuspicionOutcome.OVERTAKEN);
+		}
+		boolean left = dead.node().equals(dead.from());
+		change(node, left ? MemberStatus.LEFT : MemberStatus.FAILED, dead.incarnation());
+		publish(node, before, left ? MemberEvent.Type.LEFT : MemberEvent.Type.FAILED);
+		this.lost.gone(node);
+		this.table.trimGone();
+		this.claims.gone(node);
+		logger.atLevel(this.delegateDispatcher.changeLevel())
+			.addKeyValue("member", SafeText.of(node.name))
+			.addKeyValue("address", Addresses.format(node.address()))
+			.addKeyValue("from", SafeText.of(dead.from()))
+			.log(left ? "Member {} has left" : "Member {} has failed", node.describe());
+	}
+
+	/** Forgets a node that must make room, as if it had failed. */
+	public void evict(NodeRecord node) {
+		MemberStatus before = node.status();
+		this.suspicions.end(node);
+		change(node, MemberStatus.FAILED, node.incarnation());
+		publish(node, before, MemberEvent.Type.FAILED);
+		this.table.remove(node);
+	}
+
+	private void change(NodeRecord node, MemberStatus status, long incarnation) {
+		change(node, node.state().with(status.ordinal(), incarnation));
+	}
+
+	private void change(NodeRecord node, Message.NodeState state) {
+		this.table.change(node, this.context.runtime().intern(state), wallClock());
+	}
+
+	private Instant wallClock() {
+		Instant now = this.context.runtime().wallClock();
+		if (now.toEpochMilli() != this.latestTime.toEpochMilli()) {
+			this.latestTime = now;
+		}
+		return this.latestTime;
+	}
+
+	private void publish(NodeRecord node, MemberStatus before, MemberEvent.Type type) {
+		Member member = this.table.publish(node, before);
+		this.delegateDispatcher.event(type, member);
+	}
+
+}

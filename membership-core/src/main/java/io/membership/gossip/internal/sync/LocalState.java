@@ -1,0 +1,156 @@
+package io.membership.gossip.internal.sync;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+import io.membership.gossip.UserDelegate;
+import io.membership.gossip.internal.node.ProtocolLayer;
+import io.membership.gossip.internal.state.NameClaims;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.runtime.AsyncCall;
+import io.membership.runtime.NodeRuntime;
+import io.membership.wire.Message;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Collects the state that this member sends in a push/pull exchange: every node that it
+ * knows, and the application's state. The user delegate is asked off the event loop, one
+ * question at a time; if it takes too long, its previous answer is used. The delegate of
+ * a {@link ProtocolLayer} answers on the loop, so it needs no time-out, and its answer is
+ * not kept. Confined to the event loop.
+ */
+public final class LocalState {
+
+	private static final Logger logger = LoggerFactory.getLogger(LocalState.class);
+
+	private static final int MAX_USER_STATE = 20 * 1024 * 1024;
+
+	private record Waiting(boolean join, Consumer<Message.PushPull> consumer, long token) {
+	}
+
+	private final NodeContext context;
+
+	private final MemberTable table;
+
+	private final NameClaims claims;
+
+	private final @Nullable UserDelegate user;
+
+	private final boolean layered;
+
+	private final AsyncCall question;
+
+	private final Deque<Waiting> waiting = new ArrayDeque<>();
+
+	private byte[] previous = {};
+
+	private long nextToken;
+
+	/**
+	 * Creates the source of the state.
+	 * @param context the member
+	 * @param table the known nodes
+	 * @param claims knows the names that are about to move
+	 * @param user the delegate that is asked, if there is one
+	 * @param layered whether it is the delegate of a layer
+	 */
+	public LocalState(NodeContext context, MemberTable table, NameClaims claims, @Nullable UserDelegate user,
+			boolean layered) {
+		this.context = context;
+		this.table = table;
+		this.claims = claims;
+		this.user = user;
+		this.layered = layered;
+		NodeRuntime runtime = context.runtime();
+		this.question = new AsyncCall(runtime, layered ? runtime::execute : runtime.blocking());
+	}
+
+	/**
+	 * Collects the state for one exchange.
+	 * @param join whether the exchange is a join
+	 * @param consumer receives the state on the event loop, within the time-out for the
+	 * application's state
+	 */
+	void collect(boolean join, Consumer<Message.PushPull> consumer) {
+		if (this.user == null) {
+			consumer.accept(new Message.PushPull(join, nodes(), this.previous));
+			return;
+		}
+		long token = this.nextToken++;
+		this.waiting.add(new Waiting(join, consumer, token));
+		if (!this.layered) {
+			// only the token: the timer outlives the exchange, and would keep its states
+			long timeout = this.context.config().pushPull().userStateTimeout().toNanos();
+			this.context.stalls().after(timeout, () -> answer((request) -> request.token() == token, this.previous));
+		}
+		ask(this.user, join);
+	}
+
+	private void ask(UserDelegate delegate, boolean join) {
+		if (this.question.isOpen()) {
+			return;
+		}
+		// the answer may lack what happens after the question
+		long next = this.nextToken;
+		this.question.<byte[]>ask(() -> stateOf(delegate, join), (state) -> {
+			byte[] sent = (state != null) ? state : this.previous;
+			if (!this.layered) {
+				this.previous = sent;
+			}
+			// one answer serves all exchanges that wait for the same
+			answer((request) -> request.join() == join && request.token() < next, sent);
+			Waiting unserved = this.waiting.peek();
+			if (unserved != null) {
+				ask(delegate, unserved.join());
+			}
+		});
+	}
+
+	private byte @Nullable [] stateOf(UserDelegate delegate, boolean join) {
+		try {
+			byte[] state = delegate.localState(join);
+			if (state.length <= MAX_USER_STATE) {
+				return state;
+			}
+			logger.atWarn()
+				.addKeyValue("bytes", state.length)
+				.addKeyValue("limit", MAX_USER_STATE)
+				.log("The application's state has {} bytes, which is more than the {} of a push/pull; {} is sent",
+						state.length, MAX_USER_STATE, fallback());
+		}
+		catch (Exception | VirtualMachineError | AssertionError | LinkageError ex) {
+			this.context.metrics().listeners().failed(ex);
+			logger.atWarn().setCause(ex).log("A delegate has thrown an exception; {} is sent", fallback());
+		}
+		return null;
+	}
+
+	private String fallback() {
+		return this.layered ? "an empty state" : "the previous state";
+	}
+
+	private void answer(Predicate<Waiting> isServed, byte[] state) {
+		List<Waiting> served = this.waiting.stream().filter(isServed).toList();
+		this.waiting.removeIf(isServed);
+		served.forEach((request) -> request.consumer().accept(new Message.PushPull(request.join(), nodes(), state)));
+	}
+
+	private List<Message.NodeState> nodes() {
+		List<Message.NodeState> nodes = new ArrayList<>(this.table.size());
+		for (NodeRecord node : this.table.oldestFirst()) {
+			if (!this.claims.isClaimed(node)) {
+				nodes.add(node.state());
+			}
+		}
+		return nodes;
+	}
+
+}

@@ -1,0 +1,340 @@
+package io.membership.gossip.internal.sync;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+import io.membership.Addresses;
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.send.Streams;
+import io.membership.gossip.internal.state.Sponsor;
+import io.membership.gossip.internal.table.DelegateDispatcher;
+import io.membership.gossip.internal.table.Formulas;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.runtime.FrameRefusedException;
+import io.membership.runtime.RateLimit;
+import io.membership.runtime.TransportDrop;
+import io.membership.wire.Message;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Exchanges the full state with another member: each side sends all that it knows and
+ * merges the other's state. Members do that when they join, and periodically with a
+ * random member, to repair what gossip has missed. Confined to the event loop.
+ */
+public final class PushPull {
+
+	/** Receives the result of an exchange, on the event loop. */
+	public interface Outcome {
+
+		/**
+		 * Called when the other node has accepted the connection, before it gets the
+		 * state.
+		 * @return whether to go on; otherwise the exchange fails
+		 */
+		default boolean connected() {
+			return true;
+		}
+
+		/**
+		 * Both sides have the other's state, and this one has merged it.
+		 * @param merged the result of merging the other side's state
+		 */
+		void succeeded(Merged merged);
+
+		/**
+		 * The exchange failed, or the merge was refused.
+		 * @param cause why
+		 */
+		void failed(IOException cause);
+
+	}
+
+	/**
+	 * The state of the other side, compared with the state of this one.
+	 *
+	 * @param disagreement whether one side considers nodes present that the other
+	 * considers gone
+	 * @param news whether the other side considers nodes present that this one did not
+	 * @param onlySelf whether the only node present there is this member in its present
+	 * life. Every other member is present in its own state, so the answer came from this
+	 * member itself, for example through a load balancer
+	 * @param newcomer whether this member was alone and unknown to the other side, which
+	 * introduces it to the cluster
+	 */
+	public record Merged(boolean disagreement, boolean news, boolean onlySelf, boolean newcomer) {
+
+	}
+
+	private static final Logger logger = LoggerFactory.getLogger(PushPull.class);
+
+	private static final int MAX_INBOUND = 128;
+
+	private static final long AFTER_JOIN_NANOS = 1_000_000_000L;
+
+	/** Number of arrivals that postpones the exchange after a join. */
+	private static final int CROWD = 16;
+
+	private static final int MAX_POSTPONEMENTS = 3;
+
+	/** Pause between two exchanges in a burst of joins in a small cluster. */
+	private static final long BURST_NANOS = 200_000_000L;
+
+	/** Most exchanges of a member in a burst of joins. */
+	private static final int MAX_IN_BURST = 5;
+
+	private final NodeContext context;
+
+	private final MemberTable table;
+
+	private final Streams streams;
+
+	private final LocalState localState;
+
+	private final StateMerger merger;
+
+	private final Sponsor sponsor;
+
+	private final DelegateDispatcher delegateDispatcher;
+
+	private int inbound;
+
+	private long urgentAt;
+
+	private long joins;
+
+	private final RateLimit questions = new RateLimit(Duration.ofSeconds(1));
+
+	public PushPull(NodeContext context, MemberTable table, Streams streams, LocalState localState, StateMerger merger,
+			Sponsor sponsor, DelegateDispatcher delegateDispatcher) {
+		this.context = context;
+		this.table = table;
+		this.streams = streams;
+		this.localState = localState;
+		this.merger = merger;
+		this.sponsor = sponsor;
+		this.delegateDispatcher = delegateDispatcher;
+	}
+
+	public void start() {
+		long interval = this.context.config().pushPull().interval().toNanos();
+		if (interval > 0) {
+			this.context.stalls().after(this.context.runtime().random().nextLong(interval), this::tick);
+		}
+	}
+
+	/**
+	 * Exchanges the state with random members at once, but at most once a second.
+	 * @param members how many
+	 */
+	public void now(int members) {
+		long now = this.context.now();
+		if (this.urgentAt == 0 || now - this.urgentAt > 1_000_000_000L) {
+			this.urgentAt = now;
+			exchangeWithRandom(members);
+		}
+	}
+
+	/**
+	 * Exchanges the state with the node at an address at once, but at most once a second.
+	 */
+	public void ask(InetSocketAddress address) {
+		if (this.questions.tryAcquire(this.context.now())) {
+			exchangeQuietly(address);
+		}
+	}
+
+	/**
+	 * Exchanges the state once more a short while after a join. If many members join at
+	 * the same time, each knows few others yet and drops a rumour early; what they missed
+	 * would have to wait for the next periodic exchange. So a member that hears of others
+	 * meanwhile, except from the seed that introduces them all, does not wait that long,
+	 * and exchanges the state until it hears of no more.
+	 */
+	void afterJoin() {
+		afterIntroductions(++this.joins, MAX_POSTPONEMENTS);
+		inBurst(this.sponsor.sizeWithoutIntroduced(), MAX_IN_BURST);
+	}
+
+	/**
+	 * Postpones the exchange while the sponsor introduces a crowd, because the state
+	 * would be out of date at once.
+	 */
+	private void afterIntroductions(long join, int postponements) {
+		int before = this.sponsor.introduced();
+		long delay = AFTER_JOIN_NANOS + this.context.runtime().random().nextLong(AFTER_JOIN_NANOS);
+		this.context.stalls().after(delay, () -> {
+			if (join != this.joins) {
+				// the exchange after a later join serves this one, too
+				return;
+			}
+			if (postponements > 0 && this.sponsor.introduced() - before >= CROWD) {
+				afterIntroductions(join, postponements - 1);
+			}
+			else {
+				exchangeWithRandom(1);
+			}
+		});
+	}
+
+	private void inBurst(int known, int exchanges) {
+		long pause = Formulas.pushPullInterval(BURST_NANOS, this.table.clusterSize());
+		this.context.stalls().after(pause / 2 + this.context.runtime().random().nextLong(pause), () -> {
+			int size = this.sponsor.sizeWithoutIntroduced();
+			if (size > known && exchanges > 0) {
+				exchangeWithRandom(1);
+				inBurst(size, exchanges - 1);
+			}
+		});
+	}
+
+	/** Exchanges the state with a node. */
+	public void exchange(InetSocketAddress with, boolean join, Outcome outcome) {
+		long start = this.context.now();
+		this.localState.collect(join, (state) -> this.streams.exchange(with, state,
+				this.context.config().transport().tcpTimeout(), new Streams.ReplyHandler() {
+
+					@Override
+					public boolean connected() {
+						return outcome.connected();
+					}
+
+					@Override
+					public void replied(Message reply) {
+						if (reply instanceof Message.PushPull remote) {
+							PushPull.this.merger.merge(remote,
+									new StateMerger.Source(with, true, state.nodes().size() == 1), join,
+									measured(start, outcome), () -> {
+									});
+						}
+						else {
+							failed(new IOException("expected a push/pull reply, got " + reply.type()));
+						}
+					}
+
+					@Override
+					public void failed(IOException cause) {
+						measured(start, outcome).failed(cause);
+					}
+
+				}));
+	}
+
+	/**
+	 * Answers an exchange that another node has started.
+	 * @param from the address of its connection
+	 * @param remote the state of that node
+	 * @param answer receives the reply to send
+	 * @param refused called instead when too many exchanges run at the same time
+	 * @param done called when the state of that node is not needed any more, perhaps more
+	 * than once
+	 */
+	public void respond(InetSocketAddress from, Message.PushPull remote, Consumer<Message.PushPull> answer,
+			Runnable refused, Runnable done) {
+		String peer = from.getAddress().getHostAddress();
+		if (this.inbound >= MAX_INBOUND) {
+			this.context.refusals().dropped(TransportDrop.STREAM_LIMIT, peer);
+			refused.run();
+			done.run();
+			return;
+		}
+		this.inbound++;
+		this.localState.collect(remote.join(), (state) -> {
+			this.inbound--;
+			boolean merging = false;
+			try {
+				answer.accept(state);
+				this.merger.merge(remote, new StateMerger.Source(from, false, false), remote.join(), new Outcome() {
+
+					@Override
+					public void succeeded(Merged merged) {
+						PushPull.this.context.metrics().pushPullSucceeded(PushPull.this.context.now());
+					}
+
+					@Override
+					public void failed(IOException cause) {
+						refused(peer, cause);
+					}
+
+				}, done);
+				merging = true;
+			}
+			finally {
+				if (!merging) {
+					done.run();
+				}
+			}
+		});
+	}
+
+	private void refused(String peer, IOException cause) {
+		if (cause instanceof FrameRefusedException refusal) {
+			this.context.refusals().told(refusal.reason(), peer, String.valueOf(cause.getMessage()));
+		}
+		else {
+			logger.atWarn()
+				.addKeyValue("peer", peer)
+				.addKeyValue("reason", cause.getMessage())
+				.log("The state of {} was not merged: {}", peer, cause.getMessage());
+		}
+	}
+
+	private void tick() {
+		long interval = Formulas.pushPullInterval(this.context.config().pushPull().interval().toNanos(),
+				this.table.clusterSize());
+		this.context.stalls().after(interval, this::tick);
+		exchangeWithRandom(1);
+	}
+
+	private void exchangeWithRandom(int members) {
+		this.table.random(members, (node) -> node.status() == MemberStatus.ALIVE && !this.context.isSelf(node.name))
+			.forEach((node) -> exchangeQuietly(node.address()));
+	}
+
+	private void exchangeQuietly(InetSocketAddress address) {
+		exchange(address, false, new Outcome() {
+
+			@Override
+			public void succeeded(Merged merged) {
+				// the next one comes anyway
+			}
+
+			@Override
+			public void failed(IOException cause) {
+				logger.atDebug()
+					.addKeyValue("address", Addresses.format(address))
+					.addKeyValue("reason", cause.getMessage())
+					.log("Push/pull failed");
+			}
+
+		});
+	}
+
+	private Outcome measured(long start, Outcome outcome) {
+		return new Outcome() {
+
+			@Override
+			public void succeeded(Merged merged) {
+				PushPull.this.context.metrics().increment(Counter.PUSH_PULLS);
+				PushPull.this.context.metrics().pushPullSucceeded(PushPull.this.context.now());
+				PushPull.this.delegateDispatcher.reportPushPull(Duration.ofNanos(PushPull.this.context.now() - start),
+						true);
+				outcome.succeeded(merged);
+			}
+
+			@Override
+			public void failed(IOException cause) {
+				PushPull.this.context.metrics().increment(Counter.PUSH_PULLS_FAILED);
+				PushPull.this.delegateDispatcher.reportPushPull(Duration.ofNanos(PushPull.this.context.now() - start),
+						false);
+				outcome.failed(cause);
+			}
+
+		};
+	}
+
+}

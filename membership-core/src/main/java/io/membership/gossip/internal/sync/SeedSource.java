@@ -1,0 +1,224 @@
+package io.membership.gossip.internal.sync;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+import io.membership.Addresses;
+import io.membership.SafeText;
+import io.membership.gossip.Diagnosis;
+import io.membership.gossip.JoinAddress;
+import io.membership.gossip.SeedProvider;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.runtime.AsyncCall;
+import io.membership.runtime.RateLimit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the addresses to join: the configured seeds, and those that the
+ * {@link SeedProvider} returns. Confined to the event loop, except for the call of the
+ * provider itself.
+ */
+public final class SeedSource {
+
+	/** After this time the seeds of the settings are joined without the provider's. */
+	static final Duration PATIENCE = Duration.ofSeconds(5);
+
+	/**
+	 * How many addresses of the provider are used at one time. Enough that members which
+	 * each choose others are one cluster at once, and so few that a large cluster that
+	 * starts all together does not exchange its state in all pairs.
+	 */
+	public static final int MAX_PROVIDED = 64;
+
+	private static final int MAX_ADDRESS_LENGTH = 512;
+
+	/** Interval at which repeated failures are logged. */
+	private static final Duration WARN_INTERVAL = Duration.ofMinutes(10);
+
+	private static final Logger logger = LoggerFactory.getLogger(SeedSource.class);
+
+	/** Addresses that the provider returned, or why it returned none. */
+	private record Said(List<String> addresses, @Nullable String failure) {
+	}
+
+	private final NodeContext context;
+
+	private final List<String> fixed;
+
+	private final @Nullable SeedProvider provider;
+
+	private @Nullable Consumer<List<String>> waiting;
+
+	private final AsyncCall question;
+
+	/** An answer that came too late for its caller. */
+	private List<String> late = List.of();
+
+	/** The latest answer of the provider, and when it came. */
+	private List<String> found = List.of();
+
+	private Diagnosis.@Nullable Attempt last;
+
+	private long token;
+
+	private final RateLimit warnings = new RateLimit(WARN_INTERVAL);
+
+	private boolean warned;
+
+	public SeedSource(NodeContext context) {
+		this.context = context;
+		this.fixed = context.config().seeds().addresses();
+		this.provider = context.config().seeds().provider();
+		this.question = new AsyncCall(context.runtime(), context.runtime().blocking());
+	}
+
+	/** Whether there is no address to join, and never will be. */
+	public boolean isEmpty() {
+		return this.fixed.isEmpty() && this.provider == null;
+	}
+
+	/** Whether the seeds may lead elsewhere the next time, as host names may. */
+	boolean isChanging() {
+		return this.provider != null || this.fixed.stream().anyMatch(SeedSource::isHostName);
+	}
+
+	private static boolean isHostName(String address) {
+		try {
+			return Addresses.literal(JoinAddress.parse(address, 1).host()) == null;
+		}
+		catch (IllegalArgumentException ex) {
+			return false;
+		}
+	}
+
+	/** Returns the configured seeds, and those that the provider found last. */
+	public List<String> known() {
+		Set<String> all = new LinkedHashSet<>(this.fixed);
+		all.addAll(this.found.subList(0, Math.min(MAX_PROVIDED, this.found.size())));
+		return List.copyOf(all);
+	}
+
+	/** Returns the last answers of the provider, or of those that it combines. */
+	public List<Diagnosis.Provider> providers() {
+		if (this.provider == null) {
+			return List.of();
+		}
+		List<Diagnosis.Provider> parts = this.provider.answers();
+		if (!parts.isEmpty()) {
+			return parts;
+		}
+		return (this.last != null)
+				? List
+					.of(new Diagnosis.Provider(SafeText.of(this.provider.description()), this.found.size(), this.last))
+				: List.of();
+	}
+
+	/**
+	 * Finds the addresses to join. One caller at a time.
+	 * @param done receives them on the event loop; at once if there is no provider
+	 */
+	void seeds(Consumer<List<String>> done) {
+		if (this.provider == null) {
+			done.accept(this.fixed);
+			return;
+		}
+		this.waiting = done;
+		long mine = ++this.token;
+		if (this.question.isOpen()) {
+			// it did not answer the last time and still does not
+			answer(List.of());
+			return;
+		}
+		SeedProvider asked = this.provider;
+		this.question.<Said>ask(() -> ask(asked), this::answered);
+		this.context.stalls().after(PATIENCE.toNanos(), () -> {
+			if (mine == this.token && this.waiting != null) {
+				warn("no answer within " + PATIENCE.toSeconds() + " s");
+				answer(List.of());
+			}
+		});
+	}
+
+	/** Runs off the event loop. No error of the provider may end the rejoining. */
+	private static Said ask(SeedProvider asked) {
+		List<String> said = new ArrayList<>();
+		String problem = null;
+		try {
+			for (String address : asked.seeds()) {
+				if (address != null && !address.isBlank() && address.length() <= MAX_ADDRESS_LENGTH) {
+					said.add(address);
+				}
+			}
+		}
+		catch (Throwable ex) {
+			said.clear();
+			problem = String.valueOf(ex);
+			logger.atDebug().setCause(ex).log("The seed provider has failed");
+		}
+		return new Said(said, problem);
+	}
+
+	private void answered(@Nullable Said answer) {
+		List<String> said = (answer != null) ? answer.addresses() : List.of();
+		String failure = (answer != null) ? answer.failure() : "no memory";
+		this.found = said;
+		this.last = new Diagnosis.Attempt(this.context.runtime().wallClock(),
+				(failure != null) ? SafeText.of(failure) : null);
+		if (failure != null) {
+			warn(failure);
+		}
+		else if (this.warned) {
+			this.warned = false;
+			this.warnings.reset();
+			logger.atInfo().addKeyValue("seeds", said.size()).log("The seed provider answers again");
+		}
+		if (this.waiting == null) {
+			this.late = said;
+		}
+		else {
+			answer(said);
+		}
+	}
+
+	private void answer(List<String> said) {
+		Consumer<List<String>> done = this.waiting;
+		this.waiting = null;
+		Set<String> all = new LinkedHashSet<>(this.fixed);
+		all.addAll(someOf(this.late));
+		all.addAll(someOf(said));
+		this.late = List.of();
+		if (done != null) {
+			done.accept(List.copyOf(all));
+		}
+	}
+
+	private List<String> someOf(List<String> said) {
+		if (said.size() <= MAX_PROVIDED) {
+			return said;
+		}
+		List<String> some = new ArrayList<>(said);
+		for (int i = 0; i < MAX_PROVIDED; i++) {
+			int other = i + this.context.runtime().random().nextInt(some.size() - i);
+			some.set(i, some.set(other, some.get(i)));
+		}
+		return some.subList(0, MAX_PROVIDED);
+	}
+
+	private void warn(String problem) {
+		if (!this.warnings.tryAcquire(this.context.now())) {
+			logger.atDebug().addKeyValue("error", SafeText.of(problem)).log("The seed provider still fails");
+			return;
+		}
+		this.warned = true;
+		logger.atWarn()
+			.addKeyValue("error", SafeText.of(problem))
+			.log("The seed provider has failed, continuing with the other seeds: {}", SafeText.of(problem));
+	}
+
+}

@@ -1,0 +1,185 @@
+package io.membership.gossip.internal.sync;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.membership.SafeText;
+import io.membership.gossip.Member;
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.ProtocolVersions;
+import io.membership.gossip.internal.state.AddressValidator;
+import io.membership.gossip.internal.state.AliveGate;
+import io.membership.gossip.internal.state.AliveValidator;
+import io.membership.gossip.internal.state.Introductions;
+import io.membership.gossip.internal.table.AddressRules;
+import io.membership.gossip.internal.table.DelegateDispatcher;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.gossip.internal.table.VersionRules;
+import io.membership.wire.Message;
+import io.membership.wire.WireBytes;
+import io.membership.wire.WireDrop;
+import io.membership.wire.WireException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Merges the state of another node into that of this member, if versions and the
+ * application allow it. Confined to the event loop.
+ */
+public final class StateMerger {
+
+	/**
+	 * The node that a state comes from.
+	 *
+	 * @param address the address at which this member has asked it, or from which it has
+	 * connected
+	 * @param asked whether this member has asked for the state
+	 * @param alone whether this member knew no other node when it asked
+	 */
+	record Source(InetSocketAddress address, boolean asked, boolean alone) {
+
+	}
+
+	private final NodeContext context;
+
+	private final MemberTable table;
+
+	private final AliveGate gate;
+
+	private final AddressValidator addressValidator;
+
+	private final AliveValidator aliveValidator;
+
+	private final Introductions introductions;
+
+	private final DelegateDispatcher delegateDispatcher;
+
+	public StateMerger(NodeContext context, MemberTable table, AliveGate gate, AddressValidator addressValidator,
+			AliveValidator aliveValidator, Introductions introductions, DelegateDispatcher delegateDispatcher) {
+		this.context = context;
+		this.table = table;
+		this.gate = gate;
+		this.addressValidator = addressValidator;
+		this.aliveValidator = aliveValidator;
+		this.introductions = introductions;
+		this.delegateDispatcher = delegateDispatcher;
+	}
+
+	/**
+	 * Merges the state of another node.
+	 * @param source the other node
+	 * @param done called at the end, unless this method throws
+	 */
+	void merge(Message.PushPull remote, Source source, boolean join, PushPull.Outcome outcome, Runnable done) {
+		String problem = VersionRules.incompatibility(remote.nodes(), this.context.name(),
+				ProtocolVersions.of(this.context.config()));
+		if (problem != null) {
+			this.context.metrics().increment(WireDrop.VERSION_INVALID);
+			outcome.failed(new WireException(WireDrop.VERSION_INVALID, problem));
+			done.run();
+			return;
+		}
+		if (!join) {
+			apply(remote, source, false, outcome);
+			done.run();
+			return;
+		}
+		this.delegateDispatcher.askMerge(() -> membersOf(remote.nodes()), (veto) -> {
+			try {
+				if (veto != null) {
+					outcome.failed(new IOException("Merge vetoed: " + SafeText.of(veto)));
+				}
+				else {
+					apply(remote, source, true, outcome);
+				}
+			}
+			finally {
+				done.run();
+			}
+		});
+	}
+
+	private void apply(Message.PushPull remote, Source source, boolean join, PushPull.Outcome outcome) {
+		List<Message.NodeState> different = remote.nodes().stream().filter(this::differs).toList();
+		PushPull.Merged merged = compare(remote.nodes(), different, source);
+		if (join && !source.asked()) {
+			this.introductions.expect(remote.nodes());
+		}
+		if (join && source.alone()) {
+			this.introductions.learn(source.address(), remote.nodes(), merged.newcomer(),
+					() -> mergeNodes(remote.nodes(), different, source));
+		}
+		else {
+			mergeNodes(remote.nodes(), different, source);
+		}
+		if (remote.userState().length > 0) {
+			this.delegateDispatcher.mergeUserState(remote.userState(), join);
+		}
+		outcome.succeeded(merged);
+	}
+
+	private PushPull.Merged compare(List<Message.NodeState> nodes, List<Message.NodeState> different, Source source) {
+		boolean disagreement = false;
+		boolean news = false;
+		for (Message.NodeState node : different) {
+			boolean present = isPresent(node);
+			NodeRecord known = this.table.get(node.name());
+			boolean presentHere = known != null && known.status().isPresent();
+			disagreement |= known != null && presentHere != present;
+			news |= present && !presentHere;
+		}
+		boolean onlySelf = nodes.stream()
+			.allMatch((node) -> !isPresent(node) || isSelf(node, this.table.get(node.name())));
+		boolean newcomer = source.alone() && nodes.stream().noneMatch((node) -> this.context.isSelf(node.name()));
+		return new PushPull.Merged(disagreement, news, onlySelf, newcomer);
+	}
+
+	private void mergeNodes(List<Message.NodeState> nodes, List<Message.NodeState> different, Source source) {
+		if (different.isEmpty()) {
+			return;
+		}
+		if (!source.asked()) {
+			Message.NodeState speaker = AddressValidator.speakerOf(source.address().getAddress(), nodes);
+			different.forEach((node) -> this.addressValidator.merge(speaker, node));
+			return;
+		}
+		for (Message.NodeState node : different) {
+			if (isPresent(node) && source.address().equals(AddressRules.ofWire(node.addr(), node.port()))
+					&& !this.context.isSelf(node.name())) {
+				this.aliveValidator.introduce(node);
+			}
+			this.gate.merge(node);
+		}
+	}
+
+	private boolean differs(Message.NodeState entry) {
+		NodeRecord known = this.table.get(entry.name());
+		return known == null || !known.isAliveAs(entry);
+	}
+
+	private static boolean isPresent(Message.NodeState node) {
+		return node.state() < MemberStatus.FAILED.ordinal();
+	}
+
+	private boolean isSelf(Message.NodeState node, @Nullable NodeRecord self) {
+		return self != null && this.context.isSelf(node.name()) && node.incarnation() == self.incarnation()
+				&& self.isAt(AddressRules.ofWire(node.addr(), node.port()));
+	}
+
+	private List<Member> membersOf(List<Message.NodeState> nodes) {
+		List<Member> members = new ArrayList<>(nodes.size());
+		for (Message.NodeState node : nodes) {
+			InetSocketAddress address = AddressRules.ofWire(node.addr(), (node.port() == 0) ? 1 : node.port());
+			if (address != null && node.state() >= 0 && node.state() < MemberStatus.values().length) {
+				members.add(new Member(node.name(), address, MemberStatus.values()[node.state()],
+						WireBytes.orEmpty(node.meta()), node.incarnation(), VersionRules.versions(node.vsn()),
+						this.context.runtime().wallClock()));
+			}
+		}
+		return members;
+	}
+
+}

@@ -1,0 +1,103 @@
+package io.membership.gossip.internal.table;
+
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Consumer;
+
+import io.membership.Addresses;
+import io.membership.SafeText;
+import io.membership.gossip.GossipDrop;
+import io.membership.runtime.DropReason;
+import io.membership.runtime.MemoryBudget;
+import io.membership.wire.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes room for new members when there are too many, or too little memory for them.
+ * Nodes that are gone go first, the longest gone before others. Then go those that have
+ * never answered this member, the oldest first: forged ones never do. A member that has
+ * answered stays. Confined to the event loop.
+ */
+public final class MemberCapacity {
+
+	/**
+	 * Memory for a member in all layers, without its name and metadata. Measured by
+	 * {@code MemoryBudgetTests}.
+	 */
+	private static final int MEMBER_BYTES = 1100;
+
+	/** How often the layers together hold a byte of the name or of the metadata. */
+	private static final int COPIES = 4;
+
+	private final NodeContext context;
+
+	private final MemberTable table;
+
+	private final Consumer<NodeRecord> eviction;
+
+	/** Nodes that had not answered when they were added; some have since. */
+	private final Deque<NodeRecord> unconfirmed = new ArrayDeque<>();
+
+	/**
+	 * Creates the part.
+	 * @param context the member
+	 * @param table the known nodes
+	 * @param eviction removes a present node that must make room
+	 */
+	public MemberCapacity(NodeContext context, MemberTable table, Consumer<NodeRecord> eviction) {
+		this.context = context;
+		this.table = table;
+		this.eviction = eviction;
+	}
+
+	/** Estimates the memory that a node takes. */
+	static int costOf(String name, byte @Nullable [] metadata) {
+		return MEMBER_BYTES + COPIES * (name.length() + ((metadata != null) ? metadata.length : 0));
+	}
+
+	/**
+	 * Makes room for an unknown node.
+	 * @param alive its announcement
+	 * @param address its address
+	 * @return why there is none, or {@code null} if there is
+	 */
+	public @Nullable DropReason refusal(Message.Alive alive, InetSocketAddress address) {
+		int cost = costOf(alive.node(), alive.meta());
+		if (fullFor(cost) != null) {
+			this.table.forgetGone();
+		}
+		DropReason full = fullFor(cost);
+		while (full != null && !this.unconfirmed.isEmpty()) {
+			NodeRecord oldest = this.unconfirmed.remove();
+			if (isUnconfirmed(oldest)) {
+				this.context.refusals()
+					.dropped(full, SafeText.of(alive.node()) + " (" + Addresses.format(address) + ")");
+				this.eviction.accept(oldest);
+				full = fullFor(cost);
+			}
+		}
+		return full;
+	}
+
+	/** Notes that a node was added. */
+	public void added(NodeRecord node) {
+		if (this.unconfirmed.size() > 2 * this.table.size()) {
+			this.unconfirmed.removeIf((other) -> !isUnconfirmed(other));
+		}
+		this.unconfirmed.add(node);
+	}
+
+	private @Nullable DropReason fullFor(int cost) {
+		if (this.table.size() >= this.context.config().members().max()) {
+			return GossipDrop.MEMBER_LIMIT;
+		}
+		MemoryBudget.Share memory = this.context.memory().share(MemoryBudget.Use.MEMBERS);
+		return (memory.used() + cost > memory.limit()) ? GossipDrop.MEMORY_LIMIT : null;
+	}
+
+	private boolean isUnconfirmed(NodeRecord node) {
+		return !node.confirmed && node.status().isPresent() && this.table.get(node.name) == node;
+	}
+
+}

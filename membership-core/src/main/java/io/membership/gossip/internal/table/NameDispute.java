@@ -1,0 +1,51 @@
+package io.membership.gossip.internal.table;
+
+import io.membership.runtime.RateLimit;
+import io.membership.wire.Message;
+import io.membership.wire.Message.Alive;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The claims of other addresses to the name of one node. Few nodes ever have any.
+ * Confined to the event loop.
+ */
+public final class NameDispute {
+
+	/**
+	 * Latest claim of this name by another address, to be honoured once that is allowed.
+	 */
+	public Message.@Nullable Alive claim;
+
+	public long claimNanos;
+
+	/**
+	 * Whether a claimant has left before it got the name, and none has answered since.
+	 */
+	public boolean claimWithdrawn;
+
+	/** Whether the known address is being pinged before the name moves. */
+	public boolean claimInCheck;
+
+	/** Whether the known address is being asked for the name. */
+	public boolean claimInquiry;
+
+	/** Whether it is proven that the node is not at the known address any more. */
+	public boolean vacant;
+
+	/** Whether a timer runs after which the claim is considered again. */
+	public boolean claimWaits;
+
+	/** The incarnation of the former owner of the name; -1 if there was none. */
+	public long formerIncarnation = -1;
+
+	/** When the name moved to the present address. */
+	public long movedNanos;
+
+	public long conflictNanos;
+
+	public boolean conflictReported;
+
+	/** Exists once another node has claimed the name. */
+	public @Nullable RateLimit conflictWarnings;
+
+}

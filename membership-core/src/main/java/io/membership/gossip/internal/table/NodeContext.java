@@ -1,0 +1,51 @@
+package io.membership.gossip.internal.table;
+
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistMetrics;
+import io.membership.runtime.MemoryBudget;
+import io.membership.runtime.NodeRuntime;
+
+/**
+ * The surroundings that every part of one member shares. Everything else that a part uses
+ * is an argument of its constructor.
+ *
+ * @param config the settings of the member
+ * @param runtime its event loop, clock and randomness
+ * @param metrics its counters and gauges
+ * @param refusals counts inbound traffic that it drops, and warns of its senders
+ * @param memory the memory for what other nodes say
+ * @param stalls schedules the timers of the protocol and measures how late they fire
+ */
+public record NodeContext(MemberlistConfig config, NodeRuntime runtime, MemberlistMetrics metrics, Refusals refusals,
+		MemoryBudget memory, PauseDetector stalls) {
+
+	/**
+	 * Creates the context of a member that runs on a runtime.
+	 * @param config the settings of the member
+	 * @param runtime its event loop
+	 * @param metrics its counters and gauges
+	 * @param memory the memory for what other nodes say
+	 */
+	public static NodeContext create(MemberlistConfig config, NodeRuntime runtime, MemberlistMetrics metrics,
+			MemoryBudget memory) {
+		metrics.begin(runtime.nanoTime());
+		return new NodeContext(config, runtime, metrics, new Refusals(config, runtime, metrics), memory,
+				new PauseDetector(runtime, metrics, config.probe().timeout().toNanos()));
+	}
+
+	/** Returns the name of the local member. */
+	public String name() {
+		return this.config.name();
+	}
+
+	/** Returns whether a name is that of the local member. */
+	public boolean isSelf(String name) {
+		return name.equals(this.config.name());
+	}
+
+	/** Returns the monotonic time of the runtime in nanoseconds. */
+	public long now() {
+		return this.runtime.nanoTime();
+	}
+
+}

@@ -1,0 +1,246 @@
+package io.membership.gossip.internal.table;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+
+import io.membership.Addresses;
+import io.membership.SafeText;
+import io.membership.gossip.Member;
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.ProtocolVersions;
+import io.membership.gossip.internal.direct.Receiver;
+import io.membership.runtime.RateLimit;
+import io.membership.wire.Message;
+import io.membership.wire.WireBytes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The mutable state of one node: the latest {@link Member}, and what this member tracks
+ * about it. It takes 48 bytes for each known member, so rare state belongs in
+ * {@link Trouble}. Confined to the event loop.
+ */
+public final class NodeRecord implements Receiver {
+
+	private static final Duration UDP_WARN_INTERVAL = Duration.ofMinutes(1);
+
+	public final String name;
+
+	private Member member;
+
+	public long statusChangedNanos;
+
+	/** When direct broadcast began to reach it. */
+	long reachedNanos;
+
+	/** Whether a probe of this node has not ended yet. */
+	public boolean probed;
+
+	/** How many probes in a row had no answer and did not count. */
+	public byte voidProbes;
+
+	/** Exists once something was wrong with the node. */
+	private @Nullable Trouble trouble;
+
+	/** Whether a user has forgotten this node; readers do not see it any more. */
+	public boolean hidden;
+
+	/** Whether the node has ever answered this member. */
+	public boolean confirmed;
+
+	/** Position in the probe order of the table. */
+	int index;
+
+	/** Creates a node that counts as failed until its first {@link #change}. */
+	public NodeRecord(String name, InetSocketAddress address, long now, Instant since) {
+		this.name = name;
+		this.member = new Member(name, address, MemberStatus.FAILED, WireBytes.orEmpty(null), 0,
+				ProtocolVersions.UNKNOWN, since);
+		this.statusChangedNanos = now;
+	}
+
+	Member member() {
+		return this.member;
+	}
+
+	/** Returns the node as an entry of a push/pull. */
+	public Message.NodeState state() {
+		return this.member.state();
+	}
+
+	@Override
+	public String name() {
+		return this.name;
+	}
+
+	@Override
+	public InetSocketAddress address() {
+		return this.member.address();
+	}
+
+	public boolean isAt(@Nullable InetSocketAddress address) {
+		return address != null && !address.isUnresolved() && address.getPort() == state().port()
+				&& Arrays.equals(address.getAddress().getAddress(), state().addr());
+	}
+
+	public MemberStatus status() {
+		return this.member.status();
+	}
+
+	@Override
+	public boolean isSuspect() {
+		return status() == MemberStatus.SUSPECT;
+	}
+
+	@Override
+	public long reachedNanos() {
+		return this.reachedNanos;
+	}
+
+	public long incarnation() {
+		return this.member.incarnation();
+	}
+
+	public ProtocolVersions versions() {
+		return this.member.versions();
+	}
+
+	/** Returns whether it understands an extension: a bit of {@link Message.Alive}. */
+	public boolean understands(int extension) {
+		return (state().extensions() & extension) != 0;
+	}
+
+	/**
+	 * Replaces the state. For {@link MemberTable#change} only.
+	 * @param now the monotonic time, which counts only if the status changes
+	 * @param wallClock the same time by the wall clock
+	 */
+	void change(Message.NodeState state, long now, Instant wallClock) {
+		Instant since = this.member.since();
+		if (state.state() != state().state()) {
+			this.hidden = false;
+			this.statusChangedNanos = now;
+			since = wallClock;
+		}
+		this.member = new Member(state, VersionRules.versions(state.vsn()), since);
+	}
+
+	/** Replaces only the incarnation. */
+	public void incarnation(long incarnation) {
+		this.member = new Member(state().with(state().state(), incarnation), versions(), this.member.since());
+	}
+
+	/** Returns whether to correct the node, which happens once in a probe interval. */
+	public boolean isCorrectionDue(NodeContext context) {
+		return limits(context).corrections().tryAcquire(context.now());
+	}
+
+	/** Returns whether to warn that UDP to this node does not work. */
+	public boolean isUdpWarningDue(NodeContext context) {
+		return limits(context).udpWarnings().tryAcquire(context.now());
+	}
+
+	private Limits limits(NodeContext context) {
+		Trouble known = trouble();
+		if (known.limits == null) {
+			known.limits = new Limits(new RateLimit(context.config().probe().interval()),
+					new RateLimit(UDP_WARN_INTERVAL));
+		}
+		return known.limits;
+	}
+
+	private Trouble trouble() {
+		if (this.trouble == null) {
+			this.trouble = new Trouble();
+		}
+		return this.trouble;
+	}
+
+	/** Returns the running suspicion of the node, if there is one. */
+	public @Nullable Suspicion suspicion() {
+		return (this.trouble != null) ? this.trouble.suspicion : null;
+	}
+
+	public void startSuspicion(Suspicion suspicion) {
+		trouble().suspicion = suspicion;
+	}
+
+	public void endSuspicion() {
+		if (this.trouble != null) {
+			this.trouble.suspicion = null;
+		}
+	}
+
+	/** Drops what belongs to a run of the local member that has ended. */
+	void forgetRun() {
+		endSuspicion();
+		this.voidProbes = 0;
+		this.probed = false;
+		NameDispute dispute = dispute();
+		if (dispute != null) {
+			dispute.claim = null;
+			dispute.claimInCheck = false;
+		}
+	}
+
+	/** Returns the dispute about the name, if another address has ever claimed it. */
+	public @Nullable NameDispute dispute() {
+		return (this.trouble != null) ? this.trouble.dispute : null;
+	}
+
+	/** Returns the dispute about the name, and opens it if there is none. */
+	public NameDispute openDispute() {
+		Trouble known = trouble();
+		if (known.dispute == null) {
+			known.dispute = new NameDispute();
+		}
+		return known.dispute;
+	}
+
+	/** Returns the claim of another address that waits for the name. */
+	public Message.@Nullable Alive claim() {
+		NameDispute dispute = dispute();
+		return (dispute != null) ? dispute.claim : null;
+	}
+
+	/** Returns whether it is proven that the node is not at its address any more. */
+	public boolean isVacant() {
+		NameDispute dispute = dispute();
+		return dispute != null && dispute.vacant;
+	}
+
+	/** Returns whether a message has the metadata and versions that are known. */
+	public boolean isDescribedBy(Message.Alive alive) {
+		return Arrays.equals(WireBytes.orEmpty(alive.meta()), WireBytes.orEmpty(state().meta()))
+				&& Arrays.equals(alive.vsn(), state().vsn());
+	}
+
+	/**
+	 * Returns whether the node is alive, and an entry of a state says exactly the same.
+	 */
+	public boolean isAliveAs(Message.NodeState entry) {
+		return status() == MemberStatus.ALIVE && state().equals(entry);
+	}
+
+	/** Returns name and address, safe to log. */
+	public String describe() {
+		return SafeText.of(this.name) + " (" + Addresses.format(address()) + ")";
+	}
+
+	/** State that few nodes ever need. */
+	private static final class Trouble {
+
+		private @Nullable Suspicion suspicion;
+
+		private @Nullable NameDispute dispute;
+
+		/** Exists once the node was corrected, or UDP to it has not worked. */
+		private @Nullable Limits limits;
+
+	}
+
+	private record Limits(RateLimit corrections, RateLimit udpWarnings) {
+	}
+
+}

@@ -1,0 +1,91 @@
+package io.membership.gossip.internal.table;
+
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the joins in which another node already has, or is about to get, the state of
+ * this member. A member that leaves lets them end first: the other node considers it
+ * alive from then on, and has to be told. Confined to the event loop.
+ */
+public final class OpenJoins {
+
+	/**
+	 * A Go member replies before it merges the state that it has received; a leave that
+	 * arrives in between would be about an unknown node.
+	 */
+	private static final long SETTLE_NANOS = 20_000_000L;
+
+	private final NodeContext context;
+
+	private final List<InetSocketAddress> open = new ArrayList<>();
+
+	private long settledAt;
+
+	private boolean closed;
+
+	private @Nullable Runnable ended;
+
+	public OpenJoins(NodeContext context) {
+		this.context = context;
+		this.settledAt = context.now();
+	}
+
+	/** Returns whether this member no longer joins, because it leaves. */
+	public boolean isClosed() {
+		return this.closed;
+	}
+
+	/** Returns whether this member waits for the state of a seed. */
+	boolean isOpenTo(InetSocketAddress seed) {
+		return this.open.contains(seed);
+	}
+
+	/**
+	 * Called when another node is connected, before it gets the state.
+	 * @return whether it may get the state; if so, a call of {@link #end} follows
+	 */
+	public boolean begin(InetSocketAddress seed) {
+		if (this.closed) {
+			return false;
+		}
+		this.open.add(seed);
+		return true;
+	}
+
+	/** Called when a join has ended and the received state is merged. */
+	public void end(InetSocketAddress seed) {
+		this.open.remove(seed);
+		this.settledAt = this.context.now() + SETTLE_NANOS;
+		whenSettled();
+	}
+
+	/**
+	 * Refuses further joins.
+	 * @param then called when those that have begun are over
+	 */
+	public void close(Runnable then) {
+		this.closed = true;
+		this.ended = then;
+		whenSettled();
+	}
+
+	private void whenSettled() {
+		Runnable then = this.ended;
+		if (then == null || !this.open.isEmpty()) {
+			return;
+		}
+		long left = this.settledAt - this.context.now();
+		if (left > 0) {
+			this.context.stalls().after(left, this::whenSettled);
+		}
+		else {
+			this.ended = null;
+			then.run();
+		}
+	}
+
+}

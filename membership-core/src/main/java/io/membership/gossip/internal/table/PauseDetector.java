@@ -1,0 +1,158 @@
+package io.membership.gossip.internal.table;
+
+import java.util.function.BooleanSupplier;
+
+import io.membership.gossip.MemberlistMetrics;
+import io.membership.runtime.NodeRuntime;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Detects stalls of this member - a stopped process, a long garbage collection, a
+ * throttled container, a starved CPU - and measures how long they last.
+ * <p>
+ * Every timer of the protocol goes through {@link #after}. A timer that fires much later
+ * than it was due proves a stall, and the stall is recorded before the task of the timer
+ * runs, which may be about to accuse a member. A heartbeat timer ensures that one is
+ * always due soon. Transports deliver the packets that wait in the socket before timers,
+ * so that messages which arrived during the stall count first. Pauses that are too short
+ * to make a timer late, such as those of a CPU limit, are known to the runtime.
+ */
+public final class PauseDetector {
+
+	static final long HEARTBEAT_NANOS = 200_000_000L;
+
+	private static final long MIN_THRESHOLD_NANOS = 250_000_000L;
+
+	/** A stall that is worth a line at INFO. */
+	private static final long LONG_NANOS = 1_000_000_000L;
+
+	/** Short pauses are added up over this time. */
+	private static final long WINDOW_NANOS = 1_000_000_000L;
+
+	private static final int CLEAN_BEATS = 3;
+
+	private static final Logger logger = LoggerFactory.getLogger(PauseDetector.class);
+
+	private final NodeRuntime runtime;
+
+	private final MemberlistMetrics metrics;
+
+	private final long thresholdNanos;
+
+	private long coveredUntil;
+
+	private long totalNanos;
+
+	private int cleanBeats = CLEAN_BEATS;
+
+	private long windowStart;
+
+	private long heldUpMark;
+
+	private long stalledMark;
+
+	PauseDetector(NodeRuntime runtime, MemberlistMetrics metrics, long probeTimeoutNanos) {
+		this.runtime = runtime;
+		this.metrics = metrics;
+		this.thresholdNanos = Math.max(MIN_THRESHOLD_NANOS, probeTimeoutNanos / 2);
+		this.coveredUntil = runtime.nanoTime();
+	}
+
+	/** Starts the heartbeat. */
+	public void start() {
+		this.windowStart = this.runtime.nanoTime();
+		this.heldUpMark = this.runtime.heldUpNanos();
+		atNextMultiple(HEARTBEAT_NANOS, this::beat);
+	}
+
+	/** Runs a task on the event loop after a delay, and checks how late it runs. */
+	public void after(long delayNanos, Runnable task) {
+		long due = this.runtime.nanoTime() + Math.max(0, delayNanos);
+		this.runtime.schedule(delayNanos, () -> {
+			observe(due);
+			task.run();
+		});
+	}
+
+	/**
+	 * Runs a task when the clock next shows a multiple of a period. The event loop wakes
+	 * up once for all such tasks that coincide, also those of other members.
+	 */
+	public void atNextMultiple(long periodNanos, Runnable task) {
+		after(periodNanos - Math.floorMod(this.runtime.nanoTime(), periodNanos), task);
+	}
+
+	/**
+	 * Runs a task after a delay, unless it has become needless by the next heartbeat.
+	 * Then the event loop does not wake up for it.
+	 */
+	public void afterUnless(long delayNanos, BooleanSupplier needless, Runnable task) {
+		if (delayNanos <= HEARTBEAT_NANOS) {
+			after(delayNanos, task);
+			return;
+		}
+		long due = this.runtime.nanoTime() + delayNanos;
+		atNextMultiple(HEARTBEAT_NANOS, () -> {
+			if (!needless.getAsBoolean()) {
+				after(due - this.runtime.nanoTime(), task);
+			}
+		});
+	}
+
+	/** Returns the total time of all stalls since the start. */
+	public long totalNanos() {
+		return this.totalNanos;
+	}
+
+	private void observe(long due) {
+		long now = this.runtime.nanoTime();
+		// timers that became due during one stall prove the same stall only once
+		long from = Math.max(due, this.coveredUntil);
+		if (now - from > this.thresholdNanos) {
+			stalled(now - from);
+		}
+		this.coveredUntil = now;
+	}
+
+	/**
+	 * Looks for pauses that are each too short to make a timer late: a member that could
+	 * run for less than half of the time was stalled.
+	 */
+	private void observeShortPauses() {
+		long now = this.runtime.nanoTime();
+		long elapsed = now - this.windowStart;
+		if (Math.floorDiv(now, WINDOW_NANOS) == Math.floorDiv(this.windowStart, WINDOW_NANOS)) {
+			return;
+		}
+		long heldUp = this.runtime.heldUpNanos();
+		long unnoticed = Math.min(elapsed, heldUp - this.heldUpMark) - (this.totalNanos - this.stalledMark);
+		if (unnoticed > Math.max(this.thresholdNanos, elapsed / 2)) {
+			stalled(unnoticed);
+		}
+		this.windowStart = now;
+		this.heldUpMark = heldUp;
+		this.stalledMark = this.totalNanos;
+	}
+
+	private void stalled(long length) {
+		this.totalNanos += length;
+		this.cleanBeats = 0;
+		this.metrics.stall(length);
+		this.metrics.stalled(true);
+		logger.atLevel((length >= LONG_NANOS) ? Level.INFO : Level.DEBUG)
+			.addKeyValue("durationMs", length / 1_000_000)
+			.log("This member was stalled for {} ms; it does not accuse others for what it missed", length / 1_000_000);
+	}
+
+	private void beat() {
+		this.metrics.heartbeat(this.runtime.nanoTime());
+		if (this.cleanBeats < CLEAN_BEATS && ++this.cleanBeats == CLEAN_BEATS) {
+			this.metrics.stalled(false);
+		}
+		observeShortPauses();
+		atNextMultiple(HEARTBEAT_NANOS, this::beat);
+	}
+
+}

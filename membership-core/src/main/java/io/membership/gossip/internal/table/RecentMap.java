@@ -1,0 +1,23 @@
+package io.membership.gossip.internal.table;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Forgets the entry that was used the longest time ago when it is full. */
+public final class RecentMap<K, V> extends LinkedHashMap<K, V> {
+
+	private static final long serialVersionUID = 1L;
+
+	private final int capacity;
+
+	public RecentMap(int capacity) {
+		super(16, 0.75f, true);
+		this.capacity = capacity;
+	}
+
+	@Override
+	protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
+		return size() > this.capacity;
+	}
+
+}

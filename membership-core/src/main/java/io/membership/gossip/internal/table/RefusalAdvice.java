@@ -1,0 +1,119 @@
+package io.membership.gossip.internal.table;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.util.Map;
+
+import io.membership.gossip.Diagnosis;
+import io.membership.gossip.GossipDrop;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.runtime.DropReason;
+import io.membership.runtime.FrameRefusedException;
+import io.membership.runtime.TransportDrop;
+import io.membership.wire.WireDrop;
+import org.jspecify.annotations.Nullable;
+
+import static java.util.Map.entry;
+
+/**
+ * Explains to an operator why two members do not understand each other, in words that
+ * name the property to change. Pure functions.
+ */
+public final class RefusalAdvice {
+
+	private static final String CLOSED = "Usually it has another membership.cluster-name or membership.encryption.keys, "
+			+ "or a limit is reached: see its log.";
+
+	private static final String ALL_OR_NONE = "Set membership.ssl.bundle of all members, or of none.";
+
+	/** Explanation and advice for each reason to drop a peer's traffic. */
+	private static final Map<DropReason, Diagnosis.Finding> PEERS = Map.ofEntries(
+			entry(WireDrop.DECRYPTION_FAILED,
+					new Diagnosis.Finding("uses another encryption key",
+							"Compare membership.encryption.keys of both members.")),
+			entry(WireDrop.NOT_ENCRYPTED,
+					new Diagnosis.Finding("sends plaintext, but this member requires encryption",
+							"Set membership.encryption.keys of both members to the same keys.")),
+			entry(WireDrop.UNEXPECTED_ENCRYPTION,
+					new Diagnosis.Finding("encrypts, but this member has no key",
+							"Set membership.encryption.keys of both members to the same keys.")),
+			entry(WireDrop.LABEL_MISMATCH,
+					new Diagnosis.Finding("belongs to a cluster of another name",
+							"Compare membership.cluster-name of both members.")),
+			entry(WireDrop.VERSION_INVALID,
+					new Diagnosis.Finding("speaks another version of the protocol",
+							"Compare membership.protocol and membership.versions of both members.")),
+			entry(GossipDrop.METADATA_TOO_LARGE,
+					new Diagnosis.Finding("has more than 512 bytes of tags or metadata", "Shorten them there.")),
+			entry(GossipDrop.MEMBER_LIMIT,
+					new Diagnosis.Finding("does not fit into the list of members", "Raise membership.members.max.")),
+			entry(GossipDrop.MEMORY_LIMIT,
+					new Diagnosis.Finding("does not fit into the memory for members",
+							"Raise membership.limits.memory.")),
+			entry(TransportDrop.NOT_ENCRYPTED,
+					new Diagnosis.Finding("speaks no TLS, but this member requires it", ALL_OR_NONE)),
+			entry(TransportDrop.UNEXPECTED_ENCRYPTION,
+					new Diagnosis.Finding("speaks TLS, but this member does not", ALL_OR_NONE)),
+			entry(TransportDrop.TLS_REFUSED,
+					new Diagnosis.Finding("and this member do not accept each other's certificates",
+							"Check that the SSL bundles of both are valid, and trust the authority of the other.")),
+			entry(TransportDrop.VERSION_INVALID,
+					new Diagnosis.Finding("and this member do not both send their packets by TCP",
+							"Set membership.transport.packets of all members to the same value.")),
+			entry(TransportDrop.STREAM_LIMIT,
+					new Diagnosis.Finding("opens more connections than this member takes",
+							"Raise membership.transport.max-inbound-streams and max-inbound-streams-per-address.")),
+			entry(TransportDrop.BYTE_BUDGET, new Diagnosis.Finding("sends more than this member has memory for",
+					"Raise membership.limits.memory and TransportConfig.inboundByteBudget.")));
+
+	private RefusalAdvice() {
+	}
+
+	/**
+	 * Explains why traffic of a peer is dropped.
+	 * @param reason the reason
+	 * @param peer the peer, safe to display
+	 * @param config the settings of this member
+	 * @return the explanation; {@code null} if it is not a mistake of an operator
+	 */
+	public static Diagnosis.@Nullable Finding of(DropReason reason, String peer, MemberlistConfig config) {
+		Diagnosis.Finding finding = PEERS.get(reason);
+		if (reason == GossipDrop.ADDRESS_NOT_ALLOWED) {
+			finding = config.transport().cidrsAllowed().isEmpty()
+					? new Diagnosis.Finding("advertises an unusable address", "Set membership.advertise-address there.")
+					: new Diagnosis.Finding("has an address outside of the allowed networks",
+							"Add its network to membership.transport.cidrs-allowed.");
+		}
+		else if (reason == WireDrop.LABEL_MISMATCH && config.transport().skipInboundLabelCheck()) {
+			finding = new Diagnosis.Finding("sends a cluster name that no proxy has removed",
+					"Set membership.transport.skip-inbound-label-check=false.");
+		}
+		return (finding != null) ? new Diagnosis.Finding(peer + " " + finding.problem() + ".", finding.action()) : null;
+	}
+
+	/**
+	 * Explains why an exchange with a peer has failed.
+	 * @param cause the failure
+	 * @param peer the peer, safe to display
+	 * @param config the settings of this member
+	 * @return the explanation; {@code null} if the failure explains itself
+	 */
+	public static Diagnosis.@Nullable Finding of(IOException cause, String peer, MemberlistConfig config) {
+		if (cause instanceof EOFException) {
+			return new Diagnosis.Finding(peer + " closes the connection without an answer.", CLOSED);
+		}
+		return (cause instanceof FrameRefusedException refusal) ? of(refusal.reason(), peer, config) : null;
+	}
+
+	/**
+	 * Returns the message of a failure together with its explanation.
+	 * @param cause the failure
+	 * @param peer the peer, safe to display
+	 * @param config the settings of this member
+	 */
+	public static String explain(IOException cause, String peer, MemberlistConfig config) {
+		Diagnosis.Finding finding = of(cause, peer, config);
+		return (finding != null) ? finding + " (" + cause.getMessage() + ")" : String.valueOf(cause.getMessage());
+	}
+
+}

@@ -1,0 +1,140 @@
+package io.membership.gossip.internal.table;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+import io.membership.gossip.Diagnosis;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistMetrics;
+import io.membership.runtime.DropReason;
+import io.membership.runtime.NodeRuntime;
+import io.membership.runtime.RateLimit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts inbound traffic that this member drops, remembers its latest senders, and warns
+ * of those that an operator has configured differently: neither side would otherwise
+ * notice that they ignore each other. A forged sender costs no more than one line in
+ * {@link #LOG_INTERVAL} for each reason. Confined to the event loop.
+ */
+public final class Refusals {
+
+	static final Duration LOG_INTERVAL = Duration.ofSeconds(5);
+
+	/** Time after which the same peer is worth another line. */
+	static final Duration REPEAT_INTERVAL = Duration.ofMinutes(10);
+
+	/** Peers that are remembered for each reason. */
+	static final int MAX_PEERS = 64;
+
+	private static final int SHOWN_PEERS = 5;
+
+	private static final Logger logger = LoggerFactory.getLogger(Refusals.class);
+
+	private final MemberlistConfig config;
+
+	private final NodeRuntime runtime;
+
+	private final MemberlistMetrics metrics;
+
+	private final Map<DropReason, Peers> peers = new TreeMap<>((a, b) -> a.name().compareTo(b.name()));
+
+	Refusals(MemberlistConfig config, NodeRuntime runtime, MemberlistMetrics metrics) {
+		this.config = config;
+		this.runtime = runtime;
+		this.metrics = metrics;
+	}
+
+	/**
+	 * Counts a drop, and logs it unless it repeats an earlier one.
+	 * @param reason the reason
+	 * @param peer the sender, safe to display; {@code null} if there is none
+	 */
+	public void dropped(DropReason reason, @Nullable String peer) {
+		this.metrics.increment(reason);
+		if (peer != null) {
+			told(reason, peer, "");
+		}
+	}
+
+	/**
+	 * Logs the refusal of a peer that was counted before.
+	 * @param reason the reason
+	 * @param peer the sender, safe to display
+	 * @param details more about the reason, safe to display
+	 */
+	public void told(DropReason reason, String peer, String details) {
+		Peers known = this.peers.computeIfAbsent(reason, (name) -> new Peers());
+		if (!known.isNews(peer, this.runtime.nanoTime())) {
+			return;
+		}
+		Diagnosis.Finding finding = RefusalAdvice.of(reason, peer, this.config);
+		if (finding != null) {
+			logger.atWarn()
+				.addKeyValue("peer", peer)
+				.addKeyValue("reason", reason)
+				.log("{}{}", finding, details.isEmpty() ? "" : " (" + details + ")");
+		}
+		else {
+			logger.atDebug().addKeyValue("peer", peer).addKeyValue("reason", reason).log("Dropped traffic of {}", peer);
+		}
+	}
+
+	/** Returns the reasons so far, each with its latest peers. */
+	public List<Diagnosis.Refusal> latest() {
+		List<Diagnosis.Refusal> all = new ArrayList<>();
+		this.peers.forEach(
+				(reason, known) -> all.add(new Diagnosis.Refusal(reason, this.metrics.drops(reason), known.latest())));
+		return all;
+	}
+
+	/** The latest peers of one reason, and when each was logged. */
+	private static final class Peers {
+
+		private final Set<String> seen = Collections.newSetFromMap(new RecentMap<>(MAX_PEERS));
+
+		/** The time of the latest line. */
+		private final Map<String, Long> logged = new RecentMap<>(MAX_PEERS);
+
+		private final RateLimit lines = new RateLimit(LOG_INTERVAL);
+
+		private boolean isNews(String peer, long now) {
+			this.seen.add(peer);
+			boolean repeated = this.logged.entrySet()
+				.stream()
+				.anyMatch((line) -> now - line.getValue() < REPEAT_INTERVAL.toNanos() && isSame(peer, line.getKey()));
+			if (repeated || !this.lines.tryAcquire(now)) {
+				return false;
+			}
+			this.logged.put(peer, now);
+			return true;
+		}
+
+		/**
+		 * A packet shows the port of its sender, but a connection does not: without a
+		 * port, a peer is any one of its host.
+		 */
+		private static boolean isSame(String peer, String other) {
+			return peer.equals(other) || peer.equals(host(other)) || other.equals(host(peer));
+		}
+
+		private static String host(String peer) {
+			return peer.replaceFirst(":\\d+$", "").replaceAll("[\\[\\]]", "");
+		}
+
+		private List<String> latest() {
+			List<String> latest = new ArrayList<>(this.seen);
+			Collections.reverse(latest);
+			return List.copyOf(latest.subList(0, Math.min(SHOWN_PEERS, latest.size())));
+		}
+
+	}
+
+}

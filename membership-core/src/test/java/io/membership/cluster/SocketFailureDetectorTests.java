@@ -1,0 +1,103 @@
+package io.membership.cluster;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import io.membership.simulation.LinkConditions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** How soon the members know that a process has ended while its host lives. */
+class SocketFailureDetectorTests extends ClusterScenario {
+
+	@ParameterizedTest
+	@ValueSource(ints = { 2, 3, 10, 40 })
+	void theEndOfAProcessIsKnownToAllInAFewTenthsOfASecond(int members) {
+		form(members);
+		run(10);
+		node(1).faults().crash();
+		this.simulation.runFor(Duration.ofMillis(400));
+		assertThat(others(1)).allSatisfy((node) -> assertThat(node.state("n1")).isEqualTo(MemberState.FAILED));
+	}
+
+	@Test
+	void halfOfTheProcessesEndTogether() {
+		form(10);
+		run(10);
+		List<ListeningNode> killed = List.copyOf(this.nodes.subList(5, 10));
+		killed.forEach((node) -> node.faults().crash());
+		expect(() -> this.nodes.subList(0, 5).stream().allMatch((node) -> node.alive() == 5), 5);
+	}
+
+	@Test
+	void aProcessThatIsBackAtOnceHasNotFailed() {
+		form(5);
+		run(10);
+		ListeningNode back = node(1).crashAndRestart();
+		finish(back.join(node(0)));
+		run(30);
+		assertThat(List.of(node(0), node(2), node(3), node(4)))
+			.allSatisfy((node) -> assertThat(node.happened("n1")).doesNotContain(MemberEventType.FAILED));
+	}
+
+	@Test
+	void aPausedProcessIsNotTakenForOneThatHasEnded() {
+		form(5);
+		run(10);
+		node(1).faults().pause(Duration.ofSeconds(3));
+		run(30);
+		assertThat(others(1))
+			.allSatisfy((node) -> assertThat(node.happened("n1")).containsExactly(MemberEventType.JOIN));
+	}
+
+	@Test
+	void aHostThatIsGoneIsDetectedByProbes() {
+		form(5);
+		run(10);
+		this.simulation.network().silent(node(1).address(), true);
+		node(1).faults().crash();
+		run(2);
+		assertThat(others(1)).allSatisfy((node) -> assertThat(node.state("n1")).isEqualTo(MemberState.ALIVE));
+		expect(() -> others(1).stream().allMatch((node) -> node.state("n1") == MemberState.FAILED), 15);
+	}
+
+	@Test
+	void membersThatOnlyUdpReachesStay() {
+		form(5);
+		run(10);
+		this.simulation.network().conditions(LinkConditions.GOOD.withStreamsBlocked());
+		run(600);
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.alive()).isEqualTo(5));
+	}
+
+	@Test
+	void anotherProgramAtThePortDoesNotKeepTheMemberAlive() {
+		form(5);
+		run(10);
+		List<ListeningNode> others = others(1);
+		node(1).faults().crash();
+		restart("stranger", node(1).address(), (config) -> config);
+		expect(() -> others.stream().allMatch((node) -> node.state("n1") == MemberState.FAILED), 15);
+	}
+
+	@Test
+	void aProcessWhoseConnectionsStayHalfOpenIsFoundByTheNextProbe() {
+		form(5);
+		run(10);
+		this.simulation.network().silent(node(1).address(), true);
+		node(1).faults().crash();
+		this.simulation.runFor(Duration.ofMillis(400));
+		this.simulation.network().silent(node(1).address(), false);
+		assertThat(others(1)).allMatch((node) -> node.state("n1") == MemberState.ALIVE);
+		expect(() -> others(1).stream().allMatch((node) -> node.state("n1") == MemberState.FAILED), 3);
+	}
+
+	private List<ListeningNode> others(int index) {
+		return IntStream.range(0, this.nodes.size()).filter((i) -> i != index).mapToObj(this::node).toList();
+	}
+
+}

@@ -1,0 +1,110 @@
+package io.membership.cluster.internal.base;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The clock of one member, and what it makes of other members' times. */
+class LamportClockTests {
+
+	private static final long NOW = 1_800_000_000_000L;
+
+	private static final long LIMIT = LamportClock.LIMIT_AT_EPOCH + NOW;
+
+	private final LamportClock clock = new LamportClock(() -> NOW, () -> {
+	});
+
+	@Test
+	void itStartsAtOneAndCounts() {
+		assertThat(this.clock.time()).isEqualTo(1);
+		assertThat(this.clock.increment()).isEqualTo(2);
+		assertThat(this.clock.time()).isEqualTo(2);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0, 5", "4, 5", "5, 6", "6, 7", "41, 42" })
+	void itIsAheadOfEveryTimeItHasSeenAndNeverGoesBack(long seen, long after) {
+		this.clock.witness(4);
+		assertThat(this.clock.witness(seen)).isTrue();
+		assertThat(this.clock.time()).isEqualTo(after);
+	}
+
+	@Test
+	void aMemberThatKnowsNothingFollowsItsClusterHoweverOldThatIs() {
+		this.clock.increment();
+		this.clock.witness(this.clock.time());
+		assertThat(this.clock.witness(1L << 40)).isTrue();
+		assertThat(this.clock.time()).isEqualTo((1L << 40) + 1);
+	}
+
+	@Test
+	void onceItKnowsItsClusterItFollowsNoImplausibleJump() {
+		this.clock.witness(1000);
+		assertThat(this.clock.witness(1001 + LamportClock.MAX_JUMP + 1)).isFalse();
+		assertThat(this.clock.time()).isEqualTo(1001);
+		assertThat(this.clock.refused()).isEqualTo(1);
+		assertThat(this.clock.witness(1001 + LamportClock.MAX_JUMP)).isTrue();
+		assertThat(this.clock.time()).isEqualTo(1002 + LamportClock.MAX_JUMP);
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { -1, -2, Long.MIN_VALUE, Long.MAX_VALUE, LIMIT })
+	void aTimeThatNoClusterCanHaveReachedIsNeverFollowed(long seen) {
+		assertThat(this.clock.witness(seen)).isFalse();
+		assertThat(this.clock.adopt(seen)).isFalse();
+		assertThat(this.clock.time()).isEqualTo(1);
+		assertThat(this.clock.refused()).isEqualTo(2);
+	}
+
+	@Test
+	void afterAForgedJumpThereAreLaterTimesForAllMembers() {
+		AtomicLong wallClock = new AtomicLong(NOW);
+		LamportClock victim = new LamportClock(wallClock::get, () -> {
+		});
+		LamportClock other = new LamportClock(wallClock::get, () -> {
+		});
+		other.witness(1000);
+		assertThat(victim.adopt(LIMIT - 1)).isTrue();
+		assertThat(other.adopt(victim.time() - 1)).isTrue();
+		for (int i = 0; i < 1000; i++) {
+			wallClock.incrementAndGet();
+			assertThat(other.witness(victim.time())).isTrue();
+			victim.increment();
+		}
+		assertThat(other.refused()).isZero();
+	}
+
+	@Test
+	void theClockOfAnotherMemberIsAdoptedAtAnyDistanceButNeverBackwards() {
+		this.clock.witness(1000);
+		assertThat(this.clock.adopt(1L << 40)).isTrue();
+		assertThat(this.clock.time()).isEqualTo((1L << 40) + 1);
+		assertThat(this.clock.adopt(7)).isTrue();
+		assertThat(this.clock.time()).isEqualTo((1L << 40) + 1);
+		assertThat(this.clock.witness(1L << 41)).isFalse();
+	}
+
+	@Test
+	void adoptingFromASnapshotEndsTheStart() {
+		this.clock.adopt(95);
+		assertThat(this.clock.time()).isEqualTo(96);
+		assertThat(this.clock.witness(1L << 40)).isFalse();
+	}
+
+	@Test
+	void aTimeThatOnlyAWrongWallClockAllowedIsGivenUpWhenTheWallClockIsRight() {
+		AtomicLong wallClock = new AtomicLong(NOW + 1_000_000);
+		LamportClock ahead = new LamportClock(wallClock::get, () -> {
+		});
+		assertThat(ahead.adopt(LIMIT + 999_999)).isTrue();
+		wallClock.set(NOW);
+		assertThat(ahead.witness(42)).isTrue();
+		assertThat(ahead.increment()).isEqualTo(44);
+	}
+
+}

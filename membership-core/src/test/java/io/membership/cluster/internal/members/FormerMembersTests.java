@@ -1,0 +1,60 @@
+package io.membership.cluster.internal.members;
+
+import java.time.Duration;
+
+import io.membership.cluster.ClusterMetrics;
+import io.membership.cluster.ClusterScenario;
+import io.membership.cluster.MemberEventType;
+import io.membership.cluster.MemberState;
+import io.membership.runtime.MemoryBudget;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Members that have failed: their memory, their end, and the search for them. */
+class FormerMembersTests extends ClusterScenario {
+
+	@Test
+	void aCallerCanForgetOnlyAMemberThatIsGone() {
+		form(2);
+		MemoryBudget.Share memory = node(0).cluster().memory().share(MemoryBudget.Use.FORMER_MEMBERS);
+		assertThat(finish(node(0).cluster().forget("n1"))).isFalse();
+		crashSecond();
+		assertThat(memory.used()).isGreaterThan(800);
+		assertThat(finish(node(0).cluster().forget("n1"))).isTrue();
+		assertThat(memory.used()).isZero();
+		assertThat(node(0).state("n1")).isNull();
+		assertThat(node(0).cluster().coordinate("n1")).isEmpty();
+	}
+
+	@Test
+	void aFailedMemberIsReapedAfterItsTimeout() {
+		form(2, (config) -> config.withMembers((members) -> members.withReconnectTimeout(Duration.ofSeconds(40))));
+		crashSecond();
+		run(39);
+		assertThat(node(0).state("n1")).isEqualTo(MemberState.FAILED);
+		run(17);
+		assertThat(node(0).happened("n1")).endsWith(MemberEventType.REAP);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "10, 1", "70, 0" })
+	void aFailedMemberIsReconnectedAndAQuickReturnCountsAsAFlap(int seconds, int flaps) {
+		form(2, (config) -> config,
+				(config) -> config.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withEnabled(false))));
+		crashSecond();
+		run(seconds);
+		node(1).restart();
+		expect(() -> node(0).state("n1") == MemberState.ALIVE, 35);
+		assertThat(node(0).count(ClusterMetrics.Counter.FLAPS)).isEqualTo(flaps);
+		assertThat(node(0).cluster().memory().share(MemoryBudget.Use.FORMER_MEMBERS).used()).isZero();
+	}
+
+	private void crashSecond() {
+		node(1).faults().crash();
+		expect(() -> node(0).state("n1") == MemberState.FAILED, 20);
+	}
+
+}

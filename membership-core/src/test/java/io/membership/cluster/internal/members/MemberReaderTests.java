@@ -1,0 +1,55 @@
+package io.membership.cluster.internal.members;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import io.membership.cluster.Cluster;
+import io.membership.cluster.ClusterMember;
+import io.membership.cluster.ClusterScenario;
+import io.membership.cluster.ListeningNode;
+import io.membership.testing.Allocations;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The list of members that callers share. */
+class MemberReaderTests extends ClusterScenario {
+
+	@Test
+	void repeatedReadsShareOneList() {
+		form(20);
+		Cluster cluster = node(0).cluster();
+		long allocated = Allocations.of(() -> {
+			for (int i = 0; i < 1000; i++) {
+				cluster.members();
+			}
+		});
+		assertThat(allocated / 1000).as("bytes for a read").isLessThan(100);
+	}
+
+	@Test
+	void theListFollowsEachChangeOfEitherLayer() {
+		form(5);
+		node(1).cluster().updateTags(Map.of("role", "web"));
+		node(2).cluster().leave();
+		for (ListeningNode other : this.nodes) {
+			this.simulation.network().cut(node(3).address(), other.address());
+		}
+		Cluster cluster = node(0).cluster();
+		Set<String> seen = new HashSet<>();
+		for (int step = 0; step < 1000; step++) {
+			List<ClusterMember> members = cluster.members();
+			for (ClusterMember member : members) {
+				assertThat(cluster.member(member.name())).contains(member);
+				seen.add(member.suspect() ? "suspect" : member.state().text());
+				seen.addAll(member.tags().values());
+			}
+			this.simulation.runFor(Duration.ofMillis(50));
+		}
+		assertThat(seen).contains("web", "left", "suspect", "failed");
+	}
+
+}

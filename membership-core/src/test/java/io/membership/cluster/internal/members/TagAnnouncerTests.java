@@ -1,0 +1,55 @@
+package io.membership.cluster.internal.members;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannelConfig;
+import io.membership.cluster.Cluster;
+import io.membership.cluster.ClusterConfig;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.netty.NettyTransportFactory;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import static io.membership.testing.Eventually.eventually;
+import static io.membership.testing.Eventually.result;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class TagAnnouncerTests {
+
+	@Test
+	void tagsThatChangeWhileChannelsOpenAndCloseAreNotLost() throws IOException {
+		MemberlistConfig config = MemberlistConfig.local("one")
+			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
+		try (Cluster cluster = Cluster.create(ClusterConfig.of(config), NettyTransportFactory.shared())) {
+			cluster.start();
+			for (int i = 0; i < 300; i++) {
+				String round = Integer.toString(i);
+				CompletableFuture<Void> channel = CompletableFuture
+					.runAsync(() -> cluster.channel(StateChannelConfig.of(round), new Nothing()).close());
+				Map<String, String> tags = Map.of("round", round);
+				result(cluster.updateTags(tags), "the change");
+				result(channel, "the channel");
+				eventually(() -> assertThat(cluster.member("one").orElseThrow().tags()).isEqualTo(tags));
+			}
+		}
+	}
+
+	private static final class Nothing implements ReplicatedState {
+
+		@Override
+		public byte @Nullable [] merge(byte[] change) {
+			return null;
+		}
+
+		@Override
+		public byte[] snapshot() {
+			return new byte[0];
+		}
+
+	}
+
+}

@@ -1,0 +1,138 @@
+package io.membership.cluster.internal.node;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+import io.membership.cluster.ClusterMember;
+import io.membership.cluster.ClusterMetrics.Counter;
+import io.membership.cluster.ClusterMetrics.Gauge;
+import io.membership.cluster.ClusterScenario;
+import io.membership.cluster.MemberState;
+import io.membership.cluster.internal.base.LamportBuffer;
+import io.membership.gossip.Delegates;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.UserDelegate;
+import io.membership.wire.SerfCodec;
+import io.membership.wire.SerfMessage;
+import io.membership.wire.WireException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** How a member merges the state of a Serf agent, which the tests write by hand. */
+class StateExchangeTests extends ClusterScenario {
+
+	private final Memberlist agent;
+
+	private byte[] state = new byte[0];
+
+	private byte[] received = new byte[0];
+
+	StateExchangeTests() throws IOException {
+		form(2);
+		InetSocketAddress address = this.simulation.nextAddress();
+		MemberlistConfig config = MemberlistConfig.lan("agent")
+			.withNetwork((network) -> network.withBindAddress(address.getAddress()))
+			.withVersions((versions) -> versions.withDelegateMin(2).withDelegateMax(5).withDelegateCurrent(4));
+		this.agent = Memberlist.create(config, Delegates.none().withUser(new UserDelegate() {
+
+			@Override
+			public byte[] localState(boolean join) {
+				return StateExchangeTests.this.state;
+			}
+
+			@Override
+			public void mergeRemoteState(byte[] remote, boolean join) {
+				StateExchangeTests.this.received = remote;
+			}
+
+		}), this.simulation.transportFactory());
+		this.agent.start();
+	}
+
+	@Test
+	void allThreeClocksAreAdopted() {
+		exchange(new SerfMessage.PushPull(20, Map.of(), List.of(), 30, List.of(), 40));
+		assertThat(List.of(Gauge.MEMBER_TIME, Gauge.EVENT_TIME, Gauge.QUERY_TIME))
+			.map(node(0).cluster().metrics()::value)
+			.containsExactly(20L, 30L, 40L);
+	}
+
+	@Test
+	void aStateThatIsNoneIsCounted() {
+		exchange(new SerfMessage.Join(1, "n1"));
+		exchange(new byte[] { 2, 0x7f });
+		assertThat(node(0).count(Counter.UNDECODABLE)).isEqualTo(2);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "-1, FAILED", "0, LEFT", "3, LEFT" })
+	void aFailedMemberHasLeftIfTheLeaveIsNotOlderThanItsJoin(int later, MemberState expected) throws WireException {
+		node(1).faults().crash();
+		expect(() -> node(0).state("n1") == MemberState.FAILED, 20);
+		exchange(stateOf("n1", later, true));
+		assertThat(node(0).state("n1")).isEqualTo(expected);
+		exchange(new byte[0]);
+		SerfMessage.PushPull own = (SerfMessage.PushPull) SerfCodec.decode(this.received);
+		assertThat(own.leftMembers().contains("n1")).isEqualTo(expected == MemberState.LEFT);
+		assertThat(own.events()).hasSize(LamportBuffer.DEFAULT_SIZE);
+	}
+
+	@Test
+	void aLeaveInAStateDoesNotRemoveAMemberThatIsPresent() {
+		ClusterMember before = node(0).member("n1");
+		exchange(stateOf("n1", 3, true));
+		assertThat(node(0).member("n1")).isEqualTo(before);
+	}
+
+	@Test
+	void aLaterJoinEndsTheLeavingOfAMember() {
+		node(1).faults().pause(Duration.ofSeconds(2));
+		long time = node(0).member("n1").statusTime();
+		finish(this.agent.sendReliable(node(0).address(),
+				SerfCodec.encode(new SerfMessage.Leave(time + 1, "n1", false))));
+		expect(() -> node(0).state("n1") == MemberState.LEAVING, 1);
+		exchange(stateOf("n1", 1, false));
+		assertThat(node(0).state("n1")).isEqualTo(MemberState.ALIVE);
+		assertThat(node(0).member("n1").statusTime()).isEqualTo(time + 2);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0, false, false", "0, true, true", "3, false, true" })
+	void aMemberOutbidsAStateThatIsWrongAboutIt(int later, boolean left, boolean outbids) {
+		SerfMessage.PushPull wrong = stateOf("n0", later, left);
+		exchange(wrong);
+		assertThat(node(1).member("n0").statusTime() > wrong.statusLtimes().get("n0")).isEqualTo(outbids);
+	}
+
+	@Test
+	void anEventThatOnlyAStateBringsIsPassedOn() {
+		SerfMessage.EventSlot slot = new SerfMessage.EventSlot(1, List.of(new SerfMessage.Event("deploy", bytes("7"))));
+		exchange(new SerfMessage.PushPull(1, Map.of(), List.of(), 2, List.of(slot), 1));
+		assertThat(node(1).userEvents()).containsExactly("deploy=7");
+		assertThat(node(1).count(Counter.USER_EVENTS)).isOne();
+	}
+
+	private SerfMessage.PushPull stateOf(String name, int later, boolean left) {
+		return new SerfMessage.PushPull(1, Map.of(name, node(0).member(name).statusTime() + later),
+				left ? List.of(name) : List.of(), 1, List.of(), 1);
+	}
+
+	private void exchange(SerfMessage message) {
+		exchange(SerfCodec.encode(message));
+	}
+
+	private void exchange(byte[] bytes) {
+		this.state = bytes;
+		finish(this.agent.join(List.of(node(0).text())));
+		this.state = new byte[0];
+		this.simulation.runFor(Duration.ofMillis(300));
+	}
+
+}

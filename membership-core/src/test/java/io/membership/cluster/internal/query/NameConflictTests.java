@@ -1,0 +1,223 @@
+package io.membership.cluster.internal.query;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+import ch.qos.logback.classic.Level;
+import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.ClusterMetrics;
+import io.membership.cluster.ClusterScenario;
+import io.membership.cluster.LifecycleState;
+import io.membership.cluster.ListeningNode;
+import io.membership.cluster.MemberEventType;
+import io.membership.cluster.MemberState;
+import io.membership.cluster.QueryAnswer;
+import io.membership.cluster.QueryRequest;
+import io.membership.cluster.QueryResult;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.RecordedLog;
+import io.membership.wire.SerfCodec;
+import io.membership.wire.SerfMessage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Two nodes of one name. */
+class NameConflictTests extends ClusterScenario {
+
+	@Test
+	void whoTheMajorityKnowsKeepsTheNameAndTheOtherStepsBack() {
+		form(4);
+		ListeningNode intruder = start("n2", (config) -> config);
+		finish(intruder.cluster().join(List.of(node(0).text(), node(1).text()), false));
+		expect(() -> intruder.cluster().state() == LifecycleState.NAME_LOST, 60);
+		run(1);
+		assertThat(conflicts(intruder)).singleElement().satisfies((conflict) -> {
+			assertThat(conflict.lost()).isTrue();
+			assertThat(conflict.name()).isEqualTo("n2");
+			assertThat(conflict.other()).isEqualTo(node(2).address());
+			// those vote that have heard of the claim
+			assertThat(conflict.votes()).isBetween(2, 3);
+			assertThat(conflict.forThisMember()).isZero();
+		});
+		run(60);
+		assertThat(node(2).cluster().state()).isEqualTo(LifecycleState.ALIVE);
+		for (ListeningNode node : List.of(node(0), node(1), node(3))) {
+			assertThat(node.member("n2").address()).isEqualTo(node(2).address());
+			assertThat(node.state("n2")).isEqualTo(MemberState.ALIVE);
+			assertThat(node.happened("n2")).containsExactly(MemberEventType.JOIN);
+		}
+		assertThat(failure(intruder.cluster().publish("deploy", bytes(""), false)))
+			.isInstanceOf(IllegalStateException.class);
+		intruder.cluster().shutdown();
+		assertThat(intruder.cluster().state()).isEqualTo(LifecycleState.SHUTDOWN);
+	}
+
+	@Test
+	void aConflictThatGoesOnIsAWarningInTenMinutes() {
+		try (RecordedLog gossip = new RecordedLog("io.membership.gossip");
+				RecordedLog cluster = new RecordedLog(NameConflicts.class.getName())) {
+			form(2, (config) -> config.withMembers((members) -> members.withNameConflictResolution(false)));
+			ListeningNode intruder = start("n1",
+					(config) -> config.withMembers((members) -> members.withNameConflictResolution(false)));
+			for (int minute = 0; minute < 9; minute++) {
+				finish(intruder.join(node(0)));
+				run(60);
+			}
+			assertThat(gossip.at(Level.WARN)).filteredOn((line) -> line.contains("claims the name"))
+				.as("one of each of the two")
+				.hasSize(2);
+			assertThat(cluster.at(Level.WARN)).isEmpty();
+		}
+	}
+
+	@Test
+	void aMemberThatLostItsNameReturnsWhenTheOtherNodeIsGone() {
+		form(4);
+		ListeningNode intruder = start("n2", (config) -> config);
+		finish(intruder.cluster().join(List.of(node(0).text(), node(1).text()), false));
+		expect(() -> intruder.cluster().state() == LifecycleState.NAME_LOST, 60);
+		run(1800);
+		assertThat(intruder.cluster().state()).isEqualTo(LifecycleState.NAME_LOST);
+		assertThat(conflicts(intruder)).hasSize(1);
+		node(2).faults().crash();
+		expect(() -> intruder.cluster().state() == LifecycleState.ALIVE, 1200);
+		expect(() -> sees(node(0), intruder) && sees(node(1), intruder) && sees(node(3), intruder), 60);
+		assertThat(intruder.alive()).isEqualTo(4);
+		finish(intruder.cluster().publish("deploy", bytes("v1"), false));
+		run(5);
+		assertThat(node(0).userEvents()).hasSize(1);
+	}
+
+	@Test
+	void aMemberThatLostItsNameDoesNotReturnOnceItHasLeft() {
+		form(3);
+		ListeningNode intruder = start("n2", (config) -> config);
+		finish(intruder.join(node(0)));
+		expect(() -> intruder.cluster().state() == LifecycleState.NAME_LOST, 60);
+		finish(intruder.cluster().leave());
+		node(2).faults().crash();
+		run(1800);
+		assertThat(intruder.cluster().state()).isEqualTo(LifecycleState.LEFT);
+		assertThat(node(0).state("n2")).isEqualTo(MemberState.FAILED);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 300, 1000, 2000, 3000, 5000, 10000 })
+	void aMemberThatRestartsAtAnotherAddressKeepsItsName(int millisDown) {
+		for (UnaryOperator<MemberlistConfig> profile : List.<UnaryOperator<MemberlistConfig>>of((lan) -> lan,
+				(lan) -> lan.withProbe((probe) -> MemberlistConfig.wan("any").probe()))) {
+			form(3, (config) -> config, profile);
+			ListeningNode old = this.nodes.remove(2);
+			old.faults().crash();
+			this.simulation.runFor(Duration.ofMillis(millisDown));
+			ListeningNode again = start("n2", (config) -> config, profile);
+			finish(again.join(node(0)));
+			expect(() -> sees(node(0), again) && sees(node(1), again), 180);
+			assertThat(again.cluster().state()).isEqualTo(LifecycleState.ALIVE);
+			assertThat(conflicts(again)).isEmpty();
+			this.nodes.forEach((node) -> finish(node.cluster().shutdown()));
+			this.nodes.clear();
+		}
+	}
+
+	private static boolean sees(ListeningNode node, ListeningNode other) {
+		return node.state(other.name()) == MemberState.ALIVE
+				&& node.member(other.name()).address().equals(other.address());
+	}
+
+	@Test
+	void theOwnerOfANameHearsOfTheConflictAndStays() {
+		form(4);
+		ListeningNode intruder = start("n2",
+				(config) -> config.withMembers((members) -> members.withNameConflictResolution(false)));
+		finish(intruder.join(node(2)));
+		expect(() -> !conflicts(node(2)).isEmpty(), 60);
+		assertThat(conflicts(node(2))).first().satisfies((conflict) -> {
+			assertThat(conflict.lost()).isFalse();
+			assertThat(conflict.votes()).isEqualTo(3);
+			assertThat(conflict.forThisMember()).isEqualTo(3);
+			assertThat(conflict.other()).isEqualTo(intruder.address());
+		});
+		assertThat(node(2).cluster().state()).isEqualTo(LifecycleState.ALIVE);
+		assertThat(node(2).count(ClusterMetrics.Counter.NAME_CONFLICTS)).isPositive();
+	}
+
+	@Test
+	void withoutResolutionNobodyIsAskedAndNobodyStepsBack() {
+		form(3, (config) -> config.withMembers((members) -> members.withNameConflictResolution(false)));
+		ListeningNode intruder = start("n2",
+				(config) -> config.withMembers((members) -> members.withNameConflictResolution(false)));
+		finish(intruder.join(node(0)));
+		run(60);
+		assertThat(intruder.cluster().state()).isEqualTo(LifecycleState.ALIVE);
+		assertThat(conflicts(intruder)).isEmpty();
+		assertThat(node(0).count(ClusterMetrics.Counter.QUERIES)).isZero();
+	}
+
+	@Test
+	void aVoteThatNobodyAnswersIsNotLost() {
+		ListeningNode first = start("n", (config) -> config);
+		ListeningNode second = start("n", (config) -> config);
+		finish(second.join(first));
+		run(60);
+		assertThat(conflicts(second)).isNotEmpty().allSatisfy((conflict) -> {
+			assertThat(conflict.votes()).isZero();
+			assertThat(conflict.lost()).isFalse();
+		});
+		assertThat(first.cluster().state()).isEqualTo(LifecycleState.ALIVE);
+		assertThat(second.cluster().state()).isEqualTo(LifecycleState.ALIVE);
+	}
+
+	@Test
+	void votesOfWhoIsNoMemberDoNotCount() {
+		form(2);
+		ListeningNode intruder = start("n1", (config) -> config);
+		finish(intruder.join(node(0)));
+		expect(() -> !conflicts(intruder).isEmpty() || intruder.count(ClusterMetrics.Counter.QUERIES) > 0, 30);
+		for (int i = 0; i < 10; i++) {
+			inject(intruder,
+					new SerfMessage.QueryResponse(
+							intruder.cluster().metrics().value(ClusterMetrics.Gauge.QUERY_TIME) - 1, i, "made-up-" + i,
+							0, bytes("x")));
+		}
+		run(20);
+		assertThat(conflicts(intruder)).allSatisfy((conflict) -> assertThat(conflict.votes()).isEqualTo(1));
+	}
+
+	@Test
+	void theQueryAboutAConflictIsAnsweredWithWhatIsKnownButNotByTheNamedOne() throws Exception {
+		form(3, (config) -> config.withTags(Map.of("role", "web")));
+		QueryResult result = finish(
+				node(0).cluster().query(QueryRequest.of("_serf_conflict", bytes("n1")), new Answers()).result());
+		assertThat(result.answers()).extracting(QueryAnswer::from).containsExactlyInAnyOrder("n0", "n2");
+		for (QueryAnswer answer : result.answers()) {
+			SerfMessage.MemberRecord known = ((SerfMessage.ConflictResponse) SerfCodec.decode(answer.payload()))
+				.member();
+			assertThat(known).isNotNull();
+			assertThat(known.name()).isEqualTo("n1");
+			assertThat(known.status()).isEqualTo(1);
+			assertThat(known.tags()).containsEntry("role", "web");
+			assertThat(known.port()).isEqualTo(node(1).address().getPort());
+			assertThat(known.delegateCur()).isEqualTo(5);
+		}
+		QueryResult unknown = finish(
+				node(0).cluster().query(QueryRequest.of("_serf_conflict", bytes("nobody")), new Answers()).result());
+		assertThat(unknown.answers()).hasSize(3)
+			.allSatisfy((answer) -> assertThat(SerfCodec.decode(answer.payload()))
+				.isEqualTo(new SerfMessage.ConflictResponse(null)));
+	}
+
+	private static List<ClusterEvent.NameConflict> conflicts(ListeningNode node) {
+		return node.events()
+			.stream()
+			.filter(ClusterEvent.NameConflict.class::isInstance)
+			.map(ClusterEvent.NameConflict.class::cast)
+			.toList();
+	}
+
+}

@@ -1,0 +1,87 @@
+package io.membership.gossip;
+
+import java.time.Duration;
+import java.util.List;
+
+import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.wire.Message;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** How a member that gossip has missed catches up before its next push/pull. */
+class MissedUpdateTests {
+
+	private final SimulatedCluster cluster = new SimulatedCluster(17, SimulatedCluster::unassisted);
+
+	private final SimulatedMember a = this.cluster.start("a");
+
+	private final ScriptedPeer b = ScriptedPeer.joined(this.cluster, "b", this.a);
+
+	private final ScriptedPeer c = ScriptedPeer.joined(this.cluster, "c", this.a);
+
+	@ParameterizedTest
+	@CsvSource({ "FAILED, 1, FAILED", "FAILED, 0, SUSPECT", "SUSPECT, 1, SUSPECT", "ALIVE, 1, SUSPECT" })
+	void aSuspicionWithoutConfirmationsEndsEarlyOnlyIfAnotherMemberHasTheVerdict(MemberStatus there, long incarnation,
+			MemberStatus expected) {
+		for (ScriptedPeer other : List.of(this.c, ScriptedPeer.joined(this.cluster, "d", this.a))) {
+			other.nacks = true;
+			other.state = List.of(other.entry(1, MemberStatus.ALIVE), this.b.entry(incarnation, there));
+		}
+		this.b.acks = false;
+		this.b.acksOnStreams = false;
+		this.cluster.expect(() -> this.a.status("b") == MemberStatus.SUSPECT, Duration.ofSeconds(10), "suspected");
+		this.cluster.run(Duration.ofMillis(3900));
+		assertThat(this.a.list.metrics().count(Counter.PUSH_PULLS)).isZero();
+		this.cluster.run(Duration.ofSeconds(3));
+		assertThat(this.a.status("b")).isEqualTo(expected);
+		assertThat(this.a.list.metrics().count(Counter.PUSH_PULLS)).isOne();
+	}
+
+	@Test
+	void aMemberThatHasReturnedFromALeaveLearnsWhichMemberHasMissedThat() {
+		lose(this.b.dead("b", 1));
+		ping(this.b);
+		assertThat(this.b.heard(Message.Suspect.class)).containsExactly(new Message.Suspect(1, "b", "a"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "b", "unknown" })
+	void aMemberThatPingsFromAnUnknownAddressIsAskedForItsState(String name) {
+		lose(this.c.dead("b", 1));
+		ScriptedPeer missed = new ScriptedPeer(this.cluster, name);
+		missed.state = List.of(missed.entry(2, MemberStatus.ALIVE));
+		ping(missed);
+		this.cluster.run(Duration.ofSeconds(1));
+		assertThat(this.a.status(name)).isEqualTo(MemberStatus.ALIVE);
+	}
+
+	@Test
+	void aClaimThatItsOwnLeaveHasOvertakenBringsNoMemberBack() {
+		lose(this.b.dead("b", 1));
+		ScriptedPeer guest = new ScriptedPeer(this.cluster, "b");
+		guest.acks = false;
+		guest.tell(this.a, guest.alive(2), guest.dead("b", 2), guest.alive(2));
+		this.cluster.run(Duration.ofSeconds(5));
+		assertThat(this.a.status("b")).isEqualTo(MemberStatus.LEFT);
+		ScriptedPeer next = new ScriptedPeer(this.cluster, "b");
+		next.tell(this.a, next.alive(2));
+		this.cluster.run(Duration.ofSeconds(2));
+		assertThat(this.a.status("b")).isEqualTo(MemberStatus.ALIVE);
+	}
+
+	private void lose(Message.Dead dead) {
+		this.b.acks = false;
+		this.c.tell(this.a, dead);
+		this.cluster.run(Duration.ofMinutes(1));
+	}
+
+	private void ping(ScriptedPeer from) {
+		from.tell(this.a, new Message.Ping(1, "a", null, 0, from.name));
+	}
+
+}

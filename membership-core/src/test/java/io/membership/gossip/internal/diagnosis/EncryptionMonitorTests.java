@@ -1,0 +1,30 @@
+package io.membership.gossip.internal.diagnosis;
+
+import java.time.Duration;
+
+import ch.qos.logback.classic.Level;
+import io.membership.gossip.RecordedLog;
+import io.membership.gossip.SimulatedCluster;
+import io.membership.gossip.TrafficTests;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class EncryptionMonitorTests {
+
+	@ParameterizedTest
+	@CsvSource({ "true, true, 0", "false, true, 2", "false, false, 2", "true, false, 2" })
+	void anUnfinishedTransitionToEncryptionIsLoggedEveryHour(boolean incoming, boolean outgoing, int warnings) {
+		SimulatedCluster cluster = new SimulatedCluster(1, SimulatedCluster::quiet);
+		cluster.start("a",
+				(config) -> config.withEncryption((encryption) -> encryption.withKeyring(TrafficTests.key(1))
+					.withVerifyIncoming(incoming)
+					.withVerifyOutgoing(outgoing)));
+		try (RecordedLog log = new RecordedLog(EncryptionMonitor.class.getName())) {
+			cluster.run(Duration.ofMinutes(121));
+			assertThat(log.at(Level.WARN)).hasSize(warnings).allMatch((line) -> line.startsWith("Plaintext is still"));
+		}
+	}
+
+}

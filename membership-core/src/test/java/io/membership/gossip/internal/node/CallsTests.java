@@ -1,0 +1,107 @@
+package io.membership.gossip.internal.node;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+
+import io.membership.gossip.Broadcast;
+import io.membership.gossip.Delegates;
+import io.membership.gossip.MemberEvent;
+import io.membership.gossip.MemberlistListener;
+import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.SimulatedCluster;
+import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.wire.Message;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** The outcomes of the calls of an application. */
+class CallsTests {
+
+	private final SimulatedCluster cluster = new SimulatedCluster(12, SimulatedCluster::quiet);
+
+	private final SimulatedMember a = this.cluster.start("a",
+			(config) -> config.withGossip((gossip) -> gossip.withNodes(0)));
+
+	private final ScriptedPeer b = ScriptedPeer.joined(this.cluster, "b", this.a);
+
+	@Test
+	void aLeaveIsRepeatedToASilentMemberUntilTheTimeout() {
+		this.b.acks = false;
+		CompletableFuture<Void> leave = this.a.list.leave(Duration.ofMillis(480));
+		this.cluster.run(Duration.ofSeconds(2));
+		assertThatThrownBy(() -> leave.getNow(null)).hasCauseInstanceOf(TimeoutException.class);
+		assertThat(this.b.heard(Message.Dead.class)).hasSize(10);
+	}
+
+	@Test
+	void anAcknowledgedLeaveIsSentOnceEvenIfItIsCalledTwice() {
+		this.cluster.await(this.a.list.leave(Duration.ofSeconds(1)));
+		this.cluster.await(this.a.list.leave(Duration.ofSeconds(1)));
+		this.cluster.run(Duration.ofSeconds(2));
+		assertThat(this.b.heard(Message.Dead.class)).hasSize(1);
+	}
+
+	@Test
+	void aMessageThatCannotBeSentFails() {
+		InetSocketAddress nowhere = new InetSocketAddress("10.0.0.9", 0);
+		assertThatThrownBy(() -> this.cluster.await(this.a.list.sendBestEffort(nowhere, new byte[1])))
+			.hasCauseInstanceOf(IOException.class);
+		assertThatThrownBy(() -> this.cluster.await(this.a.list.sendReliable(nowhere, new byte[1])))
+			.hasCauseInstanceOf(IOException.class);
+	}
+
+	@Test
+	void theLargestBroadcastFitsIntoAPacket() {
+		SimulatedMember sender = this.cluster.start("sender",
+				(config) -> config.withLabel("l").withTransport((transport) -> transport.withCompression(false)));
+		SimulatedMember receiver = this.cluster.start("receiver", (config) -> config.withLabel("l"));
+		this.cluster.await(receiver.join(sender));
+		List<Integer> sizes = new ArrayList<>();
+		this.cluster.simulation.network().observe((from, to, packet, outcome) -> sizes.add(packet.length));
+		sender.list.broadcast(Broadcast.unique(new byte[sender.list.maxBroadcastBytes()]));
+		this.cluster.run(Duration.ofSeconds(3));
+		assertThat(receiver.messages).isNotEmpty();
+		assertThat(Collections.max(sizes)).isBetween(1396, 1400);
+	}
+
+	@Test
+	void aSubscriberReceivesChangesAndMessages() {
+		List<Object> received = new ArrayList<>();
+		this.a.list.subscribe(new MemberlistListener() {
+
+			@Override
+			public void memberEvent(MemberEvent event) {
+				received.add(event.type());
+			}
+
+			@Override
+			public void message(byte[] message) {
+				received.add(message.length);
+			}
+
+		});
+		this.b.tell(this.a, new Message.User(new byte[3]), this.b.dead("b", 1));
+		assertThat(received).containsExactly(3, MemberEvent.Type.LEFT);
+	}
+
+	@Test
+	void aPingReportsThePayloadOfTheAck() {
+		List<byte[]> payloads = new ArrayList<>();
+		SimulatedMember c = this.cluster.start("c", this.cluster.simulation.nextAddress(), (config) -> config,
+				Delegates.none().withPing((member, roundTrip, payload) -> payloads.add(payload)));
+		this.cluster.await(c.join(this.a));
+		this.a.list.setAckPayload(new byte[] { 4 });
+		c.list.ping(this.a.list.localMember());
+		this.cluster.run(Duration.ofSeconds(1));
+		assertThat(payloads).containsExactly(new byte[] { 4 });
+	}
+
+}

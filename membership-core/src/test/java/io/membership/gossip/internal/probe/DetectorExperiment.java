@@ -1,0 +1,244 @@
+package io.membership.gossip.internal.probe;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+import io.membership.gossip.Delegates;
+import io.membership.gossip.HoldingTransports;
+import io.membership.gossip.MemberEvent;
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistMetrics.Direction;
+import io.membership.simulation.Simulation;
+
+/**
+ * Lifeguard's interval experiment in virtual time: some members have anomalies again and
+ * again, the others have none. Failures that members report of others without anomalies
+ * are false positives.
+ */
+final class DetectorExperiment {
+
+	/** What the members do against false positives. */
+	enum Detector {
+
+		SWIM("plain SWIM",
+				(config) -> lifeguard(config).withProbe((probe) -> probe.withAwarenessMaxMultiplier(1))
+					.withSuspicion((suspicion) -> suspicion.withMaxTimeoutMultiplier(1))),
+
+		LIFEGUARD("Lifeguard", Detector::lifeguard),
+
+		GUARD("Lifeguard and stall guard", (config) -> config);
+
+		final String text;
+
+		final UnaryOperator<MemberlistConfig> settings;
+
+		Detector(String text, UnaryOperator<MemberlistConfig> settings) {
+			this.text = text;
+			this.settings = settings;
+		}
+
+		private static MemberlistConfig lifeguard(MemberlistConfig config) {
+			return config.withSuspicion((suspicion) -> suspicion.withStallGuard(false));
+		}
+
+	}
+
+	/** What happens to a member with an anomaly. */
+	enum Anomaly {
+
+		/** All that it sends and receives waits, as in the paper. */
+		HELD("messages held back"),
+		/** The whole process is stopped. */
+		STOPPED("process stopped");
+
+		final String text;
+
+		Anomaly(String text) {
+			this.text = text;
+		}
+
+	}
+
+	/**
+	 * One run.
+	 *
+	 * @param members all members
+	 * @param unwell how many of them have anomalies
+	 * @param anomaly what happens to them
+	 * @param duration how long an anomaly lasts
+	 * @param interval how long they are well between two of them
+	 * @param seed decides all else
+	 */
+	record Setup(int members, int unwell, Anomaly anomaly, Duration duration, Duration interval, long seed) {
+	}
+
+	/**
+	 * What came of one or several runs.
+	 *
+	 * @param atHealthy false positives that members without anomalies reported
+	 * @param atUnwell false positives that members with anomalies reported
+	 * @param first seconds until the first healthy member reported an anomaly of the
+	 * first round as a failure
+	 * @param all seconds until all healthy members did
+	 * @param packets packets sent
+	 * @param bytes bytes in them
+	 */
+	record Result(long atHealthy, long atUnwell, List<Double> first, List<Double> all, long packets, long bytes) {
+
+		static final Result NONE = new Result(0, 0, List.of(), List.of(), 0, 0);
+
+		long falsePositives() {
+			return this.atHealthy + this.atUnwell;
+		}
+
+		Result plus(Result other) {
+			return new Result(this.atHealthy + other.atHealthy, this.atUnwell + other.atUnwell,
+					joined(this.first, other.first), joined(this.all, other.all), this.packets + other.packets,
+					this.bytes + other.bytes);
+		}
+
+		private static List<Double> joined(List<Double> one, List<Double> other) {
+			List<Double> both = new ArrayList<>(one);
+			both.addAll(other);
+			return both;
+		}
+
+	}
+
+	private static final Duration LENGTH = Duration.ofSeconds(120);
+
+	private final Setup setup;
+
+	private final Simulation simulation;
+
+	private final HoldingTransports transports;
+
+	private final List<Memberlist> members = new ArrayList<>();
+
+	private final List<InetSocketAddress> addresses = new ArrayList<>();
+
+	private final Map<String, List<Double>> reports = new HashMap<>();
+
+	private Duration start = Duration.ZERO;
+
+	private long atHealthy;
+
+	private long atUnwell;
+
+	private DetectorExperiment(Setup setup, Detector detector) {
+		this.setup = setup;
+		this.simulation = new Simulation(setup.seed());
+		this.transports = new HoldingTransports(this.simulation.transportFactory());
+		for (int i = 0; i < setup.members(); i++) {
+			start(i, detector);
+		}
+	}
+
+	static Result run(Setup setup, Detector detector) {
+		return new DetectorExperiment(setup, detector).run();
+	}
+
+	private void start(int number, Detector detector) {
+		InetSocketAddress address = this.simulation.nextAddress();
+		// as in memberlist, members do not look for those that they have declared dead
+		MemberlistConfig config = MemberlistConfig.lan("m" + number)
+			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort()))
+			.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withEnabled(false)));
+		Delegates delegates = Delegates.none().withEvents((event) -> event(number, event));
+		Memberlist member = Memberlist.create(detector.settings.apply(config), delegates, this.transports);
+		try {
+			member.start();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		this.addresses.add(address);
+		this.members.add(member);
+	}
+
+	private void event(int observer, MemberEvent event) {
+		if (event.type() != MemberEvent.Type.FAILED || this.start.isZero()) {
+			return;
+		}
+		String name = event.member().name();
+		boolean healthy = observer >= this.setup.unwell();
+		if (Integer.parseInt(name.substring(1)) >= this.setup.unwell()) {
+			this.atHealthy += healthy ? 1 : 0;
+			this.atUnwell += healthy ? 0 : 1;
+		}
+		else if (healthy) {
+			this.reports.computeIfAbsent(name, (key) -> new ArrayList<>())
+				.add(this.simulation.now().minus(this.start).toMillis() / 1000.0);
+		}
+	}
+
+	private Result run() {
+		int size = this.setup.members();
+		String first = this.addresses.get(0).getAddress().getHostAddress() + ":" + this.addresses.get(0).getPort();
+		this.members.subList(1, size).forEach((member) -> member.join(List.of(first)));
+		boolean formed = this.simulation.runUntil(
+				() -> this.members.stream().allMatch((member) -> member.count(MemberStatus.ALIVE) == size),
+				Duration.ofMinutes(3));
+		if (!formed) {
+			throw new IllegalStateException("The cluster did not form: " + this.setup);
+		}
+		this.simulation.runFor(Duration.ofSeconds(15));
+		this.start = this.simulation.now();
+		long packets = packets();
+		long bytes = bytes();
+		Duration end = this.start.plus(LENGTH);
+		while (this.simulation.now().compareTo(end) < 0) {
+			begin();
+			this.simulation.runFor(this.setup.duration());
+			end();
+			this.simulation.runFor(this.setup.interval());
+		}
+		this.simulation.runFor(Duration.ofSeconds(30));
+		List<Double> firsts = new ArrayList<>();
+		List<Double> alls = new ArrayList<>();
+		int healthy = size - this.setup.unwell();
+		for (List<Double> times : this.reports.values()) {
+			// later reports are of later anomalies
+			firsts.add(times.get(0));
+			if (times.size() >= healthy) {
+				alls.add(times.get(healthy - 1));
+			}
+		}
+		return new Result(this.atHealthy, this.atUnwell, firsts, alls, packets() - packets, bytes() - bytes);
+	}
+
+	private void begin() {
+		for (InetSocketAddress address : this.addresses.subList(0, this.setup.unwell())) {
+			if (this.setup.anomaly() == Anomaly.HELD) {
+				this.transports.hold(address);
+			}
+			else {
+				this.simulation.node(address).pause(this.setup.duration());
+			}
+		}
+	}
+
+	private void end() {
+		if (this.setup.anomaly() == Anomaly.HELD) {
+			this.addresses.subList(0, this.setup.unwell()).forEach(this.transports::release);
+		}
+	}
+
+	private long packets() {
+		return this.members.stream().mapToLong((member) -> member.metrics().packets(Direction.OUT)).sum();
+	}
+
+	private long bytes() {
+		return this.members.stream().mapToLong((member) -> member.metrics().packetBytes(Direction.OUT)).sum();
+	}
+
+}

@@ -1,0 +1,75 @@
+package io.membership.gossip.internal.probe;
+
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.stream.Stream;
+
+import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.SimulatedCluster;
+import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.gossip.internal.node.DefaultMemberlist;
+import io.membership.runtime.TransportHandler.FrameReply;
+import io.membership.testing.Property;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Any bytes as the request for a connection that stays open. */
+class SocketFailureDetectorFuzzTests {
+
+	private final SimulatedCluster cluster = new SimulatedCluster(3, SimulatedCluster::quiet);
+
+	private final SimulatedMember member = this.cluster.start("a");
+
+	private final ScriptedPeer watcher = ScriptedPeer.joined(this.cluster, "watcher", this.member);
+
+	private final Deque<Connection> open = new ArrayDeque<>();
+
+	static Stream<byte[]> requests() {
+		return Stream.of("watcher", "a", "stranger")
+			.map((name) -> ("\u0001" + name).getBytes(StandardCharsets.UTF_8))
+			.map((text) -> {
+				byte[] request = new byte[text.length + 1];
+				request[0] = (byte) 0xc7;
+				System.arraycopy(text, 0, request, 1, text.length);
+				return request;
+			});
+	}
+
+	@MethodSource("requests")
+	@Property
+	void onlyMembersKeepConnectionsAndOnlyAFew(byte[] request) {
+		if (!SocketFailureDetector.isRequest(request)) {
+			return;
+		}
+		SocketFailureDetector exits = ((DefaultMemberlist) this.member.list).core().parts().exits;
+		String name = new String(request, 2, request.length - 2, StandardCharsets.UTF_8);
+		InetSocketAddress stranger = new InetSocketAddress("10.250.0.1", 7946);
+		assertThat(exits.hold(stranger, request, new Connection())).isFalse();
+		boolean held = exits.hold(this.watcher.address, request, new Connection());
+		assertThat(held).isEqualTo(name.equals("watcher"));
+		assertThat(this.open).hasSizeLessThanOrEqualTo(SocketFailureDetector.MAX_HELD);
+	}
+
+	private final class Connection implements FrameReply {
+
+		@Override
+		public void hold() {
+			SocketFailureDetectorFuzzTests.this.open.add(this);
+		}
+
+		@Override
+		public void send(byte[] frame) {
+			throw new AssertionError("a watcher expects no answer");
+		}
+
+		@Override
+		public void close() {
+			SocketFailureDetectorFuzzTests.this.open.remove(this);
+		}
+
+	}
+
+}

@@ -1,0 +1,104 @@
+package io.membership.gossip.internal.probe;
+
+import java.time.Duration;
+import java.util.List;
+
+import io.membership.gossip.MemberEvent;
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.MemberlistMetrics;
+import io.membership.gossip.MemberlistMetrics.Direction;
+import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.SimulatedCluster;
+import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.wire.Message;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The connections with which members watch each other's processes. */
+class SocketFailureDetectorTests {
+
+	private final SimulatedCluster cluster = new SimulatedCluster(6, (config) -> SimulatedCluster.unassisted(config)
+		.withTransport((transport) -> transport.withStrictSource(true)));
+
+	@Test
+	void eachMemberKeepsTwoConnectionsAndRenewsThemEveryFiveMinutes() {
+		List<SimulatedMember> members = settled(5);
+		MemberlistMetrics metrics = members.get(0).list.metrics();
+		long opened = metrics.streams(Direction.OUT);
+		long accepted = metrics.streams(Direction.IN);
+		this.cluster.run(Duration.ofSeconds(305));
+		assertThat(metrics.streams(Direction.OUT) - opened).isEqualTo(SocketFailureDetector.WATCHERS);
+		assertThat(metrics.streams(Direction.IN) - accepted).isEqualTo(SocketFailureDetector.WATCHERS);
+	}
+
+	@Test
+	void theRingClosesAfterEachCrash() {
+		for (SimulatedMember member : settled(7).subList(1, 7)) {
+			crashAndExpectTheVerdict(member);
+			this.cluster.run(Duration.ofSeconds(2));
+		}
+	}
+
+	@Test
+	void aMemberThatHasReturnedIsWatchedAgain() {
+		List<SimulatedMember> members = settled(4);
+		crashAndExpectTheVerdict(members.get(3));
+		SimulatedMember returned = this.cluster.start("m3", members.get(3).address, (config) -> config);
+		returned.join(members.get(0));
+		this.cluster.run(Duration.ofSeconds(32));
+		crashAndExpectTheVerdict(returned);
+	}
+
+	@Test
+	void aMemberThatHasLeftStillWaitsForASecondAccuser() {
+		List<SimulatedMember> members = settled(3);
+		SimulatedMember left = members.get(0);
+		this.cluster.await(left.list.leave(Duration.ofSeconds(1)));
+		members.get(1).pause(Duration.ofSeconds(2));
+		members.get(2).crash();
+		this.cluster.run(Duration.ofSeconds(1));
+		assertThat(left.status("m2")).isEqualTo(MemberStatus.SUSPECT);
+	}
+
+	/** A NAT that has dropped a connection does not pass on its end either. */
+	@Test
+	void aWatcherWithoutAConnectionLooksWhenAnotherMemberAccuses() {
+		List<SimulatedMember> members = settled(2);
+		SimulatedMember late = this.cluster.start("late");
+		late.join(members.get(0));
+		this.cluster.run(Duration.ofMillis(20));
+		members.get(1).crash();
+		this.cluster.expect(() -> this.cluster.everyoneSees("m1", MemberStatus.FAILED), Duration.ofMillis(250),
+				"two looks, one after the other");
+	}
+
+	@Test
+	void aMemberThatClosesTheConnectionButAnswersIsLeftAloneForAWhile() {
+		SimulatedMember a = this.cluster.start("a");
+		ScriptedPeer b = new ScriptedPeer(this.cluster, "b");
+		b.tell(a, new Message.Alive(1, "b", b.address.getAddress().getAddress(), b.address.getPort(), null,
+				ScriptedPeer.VSN, Message.Alive.EXIT_WATCH));
+		ScriptedPeer plain = ScriptedPeer.joined(this.cluster, "plain", a);
+		this.cluster.run(Duration.ofSeconds(70));
+		assertThat(b.heard(Message.User.class)).hasSize(3)
+			.allMatch((user) -> SocketFailureDetector.isRequest(user.payload()));
+		assertThat(plain.heard(Message.User.class)).isEmpty();
+		assertThat(a.eventsAbout("b")).containsExactly(MemberEvent.Type.JOINED);
+	}
+
+	private List<SimulatedMember> settled(int size) {
+		List<SimulatedMember> members = this.cluster.form(size);
+		this.cluster.run(Duration.ofSeconds(5));
+		return members;
+	}
+
+	private void crashAndExpectTheVerdict(SimulatedMember member) {
+		member.crash();
+		this.cluster.run(Duration.ofMillis(90));
+		assertThat(this.cluster.everyoneSees(member.name, MemberStatus.ALIVE)).as("before the second look").isTrue();
+		this.cluster.run(Duration.ofMillis(30));
+		assertThat(this.cluster.everyoneSees(member.name, MemberStatus.FAILED)).as("after it").isTrue();
+	}
+
+}

@@ -1,0 +1,156 @@
+package io.membership.gossip.internal.state;
+
+import java.time.Duration;
+import java.util.List;
+
+import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
+import io.membership.gossip.SimulatedCluster;
+import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.simulation.LinkConditions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A member that would accuse too many others considers itself the cause. */
+class SuspicionLimiterTests {
+
+	private static final long LONGEST = 1000;
+
+	@ParameterizedTest
+	@ValueSource(ints = { 4, 10, 30, 1000 })
+	void threeMembersMayAlwaysBeAccusedInARowAndNoMore(int nodes) {
+		SuspicionLimiter brake = new SuspicionLimiter(10);
+		for (int i = 0; i < 3; i++) {
+			assertThat(brake.allows(nodes, i, LONGEST)).isTrue();
+			assertThat(brake.remaining(i)).isZero();
+		}
+		assertThat(brake.allows(nodes, 10, LONGEST)).isFalse();
+		assertThat(brake.remaining(10)).isEqualTo(LONGEST);
+	}
+
+	@Test
+	void aTenthOfTheProbesMayFail() {
+		SuspicionLimiter brake = new SuspicionLimiter(10);
+		for (int probe = 0; probe < 5000; probe++) {
+			if (probe % 11 == 0) {
+				assertThat(brake.allows(100, probe, LONGEST)).isTrue();
+			}
+			else {
+				brake.answered(100);
+			}
+		}
+		int allowed = 0;
+		while (brake.allows(100, 5000, LONGEST)) {
+			allowed++;
+			brake.answered(100);
+		}
+		assertThat(allowed).as("far more than a tenth in one round").isBetween(8, 12);
+	}
+
+	@Test
+	void answersReleaseTheBrake() {
+		SuspicionLimiter brake = new SuspicionLimiter(10);
+		for (int i = 0; i < 4; i++) {
+			brake.allows(6, 0, LONGEST);
+		}
+		assertThat(brake.remaining(1)).isPositive();
+		brake.answered(6);
+		brake.answered(6);
+		assertThat(brake.remaining(1)).isZero();
+		assertThat(brake.allows(6, 1, LONGEST)).isTrue();
+	}
+
+	@Test
+	void withoutAnyAnswerTheOthersHaveFailedIndeed() {
+		SuspicionLimiter brake = new SuspicionLimiter(10);
+		for (int i = 0; i < 4; i++) {
+			brake.allows(20, 0, LONGEST);
+		}
+		assertThat(brake.allows(20, LONGEST - 1, LONGEST)).isFalse();
+		for (int i = 0; i < 10; i++) {
+			assertThat(brake.allows(20, LONGEST + i, LONGEST)).isTrue();
+			assertThat(brake.remaining(LONGEST + i)).isZero();
+		}
+	}
+
+	@Test
+	void aHundredPercentIsNoBrake() {
+		SuspicionLimiter brake = new SuspicionLimiter(100);
+		for (int i = 0; i < 50; i++) {
+			assertThat(brake.allows(10, i, LONGEST)).isTrue();
+		}
+	}
+
+	@Test
+	void aDeafMemberAccusesThreeOthersAndThenItself() {
+		Deaf braked = new Deaf(10);
+		assertThat(braked.suspicions()).isLessThanOrEqualTo(3);
+		assertThat(braked.member.list.metrics().count(Counter.ACCUSATION_BRAKES)).isPositive();
+		assertThat(braked.member.list.healthScore()).isEqualTo(7);
+		assertThat(braked.refutations()).isLessThanOrEqualTo(3);
+		Deaf unbraked = new Deaf(100);
+		assertThat(unbraked.suspicions()).isGreaterThan(6);
+		assertThat(unbraked.refutations()).isGreaterThan(6);
+	}
+
+	@Test
+	void aMemberThatHearsAgainHoldsNoAccusationBack() {
+		Deaf deaf = new Deaf(10);
+		deaf.cluster.simulation.network().inbound(deaf.member.address, null);
+		deaf.cluster.expect(deaf.cluster::agreed, Duration.ofSeconds(60), "all agree again");
+		deaf.cluster.run(Duration.ofSeconds(60));
+		assertThat(deaf.member.list.healthScore()).isZero();
+		long before = deaf.member.list.metrics().count(Counter.ACCUSATIONS_SUPPRESSED);
+		deaf.cluster.members.get(7).crash();
+		deaf.cluster.expect(deaf.cluster::agreed, Duration.ofSeconds(10), "a crash is noticed");
+		assertThat(deaf.member.list.metrics().count(Counter.ACCUSATIONS_SUPPRESSED)).isEqualTo(before);
+	}
+
+	@Test
+	void theLastMemberOfAllStillFindsOutThatItIsAlone() {
+		SimulatedCluster cluster = new SimulatedCluster(3);
+		List<SimulatedMember> members = cluster.form(8);
+		cluster.simulation.network().refuseConnections(false);
+		members.subList(1, 8).forEach(SimulatedMember::crash);
+		cluster.expect(cluster::agreed, Duration.ofMinutes(3), "it knows that it is alone");
+		assertThat(members.get(0).list.metrics().count(Counter.ACCUSATION_BRAKES)).isEqualTo(1);
+	}
+
+	/** A member of a cluster of 20 that sends, but hears nothing for 45 seconds. */
+	private static final class Deaf {
+
+		private final SimulatedCluster cluster;
+
+		private final SimulatedMember member;
+
+		private final long before;
+
+		Deaf(int share) {
+			this.cluster = new SimulatedCluster(9,
+					(config) -> config.withSuspicion((suspicion) -> suspicion.withAccusationShare(share)));
+			this.cluster.form(20);
+			this.cluster.run(Duration.ofSeconds(30));
+			this.member = this.cluster.members.get(4);
+			this.before = this.member.list.metrics().suspicions(SuspicionOutcome.STARTED);
+			this.cluster.simulation.network()
+				.inbound(this.member.address, LinkConditions.GOOD.withPacketsBlocked().withStreamsBlocked());
+			this.cluster.run(Duration.ofSeconds(45));
+		}
+
+		long suspicions() {
+			return this.member.list.metrics().suspicions(SuspicionOutcome.STARTED) - this.before;
+		}
+
+		long refutations() {
+			return this.cluster.members.stream()
+				.filter((other) -> other != this.member)
+				.mapToLong((other) -> other.list.metrics().count(Counter.REFUTATIONS))
+				.sum();
+		}
+
+	}
+
+}

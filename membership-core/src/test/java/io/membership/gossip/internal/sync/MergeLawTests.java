@@ -1,0 +1,160 @@
+package io.membership.gossip.internal.sync;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+
+import com.code_intelligence.jazzer.api.FuzzedDataProvider;
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.SimulatedCluster;
+import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.gossip.internal.node.DefaultMemberlist;
+import io.membership.gossip.internal.table.Incarnations;
+import io.membership.testing.Draw;
+import io.membership.testing.Property;
+import io.membership.wire.Message;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * What holds for every merge of gossip: a bad record is refused alone, and a member can
+ * outbid whatever others have accepted about it.
+ */
+class MergeLawTests {
+
+	private static final List<byte[]> VERSIONS = List.of(ScriptedPeer.VSN, new byte[] { 1, 5, 9, 0, 0, 0 },
+			new byte[] { 1, 5, 2, 3, 4, 9 }, new byte[] { 5, 5, 5, 0, 0, 0 }, new byte[0], new byte[] { 1, 5, 2 });
+
+	private static final List<Integer> EXTENSIONS = List.of(0, Message.Alive.DIRECT, Message.Alive.EXIT_WATCH, 0xffff);
+
+	@Property(tries = 30)
+	void aMemberHasTheLastWordAboutItself(FuzzedDataProvider data) {
+		Draw draw = new Draw(data);
+		SimulatedCluster cluster = new SimulatedCluster(5);
+		List<SimulatedMember> members = cluster.form(3);
+		ScriptedPeer liar = new ScriptedPeer(cluster, "liar");
+		InetSocketAddress free = cluster.simulation.nextAddress();
+		for (int i = 0; i < 6; i++) {
+			SimulatedMember to = members.get(draw.between(0, 2));
+			Message.NodeState lie = draw.bool() ? lie(draw, "m1", members.get(1).address) : lie(draw, "late", free);
+			if (draw.bool()) {
+				liar.exchange(to, draw.bool(), lie);
+			}
+			else {
+				liar.tell(to, message(lie));
+			}
+			cluster.run(Duration.ofMillis(draw.between(0, 5000)));
+		}
+		SimulatedMember late = cluster.start("late", free, (config) -> config);
+		late.join(members.get(0));
+		cluster.expect(cluster::agreed, Duration.ofMinutes(3), "all agree");
+		for (SimulatedMember spokenOf : List.of(members.get(1), late)) {
+			cluster.await(spokenOf.list.updateMetadata(new byte[] { 1, 2, 3 }));
+			cluster.expect(() -> isKnownToAll(cluster, spokenOf.name, new byte[] { 1, 2, 3 }), Duration.ofMinutes(2),
+					"the metadata of " + spokenOf.name + " is known to all");
+		}
+	}
+
+	@Property(tries = 200)
+	void aBadRecordOfAnExchangeTakesNoOtherWithIt(FuzzedDataProvider data) {
+		Draw draw = new Draw(data);
+		SimulatedCluster cluster = new SimulatedCluster(6, SimulatedCluster::quiet);
+		SimulatedMember member = cluster.start("a");
+		ScriptedPeer good = new ScriptedPeer(cluster, "good");
+		List<Message.NodeState> nodes = draw.list(10,
+				() -> new Message.NodeState(draw.text(300), draw.orNull(() -> draw.bytes(17)), draw.between(0, 65535),
+						draw.orNull(() -> draw.bytes(600)), draw.u32(), draw.between(-1, 5),
+						draw.orNull(() -> draw.oneOf(VERSIONS))));
+		nodes.add(draw.between(0, nodes.size()), good.entry(1, MemberStatus.ALIVE));
+		good.exchange(member, draw.bool(), nodes.toArray(Message.NodeState[]::new));
+		assertThat(member.status("good")).isEqualTo(MemberStatus.ALIVE);
+	}
+
+	/** The name is announced before its owner starts. */
+	@ParameterizedTest
+	@ValueSource(longs = { Incarnations.RESERVED - 1, Incarnations.RESERVED, Incarnations.MAX - 1, Incarnations.MAX })
+	void aMemberThatWasAnnouncedBeforeItStartedIsKnownAsItIs(long incarnation) {
+		SimulatedCluster cluster = new SimulatedCluster(7);
+		List<SimulatedMember> members = cluster.form(4);
+		ScriptedPeer liar = new ScriptedPeer(cluster, "liar");
+		InetSocketAddress free = cluster.simulation.nextAddress();
+		SimulatedMember late = cluster.start("late", free, (config) -> config);
+		liar.tell(members.get(2), ScriptedPeer.alive("late", incarnation, free, new byte[] { 66 }, ScriptedPeer.VSN));
+		cluster.run(Duration.ofSeconds(1));
+		late.join(members.get(0));
+		cluster.await(late.list.updateMetadata(new byte[] { 1, 2, 3 }));
+		cluster.expect(() -> cluster.agreed() && isKnownToAll(cluster, "late", new byte[] { 1, 2, 3 }),
+				Duration.ofSeconds(60), "the newcomer is known as it is");
+	}
+
+	/** One member hears the accusation and gossips it; the refutation overtakes it. */
+	@Test
+	void aRefutationAmongTheReservedIncarnationsIsBelievedByThoseWhoMissedTheAccusation() {
+		SimulatedCluster cluster = new SimulatedCluster(8);
+		List<SimulatedMember> members = cluster.form(4);
+		ScriptedPeer liar = new ScriptedPeer(cluster, "liar");
+		liar.tell(members.get(3), new Message.Suspect(Incarnations.RESERVED - 1, "m3", "liar"));
+		cluster.await(members.get(3).list.updateMetadata(new byte[] { 1, 2, 3 }));
+		cluster.expect(() -> cluster.agreed() && isKnownToAll(cluster, "m3", new byte[] { 1, 2, 3 }),
+				Duration.ofSeconds(90), "all know the accused as it is");
+		SimulatedMember late = cluster.start("late");
+		late.join(members.get(0));
+		cluster.expect(() -> cluster.agreed() && isKnownToAll(cluster, "m3", new byte[] { 1, 2, 3 }),
+				Duration.ofSeconds(90), "a newcomer knows it, too");
+	}
+
+	@Test
+	void aMemberThatWasPushedToTheLastIncarnationStartsAgainAndIsBelieved() {
+		SimulatedCluster cluster = new SimulatedCluster(9);
+		List<SimulatedMember> members = cluster.form(4);
+		ScriptedPeer liar = new ScriptedPeer(cluster, "liar");
+		liar.tell(members.get(3), new Message.Suspect(Incarnations.RESERVED - 1, "m3", "liar"));
+		while (members.get(3).list.localMember().incarnation() >= Incarnations.RESERVED) {
+			long next = members.get(3).list.localMember().incarnation() + 1024;
+			liar.tell(members.get(3), new Message.Suspect(Math.min(next, Incarnations.MAX), "m3", "liar"));
+		}
+		cluster.await(members.get(3).list.updateMetadata(new byte[] { 1, 2, 3 }));
+		cluster.expect(() -> cluster.agreed() && isKnownToAll(cluster, "m3", new byte[] { 1, 2, 3 }),
+				Duration.ofSeconds(90), "all know the accused as it is");
+	}
+
+	private static Message.NodeState lie(Draw draw, String name, InetSocketAddress address) {
+		long incarnation = switch (draw.between(0, 4)) {
+			case 0 -> Incarnations.MAX - draw.between(0, 1);
+			case 1 -> Incarnations.RESERVED + draw.between(-2, 2);
+			case 2 -> draw.between(1, 5);
+			default -> draw.u32();
+		};
+		return new Message.NodeState(name, address.getAddress().getAddress(), address.getPort(), draw.bytes(20),
+				incarnation, draw.between(0, 3), draw.oneOf(VERSIONS), draw.oneOf(EXTENSIONS));
+	}
+
+	private static Message message(Message.NodeState state) {
+		return switch (state.state()) {
+			case 0 -> new Message.Alive(state.incarnation(), state.name(), state.addr(), state.port(), state.meta(),
+					state.vsn(), state.extensions());
+			case 1 -> new Message.Suspect(state.incarnation(), state.name(), "liar");
+			case 2 -> new Message.Dead(state.incarnation(), state.name(), "liar");
+			default -> new Message.Dead(state.incarnation(), state.name(), state.name());
+		};
+	}
+
+	private static boolean isKnownToAll(SimulatedCluster cluster, String name, byte[] metadata) {
+		return cluster.running()
+			.stream()
+			.allMatch((member) -> member.list.member(name)
+				.filter((known) -> Arrays.equals(known.metadata(), metadata))
+				.isPresent())
+				&& cluster.running().stream().map((member) -> extensions(member, name)).distinct().count() == 1;
+	}
+
+	private static int extensions(SimulatedMember member, String name) {
+		return ((DefaultMemberlist) member.list).core().parts().table.get(name).state().extensions();
+	}
+
+}

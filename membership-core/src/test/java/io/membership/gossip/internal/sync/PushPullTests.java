@@ -1,0 +1,96 @@
+package io.membership.gossip.internal.sync;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.membership.Addresses;
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.SimulatedCluster;
+import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.runtime.MemoryBudget;
+import io.membership.runtime.TransportDrop;
+import io.membership.wire.Message;
+import io.membership.wire.MessageType;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** When a member exchanges its state, and what an exchange leaves behind. */
+class PushPullTests {
+
+	private final SimulatedCluster cluster = new SimulatedCluster(9, SimulatedCluster::quiet);
+
+	private final SimulatedMember a = this.cluster.start("a");
+
+	private final ScriptedPeer seed = new ScriptedPeer(this.cluster, "seed");
+
+	@Test
+	void oneMoreExchangeFollowsAJoinAfterASecondOrTwo() {
+		join();
+		this.cluster.run(Duration.ofMillis(900));
+		assertThat(exchanges(false)).isZero();
+		this.cluster.run(Duration.ofSeconds(10));
+		assertThat(exchanges(false)).isOne();
+		assertThat(exchanges(true)).isOne();
+	}
+
+	@Test
+	void aNewcomerExchangesFiveMoreTimesWhileOthersKeepArriving() {
+		join();
+		for (int i = 0; i < 28; i++) {
+			this.seed.tell(this.a, ScriptedPeer.alive("n" + i, 1, this.seed.address, new byte[0], ScriptedPeer.VSN));
+			this.cluster.run(Duration.ofMillis(90));
+		}
+		assertThat(exchanges(false)).isEqualTo(1 + 5);
+	}
+
+	@Test
+	void aJoinIsRepeatedFourTimesIfTheSidesDisagreeAboutAMember() {
+		join(ScriptedPeer.joined(this.cluster, "disputed", this.a).entry(0, MemberStatus.FAILED));
+		this.cluster.run(Duration.ofSeconds(20));
+		assertThat(exchanges(true)).isEqualTo(1 + 4);
+	}
+
+	@Test
+	void aMemberExchangesOnceInEachInterval() {
+		SimulatedMember b = this.cluster.start("b",
+				(config) -> config.withPushPull((pushPull) -> pushPull.withInterval(Duration.ofSeconds(10))));
+		this.seed.tell(b, this.seed.alive(1));
+		this.cluster.run(Duration.ofSeconds(50));
+		assertThat(exchanges(false)).isEqualTo(5);
+	}
+
+	@Test
+	void requestsReturnTheirPlacesAndTheirMemory() {
+		for (int i = 0; i < 130; i++) {
+			this.seed.exchange(this.a, i == 0, this.seed.entry(1, MemberStatus.ALIVE));
+		}
+		this.seed.vsn = new byte[] { 9, 9, 9, 0, 0, 0 };
+		this.seed.exchange(this.a, false, this.seed.entry(2, MemberStatus.ALIVE));
+		this.cluster.start("b").list.sendReliable(this.a.address, new byte[100]);
+		this.cluster.run(Duration.ofSeconds(1));
+		assertThat(this.a.list.metrics().messagesReceived(MessageType.PUSH_PULL)).isEqualTo(131);
+		assertThat(this.a.list.memory().share(MemoryBudget.Use.STREAMS).used()).isZero();
+	}
+
+	@Test
+	void aStateForWhichThereIsNoMemoryIsRefusedAtOnce() {
+		MemoryBudget.Share memory = this.a.list.memory().share(MemoryBudget.Use.STREAMS);
+		memory.add(memory.limit());
+		assertThat(this.cluster.await(this.cluster.start("b").join(this.a)).reached()).isZero();
+		assertThat(this.cluster.simulation.now()).isLessThan(Duration.ofSeconds(1));
+		assertThat(this.a.list.metrics().drops(TransportDrop.BYTE_BUDGET)).isOne();
+	}
+
+	private void join(Message.NodeState... others) {
+		this.seed.state = Stream.concat(Stream.of(this.seed.entry(1, MemberStatus.ALIVE)), Stream.of(others)).toList();
+		this.cluster.await(this.a.list.join(List.of(Addresses.format(this.seed.address))));
+	}
+
+	private int exchanges(boolean join) {
+		return this.seed.heard(Message.PushPull.class, (state) -> state.join() == join).size();
+	}
+
+}

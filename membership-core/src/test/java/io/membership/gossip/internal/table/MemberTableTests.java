@@ -1,0 +1,339 @@
+package io.membership.gossip.internal.table;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.Executor;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+import io.membership.gossip.Member;
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistMetrics;
+import io.membership.gossip.internal.direct.DirectBroadcast;
+import io.membership.runtime.MailboxMetrics;
+import io.membership.runtime.MemoryBudget;
+import io.membership.runtime.NodeRuntime;
+import io.membership.wire.Message;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The table of all nodes: random choices, the probe order, and who is dropped. */
+class MemberTableTests {
+
+	private static final long SECOND = Duration.ofSeconds(1).toNanos();
+
+	private final MemberView view = new MemberView();
+
+	private final StillRuntime runtime = new StillRuntime();
+
+	private final NodeContext context = NodeContext.create(
+			MemberlistConfig.lan("self")
+				.withGossip((gossip) -> gossip.withToTheDeadTime(Duration.ofSeconds(30)))
+				.withMembers((members) -> members.withDeadMemberRetention(Duration.ofSeconds(30))),
+			this.runtime, new MemberlistMetrics(0, new MailboxMetrics()), new MemoryBudget(1L << 30));
+
+	private final MemberTable table = new MemberTable(this.context, this.view,
+			new DirectBroadcast("self", this.runtime, null, new MemoryBudget(1 << 20)));
+
+	// U3
+	@ParameterizedTest
+	@ValueSource(ints = { 2, 3, 4, 5, 8, 9, 10, 11, 50, 300 })
+	void aRandomChoiceHasNoDuplicatesAndOnlyWhatIsWanted(int size) {
+		fill(size);
+		for (int round = 0; round < 200; round++) {
+			List<NodeRecord> chosen = this.table.random(3, (node) -> !node.name.equals("self"));
+			assertThat(chosen).doesNotHaveDuplicates().hasSize(Math.min(3, size - 1));
+			assertThat(chosen).extracting((node) -> node.name).doesNotContain("self");
+		}
+	}
+
+	// U3
+	@ParameterizedTest
+	@ValueSource(ints = { 3, 4, 5, 9, 50 })
+	void aSmallClusterNeverMissesTheOnlyCandidate(int size) {
+		fill(size);
+		for (int round = 0; round < 2000; round++) {
+			assertThat(this.table.random(3, (node) -> node.name.equals("n1"))).hasSize(1);
+		}
+	}
+
+	// U3
+	@ParameterizedTest
+	@ValueSource(ints = { 6, 100 })
+	void aRandomChoiceIsFair(int size) {
+		fill(size);
+		Map<String, Integer> counts = new HashMap<>();
+		int rounds = 2000 * size;
+		for (int round = 0; round < rounds; round++) {
+			this.table.random(3, (node) -> true).forEach((node) -> counts.merge(node.name, 1, Integer::sum));
+		}
+		int mean = rounds * 3 / size;
+		assertThat(counts).hasSize(size);
+		assertThat(counts.values()).allSatisfy((count) -> assertThat(count).isBetween(mean * 9 / 10, mean * 11 / 10));
+	}
+
+	// U3
+	@Test
+	void nobodyIsChosenFromAnEmptyTable() {
+		assertThat(this.table.random(3, (node) -> true)).isEmpty();
+		fill(1);
+		assertThat(this.table.random(0, (node) -> true)).isEmpty();
+	}
+
+	// U4
+	@Test
+	void shufflingPermutesAndKeepsEverybody() {
+		fill(50);
+		List<String> before = names();
+		this.table.shuffle();
+		List<String> after = names();
+		assertThat(after).isNotEqualTo(before).containsExactlyInAnyOrderElementsOf(before);
+		for (int i = 0; i < this.table.size(); i++) {
+			assertThat(this.table.at(i).index).isEqualTo(i);
+		}
+	}
+
+	// U4
+	@Test
+	void aNewNodeGetsARandomPlaceInTheOrder() {
+		fill(200);
+		List<String> order = names();
+		List<String> sorted = new ArrayList<>(order);
+		sorted.sort(Collections.reverseOrder());
+		assertThat(order).isNotEqualTo(sorted);
+	}
+
+	// S15 U5
+	@Test
+	void onlyWhoHasBeenGoneForLongIsDropped() {
+		fill(6);
+		goes("n1", MemberStatus.FAILED, 0);
+		goes("n2", MemberStatus.LEFT, 0);
+		goes("n3", MemberStatus.FAILED, 25 * SECOND);
+		goes("n4", MemberStatus.LEFT, 25 * SECOND);
+		this.runtime.now = 40 * SECOND;
+		this.table.purge();
+		assertThat(names()).containsExactlyInAnyOrder("self", "n3", "n4", "n5");
+		assertThat(this.view.all()).extracting(Member::name).containsExactlyInAnyOrder("self", "n3", "n4", "n5");
+		assertThat(this.table.clusterSize()).isEqualTo(2);
+	}
+
+	// S15
+	@Test
+	void whoReturnedInTimeIsNotDropped() {
+		fill(3);
+		goes("n1", MemberStatus.FAILED, 0);
+		NodeRecord node = node("n1");
+		change(node, MemberStatus.ALIVE, SECOND);
+		this.runtime.now = 1000 * SECOND;
+		this.table.purge();
+		assertThat(names()).containsExactlyInAnyOrder("self", "n1", "n2");
+		assertThat(this.table.clusterSize()).isEqualTo(3);
+	}
+
+	// U5
+	@Test
+	void theLocalMemberIsNeverDroppedEvenAfterItHasLeft() {
+		fill(2);
+		goes("self", MemberStatus.LEFT, 0);
+		this.runtime.now = 1000 * SECOND;
+		this.table.purge();
+		assertThat(names()).contains("self");
+	}
+
+	// U5
+	@Test
+	void theGoneAreBoundedByNumberButTheFreshOnesStay() {
+		fill(3);
+		for (int i = 0; i < 1000; i++) {
+			NodeRecord node = add("old" + i, MemberStatus.ALIVE);
+			goes(node.name, (i % 2 == 0) ? MemberStatus.LEFT : MemberStatus.FAILED, i * SECOND);
+			trimAt(i * SECOND);
+		}
+		assertThat(this.table.size()).isEqualTo(3 + 256);
+		assertThat(this.table.get("old999")).isNotNull();
+		assertThat(this.table.get("old0")).isNull();
+		for (int i = 0; i < 1000; i++) {
+			add("new" + i, MemberStatus.ALIVE);
+			goes("new" + i, MemberStatus.FAILED, 1000 * SECOND);
+			trimAt(1000 * SECOND);
+		}
+		// those who are gone for a moment only must still be gossiped to
+		assertThat(this.table.size()).isGreaterThanOrEqualTo(3 + 1000);
+	}
+
+	// U5
+	@Test
+	void flappingDoesNotMakeTheTableForgetTheCount() {
+		fill(3);
+		for (int i = 0; i < 2000; i++) {
+			goes("n1", MemberStatus.FAILED, i * SECOND);
+			NodeRecord node = node("n1");
+			change(node, MemberStatus.ALIVE, i * SECOND);
+			trimAt(i * SECOND);
+		}
+		assertThat(names()).containsExactlyInAnyOrder("self", "n1", "n2");
+		assertThat(this.table.clusterSize()).isEqualTo(3);
+	}
+
+	@Test
+	void aHostIsKnownUntilItsLastNodeHasMovedOrIsRemoved() {
+		fill(3);
+		InetSocketAddress shared = new InetSocketAddress("192.0.2.1", 1);
+		InetSocketAddress next = new InetSocketAddress("192.0.2.2", 1);
+		move(node("n1"), shared);
+		move(node("n2"), shared);
+		move(node("n1"), next);
+		assertThat(this.table.knowsAddress(shared.getAddress())).isTrue();
+		this.table.remove(node("n2"));
+		assertThat(this.table.knowsAddress(shared.getAddress())).isFalse();
+		assertThat(this.table.presentAddresses()).contains(next).doesNotContain(shared);
+		assertThat(this.table.clusterSize()).isEqualTo(2);
+	}
+
+	@Test
+	void lostMembersTakeTurnsForAnHour() {
+		LostMembers lost = lose(3);
+		List<String> pinged = new ArrayList<>();
+		for (int round = 0; round < 4; round++) {
+			this.runtime.now += SECOND;
+			lost.next(1).forEach((member) -> pinged.add(member.name()));
+		}
+		assertThat(pinged).containsExactly("lost0", "lost1", "lost2", "lost0");
+		this.runtime.now = 3600 * SECOND;
+		assertThat(lost.next(1)).isEmpty();
+	}
+
+	@Test
+	void onlyTheLatestLostMembersAreRemembered() {
+		LostMembers lost = lose(1025);
+		assertThat(lost.isLost("lost0")).isFalse();
+		assertThat(lost.isLost("lost1")).isTrue();
+	}
+
+	@Test
+	void aReturnIsReportedWhileOthersAreStillLost() {
+		LostMembers lost = lose(2);
+		List<String> reported = new ArrayList<>();
+		for (String name : List.of("never lost", "lost0", "lost1")) {
+			lost.onReturn(() -> reported.add(name));
+			lost.returned(name);
+		}
+		assertThat(reported).containsExactly("lost0");
+	}
+
+	@Test
+	void allMembersTogetherContactEachLostOneThreeTimesARound() {
+		fill(30);
+		LostMembers lost = lose(2);
+		int contacts = IntStream.range(0, 100 * 30).map((draw) -> lost.draw().size()).sum();
+		assertThat(contacts / 100.0).isBetween(5.4, 6.6);
+	}
+
+	private LostMembers lose(int count) {
+		LostMembers lost = new LostMembers(this.context, this.table);
+		for (int i = 0; i < count; i++) {
+			lost.lookFor("lost" + i, new InetSocketAddress("192.0.2.9", 1 + i));
+		}
+		return lost;
+	}
+
+	private void trimAt(long when) {
+		this.runtime.now = when;
+		this.table.trimGone();
+	}
+
+	private void fill(int size) {
+		for (int i = 0; i < size; i++) {
+			add((i == 0) ? "self" : "n" + i, MemberStatus.ALIVE);
+		}
+	}
+
+	private NodeRecord add(String name, MemberStatus status) {
+		NodeRecord node = new NodeRecord(name, new InetSocketAddress("10.0.0.1", 7946), 0, Instant.EPOCH);
+		this.table.add(node);
+		change(node, status, 0);
+		return node;
+	}
+
+	private void goes(String name, MemberStatus status, long when) {
+		change(node(name), status, when);
+	}
+
+	private void change(NodeRecord node, MemberStatus status, long when) {
+		MemberStatus before = node.status();
+		node.change(node.state().with(status.ordinal(), 1), when, Instant.EPOCH);
+		this.table.publish(node, before);
+	}
+
+	private void move(NodeRecord node, InetSocketAddress address) {
+		this.table.change(node, new Message.NodeState(node.name, address.getAddress().getAddress(), address.getPort(),
+				null, 1, node.status().ordinal(), null), Instant.EPOCH);
+	}
+
+	private NodeRecord node(String name) {
+		NodeRecord node = this.table.get(name);
+		assertThat(node).isNotNull();
+		return node;
+	}
+
+	private List<String> names() {
+		return new ArrayList<>(this.table.all().stream().map((node) -> node.name).toList());
+	}
+
+	/** A runtime in which nothing happens: only its clock and random numbers are used. */
+	private static final class StillRuntime implements NodeRuntime {
+
+		private final SplittableRandom random = new SplittableRandom(42);
+
+		private long now;
+
+		@Override
+		public long nanoTime() {
+			return this.now;
+		}
+
+		@Override
+		public Instant wallClock() {
+			return Instant.EPOCH;
+		}
+
+		@Override
+		public RandomGenerator random() {
+			return this.random;
+		}
+
+		@Override
+		public boolean inEventLoop() {
+			return true;
+		}
+
+		@Override
+		public void execute(Runnable task) {
+			throw new UnsupportedOperationException();
+		}
+
+		@Override
+		public void schedule(long delayNanos, Runnable task) {
+			throw new UnsupportedOperationException();
+		}
+
+		@Override
+		public Executor blocking() {
+			throw new UnsupportedOperationException();
+		}
+
+	}
+
+}

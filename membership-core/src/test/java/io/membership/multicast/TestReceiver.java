@@ -1,8 +1,0 @@
-package io.membership.multicast;
-
-import java.net.InetSocketAddress;
-
-/** A receiver that does not change. */
-record TestReceiver(String name, InetSocketAddress address, boolean isSuspect, long reachedNanos) implements Receiver {
-
-}
