@@ -32,6 +32,8 @@
 		<module>membership-spring-boot-starter</module>
 		<module>src/modules/starter-test</module>
 		<module>src/modules/leadership</module>
+		<module>src/modules/bus</module>
+		<module>src/modules/console</module>
 		<module>sample-app</module>
 		<module>src/samples/stock</module>
 		<module>src/samples/shop</module>
@@ -121,6 +123,16 @@
 			<dependency>
 				<groupId>io.membership</groupId>
 				<artifactId>membership-leadership</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.membership</groupId>
+				<artifactId>membership-bus</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.membership</groupId>
+				<artifactId>membership-console</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>
@@ -678,7 +690,7 @@
 											<exclude>io.membership.cluster.file</exclude>
 											<exclude>io.membership.cluster.snapshot</exclude>
 											<exclude>io.membership.spring.agent</exclude>
-											<exclude>io.membership.spring.console</exclude>
+											<exclude>io.membership.console.web</exclude>
 											<exclude>io.membership.spring.discovery</exclude>
 											<exclude>io.membership.spring.lifecycle</exclude>
 											<exclude>io.membership.spring.metrics</exclude>

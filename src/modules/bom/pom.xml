@@ -43,6 +43,16 @@
 			</dependency>
 			<dependency>
 				<groupId>io.membership</groupId>
+				<artifactId>membership-bus</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.membership</groupId>
+				<artifactId>membership-console</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.membership</groupId>
 				<artifactId>membership-spring-boot-starter-test</artifactId>
 				<version>${project.version}</version>
 			</dependency>

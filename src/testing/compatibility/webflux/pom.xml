@@ -16,6 +16,10 @@
 
 	<dependencies>
 		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-console</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-webflux</artifactId>
 		</dependency>

@@ -21,7 +21,10 @@ import io.membership.spring.metrics.MeterDefinition;
 import io.membership.spring.observation.DefaultMessageProcessObservationConvention;
 import io.membership.spring.observation.DefaultMessageSendObservationConvention;
 import io.membership.spring.observation.DefaultRemedyObservationConvention;
+import io.membership.testing.DocumentExamples;
+import io.membership.testing.DocumentExamples.Example;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -77,6 +80,13 @@ class DocumentsTests {
 				}
 			}
 		}
+	}
+
+	@Test
+	void theExamplesOfOptionalModulesCompile(@TempDir Path output) throws IOException {
+		List<Example> examples = DocumentExamples.all().stream().filter(Example::requiresOptionalModule).toList();
+		assertThat(examples).isNotEmpty();
+		DocumentExamples.compile(examples, output);
 	}
 
 	@Test

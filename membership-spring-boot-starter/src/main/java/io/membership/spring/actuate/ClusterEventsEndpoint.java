@@ -1,29 +1,24 @@
 package io.membership.spring.actuate;
 
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.function.BiFunction;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterMetrics.Gauge;
 import io.membership.spring.Clusters;
-import io.membership.spring.history.HistoryEntry;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
-import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 
 /**
- * Shows the latest events of a cluster, and sends user events. Not accessible unless
- * {@code management.endpoint.clusterevents.access} is {@code read-only} or, to send,
- * {@code unrestricted}. A request that accepts {@code text/event-stream} gets the same
- * events as a stream.
+ * Endpoint that sends user events. Not accessible unless
+ * {@code management.endpoint.clusterevents.access} is {@code unrestricted}. The
+ * {@code membership-console} module adds a read operation for the event history.
  *
  * @since 0.1.0
  */
@@ -32,34 +27,12 @@ public final class ClusterEventsEndpoint implements AopInfrastructureBean {
 
 	private final Clusters clusters;
 
-	private final BiFunction<String, Long, List<HistoryEntry>> events;
-
 	/**
 	 * Creates the endpoint.
 	 * @param clusters the application's clusters
-	 * @param events returns the latest events of a cluster, by its name, after the one
-	 * with an id
 	 */
-	public ClusterEventsEndpoint(Clusters clusters, BiFunction<String, Long, List<HistoryEntry>> events) {
+	public ClusterEventsEndpoint(Clusters clusters) {
 		this.clusters = clusters;
-		this.events = events;
-	}
-
-	/**
-	 * Returns the latest events as the local member saw them, at most a thousand.
-	 * @param after returns only events after the one with this id; {@code null} for all
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
-	 * @return 200 with the events, oldest first
-	 */
-	@ReadOperation
-	@RegisterReflectionForBinding({ EventsDescriptor.class, HistoryEntry.class })
-	public WebEndpointResponse<OperationResponseBody> events(@Nullable Long after, @Nullable String cluster) {
-		return Answers.orBadRequest(() -> {
-			ClusterChoice.of(this.clusters, cluster);
-			return new EventsDescriptor(
-					this.events.apply((cluster != null) ? cluster : Clusters.PRIMARY, (after != null) ? after : 0));
-		});
 	}
 
 	/**
@@ -81,15 +54,6 @@ public final class ClusterEventsEndpoint implements AopInfrastructureBean {
 			Waiting.of(chosen.publish(name, bytes, Boolean.TRUE.equals(coalesce)), "The event could not be sent");
 			return new PublishedEvent(name, bytes.length, chosen.metrics().value(Gauge.EVENT_TIME));
 		});
-	}
-
-	/**
-	 * The latest events.
-	 *
-	 * @param events the events, oldest first
-	 */
-	public record EventsDescriptor(List<HistoryEntry> events) implements OperationResponseBody {
-
 	}
 
 	/**

@@ -24,6 +24,9 @@ import org.springframework.util.ClassUtils;
  */
 final class OptionalModules implements BeanFactoryPostProcessor, AopInfrastructureBean {
 
+	/** An endpoint of the starter whose only read operation comes with the console. */
+	private static final String EVENTS = "clusterevents";
+
 	private static final List<OptionalModule> MODULES = List.of(
 			// Serf's RPC, event handlers and mDNS
 			new OptionalModule("membership-agent", "io.membership.agent.RpcServer",
@@ -32,11 +35,11 @@ final class OptionalModules implements BeanFactoryPostProcessor, AopInfrastructu
 			new OptionalModule("membership-remedies", "io.membership.remedy.Remedies", List.of("remedies"),
 					List.of("clusterremedies")),
 			// remote events, cache eviction and refresh
-			new OptionalModule("membership-bus", "io.membership.spring.RemoteEvent", List.of("remote-events"),
+			new OptionalModule("membership-bus", "io.membership.bus.RemoteEvent", List.of("remote-events"),
 					List.of("clusterrefresh")),
 			// web console
-			new OptionalModule("membership-console", "io.membership.spring.history.ClusterHistory", List.of(),
-					List.of("clusterconsole")),
+			new OptionalModule("membership-console", "io.membership.console.actuate.ClusterConsoleEndpoint", List.of(),
+					List.of("clusterconsole", EVENTS)),
 			// leader election and locks
 			new OptionalModule("membership-leadership", "io.membership.leadership.Leadership", List.of("leadership"),
 					List.of("clusterleadership")));
@@ -81,6 +84,12 @@ final class OptionalModules implements BeanFactoryPostProcessor, AopInfrastructu
 
 	private void checkEndpoint(OptionalModule module, String id) {
 		String prefix = "management.endpoint." + id;
+		if (id.equals(EVENTS)) {
+			if (is(prefix + ".access", "read-only")) {
+				throw module.missing(prefix + ".access", "reading the event history");
+			}
+			return;
+		}
 		if (is(prefix + ".access", "none") || is(prefix + ".enabled", "false")) {
 			return;
 		}
@@ -103,7 +112,7 @@ final class OptionalModules implements BeanFactoryPostProcessor, AopInfrastructu
 
 	private boolean is(String property, String value) {
 		return this.binder.bind(ConfigurationPropertyName.adapt(property, '.'), Bindable.of(String.class))
-			.map(value::equalsIgnoreCase)
+			.map((actual) -> actual.replace('_', '-').equalsIgnoreCase(value))
 			.orElseGet(() -> false);
 	}
 

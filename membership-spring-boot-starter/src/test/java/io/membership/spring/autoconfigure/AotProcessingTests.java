@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 
 import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
-import io.membership.spring.RemoteEvent;
 import io.membership.spring.actuate.ClusterDescriptor;
 import io.membership.spring.actuate.ClusterEndpoint.ForgetDescriptor;
 import io.membership.spring.actuate.ClusterEventsEndpoint;
@@ -33,7 +32,6 @@ import io.membership.spring.autoconfigure.properties.SnapshotProperties;
 import io.membership.spring.autoconfigure.properties.SuspicionProperties;
 import io.membership.spring.autoconfigure.properties.TransportProperties;
 import io.membership.spring.autoconfigure.properties.VersionsProperties;
-import io.membership.spring.history.HistoryEntry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
@@ -66,9 +64,7 @@ class AotProcessingTests {
 					"management.endpoint.clusterqueries.access=UNRESTRICTED",
 					"management.endpoint.clusterkeys.access=UNRESTRICTED",
 					"management.endpoint.clustermembers.access=UNRESTRICTED", "membership.clusters.wan.bind-port=7950",
-					"membership.clusters.wan.services.enabled=true", "membership.remote-events.enabled=true",
-					"membership.remote-events.packages=io.membership.spring.autoconfigure",
-					"management.endpoint.clusterconsole.access=READ_ONLY")
+					"membership.clusters.wan.services.enabled=true")
 			.applyTo(context);
 		context.register(Application.class);
 		InMemoryGeneratedFiles files = new InMemoryGeneratedFiles();
@@ -103,10 +99,6 @@ class AotProcessingTests {
 		assertThat(RuntimeHintsPredicates.reflection().onMethodInvocation(method("deploy", Deployment.class)))
 			.accepts(hints);
 		assertThat(RuntimeHintsPredicates.reflection().onMethodInvocation(method("load"))).accepts(hints);
-		assertThat(RuntimeHintsPredicates.reflection().onType(PriceChanged.class)).accepts(hints);
-		assertThat(RuntimeHintsPredicates.reflection().onType(HistoryEntry.class)).accepts(hints);
-		assertThat(RuntimeHintsPredicates.resource().forResource("io/membership/spring/console/console.js"))
-			.accepts(hints);
 		assertThat(files.getGeneratedFiles(Kind.SOURCE).keySet())
 			.anyMatch((path) -> path.contains("MembershipAutoConfiguration__BeanDefinitions"));
 	}
@@ -132,11 +124,6 @@ class AotProcessingTests {
 	}
 
 	record Deployment(String what) {
-
-	}
-
-	@RemoteEvent
-	record PriceChanged(String product) {
 
 	}
 

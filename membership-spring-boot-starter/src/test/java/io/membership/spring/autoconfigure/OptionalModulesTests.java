@@ -37,6 +37,7 @@ class OptionalModulesTests {
 					management.endpoints.jmx.exposure.include=clusterrefresh | management.endpoints.jmx.exposure.include | bus
 					management.endpoints.web.exposure.include=health,clusterconsole | management.endpoints.web.exposure.include | console
 					MANAGEMENT_ENDPOINT_CLUSTERCONSOLE_ACCESS=read-only | management.endpoint.clusterconsole.access | console
+					management.endpoint.clusterevents.access=READ_ONLY | management.endpoint.clusterevents.access | console
 					membership.leadership.voter=true | leadership.voter | leadership
 					""")
 	void aPropertyOfAMissingModuleNamesTheArtifact(String property, String setting, String module) {
@@ -51,7 +52,7 @@ class OptionalModulesTests {
 			"MEMBERSHIP_REMOTE_EVENTS_ENABLED=false", "membership.seeds.mdns=", "membership.tags.rpc=yes",
 			"membership.clusters.rpc.tags.remedies=yes",
 			"membership.clusters.wan.enabled=false membership.clusters.wan.seeds.mdns=shop",
-			"management.endpoints.web.exposure.include=*",
+			"management.endpoints.web.exposure.include=*", "management.endpoint.clusterevents.access=unrestricted",
 			"management.endpoints.web.exposure.include=clusterconsole management.endpoint.clusterconsole.access=none" })
 	void aFeatureThatIsNotUsedRequiresNoModule(String properties) {
 		assertThatNoException().isThrownBy(() -> check(properties));

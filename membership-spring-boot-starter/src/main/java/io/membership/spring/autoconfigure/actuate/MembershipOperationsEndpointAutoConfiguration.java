@@ -1,7 +1,6 @@
 package io.membership.spring.autoconfigure.actuate;
 
 import io.membership.spring.Clusters;
-import io.membership.spring.LocalNodes;
 import io.membership.spring.actuate.ClusterEventsEndpoint;
 import io.membership.spring.actuate.ClusterKeysEndpoint;
 import io.membership.spring.actuate.ClusterMembersEndpoint;
@@ -9,7 +8,6 @@ import io.membership.spring.actuate.ClusterQueriesEndpoint;
 import io.membership.spring.actuate.ClusterRequestAdvisor;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.Own;
-import io.membership.spring.history.ClusterHistories;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
@@ -17,7 +15,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /**
@@ -40,14 +37,8 @@ public final class MembershipOperationsEndpointAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnAvailableEndpoint
-	ClusterEventsEndpoint membershipClusterEventsEndpoint(Own<Clusters> clusters, ClusterHistories histories) {
-		return new ClusterEventsEndpoint(clusters.get(), histories::after);
-	}
-
-	@Bean
-	@ConditionalOnAvailableEndpoint(ClusterEventsEndpoint.class)
-	ClusterHistories membershipClusterHistories(ApplicationContext context, Own<LocalNodes> nodes) {
-		return new ClusterHistories(context, nodes.get());
+	ClusterEventsEndpoint membershipClusterEventsEndpoint(Own<Clusters> clusters) {
+		return new ClusterEventsEndpoint(clusters.get());
 	}
 
 	@Bean

@@ -13,7 +13,6 @@ import io.membership.spring.ClusterTemplate;
 import io.membership.spring.Clusters;
 import io.membership.spring.LocalNodes;
 import io.membership.spring.autoconfigure.MembershipProperties.Protocol;
-import io.membership.spring.cache.ClusterCaches;
 import io.membership.spring.reactive.ReactiveClusterTemplate;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +34,7 @@ final class MissingBeanFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBea
 	private static final Set<Class<?>> MEMBER = Set.of(Memberlist.class, LocalNodes.class, Quorum.class, Owners.class);
 
 	private static final Set<Class<?>> SERF = Set.of(Cluster.class, Clusters.class, ClusterTemplate.class,
-			ReactiveClusterTemplate.class, ClusterCaches.class);
+			ReactiveClusterTemplate.class);
 
 	private static final Set<Class<?>> SERVICES = Set.of(ServiceCatalog.class, LocalServices.class,
 			ServiceDiscovery.class);
@@ -57,26 +56,22 @@ final class MissingBeanFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBea
 		if (!serf && !MEMBER.contains(type)) {
 			return null;
 		}
-		if (isOff("membership.enabled", true)) {
+		if (isOff("membership.enabled")) {
 			return leftOut(type, "membership.enabled", "all beans of the cluster member", cause);
 		}
 		if (serf && protocol() == Protocol.MEMBERLIST) {
 			return analysis(type, "membership.protocol=memberlist selects a protocol without it.",
 					"Set membership.protocol=serf or inject " + Memberlist.class.getName() + " instead", cause);
 		}
-		if (services && isOff("membership.services.enabled", true)) {
+		if (services && isOff("membership.services.enabled")) {
 			return leftOut(type, "membership.services.enabled", "service discovery", cause);
-		}
-		if (type == ClusterCaches.class && isOff("membership.remote-events.enabled", false)) {
-			return analysis(type, "membership.remote-events.enabled=false, the default, leaves it out.",
-					"Set membership.remote-events.enabled=true", cause);
 		}
 		return null;
 	}
 
 	/** Returns what the conditions of the beans see: they match only {@code true}. */
-	private boolean isOff(String property, boolean byDefault) {
-		return !"true".equalsIgnoreCase(this.environment.getProperty(property, Boolean.toString(byDefault)));
+	private boolean isOff(String property) {
+		return !"true".equalsIgnoreCase(this.environment.getProperty(property, "true"));
 	}
 
 	private Protocol protocol() {

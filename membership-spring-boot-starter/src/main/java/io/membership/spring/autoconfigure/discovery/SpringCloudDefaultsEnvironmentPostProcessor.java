@@ -35,8 +35,7 @@ final class SpringCloudDefaultsEnvironmentPostProcessor implements EnvironmentPo
 	private static final String IMMUTABLE = "io.membership.spring.autoconfigure.MembershipProperties,"
 			+ "io.membership.spring.autoconfigure.actuate.MembershipWebProperties,"
 			+ "io.membership.spring.autoconfigure.discovery.MembershipServicesProperties,"
-			+ "io.membership.spring.autoconfigure.remedy.MembershipRemediesProperties,"
-			+ "io.membership.spring.autoconfigure.remote.RemoteEventsProperties";
+			+ "io.membership.spring.autoconfigure.remedy.MembershipRemediesProperties";
 
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {

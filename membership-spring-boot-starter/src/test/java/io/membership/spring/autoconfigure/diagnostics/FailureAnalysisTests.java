@@ -138,7 +138,6 @@ class FailureAnalysisTests {
 			"io.membership.cluster.Cluster|enabled=no|Remove membership.enabled=no",
 			"io.membership.spring.reactive.ReactiveClusterTemplate|enabled=false|Remove membership.enabled=false",
 			"io.membership.spring.ClusterTemplate|protocol=memberlist|Set membership.protocol=serf or inject",
-			"io.membership.spring.cache.ClusterCaches|remote-events.enabled=false|Set membership.remote-events.enabled=true",
 			"io.membership.catalog.ServiceCatalog|services.enabled=false|Remove membership.services.enabled=false" })
 	void aBeanThatAPropertyLeavesOutIsNamedWithThatProperty(Class<?> type, String property, String action,
 			CapturedOutput output) {

@@ -3,8 +3,8 @@ package io.membership.sample.stock;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.membership.spring.RemoteEvent;
-import io.membership.spring.cache.ClusterCaches;
+import io.membership.bus.RemoteEvent;
+import io.membership.bus.cache.ClusterCaches;
 
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.EventListener;

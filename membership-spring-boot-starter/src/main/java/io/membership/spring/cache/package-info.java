@@ -1,7 +1,0 @@
-/**
- * Evicts entries of caches on all members.
- */
-@NullMarked
-package io.membership.spring.cache;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/** The console: a web page for the clusters of the application, and its live events. */
-@Internal
-@NullMarked
-package io.membership.spring.console;
-
-import io.membership.Internal;
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The latest events of each cluster, for the endpoint {@code clusterevents}. */
-@NullMarked
-package io.membership.spring.history;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,183 @@
+package io.membership.bus;
+
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.membership.Internal;
+import io.membership.SafeText;
+import io.membership.channel.MessageChannel;
+import io.membership.cluster.Cluster;
+import io.membership.spring.PayloadCodec;
+import io.membership.spring.lifecycle.MembershipLifecycle;
+import io.membership.spring.lifecycle.MembershipTransportLifecycle;
+import io.membership.wire.ByteReader;
+import io.membership.wire.ByteWriter;
+import io.membership.wire.WireException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
+
+/**
+ * Sends events annotated with {@link RemoteEvent} to the other members of a cluster, and
+ * publishes theirs. A received event is never sent again. Runs as long as the member, and
+ * publishes nothing before the context is refreshed. Thread-safe.
+ */
+@Internal
+public final class RemoteEvents extends MembershipLifecycle implements ApplicationListener<ApplicationEvent> {
+
+	private static final Logger logger = LoggerFactory.getLogger(RemoteEvents.class);
+
+	private static final String CHANNEL = "remote-events";
+
+	private static final int MAX_TYPE_BYTES = 1024;
+
+	private static final int MAX_IGNORED = 100;
+
+	/** Types that were ignored, each of which is logged once. */
+	private final Set<String> ignored = ConcurrentHashMap.newKeySet();
+
+	private final ApplicationContext context;
+
+	private final Cluster cluster;
+
+	private final PayloadCodec codec;
+
+	private final RemoteEventTypes types;
+
+	private volatile @Nullable MessageChannel channel;
+
+	private volatile boolean refreshed;
+
+	/**
+	 * Creates the events of a member.
+	 * @param context the context to publish in
+	 * @param cluster the member
+	 * @param codec encodes and decodes events
+	 * @param types the types that other members may send
+	 */
+	public RemoteEvents(ApplicationContext context, Cluster cluster, PayloadCodec codec, RemoteEventTypes types) {
+		super(MembershipTransportLifecycle.PHASE + 1);
+		this.context = context;
+		this.cluster = cluster;
+		this.codec = codec;
+		this.types = types;
+	}
+
+	@Override
+	public void start() {
+		MessageChannel opened = MessageChannel.open(CHANNEL, this.cluster.config().memberlist().name(),
+				this.cluster.runtime(), this.cluster.memory(), this.cluster.metrics().listeners(),
+				this.cluster::channel, new Receiver());
+		this.channel = opened;
+		if (this.refreshed) {
+			opened.resume();
+		}
+	}
+
+	@Override
+	protected CompletableFuture<?> end() {
+		MessageChannel open = this.channel;
+		this.channel = null;
+		if (open != null) {
+			open.close();
+		}
+		return CompletableFuture.completedFuture(null);
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.channel != null;
+	}
+
+	/**
+	 * Sends an event of this member.
+	 * @param event any event of the application
+	 * @throws IllegalArgumentException if it should be sent, but cannot be
+	 */
+	@Override
+	public void onApplicationEvent(ApplicationEvent event) {
+		if (RemoteEventTypes.isRemote(event.getClass())) {
+			throw new IllegalArgumentException(event.getClass().getName()
+					+ " is annotated with @RemoteEvent and extends ApplicationEvent, whose source cannot be sent. "
+					+ "Let it extend no class, or be a record; publish it in the same way");
+		}
+		if (event instanceof PayloadApplicationEvent<?> published && !(event instanceof ReceivedRemoteEvent)
+				&& RemoteEventTypes.isRemote(published.getPayload().getClass())) {
+			send(published.getPayload());
+		}
+		else if (event instanceof ContextRefreshedEvent refresh && refresh.getApplicationContext() == this.context) {
+			this.refreshed = true;
+			MessageChannel open = this.channel;
+			if (open != null) {
+				open.resume();
+			}
+		}
+	}
+
+	/**
+	 * Sends an event to all other members.
+	 * @param event the event
+	 * @throws IllegalArgumentException if it cannot be encoded, or has more than 1 MiB
+	 */
+	public void send(Object event) {
+		String type = event.getClass().getName();
+		byte[] message = new ByteWriter().text(type).raw(this.codec.encode(event)).toByteArray();
+		MessageChannel open = this.channel;
+		if (open == null) {
+			logger.atWarn()
+				.addKeyValue("type", type)
+				.log("An event of type {} is not sent to other members, because this one is not running", type);
+		}
+		else {
+			open.send(message);
+		}
+	}
+
+	private void publish(String member, byte[] message) throws WireException {
+		ByteReader in = new ByteReader(message, 0);
+		String name = in.text(MAX_TYPE_BYTES);
+		Class<?> type = this.types.find(name);
+		if (type != null) {
+			this.context.publishEvent(new ReceivedRemoteEvent<>(this, member, this.codec.decode(in.rest(), type)));
+		}
+		else if (this.ignored.size() < MAX_IGNORED && this.ignored.add(name)) {
+			logger.atInfo()
+				.addKeyValue("member", SafeText.of(member))
+				.addKeyValue("type", SafeText.of(name))
+				.log("Events of type {} from {} are ignored: this application has no such type in "
+						+ "membership.remote-events.packages, or it is not annotated with @RemoteEvent",
+						SafeText.of(name), SafeText.of(member));
+		}
+	}
+
+	private final class Receiver implements MessageChannel.Receiver {
+
+		@Override
+		public void received(String member, byte[] content) {
+			try {
+				publish(member, content);
+			}
+			catch (WireException ex) {
+				throw new IllegalArgumentException("An event of '" + SafeText.of(member) + "' cannot be read", ex);
+			}
+		}
+
+		@Override
+		public void lost(String member, long count) {
+			logger.atWarn()
+				.addKeyValue("member", SafeText.of(member))
+				.addKeyValue("count", count)
+				.log("This member has missed {} events of '{}'", count, SafeText.of(member));
+			RemoteEvents.this.context.publishEvent(new RemoteEventsLostEvent(RemoteEvents.this, member, count));
+		}
+
+	}
+
+}

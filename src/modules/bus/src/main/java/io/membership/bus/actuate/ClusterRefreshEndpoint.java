@@ -1,0 +1,36 @@
+package io.membership.bus.actuate;
+
+import io.membership.bus.ClusterRefreshEvent;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
+import org.springframework.context.ApplicationEventPublisher;
+
+/**
+ * Lets all members read their configuration again. Not accessible unless {@code
+ * management.endpoint.clusterrefresh.access} is {@code unrestricted}.
+ *
+ * @since 0.1.0
+ */
+@WebEndpoint(id = "clusterrefresh", defaultAccess = Access.NONE)
+public final class ClusterRefreshEndpoint implements AopInfrastructureBean {
+
+	private final ApplicationEventPublisher events;
+
+	/**
+	 * Creates the endpoint.
+	 * @param events publishes the event that asks for it
+	 */
+	public ClusterRefreshEndpoint(ApplicationEventPublisher events) {
+		this.events = events;
+	}
+
+	/** Refreshes this member, and asks the others to refresh themselves. */
+	@WriteOperation
+	public void refresh() {
+		this.events.publishEvent(new ClusterRefreshEvent());
+	}
+
+}

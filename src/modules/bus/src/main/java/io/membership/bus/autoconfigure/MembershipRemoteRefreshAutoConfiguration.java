@@ -1,0 +1,68 @@
+package io.membership.bus.autoconfigure;
+
+import io.membership.bus.ClusterRefreshEvent;
+import io.membership.bus.RemoteEvents;
+import io.membership.bus.actuate.ClusterRefreshEndpoint;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.cloud.endpoint.event.RefreshEvent;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/**
+ * Auto-configuration of a refresh of all members, if Spring Cloud Context is on the class
+ * path.
+ *
+ * @since 0.1.0
+ */
+@AutoConfiguration(after = MembershipRemoteEventsAutoConfiguration.class)
+@ConditionalOnClass(RefreshEvent.class)
+@ConditionalOnBean(RemoteEvents.class)
+public final class MembershipRemoteRefreshAutoConfiguration {
+
+	@Bean
+	@ConditionalOnMissingBean
+	RemoteRefresh membershipRemoteRefresh(ApplicationEventPublisher events) {
+		return new RemoteRefresh(events);
+	}
+
+	/** Refreshes this application when a member asks for it. */
+	static final class RemoteRefresh
+			implements ApplicationListener<PayloadApplicationEvent<ClusterRefreshEvent>>, AopInfrastructureBean {
+
+		private final ApplicationEventPublisher events;
+
+		RemoteRefresh(ApplicationEventPublisher events) {
+			this.events = events;
+		}
+
+		@Override
+		public void onApplicationEvent(PayloadApplicationEvent<ClusterRefreshEvent> event) {
+			this.events.publishEvent(new RefreshEvent(this, event.getPayload(), "refresh of the cluster"));
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass({ WebEndpoint.class, ConditionalOnAvailableEndpoint.class })
+	static class Endpoints {
+
+		@Bean
+		@ConditionalOnMissingBean
+		@ConditionalOnAvailableEndpoint
+		ClusterRefreshEndpoint membershipClusterRefreshEndpoint(ApplicationEventPublisher events) {
+			return new ClusterRefreshEndpoint(events);
+		}
+
+	}
+
+}

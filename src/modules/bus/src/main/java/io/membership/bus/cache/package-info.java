@@ -1,0 +1,7 @@
+/**
+ * Evicts entries of caches on all members.
+ */
+@NullMarked
+package io.membership.bus.cache;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,303 @@
+package io.membership.bus;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+import io.membership.bus.cache.ClusterCaches;
+import io.membership.cluster.Cluster;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static io.membership.testing.Eventually.await;
+import static io.membership.testing.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+/** Three applications that tell each other of events and cached values. */
+@ExtendWith(OutputCaptureExtension.class)
+class RemoteEventsTests {
+
+	private static final Deque<ConfigurableApplicationContext> contexts = new ArrayDeque<>();
+
+	private static Shop one;
+
+	private static Shop two;
+
+	private static Shop three;
+
+	@BeforeAll
+	static void start() {
+		one = start("one");
+		two = start("two");
+		three = start("three");
+		await("the channels").until(() -> Stream.of(one, two, three)
+			.allMatch((shop) -> shop.cluster.members().size() == 3
+					&& shop.cluster.members().stream().allMatch((member) -> member.channels())));
+	}
+
+	@AfterAll
+	static void stop() {
+		contexts.forEach(ConfigurableApplicationContext::close);
+	}
+
+	@BeforeEach
+	void clear() {
+		Stream.of(one, two, three).forEach((shop) -> shop.heard.clear());
+	}
+
+	@Test
+	void anEventReachesTheListenersOfAllMembersOnce() {
+		one.publish(new PriceChanged("tea", 3));
+		eventually(() -> {
+			assertThat(two.heard).containsExactly("tea=3", "tea of one");
+			assertThat(three.heard).containsExactly("tea=3", "tea of one");
+		});
+		two.publish(new PriceChanged("milk", 1));
+		eventually(() -> assertThat(one.heard).containsExactly("tea=3", "milk=1", "milk of two"));
+		// an event that was sent again would have arrived before the second one
+		assertThat(two.heard).containsExactly("tea=3", "tea of one", "milk=1");
+	}
+
+	@Test
+	void aLargeEventArrivesWholeAndOneThatIsTooLargeIsAnErrorForItsPublisher() {
+		String name = "x".repeat(500_000);
+		one.publish(new PriceChanged(name, 3));
+		eventually(() -> assertThat(two.heard).contains(name + "=3"));
+		assertThatIllegalArgumentException().isThrownBy(() -> one.publish(new PriceChanged(name + name + name, 3)))
+			.withMessageContaining("over the limit of 1048576 bytes");
+	}
+
+	@Test
+	void anEventWithASourceIsRefused() {
+		assertThatIllegalArgumentException().isThrownBy(() -> one.publish(new WithSource(this)))
+			.withMessageContaining("WithSource is annotated with @RemoteEvent and extends ApplicationEvent");
+	}
+
+	@Test
+	void onlyTypesOfTheConfiguredPackagesAreCreated(CapturedOutput output) {
+		one.publish(new Foreign.Secret("x"));
+		one.publish(new PriceChanged("later", 1));
+		eventually(() -> assertThat(two.heard).contains("later=1"));
+		assertThat(two.heard).noneMatch((heard) -> heard.contains("Secret"));
+		assertThat(output).contains("RemoteEventsTests$Foreign$Secret from one are ignored");
+	}
+
+	@Test
+	void anEvictionByAnAnnotationReachesTheCachesOfAllMembers() {
+		Stream.of(one, two, three).forEach((shop) -> {
+			shop.price("tea");
+			shop.price("milk");
+		});
+		assertThat(two.isCached("prices", "tea")).isTrue();
+		one.context.getBean(Prices.class).change("tea");
+		eventually(() -> assertThat(Stream.of(one, two, three)).noneMatch((shop) -> shop.isCached("prices", "tea")));
+		assertThat(Stream.of(one, two, three)).allMatch((shop) -> shop.isCached("prices", "milk"));
+		one.caches.clear("prices");
+		eventually(() -> assertThat(Stream.of(one, two, three)).noneMatch((shop) -> shop.isCached("prices", "milk")));
+	}
+
+	@Test
+	void cachesThatAreNotListedStayAsTheyAre() {
+		Stream.of(one, two).forEach((shop) -> shop.manager.getCache("own").put(1L, "value"));
+		one.manager.getCache("own").evict(1L);
+		one.publish(new PriceChanged("later", 1));
+		eventually(() -> assertThat(two.heard).contains("later=1"));
+		assertThat(two.isCached("own", 1L)).isTrue();
+		assertThat(one.isCached("own", 1L)).isFalse();
+	}
+
+	@Test
+	void otherMembersEvictAfterTheCommit() {
+		two.price("tea");
+		new TransactionTemplate(new NoTransactions()).executeWithoutResult((status) -> {
+			one.caches.evict("prices", "tea");
+			one.publish(new PriceChanged("in between", 1));
+			eventually(() -> assertThat(two.heard).contains("in between=1"));
+			assertThat(two.isCached("prices", "tea")).isTrue();
+		});
+		eventually(() -> assertThat(two.isCached("prices", "tea")).isFalse());
+	}
+
+	@Test
+	void allMembersRefreshThemselves() {
+		one.publish(new ClusterRefreshEvent());
+		eventually(() -> assertThat(Stream.of(one, two, three)).allMatch((shop) -> shop.heard.contains("refreshed")));
+	}
+
+	private static Shop start(String name) {
+		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
+			.web(WebApplicationType.NONE)
+			.run("--membership.node-name=" + name, "--membership.bind-address=127.0.0.1", "--membership.bind-port=0",
+					"--membership.profile=local", "--spring.main.banner-mode=off",
+					"--membership.remote-events.enabled=true", "--membership.remote-events.caches=prices",
+					"--membership.remote-events.packages=" + PriceChanged.class.getName(),
+					"--membership.join=" + (contexts.isEmpty() ? "" : address(contexts.getFirst())));
+		contexts.add(context);
+		return context.getBean(Shop.class);
+	}
+
+	private static String address(ConfigurableApplicationContext context) {
+		return "127.0.0.1:" + context.getBean(Cluster.class).memberlist().localMember().address().getPort();
+	}
+
+	@RemoteEvent
+	record PriceChanged(String product, int price) {
+	}
+
+	@RemoteEvent
+	static final class WithSource extends ApplicationEvent {
+
+		WithSource(Object source) {
+			super(source);
+		}
+
+	}
+
+	/** Is in no configured package. */
+	static final class Foreign {
+
+		@RemoteEvent
+		record Secret(String text) {
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	@EnableCaching
+	static class Application {
+
+		@Bean
+		ConcurrentMapCacheManager caches() {
+			return new ConcurrentMapCacheManager("prices", "own");
+		}
+
+		@Bean
+		Prices prices() {
+			return new Prices();
+		}
+
+		@Bean
+		Shop shop(ConfigurableApplicationContext context, Cluster cluster, ConcurrentMapCacheManager manager,
+				ClusterCaches caches) {
+			return new Shop(context, cluster, manager, caches);
+		}
+
+	}
+
+	static class Prices {
+
+		private final AtomicInteger reads = new AtomicInteger();
+
+		@Cacheable("prices")
+		public int price(String product) {
+			return this.reads.incrementAndGet();
+		}
+
+		@CacheEvict("prices")
+		public void change(String product) {
+			this.reads.incrementAndGet();
+		}
+
+	}
+
+	/** What a test needs of one application. */
+	static class Shop {
+
+		private final ConfigurableApplicationContext context;
+
+		private final Cluster cluster;
+
+		private final CacheManager manager;
+
+		private final ClusterCaches caches;
+
+		private final List<String> heard = new CopyOnWriteArrayList<>();
+
+		Shop(ConfigurableApplicationContext context, Cluster cluster, CacheManager manager, ClusterCaches caches) {
+			this.context = context;
+			this.cluster = cluster;
+			this.manager = manager;
+			this.caches = caches;
+		}
+
+		void publish(Object event) {
+			this.context.publishEvent(event);
+		}
+
+		void price(String product) {
+			this.context.getBean(Prices.class).price(product);
+		}
+
+		boolean isCached(String cache, Object key) {
+			return this.manager.getCache(cache).get(key) != null;
+		}
+
+		@EventListener
+		void changed(PriceChanged event) {
+			this.heard.add(event.product() + "=" + event.price());
+		}
+
+		@EventListener
+		void changedElsewhere(ReceivedRemoteEvent<PriceChanged> event) {
+			this.heard.add(event.getPayload().product() + " of " + event.getMember());
+		}
+
+		@EventListener
+		void refreshed(RefreshScopeRefreshedEvent event) {
+			this.heard.add("refreshed");
+		}
+
+	}
+
+	private static final class NoTransactions extends AbstractPlatformTransactionManager {
+
+		@Override
+		protected Object doGetTransaction() {
+			return new ArrayList<>();
+		}
+
+		@Override
+		protected void doBegin(Object transaction, TransactionDefinition definition) {
+		}
+
+		@Override
+		protected void doCommit(DefaultTransactionStatus status) {
+		}
+
+		@Override
+		protected void doRollback(DefaultTransactionStatus status) {
+		}
+
+	}
+
+}

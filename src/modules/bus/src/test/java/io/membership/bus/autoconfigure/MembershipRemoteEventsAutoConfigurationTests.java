@@ -1,0 +1,81 @@
+package io.membership.bus.autoconfigure;
+
+import io.membership.bus.RemoteEvent;
+import io.membership.bus.cache.ClusterCaches;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.aot.generate.ClassNameGenerator;
+import org.springframework.aot.generate.DefaultGenerationContext;
+import org.springframework.aot.generate.InMemoryGeneratedFiles;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.aot.ApplicationContextAotGenerator;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.javapoet.ClassName;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** Ahead-of-time processing, refresh and failure analysis of remote events. */
+@ExtendWith(OutputCaptureExtension.class)
+class MembershipRemoteEventsAutoConfigurationTests {
+
+	@Test
+	void theTypesOfRemoteEventsHaveReflectionHints() {
+		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
+		TestPropertyValues
+			.of("membership.remote-events.enabled=true",
+					"membership.remote-events.packages=io.membership.bus.autoconfigure")
+			.applyTo(context);
+		context.register(Application.class);
+		RuntimeHints hints = new RuntimeHints();
+		new ApplicationContextAotGenerator().processAheadOfTime(context, new DefaultGenerationContext(
+				new ClassNameGenerator(ClassName.get("com.example", "Test")), new InMemoryGeneratedFiles(), hints));
+		assertThat(RuntimeHintsPredicates.reflection().onType(PriceChanged.class)).accepts(hints);
+	}
+
+	@Test
+	void aRefreshDoesNotRebindTheProperties() {
+		try (ConfigurableApplicationContext context = application().run()) {
+			assertThat(context.getEnvironment().getProperty("spring.cloud.refresh.never-refreshable"))
+				.contains(RemoteEventsProperties.class.getName());
+		}
+	}
+
+	@Test
+	void missingClusterCachesNameTheProperty(CapturedOutput output) {
+		assertThatThrownBy(() -> application()
+			.initializers((context) -> ((GenericApplicationContext) context).registerBean("needy", Object.class,
+					() -> context.getBean(ClusterCaches.class)))
+			.run());
+		assertThat(output).contains("APPLICATION FAILED TO START", "Set membership.remote-events.enabled=true")
+			.doesNotContain("Consider defining");
+	}
+
+	private static SpringApplicationBuilder application() {
+		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
+			.properties("spring.main.banner-mode=off", "membership.bind-address=127.0.0.1", "membership.bind-port=0",
+					"membership.profile=local");
+	}
+
+	@RemoteEvent
+	record PriceChanged(String product) {
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Application {
+
+	}
+
+}

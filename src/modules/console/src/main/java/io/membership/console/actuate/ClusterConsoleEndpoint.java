@@ -1,0 +1,104 @@
+package io.membership.console.actuate;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+import io.membership.spring.LocalNodes;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.web.ExposableWebEndpoint;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
+import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
+
+/**
+ * The console, a web page for the clusters of the application. A browser gets the page,
+ * other clients what the page needs to know of the other endpoints: it reads and changes
+ * the clusters through these alone, so the console gives no access of its own. Not
+ * accessible unless {@code management.endpoint.clusterconsole.access} is {@code
+ * read-only}.
+ *
+ * @since 0.1.0
+ */
+@WebEndpoint(id = "clusterconsole", defaultAccess = Access.NONE)
+public final class ClusterConsoleEndpoint implements AopInfrastructureBean {
+
+	private static final String PREFIX = "cluster";
+
+	private static final EndpointId ID = EndpointId.of("clusterconsole");
+
+	private final LocalNodes nodes;
+
+	private final Supplier<WebEndpointsSupplier> endpoints;
+
+	/**
+	 * Creates the endpoint.
+	 * @param nodes the local members
+	 * @param endpoints supplies all endpoints, after they have been created
+	 */
+	public ClusterConsoleEndpoint(LocalNodes nodes, Supplier<WebEndpointsSupplier> endpoints) {
+		this.nodes = nodes;
+		this.endpoints = endpoints;
+	}
+
+	/**
+	 * Returns what the page needs to know.
+	 * @return the clusters, and the endpoints that the page can use
+	 */
+	@ReadOperation
+	@RegisterReflectionForBinding(ConsoleDescriptor.class)
+	public ConsoleDescriptor console() {
+		Map<String, EndpointDescriptor> usable = new TreeMap<>();
+		String path = "";
+		for (ExposableWebEndpoint endpoint : this.endpoints.get().getEndpoints()) {
+			if (endpoint.getEndpointId().equals(ID)) {
+				path = endpoint.getRootPath();
+			}
+			else if (endpoint.getEndpointId().toString().startsWith(PREFIX)) {
+				usable.put(endpoint.getEndpointId().toString(), EndpointDescriptor.of(endpoint));
+			}
+		}
+		return new ConsoleDescriptor(path, this.nodes.names(), this.nodes.primary().cluster().isPresent(), usable);
+	}
+
+	/**
+	 * Settings of the console page.
+	 *
+	 * @param path path of the console below that of all endpoints
+	 * @param clusters names of the clusters within the application
+	 * @param serf whether they speak Serf's protocol; memberlist's has neither events nor
+	 * queries nor tags
+	 * @param endpoints the accessible endpoints for clusters, by id
+	 */
+	public record ConsoleDescriptor(String path, List<String> clusters, boolean serf,
+			Map<String, EndpointDescriptor> endpoints) implements OperationResponseBody {
+
+	}
+
+	/**
+	 * An accessible endpoint.
+	 *
+	 * @param path its path below that of all endpoints
+	 * @param methods the HTTP methods that it accepts
+	 */
+	public record EndpointDescriptor(String path, List<String> methods) {
+
+		static EndpointDescriptor of(ExposableWebEndpoint endpoint) {
+			return new EndpointDescriptor(endpoint.getRootPath(),
+					endpoint.getOperations()
+						.stream()
+						.map((operation) -> operation.getRequestPredicate().getHttpMethod().name())
+						.distinct()
+						.sorted()
+						.toList());
+		}
+
+	}
+
+}

@@ -1,0 +1,16 @@
+package io.membership.console.autoconfigure;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+
+/** Contributes the files of the console to a native image. */
+final class ConsoleRuntimeHints implements RuntimeHintsRegistrar {
+
+	@Override
+	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classes) {
+		hints.resources().registerPattern("io/membership/console/web/*");
+	}
+
+}

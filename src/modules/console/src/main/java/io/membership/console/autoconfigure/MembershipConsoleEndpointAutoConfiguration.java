@@ -1,0 +1,40 @@
+package io.membership.console.autoconfigure;
+
+import io.membership.console.actuate.ClusterConsoleEndpoint;
+import io.membership.spring.LocalNodes;
+import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.autoconfigure.Own;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
+import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ImportRuntimeHints;
+
+/**
+ * Auto-configuration of the {@code clusterconsole} endpoint.
+ *
+ * @since 0.1.0
+ */
+@AutoConfiguration(after = MembershipAutoConfiguration.class)
+@ConditionalOnWebApplication
+@ConditionalOnClass({ WebEndpoint.class, ConditionalOnAvailableEndpoint.class })
+@ConditionalOnAvailableEndpoint(ClusterConsoleEndpoint.class)
+@ConditionalOnSingleCandidate(LocalNodes.class)
+@ImportRuntimeHints(ConsoleRuntimeHints.class)
+public final class MembershipConsoleEndpointAutoConfiguration {
+
+	@Bean
+	@ConditionalOnMissingBean
+	ClusterConsoleEndpoint membershipClusterConsoleEndpoint(Own<LocalNodes> nodes,
+			ObjectProvider<WebEndpointsSupplier> endpoints) {
+		return new ClusterConsoleEndpoint(nodes.get(), endpoints::getObject);
+	}
+
+}

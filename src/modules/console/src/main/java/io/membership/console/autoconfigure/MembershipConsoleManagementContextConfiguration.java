@@ -1,0 +1,83 @@
+package io.membership.console.autoconfigure;
+
+import io.membership.Internal;
+import io.membership.console.actuate.ClusterConsoleEndpoint;
+import io.membership.console.history.ClusterHistories;
+import io.membership.console.web.ConsoleFilter;
+import io.membership.console.web.ConsoleWebFilter;
+import io.membership.console.web.EndpointPath;
+import io.membership.console.web.EventStreamFilter;
+import io.membership.console.web.EventStreamWebFilter;
+import io.membership.spring.actuate.ClusterEventsEndpoint;
+import jakarta.servlet.Filter;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
+import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
+import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.web.server.WebFilter;
+
+/**
+ * Configuration of the console and of the streams of events in the web server that has
+ * the endpoints, which may have a port and a context of its own.
+ */
+@Internal
+@ManagementContextConfiguration(proxyBeanMethods = false)
+public class MembershipConsoleManagementContextConfiguration {
+
+	private static final String CONSOLE = "clusterconsole";
+
+	private static final String EVENTS = "clusterevents";
+
+	/** The filters of a servlet container. */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnWebApplication(type = Type.SERVLET)
+	@ConditionalOnClass(Filter.class)
+	static class ServletConfiguration {
+
+		@Bean
+		@ConditionalOnAvailableEndpoint(endpoint = ClusterConsoleEndpoint.class, exposure = EndpointExposure.WEB)
+		ConsoleFilter membershipConsoleFilter(ObjectProvider<PathMappedEndpoints> endpoints) {
+			return new ConsoleFilter(new EndpointPath(CONSOLE, endpoints::getObject));
+		}
+
+		@Bean
+		@ConditionalOnClass(JsonMapper.class)
+		@ConditionalOnAvailableEndpoint(endpoint = ClusterEventsEndpoint.class, exposure = EndpointExposure.WEB)
+		EventStreamFilter membershipEventStreamFilter(ObjectProvider<PathMappedEndpoints> endpoints,
+				ObjectProvider<ClusterHistories> histories) {
+			return new EventStreamFilter(new EndpointPath(EVENTS, endpoints::getObject), histories::getObject);
+		}
+
+	}
+
+	/** The filters of a reactive web server. */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnWebApplication(type = Type.REACTIVE)
+	@ConditionalOnClass(WebFilter.class)
+	static class ReactiveConfiguration {
+
+		@Bean
+		@ConditionalOnAvailableEndpoint(endpoint = ClusterConsoleEndpoint.class, exposure = EndpointExposure.WEB)
+		ConsoleWebFilter membershipConsoleWebFilter(ObjectProvider<PathMappedEndpoints> endpoints) {
+			return new ConsoleWebFilter(new EndpointPath(CONSOLE, endpoints::getObject));
+		}
+
+		@Bean
+		@ConditionalOnClass(JsonMapper.class)
+		@ConditionalOnAvailableEndpoint(endpoint = ClusterEventsEndpoint.class, exposure = EndpointExposure.WEB)
+		EventStreamWebFilter membershipEventStreamWebFilter(ObjectProvider<PathMappedEndpoints> endpoints,
+				ObjectProvider<ClusterHistories> histories) {
+			return new EventStreamWebFilter(new EndpointPath(EVENTS, endpoints::getObject), histories::getObject);
+		}
+
+	}
+
+}

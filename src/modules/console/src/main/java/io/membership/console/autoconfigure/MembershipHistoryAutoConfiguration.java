@@ -1,0 +1,40 @@
+package io.membership.console.autoconfigure;
+
+import io.membership.console.actuate.ClusterEventsEndpointWebExtension;
+import io.membership.console.history.ClusterHistories;
+import io.membership.spring.LocalNodes;
+import io.membership.spring.actuate.ClusterEventsEndpoint;
+import io.membership.spring.autoconfigure.Own;
+import io.membership.spring.autoconfigure.actuate.MembershipOperationsEndpointAutoConfiguration;
+
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+
+/**
+ * Auto-configuration for the event history of the {@code clusterevents} endpoint.
+ *
+ * @since 0.1.0
+ */
+@AutoConfiguration(after = MembershipOperationsEndpointAutoConfiguration.class)
+@ConditionalOnClass({ WebEndpoint.class, ConditionalOnAvailableEndpoint.class })
+@ConditionalOnBean(ClusterEventsEndpoint.class)
+public final class MembershipHistoryAutoConfiguration {
+
+	@Bean
+	ClusterHistories membershipClusterHistories(ApplicationContext context, Own<LocalNodes> nodes) {
+		return new ClusterHistories(context, nodes.get());
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	ClusterEventsEndpointWebExtension membershipClusterEventsEndpointWebExtension(ClusterHistories histories) {
+		return new ClusterEventsEndpointWebExtension(histories);
+	}
+
+}

@@ -1,0 +1,36 @@
+package io.membership.console.history;
+
+import java.time.Instant;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An event as the local member saw it. Names and texts are untrusted.
+ *
+ * @param id identifies the entry; later entries have greater ids, after a restart of the
+ * application, too
+ * @param time when the local member saw the event, by its own clock
+ * @param kind the kind of event, such as {@code joined} or {@code query}
+ * @param member name of the member that the event is about, or that sent it; {@code null}
+ * if it is unknown or the event is about the cluster
+ * @param name name of the user event or query; {@code null} for others
+ * @param text details, at most 500 characters; {@code null} for none
+ * @since 0.1.0
+ */
+public record HistoryEntry(long id, Instant time, String kind, @Nullable String member, @Nullable String name,
+		@Nullable String text) {
+
+	private static final int LONGEST = 500;
+
+	/** Shortens the texts, so that the size of a history is bounded. */
+	public HistoryEntry {
+		member = shortened(member);
+		name = shortened(name);
+		text = shortened(text);
+	}
+
+	private static @Nullable String shortened(@Nullable String text) {
+		return (text == null || text.length() <= LONGEST) ? text : text.substring(0, LONGEST - 1) + "\u2026";
+	}
+
+}

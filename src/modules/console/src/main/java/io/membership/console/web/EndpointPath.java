@@ -1,0 +1,52 @@
+package io.membership.console.web;
+
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
+
+/**
+ * The path of an endpoint within the web application, which properties can change. Looked
+ * up at the first request, when all endpoints exist.
+ */
+public final class EndpointPath {
+
+	private final EndpointId endpoint;
+
+	private final Supplier<PathMappedEndpoints> endpoints;
+
+	private volatile @Nullable String path;
+
+	/**
+	 * Creates the path.
+	 * @param endpoint id of the endpoint
+	 * @param endpoints supplies the paths of all endpoints
+	 */
+	public EndpointPath(String endpoint, Supplier<PathMappedEndpoints> endpoints) {
+		this.endpoint = EndpointId.of(endpoint);
+		this.endpoints = endpoints;
+	}
+
+	/**
+	 * Returns what follows the path of the endpoint.
+	 * @param request path of a request within the web application
+	 * @return the rest, which is empty or begins with a slash; {@code null} if the
+	 * request is for another endpoint, or there is no such endpoint
+	 */
+	@Nullable String rest(String request) {
+		String known = this.path;
+		if (known == null) {
+			known = this.endpoints.get().getPath(this.endpoint);
+			known = (known != null) ? known : "";
+			this.path = known;
+		}
+		if (known.isEmpty() || !request.startsWith(known)) {
+			return null;
+		}
+		String rest = request.substring(known.length());
+		return (rest.isEmpty() || rest.startsWith("/")) ? rest : null;
+	}
+
+}

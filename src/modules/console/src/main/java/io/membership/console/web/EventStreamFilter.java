@@ -1,0 +1,184 @@
+package io.membership.console.web;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
+
+import io.membership.Internal;
+import io.membership.console.history.ClusterHistories;
+import io.membership.console.history.ClusterHistory;
+import io.membership.console.history.HistoryStream;
+import io.membership.spring.Clusters;
+import jakarta.servlet.AsyncContext;
+import jakarta.servlet.AsyncEvent;
+import jakarta.servlet.AsyncListener;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletOutputStream;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.WriteListener;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+
+/**
+ * Answers requests for the events of a cluster as a stream, which an endpoint cannot do
+ * on each kind of web server. Writes without blocking, so a stream needs no thread.
+ */
+@Internal
+public final class EventStreamFilter implements Filter, AopInfrastructureBean {
+
+	private final EndpointPath path;
+
+	private final Supplier<ClusterHistories> histories;
+
+	/**
+	 * Creates the filter.
+	 * @param path path of the endpoint {@code clusterevents}
+	 * @param histories supplies the histories
+	 */
+	public EventStreamFilter(EndpointPath path, Supplier<ClusterHistories> histories) {
+		this.path = path;
+		this.histories = histories;
+	}
+
+	@Override
+	public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+			throws IOException, ServletException {
+		String rest = ServletRequests.rest(request, this.path);
+		if (rest == null || !rest.isEmpty() || !(request instanceof HttpServletRequest http)
+				|| !ServletRequests.accepts(http, EventStreams.TYPE)) {
+			chain.doFilter(request, response);
+			return;
+		}
+		String cluster = http.getParameter("cluster");
+		ClusterHistory history = this.histories.get().get((cluster != null) ? cluster : Clusters.PRIMARY).orElse(null);
+		if (history == null) {
+			((HttpServletResponse) response).setStatus(HttpServletResponse.SC_NOT_FOUND);
+			return;
+		}
+		open(http, (HttpServletResponse) response, history);
+	}
+
+	private static void open(HttpServletRequest request, HttpServletResponse response, ClusterHistory history)
+			throws IOException {
+		EventStreams.HEADERS.forEach(response::setHeader);
+		AsyncContext async = request.startAsync();
+		async.setTimeout(0);
+		Connection connection = new Connection(async, response.getOutputStream());
+		HistoryStream stream = history.open(EventStreams.position(request.getHeader("Last-Event-ID")), connection);
+		if (stream == null) {
+			response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+			async.complete();
+			return;
+		}
+		connection.listen(stream);
+	}
+
+	/** A connection to a reader, to which the server writes when it can. */
+	private static final class Connection implements HistoryStream.Output, WriteListener, AsyncListener {
+
+		private final AsyncContext async;
+
+		private final ServletOutputStream output;
+
+		private volatile @Nullable HistoryStream stream;
+
+		private volatile boolean open;
+
+		private volatile boolean ended;
+
+		private boolean unsent;
+
+		Connection(AsyncContext async, ServletOutputStream output) {
+			this.async = async;
+			this.output = output;
+		}
+
+		void listen(HistoryStream source) {
+			this.stream = source;
+			this.async.addListener(this);
+			this.output.setWriteListener(this);
+		}
+
+		@Override
+		public boolean isReady() {
+			if (!this.open || this.ended || !this.output.isReady()) {
+				return false;
+			}
+			if (this.unsent) {
+				this.unsent = false;
+				try {
+					this.output.flush();
+				}
+				catch (IOException ex) {
+					throw new IllegalStateException("The reader is gone", ex);
+				}
+				return this.output.isReady();
+			}
+			return true;
+		}
+
+		@Override
+		public void write(String text) throws IOException {
+			this.unsent = true;
+			this.output.write(text.getBytes(StandardCharsets.UTF_8));
+		}
+
+		@Override
+		public void close() {
+			if (!this.ended) {
+				this.ended = true;
+				this.async.complete();
+			}
+		}
+
+		@Override
+		public void onWritePossible() {
+			this.open = true;
+			HistoryStream source = this.stream;
+			if (source != null) {
+				source.proceed();
+			}
+		}
+
+		@Override
+		public void onError(Throwable problem) {
+			end();
+		}
+
+		@Override
+		public void onError(AsyncEvent event) {
+			end();
+		}
+
+		@Override
+		public void onTimeout(AsyncEvent event) {
+			end();
+		}
+
+		@Override
+		public void onComplete(AsyncEvent event) {
+			this.ended = true;
+			end();
+		}
+
+		@Override
+		public void onStartAsync(AsyncEvent event) {
+			// the stream stays as it is
+		}
+
+		private void end() {
+			HistoryStream source = this.stream;
+			if (source != null) {
+				source.close();
+			}
+		}
+
+	}
+
+}

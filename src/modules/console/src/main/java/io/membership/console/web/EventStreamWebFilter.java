@@ -1,0 +1,94 @@
+package io.membership.console.web;
+
+import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
+
+import io.membership.Internal;
+import io.membership.console.history.ClusterHistories;
+import io.membership.console.history.ClusterHistory;
+import io.membership.console.history.HistoryStream;
+import io.membership.spring.Clusters;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.FluxSink;
+import reactor.core.publisher.Mono;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.WebFilterChain;
+
+/** Does for WebFlux what {@link EventStreamFilter} does for servlets. */
+@Internal
+public final class EventStreamWebFilter implements WebFilter, AopInfrastructureBean {
+
+	private final EndpointPath path;
+
+	private final Supplier<ClusterHistories> histories;
+
+	/**
+	 * Creates the filter.
+	 * @param path path of the endpoint {@code clusterevents}
+	 * @param histories supplies the histories
+	 */
+	public EventStreamWebFilter(EndpointPath path, Supplier<ClusterHistories> histories) {
+		this.path = path;
+		this.histories = histories;
+	}
+
+	@Override
+	public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
+		ServerHttpRequest request = exchange.getRequest();
+		String rest = ExchangeRequests.rest(request, this.path);
+		if (rest == null || !rest.isEmpty() || !ExchangeRequests.accepts(request, EventStreams.TYPE)) {
+			return chain.filter(exchange);
+		}
+		String cluster = request.getQueryParams().getFirst("cluster");
+		ClusterHistory history = this.histories.get().get((cluster != null) ? cluster : Clusters.PRIMARY).orElse(null);
+		ServerHttpResponse response = exchange.getResponse();
+		if (history == null) {
+			response.setStatusCode(HttpStatus.NOT_FOUND);
+			return response.setComplete();
+		}
+		EventStreams.HEADERS.forEach(response.getHeaders()::set);
+		long position = EventStreams.position(request.getHeaders().getFirst("Last-Event-ID"));
+		return response.writeAndFlushWith(events(history, position)
+			.map((text) -> Mono.just(response.bufferFactory().wrap(text.getBytes(StandardCharsets.UTF_8)))));
+	}
+
+	/** An empty stream ends at once, and a browser tries again later. */
+	private static Flux<String> events(ClusterHistory history, long position) {
+		return Flux.create((sink) -> {
+			HistoryStream stream = history.open(position, new Reader(sink));
+			if (stream == null) {
+				sink.complete();
+				return;
+			}
+			sink.onDispose(stream::close);
+			sink.onRequest((count) -> stream.proceed());
+		}, FluxSink.OverflowStrategy.BUFFER);
+	}
+
+	/** Takes only what the connection has asked for. */
+	private record Reader(FluxSink<String> sink) implements HistoryStream.Output {
+
+		@Override
+		public boolean isReady() {
+			return !this.sink.isCancelled() && this.sink.requestedFromDownstream() > 0;
+		}
+
+		@Override
+		public void write(String text) {
+			this.sink.next(text);
+		}
+
+		@Override
+		public void close() {
+			this.sink.complete();
+		}
+
+	}
+
+}

@@ -1,0 +1,45 @@
+package io.membership.console.autoconfigure;
+
+import io.membership.console.history.HistoryEntry;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.aot.generate.ClassNameGenerator;
+import org.springframework.aot.generate.DefaultGenerationContext;
+import org.springframework.aot.generate.InMemoryGeneratedFiles;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.aot.ApplicationContextAotGenerator;
+import org.springframework.javapoet.ClassName;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Ahead-of-time processing of an application with the console. */
+class AotProcessingTests {
+
+	@Test
+	void theFilesAndTheHistoryHaveHints() {
+		AnnotationConfigServletWebServerApplicationContext context = new AnnotationConfigServletWebServerApplicationContext();
+		TestPropertyValues
+			.of("management.endpoints.web.exposure.include=*", "management.endpoint.clusterevents.access=READ_ONLY",
+					"management.endpoint.clusterconsole.access=READ_ONLY")
+			.applyTo(context);
+		context.register(Application.class);
+		RuntimeHints hints = new RuntimeHints();
+		new ApplicationContextAotGenerator().processAheadOfTime(context, new DefaultGenerationContext(
+				new ClassNameGenerator(ClassName.get("com.example", "Test")), new InMemoryGeneratedFiles(), hints));
+		assertThat(RuntimeHintsPredicates.reflection().onType(HistoryEntry.class)).accepts(hints);
+		assertThat(RuntimeHintsPredicates.resource().forResource("io/membership/console/web/console.js"))
+			.accepts(hints);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Application {
+
+	}
+
+}

@@ -1,0 +1,105 @@
+package io.membership.testing;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.ToolProvider;
+
+/**
+ * The Java examples in the README and the user guide. Each is a complete source file, so
+ * that a reader can paste it. The examples of {@code testing.md} and
+ * {@code leadership.md} are left to the modules that these pages describe.
+ */
+public final class DocumentExamples {
+
+	private static final Pattern EXAMPLE = Pattern.compile("(?ms)^ *```java\n(.*?)^ *```$");
+
+	private static final Pattern CLASS = Pattern.compile("(?m)^(?:public )?class (\\w+)");
+
+	private static final Pattern OPTIONAL_MODULE = Pattern
+		.compile("import io\\.membership\\.(agent|bus|console|remedies)\\.");
+
+	private DocumentExamples() {
+	}
+
+	/**
+	 * Reads all examples.
+	 * @return the examples
+	 * @throws IOException if a document cannot be read
+	 */
+	public static List<Example> all() throws IOException {
+		List<Example> examples = new ArrayList<>();
+		for (Path document : documents()) {
+			for (MatchResult example : EXAMPLE.matcher(Files.readString(document)).results().toList()) {
+				String source = example.group(1);
+				Matcher name = CLASS.matcher(source);
+				if (!name.find()) {
+					throw new AssertionError("An example of " + document + " is not a class:\n" + source);
+				}
+				examples.add(new Example(document.getFileName().toString(), name.group(1), source));
+			}
+		}
+		return examples;
+	}
+
+	/**
+	 * Compiles examples against the class path of this JVM.
+	 * @param examples the examples
+	 * @param output the directory for the class files
+	 * @throws AssertionError if they do not compile
+	 */
+	public static void compile(List<Example> examples, Path output) {
+		StringWriter errors = new StringWriter();
+		List<String> options = List.of("-proc:none", "-d", output.toString(), "-classpath",
+				System.getProperty("java.class.path"));
+		if (!ToolProvider.getSystemJavaCompiler().getTask(errors, null, null, options, null, examples).call()) {
+			throw new AssertionError(errors.toString());
+		}
+	}
+
+	private static List<Path> documents() throws IOException {
+		try (Stream<Path> files = Files.list(Path.of("../src/docs"))) {
+			return Stream.concat(Stream.of(Path.of("../README.md")), files)
+				.filter((file) -> file.toString().endsWith(".md") && !file.endsWith("testing.md")
+						&& !file.endsWith("leadership.md"))
+				.sorted()
+				.toList();
+		}
+	}
+
+	/** An example in memory. Its URI names the document in messages of the compiler. */
+	public static final class Example extends SimpleJavaFileObject {
+
+		private final String source;
+
+		private Example(String document, String name, String source) {
+			super(URI.create("string:///" + document + "/" + name + ".java"), Kind.SOURCE);
+			this.source = source;
+		}
+
+		/**
+		 * Returns whether the example imports a class of an optional module.
+		 * @return {@code false} if the starter is sufficient
+		 */
+		public boolean requiresOptionalModule() {
+			return OPTIONAL_MODULE.matcher(this.source).find();
+		}
+
+		@Override
+		public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+			return this.source;
+		}
+
+	}
+
+}
