@@ -27,12 +27,12 @@ public final class Clusters implements AopInfrastructureBean {
 	/**
 	 * Creates the collection.
 	 * @param primary the primary cluster
-	 * @param further the other clusters by name
+	 * @param additional the other clusters by name
 	 */
-	public Clusters(Cluster primary, Map<String, Cluster> further) {
+	public Clusters(Cluster primary, Map<String, Cluster> additional) {
 		Map<String, Cluster> clusters = new LinkedHashMap<>();
 		clusters.put(PRIMARY, primary);
-		clusters.putAll(further);
+		clusters.putAll(additional);
 		this.all = Collections.unmodifiableMap(clusters);
 	}
 
@@ -73,10 +73,10 @@ public final class Clusters implements AopInfrastructureBean {
 	 * Returns all clusters except the primary one.
 	 * @return the clusters by name
 	 */
-	public Map<String, Cluster> further() {
-		Map<String, Cluster> further = new LinkedHashMap<>(this.all);
-		further.remove(PRIMARY);
-		return Collections.unmodifiableMap(further);
+	public Map<String, Cluster> additional() {
+		Map<String, Cluster> additional = new LinkedHashMap<>(this.all);
+		additional.remove(PRIMARY);
+		return Collections.unmodifiableMap(additional);
 	}
 
 	@Override

@@ -72,7 +72,7 @@ public record LocalNodes(List<LocalNode> all) implements AopInfrastructureBean {
 	 * Returns the local members of all clusters except the primary one.
 	 * @return the local members of the clusters under {@code membership.clusters}
 	 */
-	public List<LocalNode> further() {
+	public List<LocalNode> additional() {
 		return this.all.subList(1, this.all.size());
 	}
 

@@ -41,8 +41,8 @@ public final class ClusterInfoContributor implements InfoContributor, AopInfrast
 		details.put("protocol", node.cluster().isPresent() ? "serf" : "memberlist");
 		details.put("protocolVersion", config.versions().gossip());
 		node.cluster().ifPresent((serf) -> details.put("serfProtocolVersion", serf.config().protocolVersion()));
-		if (!this.nodes.further().isEmpty()) {
-			details.put("furtherClusters", this.nodes.further().stream().map(LocalNode::clusterName).toList());
+		if (!this.nodes.additional().isEmpty()) {
+			details.put("additionalClusters", this.nodes.additional().stream().map(LocalNode::clusterName).toList());
 		}
 		String version = Memberlist.class.getPackage().getImplementationVersion();
 		if (version != null) {

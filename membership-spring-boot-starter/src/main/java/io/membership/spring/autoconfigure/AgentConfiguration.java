@@ -2,14 +2,13 @@ package io.membership.spring.autoconfigure;
 
 import ch.qos.logback.classic.LoggerContext;
 import io.membership.agent.AgentLog;
-import io.membership.cluster.Cluster;
 import io.membership.spring.Clusters;
-import io.membership.spring.LocalNodes;
 import io.membership.spring.agent.AgentLifecycle;
+import io.membership.spring.agent.AgentSettings;
 import io.membership.spring.agent.LogbackAgentLog;
-import io.membership.spring.lifecycle.CompositeLifecycle;
 
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -17,10 +16,14 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
+import org.springframework.core.type.AnnotationMetadata;
 
 /** Configures the agent features: RPC server, programs on events. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnSingleCandidate(Clusters.class)
+@Import(AgentConfiguration.Lifecycles.class)
 class AgentConfiguration {
 
 	@Bean
@@ -29,28 +32,23 @@ class AgentConfiguration {
 		return new AgentLog();
 	}
 
-	@Bean
-	@ConditionalOnMissingBean
-	AgentLifecycle membershipAgentLifecycle(Own<Clusters> clusters, MembershipProperties properties, AgentLog log,
-			ConfigurableApplicationContext context) {
-		return lifecycle(clusters.get().primary(), properties, log, context);
-	}
+	static final class Lifecycles implements ImportBeanDefinitionRegistrar {
 
-	@Bean
-	@ConditionalOnMissingBean(name = "membershipFurtherClustersAgentLifecycle")
-	CompositeLifecycle membershipFurtherClustersAgentLifecycle(Own<LocalNodes> nodes, MembershipProperties properties,
-			AgentLog log, ConfigurableApplicationContext context) {
-		return FurtherLifecycles.of(nodes.get(), properties, AgentLifecycle.PHASE,
-				(node, own) -> node.cluster().map((cluster) -> lifecycle(cluster, own, log, context)).orElse(null));
-	}
+		@Override
+		public void registerBeanDefinitions(AnnotationMetadata importing, BeanDefinitionRegistry registry) {
+			ClusterBeans.all(registry).forEach((beans) -> beans.define(Lifecycles.class, "lifecycle"));
+		}
 
-	private static AgentLifecycle lifecycle(Cluster cluster, MembershipProperties properties, AgentLog log,
-			ConfigurableApplicationContext context) {
-		return new AgentLifecycle(cluster, AgentConfigMapper.map(properties), log, () -> {
-			if (properties.rpc().closeApplicationOnLeave()) {
-				context.close();
-			}
-		});
+		static AgentLifecycle lifecycle(ClusterRuntime runtime, AgentLog log, ConfigurableApplicationContext context) {
+			MembershipProperties properties = runtime.properties();
+			AgentSettings settings = ClusterBeans.configure(runtime.name(), () -> AgentConfigMapper.map(properties));
+			return new AgentLifecycle(runtime.cluster(), settings, log, () -> {
+				if (properties.rpc().closeApplicationOnLeave()) {
+					context.close();
+				}
+			});
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -90,7 +90,7 @@ final class ClusterConfigMapper {
 					action);
 		}
 		if (!properties.clusters().isEmpty()) {
-			throw new ConfigException("clusters", "further clusters need Serf's protocol.", action);
+			throw new ConfigException("clusters", "additional clusters need Serf's protocol.", action);
 		}
 		if (properties.encryption().keyringFile() != null) {
 			throw new ConfigException("encryption.keyring-file",

@@ -10,7 +10,7 @@ import io.membership.spring.autoconfigure.MembershipProperties.Protocol;
 import org.springframework.context.annotation.Conditional;
 
 /** Matches if the member speaks a protocol, by {@code membership.protocol}. */
-@Target(ElementType.TYPE)
+@Target({ ElementType.TYPE, ElementType.METHOD })
 @Retention(RetentionPolicy.RUNTIME)
 @Conditional(OnProtocolCondition.class)
 @interface ConditionalOnProtocol {

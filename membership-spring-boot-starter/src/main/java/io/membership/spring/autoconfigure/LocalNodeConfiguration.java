@@ -1,21 +1,16 @@
 package io.membership.spring.autoconfigure;
 
-import java.util.List;
+import java.util.stream.Stream;
 
-import io.membership.coordination.Coordination;
 import io.membership.coordination.Owners;
 import io.membership.coordination.Quorum;
-import io.membership.coordination.QuorumConfig;
 import io.membership.gossip.Memberlist;
-import io.membership.spring.Clusters;
-import io.membership.spring.LocalNode;
 import io.membership.spring.LocalNodes;
-import io.membership.spring.autoconfigure.properties.QuorumProperties;
 import io.membership.spring.event.MembershipEventPublisher;
 import io.membership.spring.event.OwnerMethodPostProcessor;
 import io.membership.spring.event.ParentEvents;
 
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
@@ -24,83 +19,63 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
-/**
- * Decides, in one place, which protocol the local members speak, and publishes their
- * events.
- */
+/** Configures the runtimes of the local members, and publishes their events. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnSingleCandidate(Memberlist.class)
+@Import(MemberBeans.class)
 class LocalNodeConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	LocalNodes membershipLocalNodes(Own<LocalNodes> own) {
-		return own.get();
-	}
-
-	@Bean
-	@ConditionalOnMissingBean(name = "membershipOwnLocalNodes")
-	Own<LocalNodes> membershipOwnLocalNodes(BeanFactory beans, ObjectProvider<Own<Clusters>> clusters,
-			ObjectProvider<Own<Memberlist>> memberlist, MembershipProperties properties) {
-		return Own.of(beans, "membershipLocalNodes", LocalNodes.class,
-				() -> nodes(beans, clusters, memberlist, properties));
-	}
-
-	@SuppressWarnings("NullAway") // getIfUnique may return null, and is not annotated so
-	private static LocalNodes nodes(BeanFactory beans, ObjectProvider<Own<Clusters>> clusters,
-			ObjectProvider<Own<Memberlist>> memberlist, MembershipProperties properties) {
-		Own<Clusters> serf = clusters.getIfUnique();
-		if (serf != null) {
-			return LocalNodes.of(serf.get(), (name) -> quorum(name, properties));
-		}
-		Own<Memberlist> own = memberlist.getIfUnique();
-		Memberlist local = (own != null) ? own.get() : beans.getBean(Memberlist.class);
-		return new LocalNodes(List
-			.of(new LocalNode.OfMemberlist(local, Coordination.of(local, quorum(Clusters.PRIMARY, properties)))));
-	}
-
-	private static QuorumConfig quorum(String cluster, MembershipProperties properties) {
-		MembershipProperties further = properties.clusters().get(cluster);
-		QuorumProperties own = ((further != null) ? further : properties).quorum();
-		QuorumConfig config = new QuorumConfig(own.size(), own.share(), own.grace(), own.window());
-		if (further == null) {
-			config.check();
-			return config;
-		}
-		return FurtherBeans.configure(cluster, () -> {
-			config.check();
-			return config;
-		});
+	ClusterRuntime membershipClusterRuntime(ClusterRuntimeFactory factory) {
+		return factory.primary();
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
-	Quorum membershipQuorum(Own<LocalNodes> nodes) {
-		return nodes.get().primary().coordination().quorum();
+	ClusterRuntimes membershipClusterRuntimes(ListableBeanFactory beans) {
+		// by name, because a lookup by type would skip a runtime that is being created
+		return new ClusterRuntimes(Stream.of(beans.getBeanNamesForType(ClusterRuntime.class))
+			.map((name) -> beans.getBean(name, ClusterRuntime.class))
+			.toList());
+	}
+
+	@Bean
+	@ConditionalOnMissingBean(name = "membershipLocalNodes")
+	LocalNodes membershipLocalNodes(ClusterRuntimes runtimes) {
+		return runtimes.nodes();
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
-	Owners membershipOwners(Own<LocalNodes> nodes) {
-		return nodes.get().primary().coordination().owners();
+	Quorum membershipQuorum(ClusterRuntime runtime) {
+		return MemberBeans.quorum(runtime);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	Owners membershipOwners(ClusterRuntime runtime) {
+		return MemberBeans.owners(runtime);
 	}
 
 	/** In every context, whose beans that of its parent does not process. */
 	@Bean
 	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
 	static OwnerMethodPostProcessor membershipOwnerMethodPostProcessor(Environment environment,
-			ObjectProvider<Own<LocalNodes>> nodes) {
-		return new OwnerMethodPostProcessor(() -> nodes.getObject().get(), environment::resolveRequiredPlaceholders,
+			ObjectProvider<ClusterRuntimes> runtimes) {
+		return new OwnerMethodPostProcessor(() -> runtimes.getObject().nodes(),
+				environment::resolveRequiredPlaceholders,
 				environment.getProperty("spring.aop.proxy-target-class", Boolean.class, true));
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	MembershipEventPublisher membershipEventPublisher(ApplicationContext context,
-			ObjectProvider<Own<LocalNodes>> nodes) {
-		return new MembershipEventPublisher(context, () -> nodes.getObject().get());
+			ObjectProvider<ClusterRuntimes> runtimes) {
+		return new MembershipEventPublisher(context, () -> runtimes.getObject().nodes());
 	}
 
 	/** In every context: a child context does not hear the events of its parent. */

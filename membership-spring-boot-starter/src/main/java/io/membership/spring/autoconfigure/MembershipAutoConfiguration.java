@@ -23,9 +23,8 @@ import org.springframework.core.env.Environment;
 @ConditionalOnBooleanProperty(name = "membership.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(MembershipProperties.class)
 // each of these depends on the beans that earlier ones define
-@Import({ TransportConfiguration.class, SerfConfiguration.class, MemberlistConfiguration.class,
-		LocalNodeConfiguration.class, MessagingConfiguration.class, FurtherClusterBeans.class,
-		LifecycleConfiguration.class, AgentConfiguration.class })
+@Import({ MemberConfiguration.class, LocalNodeConfiguration.class, MessagingConfiguration.class,
+		AgentConfiguration.class })
 public final class MembershipAutoConfiguration {
 
 	@Bean

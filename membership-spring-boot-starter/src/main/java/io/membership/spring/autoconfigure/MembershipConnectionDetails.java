@@ -7,7 +7,7 @@ import org.springframework.boot.autoconfigure.service.connection.ConnectionDetai
 /**
  * Where the member finds its cluster. A bean of this type, such as one that Spring Boot
  * creates for a container, replaces {@code membership.join} and
- * {@code membership.encryption.keys}. It does not apply to further clusters.
+ * {@code membership.encryption.keys}. It does not apply to additional clusters.
  *
  * @since 0.1.0
  */

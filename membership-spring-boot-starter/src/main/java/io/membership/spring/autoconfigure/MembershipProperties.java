@@ -109,9 +109,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * indexed list if a filter contains commas. Requires Serf's protocol.
  * @param eventHandler Limits and environment of the programs in event-handlers.
  * @param metrics Meters of the member.
- * @param clusters Map of further clusters that this application is a member of, by name.
- * Each has all the properties of membership itself, and needs an address or port of its
- * own. Requires Serf's protocol.
+ * @param clusters Map of additional clusters that this application is a member of, by
+ * name. Each has all the properties of membership itself, and needs an address or port of
+ * its own. Requires Serf's protocol.
  * @since 0.1.0
  */
 @ConfigurationProperties("membership")

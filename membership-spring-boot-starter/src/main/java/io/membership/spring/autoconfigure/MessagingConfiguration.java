@@ -37,9 +37,9 @@ class MessagingConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterTemplate membershipClusterTemplate(Own<Clusters> clusters, ObjectProvider<Cluster> cluster,
+	ClusterTemplate membershipClusterTemplate(ClusterRuntime runtime, ObjectProvider<Cluster> cluster,
 			Payloads payloads, ObjectProvider<MessageObserver> observer) {
-		return new ClusterTemplate(cluster.getIfUnique(clusters.get()::primary), payloads, Clusters.PRIMARY,
+		return new ClusterTemplate(cluster.getIfUnique(runtime::cluster), payloads, Clusters.PRIMARY,
 				observer.getIfAvailable(() -> MessageObserver.NONE));
 	}
 
@@ -61,8 +61,8 @@ class MessagingConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
 	HandlerMethodDispatcher membershipHandlerMethodDispatcher(ConfigurableApplicationContext context,
-			ObjectProvider<Own<Clusters>> clusters, Payloads payloads, ObjectProvider<MessageObserver> observer) {
-		return new HandlerMethodDispatcher(context, () -> clusters.getObject().get(), payloads,
+			ObjectProvider<ClusterRuntimes> runtimes, Payloads payloads, ObjectProvider<MessageObserver> observer) {
+		return new HandlerMethodDispatcher(context, () -> runtimes.getObject().clusters(), payloads,
 				observer.getIfAvailable(() -> MessageObserver.NONE));
 	}
 

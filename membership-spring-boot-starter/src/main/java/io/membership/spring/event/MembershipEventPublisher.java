@@ -26,9 +26,9 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * {@link MembershipEvent}, {@link UserEvent}, {@link QueryEvent} and
  * {@link NameConflictEvent}; with memberlist's protocol {@link MembershipEvent} and
  * {@link UserMessageEvent}; with either a {@link CoordinationApplicationEvent}. Those of
- * all clusters except the primary one are wrapped in a {@link FurtherClusterEvent}.
- * Events that arrive before the {@linkplain ContextRefreshedEvent context is refreshed}
- * are published afterwards.
+ * all clusters except the primary one are wrapped in a {@link NamedClusterEvent}. Events
+ * that arrive before the {@linkplain ContextRefreshedEvent context is refreshed} are
+ * published afterwards.
  * <p>
  * The changes of the members of one cluster are published in order, one at a time. The
  * same holds for its user events. Queries are published beside them and beside each
@@ -99,7 +99,7 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 
 	private void publish(LocalNode node, ApplicationEvent event) {
 		try {
-			this.target.publishEvent(FurtherClusterEvent.of(node.clusterName(), event));
+			this.target.publishEvent(NamedClusterEvent.of(node.clusterName(), event));
 		}
 		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
 			node.memberlist().metrics().listeners().failed(ex);

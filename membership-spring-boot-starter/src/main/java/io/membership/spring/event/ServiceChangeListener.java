@@ -34,7 +34,7 @@ final class ServiceChangeListener implements SmartApplicationListener {
 
 	@Override
 	public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
-		return ServiceEvent.class.isAssignableFrom(type) || type == FurtherClusterEvent.class;
+		return ServiceEvent.class.isAssignableFrom(type) || type == NamedClusterEvent.class;
 	}
 
 	@Override
@@ -42,8 +42,9 @@ final class ServiceChangeListener implements SmartApplicationListener {
 		if (event instanceof ServiceEvent change) {
 			inScope(Clusters.PRIMARY, change);
 		}
-		else if (event instanceof FurtherClusterEvent<?> further && further.getEvent() instanceof ServiceEvent change) {
-			inScope(further.getClusterName(), change);
+		else if (event instanceof NamedClusterEvent<?> additional
+				&& additional.getEvent() instanceof ServiceEvent change) {
+			inScope(additional.getClusterName(), change);
 		}
 	}
 

@@ -37,7 +37,7 @@ public final class ServiceEventPublisher extends ContextSubscriber {
 	 */
 	public Subscription subscribe(ServiceCatalog catalog) {
 		return add(catalog.subscribePaused((event) -> this.target
-			.publishEvent(FurtherClusterEvent.of(this.clusterName, ServiceEvent.of(catalog, event)))));
+			.publishEvent(NamedClusterEvent.of(this.clusterName, ServiceEvent.of(catalog, event)))));
 	}
 
 }

@@ -67,6 +67,15 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	 */
 	@Override
 	public void start() {
+		if (this.node.clusterName().equals(Clusters.PRIMARY)) {
+			startMember();
+		}
+		else {
+			new ClusterScope(this.node.clusterName()).run(this::startMember);
+		}
+	}
+
+	private void startMember() {
 		MemberlistConfig config = this.node.memberlist().config();
 		try {
 			this.node.start();

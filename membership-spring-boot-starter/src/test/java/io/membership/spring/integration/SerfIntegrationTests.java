@@ -18,7 +18,6 @@ import io.membership.spring.ClusterTemplate;
 import io.membership.spring.Clusters;
 import io.membership.spring.OnQuery;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.event.FurtherClusterEvent;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberJoinedEvent;
 import io.membership.spring.event.MemberLeftEvent;
@@ -27,6 +26,7 @@ import io.membership.spring.event.MemberRecoveredEvent;
 import io.membership.spring.event.MemberSuspectedEvent;
 import io.membership.spring.event.MemberUpdatedEvent;
 import io.membership.spring.event.MembershipEvent;
+import io.membership.spring.event.NamedClusterEvent;
 import io.membership.spring.event.QueryEvent;
 import io.membership.spring.event.UserEvent;
 import io.membership.spring.reactive.ReactiveClusterTemplate;
@@ -213,9 +213,9 @@ class SerfIntegrationTests {
 		return Map.of("membership.join", "127.0.0.1:" + cluster(seed).memberlist().localMember().address().getPort());
 	}
 
-	/** The events of further clusters are the contents of other ones. */
+	/** The events of additional clusters are the contents of other ones. */
 	private static ApplicationEvent unwrap(ApplicationEvent event) {
-		return (event instanceof FurtherClusterEvent<?> further) ? further.getEvent() : event;
+		return (event instanceof NamedClusterEvent<?> additional) ? additional.getEvent() : event;
 	}
 
 	private static <T> List<T> events(ConfigurableApplicationContext context, Class<T> type) {

@@ -23,9 +23,9 @@ import io.membership.spring.OnServiceChange;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.actuate.ClusterServicesDescriptor;
 import io.membership.spring.actuate.ClusterServicesEndpoint;
-import io.membership.spring.event.FurtherClusterEvent;
 import io.membership.spring.event.MemberJoinedEvent;
 import io.membership.spring.event.MembershipEvent;
+import io.membership.spring.event.NamedClusterEvent;
 import io.membership.spring.event.ServiceEvent;
 import io.membership.spring.event.UserEvent;
 import io.micrometer.core.instrument.Meter;
@@ -101,7 +101,7 @@ class SeveralClustersTests {
 	@Test
 	void aListenerHearsAnotherClusterOnlyIfItAsks() {
 		Listeners listeners = both.getBean(Listeners.class);
-		eventually(() -> assertThat(listeners.furtherJoins).contains("wan: far"));
+		eventually(() -> assertThat(listeners.additionalJoins).contains("wan: far"));
 		far.getBean(Cluster.class).publish("deploy", new byte[0], false).join();
 		listeners.primary.publish("deploy", new byte[0], false).join();
 		eventually(() -> assertThat(listeners.userEvents).containsExactlyInAnyOrder("default: primary", "wan: wan",
@@ -207,7 +207,7 @@ class SeveralClustersTests {
 
 		private final Queue<String> joins = new ConcurrentLinkedQueue<>();
 
-		private final Queue<String> furtherJoins = new ConcurrentLinkedQueue<>();
+		private final Queue<String> additionalJoins = new ConcurrentLinkedQueue<>();
 
 		private final Queue<String> userEvents = new ConcurrentLinkedQueue<>();
 
@@ -232,17 +232,17 @@ class SeveralClustersTests {
 		}
 
 		@EventListener(condition = "event.clusterName == 'wan'")
-		void joinedFurther(FurtherClusterEvent<MemberJoinedEvent> event) {
-			this.furtherJoins.add(event.getClusterName() + ": " + event.getEvent().getMember().name());
+		void joinedAdditional(NamedClusterEvent<MemberJoinedEvent> event) {
+			this.additionalJoins.add(event.getClusterName() + ": " + event.getEvent().getMember().name());
 		}
 
 		@EventListener
-		void changedFurther(FurtherClusterEvent<? extends MembershipEvent> event) {
+		void changedAdditional(NamedClusterEvent<? extends MembershipEvent> event) {
 			this.scopes.add(MDC.get("cluster") + " on " + Thread.currentThread().getName());
 		}
 
 		@EventListener
-		void serviceFurther(FurtherClusterEvent<? extends ServiceEvent> event) {
+		void serviceAdditional(NamedClusterEvent<? extends ServiceEvent> event) {
 			this.services.add(event.getClusterName() + ": " + event.getEvent().getServiceName());
 		}
 

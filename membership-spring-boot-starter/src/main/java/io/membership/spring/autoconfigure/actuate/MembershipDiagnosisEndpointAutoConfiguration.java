@@ -2,8 +2,8 @@ package io.membership.spring.autoconfigure.actuate;
 
 import io.membership.spring.LocalNodes;
 import io.membership.spring.actuate.ClusterDiagnosisEndpoint;
+import io.membership.spring.autoconfigure.ClusterRuntimes;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.autoconfigure.Own;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
@@ -26,8 +26,8 @@ public final class MembershipDiagnosisEndpointAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterDiagnosisEndpoint membershipClusterDiagnosisEndpoint(Own<LocalNodes> nodes) {
-		return new ClusterDiagnosisEndpoint(nodes.get());
+	ClusterDiagnosisEndpoint membershipClusterDiagnosisEndpoint(ClusterRuntimes runtimes) {
+		return new ClusterDiagnosisEndpoint(runtimes.nodes());
 	}
 
 }

@@ -4,8 +4,8 @@ import io.membership.spring.LocalNodes;
 import io.membership.spring.actuate.ClusterEndpoint;
 import io.membership.spring.actuate.ClusterEndpointWebExtension;
 import io.membership.spring.actuate.TagSanitizer;
+import io.membership.spring.autoconfigure.ClusterRuntimes;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.autoconfigure.Own;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -32,8 +32,8 @@ public final class MembershipEndpointAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterEndpoint membershipClusterEndpoint(Own<LocalNodes> nodes, ObjectProvider<SanitizingFunction> sanitizing) {
-		return new ClusterEndpoint(nodes.get(), new TagSanitizer(sanitizing.orderedStream().toList()));
+	ClusterEndpoint membershipClusterEndpoint(ClusterRuntimes runtimes, ObjectProvider<SanitizingFunction> sanitizing) {
+		return new ClusterEndpoint(runtimes.nodes(), new TagSanitizer(sanitizing.orderedStream().toList()));
 	}
 
 	@Bean

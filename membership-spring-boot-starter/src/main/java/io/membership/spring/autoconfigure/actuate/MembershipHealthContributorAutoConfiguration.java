@@ -6,8 +6,8 @@ import java.util.Map;
 import io.membership.spring.LocalNodes;
 import io.membership.spring.actuate.ClusterHealthIndicator;
 import io.membership.spring.actuate.QuorumHealthIndicator;
+import io.membership.spring.autoconfigure.ClusterRuntimes;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.autoconfigure.Own;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -35,9 +35,9 @@ public final class MembershipHealthContributorAutoConfiguration {
 	/** With several clusters, each is a component of its own, as for data sources. */
 	@Bean
 	@ConditionalOnMissingBean(name = { "clusterHealthIndicator", "clusterHealthContributor" })
-	HealthContributor clusterHealthIndicator(Own<LocalNodes> nodes) {
-		LocalNodes local = nodes.get();
-		if (local.further().isEmpty()) {
+	HealthContributor clusterHealthIndicator(ClusterRuntimes runtimes) {
+		LocalNodes local = runtimes.nodes();
+		if (local.additional().isEmpty()) {
 			return new ClusterHealthIndicator(local.primary());
 		}
 		Map<String, HealthIndicator> byCluster = new LinkedHashMap<>();
@@ -48,8 +48,8 @@ public final class MembershipHealthContributorAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnBooleanProperty("membership.quorum.readiness")
-	QuorumHealthIndicator membershipQuorumHealthIndicator(Own<LocalNodes> nodes) {
-		return new QuorumHealthIndicator(nodes.get().primary().coordination().quorum());
+	QuorumHealthIndicator membershipQuorumHealthIndicator(ClusterRuntimes runtimes) {
+		return new QuorumHealthIndicator(runtimes.nodes().primary().coordination().quorum());
 	}
 
 }

@@ -2,8 +2,8 @@ package io.membership.spring.autoconfigure.actuate;
 
 import io.membership.spring.LocalNodes;
 import io.membership.spring.actuate.ClusterInfoContributor;
+import io.membership.spring.autoconfigure.ClusterRuntimes;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.autoconfigure.Own;
 
 import org.springframework.boot.actuate.autoconfigure.info.ConditionalOnEnabledInfoContributor;
 import org.springframework.boot.actuate.info.InfoContributor;
@@ -26,8 +26,8 @@ public final class MembershipInfoContributorAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterInfoContributor membershipClusterInfoContributor(Own<LocalNodes> nodes) {
-		return new ClusterInfoContributor(nodes.get());
+	ClusterInfoContributor membershipClusterInfoContributor(ClusterRuntimes runtimes) {
+		return new ClusterInfoContributor(runtimes.nodes());
 	}
 
 }

@@ -1,24 +1,25 @@
 package io.membership.spring.autoconfigure.actuate;
 
-import io.membership.spring.Clusters;
 import io.membership.spring.LocalNodes;
+import io.membership.spring.autoconfigure.ClusterBeans;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.MembershipProperties;
-import io.membership.spring.autoconfigure.Own;
 import io.membership.spring.metrics.ChannelMeters;
 import io.membership.spring.metrics.ClusterMeters;
 import io.membership.spring.metrics.ClusterTimers;
 import io.membership.spring.metrics.GossipMeters;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 
-import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
+import org.springframework.core.type.AnnotationMetadata;
 
 /**
  * Auto-configuration of the member's meters.
@@ -31,41 +32,49 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnClass(MeterRegistry.class)
 @ConditionalOnBean(MeterRegistry.class)
 @ConditionalOnSingleCandidate(LocalNodes.class)
+@Import(MembershipMetricsAutoConfiguration.Meters.class)
 public final class MembershipMetricsAutoConfiguration {
 
-	@Bean
-	@ConditionalOnMissingBean
-	GossipMeters membershipGossipMeters(Own<LocalNodes> nodes, MembershipProperties properties) {
-		return new GossipMeters(nodes.get().primary(), ClusterNameTag.ofPrimary(properties));
-	}
+	static final class Meters implements ImportBeanDefinitionRegistrar {
 
-	@Bean
-	@ConditionalOnMissingBean
-	@ConditionalOnSingleCandidate(Clusters.class)
-	ClusterMeters membershipClusterMeters(Own<Clusters> clusters, MembershipProperties properties) {
-		return new ClusterMeters(clusters.get().primary(), ClusterNameTag.ofPrimary(properties));
-	}
+		@Override
+		public void registerBeanDefinitions(AnnotationMetadata importing, BeanDefinitionRegistry registry) {
+			for (ClusterBeans beans : ClusterBeans.all(registry)) {
+				beans.defineUnqualified(Meters.class, "gossip");
+				beans.defineUnqualified(Meters.class, "channels");
+				if (beans.registry().containsBean("membershipClusters")) {
+					beans.defineUnqualified(Meters.class, "cluster");
+				}
+				beans.define(Meters.class, "timers");
+				if (!beans.isPrimary()) {
+					beans.defineUnqualified(Meters.class, "timersBinder");
+				}
+			}
+		}
 
-	@Bean
-	@ConditionalOnMissingBean
-	ChannelMeters membershipChannelMeters(Own<LocalNodes> nodes, MembershipProperties properties) {
-		return new ChannelMeters(nodes.get().primary().memberlist().memberChannelMetrics(),
-				ClusterNameTag.ofPrimary(properties));
-	}
+		static GossipMeters gossip(ClusterRuntime runtime, MembershipProperties properties) {
+			return new GossipMeters(runtime.node(), ClusterNameTag.of(properties, runtime.name()));
+		}
 
-	/** Does not depend on the member, which receives this bean when it is created. */
-	@Bean
-	@ConditionalOnMissingBean
-	ClusterTimers membershipClusterTimers(MembershipProperties properties) {
-		return new ClusterTimers(ClusterNameTag.ofPrimary(properties));
-	}
+		static ChannelMeters channels(ClusterRuntime runtime, MembershipProperties properties) {
+			return new ChannelMeters(runtime.node().memberlist().memberChannelMetrics(),
+					ClusterNameTag.of(properties, runtime.name()));
+		}
 
-	/** Does not depend on the members, as above. */
-	@Bean
-	@ConditionalOnMissingBean
-	FurtherClusterMeters membershipFurtherClusterMeters(ListableBeanFactory beans,
-			ObjectProvider<Own<LocalNodes>> nodes, MembershipProperties properties) {
-		return new FurtherClusterMeters(beans, () -> nodes.getObject().get(), properties);
+		static ClusterMeters cluster(ClusterRuntime runtime, MembershipProperties properties) {
+			return new ClusterMeters(runtime.cluster(), ClusterNameTag.of(properties, runtime.name()));
+		}
+
+		/** Must not depend on the runtime, which is created with this observer. */
+		static ClusterTimers timers(String cluster, MembershipProperties properties) {
+			return new ClusterTimers(ClusterNameTag.of(properties, cluster));
+		}
+
+		/** Spring Boot does not bind the timers themselves if they need a qualifier. */
+		static MeterBinder timersBinder(ClusterTimers timers) {
+			return timers::bindTo;
+		}
+
 	}
 
 }

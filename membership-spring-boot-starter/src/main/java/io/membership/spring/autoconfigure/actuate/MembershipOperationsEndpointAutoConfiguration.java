@@ -6,8 +6,8 @@ import io.membership.spring.actuate.ClusterKeysEndpoint;
 import io.membership.spring.actuate.ClusterMembersEndpoint;
 import io.membership.spring.actuate.ClusterQueriesEndpoint;
 import io.membership.spring.actuate.ClusterRequestAdvisor;
+import io.membership.spring.autoconfigure.ClusterRuntimes;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.autoconfigure.Own;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
@@ -37,29 +37,29 @@ public final class MembershipOperationsEndpointAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnAvailableEndpoint
-	ClusterEventsEndpoint membershipClusterEventsEndpoint(Own<Clusters> clusters) {
-		return new ClusterEventsEndpoint(clusters.get());
+	ClusterEventsEndpoint membershipClusterEventsEndpoint(ClusterRuntimes runtimes) {
+		return new ClusterEventsEndpoint(runtimes.clusters());
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnAvailableEndpoint
-	ClusterQueriesEndpoint membershipClusterQueriesEndpoint(Own<Clusters> clusters) {
-		return new ClusterQueriesEndpoint(clusters.get());
+	ClusterQueriesEndpoint membershipClusterQueriesEndpoint(ClusterRuntimes runtimes) {
+		return new ClusterQueriesEndpoint(runtimes.clusters());
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnAvailableEndpoint
-	ClusterKeysEndpoint membershipClusterKeysEndpoint(Own<Clusters> clusters) {
-		return new ClusterKeysEndpoint(clusters.get());
+	ClusterKeysEndpoint membershipClusterKeysEndpoint(ClusterRuntimes runtimes) {
+		return new ClusterKeysEndpoint(runtimes.clusters());
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnAvailableEndpoint
-	ClusterMembersEndpoint membershipClusterMembersEndpoint(Own<Clusters> clusters) {
-		return new ClusterMembersEndpoint(clusters.get());
+	ClusterMembersEndpoint membershipClusterMembersEndpoint(ClusterRuntimes runtimes) {
+		return new ClusterMembersEndpoint(runtimes.clusters());
 	}
 
 }

@@ -2,8 +2,8 @@ package io.membership.spring.autoconfigure.actuate;
 
 import io.membership.remedy.Remedies;
 import io.membership.spring.actuate.ClusterRemediesEndpoint;
-import io.membership.spring.autoconfigure.Own;
 import io.membership.spring.autoconfigure.remedy.MembershipRemediesAutoConfiguration;
+import io.membership.spring.autoconfigure.remedy.RemediesRuntime;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
@@ -26,8 +26,8 @@ public final class MembershipRemediesEndpointAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnAvailableEndpoint
-	ClusterRemediesEndpoint membershipClusterRemediesEndpoint(Own<Remedies> remedies) {
-		return new ClusterRemediesEndpoint(remedies.get());
+	ClusterRemediesEndpoint membershipClusterRemediesEndpoint(RemediesRuntime runtime) {
+		return new ClusterRemediesEndpoint(runtime.remedies());
 	}
 
 }

@@ -2,8 +2,8 @@ package io.membership.spring.autoconfigure.actuate;
 
 import io.membership.remedy.Remedies;
 import io.membership.spring.autoconfigure.MembershipProperties;
-import io.membership.spring.autoconfigure.Own;
 import io.membership.spring.autoconfigure.remedy.MembershipRemediesAutoConfiguration;
+import io.membership.spring.autoconfigure.remedy.RemediesRuntime;
 import io.membership.spring.metrics.RemedyMeters;
 import io.micrometer.core.instrument.MeterRegistry;
 
@@ -29,8 +29,8 @@ public final class MembershipRemediesMetricsAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	RemedyMeters membershipRemedyMeters(Own<Remedies> remedies, MembershipProperties properties) {
-		return new RemedyMeters(remedies.get(), ClusterNameTag.ofPrimary(properties));
+	RemedyMeters membershipRemedyMeters(RemediesRuntime runtime, MembershipProperties properties) {
+		return new RemedyMeters(runtime.remedies(), ClusterNameTag.ofPrimary(properties));
 	}
 
 }

@@ -5,14 +5,12 @@ import java.util.Map;
 
 import io.membership.catalog.ServiceDiscovery;
 import io.membership.spring.Clusters;
-import io.membership.spring.LocalNodes;
 import io.membership.spring.actuate.ClusterServicesEndpoint;
 import io.membership.spring.actuate.ClusterServicesEndpointWebExtension;
-import io.membership.spring.autoconfigure.FurtherBeans;
-import io.membership.spring.autoconfigure.Own;
+import io.membership.spring.autoconfigure.discovery.CatalogRuntime;
 import io.membership.spring.autoconfigure.discovery.MembershipServicesAutoConfiguration;
 
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -36,14 +34,12 @@ public final class MembershipServicesEndpointAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterServicesEndpoint membershipClusterServicesEndpoint(Own<ServiceDiscovery> services, Own<LocalNodes> nodes,
-			BeanFactory beans) {
+	ClusterServicesEndpoint membershipClusterServicesEndpoint(ListableBeanFactory beans) {
 		Map<String, ServiceDiscovery> byCluster = new LinkedHashMap<>();
-		byCluster.put(Clusters.PRIMARY, services.get());
-		nodes.get()
-			.further()
-			.forEach((node) -> FurtherBeans.find(beans, ServiceDiscovery.class, node.clusterName())
-				.ifPresent((own) -> byCluster.put(node.clusterName(), own)));
+		byCluster.put(Clusters.PRIMARY, beans.getBean(CatalogRuntime.class).discovery());
+		beans.getBeansOfType(CatalogRuntime.class)
+			.values()
+			.forEach((runtime) -> byCluster.put(runtime.cluster(), runtime.discovery()));
 		return new ClusterServicesEndpoint(byCluster);
 	}
 

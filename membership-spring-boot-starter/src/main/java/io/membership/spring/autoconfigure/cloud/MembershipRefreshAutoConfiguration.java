@@ -1,10 +1,10 @@
 package io.membership.spring.autoconfigure.cloud;
 
 import io.membership.spring.LocalNodes;
+import io.membership.spring.autoconfigure.ClusterRuntimes;
 import io.membership.spring.autoconfigure.LiveProperties;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.MembershipProperties;
-import io.membership.spring.autoconfigure.Own;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -30,8 +30,8 @@ public final class MembershipRefreshAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	Refresh membershipRefresh(MembershipProperties properties, Environment environment, Own<LocalNodes> nodes) {
-		return new Refresh(new LiveProperties(properties, environment, nodes.get()));
+	Refresh membershipRefresh(MembershipProperties properties, Environment environment, ClusterRuntimes runtimes) {
+		return new Refresh(new LiveProperties(properties, environment, runtimes.nodes()));
 	}
 
 	/** Applies the properties that have changed. */

@@ -2,9 +2,7 @@ package io.membership.spring.autoconfigure.discovery;
 
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
-import io.membership.cluster.Cluster;
-import io.membership.spring.LocalNodes;
-import io.membership.spring.autoconfigure.Own;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.discovery.ApplicationService;
 import io.membership.spring.discovery.cloud.CatalogHeartbeat;
 import io.membership.spring.discovery.cloud.LoadBalancerCacheEviction;
@@ -18,7 +16,6 @@ import io.membership.spring.discovery.cloud.NoLoadBalancerCache;
 import io.membership.spring.discovery.cloud.RoundTrips;
 import reactor.core.publisher.Flux;
 
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -95,44 +92,32 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 		@Bean
 		@Fallback
 		@ConditionalOnMissingBean
-		MembershipServiceRegistry membershipServiceRegistry(Own<MembershipServiceRegistry> own) {
-			return own.get();
-		}
-
-		@Bean
-		@ConditionalOnSingleCandidate(MembershipServiceRegistry.class)
-		@ConditionalOnMissingBean(name = "membershipOwnServiceRegistry")
-		Own<MembershipServiceRegistry> membershipOwnServiceRegistry(BeanFactory beans, Own<LocalServices> services) {
-			return Own.of(beans, "membershipServiceRegistry", MembershipServiceRegistry.class,
-					() -> new MembershipServiceRegistry(services.get()));
+		MembershipServiceRegistry membershipServiceRegistry(CatalogRuntime catalog) {
+			return new MembershipServiceRegistry(catalog.local().get());
 		}
 
 		@Bean
 		@Fallback
 		@ConditionalOnMissingBean
 		@ConditionalOnBean(ApplicationService.class)
-		MembershipRegistration membershipRegistration(Own<MembershipRegistration> own) {
-			return own.get();
-		}
-
-		@Bean
-		@ConditionalOnSingleCandidate(MembershipRegistration.class)
-		@ConditionalOnMissingBean(name = "membershipOwnRegistration")
-		Own<MembershipRegistration> membershipOwnRegistration(BeanFactory beans,
-				ObjectProvider<ApplicationService> service, Own<LocalNodes> nodes) {
-			return Own.of(beans, "membershipRegistration", MembershipRegistration.class,
-					() -> new MembershipRegistration(service.getObject()::registration, nodes.get().primary()));
+		MembershipRegistration membershipRegistration(ApplicationService service, ClusterRuntime runtime) {
+			return new MembershipRegistration(service::registration, runtime.node());
 		}
 
 		@Bean
 		@Fallback
 		@ConditionalOnMissingBean
 		@ConditionalOnBean(ApplicationService.class)
-		MembershipAutoServiceRegistration membershipAutoServiceRegistration(Own<MembershipServiceRegistry> registry,
-				Own<MembershipRegistration> registration,
+		MembershipAutoServiceRegistration membershipAutoServiceRegistration(
+				ObjectProvider<MembershipServiceRegistry> registry, ObjectProvider<MembershipRegistration> registration,
+				CatalogRuntime catalog, ApplicationService service, ClusterRuntime runtime,
 				ObjectProvider<RegistrationLifecycle<MembershipRegistration>> lifecycles,
 				ApplicationEventPublisher events) {
-			return new MembershipAutoServiceRegistration(registry.get(), registration.get(),
+			// both beans are missing if a test has replaced them with mocks of their
+			// interfaces
+			return new MembershipAutoServiceRegistration(
+					registry.getIfAvailable(() -> membershipServiceRegistry(catalog)),
+					registration.getIfAvailable(() -> membershipRegistration(service, runtime)),
 					lifecycles.orderedStream().toList(), events);
 		}
 
@@ -152,8 +137,8 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 		@Bean
 		@ConditionalOnMissingBean
 		@ConditionalOnBooleanProperty("membership.services.nearest")
-		RoundTrips membershipRoundTrips(Own<Cluster> cluster) {
-			return new RoundTrips(cluster.get());
+		RoundTrips membershipRoundTrips(ClusterRuntime runtime) {
+			return new RoundTrips(runtime.cluster());
 		}
 
 		/** The prefix makes it count for all services. */

@@ -2,8 +2,7 @@ package io.membership.spring.autoconfigure.discovery;
 
 import io.membership.catalog.LocalServices;
 import io.membership.cluster.Cluster;
-import io.membership.spring.LocalNodes;
-import io.membership.spring.autoconfigure.Own;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.discovery.ApplicationService;
 import io.membership.spring.discovery.LocalServiceRegistrar;
 import io.membership.spring.discovery.ServiceRegistrar;
@@ -38,18 +37,19 @@ public final class MembershipRegistrationAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	ApplicationService membershipApplicationService(MembershipServicesProperties properties, Environment environment,
-			Own<Cluster> cluster) {
+			ClusterRuntime runtime) {
 		return new ApplicationService(
-				RegistrationSettingsMapper.map(properties.registration(), environment, cluster.get().config()));
+				RegistrationSettingsMapper.map(properties.registration(), environment, runtime.cluster().config()));
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	ServiceRegistrationLifecycle membershipServiceRegistrationLifecycle(ApplicationService service,
-			Own<LocalServices> services, Own<LocalNodes> nodes, ObjectProvider<ServiceRegistrar> registrar) {
+			CatalogRuntime catalog, ClusterRuntime runtime, ObjectProvider<ServiceRegistrar> registrar) {
+		LocalServices services = catalog.local().get();
 		return new ServiceRegistrationLifecycle(service,
-				registrar.getIfAvailable(() -> new LocalServiceRegistrar(services.get())), services.get(),
-				nodes.get().primary().memberlist());
+				registrar.getIfAvailable(() -> new LocalServiceRegistrar(services)), services,
+				runtime.node().memberlist());
 	}
 
 	/** Separate, because an application without a web server may lack the module. */

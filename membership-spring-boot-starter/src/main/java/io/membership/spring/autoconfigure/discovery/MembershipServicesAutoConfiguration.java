@@ -6,8 +6,9 @@ import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDiscovery;
 import io.membership.cluster.Cluster;
 import io.membership.spring.Clusters;
+import io.membership.spring.autoconfigure.ClusterBeans;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.autoconfigure.Own;
 import io.membership.spring.discovery.ServiceDiscoveryLifecycle;
 import io.membership.spring.event.ServiceEventPublisher;
 
@@ -35,17 +36,22 @@ public final class MembershipServicesAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean({ ServiceDiscovery.class, CatalogConfig.class })
-	CatalogConfig membershipCatalogConfig(Own<CatalogConfig> own) {
-		return own.get();
+	CatalogConfig membershipCatalogConfig(MembershipServicesProperties properties, ClusterRuntime runtime,
+			ObjectProvider<CatalogConfigCustomizer> customizers) {
+		return settings(properties, runtime.cluster(), customizers);
 	}
 
 	@Bean
-	@ConditionalOnSingleCandidate(CatalogConfig.class)
-	@ConditionalOnMissingBean(name = "membershipOwnCatalogConfig")
-	Own<CatalogConfig> membershipOwnCatalogConfig(BeanFactory beans, MembershipServicesProperties properties,
-			Own<Cluster> cluster, ObjectProvider<CatalogConfigCustomizer> customizers) {
-		return Own.of(beans, "membershipCatalogConfig", CatalogConfig.class,
-				() -> settings(properties, cluster.get(), customizers));
+	@ConditionalOnMissingBean
+	CatalogRuntime membershipCatalogRuntime(BeanFactory beans, MembershipServicesProperties properties,
+			ClusterRuntime runtime, ObjectProvider<CatalogConfigCustomizer> customizers) {
+		ServiceDiscovery discovery = ClusterBeans.applicationBeanOr(beans, "membershipServiceDiscovery",
+				ServiceDiscovery.class,
+				() -> ServiceDiscovery.create(runtime.cluster(),
+						ClusterBeans.applicationBeanOr(beans, "membershipCatalogConfig", CatalogConfig.class,
+								() -> settings(properties, runtime.cluster(), customizers))));
+		return new CatalogRuntime(Clusters.PRIMARY, discovery, () -> ClusterBeans.applicationBeanOr(beans,
+				"membershipLocalServices", LocalServices.class, discovery::local));
 	}
 
 	private static CatalogConfig settings(MembershipServicesProperties properties, Cluster cluster,
@@ -63,37 +69,22 @@ public final class MembershipServicesAutoConfiguration {
 	 */
 	@Bean
 	@ConditionalOnMissingBean
-	ServiceDiscovery membershipServiceDiscovery(Own<ServiceDiscovery> own) {
-		return own.get();
-	}
-
-	@Bean
-	@ConditionalOnMissingBean(name = "membershipOwnServiceDiscovery")
-	Own<ServiceDiscovery> membershipOwnServiceDiscovery(BeanFactory beans, Own<Cluster> cluster,
-			ObjectProvider<Own<CatalogConfig>> config) {
-		return Own.of(beans, "membershipServiceDiscovery", ServiceDiscovery.class,
-				() -> ServiceDiscovery.create(cluster.get(), config.getObject().get()));
+	ServiceDiscovery membershipServiceDiscovery(CatalogRuntime runtime) {
+		return runtime.discovery();
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(ServiceDiscovery.class)
-	ServiceCatalog membershipServiceCatalog(Own<ServiceDiscovery> services) {
-		return services.get().catalog();
+	ServiceCatalog membershipServiceCatalog(CatalogRuntime runtime) {
+		return runtime.discovery().catalog();
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(ServiceDiscovery.class)
-	LocalServices membershipLocalServices(Own<LocalServices> own) {
-		return own.get();
-	}
-
-	@Bean
-	@ConditionalOnSingleCandidate(LocalServices.class)
-	@ConditionalOnMissingBean(name = "membershipOwnLocalServices")
-	Own<LocalServices> membershipOwnLocalServices(BeanFactory beans, Own<ServiceDiscovery> services) {
-		return Own.of(beans, "membershipLocalServices", LocalServices.class, () -> services.get().local());
+	LocalServices membershipLocalServices(CatalogRuntime runtime) {
+		return runtime.discovery().local();
 	}
 
 	@Bean
@@ -105,9 +96,9 @@ public final class MembershipServicesAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(ServiceDiscovery.class)
-	ServiceDiscoveryLifecycle membershipServiceDiscoveryLifecycle(Own<ServiceDiscovery> services,
+	ServiceDiscoveryLifecycle membershipServiceDiscoveryLifecycle(CatalogRuntime runtime,
 			ServiceEventPublisher publisher) {
-		return new ServiceDiscoveryLifecycle(services.get(), publisher::subscribe);
+		return new ServiceDiscoveryLifecycle(runtime.discovery(), publisher::subscribe);
 	}
 
 }

@@ -16,8 +16,10 @@ import io.membership.remedy.Remedy;
 import io.membership.remedy.RemedyConfig;
 import io.membership.spring.LocalNode;
 import io.membership.spring.LocalNodes;
+import io.membership.spring.autoconfigure.ClusterBeans;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipProperties;
-import io.membership.spring.autoconfigure.Own;
+import io.membership.spring.autoconfigure.discovery.CatalogRuntime;
 import io.membership.spring.autoconfigure.discovery.MembershipServicesAutoConfiguration;
 import io.membership.spring.event.RemedyEventPublisher;
 import io.membership.spring.lifecycle.RemediesLifecycle;
@@ -55,13 +57,13 @@ public final class MembershipRemediesAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnBooleanProperty("membership.remedies.drain")
-	DrainRemedy membershipDrainRemedy(ObjectProvider<Own<ServiceDiscovery>> services) {
+	DrainRemedy membershipDrainRemedy(ObjectProvider<CatalogRuntime> services) {
 		ServiceDiscovery own = services.stream()
 			.findFirst()
 			.orElseThrow(() -> new ConfigException("remedies.drain",
 					"it is true, but this member takes no part in service discovery.",
 					"Use Serf's protocol with membership.services.enabled=true, or set remedies.drain to false."))
-			.get();
+			.discovery();
 		return new DrainRemedy(own.local(), own.catalog());
 	}
 
@@ -69,9 +71,8 @@ public final class MembershipRemediesAutoConfiguration {
 	@ConditionalOnMissingBean
 	@Conditional(ProgramProperties.class)
 	ProgramRemedy membershipProgramRemedy(MembershipRemediesProperties properties, MembershipProperties member,
-			Own<LocalNodes> nodes) {
-		return RemedyMapper.program(properties, member.eventHandler(),
-				nodes.get().primary().memberlist().config().name());
+			ClusterRuntime runtime) {
+		return RemedyMapper.program(properties, member.eventHandler(), runtime.node().memberlist().config().name());
 	}
 
 	@Bean
@@ -84,24 +85,24 @@ public final class MembershipRemediesAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnBean(Remedy.class)
-	Remedies membershipRemedies(Own<Remedies> own) {
-		return own.get();
+	Remedies membershipRemedies(RemediesRuntime runtime) {
+		return runtime.remedies();
 	}
 
 	@Bean
 	@ConditionalOnSingleCandidate(Remedies.class)
-	@ConditionalOnMissingBean(name = "membershipOwnRemedies")
-	Own<Remedies> membershipOwnRemedies(BeanFactory beans, MembershipRemediesProperties properties,
-			Own<LocalNodes> nodes, ObjectProvider<Own<ServiceDiscovery>> services, ObjectProvider<Remedy> remedies,
+	@ConditionalOnMissingBean
+	RemediesRuntime membershipRemediesRuntime(BeanFactory beans, MembershipRemediesProperties properties,
+			ClusterRuntime runtime, ObjectProvider<CatalogRuntime> services, ObjectProvider<Remedy> remedies,
 			ObjectProvider<RemedyObserver> observers) {
 		RemedyObserver observer = observers.getIfAvailable(() -> (remedy) -> remedy);
-		return Own.of(beans, "membershipRemedies", Remedies.class,
-				() -> create(RemedyMapper.config(properties), nodes.get().primary(),
+		return new RemediesRuntime(ClusterBeans.applicationBeanOr(beans, "membershipRemedies", Remedies.class,
+				() -> create(RemedyMapper.config(properties), runtime.node(),
 						services.stream()
 							.findFirst()
-							.<Supplier<Set<String>>>map((own) -> own.get().catalog()::criticalMembers)
+							.<Supplier<Set<String>>>map((own) -> own.discovery().catalog()::criticalMembers)
 							.orElse(Set::of),
-						remedies.orderedStream().map(observer::observe).toList()));
+						remedies.orderedStream().map(observer::observe).toList())));
 	}
 
 	private static Remedies create(RemedyConfig config, LocalNode node, Supplier<Set<String>> critical,
@@ -115,15 +116,15 @@ public final class MembershipRemediesAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(Remedies.class)
-	RemedyEventPublisher membershipRemedyEventPublisher(ApplicationContext context, Own<Remedies> remedies) {
-		return new RemedyEventPublisher(context, remedies.get());
+	RemedyEventPublisher membershipRemedyEventPublisher(ApplicationContext context, RemediesRuntime runtime) {
+		return new RemedyEventPublisher(context, runtime.remedies());
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(Remedies.class)
-	RemediesLifecycle membershipRemediesLifecycle(Own<Remedies> remedies) {
-		return new RemediesLifecycle(remedies.get());
+	RemediesLifecycle membershipRemediesLifecycle(RemediesRuntime runtime) {
+		return new RemediesLifecycle(runtime.remedies());
 	}
 
 	/** Matches if any property below a prefix has a value that is not blank. */

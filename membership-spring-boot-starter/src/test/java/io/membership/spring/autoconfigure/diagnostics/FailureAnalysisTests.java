@@ -101,11 +101,11 @@ class FailureAnalysisTests {
 			"clusters.wan.bind-port=7000|membership.clusters.wan.bind-port is invalid: port 7000 of 127.0.0.1 is also",
 			"clusters.wan.bind-port=70000|membership.clusters.wan.bind-port is invalid: 70000",
 			"clusters.wan.metadata=a|membership.clusters.wan.metadata is invalid: Serf's protocol uses",
-			"clusters.wan.protocol=memberlist|membership.clusters.wan.protocol is invalid: further clusters",
+			"clusters.wan.protocol=memberlist|membership.clusters.wan.protocol is invalid: additional clusters",
 			"clusters.wan.clusters.x.bind-port=1|membership.clusters.wan.clusters is invalid",
 			"clusters.wan.leave.timeout=-1s|membership.clusters.wan.leave.timeout is invalid",
 			"clusters.primary.bind-port=1|membership.clusters.primary is invalid: this name is reserved" })
-	void aBadPropertyOfAFurtherClusterIsNamedWithThatCluster(String property, String description,
+	void aBadPropertyOfAnAdditionalClusterIsNamedWithThatCluster(String property, String description,
 			CapturedOutput output) {
 		assertThatThrownBy(() -> run("--membership.bind-port=7000", "--membership.clusters.wan.bind-address=127.0.0.1",
 				"--membership." + property));

@@ -18,7 +18,7 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterMember;
 import io.membership.cluster.MemberState;
-import io.membership.spring.autoconfigure.Own;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberLeftEvent;
 import io.membership.spring.event.MemberReapedEvent;
@@ -49,7 +49,7 @@ public final class TestCluster implements SmartLifecycle {
 
 	private static final Duration POLL = Duration.ofMillis(10);
 
-	private final ObjectProvider<Own<Cluster>> application;
+	private final ObjectProvider<ClusterRuntime> application;
 
 	private final SeparableTransports transports;
 
@@ -65,7 +65,7 @@ public final class TestCluster implements SmartLifecycle {
 
 	private boolean running;
 
-	TestCluster(int members, ObjectProvider<Own<Cluster>> application, SeparableTransports transports,
+	TestCluster(int members, ObjectProvider<ClusterRuntime> application, SeparableTransports transports,
 			ClusterEvents events, ConfigurableApplicationContext context) {
 		this.count = members;
 		this.context = context;
@@ -241,12 +241,12 @@ public final class TestCluster implements SmartLifecycle {
 	}
 
 	private Cluster application() {
-		Own<Cluster> own = this.application.getIfAvailable();
-		if (own == null) {
+		ClusterRuntime runtime = this.application.getIfAvailable();
+		if (runtime == null || runtime.node().cluster().isEmpty()) {
 			throw new IllegalStateException("@AutoConfigureMembership requires membership.protocol=serf, "
 					+ "membership.enabled=true and the auto-configuration of the starter");
 		}
-		return own.get();
+		return runtime.cluster();
 	}
 
 	private String applicationName() {

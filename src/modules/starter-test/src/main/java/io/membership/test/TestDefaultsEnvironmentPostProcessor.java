@@ -60,8 +60,8 @@ final class TestDefaultsEnvironmentPostProcessor implements EnvironmentPostProce
 		int number = APPLICATIONS.incrementAndGet();
 		Map<String, Object> defaults = new LinkedHashMap<>();
 		add(defaults, "membership.", number);
-		for (String further : furtherClusters(environment)) {
-			add(defaults, "membership.clusters." + further + ".", number);
+		for (String additional : additionalClusters(environment)) {
+			add(defaults, "membership.clusters." + additional + ".", number);
 		}
 		defaults.put("membership.services.consul.url", "");
 		defaults.put("membership.remedies.dry-run", "true");
@@ -76,7 +76,7 @@ final class TestDefaultsEnvironmentPostProcessor implements EnvironmentPostProce
 		defaults.put(prefix + "node-name", "application-" + number);
 	}
 
-	private static Set<String> furtherClusters(ConfigurableEnvironment environment) {
+	private static Set<String> additionalClusters(ConfigurableEnvironment environment) {
 		return Binder.get(environment)
 			.bind("membership.clusters", Bindable.mapOf(String.class, Object.class))
 			.map(Map::keySet)

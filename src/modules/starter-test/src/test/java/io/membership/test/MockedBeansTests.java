@@ -28,7 +28,6 @@ import io.membership.spring.Payloads;
 import io.membership.spring.actuate.ClusterEndpoint;
 import io.membership.spring.actuate.ClusterHealthIndicator;
 import io.membership.spring.actuate.ClusterInfoContributor;
-import io.membership.spring.autoconfigure.Own;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
@@ -85,7 +84,8 @@ class MockedBeansTests {
 				.filter((name) -> name.startsWith("membership") || name.startsWith("cluster"))
 				.map(this.context::getType)
 				.filter((type) -> type != null && type.getName().startsWith("io.membership."))
-				.filter((type) -> !type.isAnnotationPresent(ConfigurationProperties.class) && type != Own.class)
+				.filter((type) -> !type.isAnnotationPresent(ConfigurationProperties.class)
+						&& !type.getSimpleName().matches(".*Runtimes?"))
 				.filter((type) -> Modifier.isPublic(type.getModifiers()))
 				.filter((type) -> !INTERNAL.contains(type.getPackageName()))
 				.filter((type) -> !OperationInvokerAdvisor.class.isAssignableFrom(type)

@@ -83,7 +83,7 @@ class TestDefaultsTests {
 		}
 
 		@Test
-		void isAloneInItsFurtherClustersToo() {
+		void isAloneInItsAdditionalClustersToo() {
 			Cluster backup = this.clusters.get("backup").orElseThrow();
 			assertThat(backup.config().memberlist().seeds().addresses()).isEmpty();
 			assertThat(backup.memberlist().localMember().address().getAddress().isLoopbackAddress()).isTrue();

@@ -9,8 +9,8 @@ import io.membership.bus.cache.CacheManagerPostProcessor;
 import io.membership.bus.cache.ClusterCaches;
 import io.membership.spring.Clusters;
 import io.membership.spring.PayloadCodec;
+import io.membership.spring.autoconfigure.ClusterRuntimes;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.autoconfigure.Own;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -35,7 +35,7 @@ public final class MembershipRemoteEventsAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	RemoteEvents membershipRemoteEvents(ConfigurableApplicationContext context, Own<Clusters> clusters,
+	RemoteEvents membershipRemoteEvents(ConfigurableApplicationContext context, ClusterRuntimes runtimes,
 			ObjectProvider<PayloadCodec> codec, RemoteEventsProperties properties) {
 		PayloadCodec found = codec.getIfUnique(() -> {
 			throw new ConfigException("remote-events.enabled", "it is true, but nothing can write events as JSON.",
@@ -43,7 +43,7 @@ public final class MembershipRemoteEventsAutoConfiguration {
 		});
 		ClassLoader classes = Objects.requireNonNullElse(context.getBeanFactory().getBeanClassLoader(),
 				getClass().getClassLoader());
-		return new RemoteEvents(context, clusters.get().primary(), found,
+		return new RemoteEvents(context, runtimes.clusters().primary(), found,
 				new RemoteEventTypes(classes, RemoteEventPackages.of(properties.packages(), context)));
 	}
 

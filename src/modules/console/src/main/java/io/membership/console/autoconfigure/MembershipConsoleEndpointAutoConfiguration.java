@@ -2,8 +2,8 @@ package io.membership.console.autoconfigure;
 
 import io.membership.console.actuate.ClusterConsoleEndpoint;
 import io.membership.spring.LocalNodes;
+import io.membership.spring.autoconfigure.ClusterRuntimes;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.autoconfigure.Own;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -32,9 +32,9 @@ public final class MembershipConsoleEndpointAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterConsoleEndpoint membershipClusterConsoleEndpoint(Own<LocalNodes> nodes,
+	ClusterConsoleEndpoint membershipClusterConsoleEndpoint(ClusterRuntimes runtimes,
 			ObjectProvider<WebEndpointsSupplier> endpoints) {
-		return new ClusterConsoleEndpoint(nodes.get(), endpoints::getObject);
+		return new ClusterConsoleEndpoint(runtimes.nodes(), endpoints::getObject);
 	}
 
 }

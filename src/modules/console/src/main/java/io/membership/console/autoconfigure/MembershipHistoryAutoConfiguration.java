@@ -2,9 +2,8 @@ package io.membership.console.autoconfigure;
 
 import io.membership.console.actuate.ClusterEventsEndpointWebExtension;
 import io.membership.console.history.ClusterHistories;
-import io.membership.spring.LocalNodes;
 import io.membership.spring.actuate.ClusterEventsEndpoint;
-import io.membership.spring.autoconfigure.Own;
+import io.membership.spring.autoconfigure.ClusterRuntimes;
 import io.membership.spring.autoconfigure.actuate.MembershipOperationsEndpointAutoConfiguration;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -27,8 +26,8 @@ import org.springframework.context.annotation.Bean;
 public final class MembershipHistoryAutoConfiguration {
 
 	@Bean
-	ClusterHistories membershipClusterHistories(ApplicationContext context, Own<LocalNodes> nodes) {
-		return new ClusterHistories(context, nodes.get());
+	ClusterHistories membershipClusterHistories(ApplicationContext context, ClusterRuntimes runtimes) {
+		return new ClusterHistories(context, runtimes.nodes());
 	}
 
 	@Bean

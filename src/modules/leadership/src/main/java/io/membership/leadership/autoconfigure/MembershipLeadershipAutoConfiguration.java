@@ -24,10 +24,9 @@ import io.membership.leadership.spring.SessionLifecycle;
 import io.membership.leadership.voter.GossipedVoters;
 import io.membership.leadership.voter.VoterRunner;
 import io.membership.spring.LocalNodes;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.autoconfigure.Own;
 
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -64,9 +63,8 @@ public final class MembershipLeadershipAutoConfiguration {
 
 	private final MembershipLeadershipProperties properties;
 
-	MembershipLeadershipAutoConfiguration(Own<LocalNodes> nodes, MembershipLeadershipProperties properties) {
-		this.cluster = nodes.get()
-			.primary()
+	MembershipLeadershipAutoConfiguration(ClusterRuntime runtime, MembershipLeadershipProperties properties) {
+		this.cluster = runtime.node()
 			.cluster()
 			.orElseThrow(() -> new ConfigException("protocol",
 					"it is memberlist, which has no tags to find voters by, but membership-leadership is on the class path.",
@@ -135,8 +133,8 @@ public final class MembershipLeadershipAutoConfiguration {
 
 	@Bean
 	static LeaderElectedPostProcessor membershipLeaderElectedPostProcessor(Environment environment,
-			ObjectProvider<Own<Candidacies>> leadership) {
-		return new LeaderElectedPostProcessor(() -> leadership.getObject().get(),
+			ObjectProvider<LeadershipRuntime> leadership) {
+		return new LeaderElectedPostProcessor(() -> leadership.getObject().candidacies(),
 				environment::resolveRequiredPlaceholders,
 				environment.getProperty("spring.aop.proxy-target-class", Boolean.class, true));
 	}
@@ -147,14 +145,14 @@ public final class MembershipLeadershipAutoConfiguration {
 	 */
 	@Bean
 	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-	Leadership membershipLeadership(Own<Candidacies> candidacies) {
-		return candidacies.get();
+	Leadership membershipLeadership(LeadershipRuntime runtime) {
+		return runtime.candidacies();
 	}
 
 	@Bean
-	Own<Candidacies> membershipOwnCandidacies(BeanFactory beans, ApplicationContext context, SessionKeeper sessions,
+	LeadershipRuntime membershipLeadershipRuntime(ApplicationContext context, SessionKeeper sessions,
 			VoterConnection connection, LeaderElectedPostProcessor elected, ObjectProvider<Leadership> leadership) {
-		return Own.of(beans, "membershipOwnCandidacies", Candidacies.class, () -> new Candidacies(sessions, connection,
+		return new LeadershipRuntime(new Candidacies(sessions, connection,
 				new LeaderNotifier(context, elected.beans(), leadership::getObject), this.properties.lease()));
 	}
 
@@ -167,8 +165,8 @@ public final class MembershipLeadershipAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-	CandidacyLifecycle membershipCandidacyLifecycle(Own<Candidacies> candidacies, LeaderElectedPostProcessor elected) {
-		return new CandidacyLifecycle(candidacies.get(), elected.beans());
+	CandidacyLifecycle membershipCandidacyLifecycle(LeadershipRuntime runtime, LeaderElectedPostProcessor elected) {
+		return new CandidacyLifecycle(runtime.candidacies(), elected.beans());
 	}
 
 }

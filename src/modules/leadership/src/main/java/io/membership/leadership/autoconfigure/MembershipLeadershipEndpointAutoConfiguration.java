@@ -4,12 +4,10 @@ import java.util.Optional;
 
 import io.membership.leadership.Leadership;
 import io.membership.leadership.actuate.ClusterLeadershipEndpoint;
-import io.membership.leadership.session.Candidacies;
 import io.membership.leadership.session.VoterConnection;
 import io.membership.leadership.voter.GossipedVoters;
 import io.membership.leadership.voter.VoterOperations;
 import io.membership.leadership.voter.VoterRunner;
-import io.membership.spring.autoconfigure.Own;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -33,9 +31,9 @@ public final class MembershipLeadershipEndpointAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnAvailableEndpoint
-	ClusterLeadershipEndpoint membershipClusterLeadershipEndpoint(Own<Candidacies> candidacies,
-			VoterConnection connection, ObjectProvider<VoterRunner> voter, GossipedVoters gossip) {
-		return new ClusterLeadershipEndpoint(candidacies.get(), connection,
+	ClusterLeadershipEndpoint membershipClusterLeadershipEndpoint(LeadershipRuntime runtime, VoterConnection connection,
+			ObjectProvider<VoterRunner> voter, GossipedVoters gossip) {
+		return new ClusterLeadershipEndpoint(runtime.candidacies(), connection,
 				Optional.ofNullable(voter.getIfAvailable()).map((runner) -> new VoterOperations(runner, gossip)));
 	}
 

@@ -4,9 +4,7 @@ import java.util.Optional;
 
 import io.membership.leadership.Leadership;
 import io.membership.leadership.actuate.LeadershipHealthIndicator;
-import io.membership.leadership.session.Candidacies;
 import io.membership.leadership.voter.VoterRunner;
-import io.membership.spring.autoconfigure.Own;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -31,9 +29,9 @@ public final class MembershipLeadershipHealthAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = "clusterLeadershipHealthIndicator")
-	LeadershipHealthIndicator clusterLeadershipHealthIndicator(Own<Candidacies> candidacies,
+	LeadershipHealthIndicator clusterLeadershipHealthIndicator(LeadershipRuntime runtime,
 			ObjectProvider<VoterRunner> voter) {
-		return new LeadershipHealthIndicator(candidacies.get(), Optional.ofNullable(voter.getIfAvailable()));
+		return new LeadershipHealthIndicator(runtime.candidacies(), Optional.ofNullable(voter.getIfAvailable()));
 	}
 
 }

@@ -4,10 +4,8 @@ import java.util.Optional;
 
 import io.membership.leadership.Leadership;
 import io.membership.leadership.actuate.LeadershipMeters;
-import io.membership.leadership.session.Candidacies;
 import io.membership.leadership.voter.VoterRunner;
 import io.membership.spring.autoconfigure.MembershipProperties;
-import io.membership.spring.autoconfigure.Own;
 import io.membership.spring.autoconfigure.actuate.ClusterNameTag;
 import io.micrometer.core.instrument.MeterRegistry;
 
@@ -32,9 +30,9 @@ public final class MembershipLeadershipMetricsAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	LeadershipMeters membershipLeadershipMeters(Own<Candidacies> candidacies, ObjectProvider<VoterRunner> voter,
+	LeadershipMeters membershipLeadershipMeters(LeadershipRuntime runtime, ObjectProvider<VoterRunner> voter,
 			MembershipProperties properties) {
-		return new LeadershipMeters(candidacies.get(), Optional.ofNullable(voter.getIfAvailable()),
+		return new LeadershipMeters(runtime.candidacies(), Optional.ofNullable(voter.getIfAvailable()),
 				ClusterNameTag.ofPrimary(properties));
 	}
 

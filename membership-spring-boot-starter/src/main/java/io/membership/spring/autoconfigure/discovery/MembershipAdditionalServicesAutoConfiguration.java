@@ -16,8 +16,8 @@ import org.springframework.context.annotation.ImportRuntimeHints;
  */
 @AutoConfiguration(after = MembershipAutoConfiguration.class)
 @ConditionalOnSingleCandidate(Clusters.class)
-@Import(FurtherServiceBeans.class)
-@ImportRuntimeHints(FurtherServiceBeans.Hints.class)
-public final class MembershipFurtherServicesAutoConfiguration {
+@Import(AdditionalServiceBeans.class)
+@ImportRuntimeHints(AdditionalServiceBeans.Hints.class)
+public final class MembershipAdditionalServicesAutoConfiguration {
 
 }

@@ -14,7 +14,7 @@ import org.springframework.core.ResolvableTypeProvider;
  *
  * <pre class="code">
  * &#64;EventListener
- * void failed(FurtherClusterEvent&lt;MemberFailedEvent&gt; event)
+ * void failed(NamedClusterEvent&lt;MemberFailedEvent&gt; event)
  * </pre>
  *
  * A condition such as {@code event.clusterName == 'wan'} selects one of them.
@@ -22,7 +22,7 @@ import org.springframework.core.ResolvableTypeProvider;
  * @param <E> type of the event
  * @since 0.1.0
  */
-public final class FurtherClusterEvent<E extends ApplicationEvent> extends ApplicationEvent
+public final class NamedClusterEvent<E extends ApplicationEvent> extends ApplicationEvent
 		implements ResolvableTypeProvider {
 
 	private final String clusterName;
@@ -34,7 +34,7 @@ public final class FurtherClusterEvent<E extends ApplicationEvent> extends Appli
 	 * @param clusterName the name under {@code membership.clusters}
 	 * @param event the event of that cluster
 	 */
-	public FurtherClusterEvent(String clusterName, E event) {
+	public NamedClusterEvent(String clusterName, E event) {
 		super(event.getSource());
 		this.clusterName = clusterName;
 		this.event = event;
@@ -58,12 +58,12 @@ public final class FurtherClusterEvent<E extends ApplicationEvent> extends Appli
 
 	@Override
 	public ResolvableType getResolvableType() {
-		return ResolvableType.forClassWithGenerics(FurtherClusterEvent.class, ResolvableType.forInstance(this.event));
+		return ResolvableType.forClassWithGenerics(NamedClusterEvent.class, ResolvableType.forInstance(this.event));
 	}
 
 	/** Returns what to publish for an event of a cluster. */
 	static ApplicationEvent of(String clusterName, ApplicationEvent event) {
-		return clusterName.equals(Clusters.PRIMARY) ? event : new FurtherClusterEvent<>(clusterName, event);
+		return clusterName.equals(Clusters.PRIMARY) ? event : new NamedClusterEvent<>(clusterName, event);
 	}
 
 	@Override

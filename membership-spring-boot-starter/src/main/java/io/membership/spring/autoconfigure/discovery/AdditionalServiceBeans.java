@@ -1,14 +1,14 @@
 package io.membership.spring.autoconfigure.discovery;
 
+import java.util.List;
 import java.util.Map;
 
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDiscovery;
 import io.membership.cluster.Cluster;
-import io.membership.spring.LocalNodes;
-import io.membership.spring.autoconfigure.FurtherBeans;
-import io.membership.spring.autoconfigure.Own;
+import io.membership.spring.autoconfigure.ClusterBeans;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.discovery.ApplicationService;
 import io.membership.spring.discovery.LocalServiceRegistrar;
 import io.membership.spring.discovery.ServiceDiscoveryLifecycle;
@@ -32,83 +32,79 @@ import org.springframework.util.ClassUtils;
  * {@code membership.clusters} that has properties under {@code services}. There the
  * application is registered, too.
  */
-final class FurtherServiceBeans implements ImportBeanDefinitionRegistrar {
+final class AdditionalServiceBeans implements ImportBeanDefinitionRegistrar {
 
 	private static final boolean WEB_SERVER = ClassUtils.isPresent(
 			"org.springframework.boot.web.server.context.WebServerInitializedEvent",
-			FurtherServiceBeans.class.getClassLoader());
+			AdditionalServiceBeans.class.getClassLoader());
 
 	private final Environment environment;
 
-	FurtherServiceBeans(Environment environment) {
+	AdditionalServiceBeans(Environment environment) {
 		this.environment = environment;
 	}
 
-	/** Defines none in a child context: the member belongs to the parent. */
 	@Override
 	public void registerBeanDefinitions(AnnotationMetadata importing, BeanDefinitionRegistry registry) {
-		Map<String, Services> services = FurtherBeans.properties(this.environment, Services.class);
-		for (String name : FurtherBeans.clusters(this.environment)) {
-			Services own = services.get(name);
-			if (own == null || own.services() == null || !own.services().enabled()) {
+		Map<String, Services> services = ClusterBeans.properties(this.environment, Services.class);
+		for (ClusterBeans beans : ClusterBeans.all(registry)) {
+			Services own = services.get(beans.cluster());
+			if (beans.isPrimary() || own == null || own.services() == null || !own.services().enabled()) {
 				continue;
 			}
-			FurtherBeans beans = new FurtherBeans(registry, name, FurtherServiceBeans.class);
-			if (!beans.isDefined(Cluster.class)) {
-				continue;
+			for (String method : List.of("runtime", "discovery", "catalog", "local", "events", "lifecycle")) {
+				beans.define(AdditionalServiceBeans.class, method);
 			}
-			beans.define(ServiceDiscovery.class, "discovery", Cluster.class);
-			beans.define(ServiceCatalog.class, "catalog", ServiceDiscovery.class);
-			beans.define(LocalServices.class, "local", ServiceDiscovery.class);
-			beans.define(ServiceEventPublisher.class, "events");
-			beans.define(ServiceDiscoveryLifecycle.class, "lifecycle", ServiceDiscovery.class,
-					ServiceEventPublisher.class);
 			if (own.services().registration().enabled()) {
-				beans.define(ApplicationService.class, "application", Cluster.class);
-				beans.define(ServiceRegistrationLifecycle.class, "registration", ApplicationService.class,
-						LocalServices.class);
+				beans.define(AdditionalServiceBeans.class, "application");
+				beans.define(AdditionalServiceBeans.class, "registration");
 				if (WEB_SERVER) {
-					new FurtherBeans(registry, name, WebServerConfiguration.class).define(WebServerPorts.class, "ports",
-							ApplicationService.class);
+					beans.define(WebServerConfiguration.class, "ports");
 				}
 			}
 		}
 	}
 
-	static ServiceDiscovery discovery(String name, Cluster cluster, Environment environment) {
-		return FurtherBeans.configure(name, () -> ServiceDiscovery.create(cluster,
+	static CatalogRuntime runtime(String name, ClusterRuntime runtime, Environment environment) {
+		Cluster cluster = runtime.cluster();
+		ServiceDiscovery discovery = ClusterBeans.configure(name, () -> ServiceDiscovery.create(cluster,
 				CatalogConfigMapper.map(properties(environment, name), cluster.config().memberlist().name())));
+		return new CatalogRuntime(name, discovery, discovery::local);
 	}
 
-	static ServiceCatalog catalog(String name, ServiceDiscovery discovery) {
-		return discovery.catalog();
+	static ServiceDiscovery discovery(CatalogRuntime runtime) {
+		return runtime.discovery();
 	}
 
-	static LocalServices local(String name, ServiceDiscovery discovery) {
-		return discovery.local();
+	static ServiceCatalog catalog(CatalogRuntime runtime) {
+		return runtime.discovery().catalog();
+	}
+
+	static LocalServices local(CatalogRuntime runtime) {
+		return runtime.discovery().local();
 	}
 
 	static ServiceEventPublisher events(String name, ApplicationContext context) {
 		return new ServiceEventPublisher(context, name);
 	}
 
-	static ServiceDiscoveryLifecycle lifecycle(String name, ServiceDiscovery discovery, ServiceEventPublisher events) {
-		return new ServiceDiscoveryLifecycle(discovery, events::subscribe);
+	static ServiceDiscoveryLifecycle lifecycle(CatalogRuntime runtime, ServiceEventPublisher events) {
+		return new ServiceDiscoveryLifecycle(runtime.discovery(), events::subscribe);
 	}
 
-	static ApplicationService application(String name, Cluster cluster, Environment environment) {
-		return FurtherBeans.configure(name, () -> new ApplicationService(RegistrationSettingsMapper
-			.map(properties(environment, name).registration(), environment, cluster.config())));
+	static ApplicationService application(String name, ClusterRuntime runtime, Environment environment) {
+		return ClusterBeans.configure(name, () -> new ApplicationService(RegistrationSettingsMapper
+			.map(properties(environment, name).registration(), environment, runtime.cluster().config())));
 	}
 
-	static ServiceRegistrationLifecycle registration(String name, ApplicationService service, LocalServices services,
-			Own<LocalNodes> nodes) {
+	static ServiceRegistrationLifecycle registration(ApplicationService service, LocalServices services,
+			ClusterRuntime runtime) {
 		return new ServiceRegistrationLifecycle(service, new LocalServiceRegistrar(services), services,
-				nodes.get().get(name).orElseThrow().memberlist());
+				runtime.node().memberlist());
 	}
 
 	private static MembershipServicesProperties properties(Environment environment, String name) {
-		Services own = FurtherBeans.properties(environment, Services.class).get(name);
+		Services own = ClusterBeans.properties(environment, Services.class).get(name);
 		if (own == null || own.services() == null) {
 			throw new IllegalStateException("no properties under membership.clusters." + name + ".services");
 		}
@@ -130,7 +126,7 @@ final class FurtherServiceBeans implements ImportBeanDefinitionRegistrar {
 		private WebServerConfiguration() {
 		}
 
-		static WebServerPorts ports(String name, ApplicationService service) {
+		static WebServerPorts ports(ApplicationService service) {
 			return new WebServerPorts(service);
 		}
 

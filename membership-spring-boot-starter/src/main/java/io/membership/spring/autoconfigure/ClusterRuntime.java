@@ -1,0 +1,38 @@
+package io.membership.spring.autoconfigure;
+
+import io.membership.Internal;
+import io.membership.cluster.Cluster;
+import io.membership.spring.LocalNode;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+
+/**
+ * The local member of one cluster, together with its properties. There is one such bean
+ * for each cluster. The starter and its modules inject it instead of the beans that
+ * applications inject, so that a test can replace those with mocks while the member keeps
+ * running.
+ *
+ * @param node the local member
+ * @param properties the properties of its cluster
+ */
+@Internal
+public record ClusterRuntime(LocalNode node, MembershipProperties properties) implements AopInfrastructureBean {
+
+	/**
+	 * Returns the name of the cluster within the application.
+	 * @return the name under {@code membership.clusters}, or {@code primary}
+	 */
+	public String name() {
+		return this.node.clusterName();
+	}
+
+	/**
+	 * Returns the cluster of a member that uses Serf's protocol.
+	 * @return the cluster
+	 * @throws IllegalStateException if the member uses memberlist's protocol
+	 */
+	public Cluster cluster() {
+		return this.node.cluster().orElseThrow(() -> new IllegalStateException("membership.protocol=serf is required"));
+	}
+
+}

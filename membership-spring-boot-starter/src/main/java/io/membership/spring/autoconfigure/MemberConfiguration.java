@@ -1,0 +1,108 @@
+package io.membership.spring.autoconfigure;
+
+import io.membership.cluster.Cluster;
+import io.membership.cluster.ClusterConfig;
+import io.membership.gossip.GossipObserver;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.netty.NettyTransportFactory;
+import io.membership.runtime.TransportFactory;
+import io.membership.spring.Clusters;
+import io.membership.spring.autoconfigure.MembershipProperties.Protocol;
+import io.membership.spring.event.IgnoredHandlerMethods;
+
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+
+/**
+ * Exposes the transport, the settings and the member of the primary cluster as beans.
+ * Each backs off if the application defines it, or defines something that makes it
+ * unnecessary.
+ */
+@Configuration(proxyBeanMethods = false)
+class MemberConfiguration {
+
+	@Bean
+	static TransportPreparation membershipTransportPreparation() {
+		return new TransportPreparation(NettyTransportFactory::prepare);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean(MembershipConnectionDetails.class)
+	PropertiesMembershipConnectionDetails membershipConnectionDetails(MembershipProperties properties) {
+		return new PropertiesMembershipConnectionDetails(properties);
+	}
+
+	@Bean
+	ClusterRuntimeFactory membershipClusterRuntimeFactory(ListableBeanFactory beans, Environment environment,
+			MembershipProperties properties, ObjectProvider<GossipObserver> observers) {
+		return new ClusterRuntimeFactory(beans, environment, properties, observers);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean({ Memberlist.class, TransportFactory.class })
+	TransportFactory membershipTransportFactory(ClusterRuntimeFactory factory) {
+		return factory.transports();
+	}
+
+	@Bean
+	@ConditionalOnMissingBean({ Memberlist.class, Cluster.class, MemberlistConfig.class })
+	MemberlistConfig membershipMemberlistConfig(ClusterRuntimeFactory factory) {
+		return factory.memberlistConfig();
+	}
+
+	@Bean
+	@ConditionalOnProtocol(Protocol.SERF)
+	@ConditionalOnMissingBean({ Memberlist.class, Cluster.class, ClusterConfig.class })
+	ClusterConfig membershipClusterConfig(ClusterRuntimeFactory factory) {
+		return factory.clusterConfig();
+	}
+
+	/** The destroy method matters only if the lifecycle never started the member. */
+	@Bean
+	@ConditionalOnProtocol(Protocol.SERF)
+	@ConditionalOnMissingBean({ Memberlist.class, Cluster.class })
+	Cluster membershipCluster(ClusterRuntime runtime) {
+		return runtime.cluster();
+	}
+
+	@Bean(destroyMethod = "")
+	@ConditionalOnProtocol(Protocol.SERF)
+	@ConditionalOnMissingBean
+	@ConditionalOnSingleCandidate(Cluster.class)
+	Memberlist membershipClusterMemberlist(ClusterRuntime runtime) {
+		return runtime.node().memberlist();
+	}
+
+	@Bean
+	@ConditionalOnProtocol(Protocol.SERF)
+	@ConditionalOnMissingBean(name = "membershipClusters")
+	@ConditionalOnSingleCandidate(Cluster.class)
+	Clusters membershipClusters(ClusterRuntimes runtimes) {
+		return runtimes.clusters();
+	}
+
+	/** The destroy method matters only if the lifecycle never started the member. */
+	@Bean
+	@ConditionalOnProtocol(Protocol.MEMBERLIST)
+	@ConditionalOnMissingBean({ Memberlist.class, Cluster.class })
+	Memberlist membershipMemberlist(ClusterRuntime runtime) {
+		return runtime.node().memberlist();
+	}
+
+	/** Defined in every context, because a parent does not see the methods of a child. */
+	@Bean
+	@ConditionalOnProtocol(Protocol.MEMBERLIST)
+	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+	IgnoredHandlerMethods membershipIgnoredHandlerMethods(ConfigurableApplicationContext context) {
+		return new IgnoredHandlerMethods(context.getBeanFactory());
+	}
+
+}
