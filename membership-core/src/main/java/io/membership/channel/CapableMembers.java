@@ -1,9 +1,10 @@
 package io.membership.channel;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
-import io.membership.runtime.NameTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class CapableMembers {
 
-	private final NameTable<ChannelMember> members = new NameTable<>(ChannelMember::name);
+	private final Map<String, ChannelMember> members = new LinkedHashMap<>();
 
 	/**
 	 * Adds a member or replaces its earlier state.
 	 * @return whether the member is new
 	 */
 	boolean put(ChannelMember member) {
-		return this.members.put(member) == null;
+		return this.members.put(member.name(), member) == null;
 	}
 
 	/**
@@ -35,7 +36,7 @@ final class CapableMembers {
 	}
 
 	boolean contains(String name) {
-		return this.members.get(name) != null;
+		return this.members.containsKey(name);
 	}
 
 	/** Returns a copy, in the order in which the members appeared. */
@@ -44,7 +45,7 @@ final class CapableMembers {
 	}
 
 	boolean isEmpty() {
-		return this.members.size() == 0;
+		return this.members.isEmpty();
 	}
 
 	int size() {

@@ -1,11 +1,12 @@
 package io.membership.cluster;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 
 import io.membership.Internal;
 import io.membership.channel.StateChannel;
-import io.membership.cluster.internal.base.SortedTags;
 import io.membership.gossip.Member;
 import io.membership.wire.Tags;
 import io.membership.wire.WireException;
@@ -36,18 +37,18 @@ public record AnnouncedTags(Map<String, String> own, boolean channels, long chan
 	public static AnnouncedTags of(Map<String, String> all) {
 		String tag = all.get(StateChannel.TAG);
 		if (tag == null) {
-			return all.isEmpty() ? NONE : new AnnouncedTags(SortedTags.copyOf(all), false, 0);
+			return all.isEmpty() ? NONE : new AnnouncedTags(sorted(all), false, 0);
 		}
 		Map<String, String> own = new HashMap<>(all);
 		own.remove(StateChannel.TAG);
 		long run = run(tag);
-		return new AnnouncedTags(SortedTags.copyOf(own), run >= 0, Math.abs(run));
+		return new AnnouncedTags(sorted(own), run >= 0, Math.abs(run));
 	}
 
 	/** Returns all tags of a member, sorted by name; none if they are malformed. */
 	public static Map<String, String> decode(Member member) {
 		try {
-			return SortedTags.copyOf(Tags.decode(member.metadata()));
+			return sorted(Tags.decode(member.metadata()));
 		}
 		catch (WireException ex) {
 			logger.atDebug().addKeyValue("member", member).log("Tags of {} cannot be decoded", member);
@@ -61,6 +62,11 @@ public record AnnouncedTags(Map<String, String> own, boolean channels, long chan
 	 */
 	public static String channelsTag(long since) {
 		return Long.toString(since, TIME_RADIX);
+	}
+
+	/** Returns an immutable copy, sorted by name. */
+	static Map<String, String> sorted(Map<String, String> tags) {
+		return tags.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(tags)));
 	}
 
 	private static long run(String tag) {

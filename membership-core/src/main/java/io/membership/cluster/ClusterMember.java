@@ -8,7 +8,6 @@ import io.membership.Addresses;
 import io.membership.SafeText;
 import io.membership.channel.ChannelMember;
 import io.membership.channel.StateChannel;
-import io.membership.cluster.internal.base.SortedTags;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberStatus;
 import io.membership.gossip.ProtocolVersions;
@@ -43,7 +42,7 @@ public record ClusterMember(String name, InetSocketAddress address, Map<String, 
 
 	/** Copies the tags. */
 	public ClusterMember {
-		tags = SortedTags.copyOf(tags);
+		tags = AnnouncedTags.sorted(tags);
 	}
 
 	/**

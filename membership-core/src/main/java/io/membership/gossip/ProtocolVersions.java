@@ -1,9 +1,6 @@
 package io.membership.gossip;
 
-import java.util.Arrays;
-
 import io.membership.Internal;
-import io.membership.gossip.internal.table.VersionRules;
 
 /**
  * The protocol versions that a member understands and speaks, and those of the
@@ -33,9 +30,6 @@ public record ProtocolVersions(int protocolMin, int protocolMax, int protocolCur
 	@Internal
 	public static final ProtocolVersions UNKNOWN = new ProtocolVersions(0, 0, 0, 0, 0, 0);
 
-	/** Most members have the same versions, and share this object. */
-	private static volatile ProtocolVersions latest = UNKNOWN;
-
 	/** Returns the versions that a member with these settings announces. */
 	@Internal
 	public static ProtocolVersions of(MemberlistConfig config) {
@@ -45,13 +39,8 @@ public record ProtocolVersions(int protocolMin, int protocolMax, int protocolCur
 
 	@Internal
 	public static ProtocolVersions ofWire(byte[] vsn) {
-		ProtocolVersions known = latest;
-		if (!Arrays.equals(vsn, 0, VersionRules.VECTOR_BYTES, known.toWire(), 0, VersionRules.VECTOR_BYTES)) {
-			known = new ProtocolVersions(vsn[0] & 0xff, vsn[1] & 0xff, vsn[2] & 0xff, vsn[3] & 0xff, vsn[4] & 0xff,
-					vsn[5] & 0xff);
-			latest = known;
-		}
-		return known;
+		return new ProtocolVersions(vsn[0] & 0xff, vsn[1] & 0xff, vsn[2] & 0xff, vsn[3] & 0xff, vsn[4] & 0xff,
+				vsn[5] & 0xff);
 	}
 
 	@Internal

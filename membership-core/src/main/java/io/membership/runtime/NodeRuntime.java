@@ -77,18 +77,6 @@ public interface NodeRuntime {
 	}
 
 	/**
-	 * Returns an immutable value, or an equal one that another member holds already. So
-	 * the members of a large simulation can share what they all know. For use on the
-	 * event loop only.
-	 * @param <T> the type of the value
-	 * @param value the value
-	 * @return an equal value; by default the same one
-	 */
-	default <T> T intern(T value) {
-		return value;
-	}
-
-	/**
 	 * Returns the executor for user code, name resolution and all other work that may
 	 * block. Tasks may run concurrently and in any order; in a simulation they run one by
 	 * one in virtual time.

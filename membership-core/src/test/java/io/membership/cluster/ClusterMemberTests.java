@@ -3,11 +3,13 @@ package io.membership.cluster;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberStatus;
 import io.membership.gossip.ProtocolVersions;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +24,15 @@ class ClusterMemberTests {
 	private static final Instant EARLIER = Instant.EPOCH;
 
 	private static final Instant LATER = Instant.EPOCH.plusSeconds(60);
+
+	@Test
+	void tagsAreAnImmutableSortedCopy() {
+		Map<String, String> source = new HashMap<>(Map.of("zone", "a", "role", "web", "", "b"));
+		ClusterMember member = new ClusterMember("a", ADDRESS, source, MemberState.ALIVE, false, LATER, 0, VERSIONS,
+				null, false, 0);
+		source.clear();
+		assertThat(member.tags()).isUnmodifiable().hasToString("{=b, role=web, zone=a}");
+	}
 
 	@ParameterizedTest
 	@CsvSource({ "ALIVE, ALIVE, false", "SUSPECT, ALIVE, true", "FAILED, FAILED, false", "LEFT, LEFT, false" })

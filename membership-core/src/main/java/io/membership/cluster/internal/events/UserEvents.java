@@ -30,18 +30,6 @@ public final class UserEvents {
 	/** Identifies an event among those of the same time: name and payload. */
 	private record Key(String name, ByteBuffer payload) {
 
-		// The JVM needs tens of milliseconds to link the first generated method of a
-		// record, and this is on the path of the first event.
-		@Override
-		public boolean equals(Object other) {
-			return other instanceof Key that && this.name.equals(that.name) && this.payload.equals(that.payload);
-		}
-
-		@Override
-		public int hashCode() {
-			return 31 * this.name.hashCode() + this.payload.hashCode();
-		}
-
 	}
 
 	private final ClusterContext context;

@@ -1,14 +1,15 @@
 package io.membership.cluster.internal.members;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.membership.cluster.MemberState;
 import io.membership.gossip.Member;
-import io.membership.runtime.NameTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterView {
 
-	private final NameTable<MemberEntry> members = new NameTable<>(MemberEntry::name);
+	private final Map<String, MemberEntry> members = Collections.synchronizedMap(new LinkedHashMap<>());
 
 	private final AtomicLong version = new AtomicLong();
 
 	void put(MemberEntry member) {
-		this.members.put(member);
+		this.members.put(member.name(), member);
 		this.version.incrementAndGet();
 	}
 
@@ -32,9 +33,8 @@ public final class ClusterView {
 	 * it already. It keeps the status time of its previous run.
 	 */
 	public void started(Member self, Map<String, String> tags) {
-		MemberEntry before = get(self.name());
-		this.members.putUnless(MemberEntry.alive(self, tags, (before != null) ? before.statusTime() : 0),
-				MemberEntry::isPresent);
+		this.members.compute(self.name(), (name, before) -> (before != null && before.isPresent()) ? before
+				: MemberEntry.alive(self, tags, (before != null) ? before.statusTime() : 0));
 		this.version.incrementAndGet();
 	}
 
@@ -49,21 +49,25 @@ public final class ClusterView {
 	}
 
 	public @Nullable MemberEntry get(CharSequence name) {
-		return this.members.get(name);
+		return this.members.get(name.toString());
 	}
 
-	/** Returns the members in the order in which they became known. */
+	/** Returns a copy, in the order in which the members became known. */
 	public Collection<MemberEntry> all() {
-		return this.members.values();
+		return List.copyOf(this.members.values());
+	}
+
+	int size() {
+		return this.members.size();
 	}
 
 	/** Returns the members sorted by name. */
 	public List<MemberEntry> sorted() {
-		return this.members.values().stream().sorted(Comparator.comparing(MemberEntry::name)).toList();
+		return all().stream().sorted(Comparator.comparing(MemberEntry::name)).toList();
 	}
 
 	public int count(MemberState state) {
-		return (int) this.members.values().stream().filter((member) -> member.state() == state).count();
+		return (int) all().stream().filter((member) -> member.state() == state).count();
 	}
 
 }

@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What this layer adds to a member of gossip. Immutable, so the event loop, the channels
- * and readers on other threads share one entry. It takes 32 bytes; the five times larger
- * {@link ClusterMember} exists only while a reader or a listener holds it.
+ * and readers on other threads share one entry.
  *
  * @param member the member at its latest join or update
  * @param announced its tags

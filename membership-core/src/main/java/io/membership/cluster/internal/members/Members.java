@@ -83,6 +83,10 @@ public final class Members {
 		return (int) this.entries.all().stream().filter(MemberEntry::isPresent).count();
 	}
 
+	public int size() {
+		return this.entries.size();
+	}
+
 	/** Returns whether any member but the local one is alive or leaving. */
 	public boolean hasOthers() {
 		return all().stream().anyMatch((entry) -> entry.isPresent() && !entry.name().equals(this.context.name()));

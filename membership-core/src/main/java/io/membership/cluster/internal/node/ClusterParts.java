@@ -139,8 +139,7 @@ final class ClusterParts {
 				new LeaveTimeout(context, memberlist, persistent.view()), early);
 		IntentRules rules = new IntentRules(context, this.clocks.member(), lifecycle, this.members, early,
 				this::refute);
-		this.broadcasts = new Broadcasts(context, gossip, () -> this.members.all().size(),
-				memberlist::maxBroadcastBytes);
+		this.broadcasts = new Broadcasts(context, gossip, () -> this.members.size(), memberlist::maxBroadcastBytes);
 		this.intents = new Intents(context, gossip, this.clocks, this.members, rules, this.broadcasts, this.snapshot);
 		this.events = new UserEvents(context, this.clocks, this.broadcasts,
 				new EventOrder(context, gossip::catchUp, eventDispatcher::tell));

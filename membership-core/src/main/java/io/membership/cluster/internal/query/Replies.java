@@ -154,7 +154,7 @@ public final class Replies {
 	/** Sends a reply over other members as well, unless it is too large. */
 	private void relay(SerfMessage.Query query, InetSocketAddress address, byte[] encoded) {
 		int factor = query.relayFactor();
-		if (factor == 0 || this.members.all().size() < factor + 1) {
+		if (factor == 0 || this.members.size() < factor + 1) {
 			return;
 		}
 		byte[] wrapped = SerfCodec.encode(new SerfMessage.Relay(address.getAddress().getAddress(), address.getPort(),

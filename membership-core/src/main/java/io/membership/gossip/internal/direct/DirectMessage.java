@@ -41,18 +41,6 @@ sealed interface DirectMessage {
 	 */
 	record Stream(String sender, long run) {
 
-		// The JVM needs tens of milliseconds to link the first generated method of a
-		// record, and this is on the path of a join.
-		@Override
-		public boolean equals(Object other) {
-			return other instanceof Stream that && this.run == that.run && this.sender.equals(that.sender);
-		}
-
-		@Override
-		public int hashCode() {
-			return 31 * this.sender.hashCode() + Long.hashCode(this.run);
-		}
-
 		private void write(ByteWriter out) {
 			out.text(this.sender).number(this.run);
 		}

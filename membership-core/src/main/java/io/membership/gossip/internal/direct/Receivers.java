@@ -5,13 +5,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 import io.membership.Timings;
 import io.membership.gossip.internal.direct.DirectMessage.Arc;
-import io.membership.runtime.NameTable;
 import io.membership.runtime.StableHash;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ final class Receivers {
 	private static final Comparator<Receiver> RING_ORDER = Comparator.comparingLong(Receivers::positionOf)
 		.thenComparing(Receiver::name);
 
-	private final NameTable<Receiver> byName = new NameTable<>(Receiver::name);
+	private final Map<String, Receiver> byName = new LinkedHashMap<>();
 
 	/** The members in the order of their positions. Only large clusters need it. */
 	private @Nullable List<Receiver> ring;
@@ -33,7 +34,7 @@ final class Receivers {
 	private @Nullable List<InetSocketAddress> addresses;
 
 	void put(Receiver receiver) {
-		Receiver known = this.byName.put(receiver);
+		Receiver known = this.byName.put(receiver.name(), receiver);
 		this.addresses = null;
 		if (this.ring != null && known != receiver) {
 			int index = Collections.binarySearch(this.ring, receiver, RING_ORDER);
@@ -61,7 +62,7 @@ final class Receivers {
 	}
 
 	boolean contains(String name) {
-		return this.byName.get(name) != null;
+		return this.byName.containsKey(name);
 	}
 
 	@Nullable InetSocketAddress addressOf(String name) {

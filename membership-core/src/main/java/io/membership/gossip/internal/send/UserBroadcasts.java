@@ -2,6 +2,7 @@ package io.membership.gossip.internal.send;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -12,7 +13,6 @@ import io.membership.gossip.internal.direct.DirectBroadcast;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.RecentMap;
 import io.membership.runtime.Guarded;
-import io.membership.runtime.KeyedHash;
 import io.membership.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,7 +53,7 @@ public final class UserBroadcasts {
 	private final TransmitLimitedQueue toTheRest;
 
 	/** When messages have arrived that all members get, by their hashes. */
-	private final Guarded<Map<Long, Long>> arrivals = new Guarded<>(new RecentMap<>(MAX_ARRIVALS));
+	private final Guarded<Map<UUID, Long>> arrivals = new Guarded<>(new RecentMap<>(MAX_ARRIVALS));
 
 	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(1));
 
@@ -83,7 +83,7 @@ public final class UserBroadcasts {
 	 * on the event loop.
 	 */
 	public void gossip(byte[] encoded, Broadcast broadcast) {
-		long hash = KeyedHash.of(encoded);
+		UUID hash = UUID.nameUUIDFromBytes(encoded);
 		if (this.arrivals.with((arrived) -> arrived.remove(hash) != null)) {
 			invalidate(broadcast);
 			finish(QueuedBroadcast.of(encoded, broadcast).finished);
@@ -152,7 +152,7 @@ public final class UserBroadcasts {
 	 */
 	public void arrived(byte[] encoded) {
 		if (this.router.reachesAll()) {
-			long hash = KeyedHash.of(encoded);
+			UUID hash = UUID.nameUUIDFromBytes(encoded);
 			long now = this.context.now();
 			this.arrivals.with((arrived) -> arrived.put(hash, now) != null);
 			sweepLater();

@@ -59,18 +59,6 @@ public final class AddressValidator {
 
 	private record Key(String name, InetSocketAddress address) {
 
-		// The JVM needs tens of milliseconds to link the first generated method of a
-		// record, and this is on the path of a join.
-		@Override
-		public boolean equals(Object other) {
-			return other instanceof Key that && this.name.equals(that.name) && this.address.equals(that.address);
-		}
-
-		@Override
-		public int hashCode() {
-			return 31 * this.name.hashCode() + this.address.hashCode();
-		}
-
 	}
 
 	private static final class Newcomer {

@@ -20,7 +20,6 @@ import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.gossip.internal.table.VersionRules;
 import io.membership.wire.Message;
 import io.membership.wire.WireBytes;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,12 +46,6 @@ public final class Transitions {
 
 	private final DelegateDispatcher delegateDispatcher;
 
-	/** Most nodes have the same versions, and share these bytes. */
-	private byte @Nullable [] latestVsn;
-
-	/** Nodes that follow each other with the same metadata share these bytes. */
-	private byte @Nullable [] latestMeta;
-
 	/** Changes in the same millisecond, such as those of one state, share this time. */
 	private Instant latestTime = Instant.EPOCH;
 
@@ -69,7 +62,7 @@ public final class Transitions {
 
 	/** Adds an unknown node, which the next message must mark as alive. */
 	NodeRecord insert(String name, InetSocketAddress address) {
-		NodeRecord node = new NodeRecord(this.context.runtime().intern(name), address, this.context.now(), wallClock());
+		NodeRecord node = new NodeRecord(name, address, this.context.now(), wallClock());
 		this.table.add(node);
 		return node;
 	}
@@ -132,14 +125,8 @@ public final class Transitions {
 		if (vsn == null || vsn.length < VersionRules.VECTOR_BYTES) {
 			vsn = node.state().vsn();
 		}
-		if (!Arrays.equals(vsn, this.latestVsn)) {
-			this.latestVsn = vsn;
-		}
-		if (!Arrays.equals(alive.meta(), this.latestMeta)) {
-			this.latestMeta = alive.meta();
-		}
-		return new Message.NodeState(node.name, address.getAddress().getAddress(), address.getPort(), this.latestMeta,
-				alive.incarnation(), MemberStatus.ALIVE.ordinal(), this.latestVsn, alive.extensions());
+		return new Message.NodeState(node.name, address.getAddress().getAddress(), address.getPort(), alive.meta(),
+				alive.incarnation(), MemberStatus.ALIVE.ordinal(), vsn, alive.extensions());
 	}
 
 	/** Notes the extensions of a present node whose first message lacked them. */
@@ -195,7 +182,7 @@ public final class Transitions {
 	}
 
 	private void change(NodeRecord node, Message.NodeState state) {
-		this.table.change(node, this.context.runtime().intern(state), wallClock());
+		this.table.change(node, state, wallClock());
 	}
 
 	private Instant wallClock() {

@@ -6,12 +6,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -19,7 +25,6 @@ import io.membership.gossip.Member;
 import io.membership.gossip.MemberStatus;
 import io.membership.gossip.internal.direct.DirectBroadcast;
 import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.NameTable;
 import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -39,11 +44,17 @@ public final class MemberTable {
 
 	private final DirectBroadcast directBroadcast;
 
-	private final NameTable<NodeRecord> byName = new NameTable<>((node) -> node.name);
+	private final Map<String, NodeRecord> byName = new LinkedHashMap<>();
 
 	private final List<NodeRecord> order = new ArrayList<>();
 
-	private final KnownAddresses addresses = new KnownAddresses();
+	/**
+	 * The number of nodes at each address. Sorted, because peers can choose addresses
+	 * whose hashes collide.
+	 */
+	private final NavigableMap<InetSocketAddress, Integer> addresses = new TreeMap<>(
+			Comparator.comparing((InetSocketAddress address) -> address.getAddress().getAddress(), Arrays::compare)
+				.thenComparingInt(InetSocketAddress::getPort));
 
 	/**
 	 * Failed and left nodes, the longest gone first; may hold some that have returned.
@@ -131,11 +142,12 @@ public final class MemberTable {
 	}
 
 	boolean knowsAddress(InetAddress address) {
-		return this.addresses.containsHost(address);
+		InetSocketAddress first = this.addresses.ceilingKey(new InetSocketAddress(address, 0));
+		return first != null && first.getAddress().equals(address);
 	}
 
 	public boolean knowsSocket(InetSocketAddress address) {
-		return this.addresses.contains(address);
+		return !address.isUnresolved() && this.addresses.containsKey(address);
 	}
 
 	/**
@@ -143,12 +155,12 @@ public final class MemberTable {
 	 * probe the same one at the same time.
 	 */
 	public void add(NodeRecord node) {
-		this.byName.put(node);
+		this.byName.put(node.name, node);
 		charge(costOf(node));
 		this.order.add(node);
 		node.index = this.order.size() - 1;
 		swap(node.index, this.context.runtime().random().nextInt(this.order.size()));
-		this.addresses.add(node.address());
+		this.addresses.merge(node.address(), 1, Integer::sum);
 	}
 
 	/** Takes over the nodes that this member knew when it was shut down. */
@@ -168,7 +180,7 @@ public final class MemberTable {
 		int last = this.order.size() - 1;
 		swap(node.index, last);
 		this.order.remove(last);
-		this.addresses.remove(node.address());
+		removeAddress(node.address());
 		if (node.status().isPresent()) {
 			this.present--;
 			this.directBroadcast.remove(node.name);
@@ -188,6 +200,10 @@ public final class MemberTable {
 		forgotten(node);
 	}
 
+	private void removeAddress(InetSocketAddress address) {
+		this.addresses.computeIfPresent(address, (key, nodes) -> (nodes > 1) ? nodes - 1 : null);
+	}
+
 	private void forgotten(NodeRecord node) {
 		this.view.remove(node.name);
 		this.onForgotten.accept(node.member());
@@ -203,8 +219,8 @@ public final class MemberTable {
 		node.change(state, this.context.now(), wallClock);
 		charge(costOf(node) - cost);
 		if (from != null) {
-			this.addresses.remove(from);
-			this.addresses.add(node.address());
+			removeAddress(from);
+			this.addresses.merge(node.address(), 1, Integer::sum);
 		}
 	}
 

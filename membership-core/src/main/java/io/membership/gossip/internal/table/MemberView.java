@@ -1,27 +1,26 @@
 package io.membership.gossip.internal.table;
 
-import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberStatus;
-import io.membership.runtime.NameTable;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The membership as readers on other threads see it. The event loop puts immutable
- * members in and keeps counts; a reader rebuilds the lists, at most once per change. A
- * list is consistent for each member; two members in it may be from moments that differ
- * by a few microseconds.
+ * members in and keeps counts; a reader rebuilds the lists, at most once per change.
  */
 public final class MemberView {
 
 	private record Lists(long version, List<Member> present, List<Member> all) {
 	}
 
-	private final NameTable<Member> members = new NameTable<>(Member::name);
+	private final Map<String, Member> members = Collections.synchronizedMap(new LinkedHashMap<>());
 
 	private final AtomicIntegerArray counts = new AtomicIntegerArray(MemberStatus.values().length);
 
@@ -31,7 +30,7 @@ public final class MemberView {
 
 	/** Adds or replaces a member. Called by the event loop only. */
 	public void put(Member member) {
-		Member before = this.members.put(member);
+		Member before = this.members.put(member.name(), member);
 		if (before != null) {
 			this.counts.decrementAndGet(before.status().ordinal());
 		}
@@ -54,7 +53,7 @@ public final class MemberView {
 
 	/** Returns a name as a string; without a new one if the member is known. */
 	public String knownName(CharSequence name) {
-		Member known = this.members.get(name);
+		Member known = this.members.get(name.toString());
 		return (known != null) ? known.name() : name.toString();
 	}
 
@@ -81,15 +80,8 @@ public final class MemberView {
 		if (current.version() == wanted) {
 			return current;
 		}
-		List<Member> present = new ArrayList<>();
-		List<Member> all = new ArrayList<>();
-		for (Member member : this.members.values()) {
-			all.add(member);
-			if (member.status().isPresent()) {
-				present.add(member);
-			}
-		}
-		Lists built = new Lists(wanted, List.copyOf(present), List.copyOf(all));
+		List<Member> all = List.copyOf(this.members.values());
+		Lists built = new Lists(wanted, all.stream().filter((member) -> member.status().isPresent()).toList(), all);
 		this.lists = built;
 		return built;
 	}

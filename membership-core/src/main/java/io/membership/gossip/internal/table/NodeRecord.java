@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The mutable state of one node: the latest {@link Member}, and what this member tracks
- * about it. It takes 48 bytes for each known member, so rare state belongs in
- * {@link Trouble}. Confined to the event loop.
+ * about it. Confined to the event loop.
  */
 public final class NodeRecord implements Receiver {
 

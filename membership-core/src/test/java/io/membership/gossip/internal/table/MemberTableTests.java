@@ -24,6 +24,7 @@ import io.membership.runtime.NodeRuntime;
 import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -286,6 +287,25 @@ class MemberTableTests {
 		NodeRecord node = this.table.get(name);
 		assertThat(node).isNotNull();
 		return node;
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "10.1.0.2, 10.1.0.1, 1", "10.1.0.1, 10.1.0.2, 65535", "fd00::2, fd00::1, 7946" })
+	void anAddressIsKnownUntilItsLastNodeIsRemoved(String host, String otherHost, int port) {
+		InetSocketAddress address = new InetSocketAddress(host, port);
+		NodeRecord first = new NodeRecord("first", address, 0, Instant.EPOCH);
+		NodeRecord second = new NodeRecord("second", address, 0, Instant.EPOCH);
+		this.table.add(first);
+		this.table.add(second);
+		this.table.remove(first);
+		assertThat(this.table.knowsSocket(address)).isTrue();
+		assertThat(this.table.knowsAddress(address.getAddress())).isTrue();
+		assertThat(this.table.knowsSocket(new InetSocketAddress(host, 80))).isFalse();
+		assertThat(this.table.knowsSocket(InetSocketAddress.createUnresolved(host, port))).isFalse();
+		assertThat(this.table.knowsAddress(new InetSocketAddress(otherHost, port).getAddress())).isFalse();
+		this.table.remove(second);
+		assertThat(this.table.knowsSocket(address)).isFalse();
+		assertThat(this.table.knowsAddress(address.getAddress())).isFalse();
 	}
 
 	private List<String> names() {

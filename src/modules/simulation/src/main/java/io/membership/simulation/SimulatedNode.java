@@ -175,11 +175,6 @@ final class SimulatedNode implements NodeRuntime {
 	}
 
 	@Override
-	public <T> T intern(T value) {
-		return this.simulation.intern(value);
-	}
-
-	@Override
 	public Executor blocking() {
 		return this::executeBlocking;
 	}

@@ -51,8 +51,6 @@ public final class Simulation {
 
 	private final Network network;
 
-	private @Nullable Map<Object, Object> shared;
-
 	private int nodes;
 
 	/**
@@ -281,23 +279,6 @@ public final class Simulation {
 		}
 		this.timeline.step();
 		return true;
-	}
-
-	/**
-	 * Lets the members share equal descriptions of other members from now on, which
-	 * halves the heap of a large cluster. The simulation plays the same events, but keeps
-	 * every description until it ends.
-	 */
-	public void shareMemory() {
-		if (this.shared == null) {
-			this.shared = new HashMap<>();
-		}
-	}
-
-	@SuppressWarnings("unchecked") // equal values have the same type
-	<T> T intern(T value) {
-		Object known = (this.shared != null) ? this.shared.putIfAbsent(value, value) : null;
-		return (known != null) ? (T) known : value;
 	}
 
 	/**

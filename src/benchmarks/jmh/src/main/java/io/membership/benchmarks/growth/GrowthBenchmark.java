@@ -31,9 +31,6 @@ public final class GrowthBenchmark {
 	/** CPU time is free here. A real seed of a large cluster is slower than this. */
 	private static final Duration BETWEEN_JOINS = Duration.ofMillis(500);
 
-	/** From this size on, the members share memory: 10,000 would need 26 GB. */
-	private static final int LARGE = 3000;
-
 	private static final Duration LIMIT = Duration.ofMinutes(2);
 
 	private static final Duration SETTLED = Duration.ofSeconds(30);
@@ -74,16 +71,11 @@ public final class GrowthBenchmark {
 	}
 
 	private void measure() {
-		if (this.size >= LARGE) {
-			this.simulation.shareMemory();
-		}
 		join();
 		settle();
 		idle();
 		event();
-		if (this.size < LARGE) {
-			record("heap_per_known_member", (liveHeap() - this.heapBefore) / this.size / this.size, "bytes");
-		}
+		record("heap_per_known_member", (liveHeap() - this.heapBefore) / this.size / this.size, "bytes");
 		crash();
 	}
 
