@@ -28,7 +28,7 @@ public final class MemberCapacity {
 	private static final int MEMBER_BYTES = 1100;
 
 	/** How often the layers together hold a byte of the name or of the metadata. */
-	private static final int COPIES = 4;
+	private static final int COPIES = 5;
 
 	private final NodeContext context;
 
