@@ -30,6 +30,7 @@
 		<module>membership-core</module>
 		<module>src/modules/simulation</module>
 		<module>membership-spring-boot-starter</module>
+		<module>src/modules/remedies</module>
 		<module>src/modules/starter-test</module>
 		<module>src/modules/leadership</module>
 		<module>src/modules/bus</module>
@@ -113,6 +114,11 @@
 			<dependency>
 				<groupId>io.membership</groupId>
 				<artifactId>membership-simulation</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.membership</groupId>
+				<artifactId>membership-remedies</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>

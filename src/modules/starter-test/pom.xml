@@ -35,6 +35,16 @@
 
 		<dependency>
 			<groupId>io.membership</groupId>
+			<artifactId>membership-remedies</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-leadership</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
 			<artifactId>membership-test-support</artifactId>
 			<scope>test</scope>
 		</dependency>

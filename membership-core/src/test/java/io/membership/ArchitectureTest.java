@@ -47,7 +47,7 @@ class ArchitectureTest {
 	/** What must run the same in the simulator and on Netty. */
 	private static final String[] DETERMINISTIC = { "io.membership.wire..", "io.membership.channel..",
 			"io.membership.gossip..", "io.membership.cluster..", "io.membership.catalog..",
-			"io.membership.coordination..", "io.membership.remedy.." };
+			"io.membership.coordination.." };
 
 	private static final int LARGEST_CIRCLE = 3;
 
@@ -82,8 +82,6 @@ class ArchitectureTest {
 			.definedBy("io.membership.catalog..")
 			.layer("coordination")
 			.definedBy("io.membership.coordination..")
-			.layer("remedy")
-			.definedBy("io.membership.remedy..")
 			.whereLayer("runtime")
 			.mayNotAccessAnyLayer()
 			.whereLayer("netty")
@@ -100,13 +98,11 @@ class ArchitectureTest {
 			.mayOnlyAccessLayers("cluster", "gossip", "channel", "wire", "runtime")
 			.whereLayer("coordination")
 			.mayOnlyAccessLayers("cluster", "gossip", "channel", "wire", "runtime")
-			.whereLayer("remedy")
-			.mayOnlyAccessLayers("coordination", "catalog", "cluster", "gossip", "channel", "wire", "runtime")
 			.whereLayer("seeds")
 			.mayOnlyAccessLayers("gossip", "runtime")
 			// The agent is the outermost: what it serves, it may also start.
 			.whereLayer("agent")
-			.mayOnlyAccessLayers("remedy", "cluster", "gossip", "wire", "runtime", "netty");
+			.mayOnlyAccessLayers("cluster", "gossip", "wire", "runtime", "netty");
 		rule.check(classes);
 	}
 

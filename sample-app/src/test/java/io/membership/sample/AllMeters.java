@@ -2,6 +2,7 @@ package io.membership.sample;
 
 import java.util.List;
 
+import io.membership.remedies.actuate.RemedyMeters;
 import io.membership.spring.metrics.ClusterMeter;
 import io.membership.spring.metrics.MeterDefinition;
 
@@ -12,7 +13,7 @@ public final class AllMeters {
 	}
 
 	public static List<MeterDefinition> list() {
-		List<List<MeterDefinition>> byModule = List.of(List.of(ClusterMeter.values()));
+		List<List<MeterDefinition>> byModule = List.of(List.of(ClusterMeter.values()), RemedyMeters.DEFINITIONS);
 		return byModule.stream().flatMap(List::stream).toList();
 	}
 

@@ -16,11 +16,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.membership.remedies.observation.DefaultRemedyObservationConvention;
 import io.membership.spring.discovery.ApplicationService;
 import io.membership.spring.metrics.MeterDefinition;
 import io.membership.spring.observation.DefaultMessageProcessObservationConvention;
 import io.membership.spring.observation.DefaultMessageSendObservationConvention;
-import io.membership.spring.observation.DefaultRemedyObservationConvention;
 import io.membership.testing.DocumentExamples;
 import io.membership.testing.DocumentExamples.Example;
 import org.junit.jupiter.api.Test;

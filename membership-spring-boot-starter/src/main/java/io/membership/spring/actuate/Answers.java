@@ -3,6 +3,7 @@ package io.membership.spring.actuate;
 import java.util.List;
 import java.util.function.Supplier;
 
+import io.membership.Internal;
 import io.membership.SafeText;
 import org.jspecify.annotations.Nullable;
 
@@ -10,13 +11,14 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /** Creates HTTP responses from the results and exceptions of operations. */
-final class Answers {
+@Internal
+public final class Answers {
 
 	private Answers() {
 	}
 
 	/** Returns the body with 200, or the reason with 400 if the request is invalid. */
-	static WebEndpointResponse<OperationResponseBody> orBadRequest(
+	public static WebEndpointResponse<OperationResponseBody> orBadRequest(
 			Supplier<? extends OperationResponseBody> operation) {
 		return respond(() -> new WebEndpointResponse<>(operation.get()));
 	}

@@ -3,14 +3,17 @@ package io.membership.spring.actuate;
 import java.util.Collection;
 import java.util.List;
 
+import io.membership.Internal;
+
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 
 /** Thrown for an invalid request; names the valid values. */
-final class BadRequestException extends InvalidEndpointRequestException {
+@Internal
+public final class BadRequestException extends InvalidEndpointRequestException {
 
 	private final List<String> known;
 
-	BadRequestException(String reason, Collection<String> known) {
+	public BadRequestException(String reason, Collection<String> known) {
 		super(reason, reason);
 		this.known = List.copyOf(known);
 	}

@@ -6,10 +6,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Waits for the result of an endpoint's operation. */
-final class Waiting {
+@Internal
+public final class Waiting {
 
 	private static final Duration LIMIT = Duration.ofSeconds(10);
 
@@ -17,7 +19,7 @@ final class Waiting {
 	}
 
 	/** Limit for operations without a time-out in the request. */
-	static <T extends @Nullable Object> T of(CompletableFuture<T> future, String problem) {
+	public static <T extends @Nullable Object> T of(CompletableFuture<T> future, String problem) {
 		return of(future, LIMIT, problem);
 	}
 

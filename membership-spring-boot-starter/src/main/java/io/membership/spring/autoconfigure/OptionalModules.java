@@ -30,9 +30,11 @@ final class OptionalModules implements BeanFactoryPostProcessor, AopInfrastructu
 	private static final List<OptionalModule> MODULES = List.of(
 			// Serf's RPC, event handlers and mDNS
 			new OptionalModule("membership-agent", "io.membership.agent.RpcServer",
-					List.of("rpc", "event-handlers", "event-handler", "seeds.mdns", "seeds.mdns-interface"), List.of()),
+					List.of("rpc", "event-handlers", "event-handler", "seeds.mdns", "seeds.mdns-interface",
+							"remedies.program"),
+					List.of()),
 			// automatic remediation
-			new OptionalModule("membership-remedies", "io.membership.remedy.Remedies", List.of("remedies"),
+			new OptionalModule("membership-remedies", "io.membership.remedies.Remedies", List.of("remedies"),
 					List.of("clusterremedies")),
 			// remote events, cache eviction and refresh
 			new OptionalModule("membership-bus", "io.membership.bus.RemoteEvent", List.of("remote-events"),

@@ -3,6 +3,7 @@ package io.membership.spring.event;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.membership.Internal;
 import io.membership.Subscription;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -21,7 +22,8 @@ import org.springframework.core.Ordered;
  * They end when the context begins to close. Meanwhile the member collects events within
  * the limits of its mailboxes; this class needs no queue.
  */
-abstract class ContextSubscriber
+@Internal
+public abstract class ContextSubscriber
 		implements ApplicationListener<ApplicationContextEvent>, Ordered, DisposableBean, AopInfrastructureBean {
 
 	private enum Phase {
@@ -38,7 +40,7 @@ abstract class ContextSubscriber
 
 	private Phase phase = Phase.STARTING;
 
-	ContextSubscriber(ApplicationContext context) {
+	protected ContextSubscriber(ApplicationContext context) {
 		this.context = context;
 		this.queryThreads = new QueryThreads(context.getEnvironment());
 	}
@@ -49,7 +51,7 @@ abstract class ContextSubscriber
 	 * @param paused the subscription, which must be paused
 	 * @return the subscription, so the caller can end it earlier
 	 */
-	final synchronized Subscription add(Subscription paused) {
+	protected final synchronized Subscription add(Subscription paused) {
 		switch (this.phase) {
 			case STARTING -> this.subscriptions.add(paused);
 			case READY -> {

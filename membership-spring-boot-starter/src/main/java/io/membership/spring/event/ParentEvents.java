@@ -2,13 +2,11 @@ package io.membership.spring.event;
 
 import io.membership.Internal;
 import io.membership.Subscription;
-import io.membership.remedy.RemedyEvent;
 
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.support.AbstractApplicationContext;
 
@@ -52,8 +50,7 @@ public final class ParentEvents extends ContextSubscriber {
 
 		private static boolean isOfMember(ApplicationEvent event) {
 			return event.getClass().getPackageName().equals(ParentEvents.class.getPackageName())
-					|| (event instanceof PayloadApplicationEvent<?> wrapper
-							&& wrapper.getPayload() instanceof RemedyEvent);
+					|| event.getSource() instanceof ContextSubscriber;
 		}
 
 		@Override

@@ -8,7 +8,6 @@ import io.membership.catalog.CatalogMetrics.SyncKind;
 import io.membership.catalog.CatalogMetrics.SyncOutcome;
 import io.membership.catalog.HealthStatus;
 import io.membership.gossip.MemberlistMetrics;
-import io.membership.remedy.RemedyEvent.Kind;
 import io.micrometer.core.instrument.Meter;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  * documentation is generated from them, and tests check the dashboard against them.
  * <p>
  * Each combination of tag values exists from the start, so that a rate or an alert has
- * data before the first event. Only the meters of channels and remedies appear with the
- * first channel or remedy.
+ * data before the first event. Only the meters of channels appear with the first channel.
  */
 public enum ClusterMeter implements MeterDefinition {
 
@@ -247,20 +245,6 @@ public enum ClusterMeter implements MeterDefinition {
 	/** Updates of other members' services over a limit. */
 	SERVICE_REFUSALS("membership.services.refusals", Meter.Type.COUNTER, "refusals",
 			"Updates of other members' services for which the limits left no room, so that a service is missing here."),
-
-	/** Actions of remedies. */
-	REMEDY_EVENTS("membership.remedies.events", Meter.Type.COUNTER, "events",
-			"Steps of remedies on this member: planned in a dry run, held back by a brake, started, done or failed; "
-					+ "and members given up or brought back.",
-			MeterTag.of("outcome", Kind.class)),
-
-	/** Members that are treated. */
-	REMEDY_TREATMENTS("membership.remedies.treatments", Meter.Type.GAUGE, null,
-			"Members of the cluster that remedies treat, those given up included."),
-
-	/** Whether remedies are paused. */
-	REMEDIES_PAUSED("membership.remedies.paused", Meter.Type.GAUGE, null,
-			"1 if an operator has paused the remedies of the cluster, 0 if not."),
 
 	/** Changes on channels of the application. */
 	CHANNEL_CHANGES("membership.channel.changes", Meter.Type.COUNTER, "changes",

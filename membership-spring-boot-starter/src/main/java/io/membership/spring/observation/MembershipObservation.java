@@ -54,29 +54,6 @@ public enum MembershipObservation implements ObservationDocumentation {
 					LowCardinalityKey.TYPE };
 		}
 
-	},
-
-	/**
-	 * A step of a {@link io.membership.remedy.Remedy} for a sick member, until it is
-	 * complete. A dry run takes no steps.
-	 */
-	REMEDY {
-
-		@Override
-		public Class<? extends ObservationConvention<? extends Observation.Context>> getDefaultConvention() {
-			return DefaultRemedyObservationConvention.class;
-		}
-
-		@Override
-		public KeyName[] getLowCardinalityKeyNames() {
-			return new KeyName[] { LowCardinalityKey.CLUSTER, LowCardinalityKey.REMEDY, LowCardinalityKey.STEP };
-		}
-
-		@Override
-		public KeyName[] getHighCardinalityKeyNames() {
-			return new KeyName[] { HighCardinalityKey.MEMBER };
-		}
-
 	};
 
 	/** Keys of observations, which the timers have as tags. */
@@ -103,12 +80,6 @@ public enum MembershipObservation implements ObservationDocumentation {
 		 */
 		NAME("name"),
 
-		/** Name of the remedy. */
-		REMEDY("remedy"),
-
-		/** Step of the remedy: {@code isolate}, {@code recover} or {@code undo}. */
-		STEP("step"),
-
 		/**
 		 * Type of the message: {@code event}, {@code query} or {@code service-change}.
 		 */
@@ -131,10 +102,7 @@ public enum MembershipObservation implements ObservationDocumentation {
 	public enum HighCardinalityKey implements KeyName {
 
 		/** Number of answers to a query. */
-		ANSWERS("answers"),
-
-		/** Name of the member that a remedy helps. */
-		MEMBER("member");
+		ANSWERS("answers");
 
 		private final String key;
 

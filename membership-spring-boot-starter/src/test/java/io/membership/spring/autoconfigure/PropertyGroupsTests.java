@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.Map;
 
 import io.membership.spring.autoconfigure.discovery.MembershipServicesProperties;
-import io.membership.spring.autoconfigure.remedy.MembershipRemediesProperties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,8 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class PropertyGroupsTests {
 
 	@ParameterizedTest
-	@ValueSource(classes = { MembershipProperties.class, MembershipServicesProperties.class,
-			MembershipRemediesProperties.class })
+	@ValueSource(classes = { MembershipProperties.class, MembershipServicesProperties.class })
 	void aGroupWithoutPropertiesHasTheDefaultsThatSpringBootBinds(Class<?> type) throws Exception {
 		Binder binder = new Binder(new MapConfigurationPropertySource());
 		Object properties = binder.bindOrCreate("any", type);

@@ -14,8 +14,6 @@ import io.membership.cluster.ClusterFixture;
 import io.membership.gossip.MemberStatus;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistFixture;
-import io.membership.remedy.Remedies;
-import io.membership.remedy.RemedyStatus;
 import io.membership.spring.LocalNode;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -28,7 +26,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /** The binders register what {@link ClusterMeter} lists, and nothing else. */
@@ -113,15 +110,12 @@ class ClusterMeterTests {
 			.doesNotContain("channel-99");
 	}
 
-	/** Binds the meters of an application that has a channel and a remedy. */
+	/** Binds the meters of an application that has a channel. */
 	private static <R extends MeterRegistry> R bindAll(R registry) {
 		return bind(bindOptional(registry));
 	}
 
 	private static <R extends MeterRegistry> R bindOptional(R registry) {
-		Remedies remedies = mock(Remedies.class);
-		given(remedies.status()).willReturn(new RemedyStatus(true, false, "", 1, 0, 1, List.of(), List.of()));
-		new RemedyMeters(remedies, Tags.empty()).bindTo(registry);
 		new ChannelMeters(ChannelFixture.figures("flags", ServiceDiscovery.CHANNEL), Tags.empty()).bindTo(registry);
 		return registry;
 	}

@@ -40,7 +40,7 @@ public final class ClusterNameTag {
 	}
 
 	/** Returns the value of the tag, or {@code null} if the meters have no such tag. */
-	static @Nullable String value(MembershipProperties properties, String cluster) {
+	public static @Nullable String value(MembershipProperties properties, String cluster) {
 		return values(properties).get(cluster);
 	}
 

@@ -8,9 +8,6 @@ import io.membership.spring.observation.MessageObserver;
 import io.membership.spring.observation.MessageProcessObservationConvention;
 import io.membership.spring.observation.MessageSendObservationConvention;
 import io.membership.spring.observation.MicrometerMessageObserver;
-import io.membership.spring.observation.MicrometerRemedyObserver;
-import io.membership.spring.observation.RemedyObservationConvention;
-import io.membership.spring.observation.RemedyObserver;
 import io.micrometer.observation.ObservationRegistry;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -22,8 +19,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.context.annotation.Bean;
 
 /**
- * Auto-configuration of observations of user events, queries and their handlers, and of
- * remedies.
+ * Auto-configuration of observations of user events, queries and their handlers.
  *
  * @since 0.1.0
  */
@@ -42,14 +38,6 @@ public final class MembershipObservationAutoConfiguration {
 			ObjectProvider<MessageProcessObservationConvention> process, MembershipProperties properties) {
 		return new MicrometerMessageObserver(registry, send.getIfAvailable(), process.getIfAvailable(),
 				(cluster) -> ClusterNameTag.value(properties, cluster));
-	}
-
-	@Bean
-	@ConditionalOnMissingBean
-	RemedyObserver membershipRemedyObserver(ObservationRegistry registry,
-			ObjectProvider<RemedyObservationConvention> convention, MembershipProperties properties) {
-		return new MicrometerRemedyObserver(registry, convention.getIfAvailable(),
-				ClusterNameTag.value(properties, Clusters.PRIMARY));
 	}
 
 }

@@ -34,8 +34,7 @@ final class SpringCloudDefaultsEnvironmentPostProcessor implements EnvironmentPo
 
 	private static final String IMMUTABLE = "io.membership.spring.autoconfigure.MembershipProperties,"
 			+ "io.membership.spring.autoconfigure.actuate.MembershipWebProperties,"
-			+ "io.membership.spring.autoconfigure.discovery.MembershipServicesProperties,"
-			+ "io.membership.spring.autoconfigure.remedy.MembershipRemediesProperties";
+			+ "io.membership.spring.autoconfigure.discovery.MembershipServicesProperties";
 
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {

@@ -14,6 +14,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.StandardEnvironment;
+import org.springframework.util.ClassUtils;
 
 /**
  * Keeps an application in a test away from real clusters, and applications of one JVM out
@@ -64,9 +65,14 @@ final class TestDefaultsEnvironmentPostProcessor implements EnvironmentPostProce
 			add(defaults, "membership.clusters." + additional + ".", number);
 		}
 		defaults.put("membership.services.consul.url", "");
-		defaults.put("membership.remedies.dry-run", "true");
-		defaults.put("membership.leadership.voter", "false");
-		defaults.put("membership.leadership.ssl.bundle", "");
+		// the startup fails if a property is set without its module
+		if (ClassUtils.isPresent("io.membership.remedies.Remedies", null)) {
+			defaults.put("membership.remedies.dry-run", "true");
+		}
+		if (ClassUtils.isPresent("io.membership.leadership.Leadership", null)) {
+			defaults.put("membership.leadership.voter", "false");
+			defaults.put("membership.leadership.ssl.bundle", "");
+		}
 		defaults.put("membership.services.registration.deregister-delay", "0s");
 		return defaults;
 	}

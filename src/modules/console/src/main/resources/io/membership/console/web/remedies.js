@@ -9,11 +9,11 @@ const ASK_MILLIS = 4000;
 
 /** Each kind of event: its mark, and its words after the name of the member. */
 const KINDS = {
-  planned: ['info', 'would be treated, if this were no dry run'],
-  'held-back': ['suspect', 'is not treated now'],
-  started: ['info', 'is being treated'],
-  done: ['alive', 'was treated'],
-  failed: ['failed', 'could not be treated'],
+  planned: ['info', 'would be remediated, but this is a dry run'],
+  'held-back': ['suspect', 'is not remediated for now'],
+  started: ['info', 'is being remediated'],
+  done: ['alive', 'was remediated'],
+  failed: ['failed', 'could not be remediated'],
   'given-up': ['failed', 'was given up'],
   undone: ['alive', 'is back'],
   paused: ['suspect', 'Remedies were paused'],
@@ -25,10 +25,10 @@ let parts = null;
 let asked = 0;
 
 export function show(root) {
-  parts = {state: el('p', {class: 'quiet', role: 'status'}), button: el('div'), treated: el('div'),
+  parts = {state: el('p', {class: 'quiet', role: 'status'}), button: el('div'), active: el('div'),
     events: el('ol', {class: 'events'}), empty: el('p', {class: 'empty', hidden: true}, 'Nothing has happened yet.')};
   root.append(el('div', {class: 'toolbar'}, parts.state, parts.button),
-    el('div', {class: 'stack'}, parts.treated, el('div', {class: 'card'}, parts.events, parts.empty)));
+    el('div', {class: 'stack'}, parts.active, el('div', {class: 'card'}, parts.events, parts.empty)));
   asked = 0;
   update();
 }
@@ -45,23 +45,23 @@ export async function update() {
   }
 }
 
-function draw({dryRun, paused, actor, members, sick, allowed, treatments, history}) {
-  parts.state.textContent = [`${sick} of ${members} members are sick, and at most ${allowed} may be.`, actor && `${actor} acts.`,
+function draw({dryRun, paused, actor, members, unhealthy, allowed, remediations, history}) {
+  parts.state.textContent = [`${unhealthy} of ${members} members are unhealthy, and at most ${allowed} may be.`, actor && `${actor} acts.`,
     dryRun && 'This is a dry run: steps are only planned.', paused && 'An operator has paused all steps.'].filter(Boolean).join(' ');
   list(parts.button, can('clusterremedies', 'POST') ? [{key: 'change', version: String(paused),
     render: () => el('button', {type: 'button', click: paused ? resume : pause}, paused ? 'Resume\u2026' : 'Pause\u2026')}] : []);
-  parts.treated.hidden = treatments.length === 0;
-  list(parts.treated, treatments.length ? [{key: 'treated', version: JSON.stringify(treatments), render: () => table(treatments)}] : []);
+  parts.active.hidden = remediations.length === 0;
+  list(parts.active, remediations.length ? [{key: 'remediated', version: JSON.stringify(remediations), render: () => table(remediations)}] : []);
   list(parts.events, history.map((event) => ({key: JSON.stringify(event), version: '', render: () => item(event)})));
   parts.empty.hidden = history.length > 0;
 }
 
-function table(treatments) {
-  return el('section', {class: 'card table', 'aria-label': 'Members under treatment'},
-    el('table', {class: 'rows'}, el('caption', {class: 'hidden'}, 'Members under treatment'),
-      el('thead', {}, el('tr', {}, ['Member', 'Phase', 'Complaint', 'Attempts', 'To undo'].map((label) => el('th', {scope: 'col'}, label)))),
-      el('tbody', {}, treatments.map(({member, phase, complaint, attempts, remedies}) => el('tr', {}, el('th', {scope: 'row'}, memberLink(member)),
-        el('td', {}, badge(PHASES[phase] ?? 'info', phase)), el('td', {}, complaint || 'well again'),
+function table(remediations) {
+  return el('section', {class: 'card table', 'aria-label': 'Members being remediated'},
+    el('table', {class: 'rows'}, el('caption', {class: 'hidden'}, 'Members being remediated'),
+      el('thead', {}, el('tr', {}, ['Member', 'Phase', 'Problem', 'Attempts', 'To undo'].map((label) => el('th', {scope: 'col'}, label)))),
+      el('tbody', {}, remediations.map(({member, phase, problem, attempts, remedies}) => el('tr', {}, el('th', {scope: 'row'}, memberLink(member)),
+        el('td', {}, badge(PHASES[phase] ?? 'info', phase)), el('td', {}, problem || 'healthy again'),
         el('td', {'data-label': 'Attempts'}, String(attempts)), el('td', {'data-label': 'To undo'}, remedies.join(', ')))))));
 }
 

@@ -23,7 +23,6 @@ import io.membership.console.actuate.ClusterConsoleEndpoint.ConsoleDescriptor;
 import io.membership.console.actuate.ClusterConsoleEndpoint.EndpointDescriptor;
 import io.membership.console.history.ClusterHistory;
 import io.membership.console.history.HistoryStream;
-import io.membership.remedy.RemedyStatus.Treated;
 import io.membership.spring.actuate.ClusterDescriptor;
 import io.membership.spring.actuate.ClusterDescriptor.BroadcastQueue;
 import io.membership.spring.actuate.ClusterDescriptor.Counts;
@@ -31,8 +30,6 @@ import io.membership.spring.actuate.ClusterDescriptor.Quorum;
 import io.membership.spring.actuate.ClusterDescriptor.Self;
 import io.membership.spring.actuate.ClusterKeysEndpoint.Key;
 import io.membership.spring.actuate.ClusterKeysEndpoint.Keys;
-import io.membership.spring.actuate.ClusterRemediesEndpoint.Description;
-import io.membership.spring.actuate.ClusterRemediesEndpoint.Event;
 import io.membership.spring.actuate.ClusterServicesDescriptor.Catalog;
 import io.membership.spring.actuate.ClusterServicesDescriptor.InstanceDescriptor;
 import io.membership.spring.actuate.ClusterServicesDescriptor.ServiceDescriptor;
@@ -206,14 +203,17 @@ final class ConsoleStub implements AutoCloseable {
 							Map.of("name", "leader/nightly-clean-up", "token", 1797935820863L)));
 	}
 
-	private static Description remedies(String sick) {
-		List<Event> history = new ArrayList<>();
+	private static Map<String, Object> remedies(String member) {
+		List<Map<String, Object>> history = new ArrayList<>();
 		for (String kind : List.of("held-back", "done", "started", "planned")) {
-			history.add(new Event(Instant.now(), kind, sick, "isolate", "drain", "it has failed", SELF));
+			history.add(Map.of("at", Instant.now(), "kind", kind, "member", member, "step", "isolate", "remedy",
+					"drain", "reason", "it has failed", "actor", SELF));
 		}
-		history.add(new Event(Instant.now(), "paused", null, null, null, "a new switch", SELF));
-		return new Description(true, false, SELF, 12, 1, 3,
-				List.of(new Treated(sick, "it has failed", "waiting", 1, List.of("drain"))), history);
+		history.add(Map.of("at", Instant.now(), "kind", "paused", "reason", "a new switch", "actor", SELF));
+		Map<String, Object> remediation = Map.of("member", member, "problem", "it has failed", "phase", "waiting",
+				"attempts", 1, "remedies", List.of("drain"));
+		return Map.of("dryRun", true, "paused", false, "actor", SELF, "members", 12, "unhealthy", 1, "allowed", 3,
+				"remediations", List.of(remediation), "history", history);
 	}
 
 	private ServiceDescriptor service(String name, List<MemberDescriptor> members) {

@@ -1,0 +1,5 @@
+/** Auto-configuration for the remediation of unhealthy members. */
+@NullMarked
+package io.membership.remedies.autoconfigure;
+
+import org.jspecify.annotations.NullMarked;
