@@ -16,6 +16,8 @@
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
+		<!-- Ahead-of-time processing takes ten seconds, so only -Pfull and -Pnative run it. -->
+		<spring-boot.aot.skip>true</spring-boot.aot.skip>
 		<native-maven-plugin.version>1.1.8</native-maven-plugin.version>
 	</properties>
 
@@ -122,9 +124,18 @@
 	</build>
 
 	<profiles>
+		<profile>
+			<id>full</id>
+			<properties>
+				<spring-boot.aot.skip>false</spring-boot.aot.skip>
+			</properties>
+		</profile>
 		<!-- -Pnative: a native executable in target, with a JDK of GraalVM. -->
 		<profile>
 			<id>native</id>
+			<properties>
+				<spring-boot.aot.skip>false</spring-boot.aot.skip>
+			</properties>
 			<build>
 				<plugins>
 					<plugin>

@@ -57,7 +57,7 @@ build() {
     maven=mvn
   fi
   # -am would also build the modules that only tests use. The breadth-first collector downloads POMs in parallel.
-  "$maven" -q -B package -DskipTests -Daether.dependencyCollector.impl=bf -Dspring-boot.aot.skip -am \
+  "$maven" -q -B package -DskipTests -Daether.dependencyCollector.impl=bf -am \
     -pl 'sample-app,!src/testing/test-support,!src/modules/starter-test,!src/modules/simulation'
 }
 

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.LintResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** The chart, rendered by Helm's own code, which the tests have for one platform. */
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+@Tag("slow")
 class HelmChartTests {
 
 	private static final Path FOLDER = Path.of("..", "src", "deploy", "kubernetes").toAbsolutePath().normalize();

@@ -33,6 +33,7 @@ import io.membership.spring.autoconfigure.properties.SuspicionProperties;
 import io.membership.spring.autoconfigure.properties.TransportProperties;
 import io.membership.spring.autoconfigure.properties.VersionsProperties;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
@@ -54,6 +55,7 @@ import org.springframework.util.ReflectionUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Ahead-of-time processing of an application with everything switched on. */
+@Tag("slow")
 class AotProcessingTests {
 
 	@Test

@@ -5,6 +5,7 @@ import io.membership.spring.ClusterTemplate;
 import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
 import org.aspectj.lang.annotation.Aspect;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class AspectTests {
 
 	@Test
+	@Tag("slow")
 	void everydayAspectsDoNotKeepTheApplicationFromStarting() {
 		try (ConfigurableApplicationContext context = run(Timing.class)) {
 			assertThat(context.getBean(PriceService.class).price()).isEqualTo(43);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Member;
@@ -23,6 +24,7 @@ import io.membership.spring.event.MembershipEvent;
 import io.membership.spring.event.UserMessageEvent;
 import io.membership.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -135,6 +137,7 @@ class ClusterIntegrationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aQuietClusterLogsAFewLinesAndThenNothing(CapturedOutput output) {
 		ConfigurableApplicationContext first = start("first", Map.of());
 		ConfigurableApplicationContext second = start("second", joining(first));
@@ -149,11 +152,11 @@ class ClusterIntegrationTests {
 
 	/** Several rounds of probing, in which each is asked by the other. */
 	private static void awaitProbes(Memberlist... members) {
-		for (Memberlist member : members) {
-			long before = member.metrics().probes(ProbeOutcome.DIRECT);
-			await("probes by " + member.localMember().name())
-				.until(() -> member.metrics().probes(ProbeOutcome.DIRECT) >= before + 3);
-		}
+		long[] before = Arrays.stream(members)
+			.mapToLong((member) -> member.metrics().probes(ProbeOutcome.DIRECT))
+			.toArray();
+		await("three probes by each member").until(() -> IntStream.range(0, members.length)
+			.allMatch((i) -> members[i].metrics().probes(ProbeOutcome.DIRECT) >= before[i] + 3));
 	}
 
 	private static long lines(CapturedOutput output) {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,6 +33,7 @@ class ExcludedJarsTests {
 			+ "|spring-cloud|reactor).*";
 
 	@Test
+	@Tag("slow")
 	void everythingIsThereByDefault() throws Exception {
 		assertThat(beansWithout("nothing"))
 			.contains("ClusterEndpoint", "ClusterHealthIndicator", "ClusterInfoContributor", "GossipMeters",
@@ -41,12 +43,14 @@ class ExcludedJarsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void withoutActuatorHealthAndMetersAreThere() throws Exception {
 		assertThat(beansWithout(ACTUATOR)).contains("Memberlist", "ClusterHealthIndicator", "GossipMeters")
 			.doesNotContain("ClusterEndpoint", "ClusterEndpointWebExtension", "ClusterInfoContributor");
 	}
 
 	@Test
+	@Tag("slow")
 	void withoutActuatorsAutoConfigurationHealthAndMetersAreThere() throws Exception {
 		assertThat(beansWithout("spring-boot-actuator-autoconfigure.*"))
 			.contains("Memberlist", "ClusterHealthIndicator", "GossipMeters")
@@ -54,12 +58,14 @@ class ExcludedJarsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void withoutHealthTheEndpointAndMetersAreThere() throws Exception {
 		assertThat(beansWithout(HEALTH)).contains("Memberlist", "ClusterEndpoint", "GossipMeters")
 			.doesNotContain("ClusterHealthIndicator");
 	}
 
 	@Test
+	@Tag("slow")
 	void withoutMicrometerTheEndpointAndHealthAreThere() throws Exception {
 		assertThat(beansWithout(MICROMETER)).contains("Memberlist", "ClusterEndpoint", "ClusterHealthIndicator")
 			.doesNotContain("GossipMeters", "ClusterTimers");
@@ -73,6 +79,7 @@ class ExcludedJarsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void withoutTheOptionalJarsStreamsSucceedAndFail() throws Exception {
 		assertThat(callWithout(OPTIONAL, "streams")).singleElement()
 			.asString()
@@ -80,6 +87,7 @@ class ExcludedJarsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aPropertyThatNeedsAnOptionalJarNamesIt() throws Exception {
 		assertThat(callWithout(OPTIONAL, "refusals")).containsExactly(
 				"ssl.bundle: Add the dependency io.netty:netty-handler.",

@@ -15,6 +15,7 @@ import io.membership.testing.Eventually;
 import io.membership.testing.TestCertificates;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +60,7 @@ class MemberTlsTests {
 	@ParameterizedTest
 	@EnumSource(names = "MEMBER")
 	@NullSource
+	@Tag("slow")
 	void membersWhosePacketsTravelByTcpJoinWithAndWithoutTls(@Nullable TestCertificates certificate,
 			CapturedOutput output) {
 		Cluster one = start("one", certificate, "membership.transport.packets=tcp");
@@ -94,6 +96,7 @@ class MemberTlsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aCertificateOfAnotherAuthorityKeepsAMemberOutUntilItsBundleIsReloaded(CapturedOutput output) {
 		Cluster one = start("one", TestCertificates.MEMBER);
 		Cluster two = start("two", TestCertificates.STRANGER, join(one), "membership.seeds.retry.initial-delay=100ms",

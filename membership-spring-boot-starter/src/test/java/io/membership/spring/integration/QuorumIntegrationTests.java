@@ -10,6 +10,7 @@ import io.membership.spring.LocalNodes;
 import io.membership.spring.actuate.ClusterEndpoint;
 import io.membership.spring.event.QuorumLostEvent;
 import io.membership.spring.event.QuorumRestoredEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,7 @@ class QuorumIntegrationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theStartWaitsForAsManyMembersAsItNeeds(CapturedOutput output) {
 		try (ConfigurableApplicationContext one = run("one")) {
 			assertThatThrownBy(() -> run("two", "--membership.join=127.0.0.1:" + port(one),

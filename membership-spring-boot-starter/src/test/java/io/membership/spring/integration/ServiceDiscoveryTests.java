@@ -24,6 +24,7 @@ import io.membership.spring.event.ServiceEvent;
 import io.membership.spring.event.ServiceHealthChangedEvent;
 import io.membership.spring.event.ServiceRegisteredEvent;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -164,6 +165,7 @@ class ServiceDiscoveryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theNearestInstancesAreThoseThatTheLoadBalancerCalls() {
 		ConfigurableApplicationContext shop = start("shop", "--membership.services.nearest=true");
 		ConfigurableApplicationContext stock = start("stock", join(shop));
@@ -175,6 +177,7 @@ class ServiceDiscoveryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aWeightForWarningsLetsTheLoadBalancerCallByWeight() {
 		ConfigurableApplicationContext shop = start("shop", "--membership.services.warning-weight=20");
 		ConfigurableApplicationContext stock = start("stock", join(shop));
@@ -248,6 +251,7 @@ class ServiceDiscoveryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aConsulThatIsNotReachedMakesNeitherLivenessNorReadinessFail() throws Exception {
 		ConfigurableApplicationContext shop = start("shop", "--membership.services.consul.url=http://127.0.0.1:1",
 				"--membership.services.consul.timeout=200ms", "--management.metrics.enable.all=true");

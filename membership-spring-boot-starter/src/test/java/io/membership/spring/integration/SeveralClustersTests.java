@@ -93,9 +93,9 @@ class SeveralClustersTests {
 		assertThat(beans.primary.members()).extracting(ClusterMember::name).containsExactly("both");
 		assertThat(beans.wan.members()).extracting(ClusterMember::name).containsExactly("both-wan", "far");
 		assertThat(both.getBean(Cluster.class)).isSameAs(beans.primary);
-		assertThat(beans.wanTemplate.query("where", null, Duration.ofSeconds(5)))
+		eventually(() -> assertThat(beans.wanTemplate.query("where", null, Duration.ofMillis(500)))
 			.extracting((answer) -> new String(answer.payload(), StandardCharsets.UTF_8))
-			.containsExactly("wan");
+			.containsExactly("wan"));
 	}
 
 	@Test

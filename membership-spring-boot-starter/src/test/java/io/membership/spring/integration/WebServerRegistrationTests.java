@@ -29,6 +29,7 @@ import io.membership.testing.JsonApi;
 import io.membership.testing.Ports;
 import org.apache.catalina.startup.Tomcat;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +80,7 @@ class WebServerRegistrationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theDeregisterDelayFollowsALeaveThatTakesLong() {
 		Cluster silent = run(new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE))
 			.getBean(Cluster.class);

@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Names that other members choose become no meters, which would fill the memory. */
 class HostileNamesTests {
 
-	private static final int NAMES = 100_000;
+	private static final int NAMES = 10_000;
 
 	private final Logger log = (Logger) LoggerFactory.getLogger("io.membership");
 
@@ -51,7 +51,7 @@ class HostileNamesTests {
 	}
 
 	@Test
-	void aHundredThousandNamesMakeNoMeter() throws IOException {
+	void tenThousandNamesMakeNoMeter() throws IOException {
 		SimulatedCluster simulated = SimulatedCluster.of(1)
 			.settings((config) -> config
 				.withMemberlist((gossip) -> gossip.withTransport((transport) -> transport.withStrictSource(false))

@@ -11,6 +11,7 @@ import io.membership.benchmarks.cluster.ClusterBenchmark;
 import io.membership.benchmarks.growth.GrowthBenchmark;
 import io.membership.benchmarks.growth.GrowthPlot;
 import io.membership.benchmarks.micro.MicroBenchmarks;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class BenchmarksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void bareSocketsDeliverABroadcastAndALeaveButRecordNoJoin() throws Exception {
 		ClusterBenchmark.run(new String[] { "-n", "4", "-bare", "-idle", "0", "-bcasts", "1", "-leaves", "1" },
 				this.out);
@@ -104,6 +106,7 @@ class BenchmarksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void twoMembersExchangeAStateOfMadeUpMembers() throws Exception {
 		ClusterBenchmark.run(new String[] { "-n", "5", "-exchange", "-settle", "0" }, this.out);
 

@@ -4,6 +4,7 @@ import io.membership.cluster.Cluster;
 import io.membership.test.ClusterEvents;
 import io.membership.test.MembershipTest;
 import io.membership.test.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -37,6 +38,7 @@ class ClusterTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theApplicationIsInTheSmallerPart() {
 		this.cluster.partition("member-1", "member-2");
 		this.cluster.awaitAgreement();

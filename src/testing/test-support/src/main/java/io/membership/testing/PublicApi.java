@@ -12,12 +12,13 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.resolvers.SelectedClassResolverFromClasspath;
 
 /**
  * The API of a module: its public types, but for those that are marked as internal.
@@ -35,14 +36,16 @@ public final class PublicApi {
 
 	private PublicApi(String root) {
 		this.root = root;
-		this.classes = new ClassFileImporter().withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-			.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_JARS)
-			.withImportOption((location) -> !location.contains("/io/membership/testing/"))
-			.importPackages(root);
+		this.classes = ArchConfiguration.withThreadLocalScope((configuration) -> {
+			// Importing the referenced types of the JDK and Spring would take seconds.
+			configuration.setClassResolver(SelectedClassResolverFromClasspath.class);
+			configuration.setClassResolverArguments("io.membership");
+			return new ClassFileImporter().importPath(Path.of("target/classes", root.replace('.', '/')));
+		});
 	}
 
 	/**
-	 * Reads the API of the module whose classes are in a folder of the class path.
+	 * Reads the API of the module whose folder is the working directory.
 	 * @param root the package that contains all packages of the module
 	 * @return the API
 	 */

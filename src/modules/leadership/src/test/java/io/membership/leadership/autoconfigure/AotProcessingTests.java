@@ -4,6 +4,7 @@ import java.util.List;
 
 import io.membership.leadership.LeaderElected;
 import io.membership.leadership.actuate.ClusterLeadershipEndpoint;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.aot.generate.ClassNameGenerator;
@@ -32,6 +33,7 @@ class AotProcessingTests {
 	private final InMemoryGeneratedFiles files = new InMemoryGeneratedFiles();
 
 	@Test
+	@Tag("slow")
 	void aheadOfTimeProcessingSeesWhatNeedsReflection() {
 		RuntimeHints hints = process();
 		for (Class<?> type : List.of(MembershipLeadershipProperties.class, MembershipLeadershipProperties.Ssl.class,

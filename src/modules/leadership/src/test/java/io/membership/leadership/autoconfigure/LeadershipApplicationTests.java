@@ -36,13 +36,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /** Three applications that vote, and one that does not. */
-@Tag("slow")
 class LeadershipApplicationTests {
 
 	@TempDir
 	Path directory;
 
 	@Test
+	@Tag("slow")
 	void oneApplicationLeadsAndAnotherWhenItStops() {
 		List<ConfigurableApplicationContext> running = new ArrayList<>();
 		try {
@@ -101,6 +101,7 @@ class LeadershipApplicationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aVoterThatHasLostItsDirectoryIsReplaced() throws IOException {
 		List<ConfigurableApplicationContext> running = new ArrayList<>();
 		try {

@@ -28,7 +28,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * against starved voters.
  */
 @Tag("slow")
-@Tag("long")
 class LeadersInProcessesTests {
 
 	private static final int ROUNDS = Integer.getInteger("leadership.rounds", 3);

@@ -87,7 +87,6 @@ class LeadersUnderFaultsTests {
 	/**
 	 * The voter may have to be replaced afterwards, so each cluster has one such fault.
 	 */
-	@Tag("long")
 	@ParameterizedTest
 	@EnumSource(names = { "DISK_FULL", "DISK_LOST" })
 	void aVoterWithoutItsDiskIsNoLeaderAndTheOthersGoOn(Fault fault) throws IOException, InterruptedException {

@@ -9,6 +9,7 @@ import io.membership.leadership.table.Command;
 import io.membership.leadership.table.CommandCodec;
 import io.membership.testing.ProgramResult;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /** Voters with certificates that name no host. */
+@Tag("slow")
 class EncryptedVotersTests {
 
 	private static final byte[] TICK = CommandCodec.encode(new Command.Tick());

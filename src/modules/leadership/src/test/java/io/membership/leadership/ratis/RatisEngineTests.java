@@ -28,14 +28,16 @@ import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-/** Three voters in one JVM. */
-@Tag("slow")
+/**
+ * Voters in one JVM. Ratis waits three seconds whenever it closes a channel between two.
+ */
 class RatisEngineTests {
 
 	@TempDir
 	Path directory;
 
 	@Test
+	@Tag("slow")
 	void locksSurviveTheLossOfTheLeaderAndARestartOfAll() throws IOException {
 		try (Voters voters = new Voters(this.directory, 3)) {
 			voters.startAll();
@@ -65,6 +67,7 @@ class RatisEngineTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void withoutAMajorityOnlyStaleReadsAreAnswered() throws IOException {
 		try (Voters voters = new Voters(this.directory, 3)) {
 			voters.startAll();
@@ -82,6 +85,7 @@ class RatisEngineTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anotherVoterCanLeadAndReplaceOne() throws IOException {
 		try (Voters voters = new Voters(this.directory, 3)) {
 			voters.startAll();
@@ -107,6 +111,7 @@ class RatisEngineTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void votersConnectAgainAndStillAgree() throws IOException {
 		try (Voters voters = new Voters(this.directory, 3)) {
 			voters.startAll();
@@ -133,6 +138,7 @@ class RatisEngineTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aSnapshotReplacesTheLog() throws IOException {
 		try (Voters voters = new Voters(this.directory, 1, null,
 				(properties) -> RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, 10))) {

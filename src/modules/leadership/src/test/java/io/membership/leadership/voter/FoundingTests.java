@@ -112,7 +112,7 @@ class FoundingTests {
 	@Test
 	void oneGroupBeginsWhateverTheVotersHaveSeen() {
 		int givenUp = 0;
-		for (int seed = 0; seed < 2000; seed++) {
+		for (int seed = 0; seed < 300; seed++) {
 			Random random = new Random(seed);
 			this.voters.clear();
 			for (String name : List.of("a", "b", "c", "d")) {

@@ -18,7 +18,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Two applications find each other without a server: a shop and two instances of the
  * stock, each in a separate process, under constant load.
  */
-@Tag("slow")
 class TwoApplicationsTests {
 
 	private static final Logger logger = LoggerFactory.getLogger(TwoApplicationsTests.class);
@@ -45,6 +44,7 @@ class TwoApplicationsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aSecondInstanceTakesCallsAndAKilledOneLosesNoneWithRetries() throws Exception {
 		ApplicationProcess shop = this.applications.shop(Map.of());
 		ApplicationProcess first = this.applications.stock("stock-1", shop, WORK);
@@ -75,6 +75,7 @@ class TwoApplicationsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aGracefulShutdownLosesNoCallWithoutRetries() throws Exception {
 		ApplicationProcess shop = this.applications.shop(Map.of("spring.cloud.loadbalancer.retry.enabled", false));
 		ApplicationProcess first = this.applications.stock("stock-1", shop, LONG_WORK);
