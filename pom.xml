@@ -93,7 +93,6 @@
 		<test.options/>
 		<!-- Ends a test that hangs; no test takes nearly as long. -->
 		<test.timeout>20 m</test.timeout>
-		<test.timeout.mode>disabled_on_debug</test.timeout.mode>
 	</properties>
 
 	<dependencyManagement>
@@ -301,13 +300,37 @@
 						<properties>
 							<configurationParameters>
 								junit.jupiter.execution.timeout.default = ${test.timeout}
-								junit.jupiter.execution.timeout.mode = ${test.timeout.mode}
+								junit.jupiter.execution.timeout.mode = disabled_on_debug
 							</configurationParameters>
 						</properties>
 						<systemPropertyVariables>
 							<membership.interop.required>${interop.required}</membership.interop.required>
 						</systemPropertyVariables>
 					</configuration>
+				</plugin>
+				<plugin>
+					<groupId>org.codehaus.mojo</groupId>
+					<artifactId>exec-maven-plugin</artifactId>
+					<version>3.5.0</version>
+					<executions>
+						<execution>
+							<id>fuzz</id>
+							<phase>test</phase>
+							<goals>
+								<goal>exec</goal>
+							</goals>
+							<configuration>
+								<executable>bash</executable>
+								<classpathScope>test</classpathScope>
+								<arguments>
+									<argument>${maven.multiModuleProjectDirectory}/src/testing/scripts/fuzz.sh</argument>
+									<argument>${fuzz}</argument>
+									<argument>${fuzz.only}</argument>
+									<classpath/>
+								</arguments>
+							</configuration>
+						</execution>
+					</executions>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
@@ -551,16 +574,26 @@
 				</plugins>
 			</build>
 		</profile>
-		<!-- -Pfull: all tests. A test fails if a program that it needs is missing. -->
+		<!-- -Pfull: all tests, and a short fuzzing run of each decoder. A test fails if a program that it needs is missing. -->
 		<profile>
 			<id>full</id>
 			<properties>
 				<excludedGroups/>
 				<interop.required>true</interop.required>
+				<fuzz>3s</fuzz>
+				<fuzz.only>FuzzTests</fuzz.only>
 			</properties>
 			<modules>
 				<module>src/testing/compatibility</module>
 			</modules>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>exec-maven-plugin</artifactId>
+					</plugin>
+				</plugins>
+			</build>
 		</profile>
 		<!-- -Pcompatibility: adds only the applications on other Spring Boot versions to the default build. -->
 		<profile>
@@ -579,6 +612,7 @@
 			</activation>
 			<properties>
 				<excludedGroups/>
+				<exec.skip>true</exec.skip>
 			</properties>
 		</profile>
 		<!-- -DskipTests unbinds the test goals, because Maven downloads the test dependencies even for a skipped goal. -->
@@ -589,6 +623,9 @@
 					<name>skipTests</name>
 				</property>
 			</activation>
+			<properties>
+				<exec.skip>true</exec.skip>
+			</properties>
 			<build>
 				<plugins>
 					<plugin>
@@ -621,7 +658,7 @@
 				<module>src/benchmarks/jvm-peers</module>
 			</modules>
 		</profile>
-		<!-- -Dfuzz=10m: Jazzer looks for ten minutes for an input that fails. One test in each JVM. -->
+		<!-- -Dfuzz=10m: instead of the tests, Jazzer runs each @Property for ten minutes. -Dfuzz.only=Decoder selects some. -->
 		<profile>
 			<id>fuzz</id>
 			<activation>
@@ -630,32 +667,16 @@
 				</property>
 			</activation>
 			<properties>
-				<jacoco.skip>true</jacoco.skip>
-				<test.jit>4</test.jit>
-				<!-- Jazzer applies the limit to one input, JUnit to none. -->
-				<test.timeout>30 s</test.timeout>
-				<test.timeout.mode>disabled</test.timeout.mode>
+				<skipTests>true</skipTests>
+				<fuzz.only>.</fuzz.only>
 			</properties>
 			<build>
-				<pluginManagement>
-					<plugins>
-						<plugin>
-							<groupId>org.apache.maven.plugins</groupId>
-							<artifactId>maven-surefire-plugin</artifactId>
-							<configuration>
-								<forkCount>1</forkCount>
-								<reuseForks>false</reuseForks>
-								<systemPropertyVariables>
-									<JAZZER_FUZZ>true</JAZZER_FUZZ>
-									<jazzer.hooks>true</jazzer.hooks>
-									<!-- Tracing comparisons allocates, and the tests would count that. -->
-									<jazzer.trace>cov</jazzer.trace>
-									<jazzer.max_duration>${fuzz}</jazzer.max_duration>
-								</systemPropertyVariables>
-							</configuration>
-						</plugin>
-					</plugins>
-				</pluginManagement>
+				<plugins>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>exec-maven-plugin</artifactId>
+					</plugin>
+				</plugins>
 			</build>
 		</profile>
 		<!-- src/testing/scripts/api-changes.sh sets these properties. -->

@@ -34,7 +34,7 @@ jobs:
           java-version: ${{ matrix.java }}
           cache: maven
       # Includes the applications on each supported version of Spring Boot (src/testing/compatibility).
-      - run: .ci/run --all
+      - run: .ci/run --full
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

@@ -21,7 +21,7 @@ jobs:
           cache: maven
       - run: >-
           ./mvnw -B test -pl membership-core -am -Dtest=CampaignTests -Dsurefire.failIfNoSpecifiedTests=false
-          -Dcampaign.seeds=50000 -Dtest.timeout=5h -Dtest.jit=4
+          -Dcampaign.start=$(date +%s)00000 -Dcampaign.seeds=50000 -Dtest.timeout=5h -Dtest.jit=4
       # The seeds that failed, and what happened in the last one.
       - uses: actions/upload-artifact@v7
         if: always()
@@ -46,7 +46,6 @@ jobs:
       - run: >-
           ./mvnw -B test -pl membership-core -am -Dtest=FalseSuspicionTests -Dsurefire.failIfNoSpecifiedTests=false
           -Dmembership.detector.hours=1000000 -Dmembership.detector.pauses=10000 -Dtest.timeout=5h -Dtest.jit=4
-          -Djacoco.skip=true
       - run: >-
           ./mvnw -B test -pl membership-core -am -Dtest=DetectorExperimentTests -Dsurefire.failIfNoSpecifiedTests=false
           -Dmembership.detector.report=true -Dtest.jit=4
@@ -96,10 +95,10 @@ jobs:
           distribution: temurin
           java-version: '17'
           cache: maven
-      - run: src/testing/scripts/fuzz.sh 4m
+      - run: FUZZ_SEED=0 ./mvnw -B test -Dfuzz=4m
       # The inputs that failed, in the folders from which the build runs them.
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: fuzz
-          path: membership-core/src/test/resources
+          path: '**/src/test/resources'

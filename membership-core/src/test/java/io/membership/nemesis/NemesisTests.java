@@ -14,6 +14,7 @@ import io.membership.testing.RequiresProgram;
 import io.membership.testing.RequiresVirtualNetwork;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @RequiresProgram("serf")
 @RequiresGoMemberlist
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class NemesisTests {
 
 	private static final Set<Fault> IN_EVERY_BUILD = EnumSet.of(Fault.HALVES, Fault.PAUSE, Fault.KILLED_HALF);
