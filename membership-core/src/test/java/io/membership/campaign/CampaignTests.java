@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 
 import ch.qos.logback.classic.Level;
@@ -20,14 +19,14 @@ import org.slf4j.LoggerFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whole clusters under the faults that their seeds decide. Each run plays new seeds, and
- * those that failed before. {@code -Dcampaign.seeds=1000} plays more;
- * {@code -Dcampaign.start=N} begins at a seed, so that a run can be repeated;
- * {@code -Dcampaign.seed=N} plays one and prints its timeline.
+ * Runs whole clusters under faults that a seed decides. The seeds are fixed, so a failure
+ * is always caused by a change. {@code -Dcampaign.seeds=1000} plays more seeds,
+ * {@code -Dcampaign.start=N} plays other ones, and {@code -Dcampaign.seed=N} plays one
+ * and writes its timeline.
  */
-@Tag("slow")
-@Tag("simulation")
 class CampaignTests {
+
+	private static final int FEW_SEEDS = 20;
 
 	private static final int SEEDS = 300;
 
@@ -49,6 +48,8 @@ class CampaignTests {
 
 	private static final Path MODULE = Path.of(System.getProperty("basedir", ""));
 
+	private static final Path FAILED_SEEDS = MODULE.resolve("src/test/resources/io/membership/campaign/seeds.txt");
+
 	private final Logger logger = (Logger) LoggerFactory.getLogger("io.membership");
 
 	private final Level level = this.logger.getLevel();
@@ -63,13 +64,25 @@ class CampaignTests {
 		this.logger.setLevel(this.level);
 	}
 
-	// X5
 	@Test
 	@DisabledIfSystemProperty(named = "campaign.seed", matches = ".+")
+	void aFewClustersRecoverFromTheirFaults() throws IOException {
+		Campaign campaign = new Campaign(FAILED_SEEDS);
+
+		campaign.play(campaign.known());
+		campaign.play(LongStream.rangeClosed(1, FEW_SEEDS).boxed().toList());
+
+		assertThat(campaign.failures()).isEmpty();
+	}
+
+	// X5
+	@Test
+	@Tag("slow")
+	@DisabledIfSystemProperty(named = "campaign.seed", matches = ".+")
 	void everyClusterRecoversFromItsFaults() throws IOException {
-		long start = Long.getLong("campaign.start", new SplittableRandom().nextLong(1L << 40));
+		long start = Long.getLong("campaign.start", 1);
 		long count = Long.getLong("campaign.seeds", SEEDS);
-		Campaign campaign = new Campaign(MODULE.resolve("src/test/resources/io/membership/campaign/seeds.txt"));
+		Campaign campaign = new Campaign(FAILED_SEEDS);
 		campaign.play(campaign.known());
 		campaign.play(LongStream.range(start, start + count).boxed().toList());
 		campaign.remember();

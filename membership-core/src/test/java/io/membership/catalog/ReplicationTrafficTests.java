@@ -20,7 +20,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * minute. Logs a table; {@code -Dmembership.catalog.sizes=5,10,...} measures other sizes.
  */
 @Tag("slow")
-@Tag("simulation")
 class ReplicationTrafficTests {
 
 	private static final Logger logger = LoggerFactory.getLogger(ReplicationTrafficTests.class);

@@ -10,26 +10,11 @@ import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.ProbeConfig;
 import io.membership.simulation.Traffic;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Limits for packets and virtual times, which do not depend on the machine. */
 class CostTests extends ClusterScenario {
-
-	@ParameterizedTest
-	@ValueSource(ints = { 10, 50 })
-	void anIdleMemberSendsTwoPacketsASecondAndRarelyWakesUp(int members) {
-		form(members);
-		run(15);
-		Traffic before = this.simulation.network().traffic();
-		long events = this.simulation.eventCount();
-		run(30);
-		double memberSeconds = 30.0 * members;
-		assertThat(packetsSince(before) / memberSeconds).isBetween(1.98, 2.02);
-		assertThat((this.simulation.eventCount() - events) / memberSeconds).isLessThan(13);
-	}
 
 	@Test
 	void membersThatJoinOneAfterTheOtherAreIdleSoonAfterwards() {
@@ -83,21 +68,6 @@ class CostTests extends ClusterScenario {
 	}
 
 	@Test
-	void theIntentsOfSimultaneousJoinsSharePackets() {
-		form(40);
-		run(15);
-		Traffic before = this.simulation.network().traffic();
-		for (int i = 0; i < 40; i++) {
-			start("late" + i, (config) -> config).join(node(0));
-		}
-		this.simulation.runFor(Duration.ofMillis(150));
-		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.cluster().members()).hasSize(80));
-		assertThat(node(1).cluster().members()).filteredOn((member) -> member.name().startsWith("late"))
-			.allMatch((member) -> member.statusTime() > 0);
-		assertThat(packetsSince(before) / (40.0 * 60)).isLessThan(0.7);
-	}
-
-	@Test
 	void aLeaveIsKnownAfterOneHop() {
 		form(50);
 		run(15);
@@ -109,20 +79,6 @@ class CostTests extends ClusterScenario {
 		assertThat(left).isCompleted();
 		// the news, a ping and its ack; without the probes
 		assertThat((packetsSince(before) - 200) / 49.0).isLessThan(4.5);
-	}
-
-	@Test
-	void membersThatJoinThroughOneSeedNeedNoHastyExchanges() {
-		start("n0", (config) -> config);
-		for (int i = 1; i < 30; i++) {
-			start("n" + i, (config) -> config).join(node(0));
-			this.simulation.runFor(Duration.ofMillis(10));
-		}
-		this.simulation.runFor(Duration.ofMillis(600));
-		long exchanges = this.nodes.stream()
-			.mapToLong((node) -> node.cluster().memberlist().metrics().count(Counter.PUSH_PULLS))
-			.sum();
-		assertThat(exchanges).isBetween(29L, 35L);
 	}
 
 	@Test

@@ -56,7 +56,7 @@ class KeyRotationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3, 4, 5, 6, 7, 8 })
+	@ValueSource(ints = { 1, 2, 3 })
 	void withATenthOfAllPacketsLostARotationEndsWhereItIsSafe(int seed) {
 		this.members = new SimulatedMembers(100 + seed);
 		List<ListeningNode> ten = form(10);

@@ -21,7 +21,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code -Dmembership.returns.seed=N} plays one.
  */
 @Tag("slow")
-@Tag("simulation")
 class ReturningMemberTests {
 
 	private static final long DEFAULT_SEEDS = 300;

@@ -9,6 +9,7 @@ import java.util.Map;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import org.junit.jupiter.api.Tag;
 import io.membership.ConfigException;
 import io.membership.Subscription;
 import io.membership.cluster.internal.base.SerfBroadcastQueue;
@@ -115,6 +116,7 @@ class UserEventTests extends ClusterScenario {
 	}
 
 	@Test
+	@Tag("slow")
 	void aFloodOfLargeEventsIsNotKeptWholeAndWhatComesAfterItReachesALateMember() {
 		form(2);
 		for (int i = 0; i < 1000; i++) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Whole clusters, from the start over failures and partitions to the end. */
-@Tag("simulation")
+@Tag("slow")
 class ClusterScenarioTests {
 
 	@ParameterizedTest

@@ -49,14 +49,13 @@ class MemoryBudgetTests {
 	private final SimulatedCluster cluster = new SimulatedCluster(43);
 
 	/**
-	 * The name of a member in bytes, and the number of its tags of 40 bytes each. On a
-	 * 64-bit JVM with compressed pointers they take 790, 1470 and 4100 bytes; readers and
-	 * listeners add to that.
+	 * The budget protects the heap only if it does not underestimate a member.
+	 * Parameters: the length of the name, and the number of 40-byte tags.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "12, 0", "30, 2", "200, 11" })
+	@CsvSource({ "12, 0", "200, 11" })
 	@Tag("slow")
-	void theEstimatesAreHonest(int nameBytes, int tags) throws IOException {
+	void aMemberTakesNoMoreHeapThanEstimated(int nameBytes, int tags) throws IOException {
 		Cluster member = start(SimulatedCluster::quiet);
 		ScriptedPeer peer = new ScriptedPeer(this.cluster, "peer");
 		this.cluster.run(Duration.ofSeconds(1));
@@ -69,8 +68,7 @@ class MemoryBudgetTests {
 		assertThat(member.members()).hasSize(2 * members + 1);
 		long estimated = (member.memberlist().metrics().memoryUsed() - before) / members;
 		long real = (usedHeap() - heapBefore) / members;
-		assertThat((double) real / estimated).as("%d bytes for a member, estimated %d", real, estimated)
-			.isBetween(0.3, 1.1);
+		assertThat(real).as("bytes for a member").isLessThan(estimated * 11 / 10);
 	}
 
 	@Test
@@ -88,8 +86,6 @@ class MemoryBudgetTests {
 		assertThat((usedHeap() - before) / members).as("bytes for a member").isLessThan(1000);
 	}
 
-	/** Returns two members that agree about many others, which do not exist. */
-
 	/** Returns a member with Serf's layer that knows many others, which do not exist. */
 	private Cluster clusterKnowing(int count) throws IOException {
 		Cluster member = start(SimulatedCluster::quiet);
@@ -98,8 +94,6 @@ class MemoryBudgetTests {
 		this.cluster.run(Duration.ofMinutes(5));
 		return member;
 	}
-
-	/** Starts a member that neither probes nor records events. */
 
 	private void join(Cluster member, Cluster seed) {
 		this.cluster

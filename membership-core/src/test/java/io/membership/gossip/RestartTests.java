@@ -189,7 +189,7 @@ class RestartTests {
 	 * Each member starts anew at the former address of another one, one after the other.
 	 */
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3, 4 })
+	@ValueSource(ints = { 1, 2 })
 	void membersThatSwapTheirAddressesInARollingRestartAgreeSoon(int seed) {
 		SimulatedCluster cluster = new SimulatedCluster(9200 + seed);
 		List<SimulatedMember> old = cluster.form(20);

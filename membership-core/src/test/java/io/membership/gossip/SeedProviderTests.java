@@ -20,6 +20,7 @@ import io.membership.gossip.internal.sync.SeedSource;
 import io.membership.netty.NettyTransportFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -191,6 +192,7 @@ class SeedProviderTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aProviderThatNeverReturnsIsAskedOnceAndKeepsNobodyFromTheSeedsOfTheSettings() throws Exception {
 		CountDownLatch release = new CountDownLatch(1);
 		AtomicReference<Thread> asker = new AtomicReference<>();

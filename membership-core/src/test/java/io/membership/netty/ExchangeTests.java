@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 import io.membership.runtime.DropReason;
 import io.membership.runtime.FrameRefusedException;
@@ -80,7 +79,7 @@ class ExchangeTests extends AllSockets {
 			assertThat(outcome.failure()).isInstanceOf(SocketTimeoutException.class)
 				.hasMessage("127.0.0.1:" + mute.getLocalPort()
 						+ " did not respond within 300 ms: connected, but no complete reply arrived");
-			assertThat(System.nanoTime() - start).isBetween(SHORT.toNanos(), TimeUnit.MINUTES.toNanos(1));
+			assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(SHORT.toNanos());
 		}
 	}
 

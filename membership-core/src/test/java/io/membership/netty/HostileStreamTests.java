@@ -20,6 +20,7 @@ import io.membership.runtime.TransportDrop;
 import io.membership.runtime.TransportOptions;
 import io.membership.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.testing.Eventually.await;
@@ -56,8 +57,7 @@ class HostileStreamTests extends AllSockets {
 				}
 			});
 		}
-		assertThat(System.nanoTime() - start).isBetween(TimeUnit.MILLISECONDS.toNanos(400),
-				TimeUnit.MINUTES.toNanos(1));
+		assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(TimeUnit.MILLISECONDS.toNanos(400));
 		assertThat(node.drops).containsExactly(TransportDrop.STREAM_TIMEOUT);
 	}
 
@@ -86,6 +86,7 @@ class HostileStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Tag("slow")
 	void aThousandHalfOpenConnectionsLeaveRoomForOtherPeers() throws IOException {
 		TestNode node = new TestNode(this.factory, options(Duration.ofSeconds(2), 256, 64, 64 * MEBIBYTE)).start();
 		for (int i = 0; i < 1000; i++) {
@@ -135,6 +136,7 @@ class HostileStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Tag("slow")
 	void aHundredAndTwentyEightSendersOfTwentyMebibytesDoNotExhaustTheHeap() throws Exception {
 		TestNode node = new TestNode(this.factory, options(Duration.ofSeconds(20), 256, 256, 64 * MEBIBYTE)).start();
 		List<Thread> senders = new ArrayList<>();

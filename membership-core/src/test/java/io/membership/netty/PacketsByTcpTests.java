@@ -27,7 +27,6 @@ import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-@Tag("slow")
 class PacketsByTcpTests extends AllSockets {
 
 	@ParameterizedTest
@@ -100,7 +99,9 @@ class PacketsByTcpTests extends AllSockets {
 			List<Throwable> failures = new CopyOnWriteArrayList<>();
 			InetSocketAddress to = (InetSocketAddress) mute.getLocalSocketAddress();
 			await("a drop").until(() -> {
-				a.onLoop(() -> a.transport.sendPacket(to, new byte[60_000], failures::add));
+				for (int i = 0; i < 20; i++) {
+					a.onLoop(() -> a.transport.sendPacket(to, new byte[60_000], failures::add));
+				}
 				return !failures.isEmpty();
 			});
 			assertThat(failures.get(0)).hasMessageStartingWith("too many packets wait for 127.0.0.1");
@@ -151,7 +152,7 @@ class PacketsByTcpTests extends AllSockets {
 
 	@Test
 	void aConnectionWithoutAFrameEndsAtTheTimeoutOfStreams() throws IOException {
-		TestNode b = node(false);
+		TestNode b = impatientNode();
 		try (Socket silent = b.connect()) {
 			assertThat(silent.getInputStream().read()).isEqualTo(-1);
 		}
@@ -174,8 +175,9 @@ class PacketsByTcpTests extends AllSockets {
 	}
 
 	@Test
+	@Tag("slow")
 	void aFrameMustEndWithinTheTimeoutOfStreams() throws IOException {
-		TestNode b = node(false);
+		TestNode b = impatientNode();
 		try (Socket slow = b.connect()) {
 			byte[] packet = bytes(packet());
 			slow.getOutputStream().write(packet);
@@ -211,6 +213,12 @@ class PacketsByTcpTests extends AllSockets {
 		byte[] bytes = ByteBufUtil.getBytes(buffer);
 		buffer.release();
 		return bytes;
+	}
+
+	private TestNode impatientNode() throws IOException {
+		return new TestNode(this.factory,
+				TestTls.withStreamTimeout(Duration.ofSeconds(1), TestTls.options(null, PacketProtocol.TCP)))
+			.start();
 	}
 
 	private TestNode node(boolean tls) throws IOException {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
 import io.netty.channel.embedded.EmbeddedChannel;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.testing.Eventually.await;
@@ -19,6 +20,7 @@ class StreamAcceptorTests {
 	});
 
 	@Test
+	@Tag("slow")
 	void anAcceptErrorPausesAcceptingLongerAndLongerButOneSecondAtMost() {
 		this.server.pipeline().addLast(new StreamAcceptor(new StreamLimits(9, 9), this.boundary, this.timers));
 		for (long pause : new long[] { 5, 10, 20, 40, 80, 160, 320, 640, 1000, 1000 }) {

@@ -62,6 +62,7 @@ class SeedProvidersTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anAnswerThatIsLateCountsTheNextTime() throws Exception {
 		CountDownLatch release = new CountDownLatch(1);
 		AtomicInteger calls = new AtomicInteger();
@@ -116,6 +117,7 @@ class SeedProvidersTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void oneHalfOfAnAnswerIsUsedWhenTheOtherIsRefused() throws Exception {
 		try (TinyDnsServer dns = new TinyDnsServer()) {
 			dns.refusing(28)

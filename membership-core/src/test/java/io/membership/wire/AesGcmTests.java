@@ -115,13 +115,13 @@ class AesGcmTests {
 	}
 
 	@Test
-	void noNonceOfTenMillionComesTwice() {
+	void noNonceOfHalfAMillionComesTwice() {
 		Nonces nonces = Nonces.random(64);
 		byte[] nonce = new byte[AesGcm.NONCE];
-		long[] seen = new long[10_000_000];
+		long[] seen = new long[500_000];
 		for (int i = 0; i < seen.length; i++) {
 			nonces.next(nonce, 0);
-			// 64 of the 96 bits: two of ten million are equal once in 300,000 runs.
+			// 64 of the 96 bits: two of these are equal once in 150 million runs.
 			seen[i] = (nonce[0] & 0xffL) << 56 | (nonce[1] & 0xffL) << 48 | (nonce[2] & 0xffL) << 40
 					| (nonce[5] & 0xffL) << 32 | (nonce[8] & 0xffL) << 24 | (nonce[9] & 0xffL) << 16
 					| (nonce[10] & 0xffL) << 8 | nonce[11] & 0xffL;

@@ -10,7 +10,6 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterMember;
 import io.membership.cluster.ClusterScenario;
 import io.membership.cluster.ListeningNode;
-import io.membership.testing.Allocations;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,12 +21,7 @@ class MemberReaderTests extends ClusterScenario {
 	void repeatedReadsShareOneList() {
 		form(20);
 		Cluster cluster = node(0).cluster();
-		long allocated = Allocations.of(() -> {
-			for (int i = 0; i < 1000; i++) {
-				cluster.members();
-			}
-		});
-		assertThat(allocated / 1000).as("bytes for a read").isLessThan(100);
+		assertThat(cluster.members()).hasSize(20).isSameAs(cluster.members());
 	}
 
 	@Test

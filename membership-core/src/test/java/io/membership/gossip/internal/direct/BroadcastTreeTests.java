@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Direct broadcast in clusters that are too large for one member to send to all. */
 @Tag("slow")
-@Tag("simulation")
 class BroadcastTreeTests {
 
 	private final DirectMembers cluster = new DirectMembers(600);

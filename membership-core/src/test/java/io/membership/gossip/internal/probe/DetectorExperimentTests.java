@@ -21,7 +21,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Lifeguard's experiment: how many false positives each part of the detector avoids. */
-@Tag("simulation")
+@Tag("slow")
 class DetectorExperimentTests {
 
 	private static final Path TABLE = Path.of("../src/docs/false-positives.md");

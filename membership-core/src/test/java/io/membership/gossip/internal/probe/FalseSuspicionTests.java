@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * part; {@code -Dmembership.detector.pauses=10000} and
  * {@code -Dmembership.detector.hours=1000000} run as many pauses and node-hours.
  */
-@Tag("simulation")
+@Tag("slow")
 class FalseSuspicionTests {
 
 	private static final int PAUSES = Integer.getInteger("membership.detector.pauses", 150);

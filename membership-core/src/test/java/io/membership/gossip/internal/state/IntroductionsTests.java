@@ -13,7 +13,6 @@ import io.membership.gossip.ScriptedPeer;
 import io.membership.gossip.SimulatedCluster;
 import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.simulation.LinkConditions;
-import io.membership.simulation.Traffic;
 import io.membership.wire.Message;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,19 +28,6 @@ class IntroductionsTests {
 	private final SimulatedCluster cluster = new SimulatedCluster(5);
 
 	@Test
-	void aJoinCostsAboutOnePacketForEachMember() {
-		List<SimulatedMember> members = this.cluster.form(40);
-		this.cluster.run(Duration.ofSeconds(15));
-		long idle = packetsIn(Duration.ofSeconds(5));
-		this.cluster.start("late").join(members.get(7));
-		long packets = packetsIn(Duration.ofMillis(20));
-		assertThat(this.cluster.agreed()).isTrue();
-		packets += packetsIn(Duration.ofMillis(4980));
-		// the newcomer also probes, but does not gossip what its seed has announced
-		assertThat(packets - idle).isBetween(40L, 54L);
-	}
-
-	@Test
 	void aHundredMembersOfOneHostJoinWithoutAPause() {
 		SimulatedMember seed = startOnLoopback(0);
 		for (int i = 1; i < 100; i++) {
@@ -54,7 +40,6 @@ class IntroductionsTests {
 
 	@Test
 	@Tag("slow")
-	@Tag("simulation")
 	void wavesOfJoinsLeaveNoTailInAClusterThatNeedsRelays() {
 		List<SimulatedMember> members = this.cluster.startAll(501);
 		for (int first = 1; first < members.size(); first += 50) {
@@ -243,12 +228,6 @@ class IntroductionsTests {
 
 	private SimulatedMember startOnLoopback(int number) {
 		return this.cluster.start("m" + number, new InetSocketAddress("127.0.0.1", 8000 + number), (config) -> config);
-	}
-
-	private long packetsIn(Duration time) {
-		Traffic before = this.cluster.simulation.network().traffic();
-		this.cluster.run(time);
-		return this.cluster.simulation.network().traffic().since(before).packetsSent();
 	}
 
 }

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Seeds and lost members are tried for as long as a member runs (memberlist issue 222).
  */
-@Tag("simulation")
+@Tag("slow")
 class ReconnectorTests {
 
 	private final SimulatedCluster cluster = new SimulatedCluster(71);

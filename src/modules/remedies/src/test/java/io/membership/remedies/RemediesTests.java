@@ -14,7 +14,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Whole clusters whose members remediate each other, in virtual time. */
 @Tag("slow")
-@Tag("simulation")
 class RemediesTests {
 
 	private static final RemedyConfig ACTIVE = RemedyConfig.DEFAULT.withDryRun(false);

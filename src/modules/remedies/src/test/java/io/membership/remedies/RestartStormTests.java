@@ -23,7 +23,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * them.
  */
 @Tag("slow")
-@Tag("simulation")
 class RestartStormTests {
 
 	private static final int MEMBERS = 12;

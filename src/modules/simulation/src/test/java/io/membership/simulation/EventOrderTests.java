@@ -8,6 +8,7 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -184,6 +185,7 @@ class EventOrderTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void tasksThatCauseEachOtherForEverAreFound() {
 		loop();
 		assertThatThrownBy(() -> this.simulation.runFor(Duration.ofSeconds(1))).isInstanceOf(SimulationException.class)
