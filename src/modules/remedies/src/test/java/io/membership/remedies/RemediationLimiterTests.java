@@ -15,7 +15,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Each brake holds, and lets go again, in virtual time. */
 @Tag("slow")
-@Tag("simulation")
 class RemediationLimiterTests {
 
 	private static final RemedyConfig ACTIVE = RemedyConfig.DEFAULT.withDryRun(false);
