@@ -2,8 +2,8 @@ package io.membership.agent;
 
 import java.util.Arrays;
 
-import io.membership.wire.MsgpackScanner;
 import io.membership.wire.WireException;
+import io.membership.wire.msgpack.MsgpackScanner;
 import org.jspecify.annotations.Nullable;
 
 /**

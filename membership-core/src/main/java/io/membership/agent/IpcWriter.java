@@ -3,7 +3,7 @@ package io.membership.agent;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-import io.membership.wire.MsgpackWriter;
+import io.membership.wire.msgpack.MsgpackWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class IpcWriter {
 
-	private final MsgpackWriter out = MsgpackWriter.forRecord();
+	private final MsgpackWriter out = new MsgpackWriter();
 
 	/** Writes the header of a response or a record. */
 	static IpcWriter header(long seq, String error) {

@@ -4,11 +4,10 @@ import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.List;
 
+import io.membership.Keyring;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
-
-import io.membership.Keyring;
 import org.jspecify.annotations.Nullable;
 
 /**

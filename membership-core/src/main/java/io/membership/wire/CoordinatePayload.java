@@ -1,11 +1,13 @@
 package io.membership.wire;
 
-import io.membership.Internal;
-import org.jspecify.annotations.Nullable;
+import java.util.Arrays;
+import java.util.List;
 
-import static io.membership.wire.Field.decimal;
-import static io.membership.wire.Field.value;
-import static io.membership.wire.Schema.schema;
+import io.membership.Internal;
+import io.membership.wire.msgpack.MsgpackReader;
+import io.membership.wire.msgpack.MsgpackWriter;
+import io.membership.wire.msgpack.StructReader;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A network coordinate (Vivaldi with height and adjustment), as Serf puts it into the
@@ -23,16 +25,22 @@ public record CoordinatePayload(double[] vec, double error, double adjustment, d
 
 	private static final int VERSION = 1;
 
-	private static final Schema<CoordinatePayload> SCHEMA = schema(CoordinatePayload::new,
-			value("Vec", Form.DECIMALS, CoordinatePayload::vec), decimal("Error", CoordinatePayload::error),
-			decimal("Adjustment", CoordinatePayload::adjustment), decimal("Height", CoordinatePayload::height));
-
 	/**
 	 * Encodes the payload of an ack.
 	 * @return version and coordinate
 	 */
 	public byte[] encode() {
-		return SCHEMA.encode(VERSION, this);
+		MsgpackWriter out = MsgpackWriter.forType(VERSION);
+		out.struct()
+			.decimal("Adjustment", this.adjustment)
+			.decimal("Error", this.error)
+			.decimal("Height", this.height)
+			.field("Vec")
+			.arrayHeader(this.vec.length);
+		for (double component : this.vec) {
+			out.decimal(component);
+		}
+		return out.toByteArray();
 	}
 
 	/**
@@ -46,7 +54,12 @@ public record CoordinatePayload(double[] vec, double error, double adjustment, d
 		if (payload == null || payload.length == 0 || payload[0] != VERSION) {
 			return null;
 		}
-		return new MsgpackReader(payload, 1, payload.length).read(SCHEMA);
+		StructReader fields = new MsgpackReader(payload, 1, payload.length).struct();
+		List<Double> components = fields.field("Vec", (in) -> in.list(MsgpackReader::decimal), List.of());
+		double[] vec = new double[components.size()];
+		Arrays.setAll(vec, components::get);
+		return new CoordinatePayload(vec, fields.decimal("Error"), fields.decimal("Adjustment"),
+				fields.decimal("Height"));
 	}
 
 }

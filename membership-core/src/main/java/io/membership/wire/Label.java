@@ -3,6 +3,8 @@ package io.membership.wire;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
+import io.membership.wire.msgpack.MsgpackScanner;
+
 /**
  * The label of a member's cluster, and the header that carries it in front of packets and
  * streams. The label is sent in the clear; with encryption it is also authenticated.

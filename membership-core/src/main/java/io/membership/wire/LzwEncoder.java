@@ -20,9 +20,6 @@ final class LzwEncoder {
 	/** No entry has this key: the highest code is never assigned. */
 	private static final int EMPTY = -1;
 
-	/** The code before the first byte. */
-	private static final int NONE = -1;
-
 	private int[] table = {};
 
 	/** Size of the used part of the table, less one. */
@@ -43,11 +40,6 @@ final class LzwEncoder {
 	/** The code that was assigned last. */
 	private int last;
 
-	/** The code of the bytes that are read, but not written yet. */
-	private int prefix;
-
-	private int prefixHash;
-
 	/**
 	 * Encodes; the result is in {@link #output()} until the next call.
 	 * @param limit stops once the output would be longer
@@ -55,16 +47,15 @@ final class LzwEncoder {
 	 */
 	int encode(byte[] in, int off, int len, int limit) {
 		begin(len, limit);
-		add(in, off, off + len);
-		return finish();
+		if (len > 0) {
+			add(in, off, off + len);
+		}
+		put(Lzw.END, this.width);
+		put(0, -this.bitCount & 7);
+		return (this.length <= this.limit) ? this.length : -1;
 	}
 
-	/**
-	 * Begins an input that arrives in pieces.
-	 * @param maxInput most bytes of all pieces together
-	 * @param limit stops once the output would be longer
-	 */
-	void begin(int maxInput, int limit) {
+	private void begin(int maxInput, int limit) {
 		int slots = slots(maxInput);
 		if (this.table.length < slots) {
 			this.table = new int[slots];
@@ -74,32 +65,16 @@ final class LzwEncoder {
 		this.length = 0;
 		this.bits = 0;
 		this.bitCount = 0;
-		this.prefix = NONE;
 		this.width = Lzw.MIN_WIDTH;
 		clear();
 	}
 
-	/** Makes room for an output, which avoids copying as the buffer grows. */
-	void expect(int outputBytes) {
-		if (this.out.length < outputBytes) {
-			this.out = Arrays.copyOf(this.out, outputBytes);
-		}
-	}
-
-	/**
-	 * Encodes the next piece. The loop keeps few variables, so they stay in registers.
-	 */
-	void add(byte[] in, int off, int end) {
-		int from = off;
-		if (this.prefix == NONE && from < end) {
-			this.prefix = in[from++] & 0xff;
-			this.prefixHash = hash(0, this.prefix);
-		}
+	private void add(byte[] in, int off, int end) {
 		int[] entries = this.table;
 		int slotMask = this.mask;
-		int code = this.prefix;
-		int hash = this.prefixHash;
-		for (int i = from; i < end; i++) {
+		int code = in[off] & 0xff;
+		int hash = hash(0, code);
+		for (int i = off + 1; i < end; i++) {
 			int literal = in[i] & 0xff;
 			int key = code << 8 | literal;
 			hash = hash(hash, literal);
@@ -117,21 +92,7 @@ final class LzwEncoder {
 				hash = hash(0, code);
 			}
 		}
-		this.prefix = code;
-		this.prefixHash = hash;
-	}
-
-	/**
-	 * Ends the input; the result is in {@link #output()} until the next one begins.
-	 * @return length of the output, or -1 if it would exceed the limit
-	 */
-	int finish() {
-		if (this.prefix != NONE) {
-			putAndAssign(this.prefix);
-		}
-		put(Lzw.END, this.width);
-		put(0, -this.bitCount & 7);
-		return (this.length <= this.limit) ? this.length : -1;
+		putAndAssign(code);
 	}
 
 	byte[] output() {

@@ -9,76 +9,134 @@ import io.membership.wire.Message.Nack;
 import io.membership.wire.Message.NodeState;
 import io.membership.wire.Message.Ping;
 import io.membership.wire.Message.Suspect;
-
-import static io.membership.wire.Field.bool;
-import static io.membership.wire.Field.bytes;
-import static io.membership.wire.Field.i32;
-import static io.membership.wire.Field.memberName;
-import static io.membership.wire.Field.repeatedBytes;
-import static io.membership.wire.Field.text;
-import static io.membership.wire.Field.u16;
-import static io.membership.wire.Field.u32;
-import static io.membership.wire.Schema.schema;
+import io.membership.wire.msgpack.MsgpackReader;
+import io.membership.wire.msgpack.MsgpackWriter;
+import io.membership.wire.msgpack.StructReader;
 
 /**
- * Schemas of memberlist's messages. The fields are in the order in which memberlist
- * declares them. An empty source of a ping is omitted, and so is "Ext", a field that
- * memberlist does not have and skips.
- * <p>
- * Each field costs a few classes. The nested classes let the start of a member load only
- * the schemas that it uses.
+ * Lists the fields of memberlist's messages. Fields are read in the order in which
+ * memberlist declares them, and written in alphabetical order. "Ext" is an extension of
+ * this library, which memberlist ignores.
  */
 final class MessageSchemas {
-
-	static final Schema<Suspect> SUSPECT = schema(Suspect::new, u32("Incarnation", Suspect::incarnation),
-			text("Node", Suspect::node), text("From", Suspect::from));
-
-	static final Schema<Dead> DEAD = schema(Dead::new, u32("Incarnation", Dead::incarnation), text("Node", Dead::node),
-			text("From", Dead::from));
-
-	static final Schema<Alive> ALIVE = schema(Alive::new, u32("Incarnation", Alive::incarnation),
-			text("Node", Alive::node), bytes("Addr", Alive::addr), u16("Port", Alive::port), bytes("Meta", Alive::meta),
-			repeatedBytes("Vsn", Alive::vsn), u16("Ext", Alive::extensions).omitEmpty());
 
 	private MessageSchemas() {
 	}
 
-	/** Schemas of probes and their answers. */
-	static final class Probes {
-
-		static final Schema<Ping> PING = schema(Ping::new, u32("SeqNo", Ping::seqNo), text("Node", Ping::node),
-				bytes("SourceAddr", Ping::sourceAddr).omitEmpty(), u16("SourcePort", Ping::sourcePort).omitEmpty(),
-				text("SourceNode", Ping::sourceNode).omitEmpty());
-
-		static final Schema<IndirectPing> INDIRECT_PING = schema(IndirectPing::new, u32("SeqNo", IndirectPing::seqNo),
-				bytes("Target", IndirectPing::target), u16("Port", IndirectPing::port),
-				text("Node", IndirectPing::node), bool("Nack", IndirectPing::nack),
-				bytes("SourceAddr", IndirectPing::sourceAddr).omitEmpty(),
-				u16("SourcePort", IndirectPing::sourcePort).omitEmpty(),
-				text("SourceNode", IndirectPing::sourceNode).omitEmpty());
-
-		static final Schema<Ack> ACK = schema(Ack::new, u32("SeqNo", Ack::seqNo), bytes("Payload", Ack::payload));
-
-		static final Schema<Nack> NACK = schema(Nack::new, u32("SeqNo", Nack::seqNo));
-
-		private Probes() {
-		}
-
+	static Ping readPing(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
+		return new Ping(fields.u32("SeqNo"), fields.text("Node"), fields.bytes("SourceAddr"), fields.u16("SourcePort"),
+				fields.text("SourceNode"));
 	}
 
-	/** Schemas of what only streams contain. */
-	static final class Streams {
+	static void writePing(MsgpackWriter out, Ping ping) {
+		out.struct()
+			.text("Node", ping.node())
+			.u32("SeqNo", ping.seqNo())
+			.optionalBytes("SourceAddr", ping.sourceAddr())
+			.optionalText("SourceNode", ping.sourceNode())
+			.optionalU16("SourcePort", ping.sourcePort());
+	}
 
-		static final Schema<ErrorReply> ERROR = schema(ErrorReply::new, text("Error", ErrorReply::error));
+	static IndirectPing readIndirectPing(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
+		return new IndirectPing(fields.u32("SeqNo"), fields.bytes("Target"), fields.u16("Port"), fields.text("Node"),
+				fields.bool("Nack"), fields.bytes("SourceAddr"), fields.u16("SourcePort"), fields.text("SourceNode"));
+	}
 
-		static final Schema<NodeState> NODE_STATE = schema(NodeState::new, memberName("Name", NodeState::name),
-				bytes("Addr", NodeState::addr), u16("Port", NodeState::port), bytes("Meta", NodeState::meta),
-				u32("Incarnation", NodeState::incarnation), i32("State", NodeState::state),
-				repeatedBytes("Vsn", NodeState::vsn), u16("Ext", NodeState::extensions).omitEmpty());
+	static void writeIndirectPing(MsgpackWriter out, IndirectPing ping) {
+		out.struct()
+			.bool("Nack", ping.nack())
+			.text("Node", ping.node())
+			.u16("Port", ping.port())
+			.u32("SeqNo", ping.seqNo())
+			.optionalBytes("SourceAddr", ping.sourceAddr())
+			.optionalText("SourceNode", ping.sourceNode())
+			.optionalU16("SourcePort", ping.sourcePort())
+			.bytes("Target", ping.target());
+	}
 
-		private Streams() {
-		}
+	static Ack readAck(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
+		return new Ack(fields.u32("SeqNo"), fields.bytes("Payload"));
+	}
 
+	static void writeAck(MsgpackWriter out, Ack ack) {
+		out.struct().bytes("Payload", ack.payload()).u32("SeqNo", ack.seqNo());
+	}
+
+	static Nack readNack(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
+		return new Nack(fields.u32("SeqNo"));
+	}
+
+	static void writeNack(MsgpackWriter out, Nack nack) {
+		out.struct().u32("SeqNo", nack.seqNo());
+	}
+
+	static Suspect readSuspect(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
+		return new Suspect(fields.u32("Incarnation"), fields.text("Node"), fields.text("From"));
+	}
+
+	static void writeSuspect(MsgpackWriter out, Suspect suspect) {
+		out.struct()
+			.text("From", suspect.from())
+			.u32("Incarnation", suspect.incarnation())
+			.text("Node", suspect.node());
+	}
+
+	static Dead readDead(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
+		return new Dead(fields.u32("Incarnation"), fields.text("Node"), fields.text("From"));
+	}
+
+	static void writeDead(MsgpackWriter out, Dead dead) {
+		out.struct().text("From", dead.from()).u32("Incarnation", dead.incarnation()).text("Node", dead.node());
+	}
+
+	static Alive readAlive(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
+		return new Alive(fields.u32("Incarnation"), fields.text("Node"), fields.bytes("Addr"), fields.u16("Port"),
+				fields.bytes("Meta"), fields.bytes("Vsn"), fields.u16("Ext"));
+	}
+
+	static void writeAlive(MsgpackWriter out, Alive alive) {
+		out.struct()
+			.bytes("Addr", alive.addr())
+			.optionalU16("Ext", alive.extensions())
+			.u32("Incarnation", alive.incarnation())
+			.bytes("Meta", alive.meta())
+			.text("Node", alive.node())
+			.u16("Port", alive.port())
+			.bytes("Vsn", alive.vsn());
+	}
+
+	static ErrorReply readErrorReply(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
+		return new ErrorReply(fields.text("Error"));
+	}
+
+	static void writeErrorReply(MsgpackWriter out, ErrorReply reply) {
+		out.struct().text("Error", reply.error());
+	}
+
+	static NodeState readNodeState(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
+		return new NodeState(fields.text("Name"), fields.bytes("Addr"), fields.u16("Port"), fields.bytes("Meta"),
+				fields.u32("Incarnation"), fields.i32("State"), fields.bytes("Vsn"), fields.u16("Ext"));
+	}
+
+	static void writeNodeState(MsgpackWriter out, NodeState node) {
+		out.struct()
+			.bytes("Addr", node.addr())
+			.optionalU16("Ext", node.extensions())
+			.u32("Incarnation", node.incarnation())
+			.bytes("Meta", node.meta())
+			.text("Name", node.name())
+			.u16("Port", node.port())
+			.i64("State", node.state())
+			.bytes("Vsn", node.vsn());
 	}
 
 }

@@ -1,6 +1,7 @@
 package io.membership.wire;
 
 import io.membership.wire.PacketCodec.PacketSink;
+import io.membership.wire.msgpack.MsgpackType;
 
 /**
  * The decoding half of {@link PacketCodec}, with one method for each layer, from the
@@ -19,8 +20,6 @@ final class PacketDecoder {
 	private final Compression compression;
 
 	private final Checksum checksum = new Checksum();
-
-	private final MsgpackReader reader = new MsgpackReader();
 
 	private byte[] plain = {};
 
@@ -42,9 +41,6 @@ final class PacketDecoder {
 		}
 		catch (WireException ex) {
 			sink.dropped(ex.reason());
-		}
-		finally {
-			this.reader.release();
 		}
 	}
 
@@ -118,7 +114,7 @@ final class PacketDecoder {
 			if (len > 0 && isLayer(buf[off])) {
 				throw nesting();
 			}
-			message = MessageCodec.decode(this.reader, buf, off, len);
+			message = MessageCodec.decode(buf, off, len);
 		}
 		catch (WireException ex) {
 			sink.dropped(ex.reason());
@@ -163,7 +159,7 @@ final class PacketDecoder {
 		if ((version != 0 && version != 1) || packet.length - off < AesGcm.overhead(version)) {
 			return false;
 		}
-		return switch (MsgpackFormat.of(packet[off + 1]).type) {
+		return switch (MsgpackType.of(packet[off + 1])) {
 			case MAP, ARRAY, NIL -> false;
 			default -> true;
 		};

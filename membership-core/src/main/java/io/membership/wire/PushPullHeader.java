@@ -1,37 +1,33 @@
 package io.membership.wire;
 
-import static io.membership.wire.Field.bool;
-import static io.membership.wire.Field.i64;
-import static io.membership.wire.Schema.schema;
+import io.membership.wire.msgpack.MsgpackReader;
+import io.membership.wire.msgpack.MsgpackWriter;
+import io.membership.wire.msgpack.StructReader;
 
 /**
- * The header of a push/pull, in front of the nodes and the user state.
+ * The header of a push/pull, which precedes the nodes and the user state.
  *
- * @param nodes number of nodes, as the peer declares it
- * @param stateLength number of bytes of user state, as the peer declares it
+ * @param nodes the declared number of nodes
+ * @param stateLength the declared length of the user state
  * @param join whether the initiator is joining
  */
-record PushPullHeader(long nodes, long stateLength, boolean join) {
+record PushPullHeader(int nodes, int stateLength, boolean join) {
 
-	static final Schema<PushPullHeader> SCHEMA = schema(PushPullHeader::new, i64("Nodes", PushPullHeader::nodes),
-			i64("UserStateLen", PushPullHeader::stateLength), bool("Join", PushPullHeader::join));
-
-	/** Returns the header of an outbound push/pull. */
-	static PushPullHeader of(Message.PushPull message) {
+	/** Reads a header and checks it against the limits. */
+	static PushPullHeader read(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
 		return new PushPullHeader(
-				MessageLimits.sent("Number of nodes", message.nodes().size(), MessageLimits.MAX_NODES),
-				MessageLimits.sent("User state", message.userState().length, MessageLimits.MAX_USER_BYTES),
-				message.join());
+				MessageLimits.received("number of nodes", fields.i64("Nodes"), MessageLimits.MAX_NODES),
+				MessageLimits.received("user state length", fields.i64("UserStateLen"), MessageLimits.MAX_USER_BYTES),
+				fields.bool("Join"));
 	}
 
-	/** Returns the number of inbound nodes. */
-	int checkedNodes() throws WireException {
-		return MessageLimits.received("number of nodes", this.nodes, MessageLimits.MAX_NODES);
-	}
-
-	/** Returns the length of the inbound user state. */
-	int checkedStateLength() throws WireException {
-		return MessageLimits.received("user state length", this.stateLength, MessageLimits.MAX_USER_BYTES);
+	static void write(MsgpackWriter out, Message.PushPull message) {
+		out.struct()
+			.bool("Join", message.join())
+			.i64("Nodes", MessageLimits.sent("Number of nodes", message.nodes().size(), MessageLimits.MAX_NODES))
+			.i64("UserStateLen",
+					MessageLimits.sent("User state", message.userState().length, MessageLimits.MAX_USER_BYTES));
 	}
 
 }

@@ -3,9 +3,8 @@ package io.membership.wire;
 import java.util.Arrays;
 
 import io.membership.Internal;
-import io.membership.wire.SerfSchemas.RelayHeader;
-import io.membership.wire.SerfSchemas.SocketAddress;
-import org.jspecify.annotations.Nullable;
+import io.membership.wire.msgpack.MsgpackReader;
+import io.membership.wire.msgpack.MsgpackWriter;
 
 /**
  * Encodes and decodes one message of Serf: its type byte and its body. Produces the bytes
@@ -34,20 +33,20 @@ public final class SerfCodec {
 	 */
 	public static byte[] encode(SerfMessage message) {
 		SerfMessageType type = message.type();
-		return switch (type) {
-			case LEAVE -> struct(type, SerfSchemas.LEAVE, (SerfMessage.Leave) message);
-			case JOIN -> struct(type, SerfSchemas.JOIN, (SerfMessage.Join) message);
-			case PUSH_PULL -> struct(type, SerfSchemas.Events.PUSH_PULL, (SerfMessage.PushPull) message);
-			case USER_EVENT -> struct(type, SerfSchemas.Events.USER_EVENT, (SerfMessage.UserEvent) message);
-			case QUERY -> struct(type, SerfSchemas.Queries.QUERY, (SerfMessage.Query) message);
-			case QUERY_RESPONSE ->
-				struct(type, SerfSchemas.Queries.QUERY_RESPONSE, (SerfMessage.QueryResponse) message);
-			case CONFLICT_RESPONSE -> struct(type, SerfSchemas.OwnQueries.CONFLICT_RESPONSE,
-					((SerfMessage.ConflictResponse) message).member());
-			case KEY_REQUEST -> struct(type, SerfSchemas.OwnQueries.KEY_REQUEST, (SerfMessage.KeyRequest) message);
-			case KEY_RESPONSE -> struct(type, SerfSchemas.OwnQueries.KEY_RESPONSE, (SerfMessage.KeyResponse) message);
-			case RELAY -> relay((SerfMessage.Relay) message);
-		};
+		MsgpackWriter out = MsgpackWriter.forType(type.code());
+		switch (type) {
+			case LEAVE -> SerfSchemas.writeLeave(out, (SerfMessage.Leave) message);
+			case JOIN -> SerfSchemas.writeJoin(out, (SerfMessage.Join) message);
+			case PUSH_PULL -> SerfSchemas.writePushPull(out, (SerfMessage.PushPull) message);
+			case USER_EVENT -> SerfSchemas.writeUserEvent(out, (SerfMessage.UserEvent) message);
+			case QUERY -> SerfSchemas.writeQuery(out, (SerfMessage.Query) message);
+			case QUERY_RESPONSE -> SerfSchemas.writeQueryResponse(out, (SerfMessage.QueryResponse) message);
+			case KEY_REQUEST -> SerfSchemas.writeKeyRequest(out, (SerfMessage.KeyRequest) message);
+			case KEY_RESPONSE -> SerfSchemas.writeKeyResponse(out, (SerfMessage.KeyResponse) message);
+			case RELAY -> SerfSchemas.writeRelay(out, (SerfMessage.Relay) message);
+			case CONFLICT_RESPONSE -> SerfSchemas.writeMember(out, ((SerfMessage.ConflictResponse) message).member());
+		}
+		return out.toByteArray();
 	}
 
 	/**
@@ -72,31 +71,17 @@ public final class SerfCodec {
 		SerfMessageType type = type(buf, off, len);
 		MsgpackReader in = new MsgpackReader(buf, off + 1, off + len);
 		return switch (type) {
-			case LEAVE -> in.read(SerfSchemas.LEAVE);
-			case JOIN -> in.read(SerfSchemas.JOIN);
-			case PUSH_PULL -> in.read(SerfSchemas.Events.PUSH_PULL);
-			case USER_EVENT -> in.read(SerfSchemas.Events.USER_EVENT);
-			case QUERY -> in.read(SerfSchemas.Queries.QUERY);
-			case QUERY_RESPONSE -> in.read(SerfSchemas.Queries.QUERY_RESPONSE);
-			case CONFLICT_RESPONSE ->
-				new SerfMessage.ConflictResponse(in.read(SerfSchemas.OwnQueries.CONFLICT_RESPONSE));
-			case KEY_REQUEST -> in.read(SerfSchemas.OwnQueries.KEY_REQUEST);
-			case KEY_RESPONSE -> in.read(SerfSchemas.OwnQueries.KEY_RESPONSE);
-			case RELAY -> relay(in);
+			case LEAVE -> SerfSchemas.readLeave(in);
+			case JOIN -> SerfSchemas.readJoin(in);
+			case PUSH_PULL -> SerfSchemas.readPushPull(in);
+			case USER_EVENT -> SerfSchemas.readUserEvent(in);
+			case QUERY -> SerfSchemas.readQuery(in);
+			case QUERY_RESPONSE -> SerfSchemas.readQueryResponse(in);
+			case KEY_REQUEST -> SerfSchemas.readKeyRequest(in);
+			case KEY_RESPONSE -> SerfSchemas.readKeyResponse(in);
+			case RELAY -> SerfSchemas.readRelay(in);
+			case CONFLICT_RESPONSE -> new SerfMessage.ConflictResponse(SerfSchemas.readMember(in));
 		};
-	}
-
-	/**
-	 * Decodes a message. Of the Lamport times of members in a push/pull, it checks all
-	 * and keeps some.
-	 * @param bytes type byte and body
-	 * @param filter chooses the times to keep
-	 * @return the message
-	 * @throws WireException if it is empty, of unknown type, or malformed
-	 */
-	public static SerfMessage decode(byte[] bytes, StatusTimes.Filter filter) throws WireException {
-		return (type(bytes, 0, bytes.length) == SerfMessageType.PUSH_PULL)
-				? new MsgpackReader(bytes, 1, bytes.length).read(SerfSchemas.Events.pushPull(filter)) : decode(bytes);
 	}
 
 	/**
@@ -107,12 +92,13 @@ public final class SerfCodec {
 	 * not a byte
 	 */
 	public static byte[] encodeFilter(SerfMessage.Filter filter) {
-		MsgpackWriter out = MsgpackWriter.forPacket(filter.kind());
+		MsgpackWriter out = MsgpackWriter.forType(filter.kind());
 		if (filter instanceof SerfMessage.NodeFilter nodes) {
-			return out.value(SerfSchemas.Queries.NODE_FILTER, nodes.nodes()).toByteArray();
+			return out.list(nodes.nodes(), MsgpackWriter::text).toByteArray();
 		}
 		if (filter instanceof SerfMessage.TagFilter tag) {
-			return out.value(SerfSchemas.Queries.TAG_FILTER, tag).toByteArray();
+			SerfSchemas.writeTagFilter(out, tag);
+			return out.toByteArray();
 		}
 		if (filter.kind() <= SerfMessage.TagFilter.KIND || filter.kind() > 0xff) {
 			throw new IllegalArgumentException("Kind " + filter.kind() + " of an unknown filter is not 2 to 255");
@@ -134,37 +120,10 @@ public final class SerfCodec {
 		int kind = bytes[0] & 0xff;
 		MsgpackReader in = new MsgpackReader(bytes, 1, bytes.length);
 		return switch (kind) {
-			case SerfMessage.NodeFilter.KIND -> new SerfMessage.NodeFilter(in.read(SerfSchemas.Queries.NODE_FILTER));
-			case SerfMessage.TagFilter.KIND -> in.read(SerfSchemas.Queries.TAG_FILTER);
+			case SerfMessage.NodeFilter.KIND -> new SerfMessage.NodeFilter(in.list(MsgpackReader::text));
+			case SerfMessage.TagFilter.KIND -> SerfSchemas.readTagFilter(in);
 			default -> new SerfMessage.UnknownFilter(kind, Arrays.copyOfRange(bytes, 1, bytes.length));
 		};
-	}
-
-	@SuppressWarnings("NullAway") // does not know yet that a type argument may be
-									// nullable
-	private static <T> byte[] struct(SerfMessageType type, Form<T> form, @Nullable T message) {
-		return form.encode(type.code(), message);
-	}
-
-	private static byte[] relay(SerfMessage.Relay relay) {
-		if (relay.message().length == 0) {
-			throw new IllegalArgumentException("A relay must contain a message");
-		}
-		SocketAddress address = new SocketAddress(relay.destAddr(), relay.destPort(), relay.destZone());
-		return MsgpackWriter.forPacket(relay.type().code())
-			.value(SerfSchemas.Queries.RELAY_HEADER, new RelayHeader(address, relay.destName()))
-			.raw(relay.message())
-			.toByteArray();
-	}
-
-	private static SerfMessage.Relay relay(MsgpackReader in) throws WireException {
-		RelayHeader header = in.read(SerfSchemas.Queries.RELAY_HEADER);
-		SocketAddress address = header.address();
-		byte[] message = in.tail(in.remaining());
-		if (message.length == 0) {
-			throw new WireException(WireDrop.EMPTY, "nothing to relay");
-		}
-		return new SerfMessage.Relay(address.ip(), address.port(), address.zone(), header.name(), message);
 	}
 
 	private static SerfMessageType type(byte[] buf, int off, int len) throws WireException {

@@ -1,6 +1,8 @@
 package io.membership.wire;
 
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
 
 import io.membership.wire.SerfMessage.Event;
 import io.membership.wire.SerfMessage.EventSlot;
@@ -12,147 +14,239 @@ import io.membership.wire.SerfMessage.MemberRecord;
 import io.membership.wire.SerfMessage.PushPull;
 import io.membership.wire.SerfMessage.Query;
 import io.membership.wire.SerfMessage.QueryResponse;
+import io.membership.wire.SerfMessage.Relay;
 import io.membership.wire.SerfMessage.TagFilter;
 import io.membership.wire.SerfMessage.UserEvent;
+import io.membership.wire.msgpack.MsgpackReader;
+import io.membership.wire.msgpack.MsgpackWriter;
+import io.membership.wire.msgpack.StructReader;
+import io.membership.wire.msgpack.StructWriter;
 import org.jspecify.annotations.Nullable;
 
-import static io.membership.wire.Field.bool;
-import static io.membership.wire.Field.bytes;
-import static io.membership.wire.Field.i32;
-import static io.membership.wire.Field.i64;
-import static io.membership.wire.Field.text;
-import static io.membership.wire.Field.u16;
-import static io.membership.wire.Field.u32;
-import static io.membership.wire.Field.u64;
-import static io.membership.wire.Field.u8;
-import static io.membership.wire.Field.value;
-import static io.membership.wire.Form.list;
-import static io.membership.wire.Form.map;
-import static io.membership.wire.Form.nilIfEmpty;
-import static io.membership.wire.Form.nullable;
-import static io.membership.wire.Schema.schema;
-
 /**
- * Schemas of Serf's messages. The fields are in the order in which Serf declares them.
- * Empty filters and keys are written as nil, every other empty list or map as empty.
- * <p>
- * Each field costs a few classes. The nested classes let the start of a member load only
- * the schemas that it uses.
+ * Lists the fields of Serf's messages. Fields are read in the order in which Serf
+ * declares them, and written in alphabetical order. "TraceParent" is an extension of this
+ * library, which Serf agents ignore and forward.
  */
 final class SerfSchemas {
-
-	static final Schema<Leave> LEAVE = schema(Leave::new, u64("LTime", Leave::ltime), text("Node", Leave::node),
-			bool("Prune", Leave::prune));
-
-	static final Schema<Join> JOIN = schema(Join::new, u64("LTime", Join::ltime), text("Node", Join::node));
-
-	/** A field of this library, which Serf agents skip and pass on. */
-	private static final String TRACE_PARENT = "TraceParent";
 
 	private SerfSchemas() {
 	}
 
-	/** Schemas of user events, and of the state that contains them. */
-	static final class Events {
-
-		private static final Schema<Event> EVENT = schema(Event::new, text("Name", Event::name),
-				bytes("Payload", Event::payload));
-
-		private static final Schema<EventSlot> EVENT_SLOT = schema(EventSlot::new, u64("LTime", EventSlot::ltime),
-				value("Events", list(EVENT), EventSlot::events));
-
-		static final Schema<PushPull> PUSH_PULL = pushPull((name, time) -> true);
-
-		static final Schema<UserEvent> USER_EVENT = schema(UserEvent::new, u64("LTime", UserEvent::ltime),
-				text("Name", UserEvent::name), bytes("Payload", UserEvent::payload), bool("CC", UserEvent::coalesce),
-				text(TRACE_PARENT, UserEvent::traceParent).omitEmpty());
-
-		private Events() {
-		}
-
-		static Schema<PushPull> pushPull(StatusTimes.Filter filter) {
-			return schema(PushPull::new, u64("LTime", PushPull::ltime),
-					value("StatusLTimes", StatusTimes.form(filter), PushPull::statusLtimes),
-					value("LeftMembers", list(Form.TEXT), PushPull::leftMembers),
-					u64("EventLTime", PushPull::eventLtime),
-					value("Events", list(nullable(EVENT_SLOT)), PushPull::events),
-					u64("QueryLTime", PushPull::queryLtime));
-		}
-
+	static Leave readLeave(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
+		return new Leave(fields.u64("LTime"), fields.text("Node"), fields.bool("Prune"));
 	}
 
-	/** Schemas of queries and their answers. */
-	static final class Queries {
+	static void writeLeave(MsgpackWriter out, Leave leave) {
+		out.struct().u64("LTime", leave.ltime()).text("Node", leave.node()).bool("Prune", leave.prune());
+	}
 
-		static final Schema<Query> QUERY = schema(Query::new, u64("LTime", Query::ltime), u32("ID", Query::id),
-				bytes("Addr", Query::addr), u16("Port", Query::port), text("SourceNode", Query::sourceNode),
-				value("Filters", nilIfEmpty(list(Form.BYTES)), Query::filters), u32("Flags", Query::flags),
-				u8("RelayFactor", Query::relayFactor), i64("Timeout", Query::timeoutNanos), text("Name", Query::name),
-				bytes("Payload", Query::payload), text(TRACE_PARENT, Query::traceParent).omitEmpty());
+	static Join readJoin(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
+		return new Join(fields.u64("LTime"), fields.text("Node"));
+	}
 
-		static final Schema<QueryResponse> QUERY_RESPONSE = schema(QueryResponse::new,
-				u64("LTime", QueryResponse::ltime), u32("ID", QueryResponse::id), text("From", QueryResponse::from),
-				u32("Flags", QueryResponse::flags), bytes("Payload", QueryResponse::payload));
+	static void writeJoin(MsgpackWriter out, Join join) {
+		out.struct().u64("LTime", join.ltime()).text("Node", join.node());
+	}
 
-		/** An address and port as Go writes them. */
-		private static final Schema<SocketAddress> SOCKET_ADDRESS = schema(SocketAddress::new,
-				bytes("IP", SocketAddress::ip), u16("Port", SocketAddress::port), text("Zone", SocketAddress::zone));
+	static PushPull readPushPull(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
+		return new PushPull(fields.u64("LTime"),
+				fields.field("StatusLTimes", (times) -> times.map(MsgpackReader::unsigned64), Map.of()),
+				fields.texts("LeftMembers"), fields.u64("EventLTime"),
+				fields.field("Events", (slots) -> slots.list(SerfSchemas::readEventSlot), List.of()),
+				fields.u64("QueryLTime"));
+	}
 
-		/** The header of a relay, in front of the relayed message. */
-		static final Schema<RelayHeader> RELAY_HEADER = schema(RelayHeader::new,
-				value("DestAddr", SOCKET_ADDRESS, RelayHeader::address), text("DestName", RelayHeader::name));
+	static void writePushPull(MsgpackWriter out, PushPull state) {
+		StructWriter fields = out.struct().u64("EventLTime", state.eventLtime());
+		fields.field("Events").list(state.events(), SerfSchemas::writeEventSlot);
+		fields.u64("LTime", state.ltime());
+		fields.field("LeftMembers").list(state.leftMembers(), MsgpackWriter::text);
+		fields.u64("QueryLTime", state.queryLtime());
+		fields.field("StatusLTimes").map(state.statusLtimes(), MsgpackWriter::unsigned64);
+	}
 
-		static final Form<List<String>> NODE_FILTER = list(Form.TEXT);
-
-		static final Schema<TagFilter> TAG_FILTER = schema(TagFilter::new, text("Tag", TagFilter::tag),
-				text("Expr", TagFilter::expr));
-
-		private Queries() {
+	private static @Nullable EventSlot readEventSlot(MsgpackReader in) throws WireException {
+		if (in.skipNil()) {
+			return null;
 		}
-
+		StructReader fields = in.struct();
+		return new EventSlot(fields.u64("LTime"),
+				fields.field("Events", (events) -> events.list(SerfSchemas::readEvent), List.of()));
 	}
 
-	/** Schemas of the payloads of Serf's own queries. */
-	static final class OwnQueries {
-
-		private static final Schema<MemberRecord> MEMBER = schema(MemberRecord::new, text("Name", MemberRecord::name),
-				bytes("Addr", MemberRecord::addr), u16("Port", MemberRecord::port),
-				value("Tags", Tags.FORM, MemberRecord::tags), i32("Status", MemberRecord::status),
-				u8("ProtocolMin", MemberRecord::protocolMin), u8("ProtocolMax", MemberRecord::protocolMax),
-				u8("ProtocolCur", MemberRecord::protocolCur), u8("DelegateMin", MemberRecord::delegateMin),
-				u8("DelegateMax", MemberRecord::delegateMax), u8("DelegateCur", MemberRecord::delegateCur));
-
-		/** A conflict response is the member itself, or nil. */
-		static final Form<@Nullable MemberRecord> CONFLICT_RESPONSE = nullable(MEMBER);
-
-		static final Schema<KeyRequest> KEY_REQUEST = schema(KeyRequest::new, bytes("Key", KeyRequest::key));
-
-		static final Schema<KeyResponse> KEY_RESPONSE = schema(KeyResponse::new, bool("Result", KeyResponse::result),
-				text("Message", KeyResponse::message), value("Keys", nilIfEmpty(list(Form.TEXT)), KeyResponse::keys),
-				text("PrimaryKey", KeyResponse::primaryKey));
-
-		private OwnQueries() {
+	private static void writeEventSlot(MsgpackWriter out, @Nullable EventSlot slot) {
+		if (slot == null) {
+			out.nil();
+			return;
 		}
-
+		StructWriter fields = out.struct();
+		fields.field("Events").list(slot.events(), SerfSchemas::writeEvent);
+		fields.u64("LTime", slot.ltime());
 	}
 
-	/**
-	 * The destination of a relay.
-	 *
-	 * @param address its address
-	 * @param name its name
-	 */
-	record RelayHeader(SocketAddress address, String name) {
+	private static Event readEvent(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
+		return new Event(fields.text("Name"), fields.bytes("Payload"));
 	}
 
-	/**
-	 * An address and port.
-	 *
-	 * @param ip the address
-	 * @param port the port
-	 * @param zone scope of a link-local address; else empty
-	 */
-	record SocketAddress(byte @Nullable [] ip, int port, String zone) {
+	private static void writeEvent(MsgpackWriter out, Event event) {
+		out.struct().text("Name", event.name()).bytes("Payload", event.payload());
+	}
+
+	static UserEvent readUserEvent(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
+		return new UserEvent(fields.u64("LTime"), fields.text("Name"), fields.bytes("Payload"), fields.bool("CC"),
+				fields.text("TraceParent"));
+	}
+
+	static void writeUserEvent(MsgpackWriter out, UserEvent event) {
+		out.struct()
+			.bool("CC", event.coalesce())
+			.u64("LTime", event.ltime())
+			.text("Name", event.name())
+			.bytes("Payload", event.payload())
+			.optionalText("TraceParent", event.traceParent());
+	}
+
+	static Query readQuery(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
+		return new Query(fields.u64("LTime"), fields.u32("ID"), fields.bytes("Addr"), fields.u16("Port"),
+				fields.text("SourceNode"),
+				fields.field("Filters", (filters) -> filters.list(MsgpackReader::bytes), List.of()),
+				fields.u32("Flags"), fields.u8("RelayFactor"), fields.i64("Timeout"), fields.text("Name"),
+				fields.bytes("Payload"), fields.text("TraceParent"));
+	}
+
+	static void writeQuery(MsgpackWriter out, Query query) {
+		StructWriter fields = out.struct().bytes("Addr", query.addr());
+		listOrNil(fields.field("Filters"), query.filters(), MsgpackWriter::bytes);
+		fields.u32("Flags", query.flags())
+			.u32("ID", query.id())
+			.u64("LTime", query.ltime())
+			.text("Name", query.name())
+			.bytes("Payload", query.payload())
+			.u16("Port", query.port())
+			.u8("RelayFactor", query.relayFactor())
+			.text("SourceNode", query.sourceNode())
+			.i64("Timeout", query.timeoutNanos())
+			.optionalText("TraceParent", query.traceParent());
+	}
+
+	static TagFilter readTagFilter(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
+		return new TagFilter(fields.text("Tag"), fields.text("Expr"));
+	}
+
+	static void writeTagFilter(MsgpackWriter out, TagFilter filter) {
+		out.struct().text("Expr", filter.expr()).text("Tag", filter.tag());
+	}
+
+	static QueryResponse readQueryResponse(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
+		return new QueryResponse(fields.u64("LTime"), fields.u32("ID"), fields.text("From"), fields.u32("Flags"),
+				fields.bytes("Payload"));
+	}
+
+	static void writeQueryResponse(MsgpackWriter out, QueryResponse response) {
+		out.struct()
+			.u32("Flags", response.flags())
+			.text("From", response.from())
+			.u32("ID", response.id())
+			.u64("LTime", response.ltime())
+			.bytes("Payload", response.payload());
+	}
+
+	/** Reads the header of a relay and the relayed message that follows it. */
+	static Relay readRelay(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
+		StructReader address = fields.struct("DestAddr");
+		Relay relay = new Relay(address.bytes("IP"), address.u16("Port"), address.text("Zone"), fields.text("DestName"),
+				in.raw(in.remaining()));
+		if (relay.message().length == 0) {
+			throw new WireException(WireDrop.EMPTY, "nothing to relay");
+		}
+		return relay;
+	}
+
+	static void writeRelay(MsgpackWriter out, Relay relay) {
+		if (relay.message().length == 0) {
+			throw new IllegalArgumentException("A relay must contain a message");
+		}
+		StructWriter fields = out.struct();
+		fields.field("DestAddr")
+			.struct()
+			.bytes("IP", relay.destAddr())
+			.u16("Port", relay.destPort())
+			.text("Zone", relay.destZone());
+		fields.text("DestName", relay.destName());
+		out.raw(relay.message());
+	}
+
+	/** Reads the body of a conflict response: a member, or nil. */
+	static @Nullable MemberRecord readMember(MsgpackReader in) throws WireException {
+		if (in.skipNil()) {
+			return null;
+		}
+		StructReader fields = in.struct();
+		return new MemberRecord(fields.text("Name"), fields.bytes("Addr"), fields.u16("Port"), fields.textMap("Tags"),
+				fields.i32("Status"), fields.u8("ProtocolMin"), fields.u8("ProtocolMax"), fields.u8("ProtocolCur"),
+				fields.u8("DelegateMin"), fields.u8("DelegateMax"), fields.u8("DelegateCur"));
+	}
+
+	static void writeMember(MsgpackWriter out, @Nullable MemberRecord member) {
+		if (member == null) {
+			out.nil();
+			return;
+		}
+		out.struct()
+			.bytes("Addr", member.addr())
+			.u8("DelegateCur", member.delegateCur())
+			.u8("DelegateMax", member.delegateMax())
+			.u8("DelegateMin", member.delegateMin())
+			.text("Name", member.name())
+			.u16("Port", member.port())
+			.u8("ProtocolCur", member.protocolCur())
+			.u8("ProtocolMax", member.protocolMax())
+			.u8("ProtocolMin", member.protocolMin())
+			.i64("Status", member.status())
+			.field("Tags")
+			.map(member.tags(), MsgpackWriter::text);
+	}
+
+	static KeyRequest readKeyRequest(MsgpackReader in) throws WireException {
+		return new KeyRequest(in.struct().bytes("Key"));
+	}
+
+	static void writeKeyRequest(MsgpackWriter out, KeyRequest request) {
+		out.struct().bytes("Key", request.key());
+	}
+
+	static KeyResponse readKeyResponse(MsgpackReader in) throws WireException {
+		StructReader fields = in.struct();
+		return new KeyResponse(fields.bool("Result"), fields.text("Message"), fields.texts("Keys"),
+				fields.text("PrimaryKey"));
+	}
+
+	static void writeKeyResponse(MsgpackWriter out, KeyResponse response) {
+		StructWriter fields = out.struct();
+		listOrNil(fields.field("Keys"), response.keys(), MsgpackWriter::text);
+		fields.text("Message", response.message())
+			.text("PrimaryKey", response.primaryKey())
+			.bool("Result", response.result());
+	}
+
+	/** Writes nil for an empty list, where Serf has a nil slice. */
+	private static <E> void listOrNil(MsgpackWriter out, List<E> list, BiConsumer<MsgpackWriter, E> element) {
+		if (list.isEmpty()) {
+			out.nil();
+		}
+		else {
+			out.list(list, element);
+		}
 	}
 
 }

@@ -1,7 +1,6 @@
 package io.membership.wire;
 
 import java.util.Arrays;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.membership.Internal;
@@ -26,41 +25,22 @@ public final class StreamCodec {
 	/** Type byte and length in front of an encrypted record. */
 	static final int ENCRYPT_HEADER = 5;
 
-	/**
-	 * From this number of nodes on, compression needs its largest table in any case, so
-	 * it need not know the length of a state.
-	 */
-	static final int MANY_NODES = 100;
-
 	private final CodecSettings settings;
 
 	private final Label label;
 
 	private final Supplier<Nonces> nonces;
 
-	private final Function<CharSequence, String> names;
-
 	/**
-	 * Creates a codec that knows no members.
+	 * Creates a codec.
 	 * @param settings the settings of the member
 	 */
 	public StreamCodec(CodecSettings settings) {
-		this(settings, CharSequence::toString);
+		this(settings, () -> Nonces.random(1));
 	}
 
-	/**
-	 * Creates a codec that reuses the names of known members when it decodes a state.
-	 * @param settings the settings of the member
-	 * @param names returns an equal string for a name, which is untrusted and valid only
-	 * during the call; must be thread-safe
-	 */
-	public StreamCodec(CodecSettings settings, Function<CharSequence, String> names) {
-		this(settings, names, () -> Nonces.random(1));
-	}
-
-	StreamCodec(CodecSettings settings, Function<CharSequence, String> names, Supplier<Nonces> nonces) {
+	StreamCodec(CodecSettings settings, Supplier<Nonces> nonces) {
 		this.settings = settings;
-		this.names = names;
 		this.nonces = nonces;
 		this.label = new Label(settings);
 	}
@@ -132,13 +112,8 @@ public final class StreamCodec {
 	}
 
 	private byte[] body(Message message) {
-		if (!this.settings.compression()) {
-			return MessageCodec.encodeStream(message);
-		}
-		if (message instanceof Message.PushPull state && state.nodes().size() >= MANY_NODES) {
-			return new Compression().compressPieces((encoder) -> MessageCodec.encodeInPieces(state, encoder));
-		}
-		return new Compression().compress(MessageCodec.encodeStream(message));
+		byte[] plain = MessageCodec.encodeStream(message);
+		return this.settings.compression() ? new Compression().compress(plain) : plain;
 	}
 
 	private byte[] encode(Message message, byte[] header) {
@@ -195,7 +170,7 @@ public final class StreamCodec {
 		if (!isLegal(buf[at], reply)) {
 			throw unknownType(buf[at]);
 		}
-		return MessageCodec.decodeStream(buf, at, end - at, this.names);
+		return MessageCodec.decodeStream(buf, at, end - at);
 	}
 
 	private int decrypt(byte[] frame, int off, byte[] out) throws WireException {

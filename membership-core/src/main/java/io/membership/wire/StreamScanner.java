@@ -1,6 +1,8 @@
 package io.membership.wire;
 
 import io.membership.runtime.FrameScanner;
+import io.membership.wire.msgpack.MsgpackReader;
+import io.membership.wire.msgpack.MsgpackScanner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,8 +113,7 @@ final class StreamScanner implements FrameScanner {
 		if (!value(buffer, length, Part.DONE)) {
 			return false;
 		}
-		UserHeader header = new MsgpackReader(buffer, from, this.at).read(UserHeader.SCHEMA);
-		return done(this.at + header.checkedLength());
+		return done(this.at + MessageCodec.readUserLength(new MsgpackReader(buffer, from, this.at)));
 	}
 
 	private boolean pushPullHeader(byte[] buffer, int length) throws WireException {
@@ -120,9 +121,9 @@ final class StreamScanner implements FrameScanner {
 		if (!value(buffer, length, Part.NODES)) {
 			return false;
 		}
-		PushPullHeader header = new MsgpackReader(buffer, from, this.at).read(PushPullHeader.SCHEMA);
-		this.nodes = header.checkedNodes();
-		this.tail = header.checkedStateLength();
+		PushPullHeader header = PushPullHeader.read(new MsgpackReader(buffer, from, this.at));
+		this.nodes = header.nodes();
+		this.tail = header.stateLength();
 		start(this.settings.maxStreamDecompressedBytes());
 		return true;
 	}

@@ -4,6 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 import io.membership.Internal;
+import io.membership.wire.msgpack.MsgpackReader;
+import io.membership.wire.msgpack.MsgpackWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +28,6 @@ public final class Tags {
 
 	/** First byte of a map of tags. UTF-8 has no such byte. */
 	private static final int MAGIC = 0xff;
-
-	/** Tags as part of another message. */
-	static final Form<Map<String, String>> FORM = Form.map(Form.TEXT);
 
 	private Tags() {
 	}
@@ -61,7 +60,7 @@ public final class Tags {
 
 	private static byte[] unchecked(Map<String, String> tags, int protocol) {
 		return (protocol < FIRST_PROTOCOL_WITH_TAGS) ? tags.getOrDefault(ROLE, "").getBytes(StandardCharsets.UTF_8)
-				: FORM.encode(MAGIC, tags);
+				: MsgpackWriter.forType(MAGIC).map(tags, MsgpackWriter::text).toByteArray();
 	}
 
 	/**
@@ -82,7 +81,7 @@ public final class Tags {
 		if ((meta[0] & 0xff) != MAGIC) {
 			return Map.of(ROLE, new String(meta, StandardCharsets.UTF_8));
 		}
-		return new MsgpackReader(meta, 1, meta.length).read(FORM);
+		return new MsgpackReader(meta, 1, meta.length).map(MsgpackReader::text);
 	}
 
 }

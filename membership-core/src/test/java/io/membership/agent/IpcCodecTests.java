@@ -55,7 +55,7 @@ class IpcCodecTests {
 
 	@Test
 	void aValueThatIsNoStructIsRefused() {
-		for (String hex : List.of("01", "a161", "9101", "81c00101", "8101a161", "d40100")) {
+		for (String hex : List.of("01", "a161", "9101", "8101a161", "d40100")) {
 			assertThatExceptionOfType(WireException.class)
 				.isThrownBy(() -> IpcFields.read(HexFormat.of().parseHex(hex)))
 				.as(hex);

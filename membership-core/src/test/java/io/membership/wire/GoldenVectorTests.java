@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 
 import io.membership.runtime.FrameScanner;
 import io.membership.testing.Json;
+import io.membership.wire.msgpack.MsgpackReader;
+import io.membership.wire.msgpack.MsgpackWriter;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,7 +86,7 @@ class GoldenVectorTests {
 	@MethodSource("streams")
 	void aFrameIsEncodedAsThePeerDoes(Vector vector) throws WireException {
 		Message message = decode(vector);
-		StreamCodec codec = new StreamCodec(vector.sender(), CharSequence::toString, vector::nonces);
+		StreamCodec codec = new StreamCodec(vector.sender(), vector::nonces);
 		byte[] encoded = vector.isReply() ? codec.encodeReply(message) : codec.encodeRequest(message);
 		if (vector.isV2Codec() && usesLargeInteger(vector.message())) {
 			// Its codec spells integers over 127 in another way. We must understand it.
@@ -149,42 +151,39 @@ class GoldenVectorTests {
 		Map<String, @Nullable Object> body = Json.object(vector.decoded().get("body"));
 		byte[] again;
 		if (body.containsKey("UserMsgLen")) {
-			UserHeader header = read(UserHeader.SCHEMA, vector);
-			again = MessageCodec.encodeStream(new Message.User(new byte[header.checkedLength()]));
+			again = MessageCodec.encodeStream(new Message.User(new byte[read(MessageCodec::readUserLength, vector)]));
 		}
 		else if (body.containsKey("Nodes")) {
-			PushPullHeader header = read(PushPullHeader.SCHEMA, vector);
+			PushPullHeader header = read(PushPullHeader::read, vector);
 			Message.NodeState node = new Message.NodeState("", null, 0, null, 0, 0, null);
 			again = MessageCodec.encodeStream(new Message.PushPull(header.join(),
-					Collections.nCopies(header.checkedNodes(), node), new byte[header.checkedStateLength()]));
+					Collections.nCopies(header.nodes(), node), new byte[header.stateLength()]));
 		}
 		else {
-			Message.NodeState node = read(MessageSchemas.Streams.NODE_STATE, vector);
+			Message.NodeState node = read(MessageSchemas::readNodeState, vector);
 			assertThat(Fields.of(node)).isEqualTo(body);
-			again = encoded(MessageSchemas.Streams.NODE_STATE, node);
+			MsgpackWriter out = MsgpackWriter.forType(0);
+			MessageSchemas.writeNodeState(out, node);
+			again = out.toByteArray();
 		}
 		assertThat(Arrays.copyOfRange(again, 1, 1 + vector.bytes().length)).isEqualTo(vector.bytes());
 	}
 
 	/** Reads a body, and its other spelling if the vector has one. */
-	private static <T> T read(Schema<T> schema, Vector vector) throws WireException {
+	private static <T> T read(MsgpackReader.Decoder<T> schema, Vector vector) throws WireException {
 		T body = read(schema, vector.bytes());
 		if (vector.has("hex_msgpack_v2")) {
 			T other = read(schema, vector.bytes("hex_msgpack_v2"));
-			assertThat(encoded(schema, other)).isEqualTo(encoded(schema, body));
+			assertThat(other).isEqualTo(body);
 		}
 		return body;
 	}
 
-	private static <T> T read(Schema<T> schema, byte[] body) throws WireException {
+	private static <T> T read(MsgpackReader.Decoder<T> schema, byte[] body) throws WireException {
 		MsgpackReader reader = new MsgpackReader(body, 0, body.length);
-		T value = reader.read(schema);
-		assertThat(reader.position()).isEqualTo(body.length);
+		T value = schema.read(reader);
+		assertThat(reader.remaining()).isZero();
 		return value;
-	}
-
-	private static <T> byte[] encoded(Schema<T> schema, T value) {
-		return MsgpackWriter.forPacket(0).value(schema, value).toByteArray();
 	}
 
 	static Stream<Vector> compressions() {

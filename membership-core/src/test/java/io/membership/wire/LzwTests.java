@@ -51,24 +51,6 @@ class LzwTests {
 	}
 
 	@Test
-	void inputInPiecesOfAnySizeGivesTheSameCodes() {
-		Random random = new Random(4);
-		byte[] plain = new byte[30_000];
-		for (int i = 0; i < plain.length; i++) {
-			plain[i] = (byte) random.nextInt(20);
-		}
-		assertThat(new Compression().compressPieces((encoder) -> {
-			int from = 0;
-			encoder.add(plain, 0, 0);
-			while (from < plain.length) {
-				int to = Math.min(from + random.nextInt(5), plain.length);
-				encoder.add(plain, from, to);
-				from = to;
-			}
-		})).isEqualTo(new Compression().compress(plain));
-	}
-
-	@Test
 	void whatFollowsTheEndCodeIsIgnored() throws WireException {
 		byte[] codes = Lzw.compress(new byte[] { 1, 2, 3 }, 0, 3);
 		byte[] more = Arrays.copyOf(codes, codes.length + 3);

@@ -1,7 +1,6 @@
 package io.membership.wire;
 
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -90,34 +89,20 @@ class SerfCodecTests {
 	}
 
 	@Test
-	void aFilterSeesAllStatusTimesAndChoosesThoseToKeep() throws WireException {
-		Map<String, Long> times = Map.of("a", 1L, "", 2L, "k\u00f6ln", 300L, "n".repeat(40), -2L);
+	void statusTimesKeepTheirOrder() throws WireException {
+		Map<String, Long> times = new LinkedHashMap<>();
+		times.put("k\u00f6ln", 300L);
+		times.put("n".repeat(40), -2L);
+		times.put("", 2L);
 		byte[] encoded = SerfCodec.encode(new SerfMessage.PushPull(1, times, List.of("a"), 2, List.of(), 3));
-		Map<String, Long> seen = new HashMap<>();
-		SerfMessage decoded = SerfCodec.decode(encoded, (name, time) -> {
-			seen.put(new StringBuilder(name).toString(), time);
-			return time > 1;
-		});
-		assertThat(seen).isEqualTo(times);
-		assertThat(decoded)
-			.isEqualTo(new SerfMessage.PushPull(1, Map.of("", 2L, "k\u00f6ln", 300L), List.of("a"), 2, List.of(), 3));
+		assertThat(((SerfMessage.PushPull) SerfCodec.decode(encoded)).statusLtimes()).containsExactlyEntriesOf(times);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "81 a161 ff", "81 a161 a161", "81 01 01", "81 a561 01", "82 a161 01" })
-	void malformedStatusTimesAreRefusedEvenIfNoneIsKept(String times) {
+	void malformedStatusTimesAreRefused(String times) {
 		byte[] encoded = HexFormat.of().parseHex(("02 92 01" + times).replace(" ", ""));
-		assertThatExceptionOfType(WireException.class)
-			.isThrownBy(() -> SerfCodec.decode(encoded, (name, time) -> false));
-	}
-
-	@Test
-	void aViewOfStatusTimesIsEncodedLikeAMap() {
-		Map<String, Long> view = new StatusTimes<>(List.of("bb", "a"), (name) -> name, (name) -> 200L * name.length());
-		Map<String, Long> copy = new LinkedHashMap<>(view);
-		assertThat(copy).containsExactly(Map.entry("bb", 400L), Map.entry("a", 200L));
-		assertThat(StatusTimes.form((name, time) -> true).encode(0, view))
-			.isEqualTo(Form.map(Form.U64).encode(0, copy));
+		assertThatExceptionOfType(WireException.class).isThrownBy(() -> SerfCodec.decode(encoded));
 	}
 
 	@Test

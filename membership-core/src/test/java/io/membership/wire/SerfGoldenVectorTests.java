@@ -110,7 +110,7 @@ class SerfGoldenVectorTests {
 	@MethodSource("frames")
 	void aFrameIsEncodedAsThePeerDoes(Vector vector) throws WireException {
 		Message message = reencoded(decode(vector));
-		StreamCodec codec = new StreamCodec(vector.sender(), CharSequence::toString, vector::nonces);
+		StreamCodec codec = new StreamCodec(vector.sender(), vector::nonces);
 		byte[] encoded = vector.isReply() ? codec.encodeReply(message) : codec.encodeRequest(message);
 		assertThat(encoded).asHexString().isEqualTo(hex(vector.bytes()));
 	}

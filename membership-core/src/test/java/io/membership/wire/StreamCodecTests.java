@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.stream.Stream;
 
 import io.membership.Keyring;
 import io.membership.runtime.DropReason;
@@ -40,36 +39,6 @@ class StreamCodecTests {
 			}
 		}
 		return all;
-	}
-
-	@ParameterizedTest
-	@ValueSource(ints = { StreamCodec.MANY_NODES - 1, StreamCodec.MANY_NODES, 3_000 })
-	void aStateThatIsCompressedInPiecesHasTheSameBytes(int nodes) {
-		Message state = pushPull(nodes, 5_000);
-		assertThat(new StreamCodec(Settings.compressed()).encodeReply(state))
-			.isEqualTo(new Compression().compress(MessageCodec.encodeStream(state)));
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "known", "b\u00e4r", "a name that is longer than a short msgpack string" })
-	void aDecodedStateSharesTheNamesOfKnownMembers(String known) throws WireException {
-		StreamCodec codec = new StreamCodec(Settings.compressed(),
-				(name) -> known.contentEquals(name) ? known : name.toString());
-		List<Message.NodeState> nodes = Stream.of("before", known, "", "after")
-			.map((name) -> new Message.NodeState(name, new byte[4], 1, null, 1, 0, null))
-			.toList();
-		Message.PushPull decoded = (Message.PushPull) codec
-			.decodeReply(codec.encodeReply(new Message.PushPull(false, nodes, new byte[0])));
-		assertThat(decoded.nodes()).isEqualTo(nodes);
-		assertThat(decoded.nodes().get(1).name()).isSameAs(known);
-	}
-
-	@Test
-	void theRoomForANodeIsEnoughForTheLongestFormOfEachField() {
-		byte[] bytes = new byte[70_000];
-		Message.NodeState node = new Message.NodeState("\u20ac".repeat(30_000), bytes, 0xffff, bytes, 0xffff_ffffL,
-				Integer.MIN_VALUE, bytes, 0xffff);
-		assertThat(MessageCodec.maxSize(node)).isGreaterThanOrEqualTo(MessageSchemas.Streams.NODE_STATE.size(node));
 	}
 
 	@Test

@@ -119,7 +119,7 @@ public final class IntentRules {
 	 * known time of a present member. For this member, or one that is gone, the same time
 	 * may come with the news of a leave.
 	 */
-	public boolean mayBeNews(CharSequence name, long time) {
+	private boolean mayBeNews(String name, long time) {
 		MemberEntry entry = this.members.get(name);
 		return entry == null || time != entry.statusTime() || !entry.isPresent()
 				|| entry.name().equals(this.context.name());
@@ -137,6 +137,9 @@ public final class IntentRules {
 		// not an immutable set: many names with one hash would make it slow
 		Set<String> left = new HashSet<>(remote.leftMembers());
 		remote.statusLtimes().forEach((name, time) -> {
+			if (!mayBeNews(name, time)) {
+				return;
+			}
 			if (name.equals(this.context.name()) && this.lifecycle.isStaying()) {
 				mergeSelf(time, left.contains(name));
 			}

@@ -2,6 +2,7 @@ package io.membership.cluster.internal.members;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -16,7 +17,6 @@ import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberStatus;
 import io.membership.runtime.MemoryBudget;
-import io.membership.wire.StatusTimes;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -191,9 +191,11 @@ public final class Members {
 		return entry.withState(MemberState.LEAVING);
 	}
 
-	/** Returns a view of the member states for a push/pull. */
+	/** Returns the Lamport time of each member's status for a push/pull. */
 	public Map<String, Long> statusTimes() {
-		return new StatusTimes<>(all(), MemberEntry::name, MemberEntry::statusTime);
+		Map<String, Long> times = new LinkedHashMap<>();
+		all().forEach((entry) -> times.put(entry.name(), entry.statusTime()));
+		return times;
 	}
 
 	/** Forgets members that have been gone long enough, and old intents. */

@@ -107,7 +107,7 @@ final class StateExchange {
 	void merge(byte[] state, boolean join) {
 		SerfMessage.PushPull remote;
 		try {
-			if (!(SerfCodec.decode(state, this.rules::mayBeNews) instanceof SerfMessage.PushPull decoded)) {
+			if (!(SerfCodec.decode(state) instanceof SerfMessage.PushPull decoded)) {
 				this.metrics.increment(ClusterMetrics.Counter.UNDECODABLE);
 				return;
 			}

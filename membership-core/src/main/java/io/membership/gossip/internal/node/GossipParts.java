@@ -213,7 +213,7 @@ public final class GossipParts {
 		// sending
 		CodecSettings settings = codecSettings(config, memory);
 		PacketCodec packetCodec = new PacketCodec(settings);
-		StreamCodec frames = new StreamCodec(settings, view::knownName);
+		StreamCodec frames = new StreamCodec(settings);
 		this.queues = new BroadcastQueues(config, this.table::clusterSize, () -> 2 * config.members().max(), metrics,
 				this::callBack, memory.share(MemoryBudget.Use.BROADCASTS));
 		this.broadcasts = new BroadcastRouter(this.context, this.queues, this.directBroadcast, this.table);

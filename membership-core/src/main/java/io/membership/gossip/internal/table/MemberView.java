@@ -51,12 +51,6 @@ public final class MemberView {
 		return this.members.get(name);
 	}
 
-	/** Returns a name as a string; without a new one if the member is known. */
-	public String knownName(CharSequence name) {
-		Member known = this.members.get(name.toString());
-		return (known != null) ? known.name() : name.toString();
-	}
-
 	public List<Member> present() {
 		return lists().present();
 	}

@@ -36,8 +36,6 @@ public class LayerBenchmark {
 
 	private final byte[] compound = Compound.join(this.tenAlive);
 
-	private final MsgpackReader reader = new MsgpackReader();
-
 	private final Compression compression = new Compression();
 
 	private final byte[] compressed = this.compression.compress(this.compound);
@@ -70,7 +68,7 @@ public class LayerBenchmark {
 	public boolean splitAndDecodeTen(Blackhole blackhole) {
 		return Compound.split(this.compound, 0, this.compound.length, (off, len) -> {
 			try {
-				blackhole.consume(MessageCodec.decode(this.reader, this.compound, off, len));
+				blackhole.consume(MessageCodec.decode(this.compound, off, len));
 			}
 			catch (WireException ex) {
 				throw new IllegalStateException(ex);

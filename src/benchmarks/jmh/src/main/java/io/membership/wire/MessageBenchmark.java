@@ -38,8 +38,6 @@ public class MessageBenchmark {
 
 	private final byte[] encodedAlive = MessageCodec.encode(this.alive);
 
-	private final MsgpackReader reader = new MsgpackReader();
-
 	/** Encodes a ping. */
 	@Benchmark
 	@Case(suite = "codec", name = "encode_ping")
@@ -96,11 +94,8 @@ public class MessageBenchmark {
 		return decode(this.encodedAlive);
 	}
 
-	/** Decodes as a member decodes a packet: with the same reader for all. */
 	private Message decode(byte[] encoded) throws WireException {
-		Message message = MessageCodec.decode(this.reader, encoded, 0, encoded.length);
-		this.reader.release();
-		return message;
+		return MessageCodec.decode(encoded, 0, encoded.length);
 	}
 
 }

@@ -1,4 +1,4 @@
-package io.membership.wire;
+package io.membership.wire.msgpack;
 
 import io.membership.Internal;
 
@@ -21,6 +21,15 @@ public enum MsgpackType {
 	/** A map. */
 	MAP,
 	/** An extension, which no peer sends. */
-	EXTENSION
+	EXTENSION;
+
+	/**
+	 * Returns the type of a value.
+	 * @param first the first byte of the value
+	 * @return its type
+	 */
+	public static MsgpackType of(byte first) {
+		return MsgpackFormat.of(first).type;
+	}
 
 }

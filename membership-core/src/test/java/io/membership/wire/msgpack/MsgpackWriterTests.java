@@ -1,4 +1,4 @@
-package io.membership.wire;
+package io.membership.wire.msgpack;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -55,23 +55,12 @@ class MsgpackWriterTests {
 				65_536 }) {
 			byte[] bytes = new byte[length];
 			Arrays.fill(bytes, (byte) length);
-			assertThat(encoded(Form.BYTES, bytes))
+			assertThat(written((out) -> out.bytes(bytes)))
 				.isEqualTo(library((out) -> out.packRawStringHeader(length).writePayload(bytes)));
 			String text = "\u00e9".repeat(length);
 			byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-			assertThat(encoded(Form.TEXT, text))
+			assertThat(written((out) -> out.text(text)))
 				.isEqualTo(library((out) -> out.packRawStringHeader(utf8.length).writePayload(utf8)));
-		}
-	}
-
-	@Test
-	void textIsUtf8WhereverItsFirstOtherCharacterIs() {
-		for (int ascii : new int[] { 0, 1, 29, 30, 31, 32, 65_534, 65_535, 65_536 }) {
-			for (String end : List.of("", "\u00e9", "\ud83d\ude00", "\ud83d")) {
-				String text = "a".repeat(ascii) + end;
-				assertThat(Form.TEXT.encode(0, text))
-					.isEqualTo(Form.BYTES.encode(0, text.getBytes(StandardCharsets.UTF_8)));
-			}
 		}
 	}
 
@@ -79,7 +68,7 @@ class MsgpackWriterTests {
 	void listsAndMapsOfEverySizeAreAsTheLibraryWritesThem() throws IOException {
 		for (int size : new int[] { 0, 1, 15, 16, 65_535, 65_536 }) {
 			List<Boolean> list = Collections.nCopies(size, true);
-			assertThat(encoded(Form.list(Form.BOOLEAN), list)).isEqualTo(library((out) -> {
+			assertThat(written((out) -> out.list(list, MsgpackWriter::bool))).isEqualTo(library((out) -> {
 				out.packArrayHeader(size);
 				for (boolean value : list) {
 					out.packBoolean(value);
@@ -88,7 +77,7 @@ class MsgpackWriterTests {
 			Map<String, Boolean> map = IntStream.range(0, size)
 				.boxed()
 				.collect(Collectors.toMap(String::valueOf, (key) -> false));
-			assertThat(encoded(Form.map(Form.BOOLEAN), map)).isEqualTo(library((out) -> {
+			assertThat(written((out) -> out.map(map, MsgpackWriter::bool))).isEqualTo(library((out) -> {
 				out.packMapHeader(size);
 				for (Map.Entry<String, Boolean> entry : map.entrySet()) {
 					out.packRawStringHeader(entry.getKey().length());
@@ -102,19 +91,13 @@ class MsgpackWriterTests {
 	@Test
 	void bytesAreKeptWhenTheBufferGrows() {
 		for (int before = 0; before < 600; before++) {
-			byte[] bytes = MsgpackWriter.forPacket(1).raw(new byte[before]).raw(new byte[] { 2, 3, 4 }).toByteArray();
+			byte[] bytes = MsgpackWriter.forType(1).raw(new byte[before]).raw(new byte[] { 2, 3, 4 }).toByteArray();
 			assertThat(bytes).hasSize(before + 4).startsWith(1).endsWith(2, 3, 4);
 		}
 	}
 
-	private static <V> byte[] encoded(Form<V> form, V value) {
-		byte[] bytes = written((out) -> out.value(form, value));
-		assertThat(bytes).hasSize(form.size(value));
-		return bytes;
-	}
-
 	private static byte[] written(Consumer<MsgpackWriter> values) {
-		MsgpackWriter writer = MsgpackWriter.forPacket(0xff);
+		MsgpackWriter writer = MsgpackWriter.forType(0xff);
 		values.accept(writer);
 		byte[] bytes = writer.toByteArray();
 		assertThat(bytes).startsWith(0xff);

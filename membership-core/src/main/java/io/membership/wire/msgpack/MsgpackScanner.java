@@ -1,13 +1,15 @@
-package io.membership.wire;
+package io.membership.wire.msgpack;
 
 import io.membership.Internal;
 import io.membership.runtime.FrameScanner;
+import io.membership.wire.WireDrop;
+import io.membership.wire.WireException;
 
 /**
- * Finds the end of one msgpack value without decoding it. It guards {@link MsgpackInput}:
- * a value that passed the scan is complete, at most {@value #MAX_DEPTH} levels deep, and
- * declares no length or count that its own bytes do not cover, so a peer can make its
- * reader neither allocate from a declared length nor read past the end.
+ * Finds the end of one msgpack value without decoding it, to split a stream into frames
+ * or to skip a field. A value that passes the scan is complete, at most
+ * {@value #MAX_DEPTH} levels deep, and declares no length or count that exceeds its
+ * bytes.
  * <p>
  * The scan goes from token to token, with an explicit stack of the number of open values
  * on each level. It allocates nothing and can be continued when more bytes have arrived;

@@ -1,4 +1,4 @@
-package io.membership.wire;
+package io.membership.wire.msgpack;
 
 /**
  * The formats of msgpack. The first byte of a value selects one; the length of bytes and
