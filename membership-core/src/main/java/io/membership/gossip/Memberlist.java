@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 import io.membership.ConfigException;
 import io.membership.Keyring;
@@ -145,6 +146,13 @@ public interface Memberlist extends AutoCloseable {
 	 * @return completes when the sockets are closed
 	 */
 	CompletableFuture<Void> shutdown();
+
+	/**
+	 * Registers an action to run whenever this member shuts itself down because its event
+	 * loop has died or run out of memory, or an error has closed one of its sockets.
+	 * @param action receives the cause; must not block
+	 */
+	void whenFailed(Consumer<Throwable> action);
 
 	/** Shuts the member down and waits up to 5 s until its sockets are closed. */
 	@Override

@@ -1,9 +1,10 @@
 package io.membership.netty;
 
 import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-import io.membership.runtime.CatchClauses;
 import io.membership.runtime.DropReason;
 import io.membership.runtime.TransportDrop;
 import io.membership.runtime.TransportHandler;
@@ -12,8 +13,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Catches exceptions of the code above the transport. Counts them, logs at most one a
- * second, and keeps the event loop running. Event-loop only, one instance per member.
+ * Catches exceptions from the code above the transport, so that one bad packet or task
+ * does not stop the member. They are counted, and logged at most once a second. An
+ * {@link OutOfMemoryError} is fatal instead, because it may have interrupted any timer or
+ * state change. One instance per member, confined to the event loop except for
+ * {@link #failure}.
  */
 final class Boundary {
 
@@ -21,11 +25,7 @@ final class Boundary {
 
 	private static final long LOG_INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
-	private static final DropReason ERROR = TransportDrop.INTERNAL_ERROR;
-
-	static {
-		CatchClauses.prepare(Throwable.class);
-	}
+	private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
 	private @Nullable TransportHandler handler;
 
@@ -41,19 +41,34 @@ final class Boundary {
 	}
 
 	/**
-	 * Counts and logs an exception. Never throws, not even if there is no memory left to
-	 * count or to log.
+	 * Counts and logs an exception.
 	 * @param where the code that failed
 	 * @param thrown the exception
 	 */
 	void caught(Part where, Throwable thrown) {
+		if (thrown instanceof OutOfMemoryError) {
+			fail(thrown);
+			return;
+		}
+		dropped(TransportDrop.INTERNAL_ERROR, null);
+		log(where, thrown);
+	}
+
+	/** Logs an unrecoverable error and completes {@link #failure()}, once. */
+	void fail(Throwable cause) {
+		if (this.failure.isDone()) {
+			return;
+		}
 		try {
-			dropped(ERROR, null);
-			log(where, thrown);
+			logger.atError().setCause(cause).log("The event loop of a cluster member has failed; the member stops");
 		}
-		catch (Throwable ex) {
-			this.unlogged++;
+		finally {
+			this.failure.complete(cause);
 		}
+	}
+
+	CompletionStage<Throwable> failure() {
+		return this.failure.minimalCompletionStage();
 	}
 
 	/** Reports a drop to the handler, if one is set. */
@@ -85,10 +100,7 @@ final class Boundary {
 		this.unlogged = 0;
 	}
 
-	/**
-	 * The code in which an error was caught. Not a text, because the JVM needs memory for
-	 * a text that it meets for the first time.
-	 */
+	/** The code in which an error was caught. */
 	enum Part {
 
 		TASK, TIMER, PACKET, REQUEST, FRAME, REPLY, CALLBACK, COUNTER

@@ -3,9 +3,7 @@ package io.membership.netty;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
-import io.membership.runtime.CatchClauses;
 import io.netty.util.concurrent.EventExecutor;
 
 /**
@@ -15,19 +13,9 @@ import io.netty.util.concurrent.EventExecutor;
  */
 final class HandOver implements Executor {
 
-	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-
-	static {
-		CatchClauses.prepare(Throwable.class);
-	}
-
 	private final EventExecutor loop;
 
-	private final TimerQueue timers;
-
 	private final Executor threads;
-
-	private final Boundary boundary;
 
 	/** Confined to the event loop. */
 	private final Queue<Runnable> waiting = new ArrayDeque<>(0);
@@ -35,14 +23,9 @@ final class HandOver implements Executor {
 	/** Confined to the event loop. */
 	private boolean holding;
 
-	/** Confined to the event loop. */
-	private boolean retrying;
-
-	HandOver(EventExecutor loop, TimerQueue timers, Executor threads, Boundary boundary) {
+	HandOver(EventExecutor loop, Executor threads) {
 		this.loop = loop;
-		this.timers = timers;
 		this.threads = threads;
-		this.boundary = boundary;
 	}
 
 	@Override
@@ -65,25 +48,9 @@ final class HandOver implements Executor {
 	/** Passes on the work that was held back. Called on the loop. */
 	void release() {
 		this.holding = false;
-		try {
-			while (!this.waiting.isEmpty()) {
-				this.threads.execute(this.waiting.element());
-				this.waiting.remove();
-			}
+		while (!this.waiting.isEmpty()) {
+			this.threads.execute(this.waiting.remove());
 		}
-		catch (Throwable ex) {
-			// for example, there is no memory for another thread
-			this.boundary.caught(Boundary.Part.TASK, ex);
-			if (!this.retrying) {
-				this.timers.schedule(RETRY_NANOS, this::retry);
-				this.retrying = true;
-			}
-		}
-	}
-
-	private void retry() {
-		this.retrying = false;
-		release();
 	}
 
 }

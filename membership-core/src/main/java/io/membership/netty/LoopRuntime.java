@@ -3,32 +3,20 @@ package io.membership.netty;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 
-import io.membership.runtime.CatchClauses;
 import io.membership.runtime.NodeRuntime;
+import io.netty.channel.EventLoop;
 
 /** The runtime of one member on a Netty event loop, which other members may share. */
 final class LoopRuntime implements NodeRuntime {
 
-	private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-
-	static {
-		CatchClauses.prepare(Throwable.class, OutOfMemoryError.class, RejectedExecutionException.class,
-				LockSupport.class);
-	}
-
-	private final SupervisedLoop loop;
+	private final EventLoop loop;
 
 	private final TimerQueue timers;
-
-	private final Runnable repair;
 
 	private final HandOver blocking;
 
@@ -38,13 +26,11 @@ final class LoopRuntime implements NodeRuntime {
 
 	private volatile boolean closed;
 
-	LoopRuntime(SupervisedLoop loop, Executor blocking, Boundary boundary) {
+	LoopRuntime(EventLoop loop, Executor blocking, Boundary boundary) {
 		this.loop = loop;
 		this.boundary = boundary;
-		this.timers = new TimerQueue(loop, boundary, loop::damaged);
-		this.blocking = new HandOver(loop, this.timers, blocking, boundary);
-		this.repair = this.timers::repair;
-		loop.addRepair(this.repair);
+		this.timers = new TimerQueue(loop, boundary);
+		this.blocking = new HandOver(loop, blocking);
 	}
 
 	@Override
@@ -73,30 +59,10 @@ final class LoopRuntime implements NodeRuntime {
 			return;
 		}
 		try {
-			submit(task);
+			this.loop.execute(() -> run(task));
 		}
 		catch (RejectedExecutionException ex) {
 			// The factory has been closed, and this transport with it.
-		}
-	}
-
-	/**
-	 * Waits for memory if it has to: the task may be the only one that can release
-	 * something on the loop.
-	 */
-	private void submit(Runnable task) {
-		long start = System.nanoTime();
-		while (true) {
-			try {
-				this.loop.execute(() -> run(task));
-				return;
-			}
-			catch (OutOfMemoryError ex) {
-				if (inEventLoop() || System.nanoTime() - start > PATIENCE_NANOS) {
-					throw ex;
-				}
-				LockSupport.parkNanos(RETRY_NANOS);
-			}
 		}
 	}
 
@@ -120,18 +86,17 @@ final class LoopRuntime implements NodeRuntime {
 		return this.blocking;
 	}
 
+	@Override
+	public CompletionStage<Throwable> failure() {
+		return this.boundary.failure();
+	}
+
 	TimerQueue timers() {
 		return this.timers;
 	}
 
 	boolean isClosed() {
 		return this.closed;
-	}
-
-	/** Drops all timers. Called on the loop. */
-	void closeTimers() {
-		this.timers.close();
-		this.loop.removeRepair(this.repair);
 	}
 
 	/** From now on tasks are dropped, also those that are queued already. Any thread. */

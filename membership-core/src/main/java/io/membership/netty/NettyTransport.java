@@ -15,6 +15,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.membership.Addresses;
 import io.membership.runtime.FrameScanner;
 import io.membership.runtime.HostNetwork;
 import io.membership.runtime.NodeRuntime;
@@ -25,6 +26,7 @@ import io.membership.runtime.TransportOptions;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoop;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NettyTransport implements Transport {
 
-	private final SupervisedLoop loop;
+	private final EventLoop loop;
 
 	private final StreamTls tls;
 
@@ -53,7 +55,7 @@ final class NettyTransport implements Transport {
 
 	private final StreamAcceptor acceptor;
 
-	private final List<KeptSocket> sockets;
+	private final List<Channel> sockets;
 
 	private final PacketOutput packets;
 
@@ -69,8 +71,7 @@ final class NettyTransport implements Transport {
 	 * Binds the sockets. Called on any thread but the loop.
 	 * @throws IOException if one of them cannot be bound
 	 */
-	NettyTransport(SupervisedLoop loop, Sockets sockets, TransportOptions options, Executor blocking)
-			throws IOException {
+	NettyTransport(EventLoop loop, Sockets sockets, TransportOptions options, Executor blocking) throws IOException {
 		this.loop = loop;
 		Boundary boundary = new Boundary();
 		this.runtime = new LoopRuntime(loop, blocking, boundary);
@@ -86,21 +87,19 @@ final class NettyTransport implements Transport {
 				accept(stream);
 			}
 		};
-		PortBinder binder = new PortBinder(loop, sockets, options);
-		PortBinder.Bound bound = binder.bind(this.receiver, this.acceptor, accepted);
+		PortBinder.Bound bound = new PortBinder(loop, sockets, options).bind(this.receiver, this.acceptor, accepted);
 		this.address = bound.address();
-		KeptSocket tcp = new KeptSocket(bound.tcp(), () -> binder.bindTcp(bound.address(), this.acceptor, accepted),
-				blocking);
-		if (bound.udp() != null) {
-			KeptSocket udp = new KeptSocket(bound.udp(), () -> binder.bindUdp(bound.address(), this.receiver),
-					blocking);
-			this.sockets = List.of(udp, tcp);
+		Channel udp = bound.udp();
+		if (udp != null) {
+			this.sockets = List.of(udp, bound.tcp());
 			this.packets = new PacketSender(udp, this.runtime, this.address);
 		}
 		else {
-			this.sockets = List.of(tcp);
+			this.sockets = List.of(bound.tcp());
 			this.packets = new PacketConnections(this.connector, this.streams, this.address);
 		}
+		boundary.failure().thenRun(this::close);
+		this.sockets.forEach((socket) -> socket.closeFuture().addListener((future) -> socketClosed()));
 	}
 
 	@Override
@@ -127,7 +126,7 @@ final class NettyTransport implements Transport {
 			this.handler = handler;
 			this.streams.boundary().handler(handler);
 			this.receiver.handler(handler);
-			this.sockets.forEach(KeptSocket::read);
+			this.sockets.forEach((socket) -> socket.config().setAutoRead(true));
 		});
 	}
 
@@ -200,7 +199,7 @@ final class NettyTransport implements Transport {
 	}
 
 	/** Returns the sockets for packets and for streams. */
-	List<KeptSocket> boundSockets() {
+	List<Channel> boundSockets() {
 		return this.sockets;
 	}
 
@@ -209,15 +208,31 @@ final class NettyTransport implements Transport {
 		this.closed.thenRun(action);
 	}
 
+	/** Fails the member if it runs on a loop that an error is about to end. */
+	void loopFailed(EventLoop failed, Throwable cause) {
+		if (this.loop.equals(failed)) {
+			this.streams.boundary().fail(cause);
+			// a dying loop still runs tasks, but no timers
+			failed.terminationFuture().addListener((terminated) -> this.closed.complete(null));
+		}
+	}
+
+	private void socketClosed() {
+		if (!this.closing.get()) {
+			this.streams.boundary()
+				.fail(new IOException("A socket at " + Addresses.format(this.address) + " was closed by an error"));
+		}
+	}
+
 	private void closeSockets() {
 		this.receiver.handler(null);
 		this.streams.boundary().handler(null);
-		this.runtime.closeTimers();
+		this.runtime.timers().close();
 		List.copyOf(this.outbound).forEach(OutboundStream::abort);
 		this.packets.close();
 		List<CompletableFuture<Void>> closing = new ArrayList<>();
 		List.copyOf(this.inbound).forEach((stream) -> closing.add(close(stream)));
-		this.sockets.forEach((socket) -> closing.add(socket.close()));
+		this.sockets.forEach((socket) -> closing.add(close(socket)));
 		CompletableFuture.allOf(closing.toArray(CompletableFuture<?>[]::new)).thenRun(this::completeAfterSelect);
 	}
 

@@ -23,12 +23,15 @@ import io.membership.runtime.TransportFactory;
 import io.membership.runtime.TransportOptions;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.IoEventLoopGroup;
+import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.GlobalEventExecutor;
-import io.netty.util.concurrent.ThreadPerTaskExecutor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -104,8 +107,15 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 		this.sockets = sockets;
 		this.blocking = blocking;
 		this.endBlocking = endBlocking;
-		this.loops = SupervisedLoop.group(eventLoopThreads,
-				new ThreadPerTaskExecutor(new DefaultThreadFactory("membership-loop", true)), sockets.ioHandler());
+		this.loops = new MultiThreadIoEventLoopGroup(eventLoopThreads,
+				new DefaultThreadFactory("membership-loop", true), sockets.ioHandler()) {
+
+			@Override
+			protected IoEventLoop newChild(Executor thread, IoHandlerFactory handler, Object... none) {
+				return new ReportingLoop(this, thread, handler);
+			}
+
+		};
 	}
 
 	/**
@@ -126,7 +136,7 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 		Sockets.best().prepare();
 		try {
 			for (Class<?> type : List.of(MultiThreadIoEventLoopGroup.class, GlobalEventExecutor.class,
-					SupervisedLoop.class, ServerBootstrap.class, Bootstrap.class, NettyTransport.class)) {
+					ReportingLoop.class, ServerBootstrap.class, Bootstrap.class, NettyTransport.class)) {
 				MethodHandles.lookup().ensureInitialized(type);
 			}
 		}
@@ -156,8 +166,7 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 		if (options.packets() == PacketProtocol.TCP) {
 			requireHandlers("transport.packets", "packets over TCP need");
 		}
-		SupervisedLoop loop = (SupervisedLoop) this.loops.next();
-		NettyTransport transport = new NettyTransport(loop, this.sockets, options,
+		NettyTransport transport = new NettyTransport(this.loops.next(), this.sockets, options,
 				new LimitedExecutor(this.blocking, BLOCKING_THREADS_PER_MEMBER));
 		this.transports.add(transport);
 		transport.whenClosed(() -> this.transports.remove(transport));
@@ -215,6 +224,26 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 		catch (ExecutionException | TimeoutException ex) {
 			logger.atWarn().setCause(ex).log("Not all transports could be closed in time");
 		}
+	}
+
+	/** Netty's event loop, which fails its transports before an error ends it. */
+	private final class ReportingLoop extends SingleThreadIoEventLoop {
+
+		ReportingLoop(IoEventLoopGroup parent, Executor thread, IoHandlerFactory handler) {
+			super(parent, thread, handler);
+		}
+
+		@Override
+		protected void run() {
+			try {
+				super.run();
+			}
+			catch (RuntimeException | Error ex) {
+				NettyTransportFactory.this.transports.forEach((transport) -> transport.loopFailed(this, ex));
+				throw ex;
+			}
+		}
+
 	}
 
 }

@@ -1,6 +1,5 @@
 package io.membership.netty;
 
-import io.membership.runtime.CatchClauses;
 import io.membership.runtime.TransportHandler;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandler;
@@ -16,10 +15,6 @@ import org.slf4j.LoggerFactory;
 final class PacketReceiver extends ChannelInboundHandlerAdapter {
 
 	private static final Logger logger = LoggerFactory.getLogger(PacketReceiver.class);
-
-	static {
-		CatchClauses.prepare(Throwable.class);
-	}
 
 	private final Boundary boundary;
 
@@ -64,6 +59,10 @@ final class PacketReceiver extends ChannelInboundHandlerAdapter {
 
 	@Override
 	public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+		if (cause instanceof Error) {
+			this.boundary.caught(Boundary.Part.PACKET, cause);
+			return;
+		}
 		// For example "port unreachable", caused by an earlier packet to a peer that has
 		// gone. Other peers are not affected, so the socket stays open.
 		logger.atDebug().setCause(cause).log("Could not read a packet");

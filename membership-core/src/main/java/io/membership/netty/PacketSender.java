@@ -21,7 +21,7 @@ final class PacketSender implements PacketOutput {
 
 	private static final int FLUSH_AT = 32;
 
-	private final KeptSocket socket;
+	private final Channel socket;
 
 	private final LoopRuntime runtime;
 
@@ -29,7 +29,7 @@ final class PacketSender implements PacketOutput {
 
 	private int unflushed;
 
-	PacketSender(KeptSocket socket, LoopRuntime runtime, InetSocketAddress bound) {
+	PacketSender(Channel socket, LoopRuntime runtime, InetSocketAddress bound) {
 		this.socket = socket;
 		this.runtime = runtime;
 		this.ipv4Only = bound.getAddress() instanceof Inet4Address;
@@ -43,8 +43,7 @@ final class PacketSender implements PacketOutput {
 			fail(onFailure, refusal);
 			return;
 		}
-		Channel channel = this.socket.channel();
-		ChannelFuture written = channel.write(new DatagramPacket(Unpooled.wrappedBuffer(packet), to));
+		ChannelFuture written = this.socket.write(new DatagramPacket(Unpooled.wrappedBuffer(packet), to));
 		if (onFailure != null) {
 			written.addListener((ChannelFuture future) -> {
 				if (!future.isSuccess()) {
@@ -57,7 +56,7 @@ final class PacketSender implements PacketOutput {
 			this.runtime.execute(this::flush);
 		}
 		else if (this.unflushed % FLUSH_AT == 0) {
-			channel.flush();
+			this.socket.flush();
 		}
 	}
 
@@ -78,7 +77,7 @@ final class PacketSender implements PacketOutput {
 		if (this.ipv4Only && !(to.getAddress() instanceof Inet4Address)) {
 			return new IOException("cannot send to " + Addresses.format(to) + " from a socket that is bound to IPv4");
 		}
-		if (!this.socket.channel().isWritable()) {
+		if (!this.socket.isWritable()) {
 			return new IOException("cannot send to " + Addresses.format(to) + ": the send buffer is full");
 		}
 		return null;
@@ -86,7 +85,7 @@ final class PacketSender implements PacketOutput {
 
 	private void flush() {
 		this.unflushed = 0;
-		this.socket.channel().flush();
+		this.socket.flush();
 	}
 
 	/** Reports later on the loop, never inside the call to send. */

@@ -103,8 +103,8 @@ final class PortBinder {
 		return new InetSocketAddress(this.wanted.getAddress(), ((InetSocketAddress) tcp.localAddress()).getPort());
 	}
 
-	/** Binds TCP. Blocks. */
-	Channel bindTcp(InetSocketAddress address, ChannelHandler acceptor, ChannelHandler streams) throws IOException {
+	private Channel bindTcp(InetSocketAddress address, ChannelHandler acceptor, ChannelHandler streams)
+			throws IOException {
 		return await(address, "TCP",
 				new ServerBootstrap().group(this.loop)
 					.channelFactory(this.sockets.server(this.family))
@@ -122,8 +122,7 @@ final class PortBinder {
 					.bind(address));
 	}
 
-	/** Binds UDP. Blocks. */
-	Channel bindUdp(InetSocketAddress address, ChannelHandler packets) throws IOException {
+	private Channel bindUdp(InetSocketAddress address, ChannelHandler packets) throws IOException {
 		Channel channel = await(address, "UDP",
 				new Bootstrap().group(this.loop)
 					.channelFactory(this.sockets.datagram(this.family))

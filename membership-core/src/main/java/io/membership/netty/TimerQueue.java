@@ -5,7 +5,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-import io.membership.runtime.CatchClauses;
 import io.netty.util.concurrent.EventExecutor;
 import org.jspecify.annotations.Nullable;
 
@@ -37,17 +36,7 @@ final class TimerQueue {
 
 	private static final int MAX_REPEATED_PASSES = 4;
 
-	private static final long FIRST_RETRY = TimeUnit.SECONDS.toNanos(1);
-
-	private static final long LONGEST_RETRY = TimeUnit.MINUTES.toNanos(1);
-
-	static {
-		CatchClauses.prepare(Throwable.class, OutOfMemoryError.class, RejectedExecutionException.class);
-	}
-
 	private final EventExecutor loop;
-
-	private final Runnable damaged;
 
 	private final PriorityQueue<Timer> timers = new PriorityQueue<>();
 
@@ -71,13 +60,10 @@ final class TimerQueue {
 	 * Creates an empty queue.
 	 * @param loop runs the timers
 	 * @param boundary takes what they throw
-	 * @param damaged called when a timer of the loop is lost; {@link #repair()} must
-	 * follow
 	 */
-	TimerQueue(EventExecutor loop, Boundary boundary, Runnable damaged) {
+	TimerQueue(EventExecutor loop, Boundary boundary) {
 		this.loop = loop;
 		this.boundary = boundary;
-		this.damaged = damaged;
 	}
 
 	/**
@@ -107,18 +93,6 @@ final class TimerQueue {
 		this.closed = true;
 		this.timers.clear();
 		disarm();
-	}
-
-	/**
-	 * Starts again after an error, in which Netty may have lost the armed timer or the
-	 * end of a pass.
-	 */
-	void repair() {
-		if (!this.closed) {
-			disarm();
-			this.passing = false;
-			arm();
-		}
 	}
 
 	private void arm() {
@@ -171,19 +145,6 @@ final class TimerQueue {
 	}
 
 	private void runDue() {
-		boolean again = false;
-		try {
-			again = runDueUntilStale();
-		}
-		finally {
-			if (!again) {
-				this.passing = false;
-				arm();
-			}
-		}
-	}
-
-	private boolean runDueUntilStale() {
 		for (Timer first = this.timers.peek(); first != null; first = this.timers.peek()) {
 			Runnable task = first.task;
 			if (task != null && first.deadline - this.passStarted > 0) {
@@ -192,49 +153,29 @@ final class TimerQueue {
 			this.timers.poll();
 			if (task != null) {
 				first.task = null;
-				run(first, task);
+				run(task);
 				if (startPassIfStale()) {
-					return true;
+					return;
 				}
 			}
 		}
-		return false;
+		this.passing = false;
+		arm();
 	}
 
-	private void run(Timer timer, Runnable task) {
-		long before = this.sequence;
+	private void run(Runnable task) {
 		try {
 			task.run();
 		}
 		catch (Throwable ex) {
 			this.boundary.caught(Boundary.Part.TIMER, ex);
-			if (ex instanceof OutOfMemoryError && this.sequence == before) {
-				runAgain(timer, task);
-			}
-		}
-	}
-
-	/**
-	 * Repeats a task that had no memory, later and later. Most tasks of the protocol plan
-	 * their own next run; one that did not get that far would never run again. Allocates
-	 * nothing: the queue has the room that the timer has left.
-	 */
-	private void runAgain(Timer timer, Runnable task) {
-		timer.retry = Math.min(Math.max(FIRST_RETRY, 2 * timer.retry), LONGEST_RETRY);
-		timer.deadline = System.nanoTime() + timer.retry;
-		timer.task = task;
-		if (!this.closed) {
-			this.timers.add(timer);
 		}
 	}
 
 	private @Nullable ScheduledFuture<?> afterReading(long delayNanos, Runnable task) {
 		try {
-			return this.loop.schedule(task, Math.max(0, delayNanos), TimeUnit.NANOSECONDS);
-		}
-		catch (OutOfMemoryError ex) {
-			this.damaged.run();
-			return null;
+			// guarded, because Netty would hide an error in the future
+			return this.loop.schedule(() -> run(task), Math.max(0, delayNanos), TimeUnit.NANOSECONDS);
 		}
 		catch (RejectedExecutionException ex) {
 			// The loop is shutting down, and takes the timers with it.
@@ -245,13 +186,11 @@ final class TimerQueue {
 	/** One timer. */
 	static final class Timer implements Comparable<Timer> {
 
-		private long deadline;
+		private final long deadline;
 
 		private final long sequence;
 
 		private @Nullable Runnable task;
-
-		private long retry;
 
 		private Timer(long deadline, long sequence, Runnable task) {
 			this.deadline = deadline;

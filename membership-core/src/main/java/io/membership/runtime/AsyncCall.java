@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the application questions, one at a time, and takes the answers on the event loop.
- * Every question ends, also if it throws or if there is no memory left, so that the next
- * one can follow. Used on the event loop.
+ * Every question ends, also if it throws, so that the next one can follow. Used on the
+ * event loop.
  */
 @Internal
 public final class AsyncCall {
@@ -51,66 +51,25 @@ public final class AsyncCall {
 		if (this.open) {
 			throw new IllegalStateException("a question is open");
 		}
-		Runnable round = new Round<T>(question, answer);
-		this.executor.execute(round);
+		this.executor.execute(() -> run(question, answer));
 		this.open = true;
 	}
 
-	/**
-	 * One question. The same object asks and returns, because later there may be no
-	 * memory.
-	 */
-	private final class Round<T> implements Runnable {
-
-		static {
-			CatchClauses.prepare(OutOfMemoryError.class);
+	private <T> void run(Supplier<? extends @Nullable T> question, Consumer<? super @Nullable T> answer) {
+		T result = null;
+		try {
+			result = question.get();
 		}
-
-		private final Supplier<? extends @Nullable T> question;
-
-		private final Consumer<? super @Nullable T> answer;
-
-		private boolean asked;
-
-		private @Nullable T result;
-
-		private Round(Supplier<? extends @Nullable T> question, Consumer<? super @Nullable T> answer) {
-			this.question = question;
-			this.answer = answer;
+		finally {
+			deliver(result, answer);
 		}
+	}
 
-		@Override
-		public void run() {
-			if (this.asked) {
-				answered();
-				return;
-			}
-			this.asked = true;
-			try {
-				this.result = this.question.get();
-			}
-			finally {
-				comeBack();
-			}
-		}
-
-		private void comeBack() {
-			try {
-				AsyncCall.this.runtime.execute(this);
-			}
-			catch (OutOfMemoryError ex) {
-				if (!AsyncCall.this.runtime.inEventLoop()) {
-					throw ex;
-				}
-				answered();
-			}
-		}
-
-		private void answered() {
-			AsyncCall.this.open = false;
-			this.answer.accept(this.result);
-		}
-
+	private <T> void deliver(@Nullable T result, Consumer<? super @Nullable T> answer) {
+		this.runtime.execute(() -> {
+			this.open = false;
+			answer.accept(result);
+		});
 	}
 
 }

@@ -24,10 +24,6 @@ public final class LimitedExecutor implements Executor {
 
 	private static final Logger logger = LoggerFactory.getLogger(LimitedExecutor.class);
 
-	static {
-		CatchClauses.prepare(Throwable.class, RejectedExecutionException.class);
-	}
-
 	private final Executor threads;
 
 	private final int limit;
@@ -91,12 +87,7 @@ public final class LimitedExecutor implements Executor {
 			task.run();
 		}
 		catch (Throwable ex) {
-			try {
-				logger.atError().setCause(ex).log("Unexpected error in a blocking task");
-			}
-			catch (Throwable unloggable) {
-				// without memory the log fails as the task did
-			}
+			logger.atError().setCause(ex).log("Unexpected error in a blocking task");
 		}
 	}
 

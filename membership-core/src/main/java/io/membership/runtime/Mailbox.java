@@ -40,10 +40,6 @@ public final class Mailbox<E> {
 
 	private static final Logger logger = LoggerFactory.getLogger(Mailbox.class);
 
-	static {
-		CatchClauses.prepare(Throwable.class);
-	}
-
 	/** Number of events after which a task yields to the executor's other tasks. */
 	private static final int BATCH = 64;
 
@@ -340,17 +336,11 @@ public final class Mailbox<E> {
 	}
 
 	private void failed(Throwable thrown) {
-		try {
-			this.figures.failed(thrown);
-			logger.atWarn()
-				.setCause(thrown)
-				.addKeyValue("listener", this.name)
-				.log("The listener {} has thrown an exception", this.name);
-		}
-		catch (Throwable ex) {
-			// without memory the log fails as the listener did, and the next event must
-			// follow
-		}
+		this.figures.failed(thrown);
+		logger.atWarn()
+			.setCause(thrown)
+			.addKeyValue("listener", this.name)
+			.log("The listener {} has thrown an exception", this.name);
 	}
 
 }

@@ -1,6 +1,8 @@
 package io.membership.runtime;
 
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
@@ -49,9 +51,6 @@ public interface NodeRuntime {
 	 * Runs a task on the event loop, after all tasks queued before it. Never runs it in
 	 * the calling frame, even when called on the event loop. After the transport has been
 	 * closed, the task is silently dropped.
-	 * <p>
-	 * If there is no memory for the task, callers on other threads wait up to a minute
-	 * for it before this method throws an {@link OutOfMemoryError}.
 	 * @param task the task
 	 */
 	void execute(Runnable task);
@@ -83,5 +82,15 @@ public interface NodeRuntime {
 	 * @return the executor for blocking work
 	 */
 	Executor blocking();
+
+	/**
+	 * Returns a stage that completes if the member cannot continue: its event loop has
+	 * died or run out of memory, or an error has closed one of its sockets. The transport
+	 * then closes itself.
+	 * @return completes with the cause, on any thread; by default never
+	 */
+	default CompletionStage<Throwable> failure() {
+		return new CompletableFuture<>();
+	}
 
 }

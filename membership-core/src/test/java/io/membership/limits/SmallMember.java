@@ -4,14 +4,13 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
-import java.net.InetAddress;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 import io.membership.Keyring;
@@ -51,7 +50,6 @@ public final class SmallMember {
 			answer(switch (question) {
 				case "alive" -> alive(cluster);
 				case "heap" -> Long.toString(usedHeap());
-				case "exhaust" -> Integer.toString(exhaustMemory(10));
 				case "collect" -> Integer.toString(collectGarbage(Duration.ofSeconds(10)));
 				case "accusations" ->
 					Long.toString(cluster.memberlist().metrics().suspicions(SuspicionOutcome.STARTED));
@@ -115,33 +113,6 @@ public final class SmallMember {
 			.stream()
 			.mapToLong(GarbageCollectorMXBean::getCollectionTime)
 			.sum();
-	}
-
-	/**
-	 * Takes all memory, several times, so that every part of the member fails to allocate
-	 * at some moment. Returns how often there was none left.
-	 */
-	private static int exhaustMemory(int times) {
-		int failures = 0;
-		for (int i = 0; i < times; i++) {
-			List<byte[]> taken = new ArrayList<>(100_000);
-			int size = 1 << 20;
-			while (size >= 16) {
-				try {
-					taken.add(new byte[size]);
-				}
-				catch (OutOfMemoryError ex) {
-					failures++;
-					size /= 4;
-				}
-			}
-			// the other threads find nothing for a moment
-			long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(300);
-			while (System.nanoTime() - until < 0) {
-				Thread.onSpinWait();
-			}
-		}
-		return failures;
 	}
 
 }

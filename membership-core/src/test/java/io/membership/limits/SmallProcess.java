@@ -21,7 +21,7 @@ final class SmallProcess implements AutoCloseable {
 	SmallProcess(Path folder, String name, String key, String... options) {
 		List<String> command = new ArrayList<>(
 				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx64m",
-						"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+						"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dio.netty.transport.noNative=true"));
 		command.addAll(List.of(options));
 		command.addAll(List.of("-cp", System.getProperty("java.class.path"), SmallMember.class.getName(), name, key));
 		this.process = TestProcess.startConversation(name, folder.resolve(name + ".log"), command);

@@ -10,6 +10,7 @@ import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import org.junit.jupiter.api.Test;
 
@@ -19,9 +20,8 @@ class ConnectorTests {
 
 	@Test
 	void aSocketThatCannotBeOpenedIsReportedOnTheLoop() throws InterruptedException {
-		MultiThreadIoEventLoopGroup loops = SupervisedLoop.group(1, (work) -> new Thread(work).start(),
-				Sockets.NIO.ioHandler());
-		SupervisedLoop loop = (SupervisedLoop) loops.next();
+		MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, Sockets.NIO.ioHandler());
+		EventLoop loop = loops.next();
 		try {
 			Boundary boundary = new Boundary();
 			StreamTls plain = new StreamTls(null, new LoopRuntime(loop, Runnable::run, boundary), boundary);

@@ -151,21 +151,6 @@ class PacketTests extends AllSockets {
 	}
 
 	@Test
-	void evenAnOutOfMemoryErrorDoesNotEndTheLoop() throws IOException {
-		TestNode a = new TestNode(this.factory).start();
-		TestNode b = new TestNode(this.factory).start();
-		b.onPacket = (packet) -> {
-			if (packet.bytes()[0] == 0) {
-				throw new OutOfMemoryError("provoked by the test");
-			}
-		};
-		a.send(b.address(), new byte[] { 0 });
-		await("the drops").until(() -> b.drops.equals(List.of(TransportDrop.INTERNAL_ERROR)));
-		a.send(b.address(), new byte[] { 1 });
-		await("the packets").until(() -> b.packets.size() == 2);
-	}
-
-	@Test
 	void membersTalkOverIpv6() throws IOException {
 		Assumptions.assumeTrue(hasIpv6(), "this machine has no ::1");
 		TransportOptions options = TransportOptions.of(new InetSocketAddress(ipv6Loopback(), 0), TestNode.TIMEOUT);

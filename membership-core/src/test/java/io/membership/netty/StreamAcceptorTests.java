@@ -16,8 +16,7 @@ class StreamAcceptorTests {
 
 	private final EmbeddedChannel server = new EmbeddedChannel();
 
-	private final TimerQueue timers = new TimerQueue(this.server.eventLoop(), this.boundary, () -> {
-	});
+	private final TimerQueue timers = new TimerQueue(this.server.eventLoop(), this.boundary);
 
 	@Test
 	@Tag("slow")

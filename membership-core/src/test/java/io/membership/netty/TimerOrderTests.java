@@ -163,7 +163,7 @@ class TimerOrderTests extends AllSockets {
 				throw new IllegalStateException("provoked by the test");
 			});
 			node.transport.runtime().schedule(0, () -> {
-				throw new OutOfMemoryError("provoked by the test");
+				throw new StackOverflowError("provoked by the test");
 			});
 			node.transport.runtime().schedule(1, () -> ran.add(1));
 		});

@@ -9,14 +9,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.turbo.TurboFilter;
-import ch.qos.logback.core.spi.FilterReply;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Marker;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -76,36 +70,6 @@ class LimitedExecutorTests {
 	}
 
 	/** As when there is no memory left: the log needs some, too. */
-	@Test
-	void aTaskWhoseErrorCannotEvenBeLoggedCostsNoThread() {
-		LimitedExecutor member = new LimitedExecutor(this.threads, 1);
-		List<String> ran = new CopyOnWriteArrayList<>();
-		Logger logger = (Logger) LoggerFactory.getLogger(LimitedExecutor.class);
-		TurboFilter broken = new TurboFilter() {
-
-			@Override
-			public FilterReply decide(Marker marker, Logger from, Level level, String format, Object[] params,
-					Throwable thrown) {
-				if (from == logger) {
-					throw new OutOfMemoryError("provoked by the test");
-				}
-				return FilterReply.NEUTRAL;
-			}
-
-		};
-		logger.getLoggerContext().addTurboFilter(broken);
-		try {
-			member.execute(() -> {
-				throw new OutOfMemoryError("provoked by the test");
-			});
-			member.execute(() -> ran.add("next"));
-			await("the tasks").until(() -> ran.size() == 1);
-		}
-		finally {
-			logger.getLoggerContext().getTurboFilterList().remove(broken);
-		}
-	}
-
 	@Test
 	void anExecutorWithoutMemoryForAThreadCostsNoPlace() {
 		List<String> ran = new ArrayList<>();

@@ -35,8 +35,11 @@ import io.membership.spring.lifecycle.ClusterScope;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.thread.Threading;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.util.function.SingletonSupplier;
@@ -57,6 +60,8 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 
 	private final Environment environment;
 
+	private final ApplicationEventPublisher events;
+
 	private final MembershipProperties properties;
 
 	/** Injected, so that it omits the observers of additional clusters. */
@@ -68,11 +73,12 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 
 	private final SingletonSupplier<ClusterConfig> clusterConfig;
 
-	ClusterRuntimeFactory(ListableBeanFactory beans, Environment environment, MembershipProperties properties,
-			ObjectProvider<GossipObserver> observers) {
+	ClusterRuntimeFactory(ListableBeanFactory beans, Environment environment, ApplicationEventPublisher events,
+			MembershipProperties properties, ObjectProvider<GossipObserver> observers) {
 		this.beans = beans;
 		this.observers = observers;
 		this.environment = environment;
+		this.events = events;
 		this.properties = properties;
 		this.transports = once("membershipTransportFactory", TransportFactory.class, this::createTransports);
 		this.memberlistConfig = once("membershipMemberlistConfig", MemberlistConfig.class,
@@ -97,7 +103,18 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 	}
 
 	ClusterRuntime primary() {
-		return new ClusterRuntime(primaryNode(), this.properties);
+		return runtime(primaryNode(), this.properties);
+	}
+
+	/** Breaks the liveness state if the member fails, because only a restart helps. */
+	private ClusterRuntime runtime(LocalNode node, MembershipProperties from) {
+		// on a dedicated thread: listeners may block, and other members share the loop
+		node.memberlist()
+			.whenFailed((cause) -> new Thread(
+					() -> AvailabilityChangeEvent.publish(this.events, cause, LivenessState.BROKEN),
+					"membership-liveness")
+				.start());
+		return new ClusterRuntime(node, from);
 	}
 
 	private LocalNode primaryNode() {
@@ -131,8 +148,7 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 			ClusterConfig config = new ClusterConfigMapper(from).map(withSeedsAndTls(gossip, from, List.of()));
 			Cluster cluster = createCluster(name, config,
 					ClusterBeans.ofAdditional(this.beans, GossipObserver.class, name));
-			return new ClusterRuntime(new LocalNode.OfCluster(name, cluster, Coordination.of(cluster, quorum(from))),
-					from);
+			return runtime(new LocalNode.OfCluster(name, cluster, Coordination.of(cluster, quorum(from))), from);
 		});
 	}
 

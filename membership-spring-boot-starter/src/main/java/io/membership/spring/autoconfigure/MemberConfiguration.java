@@ -16,6 +16,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -42,8 +43,9 @@ class MemberConfiguration {
 
 	@Bean
 	ClusterRuntimeFactory membershipClusterRuntimeFactory(ListableBeanFactory beans, Environment environment,
-			MembershipProperties properties, ObjectProvider<GossipObserver> observers) {
-		return new ClusterRuntimeFactory(beans, environment, properties, observers);
+			ApplicationEventPublisher events, MembershipProperties properties,
+			ObjectProvider<GossipObserver> observers) {
+		return new ClusterRuntimeFactory(beans, environment, events, properties, observers);
 	}
 
 	@Bean

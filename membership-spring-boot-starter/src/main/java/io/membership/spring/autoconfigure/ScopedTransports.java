@@ -166,6 +166,11 @@ record ScopedTransports(ClusterScope scope, TransportFactory transports) impleme
 		}
 
 		@Override
+		public CompletionStage<Throwable> failure() {
+			return this.runtime.failure();
+		}
+
+		@Override
 		public Executor blocking() {
 			return this.scope.on(this.runtime.blocking());
 		}

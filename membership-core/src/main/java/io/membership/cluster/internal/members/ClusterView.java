@@ -48,7 +48,7 @@ public final class ClusterView {
 		return this.version.get();
 	}
 
-	public @Nullable MemberEntry get(CharSequence name) {
+	public @Nullable MemberEntry get(String name) {
 		return this.members.get(name.toString());
 	}
 

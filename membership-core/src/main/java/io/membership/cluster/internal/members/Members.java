@@ -66,7 +66,7 @@ public final class Members {
 		this.former = new FormerMembers(context.memory().share(MemoryBudget.Use.FORMER_MEMBERS));
 	}
 
-	public @Nullable MemberEntry get(CharSequence name) {
+	public @Nullable MemberEntry get(String name) {
 		return this.entries.get(name);
 	}
 

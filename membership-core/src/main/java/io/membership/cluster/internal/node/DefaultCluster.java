@@ -102,7 +102,9 @@ public final class DefaultCluster implements Cluster {
 				.withDelegateCurrent(config.protocolVersion()));
 		Memberlist memberlist = DefaultMemberlist.create(gossip, core, transports);
 		core.memberlist(memberlist);
-		return new DefaultCluster(config, core, memberlist);
+		Cluster cluster = new DefaultCluster(config, core, memberlist);
+		memberlist.whenFailed((cause) -> cluster.shutdown());
+		return cluster;
 	}
 
 	@Override

@@ -42,12 +42,14 @@ final class Shutdown {
 
 	/**
 	 * Drains the member. Any thread.
-	 * @return completes when everything is written, or the disk takes too long
+	 * @return completes when everything is written, the disk takes too long, or the event
+	 * loop has failed
 	 */
 	CompletableFuture<Void> begin() {
 		boolean nothingToKeep = this.context.config().snapshot().path() == null
 				&& this.context.config().events().coalescing().equals(EventsConfig.Coalescing.OFF);
 		this.context.runtime().execute(this::drain);
+		this.context.runtime().failure().thenRun(() -> this.drained.complete(null));
 		if (nothingToKeep) {
 			this.drained.complete(null);
 		}

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 import io.membership.ConfigException;
 import io.membership.Keyring;
@@ -84,6 +85,11 @@ public final class DefaultMemberlist implements Memberlist {
 	@Override
 	public void start() throws IOException {
 		this.core.start();
+	}
+
+	@Override
+	public void whenFailed(Consumer<Throwable> action) {
+		this.core.whenFailed(action);
 	}
 
 	@Override

@@ -6,8 +6,10 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 import io.membership.Addresses;
 import io.membership.Subscription;
@@ -122,6 +124,8 @@ public final class GossipCore {
 
 	private final Subscribers<Notice> subscribers;
 
+	private final List<Consumer<Throwable>> failureActions = new CopyOnWriteArrayList<>();
+
 	private volatile @Nullable GossipParts parts;
 
 	/**
@@ -171,12 +175,23 @@ public final class GossipCore {
 				throw ex;
 			}
 			started.bound.complete(transport);
+			transport.runtime().failure().thenAccept(this::failed);
 		}
 		catch (IOException | RuntimeException ex) {
 			this.run.set(null);
 			started.bound.completeExceptionally(ex);
 			throw ex;
 		}
+	}
+
+	void whenFailed(Consumer<Throwable> action) {
+		this.failureActions.add(action);
+	}
+
+	/** Shuts down, so that pending calls fail instead of waiting for a dead loop. */
+	private void failed(Throwable cause) {
+		shutdown();
+		this.failureActions.forEach((action) -> action.accept(cause));
 	}
 
 	/** A port that the system chose stays the same, if it is still free. */

@@ -82,9 +82,6 @@ final class InboundRequests {
 			catch (FrameRefusedException ex) {
 				this.context.runtime().execute(() -> refuse(from, ex, reply));
 			}
-			catch (OutOfMemoryError ex) {
-				this.context.runtime().execute(() -> refuse(from, noMemory(), reply));
-			}
 		});
 	}
 
@@ -92,7 +89,7 @@ final class InboundRequests {
 	private void handle(InetSocketAddress from, Message message, FrameReply reply) throws FrameRefusedException {
 		long size = sizeOf(message);
 		if (!this.memory.take(size)) {
-			throw noMemory();
+			throw new FrameRefusedException(TransportDrop.BYTE_BUDGET, "no memory for the message");
 		}
 		this.context.runtime().execute(() -> {
 			Request request = new Request(from, reply, size);
@@ -117,10 +114,6 @@ final class InboundRequests {
 		return (message instanceof Message.User user) ? user.payload().length : 0;
 	}
 
-	private static FrameRefusedException noMemory() {
-		return new FrameRefusedException(TransportDrop.BYTE_BUDGET, "no memory for the message");
-	}
-
 	private void dropped(DropReason reason, InetSocketAddress from) {
 		// the port of a connection changes each time
 		this.context.refusals().dropped(reason, from.getAddress().getHostAddress());
@@ -128,16 +121,11 @@ final class InboundRequests {
 
 	private void send(FrameReply reply, Message message) {
 		this.codecs.execute(() -> {
-			try {
-				byte[] frame = this.codec.encodeReply(message);
-				this.context.runtime().execute(() -> {
-					this.context.metrics().stream(Direction.OUT, frame.length);
-					reply.send(frame);
-				});
-			}
-			catch (OutOfMemoryError ex) {
-				this.context.runtime().execute(reply::close);
-			}
+			byte[] frame = this.codec.encodeReply(message);
+			this.context.runtime().execute(() -> {
+				this.context.metrics().stream(Direction.OUT, frame.length);
+				reply.send(frame);
+			});
 		});
 	}
 
