@@ -77,12 +77,11 @@ class SpringCloudDefaultsEnvironmentPostProcessorTests {
 		scanner.addIncludeFilter(new AnnotationTypeFilter(ConfigurationProperties.class));
 		scanner.addExcludeFilter(new RegexPatternTypeFilter(Pattern.compile(".*Tests.*")));
 		assertThat(this.environment.getProperty("spring.cloud.refresh.never-refreshable", "").split(","))
-			.contains("com.zaxxer.hikari.HikariDataSource")
+			.contains("com.zaxxer.hikari.HikariDataSource", MembershipProperties.class.getName())
 			.containsAll(scanner.findCandidateComponents("io.membership.spring")
 				.stream()
 				.map(BeanDefinition::getBeanClassName)
-				.toList())
-			.hasSizeGreaterThan(5);
+				.toList());
 	}
 
 	@Test

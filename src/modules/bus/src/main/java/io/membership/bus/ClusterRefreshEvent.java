@@ -1,9 +1,9 @@
 package io.membership.bus;
 
 /**
- * Asks all members to read their configuration again, as Spring Cloud's endpoint
- * {@code refresh} does for one. Publish it as an application event; applications without
- * Spring Cloud Context ignore it.
+ * Makes all members reload their configuration, as Spring Cloud's {@code refresh}
+ * endpoint does for a single instance. Publish it as an application event. Applications
+ * without Spring Cloud Context ignore it.
  *
  * @since 0.1.0
  */

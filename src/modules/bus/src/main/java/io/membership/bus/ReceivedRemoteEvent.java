@@ -5,9 +5,9 @@ import io.membership.SafeText;
 import org.springframework.context.PayloadApplicationEvent;
 
 /**
- * Published for each {@link RemoteEvent} of another member. A listener that takes the
- * payload hears it, too; take this event to hear only those of others, or to learn which
- * member has sent it.
+ * Published for each {@link RemoteEvent} received from another member. Listeners for the
+ * payload type receive both local and remote events; listen for this type to receive only
+ * remote events or to identify the sender.
  *
  * @param <T> type of the payload
  * @since 0.1.0
@@ -18,9 +18,9 @@ public final class ReceivedRemoteEvent<T> extends PayloadApplicationEvent<T> {
 
 	/**
 	 * Creates the event.
-	 * @param source the object that has received it
+	 * @param source the object that received the event
 	 * @param member the name of the sender
-	 * @param payload the event of the other member
+	 * @param payload the event that was received
 	 */
 	public ReceivedRemoteEvent(Object source, String member, T payload) {
 		super(source, payload);
@@ -28,8 +28,8 @@ public final class ReceivedRemoteEvent<T> extends PayloadApplicationEvent<T> {
 	}
 
 	/**
-	 * Returns the name of the member that has published the event.
-	 * @return the name, untrusted text
+	 * Returns the name of the member that published the event.
+	 * @return the member name (untrusted)
 	 */
 	public String getMember() {
 		return this.member;
@@ -37,7 +37,7 @@ public final class ReceivedRemoteEvent<T> extends PayloadApplicationEvent<T> {
 
 	@Override
 	public String toString() {
-		return "ReceivedRemoteEvent[" + getPayload().getClass().getName() + " of " + SafeText.of(this.member) + "]";
+		return "ReceivedRemoteEvent[" + getPayload().getClass().getName() + " from " + SafeText.of(this.member) + "]";
 	}
 
 }

@@ -10,9 +10,9 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.EventListener;
 
 /**
- * Marks the type of application events that also reach the other members of the cluster.
- * Publish them with an {@link ApplicationEventPublisher}, and listen to them with an
- * {@link EventListener}, as to any other event:
+ * Marks an application event type that is also delivered to the other members of the
+ * cluster. Publish it with an {@link ApplicationEventPublisher} and receive it with an
+ * {@link EventListener}, like any other event:
  *
  * <pre class="code">
  * &#64;RemoteEvent
@@ -20,12 +20,12 @@ import org.springframework.context.event.EventListener;
  * }
  * </pre>
  *
- * The type must not extend {@code ApplicationEvent}, whose source cannot be sent. The
- * event is sent as JSON of up to 1 MiB. Other members receive it if
- * {@code membership.remote-events.enabled} is set there, too, and their application has
- * the same type in one of its {@code membership.remote-events.packages}. They publish it
- * as a {@link ReceivedRemoteEvent}, and do not send it again. Serf agents receive
- * nothing.
+ * The type must not extend {@code ApplicationEvent}, because an event source cannot be
+ * serialized. The event is sent as JSON and is limited to 1 MiB. A member receives it if
+ * it has {@code membership.remote-events.enabled=true} and the same type in one of its
+ * {@code membership.remote-events.packages}. The receiver publishes it as a
+ * {@link ReceivedRemoteEvent} and does not forward it. Serf agents do not receive remote
+ * events.
  *
  * @since 0.1.0
  */

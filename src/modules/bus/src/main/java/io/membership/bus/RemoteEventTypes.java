@@ -8,9 +8,9 @@ import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The types of events that other members may send: those annotated with
- * {@link RemoteEvent} in some packages. A name from the network that is in none of them
- * loads no class. Thread-safe.
+ * Allowlist of the event types that other members may send: those annotated with
+ * {@link RemoteEvent} in the configured packages. A type name received from the network
+ * is never loaded unless it is in one of these packages. Thread-safe.
  */
 @Internal
 public final class RemoteEventTypes {
@@ -22,9 +22,10 @@ public final class RemoteEventTypes {
 	private final Map<String, Class<?>> known = new ConcurrentHashMap<>();
 
 	/**
-	 * Creates the types.
-	 * @param classes loads them
-	 * @param packages the names of packages, whose subpackages count, too, or of types
+	 * Creates the allowlist.
+	 * @param classes the class loader for event types
+	 * @param packages the names of packages (including their subpackages) or of
+	 * individual types
 	 */
 	public RemoteEventTypes(ClassLoader classes, List<String> packages) {
 		this.classes = classes;
@@ -32,10 +33,9 @@ public final class RemoteEventTypes {
 	}
 
 	/**
-	 * Finds a type.
-	 * @param name its name, untrusted text
-	 * @return the type; {@code null} if it is not allowed, or this application has none
-	 * of that name
+	 * Resolves an event type.
+	 * @param name the class name (untrusted)
+	 * @return the type, or {@code null} if it is not allowed or not on the class path
 	 */
 	@Nullable Class<?> find(String name) {
 		Class<?> type = this.known.get(name);
@@ -58,7 +58,7 @@ public final class RemoteEventTypes {
 		}
 	}
 
-	/** Returns whether a type is annotated. */
+	/** Returns whether a type is annotated with {@link RemoteEvent}. */
 	static boolean isRemote(Class<?> type) {
 		return type.isAnnotationPresent(RemoteEvent.class);
 	}

@@ -25,9 +25,9 @@ import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
- * Sends events annotated with {@link RemoteEvent} to the other members of a cluster, and
- * publishes theirs. A received event is never sent again. Runs as long as the member, and
- * publishes nothing before the context is refreshed. Thread-safe.
+ * Sends {@link RemoteEvent remote events} to the other members and publishes the events
+ * received from them. Received events are held back until the context has been refreshed,
+ * and are never forwarded. Starts and stops with the member. Thread-safe.
  */
 @Internal
 public final class RemoteEvents extends MembershipLifecycle implements ApplicationListener<ApplicationEvent> {
@@ -40,7 +40,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	private static final int MAX_IGNORED = 100;
 
-	/** Types that were ignored, each of which is logged once. */
+	/** Ignored types, so that each is logged only once. */
 	private final Set<String> ignored = ConcurrentHashMap.newKeySet();
 
 	private final ApplicationContext context;
@@ -56,7 +56,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	private volatile boolean refreshed;
 
 	/**
-	 * Creates the events of a member.
+	 * Creates the bridge between an application context and its cluster.
 	 * @param context the context to publish in
 	 * @param cluster the member
 	 * @param codec encodes and decodes events
@@ -97,16 +97,16 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	}
 
 	/**
-	 * Sends an event of this member.
-	 * @param event any event of the application
-	 * @throws IllegalArgumentException if it should be sent, but cannot be
+	 * Sends a locally published event if it is a remote event.
+	 * @param event any application event
+	 * @throws IllegalArgumentException if it is a remote event that cannot be sent
 	 */
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
 		if (RemoteEventTypes.isRemote(event.getClass())) {
 			throw new IllegalArgumentException(event.getClass().getName()
-					+ " is annotated with @RemoteEvent and extends ApplicationEvent, whose source cannot be sent. "
-					+ "Let it extend no class, or be a record; publish it in the same way");
+					+ " is annotated with @RemoteEvent and extends ApplicationEvent, whose source cannot be serialized. "
+					+ "Use a record or a plain class instead");
 		}
 		if (event instanceof PayloadApplicationEvent<?> published && !(event instanceof ReceivedRemoteEvent)
 				&& RemoteEventTypes.isRemote(published.getPayload().getClass())) {
@@ -124,7 +124,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	/**
 	 * Sends an event to all other members.
 	 * @param event the event
-	 * @throws IllegalArgumentException if it cannot be encoded, or has more than 1 MiB
+	 * @throws IllegalArgumentException if it cannot be encoded or exceeds 1 MiB
 	 */
 	public void send(Object event) {
 		String type = event.getClass().getName();
@@ -133,7 +133,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 		if (open == null) {
 			logger.atWarn()
 				.addKeyValue("type", type)
-				.log("An event of type {} is not sent to other members, because this one is not running", type);
+				.log("Remote event of type {} was not sent because this member is not running", type);
 		}
 		else {
 			open.send(message);
@@ -151,9 +151,9 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 			logger.atInfo()
 				.addKeyValue("member", SafeText.of(member))
 				.addKeyValue("type", SafeText.of(name))
-				.log("Events of type {} from {} are ignored: this application has no such type in "
-						+ "membership.remote-events.packages, or it is not annotated with @RemoteEvent",
-						SafeText.of(name), SafeText.of(member));
+				.log("Ignoring remote events of type {} from {}: the type is not in "
+						+ "membership.remote-events.packages or is not annotated with @RemoteEvent", SafeText.of(name),
+						SafeText.of(member));
 		}
 	}
 
@@ -165,7 +165,8 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 				publish(member, content);
 			}
 			catch (WireException ex) {
-				throw new IllegalArgumentException("An event of '" + SafeText.of(member) + "' cannot be read", ex);
+				throw new IllegalArgumentException("Cannot decode a remote event from '" + SafeText.of(member) + "'",
+						ex);
 			}
 		}
 
@@ -174,7 +175,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 			logger.atWarn()
 				.addKeyValue("member", SafeText.of(member))
 				.addKeyValue("count", count)
-				.log("This member has missed {} events of '{}'", count, SafeText.of(member));
+				.log("Lost {} remote events from '{}'", count, SafeText.of(member));
 			RemoteEvents.this.context.publishEvent(new RemoteEventsLostEvent(RemoteEvents.this, member, count));
 		}
 

@@ -5,9 +5,9 @@ import io.membership.SafeText;
 import org.springframework.context.ApplicationEvent;
 
 /**
- * Published when this member has missed events of another one for good, because it was
- * cut off for several minutes. Listeners can then read again what the events would have
- * changed.
+ * Published when remote events from another member are permanently lost, for example
+ * because this member was unreachable for several minutes. Listeners can reload the state
+ * that the events would have changed.
  *
  * @since 0.1.0
  * @see RemoteEvent
@@ -31,15 +31,15 @@ public final class RemoteEventsLostEvent extends ApplicationEvent {
 	}
 
 	/**
-	 * Returns the name of the member whose events are lost.
-	 * @return the name, untrusted text
+	 * Returns the name of the member whose events were lost.
+	 * @return the member name (untrusted)
 	 */
 	public String getMember() {
 		return this.member;
 	}
 
 	/**
-	 * Returns how many events are lost.
+	 * Returns the number of lost events.
 	 * @return the number
 	 */
 	public long getCount() {
@@ -48,7 +48,7 @@ public final class RemoteEventsLostEvent extends ApplicationEvent {
 
 	@Override
 	public String toString() {
-		return "RemoteEventsLostEvent[" + this.count + " of " + SafeText.of(this.member) + "]";
+		return "RemoteEventsLostEvent[" + this.count + " from " + SafeText.of(this.member) + "]";
 	}
 
 }

@@ -42,7 +42,7 @@ import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-/** Three applications that tell each other of events and cached values. */
+/** Three applications that exchange events and cache evictions. */
 @ExtendWith(OutputCaptureExtension.class)
 class RemoteEventsTests {
 
@@ -108,7 +108,7 @@ class RemoteEventsTests {
 		one.publish(new PriceChanged("later", 1));
 		eventually(() -> assertThat(two.heard).contains("later=1"));
 		assertThat(two.heard).noneMatch((heard) -> heard.contains("Secret"));
-		assertThat(output).contains("RemoteEventsTests$Foreign$Secret from one are ignored");
+		assertThat(output).contains("Ignoring remote events of type " + Foreign.Secret.class.getName() + " from one");
 	}
 
 	@Test

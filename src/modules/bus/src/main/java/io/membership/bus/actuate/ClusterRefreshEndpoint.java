@@ -9,7 +9,7 @@ import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Lets all members read their configuration again. Not accessible unless {@code
+ * Endpoint that refreshes the configuration of all members. Not accessible unless {@code
  * management.endpoint.clusterrefresh.access} is {@code unrestricted}.
  *
  * @since 0.1.0
@@ -21,13 +21,13 @@ public final class ClusterRefreshEndpoint implements AopInfrastructureBean {
 
 	/**
 	 * Creates the endpoint.
-	 * @param events publishes the event that asks for it
+	 * @param events publishes the {@link ClusterRefreshEvent}
 	 */
 	public ClusterRefreshEndpoint(ApplicationEventPublisher events) {
 		this.events = events;
 	}
 
-	/** Refreshes this member, and asks the others to refresh themselves. */
+	/** Refreshes this member and all other members. */
 	@WriteOperation
 	public void refresh() {
 		this.events.publishEvent(new ClusterRefreshEvent());

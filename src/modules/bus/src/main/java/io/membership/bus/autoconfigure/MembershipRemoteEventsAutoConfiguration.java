@@ -22,8 +22,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /**
- * Auto-configuration of events and cache evictions that reach the applications of the
- * other members.
+ * Auto-configuration for remote events and cluster-wide cache eviction.
  *
  * @since 0.1.0
  */
@@ -38,8 +37,9 @@ public final class MembershipRemoteEventsAutoConfiguration {
 	RemoteEvents membershipRemoteEvents(ConfigurableApplicationContext context, ClusterRuntimes runtimes,
 			ObjectProvider<PayloadCodec> codec, RemoteEventsProperties properties) {
 		PayloadCodec found = codec.getIfUnique(() -> {
-			throw new ConfigException("remote-events.enabled", "it is true, but nothing can write events as JSON.",
-					"Add spring-boot-starter-json, or define a PayloadCodec bean.");
+			throw new ConfigException("remote-events.enabled",
+					"remote events require a PayloadCodec to serialize them.",
+					"Add spring-boot-starter-jackson, or define a PayloadCodec bean.");
 		});
 		ClassLoader classes = Objects.requireNonNullElse(context.getBeanFactory().getBeanClassLoader(),
 				getClass().getClassLoader());

@@ -19,8 +19,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Auto-configuration of a refresh of all members, if Spring Cloud Context is on the class
- * path.
+ * Auto-configuration for refreshing the configuration of all members. Requires Spring
+ * Cloud Context.
  *
  * @since 0.1.0
  */
@@ -35,7 +35,7 @@ public final class MembershipRemoteRefreshAutoConfiguration {
 		return new RemoteRefresh(events);
 	}
 
-	/** Refreshes this application when a member asks for it. */
+	/** Translates a {@link ClusterRefreshEvent} into Spring Cloud's refresh event. */
 	static final class RemoteRefresh
 			implements ApplicationListener<PayloadApplicationEvent<ClusterRefreshEvent>>, AopInfrastructureBean {
 
@@ -47,7 +47,7 @@ public final class MembershipRemoteRefreshAutoConfiguration {
 
 		@Override
 		public void onApplicationEvent(PayloadApplicationEvent<ClusterRefreshEvent> event) {
-			this.events.publishEvent(new RefreshEvent(this, event.getPayload(), "refresh of the cluster"));
+			this.events.publishEvent(new RefreshEvent(this, event.getPayload(), "cluster refresh"));
 		}
 
 	}

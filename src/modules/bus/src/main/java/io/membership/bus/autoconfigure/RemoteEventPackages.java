@@ -9,18 +9,18 @@ import io.membership.bus.cache.ClusterCaches;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 
-/** The packages whose events other members may send. */
+/** Determines the packages whose event types other members may send. */
 final class RemoteEventPackages {
 
 	private RemoteEventPackages() {
 	}
 
 	/**
-	 * Returns the packages of an application, and the types of this starter.
-	 * @param configured the configured packages; if there are none, those of the
-	 * application count
-	 * @param beans the application
-	 * @return names of packages and of types
+	 * Returns the application's packages and this module's event types.
+	 * @param configured the configured packages, or empty to use the auto-configuration
+	 * packages
+	 * @param beans the application's bean factory
+	 * @return package and type names
 	 */
 	static List<String> of(List<String> configured, BeanFactory beans) {
 		List<String> packages = new ArrayList<>(configured);

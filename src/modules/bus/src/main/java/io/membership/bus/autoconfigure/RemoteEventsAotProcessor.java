@@ -21,8 +21,8 @@ import org.springframework.core.type.filter.AnnotationTypeFilter;
 import org.springframework.util.ClassUtils;
 
 /**
- * Contributes hints for the types of remote events, which a member finds by their names
- * and converts from and to JSON.
+ * Contributes reflection hints for remote event types, which are loaded by name and
+ * converted to and from JSON.
  */
 final class RemoteEventsAotProcessor implements BeanFactoryInitializationAotProcessor {
 

@@ -7,19 +7,18 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The {@code membership.remote-events.*} properties: events and evictions that reach the
- * other members.
+ * Configuration properties for remote events and cluster-wide cache eviction.
  *
- * @param enabled Whether application events whose type is annotated with RemoteEvent, and
- * evictions from caches, reach the other members of the primary cluster. Set it to true
- * on all members that should take part. Requires Serf's protocol.
- * @param packages Comma-separated list of packages, subpackages included, or of single
- * types, which other members may send. The package of the application class unless set.
- * Keep the list short: anything on it can be created by every node that can join the
- * cluster.
- * @param caches Comma-separated list of caches. An eviction from one of them reaches the
- * caches of that name on all members. Leave out caches whose entries differ from member
- * to member; they would only lose entries.
+ * @param enabled Whether to exchange RemoteEvent-annotated application events and cache
+ * evictions with the other members of the primary cluster. Enable it on all participating
+ * members. Requires Serf's protocol.
+ * @param packages Comma-separated list of packages (including subpackages) or individual
+ * types that other members may send. Defaults to the package of the application class.
+ * Keep the list short: any node that can join the cluster can instantiate the annotated
+ * types in it.
+ * @param caches Comma-separated list of caches whose evictions are propagated to the
+ * cache of the same name on all members. Omit caches whose entries are specific to one
+ * member.
  * @since 0.1.0
  */
 @ConfigurationProperties("membership.remote-events")

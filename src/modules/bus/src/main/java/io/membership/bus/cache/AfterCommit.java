@@ -5,8 +5,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 
 /**
- * Runs work when the transaction of this thread has been committed, or at once if there
- * is none. Earlier, another member would read the old value again.
+ * Runs a task after the current transaction commits, or immediately if there is none. If
+ * an eviction were sent before the commit, another member could cache the old value
+ * again.
  */
 final class AfterCommit {
 
@@ -23,7 +24,7 @@ final class AfterCommit {
 		}
 	}
 
-	/** Loaded only if Spring's transactions are on the class path. */
+	/** Loaded only if spring-tx is on the class path. */
 	private static final class Transactions {
 
 		private static boolean register(Runnable work) {

@@ -8,8 +8,8 @@ import io.membership.bus.RemoteEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells other members to evict an entry of a cache, or all entries if the key is of a
- * type that has no text.
+ * Remote event that evicts a cache entry. If the key's type is not supported, it clears
+ * the whole cache instead.
  *
  * @param cache name of the cache
  * @param type type of the key; {@code null} for all entries
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @RemoteEvent
 record CacheEviction(String cache, @Nullable String type, @Nullable String key) {
 
-	/** The types of keys that can be sent, and how their text is read. */
+	/** The supported key types and their parsers. */
 	private static final Map<Class<?>, Function<String, Object>> TYPES = Map.of(String.class, (text) -> text,
 			Integer.class, Integer::valueOf, Long.class, Long::valueOf, UUID.class, UUID::fromString);
 
@@ -31,7 +31,7 @@ record CacheEviction(String cache, @Nullable String type, @Nullable String key) 
 				? new CacheEviction(cache, key.getClass().getSimpleName(), key.toString()) : ofAll(cache);
 	}
 
-	/** Returns the key; {@code null} for all entries. */
+	/** Returns the key, or {@code null} for all entries. */
 	@Nullable Object decodedKey() {
 		if (this.key == null) {
 			return null;

@@ -15,8 +15,8 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 
 /**
- * Lets the caches of the application's cache managers tell the other members of
- * evictions. The managers keep their type.
+ * Proxies the application's cache managers so that evictions are propagated to the other
+ * members. A proxy keeps the class of its manager unless that class is final.
  */
 @Internal
 public final class CacheManagerPostProcessor implements BeanPostProcessor, AopInfrastructureBean {
@@ -25,7 +25,8 @@ public final class CacheManagerPostProcessor implements BeanPostProcessor, AopIn
 
 	/**
 	 * Creates the post-processor.
-	 * @param caches supplies the caches of the cluster; called when there is a manager
+	 * @param caches supplies the {@link ClusterCaches}; called only if there is a cache
+	 * manager
 	 */
 	public CacheManagerPostProcessor(Supplier<ClusterCaches> caches) {
 		this.caches = caches;
@@ -42,27 +43,27 @@ public final class CacheManagerPostProcessor implements BeanPostProcessor, AopIn
 		factory.setProxyTargetClass(!Modifier.isFinal(manager.getClass().getModifiers()));
 		factory.addAdvice((MethodInterceptor) (call) -> {
 			Object result = call.proceed();
-			return (result instanceof Cache cache && all.contains(cache.getName())) ? telling(cache, all) : result;
+			return (result instanceof Cache cache && all.contains(cache.getName())) ? propagating(cache, all) : result;
 		});
 		return factory.getProxy(manager.getClass().getClassLoader());
 	}
 
-	private static Object telling(Cache cache, ClusterCaches all) {
+	private static Object propagating(Cache cache, ClusterCaches all) {
 		ProxyFactory factory = new ProxyFactory(cache);
-		factory.addAdvice((MethodInterceptor) (call) -> tell(call, cache.getName(), all));
+		factory.addAdvice((MethodInterceptor) (call) -> intercept(call, cache.getName(), all));
 		return factory.getProxy(Cache.class.getClassLoader());
 	}
 
-	private static @Nullable Object tell(MethodInvocation call, String cache, ClusterCaches all) throws Throwable {
+	private static @Nullable Object intercept(MethodInvocation call, String cache, ClusterCaches all) throws Throwable {
 		return switch (call.getMethod().getName()) {
-			case "evict", "evictIfPresent" -> tell(call, cache, call.getArguments()[0], all);
-			case "clear", "invalidate" -> tell(call, cache, null, all);
+			case "evict", "evictIfPresent" -> intercept(call, cache, call.getArguments()[0], all);
+			case "clear", "invalidate" -> intercept(call, cache, null, all);
 			default -> call.proceed();
 		};
 	}
 
-	private static @Nullable Object tell(MethodInvocation call, String cache, @Nullable Object key, ClusterCaches all)
-			throws Throwable {
+	private static @Nullable Object intercept(MethodInvocation call, String cache, @Nullable Object key,
+			ClusterCaches all) throws Throwable {
 		if (!all.begin(cache)) {
 			return call.proceed();
 		}

@@ -17,10 +17,11 @@ import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Evicts entries of caches on all members. An eviction from one of the caches in
- * {@code membership.remote-events.caches}, by an annotation or by a call, reaches the
- * others by itself; with this bean, members that do not have the cache can evict its
- * entries, too. In a transaction, the other members evict after the commit. Thread-safe.
+ * Evicts cache entries on all members. Evictions from the caches listed in
+ * {@code membership.remote-events.caches} are propagated automatically, whether they are
+ * triggered by an annotation or by a call. Use this bean to evict entries from a member
+ * that does not have the cache itself. Inside a transaction, the other members evict
+ * after the commit. Thread-safe.
  *
  * @since 0.1.0
  */
@@ -32,12 +33,12 @@ public final class ClusterCaches implements ApplicationListener<ApplicationEvent
 
 	private final List<CacheManager> managers = new CopyOnWriteArrayList<>();
 
-	/** The caches whose entries this thread evicts at the moment. */
+	/** The caches for which the current thread has an eviction in progress. */
 	private final ThreadLocal<Set<String>> evicting = ThreadLocal.withInitial(HashSet::new);
 
 	/**
-	 * Creates the caches.
-	 * @param names the names of the caches of this application that follow the others
+	 * Creates an instance.
+	 * @param names the local caches to which remote evictions apply
 	 * @param events sends an event to all other members
 	 */
 	public ClusterCaches(Set<String> names, Consumer<Object> events) {
@@ -46,8 +47,9 @@ public final class ClusterCaches implements ApplicationListener<ApplicationEvent
 	}
 
 	/**
-	 * Evicts an entry on all members. If the key is neither a string, an integer, a long
-	 * nor a UUID, the other members evict all entries of the cache.
+	 * Evicts an entry on all members. If the key is not a {@code String},
+	 * {@code Integer}, {@code Long} or {@code UUID}, the other members clear the whole
+	 * cache.
 	 * @param cache name of the cache
 	 * @param key the key of the entry
 	 */
@@ -75,10 +77,11 @@ public final class ClusterCaches implements ApplicationListener<ApplicationEvent
 	}
 
 	/**
-	 * Begins an eviction on this thread. A cache manager can be built on others, whose
-	 * caches then evict the same entries, which is no news for the other members.
+	 * Marks the start of an eviction on the current thread. A cache manager may delegate
+	 * to other managers, and their nested evictions must not be sent again.
 	 * @param cache name of the cache
-	 * @return whether the eviction is not a part of another one; {@link #end} it then
+	 * @return {@code true} if this is the outermost eviction, in which case the caller
+	 * must call {@link #end}
 	 */
 	boolean begin(String cache) {
 		return this.evicting.get().add(cache);
@@ -88,7 +91,7 @@ public final class ClusterCaches implements ApplicationListener<ApplicationEvent
 		this.evicting.get().remove(cache);
 	}
 
-	/** Tells the other members of an eviction; without a key, of all entries. */
+	/** Sends an eviction to the other members. A null key means all entries. */
 	void evicted(String cache, @Nullable Object key) {
 		CacheEviction eviction = (key != null) ? CacheEviction.of(cache, key) : CacheEviction.ofAll(cache);
 		AfterCommit.run(() -> this.events.accept(eviction));

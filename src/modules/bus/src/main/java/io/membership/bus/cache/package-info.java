@@ -1,5 +1,5 @@
 /**
- * Evicts entries of caches on all members.
+ * Cluster-wide cache eviction.
  */
 @NullMarked
 package io.membership.bus.cache;

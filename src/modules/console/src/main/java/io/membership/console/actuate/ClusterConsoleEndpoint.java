@@ -18,11 +18,10 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 
 /**
- * The console, a web page for the clusters of the application. A browser gets the page,
- * other clients what the page needs to know of the other endpoints: it reads and changes
- * the clusters through these alone, so the console gives no access of its own. Not
- * accessible unless {@code management.endpoint.clusterconsole.access} is {@code
- * read-only}.
+ * Endpoint for the web console. Browsers receive the page, and JSON requests receive its
+ * settings. The page reads and changes clusters only through the other endpoints, so this
+ * endpoint grants no additional access. Not accessible unless
+ * {@code management.endpoint.clusterconsole.access} is {@code read-only}.
  *
  * @since 0.1.0
  */
@@ -48,7 +47,7 @@ public final class ClusterConsoleEndpoint implements AopInfrastructureBean {
 	}
 
 	/**
-	 * Returns what the page needs to know.
+	 * Returns the settings of the page.
 	 * @return the clusters, and the endpoints that the page can use
 	 */
 	@ReadOperation
@@ -70,11 +69,11 @@ public final class ClusterConsoleEndpoint implements AopInfrastructureBean {
 	/**
 	 * Settings of the console page.
 	 *
-	 * @param path path of the console below that of all endpoints
+	 * @param path the console's path, relative to the actuator base path
 	 * @param clusters names of the clusters within the application
-	 * @param serf whether they speak Serf's protocol; memberlist's has neither events nor
-	 * queries nor tags
-	 * @param endpoints the accessible endpoints for clusters, by id
+	 * @param serf whether they use Serf's protocol; memberlist's protocol has no events,
+	 * queries or tags
+	 * @param endpoints the accessible cluster endpoints, by ID
 	 */
 	public record ConsoleDescriptor(String path, List<String> clusters, boolean serf,
 			Map<String, EndpointDescriptor> endpoints) implements OperationResponseBody {
@@ -84,7 +83,7 @@ public final class ClusterConsoleEndpoint implements AopInfrastructureBean {
 	/**
 	 * An accessible endpoint.
 	 *
-	 * @param path its path below that of all endpoints
+	 * @param path its path, relative to the actuator base path
 	 * @param methods the HTTP methods that it accepts
 	 */
 	public record EndpointDescriptor(String path, List<String> methods) {

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
-/** Contributes the files of the console to a native image. */
+/** Includes the console's resources in a native image. */
 final class ConsoleRuntimeHints implements RuntimeHintsRegistrar {
 
 	@Override

@@ -18,7 +18,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 
 /**
- * Auto-configuration of the {@code clusterconsole} endpoint.
+ * Auto-configuration for the {@code clusterconsole} endpoint.
  *
  * @since 0.1.0
  */

@@ -25,8 +25,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.web.server.WebFilter;
 
 /**
- * Configuration of the console and of the streams of events in the web server that has
- * the endpoints, which may have a port and a context of its own.
+ * Registers the console and event stream filters in the management context, which may run
+ * on a separate port.
  */
 @Internal
 @ManagementContextConfiguration(proxyBeanMethods = false)

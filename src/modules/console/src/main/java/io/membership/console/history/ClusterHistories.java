@@ -21,8 +21,9 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextClosedEvent;
 
 /**
- * The histories of the application's clusters, from the start of the members until the
- * application context begins to close. One thread serves all readers.
+ * Records the history of each of the application's clusters until the application context
+ * starts to close. A single thread polls for changes and sends keep-alives to all
+ * clients.
  */
 @Internal
 public final class ClusterHistories
@@ -30,7 +31,7 @@ public final class ClusterHistories
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterHistories.class);
 
-	/** Shorter than the time-outs of common reverse proxies, a minute. */
+	/** Well below the one-minute idle timeout of common reverse proxies. */
 	private static final int KEEP_ALIVE_SECONDS = 15;
 
 	private final ApplicationContext context;
@@ -46,8 +47,8 @@ public final class ClusterHistories
 	});
 
 	/**
-	 * Creates the histories, and begins to record.
-	 * @param context the context whose close ends all streams
+	 * Creates the histories and starts recording.
+	 * @param context the context; closing it closes all streams
 	 * @param nodes the local members
 	 */
 	public ClusterHistories(ApplicationContext context, LocalNodes nodes) {
@@ -64,7 +65,7 @@ public final class ClusterHistories
 	/**
 	 * Looks up the history of a cluster.
 	 * @param cluster name of the cluster within the application
-	 * @return the history, if there is a cluster of this name
+	 * @return the history, or empty if the cluster is unknown
 	 */
 	public Optional<ClusterHistory> get(String cluster) {
 		return Optional.ofNullable(this.histories.get(cluster));
@@ -97,7 +98,7 @@ public final class ClusterHistories
 			this.recorders.forEach(HistoryRecorder::check);
 		}
 		catch (RuntimeException ex) {
-			logger.debug("The history could not be completed", ex);
+			logger.debug("Failed to record pauses and key changes in the event history", ex);
 		}
 	}
 

@@ -10,19 +10,19 @@ import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest events of one cluster. Keeps a fixed number of entries, which all readers
- * share: a reader only has a position. Thread-safe.
+ * Ring buffer of the recent events of one cluster. All clients share the buffer and only
+ * keep a position in it, so memory use is bounded. Thread-safe.
  */
 @Internal
 public final class ClusterHistory {
 
-	/** Number of entries that are kept. */
+	/** Number of retained entries. */
 	public static final int KEPT = 1000;
 
-	/** Each reader holds a connection. */
+	/** Limits the number of connections that streams can hold open. */
 	static final int MAX_STREAMS = 50;
 
-	/** Leaves room for a thousand entries in each millisecond since the last start. */
+	/** Keeps IDs increasing across restarts, up to 1,000 entries per millisecond. */
 	private static final long IDS_PER_MILLISECOND = 1000;
 
 	private final HistoryEntry[] ring = new HistoryEntry[KEPT];
@@ -36,7 +36,7 @@ public final class ClusterHistory {
 	private boolean closed;
 
 	/**
-	 * Adds an entry, and passes it to the streams that can take it.
+	 * Adds an entry and writes it to the streams that are ready.
 	 * @param kind the kind of event
 	 * @param member name of a member, or {@code null}
 	 * @param name name of a user event or query, or {@code null}
@@ -51,8 +51,8 @@ public final class ClusterHistory {
 	}
 
 	/**
-	 * Returns entries in the order of the events.
-	 * @param id returns only entries with a greater id
+	 * Returns entries, oldest first.
+	 * @param id the ID after which to start
 	 * @return a copy
 	 */
 	public synchronized List<HistoryEntry> after(long id) {
@@ -64,10 +64,11 @@ public final class ClusterHistory {
 	}
 
 	/**
-	 * Opens a stream of the entries after a position, and of all that follow.
-	 * @param after the id of the last entry that the reader knows; zero for none
-	 * @param output writes to the reader
-	 * @return the stream, or {@code null} if there are too many, or the application stops
+	 * Opens a stream of the retained and future entries after a position.
+	 * @param after the ID of the last entry that the client has received, or zero
+	 * @param output writes to the client
+	 * @return the stream, or {@code null} if too many are open or the application is
+	 * shutting down
 	 */
 	public synchronized @Nullable HistoryStream open(long after, HistoryStream.Output output) {
 		if (this.closed || this.streams.size() >= MAX_STREAMS) {
@@ -87,12 +88,12 @@ public final class ClusterHistory {
 		this.streams.remove(stream);
 	}
 
-	/** Lets each stream write a comment, which shows whether its reader still exists. */
+	/** Writes a comment to each stream to detect disconnected clients. */
 	void keepAlive() {
 		this.streams.forEach(HistoryStream::keepAlive);
 	}
 
-	/** Ends all streams, which would otherwise delay the end of the web server. */
+	/** Closes all streams, which would otherwise delay a graceful shutdown. */
 	void close() {
 		synchronized (this) {
 			this.closed = true;

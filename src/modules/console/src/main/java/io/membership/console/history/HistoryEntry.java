@@ -5,11 +5,10 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event as the local member saw it. Names and texts are untrusted.
+ * An event as observed by the local member. Names and texts are untrusted.
  *
- * @param id identifies the entry; later entries have greater ids, after a restart of the
- * application, too
- * @param time when the local member saw the event, by its own clock
+ * @param id the ID of the entry; IDs increase, even across restarts of the application
+ * @param time when the event was observed, according to the local clock
  * @param kind the kind of event, such as {@code joined} or {@code query}
  * @param member name of the member that the event is about, or that sent it; {@code null}
  * if it is unknown or the event is about the cluster
@@ -22,7 +21,7 @@ public record HistoryEntry(long id, Instant time, String kind, @Nullable String 
 
 	private static final int LONGEST = 500;
 
-	/** Shortens the texts, so that the size of a history is bounded. */
+	/** Truncates the texts, so that the size of a history is bounded. */
 	public HistoryEntry {
 		member = shortened(member);
 		name = shortened(name);

@@ -20,7 +20,7 @@ import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.spring.LocalNode;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the events of one cluster into its history. */
+/** Records the events of one cluster in its history. */
 final class HistoryRecorder {
 
 	private static final int NAMES_SHOWN = 10;
@@ -44,7 +44,7 @@ final class HistoryRecorder {
 		this.subscriptions.forEach(Subscription::resume);
 	}
 
-	/** Records what has no event of its own: stalls of this member, and its keys. */
+	/** Polls for changes that raise no event: local pauses and a new primary key. */
 	void check() {
 		MemberlistMetrics metrics = this.node.memberlist().metrics();
 		long count = metrics.count(Counter.STALLS);
@@ -93,7 +93,7 @@ final class HistoryRecorder {
 		if (event instanceof CoordinationEvent.QuorumChanged changed) {
 			QuorumStatus status = changed.status();
 			this.history.add((status.state() == QuorumState.PRESENT) ? "quorum" : "quorum-lost", null, null,
-					status.answering() + " of " + status.expected() + " members answer, " + status.required()
+					status.answering() + " of " + status.expected() + " members are reachable, " + status.required()
 							+ " are required");
 		}
 		else if (event instanceof CoordinationEvent.Split split) {
@@ -103,7 +103,7 @@ final class HistoryRecorder {
 			this.history.add("merged", null, null, "Returned: " + names(merged.members()));
 		}
 		else if (event instanceof CoordinationEvent.OldestChanged change) {
-			this.history.add("oldest", change.oldest().name(), null, "Is the oldest member now");
+			this.history.add("oldest", change.oldest().name(), null, "Is now the oldest member");
 		}
 	}
 

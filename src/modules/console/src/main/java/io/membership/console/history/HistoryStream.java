@@ -6,14 +6,14 @@ import io.membership.Internal;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Writes a history to one reader as server-sent events, without a thread or a buffer of
- * its own: the reader takes what it can, and its connection is closed if it falls so far
- * behind that entries are lost. A browser then connects again. Thread-safe.
+ * Writes a history to one client as server-sent events, without a dedicated thread or
+ * buffer. If the client falls so far behind that entries have been overwritten, the
+ * stream is closed and the browser reconnects. Thread-safe.
  */
 @Internal
 public final class HistoryStream {
 
-	/** Tells a browser to wait this many milliseconds before it connects again. */
+	/** Sets the browser's reconnection delay, in milliseconds. */
 	private static final String START = "retry: 2000\n\n";
 
 	private static final String COMMENT = ":\n\n";
@@ -38,20 +38,20 @@ public final class HistoryStream {
 		this.output = output;
 	}
 
-	/** Writes without blocking. Called by one thread at a time. */
+	/** Non-blocking output to a client. Called by one thread at a time. */
 	public interface Output {
 
 		/**
-		 * Returns whether the reader can take another text.
-		 * @return whether to write; if not, {@link HistoryStream#proceed} must be called
-		 * as soon as it can
+		 * Returns whether the client can accept more data.
+		 * @return whether to write; after returning {@code false}, the output must call
+		 * {@link HistoryStream#proceed} when it becomes ready
 		 */
 		boolean isReady();
 
 		/**
-		 * Writes a text, and sends it at once.
+		 * Writes and flushes text.
 		 * @param text the text
-		 * @throws IOException if the reader is gone
+		 * @throws IOException if the client has disconnected
 		 */
 		void write(String text) throws IOException;
 
@@ -60,10 +60,10 @@ public final class HistoryStream {
 
 	}
 
-	/** Writes as many entries as the reader can take. */
+	/** Writes as many entries as the client can accept. */
 	public synchronized void proceed() {
 		if (this.writing) {
-			// an output may call back while it takes a text; the loop below goes on
+			// reentrant call from the output; the outer call continues writing
 			return;
 		}
 		this.writing = true;
@@ -100,7 +100,10 @@ public final class HistoryStream {
 		}
 	}
 
-	/** Closes the stream if the reader has taken nothing since the last call. */
+	/**
+	 * Sends a keep-alive, or closes the stream if it has been blocked since the last
+	 * call.
+	 */
 	synchronized void keepAlive() {
 		try {
 			if (this.closed) {
@@ -122,7 +125,7 @@ public final class HistoryStream {
 		}
 	}
 
-	/** Ends the stream. Idempotent. */
+	/** Closes the stream. Idempotent. */
 	public synchronized void close() {
 		if (!this.closed) {
 			this.closed = true;

@@ -1,4 +1,4 @@
-/** The latest events of each cluster, for the endpoint {@code clusterevents}. */
+/** Recent events of each cluster, for the {@code clusterevents} endpoint. */
 @NullMarked
 package io.membership.console.history;
 

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of the console, as the answer to a request.
+ * A console resource with its HTTP response headers.
  *
  * @param headers headers of the response by name
  * @param body the content
@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 record ConsoleFile(Map<String, String> headers, byte[] body) {
 
 	/**
-	 * Browsers run only the console's own scripts, and show it in no frame of another
-	 * site, which could make a user click what it hides. Names and payloads come from the
-	 * network; the page inserts them as text, and this is a second line of defence.
+	 * Allows only the console's scripts, and forbids framing to prevent clickjacking. The
+	 * page already inserts names and payloads from the network as text; this policy is a
+	 * second line of defense.
 	 */
 	private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
 			+ "img-src 'self' data:; form-action 'none'; base-uri 'none'; frame-ancestors 'none'; "
@@ -34,7 +34,7 @@ record ConsoleFile(Map<String, String> headers, byte[] body) {
 		return new ConsoleFile(headers, body);
 	}
 
-	/** Returns whether a browser has this version already. */
+	/** Returns whether an {@code If-None-Match} header matches this version. */
 	boolean isKnown(@Nullable String known) {
 		String own = this.headers.get("ETag");
 		return known != null && own != null && known.contains(own);

@@ -14,29 +14,28 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.DigestUtils;
 import org.springframework.web.util.HtmlUtils;
 
-/** The files of the console on the class path. Thread-safe. */
+/** Loads and caches the console's resources from the class path. Thread-safe. */
 final class ConsoleFiles {
 
-	/** No other name is looked up. */
+	/** Restricts lookups, so that a request cannot read other class path resources. */
 	private static final Pattern NAME = Pattern.compile("[a-z-]{1,40}\\.(css|js|svg)");
 
 	private static final Map<String, String> TYPES = Map.of("css", "text/css;charset=UTF-8", "js",
 			"text/javascript;charset=UTF-8", "svg", "image/svg+xml");
 
-	/** Where the page names the token that requests must have. */
+	/** Placeholder for the CSRF token in the page. */
 	private static final String TOKEN = "<!-- token -->";
 
 	private final Map<String, ConsoleFile> files = new ConcurrentHashMap<>();
 
 	/**
 	 * Returns the page.
-	 * @param token the token against forged requests; {@code null} without Spring
-	 * Security
+	 * @param token the CSRF token, or {@code null} without Spring Security
 	 */
 	ConsoleFile page(@Nullable CsrfHeader token) {
 		byte[] page = read("index.html");
 		if (page == null) {
-			throw new IllegalStateException("The page of the console is missing on the class path");
+			throw new IllegalStateException("The console's index.html is missing from the class path");
 		}
 		String meta = (token != null)
 				? "<meta name=\"_csrf\" content=\"" + HtmlUtils.htmlEscape(token.token())
@@ -47,8 +46,8 @@ final class ConsoleFiles {
 	}
 
 	/**
-	 * Returns a style sheet, script or picture, which browsers keep and ask for again
-	 * with its {@code ETag}.
+	 * Returns a style sheet, script or image. Browsers cache it and revalidate it with
+	 * its {@code ETag}.
 	 * @param name name of the file
 	 * @return the file, or {@code null} if there is none
 	 */
@@ -72,9 +71,9 @@ final class ConsoleFiles {
 	}
 
 	/**
-	 * Returns the address of the page as seen from the address without a slash, to which
-	 * its links would not be relative. Contains no host, which a reverse proxy may have
-	 * changed.
+	 * Returns the redirect target that appends a trailing slash, which the page's
+	 * relative links require. The target is relative, because a reverse proxy may have
+	 * rewritten the host.
 	 */
 	static String withSlash(String path) {
 		return path.substring(path.lastIndexOf('/') + 1) + "/";

@@ -17,8 +17,9 @@ import org.springframework.security.web.csrf.CsrfToken;
 import org.springframework.util.ClassUtils;
 
 /**
- * Answers requests of browsers for the console, which need headers that an endpoint
- * cannot set. Comes after the filters of Spring Security.
+ * Servlet filter that serves the console's page and resources, because an actuator
+ * endpoint cannot set the headers that they require. Runs after Spring Security's
+ * filters.
  */
 @Internal
 public final class ConsoleFilter implements Filter, AopInfrastructureBean {
@@ -72,7 +73,7 @@ public final class ConsoleFilter implements Filter, AopInfrastructureBean {
 		return true;
 	}
 
-	/** The part that needs Spring Security. */
+	/** Loaded only if Spring Security is on the class path. */
 	private static final class Csrf {
 
 		private static @Nullable CsrfHeader header(HttpServletRequest request) {

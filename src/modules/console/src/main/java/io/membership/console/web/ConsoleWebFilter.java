@@ -15,7 +15,7 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 
-/** Does for WebFlux what {@link ConsoleFilter} does for servlets. */
+/** WebFlux counterpart of {@link ConsoleFilter}. */
 @Internal
 public final class ConsoleWebFilter implements WebFilter, AopInfrastructureBean {
 
@@ -71,7 +71,7 @@ public final class ConsoleWebFilter implements WebFilter, AopInfrastructureBean 
 		return response.writeWith(Mono.fromSupplier(() -> response.bufferFactory().wrap(file.body())));
 	}
 
-	/** The part that needs Spring Security. */
+	/** Loaded only if Spring Security is on the class path. */
 	private static final class Csrf {
 
 		private static Mono<CsrfHeader> header(ServerWebExchange exchange) {

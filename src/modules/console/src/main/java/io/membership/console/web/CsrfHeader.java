@@ -1,7 +1,7 @@
 package io.membership.console.web;
 
 /**
- * The header that Spring Security requires in requests that change something.
+ * The CSRF header that Spring Security requires on state-changing requests.
  *
  * @param header name of the header
  * @param token its value

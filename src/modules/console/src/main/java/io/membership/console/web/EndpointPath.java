@@ -8,8 +8,8 @@ import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 
 /**
- * The path of an endpoint within the web application, which properties can change. Looked
- * up at the first request, when all endpoints exist.
+ * The configured path of an endpoint within the web application. It is resolved on the
+ * first request, after all endpoints have been created.
  */
 public final class EndpointPath {
 
@@ -30,10 +30,10 @@ public final class EndpointPath {
 	}
 
 	/**
-	 * Returns what follows the path of the endpoint.
+	 * Returns the part of a request path that follows the endpoint's path.
 	 * @param request path of a request within the web application
-	 * @return the rest, which is empty or begins with a slash; {@code null} if the
-	 * request is for another endpoint, or there is no such endpoint
+	 * @return the remainder, which is empty or starts with a slash, or {@code null} if
+	 * the request is not for this endpoint or the endpoint is not exposed
 	 */
 	@Nullable String rest(String request) {
 		String known = this.path;

@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopInfrastructureBean;
 
 /**
- * Answers requests for the events of a cluster as a stream, which an endpoint cannot do
- * on each kind of web server. Writes without blocking, so a stream needs no thread.
+ * Servlet filter that streams a cluster's history as server-sent events, which an
+ * actuator endpoint cannot do portably. Uses non-blocking writes, so an open stream does
+ * not hold a thread.
  */
 @Internal
 public final class EventStreamFilter implements Filter, AopInfrastructureBean {
@@ -38,7 +39,7 @@ public final class EventStreamFilter implements Filter, AopInfrastructureBean {
 
 	/**
 	 * Creates the filter.
-	 * @param path path of the endpoint {@code clusterevents}
+	 * @param path path of the {@code clusterevents} endpoint
 	 * @param histories supplies the histories
 	 */
 	public EventStreamFilter(EndpointPath path, Supplier<ClusterHistories> histories) {
@@ -79,7 +80,7 @@ public final class EventStreamFilter implements Filter, AopInfrastructureBean {
 		connection.listen(stream);
 	}
 
-	/** A connection to a reader, to which the server writes when it can. */
+	/** A client connection that is written to whenever the container reports it ready. */
 	private static final class Connection implements HistoryStream.Output, WriteListener, AsyncListener {
 
 		private final AsyncContext async;
@@ -116,7 +117,7 @@ public final class EventStreamFilter implements Filter, AopInfrastructureBean {
 					this.output.flush();
 				}
 				catch (IOException ex) {
-					throw new IllegalStateException("The reader is gone", ex);
+					throw new IllegalStateException("The client has disconnected", ex);
 				}
 				return this.output.isReady();
 			}
@@ -169,7 +170,7 @@ public final class EventStreamFilter implements Filter, AopInfrastructureBean {
 
 		@Override
 		public void onStartAsync(AsyncEvent event) {
-			// the stream stays as it is
+			// nothing to do
 		}
 
 		private void end() {

@@ -20,7 +20,7 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 
-/** Does for WebFlux what {@link EventStreamFilter} does for servlets. */
+/** WebFlux counterpart of {@link EventStreamFilter}. */
 @Internal
 public final class EventStreamWebFilter implements WebFilter, AopInfrastructureBean {
 
@@ -30,7 +30,7 @@ public final class EventStreamWebFilter implements WebFilter, AopInfrastructureB
 
 	/**
 	 * Creates the filter.
-	 * @param path path of the endpoint {@code clusterevents}
+	 * @param path path of the {@code clusterevents} endpoint
 	 * @param histories supplies the histories
 	 */
 	public EventStreamWebFilter(EndpointPath path, Supplier<ClusterHistories> histories) {
@@ -58,7 +58,7 @@ public final class EventStreamWebFilter implements WebFilter, AopInfrastructureB
 			.map((text) -> Mono.just(response.bufferFactory().wrap(text.getBytes(StandardCharsets.UTF_8)))));
 	}
 
-	/** An empty stream ends at once, and a browser tries again later. */
+	/** Completes immediately if no stream is available; the browser then retries. */
 	private static Flux<String> events(ClusterHistory history, long position) {
 		return Flux.create((sink) -> {
 			HistoryStream stream = history.open(position, new Reader(sink));
@@ -71,7 +71,7 @@ public final class EventStreamWebFilter implements WebFilter, AopInfrastructureB
 		}, FluxSink.OverflowStrategy.BUFFER);
 	}
 
-	/** Takes only what the connection has asked for. */
+	/** Respects the back pressure of the connection. */
 	private record Reader(FluxSink<String> sink) implements HistoryStream.Output {
 
 		@Override

@@ -4,12 +4,12 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
-/** Shared code for event streams on all web servers. */
+/** Server-sent event details shared by the servlet and WebFlux filters. */
 final class EventStreams {
 
 	static final String TYPE = "text/event-stream";
 
-	/** The last one makes nginx pass on each event at once. */
+	/** {@code X-Accel-Buffering} disables response buffering in nginx. */
 	static final Map<String, String> HEADERS = Map.of("Content-Type", TYPE + ";charset=UTF-8", "Cache-Control",
 			"no-store", "X-Content-Type-Options", "nosniff", "X-Accel-Buffering", "no");
 
@@ -18,7 +18,7 @@ final class EventStreams {
 
 	/**
 	 * Returns the position after which a stream begins.
-	 * @param lastEventId id of the last event that a browser knows, untrusted text
+	 * @param lastEventId the {@code Last-Event-ID} header (untrusted)
 	 */
 	static long position(@Nullable String lastEventId) {
 		try {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 
-/** Properties of a reactive request that the web filters need. */
+/** Request matching for the WebFlux filters. */
 final class ExchangeRequests {
 
 	private static final Set<HttpMethod> READS = Set.of(HttpMethod.GET, HttpMethod.HEAD);
@@ -16,11 +16,11 @@ final class ExchangeRequests {
 	}
 
 	/**
-	 * Returns what follows the path of an endpoint.
+	 * Returns the part of the request path that follows an endpoint's path.
 	 * @param request any request
 	 * @param path path of the endpoint
-	 * @return the rest of the path, or {@code null} if the request does not read from
-	 * this endpoint
+	 * @return the remainder, or {@code null} unless this is a GET or HEAD request for the
+	 * endpoint
 	 */
 	static @Nullable String rest(ServerHttpRequest request, EndpointPath path) {
 		return READS.contains(request.getMethod()) ? path.rest(request.getPath().pathWithinApplication().value())

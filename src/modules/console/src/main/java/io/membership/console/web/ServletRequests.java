@@ -4,25 +4,25 @@ import jakarta.servlet.ServletRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 
-/** Properties of a servlet request that the filters need. */
+/** Request matching for the servlet filters. */
 final class ServletRequests {
 
 	private ServletRequests() {
 	}
 
 	/**
-	 * Returns what follows the path of an endpoint.
+	 * Returns the part of the request path that follows an endpoint's path.
 	 * @param request any request
 	 * @param path path of the endpoint
-	 * @return the rest of the path, or {@code null} if the request does not read from
-	 * this endpoint
+	 * @return the remainder, or {@code null} unless this is a GET or HEAD request for the
+	 * endpoint
 	 */
 	static @Nullable String rest(ServletRequest request, EndpointPath path) {
 		if (!(request instanceof HttpServletRequest http)
 				|| !(http.getMethod().equals("GET") || http.getMethod().equals("HEAD"))) {
 			return null;
 		}
-		// the path within the dispatcher servlet, which may have a path of its own
+		// the dispatcher servlet may be mapped to a path prefix
 		String within = (http.getPathInfo() != null) ? http.getPathInfo() : http.getServletPath();
 		return path.rest(within);
 	}

@@ -1,4 +1,4 @@
-/** The console: a web page for the clusters of the application, and its live events. */
+/** Servlet and WebFlux filters that serve the console and its event stream. */
 @Internal
 @NullMarked
 package io.membership.console.web;

@@ -1,4 +1,4 @@
-// Requests to the endpoints of the actuator. All addresses are relative to that of this page, so a reverse proxy may change them.
+// Client for the actuator endpoints. All URLs are relative to this page, so that it works behind a reverse proxy.
 
 const LIMIT_MILLIS = 30000;
 
@@ -10,7 +10,7 @@ let cluster = null;
 export class Refused extends Error {
 }
 
-/** Asks the console's own endpoint which others it can use. */
+/** Loads the list of accessible endpoints from the console endpoint. */
 export async function connect() {
   settings = await request(here, {});
   base = here.slice(0, here.length - settings.path.length);
@@ -52,7 +52,7 @@ export function remove(endpoint, path, parameters) {
   return request(address(endpoint, path, parameters), {method: 'DELETE', headers: token()});
 }
 
-/** The token of Spring Security: from its cookie, or from the page. */
+/** Returns Spring Security's CSRF token, from its cookie or from the page. */
 function token() {
   const cookie = document.cookie.split('; ').find((it) => it.startsWith('XSRF-TOKEN='));
   if (cookie) {

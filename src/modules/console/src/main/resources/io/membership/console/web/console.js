@@ -17,7 +17,7 @@ const main = document.getElementById('main');
 let settings = null;
 let current = null;
 
-/** Shows the view that the address names after the number sign, such as #members/node-1. */
+/** Shows the view named by the URL fragment, such as #members/node-1. */
 function route() {
   const [id, name] = location.hash.slice(1).split('/', 2);
   const chosen = VIEWS[id] ? id : 'members';
@@ -45,7 +45,7 @@ function showViews() {
   document.querySelector('.views [aria-current]').scrollIntoView({block: 'nearest', inline: 'nearest'});
 }
 
-/** Names the properties that open the endpoints of a view. */
+/** Lists the properties that expose the endpoints a view requires. */
 function explain(missing) {
   const lines = [`management.endpoints.web.exposure.include=${['clusterconsole', ...Object.keys(settings.endpoints), ...missing].join(',')}`,
     ...missing.map((endpoint) => `management.endpoint.${endpoint}.access=${endpoint === 'clusterqueries' ? 'unrestricted' : 'read-only'}`)];

@@ -12,7 +12,7 @@ export function show(root) {
   ask();
 }
 
-/** Each request pings the seeds, so only the user repeats it. */
+/** Each request pings the seeds, so it is repeated only on demand. */
 async function ask() {
   parts.summary.textContent = 'Trying the seeds, which takes up to five seconds\u2026';
   parts.again.disabled = true;
@@ -47,7 +47,7 @@ function reached(answer) {
   return answer.error ? el('span', {}, badge('critical', 'no answer'), el('span', {class: 'note'}, answer.error)) : badge('passing', duration(answer.roundTrip));
 }
 
-/** Durations come as seconds or in ISO 8601, as the application chooses. */
+/** Durations are seconds or ISO 8601, depending on the application's JSON settings. */
 function duration(value) {
   const seconds = typeof value === 'number' ? value : Number(/^PT([\d.]+)S$/.exec(value ?? '')?.[1]);
   return Number.isFinite(seconds) ? milliseconds(seconds * 1000) : 'answers';
@@ -61,5 +61,5 @@ function table(name, columns, rows, plain = false) {
 }
 
 export function update() {
-  // only the user asks again
+  // refreshed only on demand
 }

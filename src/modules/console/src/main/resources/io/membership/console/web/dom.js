@@ -74,7 +74,7 @@ function focusables(node) {
 document.getElementById('dialog-no').addEventListener('click', () => document.getElementById('dialog').close());
 
 /**
- * Asks before an operation that changes the cluster. With a field, the result is the text that the user wrote there.
+ * Asks for confirmation of an operation that changes the cluster. If the dialog has a field, the result is its text.
  * The Enter key confirms, but cancels if the operation is dangerous.
  */
 export function confirmed({title, text, action, danger = false, field = ''}) {
@@ -95,12 +95,12 @@ export function confirmed({title, text, action, danger = false, field = ''}) {
   }
   return new Promise((resolve) => {
     dialog.querySelector('form').onsubmit = () => resolve(field ? input.value : true);
-    // the event of an earlier question may come when this one is already open
+    // the close event of a previous dialog may arrive after this one has opened
     dialog.onclose = () => dialog.open || resolve(false);
   });
 }
 
-/** Reports the result of an operation for some seconds. */
+/** Reports the result of an operation for a few seconds. */
 export function notice(text, failed = false) {
   const node = el('p', {class: failed ? 'notice failed' : 'notice'}, text);
   document.getElementById('notices').append(node);
@@ -140,12 +140,12 @@ export function dateTime(instant) {
 
 const STATUSES = ['alive', 'suspect', 'leaving', 'failed', 'left', 'passing', 'warning', 'critical', 'maintenance', 'info'];
 
-/** A status as text with a mark whose shape tells it without colours. */
+/** A status badge, distinguishable by shape as well as by color. */
 export function badge(status, text = status) {
   return el('span', {class: `badge ${STATUSES.includes(status) ? status : 'info'}`}, text);
 }
 
-/** Leads to the details of a member. */
+/** Links to the details of a member. */
 export function memberLink(name) {
   return el('a', {href: `#members/${encodeURIComponent(name)}`, class: 'name'}, name);
 }

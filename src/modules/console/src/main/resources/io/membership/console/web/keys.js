@@ -11,7 +11,7 @@ const KEY_BYTES = 32;
 const ROTATION_MILLIS = 300000;
 const WATCH_MILLIS = 1500;
 
-/** What a member without a key answers, also a Serf agent. */
+/** The response of a member or Serf agent that has no key. */
 const NO_KEY = 'encryption not enabled';
 
 let parts = null;
@@ -32,7 +32,7 @@ export function show(root) {
   update();
 }
 
-/** Each list is a query to the whole cluster, so only the user repeats it. */
+/** Listing the keys queries the whole cluster, so it is repeated only on demand. */
 async function ask() {
   try {
     const answer = await get('clusterkeys');

@@ -66,7 +66,7 @@ function describe(voter, sessions) {
   return `${memberOf(voter.leader)} leads the voters (election ${voter.term}).${where || ''} ${members}`;
 }
 
-/** The id of a voter is the name of its member, a slash, and the number of its storage. */
+/** A voter ID has the form <member name>/<storage ID>. */
 function memberOf(id) {
   return id.slice(0, id.lastIndexOf('/'));
 }

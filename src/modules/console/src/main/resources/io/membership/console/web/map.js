@@ -62,7 +62,7 @@ function draw() {
     'aria-label': `Round trips from ${self?.name ?? 'here'} to ${others.length} members, at most ${milliseconds(longest)}`},
     rings.map((step) => svg('g', {class: 'ring'}, svg('circle', {r: distance(step)}), svg('text', {y: -distance(step) - 5, 'text-anchor': 'middle'}, milliseconds(step)))),
     dots, svg('g', {class: 'dot self'}, svg('circle', {r: 8}), svg('text', {y: 24, 'text-anchor': 'middle'}, shortened(self?.name ?? '')))));
-  parts.legend.replaceChildren('The distance from the centre is the estimated round trip from this member. Members beside each other are near each other in the network. ',
+  parts.legend.replaceChildren('The distance from the center is the estimated round trip from this member. Members beside each other are near each other in the network. ',
     ...['alive', 'suspect', 'failed'].filter((state) => others.some((member) => member.state === state)).flatMap((state) => [badge(state), ' ']));
 }
 

@@ -143,14 +143,14 @@ function showDetail() {
         el('span', {class: 'address'}, `${service.address}:${service.port}`)))))},
     {key: 'events', version: JSON.stringify(events), render: () => el('section', {hidden: !can('clusterevents')}, el('h3', {}, 'Seen here'),
       events.length ? el('ol', {class: 'events'}, eventItems(events, false).map(({render}) => render()))
-        : el('p', {class: 'quiet'}, 'Nothing has changed since this application started.'))},
+        : el('p', {class: 'quiet'}, 'No events recorded for this member.'))},
     {key: 'actions', version: `${member?.status}`, render: () => actions(member)},
   ]);
 }
 
 function facts(member) {
   if (!member) {
-    return el('p', {class: 'quiet'}, store.cluster ? 'There is no member with this name any more.' : '');
+    return el('p', {class: 'quiet'}, store.cluster ? 'This member no longer exists.' : '');
   }
   const self = member.isSelf ? store.cluster.self : null;
   const rows = [['Address', member.address], [`${member.state} since`, dateTime(member.since)],
@@ -181,7 +181,7 @@ async function forceLeave(name) {
 }
 
 async function forget(name) {
-  const text = `This member will forget ${name} at once. The others keep it until their own time is up.`;
+  const text = `This member will forget ${name} immediately. Other members keep it until their timeout expires.`;
   if (await confirmed({title: 'Forget this member?', text, action: 'Forget'})) {
     await change(() => remove('cluster', '', {name}), `${name} was forgotten.`);
   }

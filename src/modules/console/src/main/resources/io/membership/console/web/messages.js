@@ -18,9 +18,9 @@ export function show(root) {
   parts = {answers: el('ul', {class: 'answers'}), progress: el('p', {class: 'quiet', role: 'status'}), events: el('ol', {class: 'events'}),
     none: el('p', {class: 'empty'}, 'No events yet.')};
   root.append(el('div', {class: 'pair-of-cards'},
-    el('section', {class: 'card form'}, el('h3', {}, 'Ask the members'), can('clusterqueries', 'POST') ? queryForm() : closed('clusterqueries'),
+    el('section', {class: 'card form'}, el('h3', {}, 'Send a query'), can('clusterqueries', 'POST') ? queryForm() : closed('clusterqueries'),
       parts.progress, parts.answers),
-    el('section', {class: 'card form'}, el('h3', {}, 'Tell all members'), can('clusterevents', 'POST') ? eventForm() : closed('clusterevents'),
+    el('section', {class: 'card form'}, el('h3', {}, 'Publish an event'), can('clusterevents', 'POST') ? eventForm() : closed('clusterevents'),
       can('clusterevents') && [parts.events, parts.none])));
   showAnswers();
   update();

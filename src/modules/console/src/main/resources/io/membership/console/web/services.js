@@ -7,7 +7,7 @@ export const needs = ['clusterservices'];
 
 const ASK_MILLIS = 4000;
 
-/** Metadata that explains why a member takes an instance out of rotation: a maintenance, or an overload. */
+/** Metadata that explains why an instance is out of rotation: maintenance or overload. */
 const REASON = '_reason';
 const MAINTENANCE = 'maintenance';
 

@@ -1,4 +1,4 @@
-// What the page knows of the cluster. Events of the server say when to ask again; without them, the page asks every two seconds.
+// Client-side cluster state. Server-sent events trigger a reload; without them, the page polls every two seconds.
 
 import {address, can, get} from './api.js';
 
@@ -26,7 +26,7 @@ function changed() {
   listeners.forEach((listener) => listener());
 }
 
-/** Begins with the chosen cluster. */
+/** Starts loading the selected cluster. */
 export function start() {
   generation++;
   Object.assign(store, {cluster: null, members: [], events: [], live: false, problem: null});
@@ -34,7 +34,7 @@ export function start() {
   listen(generation);
 }
 
-/** Asks for the members at once, after an operation of the user. */
+/** Reloads the members immediately, after a user operation. */
 export function refreshSoon() {
   if (!soon) {
     soon = true;
@@ -44,7 +44,7 @@ export function refreshSoon() {
   }
 }
 
-/** Many events can come at once. */
+/** Coalesces a burst of events into one reload. */
 function showSoon() {
   if (shown) {
     shown = false;
@@ -103,7 +103,7 @@ function listen(current) {
   });
   source.addEventListener('error', () => {
     store.live = false;
-    // The browser connects again by itself unless the server refused.
+    // The browser reconnects automatically unless the server rejected the request.
     if (source.readyState === EventSource.CLOSED) {
       setTimeout(() => listen(current), RECONNECT_MILLIS);
     }

@@ -7,7 +7,7 @@ export const serf = true;
 
 const SHOWN = 200;
 
-/** Each kind of event: its mark, its group, and what it says about the member, event or query that it names. */
+/** Each kind of event: its icon, its group, and its description. */
 const KINDS = {
   joined: ['alive', 'members', 'joined'],
   updated: ['info', 'members', 'changed its tags or address'],
