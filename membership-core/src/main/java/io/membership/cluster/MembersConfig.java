@@ -2,6 +2,7 @@ package io.membership.cluster;
 
 import java.time.Duration;
 
+import io.membership.Records;
 import io.membership.SettingRules;
 
 /**
@@ -40,53 +41,42 @@ public record MembersConfig(Duration reapInterval, Duration reconnectInterval, D
 
 	/** Returns a copy with another {@link #reapInterval()}. */
 	public MembersConfig withReapInterval(Duration value) {
-		return new MembersConfig(value, this.reconnectInterval, this.reconnectTimeout, this.tombstoneTimeout,
-				this.recentIntentTimeout, this.flapTimeout, this.nameConflictResolution, this.reconnectTimeoutOverride);
+		return Records.with(this, "reapInterval", value);
 	}
 
 	/** Returns a copy with another {@link #reconnectInterval()}. */
 	public MembersConfig withReconnectInterval(Duration value) {
-		return new MembersConfig(this.reapInterval, value, this.reconnectTimeout, this.tombstoneTimeout,
-				this.recentIntentTimeout, this.flapTimeout, this.nameConflictResolution, this.reconnectTimeoutOverride);
+		return Records.with(this, "reconnectInterval", value);
 	}
 
 	/** Returns a copy with another {@link #reconnectTimeout()}. */
 	public MembersConfig withReconnectTimeout(Duration value) {
-		return new MembersConfig(this.reapInterval, this.reconnectInterval, value, this.tombstoneTimeout,
-				this.recentIntentTimeout, this.flapTimeout, this.nameConflictResolution, this.reconnectTimeoutOverride);
+		return Records.with(this, "reconnectTimeout", value);
 	}
 
 	/** Returns a copy with another {@link #tombstoneTimeout()}. */
 	public MembersConfig withTombstoneTimeout(Duration value) {
-		return new MembersConfig(this.reapInterval, this.reconnectInterval, this.reconnectTimeout, value,
-				this.recentIntentTimeout, this.flapTimeout, this.nameConflictResolution, this.reconnectTimeoutOverride);
+		return Records.with(this, "tombstoneTimeout", value);
 	}
 
 	/** Returns a copy with another {@link #recentIntentTimeout()}. */
 	public MembersConfig withRecentIntentTimeout(Duration value) {
-		return new MembersConfig(this.reapInterval, this.reconnectInterval, this.reconnectTimeout,
-				this.tombstoneTimeout, value, this.flapTimeout, this.nameConflictResolution,
-				this.reconnectTimeoutOverride);
+		return Records.with(this, "recentIntentTimeout", value);
 	}
 
 	/** Returns a copy with another {@link #flapTimeout()}. */
 	public MembersConfig withFlapTimeout(Duration value) {
-		return new MembersConfig(this.reapInterval, this.reconnectInterval, this.reconnectTimeout,
-				this.tombstoneTimeout, this.recentIntentTimeout, value, this.nameConflictResolution,
-				this.reconnectTimeoutOverride);
+		return Records.with(this, "flapTimeout", value);
 	}
 
 	/** Returns a copy with another {@link #nameConflictResolution()}. */
 	public MembersConfig withNameConflictResolution(boolean value) {
-		return new MembersConfig(this.reapInterval, this.reconnectInterval, this.reconnectTimeout,
-				this.tombstoneTimeout, this.recentIntentTimeout, this.flapTimeout, value,
-				this.reconnectTimeoutOverride);
+		return Records.with(this, "nameConflictResolution", value);
 	}
 
 	/** Returns a copy with another {@link #reconnectTimeoutOverride()}. */
 	public MembersConfig withReconnectTimeoutOverride(ReconnectTimeoutOverride value) {
-		return new MembersConfig(this.reapInterval, this.reconnectInterval, this.reconnectTimeout,
-				this.tombstoneTimeout, this.recentIntentTimeout, this.flapTimeout, this.nameConflictResolution, value);
+		return Records.with(this, "reconnectTimeoutOverride", value);
 	}
 
 	/** Checks the settings. */

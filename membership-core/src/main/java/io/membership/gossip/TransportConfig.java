@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.membership.ConfigException;
 import io.membership.Internal;
+import io.membership.Records;
 import io.membership.SettingRules;
 import io.membership.runtime.PacketProtocol;
 import io.membership.runtime.TlsEngines;
@@ -57,72 +58,52 @@ public record TransportConfig(Duration tcpTimeout, boolean compression, List<Cid
 
 	/** Returns a copy with another {@link #tcpTimeout()}. */
 	public TransportConfig withTcpTimeout(Duration value) {
-		return new TransportConfig(value, this.compression, this.cidrsAllowed, this.strictSource,
-				this.skipInboundLabelCheck, this.maxInboundStreams, this.maxInboundStreamsPerAddress,
-				this.inboundByteBudget, this.tls, this.packets);
+		return Records.with(this, "tcpTimeout", value);
 	}
 
 	/** Returns a copy with another {@link #compression()}. */
 	public TransportConfig withCompression(boolean value) {
-		return new TransportConfig(this.tcpTimeout, value, this.cidrsAllowed, this.strictSource,
-				this.skipInboundLabelCheck, this.maxInboundStreams, this.maxInboundStreamsPerAddress,
-				this.inboundByteBudget, this.tls, this.packets);
+		return Records.with(this, "compression", value);
 	}
 
 	/** Returns a copy with another {@link #cidrsAllowed()}. */
 	public TransportConfig withCidrsAllowed(List<CidrBlock> value) {
-		return new TransportConfig(this.tcpTimeout, this.compression, value, this.strictSource,
-				this.skipInboundLabelCheck, this.maxInboundStreams, this.maxInboundStreamsPerAddress,
-				this.inboundByteBudget, this.tls, this.packets);
+		return Records.with(this, "cidrsAllowed", value);
 	}
 
 	/** Returns a copy with another {@link #strictSource()}. */
 	public TransportConfig withStrictSource(boolean value) {
-		return new TransportConfig(this.tcpTimeout, this.compression, this.cidrsAllowed, value,
-				this.skipInboundLabelCheck, this.maxInboundStreams, this.maxInboundStreamsPerAddress,
-				this.inboundByteBudget, this.tls, this.packets);
+		return Records.with(this, "strictSource", value);
 	}
 
 	/** Returns a copy with another {@link #skipInboundLabelCheck()}. */
 	public TransportConfig withSkipInboundLabelCheck(boolean value) {
-		return new TransportConfig(this.tcpTimeout, this.compression, this.cidrsAllowed, this.strictSource, value,
-				this.maxInboundStreams, this.maxInboundStreamsPerAddress, this.inboundByteBudget, this.tls,
-				this.packets);
+		return Records.with(this, "skipInboundLabelCheck", value);
 	}
 
 	/** Returns a copy with another {@link #maxInboundStreams()}. */
 	public TransportConfig withMaxInboundStreams(int value) {
-		return new TransportConfig(this.tcpTimeout, this.compression, this.cidrsAllowed, this.strictSource,
-				this.skipInboundLabelCheck, value, this.maxInboundStreamsPerAddress, this.inboundByteBudget, this.tls,
-				this.packets);
+		return Records.with(this, "maxInboundStreams", value);
 	}
 
 	/** Returns a copy with another {@link #maxInboundStreamsPerAddress()}. */
 	public TransportConfig withMaxInboundStreamsPerAddress(int value) {
-		return new TransportConfig(this.tcpTimeout, this.compression, this.cidrsAllowed, this.strictSource,
-				this.skipInboundLabelCheck, this.maxInboundStreams, value, this.inboundByteBudget, this.tls,
-				this.packets);
+		return Records.with(this, "maxInboundStreamsPerAddress", value);
 	}
 
 	/** Returns a copy with another {@link #inboundByteBudget()}. */
 	public TransportConfig withInboundByteBudget(long value) {
-		return new TransportConfig(this.tcpTimeout, this.compression, this.cidrsAllowed, this.strictSource,
-				this.skipInboundLabelCheck, this.maxInboundStreams, this.maxInboundStreamsPerAddress, value, this.tls,
-				this.packets);
+		return Records.with(this, "inboundByteBudget", value);
 	}
 
 	/** Returns a copy with another {@link #tls()}. */
 	public TransportConfig withTls(@Nullable TlsEngines value) {
-		return new TransportConfig(this.tcpTimeout, this.compression, this.cidrsAllowed, this.strictSource,
-				this.skipInboundLabelCheck, this.maxInboundStreams, this.maxInboundStreamsPerAddress,
-				this.inboundByteBudget, value, this.packets);
+		return Records.with(this, "tls", value);
 	}
 
 	/** Returns a copy with other {@link #packets()}. */
 	public TransportConfig withPackets(PacketProtocol value) {
-		return new TransportConfig(this.tcpTimeout, this.compression, this.cidrsAllowed, this.strictSource,
-				this.skipInboundLabelCheck, this.maxInboundStreams, this.maxInboundStreamsPerAddress,
-				this.inboundByteBudget, this.tls, value);
+		return Records.with(this, "packets", value);
 	}
 
 	/** Returns whether certificates protect everything that members send. */
