@@ -4,7 +4,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 import io.membership.gossip.GossipDrop;
-import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.PacketSender;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.state.AddressValidator;
@@ -30,7 +29,7 @@ public final class PingResponder {
 
 	private final AddressRules addressRules;
 
-	private final AckHandlers acks;
+	
 
 	private final PacketSender sender;
 
@@ -42,12 +41,11 @@ public final class PingResponder {
 
 	private byte @Nullable [] ackPayload;
 
-	public PingResponder(NodeContext context, LocalAddress local, AddressRules addressRules, AckHandlers acks,
+	public PingResponder(NodeContext context, LocalAddress local, AddressRules addressRules, 
 			PacketSender sender, Pinger pinger, StateMachine state, AddressValidator addressValidator) {
 		this.context = context;
 		this.local = local;
 		this.addressRules = addressRules;
-		this.acks = acks;
 		this.sender = sender;
 		this.pinger = pinger;
 		this.state = state;
@@ -85,13 +83,9 @@ public final class PingResponder {
 			this.context.metrics().increment(GossipDrop.SOURCE_REFUSED);
 			return;
 		}
-		long sequence = this.acks.nextSequence();
-		this.acks.register(sequence,
-				(payload) -> this.sender.send(requester, new Message.Ack(request.seqNo(), null), null), () -> {
-				});
-		this.sender.send(target, this.pinger.newPing(sequence, request.node()), null);
-		this.context.stalls().after(this.context.config().probe().timeout().toNanos(), () -> {
-			if (this.acks.remove(sequence) && request.nack()) {
+		this.pinger.awaitAck((sequence) -> this.sender.send(target, this.pinger.newPing(sequence, request.node()), null),
+			(payload) -> this.sender.send(requester, new Message.Ack(request.seqNo(), null), null), () -> {
+			if (request.nack()) {
 				this.sender.send(requester, new Message.Nack(request.seqNo()), null);
 			}
 		});

@@ -286,8 +286,7 @@ public final class SocketFailureDetector {
 		}
 
 		private void begin() {
-			SocketFailureDetector.this.acks.register(this.sequence, (payload) -> this.answered = true, () -> {
-			});
+			SocketFailureDetector.this.acks.register(this.sequence, (payload) -> this.answered = true);
 			SocketFailureDetector.this.pinger.send(this.node, this.sequence, null);
 			connect();
 			SocketFailureDetector.this.context.stalls().after(timeout(), this::end);

@@ -56,6 +56,11 @@ public final class AckHandlers {
 		return drawn;
 	}
 
+	public void register(long sequence, AckHandler ack) {
+		register(sequence, ack, () -> {
+		});
+	}
+
 	public void register(long sequence, AckHandler ack, Runnable nack) {
 		this.entries.put(sequence, new Entry(ack, nack));
 	}

@@ -131,7 +131,6 @@ public final class AckedDelivery {
 				this.reached.add(node.name);
 				this.open.remove(sequence);
 				next();
-			}, () -> {
 			});
 			List<byte[]> packet = new ArrayList<>();
 			packet.add(MessageCodec.encode(AckedDelivery.this.pinger.newPing(sequence, node.name)));

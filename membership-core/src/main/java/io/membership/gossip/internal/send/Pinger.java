@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 import io.membership.Addresses;
 import io.membership.gossip.MemberStatus;
@@ -58,28 +59,20 @@ public final class Pinger {
 	 */
 	public void ping(String name, InetSocketAddress address, Consumer<Duration> answered,
 			Consumer<IOException> failed) {
-		long sequence = this.acks.nextSequence();
 		long start = this.context.now();
-		this.acks.register(sequence, (payload) -> {
+		awaitAck((sequence) -> this.sender.send(address, newPing(sequence, name), (cause) -> {
+			if (this.acks.remove(sequence)) {
+				failed.accept(new IOException(
+						"Cannot send a ping to " + Addresses.format(address) + ": " + cause.getMessage(), cause));
+			}
+		}), (payload) -> {
 			Duration roundTrip = Duration.ofNanos(Math.max(1, this.context.now() - start));
 			NodeRecord node = this.table.get(name);
 			if (node != null) {
 				this.delegateDispatcher.reportPing(node, roundTrip, payload);
 			}
 			answered.accept(roundTrip);
-		}, () -> {
-		});
-		this.sender.send(address, newPing(sequence, name), (cause) -> {
-			if (this.acks.remove(sequence)) {
-				failed.accept(new IOException(
-						"Cannot send a ping to " + Addresses.format(address) + ": " + cause.getMessage(), cause));
-			}
-		});
-		this.context.stalls().after(this.context.config().probe().timeout().toNanos(), () -> {
-			if (this.acks.remove(sequence)) {
-				failed.accept(new PingTimeoutException(name));
-			}
-		});
+		}, () -> failed.accept(new PingTimeoutException(name)));
 	}
 
 	/**
@@ -88,13 +81,22 @@ public final class Pinger {
 	 * @param answered receives whether an ack arrived within the probe time-out
 	 */
 	public void ping(NodeRecord node, Consumer<Boolean> answered) {
+		awaitAck((sequence) -> send(node, sequence, null), (payload) -> answered.accept(true), () -> answered.accept(false));
+	}
+
+	/**
+	 * Sends a ping and waits up to the probe timeout for its ack.
+	 * @param send sends the ping with the given sequence number
+	 * @param acked called if the ack arrives in time
+	 * @param timedOut called otherwise
+	 */
+	public void awaitAck(LongConsumer send, AckHandlers.AckHandler acked, Runnable timedOut) {
 		long sequence = this.acks.nextSequence();
-		this.acks.register(sequence, (payload) -> answered.accept(true), () -> {
-		});
-		send(node, sequence, null);
+		this.acks.register(sequence, acked);
+		send.accept(sequence);
 		this.context.stalls().after(this.context.config().probe().timeout().toNanos(), () -> {
 			if (this.acks.remove(sequence)) {
-				answered.accept(false);
+				timedOut.run();
 			}
 		});
 	}

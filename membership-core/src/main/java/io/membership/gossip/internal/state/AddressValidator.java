@@ -249,8 +249,7 @@ public final class AddressValidator {
 		}
 		Newcomer newcomer = new Newcomer(alive, this.acks.randomSequence(this.context.runtime().random()));
 		this.waiting.put(key, newcomer);
-		this.acks.register(newcomer.sequence, (payload) -> answered(key, newcomer), () -> {
-		});
+		this.acks.register(newcomer.sequence, (payload) -> answered(key, newcomer));
 		ping(key, newcomer);
 		if (!this.ticking) {
 			this.ticking = true;
