@@ -1,6 +1,7 @@
 package io.membership.spring.autoconfigure;
 
 import io.membership.cluster.ClusterConfig;
+import io.membership.spring.Clusters;
 
 /**
  * Changes the settings of a member that speaks Serf's protocol after the
@@ -19,5 +20,14 @@ public interface ClusterConfigCustomizer {
 	 * @return the settings to use
 	 */
 	ClusterConfig customize(ClusterConfig config);
+
+	/**
+	 * Returns whether to customize a cluster. By default, only the primary cluster is customized.
+	 * @param cluster {@link Clusters#PRIMARY}, or a name under {@code membership.clusters}
+	 * @return whether to call {@link #customize} for it
+	 */
+	default boolean appliesTo(String cluster) {
+		return Clusters.PRIMARY.equals(cluster);
+	}
 
 }

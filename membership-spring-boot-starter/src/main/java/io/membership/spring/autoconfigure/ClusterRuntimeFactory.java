@@ -145,7 +145,7 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 						"Put them under membership.clusters.");
 			}
 			MemberlistConfig gossip = new MembershipConfigMapper(from).map(NodeName.of(from, this.environment));
-			ClusterConfig config = new ClusterConfigMapper(from).map(withSeedsAndTls(gossip, from, List.of()));
+			ClusterConfig config = customize(name, new ClusterConfigMapper(from).map(customize(name, withSeedsAndTls(gossip, from, List.of()))));
 			Cluster cluster = createCluster(name, config,
 					ClusterBeans.ofAdditional(this.beans, GossipObserver.class, name));
 			return runtime(new LocalNode.OfCluster(name, cluster, Coordination.of(cluster, quorum(from))), from);
@@ -187,18 +187,27 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 		MembershipConnectionDetails connection = this.beans.getBean(MembershipConnectionDetails.class);
 		MemberlistConfig config = withSeedsAndTls(new MembershipConfigMapper(this.properties, connection).map(name),
 				this.properties, all(SeedProvider.class));
-		for (MemberlistConfigCustomizer customizer : all(MemberlistConfigCustomizer.class)) {
-			config = customizer.customize(config);
-		}
-		return config;
+		return customize(Clusters.PRIMARY, config);
 	}
 
 	private ClusterConfig createClusterConfig() {
-		ClusterConfig config = new ClusterConfigMapper(this.properties).map(memberlistConfig());
-		for (ClusterConfigCustomizer customizer : all(ClusterConfigCustomizer.class)) {
-			config = customizer.customize(config);
+		return customize(Clusters.PRIMARY, new ClusterConfigMapper(this.properties).map(memberlistConfig()));
+	}
+
+	private MemberlistConfig customize(String cluster, MemberlistConfig config) {
+		MemberlistConfig result = config;
+		for (MemberlistConfigCustomizer customizer : all(MemberlistConfigCustomizer.class)) {
+			result = customizer.appliesTo(cluster) ? customizer.customize(result) : result;
 		}
-		return config;
+		return result;
+	}
+
+	private ClusterConfig customize(String cluster, ClusterConfig config) {
+		ClusterConfig result = config;
+		for (ClusterConfigCustomizer customizer : all(ClusterConfigCustomizer.class)) {
+			result = customizer.appliesTo(cluster) ? customizer.customize(result) : result;
+		}
+		return result;
 	}
 
 	private MemberlistConfig withSeedsAndTls(MemberlistConfig config, MembershipProperties from,

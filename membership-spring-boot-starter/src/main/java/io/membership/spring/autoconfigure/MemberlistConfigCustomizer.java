@@ -1,6 +1,7 @@
 package io.membership.spring.autoconfigure;
 
 import io.membership.gossip.MemberlistConfig;
+import io.membership.spring.Clusters;
 
 /**
  * Changes the settings of the member after the {@code membership.*} properties have been
@@ -18,5 +19,14 @@ public interface MemberlistConfigCustomizer {
 	 * @return the settings to use
 	 */
 	MemberlistConfig customize(MemberlistConfig config);
+
+	/**
+	 * Returns whether to customize a cluster. By default, only the primary cluster is customized.
+	 * @param cluster {@link Clusters#PRIMARY}, or a name under {@code membership.clusters}
+	 * @return whether to call {@link #customize} for it
+	 */
+	default boolean appliesTo(String cluster) {
+		return Clusters.PRIMARY.equals(cluster);
+	}
 
 }

@@ -21,6 +21,7 @@ import io.membership.gossip.PingDelegate;
 import io.membership.gossip.UserDelegate;
 import io.membership.netty.NettyTransportFactory;
 import io.membership.runtime.TransportFactory;
+import io.membership.spring.Clusters;
 import io.membership.spring.LocalNodes;
 import io.membership.spring.actuate.ClusterEndpoint;
 import io.membership.spring.actuate.ClusterEndpointWebExtension;
@@ -282,6 +283,34 @@ class MembershipAutoConfigurationTests {
 					"management.endpoints.web.exposure.include=cluster")
 			.run((context) -> assertThat(context).hasSingleBean(ClusterEndpoint.class)
 				.hasSingleBean(ClusterEndpointWebExtension.class));
+	}
+
+	@Test
+	void aCustomizerAppliesToThePrimaryClusterUnlessItSelectsAnother() {
+		ClusterConfigCustomizer ofWan = new ClusterConfigCustomizer() {
+
+			@Override
+			public ClusterConfig customize(ClusterConfig config) {
+				return config.withTags(Map.of("for", "wan"));
+			}
+
+			@Override
+			public boolean appliesTo(String cluster) {
+				return cluster.equals("wan");
+			}
+
+		};
+		this.runner.withBean(ClusterConfigCustomizer.class, () -> ofWan)
+			.withBean(MemberlistConfigCustomizer.class, () -> (config) -> config.withLabel("custom"))
+			.withPropertyValues("membership.clusters.wan.bind-address=127.0.0.1", "membership.clusters.wan.bind-port=0")
+			.run((context) -> {
+				ClusterConfig primary = context.getBean(Cluster.class).config();
+				ClusterConfig wan = context.getBean(Clusters.class).get("wan").orElseThrow().config();
+				assertThat(primary.memberlist().label()).isEqualTo("custom");
+				assertThat(primary.tags()).isEmpty();
+				assertThat(wan.memberlist().label()).isEmpty();
+				assertThat(wan.tags()).containsEntry("for", "wan");
+			});
 	}
 
 	@Test

@@ -1,6 +1,7 @@
 package io.membership.spring.autoconfigure.diagnostics;
 
 import java.util.List;
+import java.util.regex.Pattern;
 
 import io.membership.ConfigException;
 
@@ -18,6 +19,9 @@ import org.springframework.core.env.Environment;
  */
 final class ConfigFailureAnalyzer extends AbstractFailureAnalyzer<ConfigException> {
 
+	/** Settings that have no property are named by their record and component. */
+	private static final Pattern WITHOUT_PROPERTY = Pattern.compile("(.*\\.)?[A-Z]\\w*(Config|Limits)\\.\\w+");
+
 	private final Environment environment;
 
 	ConfigFailureAnalyzer(Environment environment) {
@@ -26,7 +30,7 @@ final class ConfigFailureAnalyzer extends AbstractFailureAnalyzer<ConfigExceptio
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, ConfigException cause) {
-		if (Character.isUpperCase(cause.setting().charAt(0))) {
+		if (WITHOUT_PROPERTY.matcher(cause.setting()).matches()) {
 			return new FailureAnalysis("The setting " + cause.setting() + " is invalid: " + cause.problem(),
 					"Change the customizer bean that sets it. " + cause.action(), cause);
 		}
