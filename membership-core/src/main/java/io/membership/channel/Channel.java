@@ -51,7 +51,7 @@ final class Channel implements StateChannel {
 	/** Runs the calls of the state, in order. */
 	private final Executor stateCalls;
 
-	private final Deque<Parcel> parcels = new ArrayDeque<>(0);
+	private final Deque<Parcel> parcels = new ArrayDeque<>();
 
 	private final Consumer<Channel> onClose;
 

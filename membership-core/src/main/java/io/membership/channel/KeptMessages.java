@@ -27,7 +27,7 @@ final class KeptMessages {
 	private final MemoryBudget.Share memory;
 
 	/** The oldest one is the first. */
-	private final Deque<Kept> messages = new ArrayDeque<>(0);
+	private final Deque<Kept> messages = new ArrayDeque<>();
 
 	private long bytes;
 

@@ -28,7 +28,7 @@ public final class LimitedExecutor implements Executor {
 
 	private final int limit;
 
-	private final Queue<Runnable> waiting = new ArrayDeque<>(0);
+	private final Queue<Runnable> waiting = new ArrayDeque<>();
 
 	private int running;
 

@@ -145,7 +145,8 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 						"Put them under membership.clusters.");
 			}
 			MemberlistConfig gossip = new MembershipConfigMapper(from).map(NodeName.of(from, this.environment));
-			ClusterConfig config = customize(name, new ClusterConfigMapper(from).map(customize(name, withSeedsAndTls(gossip, from, List.of()))));
+			ClusterConfig config = customize(name,
+					new ClusterConfigMapper(from).map(customize(name, withSeedsAndTls(gossip, from, List.of()))));
 			Cluster cluster = createCluster(name, config,
 					ClusterBeans.ofAdditional(this.beans, GossipObserver.class, name));
 			return runtime(new LocalNode.OfCluster(name, cluster, Coordination.of(cluster, quorum(from))), from);

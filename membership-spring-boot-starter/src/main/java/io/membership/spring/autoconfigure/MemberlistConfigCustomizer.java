@@ -21,8 +21,10 @@ public interface MemberlistConfigCustomizer {
 	MemberlistConfig customize(MemberlistConfig config);
 
 	/**
-	 * Returns whether to customize a cluster. By default, only the primary cluster is customized.
-	 * @param cluster {@link Clusters#PRIMARY}, or a name under {@code membership.clusters}
+	 * Returns whether to customize a cluster. By default, only the primary cluster is
+	 * customized.
+	 * @param cluster {@link Clusters#PRIMARY}, or a name under
+	 * {@code membership.clusters}
 	 * @return whether to call {@link #customize} for it
 	 */
 	default boolean appliesTo(String cluster) {

@@ -70,10 +70,10 @@ public final class OutgoingEvents {
 
 	private final RateLimit warnings = new RateLimit(WARN_INTERVAL);
 
-	private final Deque<Draft> waiting = new ArrayDeque<>(0);
+	private final Deque<Draft> waiting = new ArrayDeque<>();
 
 	/** The latest events that no other member has heard, in order. */
-	private final Deque<Draft> unheard = new ArrayDeque<>(0);
+	private final Deque<Draft> unheard = new ArrayDeque<>();
 
 	private final List<Runnable> whenEmpty = new ArrayList<>();
 

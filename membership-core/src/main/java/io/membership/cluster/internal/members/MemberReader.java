@@ -28,7 +28,7 @@ public final class MemberReader {
 
 	private final Memberlist memberlist;
 
-	/** Weak, because it takes half as much memory as all tables together. */
+	/** Weak, because the memory budget does not cover it. */
 	private volatile WeakReference<Snapshot> latest = new WeakReference<>(null);
 
 	public MemberReader(ClusterView view, Memberlist memberlist) {

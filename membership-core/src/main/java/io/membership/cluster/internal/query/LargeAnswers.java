@@ -45,7 +45,7 @@ public final class LargeAnswers {
 	/** The accepted offers of each open query, by member. */
 	private final Map<OutgoingQuery, Map<String, Offer>> accepted = new HashMap<>();
 
-	private final Deque<Offer> waiting = new ArrayDeque<>(0);
+	private final Deque<Offer> waiting = new ArrayDeque<>();
 
 	private int fetching;
 

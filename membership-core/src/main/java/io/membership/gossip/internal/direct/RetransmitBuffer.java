@@ -39,7 +39,7 @@ final class RetransmitBuffer {
 	}
 
 	/** All packets, the oldest first. */
-	private final Deque<Packet> packets = new ArrayDeque<>(0);
+	private final Deque<Packet> packets = new ArrayDeque<>();
 
 	/** The packets of each stream by the number of their first message. */
 	private final Map<Stream, TreeMap<Long, Packet>> streams = new HashMap<>();

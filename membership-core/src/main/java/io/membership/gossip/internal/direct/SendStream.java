@@ -72,10 +72,10 @@ final class SendStream {
 
 	private final Pacer repeats;
 
-	private final Deque<Message> waiting = new ArrayDeque<>(0);
+	private final Deque<Message> waiting = new ArrayDeque<>();
 
 	/** Packets of other members to pass on. They go first. */
-	private final Deque<Relayed> relayed = new ArrayDeque<>(0);
+	private final Deque<Relayed> relayed = new ArrayDeque<>();
 
 	private long waitingBytes;
 

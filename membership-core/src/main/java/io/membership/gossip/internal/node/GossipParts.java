@@ -297,8 +297,8 @@ public final class GossipParts {
 				(target, observer) -> new ProbeRound(this.context, this.acks, this.pinger, indirectPinger, awareness,
 						suspicionPolicy, this.exits, this.delegateDispatcher, target, observer)
 					.start());
-		this.pings = new PingResponder(this.context, local, this.addressRules, this.sender, this.pinger,
-				this.state, addressValidator);
+		this.pings = new PingResponder(this.context, local, this.addressRules, this.sender, this.pinger, this.state,
+				addressValidator);
 		this.gossiper = new Gossiper(this.context, this.table, view, this.queues, this.sender);
 		this.encryptionMonitor = new EncryptionMonitor(this.context, this.table, EncryptionMonitor.WARN_AT);
 		this.layerRequests = new LayerRequests(this.context, this.streams);

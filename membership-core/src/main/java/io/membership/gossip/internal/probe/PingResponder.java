@@ -29,8 +29,6 @@ public final class PingResponder {
 
 	private final AddressRules addressRules;
 
-	
-
 	private final PacketSender sender;
 
 	private final Pinger pinger;
@@ -41,8 +39,8 @@ public final class PingResponder {
 
 	private byte @Nullable [] ackPayload;
 
-	public PingResponder(NodeContext context, LocalAddress local, AddressRules addressRules, 
-			PacketSender sender, Pinger pinger, StateMachine state, AddressValidator addressValidator) {
+	public PingResponder(NodeContext context, LocalAddress local, AddressRules addressRules, PacketSender sender,
+			Pinger pinger, StateMachine state, AddressValidator addressValidator) {
 		this.context = context;
 		this.local = local;
 		this.addressRules = addressRules;
@@ -83,12 +81,13 @@ public final class PingResponder {
 			this.context.metrics().increment(GossipDrop.SOURCE_REFUSED);
 			return;
 		}
-		this.pinger.awaitAck((sequence) -> this.sender.send(target, this.pinger.newPing(sequence, request.node()), null),
-			(payload) -> this.sender.send(requester, new Message.Ack(request.seqNo(), null), null), () -> {
-			if (request.nack()) {
-				this.sender.send(requester, new Message.Nack(request.seqNo()), null);
-			}
-		});
+		this.pinger.awaitAck(
+				(sequence) -> this.sender.send(target, this.pinger.newPing(sequence, request.node()), null),
+				(payload) -> this.sender.send(requester, new Message.Ack(request.seqNo(), null), null), () -> {
+					if (request.nack()) {
+						this.sender.send(requester, new Message.Nack(request.seqNo()), null);
+					}
+				});
 	}
 
 	/**

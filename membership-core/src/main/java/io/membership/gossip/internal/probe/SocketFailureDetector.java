@@ -97,7 +97,7 @@ public final class SocketFailureDetector {
 	private final Map<String, Long> lookedAfter = new RecentMap<>(REMEMBERED);
 
 	/** The connections that other members keep to this one, the oldest first. */
-	private final Deque<FrameReply> held = new ArrayDeque<>(0);
+	private final Deque<FrameReply> held = new ArrayDeque<>();
 
 	/** The members to watch, as of {@link #tableVersion}. */
 	private List<NodeRecord> toWatch = List.of();

@@ -81,7 +81,8 @@ public final class Pinger {
 	 * @param answered receives whether an ack arrived within the probe time-out
 	 */
 	public void ping(NodeRecord node, Consumer<Boolean> answered) {
-		awaitAck((sequence) -> send(node, sequence, null), (payload) -> answered.accept(true), () -> answered.accept(false));
+		awaitAck((sequence) -> send(node, sequence, null), (payload) -> answered.accept(true),
+				() -> answered.accept(false));
 	}
 
 	/**

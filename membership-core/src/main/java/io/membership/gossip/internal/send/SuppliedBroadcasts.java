@@ -45,7 +45,7 @@ public final class SuppliedBroadcasts {
 	private final int limit;
 
 	/** The answers that wait for the lane. */
-	private final Deque<List<byte[]>> answers = new ArrayDeque<>(0);
+	private final Deque<List<byte[]>> answers = new ArrayDeque<>();
 
 	private final RateLimit warnings = new RateLimit(WARN_INTERVAL);
 

@@ -144,7 +144,7 @@ public final class AliveGate {
 			return;
 		}
 		this.waiting++;
-		this.behind.put(alive.node(), new ArrayDeque<>(0));
+		this.behind.put(alive.node(), new ArrayDeque<>());
 		this.vetoes.ask(() -> asked.vetoAlive(member), (veto) -> {
 			this.waiting--;
 			if (veto == null) {

@@ -39,8 +39,12 @@ public final class NodeRecord implements Receiver {
 	/** How many probes in a row had no answer and did not count. */
 	public byte voidProbes;
 
-	/** Exists once something was wrong with the node. */
-	private @Nullable Trouble trouble;
+	private @Nullable Suspicion suspicion;
+
+	private @Nullable NameDispute dispute;
+
+	/** Exists once the node was corrected, or UDP to it has not worked. */
+	private @Nullable Limits limits;
 
 	/** Whether a user has forgotten this node; readers do not see it any more. */
 	public boolean hidden;
@@ -141,34 +145,24 @@ public final class NodeRecord implements Receiver {
 	}
 
 	private Limits limits(NodeContext context) {
-		Trouble known = trouble();
-		if (known.limits == null) {
-			known.limits = new Limits(new RateLimit(context.config().probe().interval()),
+		if (this.limits == null) {
+			this.limits = new Limits(new RateLimit(context.config().probe().interval()),
 					new RateLimit(UDP_WARN_INTERVAL));
 		}
-		return known.limits;
-	}
-
-	private Trouble trouble() {
-		if (this.trouble == null) {
-			this.trouble = new Trouble();
-		}
-		return this.trouble;
+		return this.limits;
 	}
 
 	/** Returns the running suspicion of the node, if there is one. */
 	public @Nullable Suspicion suspicion() {
-		return (this.trouble != null) ? this.trouble.suspicion : null;
+		return this.suspicion;
 	}
 
 	public void startSuspicion(Suspicion suspicion) {
-		trouble().suspicion = suspicion;
+		this.suspicion = suspicion;
 	}
 
 	public void endSuspicion() {
-		if (this.trouble != null) {
-			this.trouble.suspicion = null;
-		}
+		this.suspicion = null;
 	}
 
 	/** Drops what belongs to a run of the local member that has ended. */
@@ -176,37 +170,33 @@ public final class NodeRecord implements Receiver {
 		endSuspicion();
 		this.voidProbes = 0;
 		this.probed = false;
-		NameDispute dispute = dispute();
-		if (dispute != null) {
-			dispute.claim = null;
-			dispute.claimInCheck = false;
+		if (this.dispute != null) {
+			this.dispute.claim = null;
+			this.dispute.claimInCheck = false;
 		}
 	}
 
 	/** Returns the dispute about the name, if another address has ever claimed it. */
 	public @Nullable NameDispute dispute() {
-		return (this.trouble != null) ? this.trouble.dispute : null;
+		return this.dispute;
 	}
 
 	/** Returns the dispute about the name, and opens it if there is none. */
 	public NameDispute openDispute() {
-		Trouble known = trouble();
-		if (known.dispute == null) {
-			known.dispute = new NameDispute();
+		if (this.dispute == null) {
+			this.dispute = new NameDispute();
 		}
-		return known.dispute;
+		return this.dispute;
 	}
 
 	/** Returns the claim of another address that waits for the name. */
 	public Message.@Nullable Alive claim() {
-		NameDispute dispute = dispute();
-		return (dispute != null) ? dispute.claim : null;
+		return (this.dispute != null) ? this.dispute.claim : null;
 	}
 
 	/** Returns whether it is proven that the node is not at its address any more. */
 	public boolean isVacant() {
-		NameDispute dispute = dispute();
-		return dispute != null && dispute.vacant;
+		return this.dispute != null && this.dispute.vacant;
 	}
 
 	/** Returns whether a message has the metadata and versions that are known. */
@@ -225,18 +215,6 @@ public final class NodeRecord implements Receiver {
 	/** Returns name and address, safe to log. */
 	public String describe() {
 		return SafeText.of(this.name) + " (" + Addresses.format(address()) + ")";
-	}
-
-	/** State that few nodes ever need. */
-	private static final class Trouble {
-
-		private @Nullable Suspicion suspicion;
-
-		private @Nullable NameDispute dispute;
-
-		/** Exists once the node was corrected, or UDP to it has not worked. */
-		private @Nullable Limits limits;
-
 	}
 
 	private record Limits(RateLimit corrections, RateLimit udpWarnings) {
