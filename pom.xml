@@ -29,6 +29,8 @@
 		<module>src/testing/test-support</module>
 		<module>membership-core</module>
 		<module>src/modules/simulation</module>
+		<module>src/modules/catalog</module>
+		<module>src/testing/campaign</module>
 		<module>membership-spring-boot-starter</module>
 		<module>src/modules/remedies</module>
 		<module>src/modules/starter-test</module>
@@ -113,6 +115,11 @@
 			<dependency>
 				<groupId>io.membership</groupId>
 				<artifactId>membership-simulation</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.membership</groupId>
+				<artifactId>membership-catalog</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>
@@ -535,6 +542,60 @@
 										</module>
 									</checkstyleRules>
 								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<!-- -Dmutation=wire: PIT breaks the code of one package and runs its fast tests and those of the layers above. -->
+		<profile>
+			<id>mutation</id>
+			<activation>
+				<property>
+					<name>mutation</name>
+				</property>
+			</activation>
+			<properties>
+				<!-- The most mutants of one class. -->
+				<mutation.limit>10000</mutation.limit>
+			</properties>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.pitest</groupId>
+						<artifactId>pitest-maven</artifactId>
+						<version>1.30.2</version>
+						<dependencies>
+							<dependency>
+								<groupId>org.pitest</groupId>
+								<artifactId>pitest-junit5-plugin</artifactId>
+								<version>1.2.3</version>
+							</dependency>
+						</dependencies>
+						<configuration>
+							<targetClasses>io.membership.${mutation}.*</targetClasses>
+							<targetTests>io.membership.${mutation}.*,io.membership.cluster.*,io.membership.channel.*,io.membership.ConfigRecordTests</targetTests>
+							<!-- Only one module of the build contains the package. -->
+							<failWhenNoMutations>false</failWhenNoMutations>
+							<excludedGroups>interop,slow</excludedGroups>
+							<features>+CLASSLIMIT(limit[${mutation.limit}])</features>
+							<parseSurefireConfig>false</parseSurefireConfig>
+							<parseSurefireArgLine>false</parseSurefireArgLine>
+							<!-- Each mutant discards compiled code, so the optimizing compiler never pays off. -->
+							<jvmArgs>-Xmx1g,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1</jvmArgs>
+							<!-- A time-out counts as a kill, so a busy machine must not cause one. -->
+							<timeoutFactor>4</timeoutFactor>
+							<timeoutConstant>8000</timeoutConstant>
+							<outputFormats>CSV,HTML</outputFormats>
+							<reportsDirectory>${project.build.directory}/mutation/${mutation}</reportsDirectory>
+						</configuration>
+						<executions>
+							<execution>
+								<phase>test-compile</phase>
+								<goals>
+									<goal>mutationCoverage</goal>
+								</goals>
 							</execution>
 						</executions>
 					</plugin>

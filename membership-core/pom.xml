@@ -30,7 +30,7 @@
 			<groupId>com.google.re2j</groupId>
 			<artifactId>re2j</artifactId>
 		</dependency>
-		<!-- The JSON of keyring files and of Consul's API. -->
+		<!-- The JSON of keyring files. -->
 		<dependency>
 			<groupId>tools.jackson.core</groupId>
 			<artifactId>jackson-databind</artifactId>
@@ -105,12 +105,6 @@
 			<artifactId>archunit</artifactId>
 			<scope>test</scope>
 		</dependency>
-		<!-- The disks of simulated members. -->
-		<dependency>
-			<groupId>com.google.jimfs</groupId>
-			<artifactId>jimfs</artifactId>
-			<scope>test</scope>
-		</dependency>
 		<dependency>
 			<groupId>ch.qos.logback</groupId>
 			<artifactId>logback-classic</artifactId>
@@ -141,59 +135,4 @@
 			</plugin>
 		</plugins>
 	</build>
-
-	<profiles>
-		<!-- -Dmutation=wire: PIT breaks the code of one package and runs its fast tests and those of the layers above. -->
-		<profile>
-			<id>mutation</id>
-			<activation>
-				<property>
-					<name>mutation</name>
-				</property>
-			</activation>
-			<properties>
-				<!-- The most mutants of one class. -->
-				<mutation.limit>10000</mutation.limit>
-			</properties>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.pitest</groupId>
-						<artifactId>pitest-maven</artifactId>
-						<version>1.30.2</version>
-						<dependencies>
-							<dependency>
-								<groupId>org.pitest</groupId>
-								<artifactId>pitest-junit5-plugin</artifactId>
-								<version>1.2.3</version>
-							</dependency>
-						</dependencies>
-						<configuration>
-							<targetClasses>io.membership.${mutation}.*</targetClasses>
-							<targetTests>io.membership.${mutation}.*,io.membership.cluster.*,io.membership.catalog.*,io.membership.channel.*,io.membership.ConfigRecordTests</targetTests>
-							<excludedGroups>interop,slow</excludedGroups>
-							<features>+CLASSLIMIT(limit[${mutation.limit}])</features>
-							<parseSurefireConfig>false</parseSurefireConfig>
-							<parseSurefireArgLine>false</parseSurefireArgLine>
-							<!-- Each mutant discards compiled code, so the optimizing compiler never pays off. -->
-							<jvmArgs>-Xmx1g,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1</jvmArgs>
-							<!-- A time-out counts as a kill, so a busy machine must not cause one. -->
-							<timeoutFactor>4</timeoutFactor>
-							<timeoutConstant>8000</timeoutConstant>
-							<outputFormats>CSV,HTML</outputFormats>
-							<reportsDirectory>${project.build.directory}/mutation/${mutation}</reportsDirectory>
-						</configuration>
-						<executions>
-							<execution>
-								<phase>test-compile</phase>
-								<goals>
-									<goal>mutationCoverage</goal>
-								</goals>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-	</profiles>
 </project>

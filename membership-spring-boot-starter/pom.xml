@@ -23,6 +23,10 @@
 			<artifactId>membership-core</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-catalog</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter</artifactId>
 		</dependency>

@@ -20,7 +20,7 @@ jobs:
           java-version: '17'
           cache: maven
       - run: >-
-          ./mvnw -B test -pl membership-core -am -Dtest=CampaignTests -Dsurefire.failIfNoSpecifiedTests=false
+          ./mvnw -B test -pl src/testing/campaign -am -Dtest=CampaignTests -Dsurefire.failIfNoSpecifiedTests=false
           -Dcampaign.start=$(date +%s)00000 -Dcampaign.seeds=50000 -Dtest.timeout=5h -Dtest.jit=4
       # The seeds that failed, and what happened in the last one.
       - uses: actions/upload-artifact@v7
@@ -28,9 +28,9 @@ jobs:
         with:
           name: campaign
           path: |
-            membership-core/target/campaign.md
-            membership-core/target/timeline.txt
-            membership-core/src/test/resources/io/membership/campaign/seeds.txt
+            src/testing/campaign/target/campaign.md
+            src/testing/campaign/target/timeline.txt
+            src/testing/campaign/src/test/resources/io/membership/campaign/seeds.txt
 
   # False positives: none without a fault, and few with overloaded members.
   detector:
@@ -61,7 +61,7 @@ jobs:
           distribution: temurin
           java-version: '17'
           cache: maven
-      - run: ./mvnw -B test-compile -pl membership-core -am
+      - run: ./mvnw -B test-compile -pl src/testing/campaign -am
       - run: src/testing/scripts/mutants.sh 1000
 
   # Do the fast tests notice broken code?
@@ -79,11 +79,11 @@ jobs:
           distribution: temurin
           java-version: '17'
           cache: maven
-      - run: ./mvnw -B test-compile -pl membership-core -am -Dmutation=${{ matrix.package }} -Dthreads=4
+      - run: ./mvnw -B test-compile -pl src/modules/catalog -am -Dmutation=${{ matrix.package }} -Dthreads=4
       - uses: actions/upload-artifact@v7
         with:
           name: mutation-${{ matrix.package }}
-          path: membership-core/target/mutation
+          path: "**/target/mutation"
 
   fuzz:
     runs-on: ubuntu-latest

@@ -33,6 +33,11 @@
 			</dependency>
 			<dependency>
 				<groupId>io.membership</groupId>
+				<artifactId>membership-catalog</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.membership</groupId>
 				<artifactId>membership-remedies</artifactId>
 				<version>${project.version}</version>
 			</dependency>

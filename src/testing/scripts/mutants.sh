@@ -1,21 +1,25 @@
 #!/usr/bin/env bash
 # mutants.sh [SEEDS] [NAME]: breaks one rule of the protocol after the other in a copy of its class, and plays the campaign
 # with it. Prints whether the campaign notices (killed), and the seed. Ends with 1 if a mutant of the stall guard survives.
-# Rare mutants need 1000 seeds. Needs compiled classes: ./mvnw test-compile -pl membership-core -am
+# Rare mutants need 1000 seeds. Needs compiled classes: ./mvnw test-compile -pl src/testing/campaign -am
 set -euo pipefail
-cd "$(dirname "${BASH_SOURCE[0]}")/../../../membership-core"
+cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
 
 seeds=${1:-300}
 only=${2:-}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-[ -n "${CLASSPATH:-}" ] || ../mvnw -q org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath -Dmdep.outputFile="$work/path" -Dmdep.includeScope=test
-path=target/test-classes:target/classes:${CLASSPATH:-$(cat "$work/path")}
+campaign=src/testing/campaign
+[ -n "${CLASSPATH:-}" ] || ./mvnw -q test-compile org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath \
+  -pl "$campaign" -am -DskipTests -Dmdep.outputFile=target/class-path
+path=$campaign/target/test-classes:${CLASSPATH:-$(cat "$campaign/target/class-path")}
 status=0
 
 mutant() { # name, class below io/membership, substitution
   [[ -z $only || $1 == *$only* ]] || return 0
-  local source=src/main/java/io/membership/$2.java out="$work/classes"
+  local module=membership-core
+  [[ $2 != catalog/* ]] || module=src/modules/catalog
+  local source=$module/src/main/java/io/membership/$2.java out="$work/classes"
   rm -rf "$out"
   mkdir -p "$out"
   local mutated="$work/${2##*/}.java"
@@ -50,6 +54,6 @@ mutant 'a contradiction of the same incarnation is not told' gossip/internal/sen
 mutant 'no refutation' gossip/internal/state/LocalMember 's/(void refute\(NodeRecord self, long accused\) \{)/$1 if (self != null) return;/'
 mutant 'no look for lost members' gossip/internal/table/LostMembers 's/(void lookFor\(String name, InetSocketAddress address\) \{)/$1 if (name != null) return;/'
 mutant 'a rotation ignores failed members' cluster/keys/KeyRotator 's/if \(!lost\.isEmpty\(\)\)/if (false)/'
-mutant 'forged services are not corrected' catalog/CatalogReplica 's/if \(!this\.own\.isContradictedBy\(update\)\)/if (true)/'
+mutant 'forged services are not corrected' catalog/internal/replica/CatalogReplica 's/if \(!this\.own\.isContradictedBy\(update\)\)/if (true)/'
 mutant 'missed user events are not repeated' cluster/internal/events/UserEvents 's/if \(deliver\(one\)\)/if (false)/'
 exit $status

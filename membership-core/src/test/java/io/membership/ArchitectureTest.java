@@ -46,8 +46,7 @@ class ArchitectureTest {
 
 	/** What must run the same in the simulator and on Netty. */
 	private static final String[] DETERMINISTIC = { "io.membership.wire..", "io.membership.channel..",
-			"io.membership.gossip..", "io.membership.cluster..", "io.membership.catalog..",
-			"io.membership.coordination.." };
+			"io.membership.gossip..", "io.membership.cluster..", "io.membership.coordination.." };
 
 	private static final int LARGEST_CIRCLE = 3;
 
@@ -78,8 +77,6 @@ class ArchitectureTest {
 			.definedBy("io.membership.seeds..")
 			.layer("agent")
 			.definedBy("io.membership.agent..")
-			.layer("catalog")
-			.definedBy("io.membership.catalog..")
 			.layer("coordination")
 			.definedBy("io.membership.coordination..")
 			.whereLayer("runtime")
@@ -94,8 +91,6 @@ class ArchitectureTest {
 			.mayOnlyAccessLayers("channel", "wire", "runtime")
 			.whereLayer("cluster")
 			.mayOnlyAccessLayers("gossip", "channel", "wire", "runtime")
-			.whereLayer("catalog")
-			.mayOnlyAccessLayers("cluster", "gossip", "channel", "wire", "runtime")
 			.whereLayer("coordination")
 			.mayOnlyAccessLayers("cluster", "gossip", "channel", "wire", "runtime")
 			.whereLayer("seeds")
@@ -243,10 +238,6 @@ class ArchitectureTest {
 	void theProtocolOpensNoSocket() {
 		noClasses().that()
 			.resideInAnyPackage(DETERMINISTIC)
-			.and()
-			// What a health check asks is no member of the cluster. It sits behind an
-			// interface.
-			.doNotHaveFullyQualifiedName("io.membership.catalog.SocketCheckProbe")
 			.should()
 			.dependOnClassesThat()
 			.belongToAnyOf(Socket.class, ServerSocket.class, DatagramSocket.class)

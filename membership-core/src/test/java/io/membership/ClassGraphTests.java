@@ -7,33 +7,33 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-/** The graph finds what is there: a swarm and its faults are one circle. */
+/** Checks the graph against three fixture classes, two of which form a cycle. */
 class ClassGraphTests {
 
-	private static final String SCENARIO = "io.membership.campaign.Swarm";
+	private static final String PARENT = "io.membership.graph.Parent";
 
-	private static final String FAULTS = "io.membership.campaign.Links";
+	private static final String CHILD = "io.membership.graph.Child";
 
-	private static final String STARTER = "io.membership.campaign.Trial";
+	private static final String CLIENT = "io.membership.graph.Client";
 
 	private final ClassGraph graph = new ClassGraph(
 			new ClassFileImporter().withImportOption(ImportOption.Predefined.ONLY_INCLUDE_TESTS)
-				.importPackages("io.membership.campaign"));
+				.importPackages("io.membership.graph"));
 
 	@Test
 	void classesThatReachEachOtherAreACircle() {
-		assertThat(this.graph.circlesIn("io.membership.campaign"))
-			.anySatisfy((circle) -> assertThat(circle).contains(SCENARIO, FAULTS).doesNotContain(STARTER));
+		assertThat(this.graph.circlesIn("io.membership.graph"))
+			.anySatisfy((circle) -> assertThat(circle).contains(PARENT, CHILD).doesNotContain(CLIENT));
 	}
 
 	@Test
 	void aReferenceFromANestedClassIsOneOfTheClassAroundIt() {
-		assertThat(this.graph.referrersTo(SCENARIO)).contains(FAULTS, STARTER).doesNotContain(SCENARIO);
+		assertThat(this.graph.referrersTo(PARENT)).contains(CHILD, CLIENT).doesNotContain(PARENT);
 	}
 
 	@Test
 	void aMisspelledNameIsRefused() {
-		assertThatIllegalArgumentException().isThrownBy(() -> this.graph.referrersTo("io.membership.campaign.Nothing"));
+		assertThatIllegalArgumentException().isThrownBy(() -> this.graph.referrersTo("io.membership.graph.Nothing"));
 	}
 
 }

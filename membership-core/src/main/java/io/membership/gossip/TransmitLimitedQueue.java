@@ -8,7 +8,6 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 
 import io.membership.Internal;
-import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.send.BroadcastTiers;
 import io.membership.gossip.internal.send.QueuedBroadcast;
 import io.membership.gossip.internal.table.Formulas;

@@ -10,8 +10,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.membership.Subscription;
-import io.membership.catalog.CatalogConfig;
-import io.membership.catalog.ServiceDiscovery;
 import io.membership.cluster.ClusterMember;
 import io.membership.coordination.CoordinationEvent.OldestChanged;
 import io.membership.coordination.CoordinationEvent.OwnerChanged;
@@ -156,7 +154,6 @@ class OwnersTests {
 		SimulatedCluster cluster = SimulatedCluster.of(0).start();
 		for (String name : List.of("c", "a", "b", "d")) {
 			SimulatedMember member = cluster.start(name);
-			ServiceDiscovery.create(member.cluster(), CatalogConfig.DEFAULT).start();
 			this.coordinations.start(List.of(member));
 			if (member != cluster.member(1)) {
 				cluster.await(member.join(cluster.member(1)));
@@ -171,7 +168,6 @@ class OwnersTests {
 		cluster.awaitAgreement(Duration.ofMinutes(5));
 		cluster.member("c").stop();
 		cluster.member("c").restart();
-		ServiceDiscovery.create(cluster.member("c").cluster(), CatalogConfig.DEFAULT).start();
 		cluster.advance(MINUTE);
 		assertThat(oldest(cluster.member("d"))).isEqualTo("a");
 		assertThat(this.coordinations.events(cluster.member("b"), OldestChanged.class))

@@ -16,6 +16,7 @@ import io.membership.gossip.internal.diagnosis.Findings;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.gossip.internal.sync.Reconnector;
 import io.membership.simulation.LinkConditions;
+import io.membership.testing.RecordedLog;
 import io.membership.wire.WireDrop;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -14,10 +14,6 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 import io.membership.Addresses;
-import io.membership.catalog.CatalogConfig;
-import io.membership.catalog.ServiceDefinition;
-import io.membership.catalog.ServiceDiscovery;
-import io.membership.catalog.ServiceRegistration;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.MemberState;
@@ -221,9 +217,6 @@ class MemoryBudgetTests {
 				(config) -> config.withEvents((events) -> events.withBuffer(16))
 					.withQueries((queries) -> queries.withBuffer(16))
 					.withMembers((former) -> former.withReconnectTimeout(kept).withTombstoneTimeout(kept)));
-		ServiceDiscovery services = ServiceDiscovery.create(member, CatalogConfig.DEFAULT);
-		services.start();
-		services.local().register(ServiceRegistration.of(ServiceDefinition.of("web", 80)));
 		members.add(member);
 		member.join(List.of(Addresses.format(members.getFirst().memberlist().localMember().address())), false);
 		this.cluster.run(Duration.ofSeconds(3));

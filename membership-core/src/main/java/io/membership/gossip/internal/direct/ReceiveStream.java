@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 
 import io.membership.gossip.internal.direct.DirectMessage.Data;
 import io.membership.gossip.internal.direct.DirectMessage.Limits;
-import io.membership.gossip.internal.direct.DirectMessage.Position;
 import io.membership.gossip.internal.direct.DirectMessage.Nack;
+import io.membership.gossip.internal.direct.DirectMessage.Position;
 import io.membership.gossip.internal.direct.DirectMessage.Stream;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;

@@ -17,7 +17,7 @@ import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.RecordedLog;
+import io.membership.testing.RecordedLog;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;

@@ -3,9 +3,9 @@ package io.membership.gossip.internal.diagnosis;
 import java.time.Duration;
 
 import ch.qos.logback.classic.Level;
-import io.membership.gossip.RecordedLog;
 import io.membership.gossip.SimulatedCluster;
 import io.membership.gossip.TrafficTests;
+import io.membership.testing.RecordedLog;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

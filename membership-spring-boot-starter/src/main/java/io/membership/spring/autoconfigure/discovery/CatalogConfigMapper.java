@@ -6,9 +6,9 @@ import java.util.List;
 import io.membership.ConfigException;
 import io.membership.catalog.CatalogBackend;
 import io.membership.catalog.CatalogConfig;
-import io.membership.catalog.ConsulCatalogBackend;
-import io.membership.catalog.ConsulConfig;
 import io.membership.catalog.HealthStatus;
+import io.membership.catalog.consul.ConsulCatalogBackend;
+import io.membership.catalog.consul.ConsulConfig;
 
 import org.springframework.util.StringUtils;
 

@@ -5,13 +5,13 @@ import java.time.Duration;
 
 import io.membership.ConfigException;
 import io.membership.catalog.CatalogConfig;
-import io.membership.catalog.ConsulCatalogBackend;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceDiscovery;
 import io.membership.catalog.ServiceRegistration;
+import io.membership.catalog.consul.ConsulCatalogBackend;
 import io.membership.cluster.Cluster;
 import io.membership.spring.actuate.ClusterServicesEndpoint;
 import io.membership.spring.actuate.ClusterServicesEndpointWebExtension;

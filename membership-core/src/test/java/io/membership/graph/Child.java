@@ -1,0 +1,9 @@
+package io.membership.graph;
+
+/** A fixture of {@code ClassGraphTests}. */
+final class Child {
+
+	record Link(Parent parent) {
+	}
+
+}

@@ -1,0 +1,242 @@
+package io.membership.catalog;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+
+import io.membership.catalog.internal.local.BackendSync;
+import io.membership.catalog.internal.local.CheckProbe;
+import io.membership.catalog.internal.local.Checks;
+import io.membership.catalog.internal.local.LoadDrain;
+import io.membership.catalog.internal.local.LocalServiceState;
+import io.membership.catalog.internal.local.MaintenanceFile;
+import io.membership.catalog.internal.local.Maintenances;
+import io.membership.catalog.internal.local.SocketCheckProbe;
+import io.membership.catalog.internal.replica.CatalogReplica;
+import io.membership.catalog.internal.replica.CatalogView;
+import io.membership.catalog.internal.replica.GossipCatalogBackend;
+import io.membership.channel.StateChannel;
+import io.membership.channel.StateChannelConfig;
+import io.membership.cluster.Cluster;
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.MemberlistMetrics;
+import io.membership.runtime.LimitedExecutor;
+import io.membership.runtime.LoopCalls;
+import io.membership.runtime.MemoryBudget;
+import io.membership.runtime.NodeRuntime;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Service discovery without a server: the {@link #local() services of this member}, the
+ * {@link #catalog()} of the whole cluster, and the syncers that bring the first to the
+ * second, and optionally to other catalogs.
+ * <p>
+ * Create it at any time, and start it when the cluster has started. After a close it can
+ * be started again, with the same services and listeners. Every method may be called from
+ * any thread.
+ *
+ * @since 0.1.0
+ */
+public final class ServiceDiscovery implements AutoCloseable {
+
+	/** Name of the channel that carries the catalog. */
+	public static final String CHANNEL = "catalog";
+
+	/** Parts that exist after the start. Event-loop only. */
+	record Parts(NodeRuntime runtime, LocalServiceState local, Maintenances maintenances, LoadDrain drain,
+			Checks checks, CatalogReplica replica, StateChannel channel, List<StateSyncer> syncers) {
+	}
+
+	private final Cluster cluster;
+
+	private final CatalogConfig config;
+
+	private final @Nullable CheckProbe probe;
+
+	private final CatalogMetrics metrics = new CatalogMetrics();
+
+	private final ServiceCatalog catalog = new ServiceCatalog();
+
+	private final LocalServices local = new LocalServices(this);
+
+	private final AtomicReference<@Nullable Parts> parts = new AtomicReference<>();
+
+	private final LoopCalls calls;
+
+	ServiceDiscovery(Cluster cluster, CatalogConfig config, @Nullable CheckProbe probe) {
+		this.cluster = cluster;
+		this.config = config;
+		this.probe = probe;
+		this.calls = new LoopCalls("The services of member '" + cluster.config().memberlist().name()
+				+ "' are not running; start them first");
+	}
+
+	/**
+	 * Creates the service discovery of a member.
+	 * @param cluster the member
+	 * @param config the settings
+	 * @return the service discovery, not started yet
+	 */
+	public static ServiceDiscovery create(Cluster cluster, CatalogConfig config) {
+		return new ServiceDiscovery(cluster, config, null);
+	}
+
+	/**
+	 * Joins the catalog. From now on the member announces its support by a tag (see
+	 * {@link StateChannel#TAG}).
+	 * @throws IllegalStateException if the cluster was not started, or this is running
+	 */
+	public void start() {
+		Parts before = this.parts.get();
+		NodeRuntime runtime = this.cluster.runtime();
+		String self = this.cluster.config().memberlist().name();
+		BooleanSupplier stalled = () -> this.cluster.memberlist().metrics().stalled();
+		CatalogReplica replica = new CatalogReplica(self, runtime, this.config.limits(),
+				this.cluster.memory().share(MemoryBudget.Use.SERVICES), this.metrics::increment);
+		CatalogView view = new CatalogView(replica, runtime, this.config.preservation(), self, stalled);
+		replica.whenChanged(view::changed);
+		LocalServiceState local = new LocalServiceState(runtime, this.config.limits());
+		Path snapshot = this.cluster.config().snapshot().path();
+		MaintenanceFile file = (snapshot != null) ? new MaintenanceFile(snapshot) : null;
+		Maintenances maintenances = new Maintenances(runtime, local, file);
+		Map<String, Maintenances.Active> maintained = Map.of();
+		if (before != null) {
+			maintained = before.maintenances().view();
+		}
+		else if (file != null) {
+			maintained = file.load();
+		}
+		Map<String, Maintenances.Active> resumed = maintained;
+		local.impose(maintenances);
+		MemberlistMetrics health = this.cluster.memberlist().metrics();
+		LoadDrain drain = new LoadDrain(this.config.drain(), runtime, local,
+				(service) -> view.services().getOrDefault(service, List.of()), self, health::healthScore,
+				health::totalStallNanos);
+		local.impose(drain);
+		List<StateSyncer> syncers = new ArrayList<>();
+		addBackend(new GossipCatalogBackend(replica), local, runtime, Runnable::run, syncers);
+		for (CatalogBackend backend : this.config.backends()) {
+			addBackend(backend, local, runtime, new LimitedExecutor(runtime.blocking(), 1), syncers);
+		}
+		this.metrics.backends(syncers.size());
+		Checks checks = new Checks(local, runtime,
+				(this.probe != null) ? this.probe
+						: new SocketCheckProbe(runtime.blocking(),
+								(delay, task) -> runtime.schedule(delay.toNanos(), task)),
+				this.metrics::increment, this.cluster.memberlist().metrics()::totalStallNanos);
+		// before the channel calls it
+		runtime.execute(() -> {
+			replica.begin((before != null) ? before.replica() : null);
+			maintenances.resume(resumed);
+		});
+		StateChannel channel = this.cluster.channel(
+				StateChannelConfig.of(CHANNEL).withExchangeInterval(this.config.exchangeInterval()).withEventLoop(),
+				replica);
+		this.metrics.attach(runtime::nanoTime, local::outOfSync, view::count, channel.metrics());
+		Runnable opened = () -> this.catalog.opened(view, runtime, stalled, this.cluster.metrics().listeners());
+		if (before == null) {
+			opened.run();
+		}
+		this.parts.set(new Parts(runtime, local, maintenances, drain, checks, replica, channel, List.copyOf(syncers)));
+		this.calls.open(runtime, runtime.blocking());
+		this.cluster.whenShutDown(this.calls::close);
+		runtime.execute(() -> {
+			replica.channel(channel);
+			if (before != null) {
+				// the view holds the known members by now, so readers see no empty
+				// catalog
+				opened.run();
+				before.local().all().forEach((service) -> checks.start(local.register(service.current())));
+			}
+			syncers.forEach(StateSyncer::start);
+			drain.start();
+		});
+	}
+
+	private void addBackend(CatalogBackend backend, LocalServiceState local, NodeRuntime runtime, Executor calls,
+			List<StateSyncer> syncers) {
+		BackendSync sync = new BackendSync(backend, local, runtime, this.config.sync(), calls);
+		StateSyncer syncer = new StateSyncer(backend.name(), this.config.sync(), runtime,
+				() -> this.cluster.memberlist().count(MemberStatus.ALIVE), this.metrics, sync);
+		local.add(sync, syncer::changed);
+		syncers.add(syncer);
+	}
+
+	/**
+	 * Returns the services of this member.
+	 * @return the local services
+	 */
+	public LocalServices local() {
+		return this.local;
+	}
+
+	/**
+	 * Returns the services of all members.
+	 * @return the catalog
+	 */
+	public ServiceCatalog catalog() {
+		return this.catalog;
+	}
+
+	/**
+	 * Returns the syncers of this member's services: the first for the gossiped catalog,
+	 * the others for the configured ones.
+	 * @return the syncers; empty before the start
+	 */
+	public List<StateSyncer> syncers() {
+		Parts current = this.parts.get();
+		return (current != null) ? current.syncers() : List.of();
+	}
+
+	/** {@linkplain StateSyncer#pause() Pauses} all syncers. */
+	public void pause() {
+		syncers().forEach(StateSyncer::pause);
+	}
+
+	/** {@linkplain StateSyncer#resume() Resumes} all syncers. */
+	public void resume() {
+		syncers().forEach(StateSyncer::resume);
+	}
+
+	/**
+	 * Returns counters and gauges.
+	 * @return live metrics
+	 */
+	public CatalogMetrics metrics() {
+		return this.metrics;
+	}
+
+	/**
+	 * Leaves the catalog. Registrations of this member stay in the catalogs until the
+	 * member leaves, fails or starts again; deregister services first to remove them at
+	 * once. The catalog can still be read, but does not change any more. Idempotent.
+	 */
+	@Override
+	public void close() {
+		Parts current = this.parts.get();
+		if (!this.calls.isOpen() || current == null) {
+			return;
+		}
+		this.calls.close();
+		current.runtime().execute(() -> {
+			current.checks().stop();
+			current.drain().stop();
+			current.syncers().forEach(StateSyncer::stop);
+		});
+		current.channel().close();
+	}
+
+	/** Brings calls to the event loop, from the start to the close. */
+	LoopCalls calls() {
+		return this.calls;
+	}
+
+	@Nullable Parts parts() {
+		return this.parts.get();
+	}
+
+}

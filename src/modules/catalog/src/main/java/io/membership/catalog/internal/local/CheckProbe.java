@@ -1,0 +1,25 @@
+package io.membership.catalog.internal.local;
+
+import java.util.function.Consumer;
+
+import io.membership.catalog.CheckDefinition;
+import io.membership.catalog.HealthStatus;
+
+/**
+ * Runs HTTP and TCP checks. Called off the event loop; must not wait for the peer.
+ */
+@FunctionalInterface
+public interface CheckProbe {
+
+	/** Result of a check. */
+	record Finding(HealthStatus status, String output) {
+	}
+
+	/**
+	 * Runs a check.
+	 * @param check an HTTP or a TCP check
+	 * @param found called once, on any thread
+	 */
+	void probe(CheckDefinition check, Consumer<Finding> found);
+
+}

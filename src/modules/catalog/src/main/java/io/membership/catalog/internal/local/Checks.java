@@ -1,0 +1,219 @@
+package io.membership.catalog.internal.local;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+import io.membership.SafeText;
+import io.membership.catalog.CatalogMetrics.Counter;
+import io.membership.catalog.CheckDefinition;
+import io.membership.catalog.CheckResult;
+import io.membership.catalog.HealthStatus;
+import io.membership.runtime.LimitedExecutor;
+import io.membership.runtime.NodeRuntime;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the checks of this member's services: HTTP and TCP checks at intervals, off the
+ * event loop, and the expiry of application reports.
+ * <p>
+ * A process that was stopped or throttled wakes up to expired reports and timed-out
+ * checks, which say nothing about its services. The time of such a stall does not count
+ * for a report, and a check that failed meanwhile runs again. Event-loop only.
+ */
+public final class Checks {
+
+	/** Checks that start at the same time. */
+	private static final int THREADS = 2;
+
+	/** A timer that is so late proves a stall. */
+	private static final long STALL_NANOS = 250_000_000L;
+
+	/**
+	 * Results in a row that may be void, so that a throttled member still finds faults.
+	 */
+	private static final int MAX_VOID_RESULTS = 3;
+
+	/** Looks at a critical service before it is deregistered. */
+	private static final int LOOKS = 10;
+
+	private static final Logger logger = LoggerFactory.getLogger(Checks.class);
+
+	private final LocalServiceState services;
+
+	private final NodeRuntime runtime;
+
+	private final CheckProbe probe;
+
+	private final Consumer<Counter> counters;
+
+	/** Returns the total time for which this member was stalled. */
+	private final LongSupplier stalls;
+
+	private final Executor executor;
+
+	private boolean stopped;
+
+	public Checks(LocalServiceState services, NodeRuntime runtime, CheckProbe probe, Consumer<Counter> counters,
+			LongSupplier stalls) {
+		this.services = services;
+		this.runtime = runtime;
+		this.probe = probe;
+		this.counters = counters;
+		this.stalls = stalls;
+		this.executor = new LimitedExecutor(runtime.blocking(), THREADS);
+	}
+
+	/** Starts the checks of a registered service that do not run yet. */
+	public void start(LocalServiceState.Local service) {
+		for (LocalCheck check : service.checks()) {
+			if (check.definition() instanceof CheckDefinition.Http http && check.start()) {
+				first(service.id(), check, http.interval(), http.timeout());
+			}
+			else if (check.definition() instanceof CheckDefinition.Tcp tcp && check.start()) {
+				first(service.id(), check, tcp.interval(), tcp.timeout());
+			}
+		}
+		Duration deregisterAfter = service.rules().deregisterAfter();
+		if (deregisterAfter != null) {
+			reap(service, deregisterAfter.toNanos() / LOOKS, null, 0);
+		}
+	}
+
+	/**
+	 * Looks at a service from time to time, and deregisters it when a check was critical
+	 * at enough looks. A new registration replaces these looks.
+	 * @param criticalSince since when the longest critical check is, at the last look
+	 * @param looks number of looks at which it was
+	 */
+	private void reap(LocalServiceState.Local service, long nanos, @Nullable Instant criticalSince, int looks) {
+		this.runtime.schedule(nanos, () -> {
+			if (this.stopped || this.services.find(service.id()) != service) {
+				return;
+			}
+			Instant since = service.checks()
+				.stream()
+				.map(LocalCheck::result)
+				.filter((result) -> result.status() == HealthStatus.CRITICAL)
+				.map(CheckResult::since)
+				.min(Comparator.naturalOrder())
+				.orElse(null);
+			int now = (since == null) ? 0 : since.equals(criticalSince) ? looks + 1 : 1;
+			if (now <= LOOKS) {
+				reap(service, nanos, since, now);
+				return;
+			}
+			logger.atWarn()
+				.addKeyValue("service", SafeText.of(service.id()))
+				.log("Deregistered service '{}': a check was critical for {}", SafeText.of(service.id()),
+						service.rules().deregisterAfter());
+			this.services.deregister(service.id());
+		});
+	}
+
+	/** Records a report of the application. */
+	public boolean report(LocalServiceState.Local service, String checkId, HealthStatus status, String output) {
+		LocalCheck check = service.check(checkId);
+		if (check == null || !(check.definition() instanceof CheckDefinition.Ttl ttl)) {
+			return false;
+		}
+		this.services.report(service, check, status, output);
+		expireAfter(ttl.timeToLive().toNanos(), service.id(), check, check.newReport());
+		return true;
+	}
+
+	public void stop() {
+		this.stopped = true;
+	}
+
+	private void expireAfter(long nanos, String serviceId, LocalCheck check, long report) {
+		Watch watch = new Watch(nanos);
+		this.runtime.schedule(nanos, () -> {
+			LocalServiceState.Local service = current(serviceId, check);
+			if (service == null || !check.isLatestReport(report)) {
+				return;
+			}
+			long missed = watch.missedNanos();
+			if (missed > STALL_NANOS) {
+				// the application could not report meanwhile
+				expireAfter(Math.min(missed, nanos), serviceId, check, report);
+			}
+			else {
+				this.services.report(service, check, HealthStatus.CRITICAL, "TTL expired");
+			}
+		});
+	}
+
+	/** Runs soon, but not in step with other checks. */
+	private void first(String serviceId, LocalCheck check, Duration interval, Duration timeout) {
+		long nanos = interval.toNanos();
+		this.runtime.schedule(this.runtime.random().nextLong(nanos) / 4,
+				() -> run(serviceId, check, nanos, timeout.toNanos()));
+	}
+
+	private void run(String serviceId, LocalCheck check, long interval, long timeout) {
+		if (current(serviceId, check) == null) {
+			return;
+		}
+		this.counters.accept(Counter.CHECKS_RUN);
+		Watch watch = new Watch(timeout);
+		this.executor.execute(() -> probe(check.definition(), (found) -> this.runtime.execute(() -> {
+			LocalServiceState.Local service = current(serviceId, check);
+			if (service == null) {
+				return;
+			}
+			if (found.status() == HealthStatus.CRITICAL && watch.missedNanos() > STALL_NANOS
+					&& check.countVoidResult() <= MAX_VOID_RESULTS) {
+				run(serviceId, check, interval, timeout);
+				return;
+			}
+			if (check.isConfirmed(found.status(), service.rules())) {
+				this.services.report(service, check, found.status(), found.output());
+			}
+			// a tenth of jitter, so that no checks stay in step
+			long next = interval - interval / 20 + this.runtime.random().nextLong(interval / 10 + 1);
+			this.runtime.schedule(next, () -> run(serviceId, check, interval, timeout));
+		})));
+	}
+
+	private void probe(CheckDefinition check, Consumer<CheckProbe.Finding> found) {
+		try {
+			this.probe.probe(check, found);
+		}
+		catch (RuntimeException ex) {
+			found.accept(new CheckProbe.Finding(HealthStatus.CRITICAL, ex.toString()));
+		}
+	}
+
+	/** Returns the service if it still has the check. */
+	private LocalServiceState.@Nullable Local current(String serviceId, LocalCheck check) {
+		LocalServiceState.Local service = this.stopped ? null : this.services.find(serviceId);
+		return (service != null && service.check(check.definition().id()) == check) ? service : null;
+	}
+
+	/** Measures how much of a time this member was stalled. */
+	private final class Watch {
+
+		private final long due;
+
+		private final long stalledBefore;
+
+		Watch(long nanos) {
+			this.due = Checks.this.runtime.nanoTime() + nanos;
+			this.stalledBefore = Checks.this.stalls.getAsLong();
+		}
+
+		long missedNanos() {
+			// a stall that is not recorded yet shows in the delay
+			return Math.max(Checks.this.runtime.nanoTime() - this.due,
+					Checks.this.stalls.getAsLong() - this.stalledBefore);
+		}
+
+	}
+
+}

@@ -1,0 +1,89 @@
+package io.membership.catalog.internal.local;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+import io.membership.catalog.CatalogConfig;
+import io.membership.catalog.CatalogInstance;
+import io.membership.catalog.HealthStatus;
+import io.membership.catalog.ServiceDefinition;
+import io.membership.catalog.ServiceEntry;
+import io.membership.catalog.internal.replica.EntryCodec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps what this member publishes within the limits that other members have. Every
+ * service has room for a short reason from its registration on, because one that is out
+ * of rotation without a reason looks sick to them. Event-loop only.
+ */
+final class EntryRoom {
+
+	/** Published if there is no room for the reason itself. */
+	private static final String SHORT_REASON = "out of rotation";
+
+	private final CatalogConfig.Limits limits;
+
+	/** Bytes that each service takes, or needs for the short reason. */
+	private final Map<String, Integer> taken = new HashMap<>();
+
+	EntryRoom(CatalogConfig.Limits limits) {
+		this.limits = limits;
+	}
+
+	/**
+	 * Checks that a service can be registered.
+	 * @throws IllegalArgumentException if other members would reject it
+	 */
+	void check(ServiceDefinition service) {
+		check(entryWith(SHORT_REASON, service, HealthStatus.CRITICAL));
+	}
+
+	private void check(ServiceEntry entry) {
+		int sum = EntryCodec.encodeChecked(entry, this.limits).length;
+		for (Map.Entry<String, Integer> other : this.taken.entrySet()) {
+			sum += other.getKey().equals(entry.service().id()) ? 0 : other.getValue();
+		}
+		if (sum > this.limits.memberBytes()) {
+			throw new IllegalArgumentException(
+					"All services together have " + sum + " bytes, and the limit is " + this.limits.memberBytes());
+		}
+	}
+
+	/**
+	 * Returns what to publish of a service.
+	 * @param service the service, which was checked
+	 * @param health its health
+	 * @param reason why it is out of rotation; {@code null} if it is not
+	 */
+	ServiceEntry entry(ServiceDefinition service, HealthStatus health, @Nullable String reason) {
+		ServiceEntry brief = entryWith(SHORT_REASON, service, health);
+		ServiceEntry entry = (reason != null) ? explained(service, health, reason, brief)
+				: new ServiceEntry(service, health);
+		this.taken.put(service.id(), Math.max(EntryCodec.encode(entry).length, EntryCodec.encode(brief).length));
+		return entry;
+	}
+
+	private ServiceEntry explained(ServiceDefinition service, HealthStatus health, String reason, ServiceEntry brief) {
+		ServiceEntry entry = entryWith(reason, service, health);
+		try {
+			check(entry);
+			return entry;
+		}
+		catch (IllegalArgumentException ex) {
+			return brief;
+		}
+	}
+
+	private static ServiceEntry entryWith(String reason, ServiceDefinition service, HealthStatus health) {
+		Map<String, String> metadata = new TreeMap<>(service.metadata());
+		metadata.put(CatalogInstance.REASON, reason);
+		return new ServiceEntry(service.withMetadata(metadata), health);
+	}
+
+	/** Called when a service is no longer registered. */
+	void free(String id) {
+		this.taken.remove(id);
+	}
+
+}

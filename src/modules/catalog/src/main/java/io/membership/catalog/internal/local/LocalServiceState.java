@@ -1,0 +1,277 @@
+package io.membership.catalog.internal.local;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import io.membership.catalog.CatalogConfig;
+import io.membership.catalog.CheckDefinition;
+import io.membership.catalog.CheckResult;
+import io.membership.catalog.CheckRules;
+import io.membership.catalog.HealthStatus;
+import io.membership.catalog.LocalService;
+import io.membership.catalog.ServiceEntry;
+import io.membership.catalog.ServiceRegistration;
+import io.membership.runtime.NodeRuntime;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The services of this member: registrations, check results, and the sync state of each
+ * catalog. This is the authority; the syncers bring every catalog into agreement with it.
+ * Event-loop only; readers on other threads see the last published snapshot.
+ */
+public final class LocalServiceState {
+
+	/** A registered service. */
+	public static final class Local {
+
+		private ServiceRegistration registration;
+
+		/** The health set by the application. */
+		private HealthStatus said;
+
+		private final Map<String, LocalCheck> checks = new LinkedHashMap<>();
+
+		private List<CheckResult> imposed = List.of();
+
+		private ServiceEntry entry;
+
+		/** Increases with every change of the entry. */
+		private long revision;
+
+		private Local(ServiceRegistration registration) {
+			this.registration = registration;
+			this.said = registration.health();
+			this.entry = new ServiceEntry(registration.service(), registration.health());
+		}
+
+		public String id() {
+			return this.entry.service().id();
+		}
+
+		ServiceEntry entry() {
+			return this.entry;
+		}
+
+		long revision() {
+			return this.revision;
+		}
+
+		public Collection<LocalCheck> checks() {
+			return this.checks.values();
+		}
+
+		CheckRules rules() {
+			return this.registration.rules();
+		}
+
+		@Nullable LocalCheck check(String checkId) {
+			return this.checks.get(checkId);
+		}
+
+		/** Returns the registration with the latest health set by the application. */
+		public ServiceRegistration current() {
+			return this.registration.withHealth(this.said);
+		}
+
+	}
+
+	/**
+	 * Changes within this time are one sync: an application that registers several
+	 * services does so one after the other.
+	 */
+	private static final long GATHERING_NANOS = Duration.ofMillis(5).toNanos();
+
+	private final NodeRuntime runtime;
+
+	private final CatalogConfig.Limits limits;
+
+	private final EntryRoom room;
+
+	private final Map<String, Local> services = new TreeMap<>();
+
+	private final List<BackendSync> backends = new ArrayList<>();
+
+	private final List<Runnable> syncTriggers = new ArrayList<>();
+
+	private final List<ImposedChecks> imposed = new ArrayList<>();
+
+	private final List<Runnable> waitingForSync = new ArrayList<>();
+
+	private long revisions;
+
+	/** Whether changes wait for others to be synced with. */
+	private boolean gathering;
+
+	private volatile Map<String, LocalService> view = Map.of();
+
+	private volatile int outOfSync;
+
+	public LocalServiceState(NodeRuntime runtime, CatalogConfig.Limits limits) {
+		this.runtime = runtime;
+		this.limits = limits;
+		this.room = new EntryRoom(limits);
+	}
+
+	public void add(BackendSync backend, Runnable syncTrigger) {
+		this.backends.add(backend);
+		this.syncTriggers.add(syncTrigger);
+	}
+
+	/** Adds checks that count for all services. */
+	public void impose(ImposedChecks checks) {
+		this.imposed.add(checks);
+	}
+
+	/** Computes the health of all services again, after an imposed check has changed. */
+	void checkAgain() {
+		all().forEach((local) -> update(local, false));
+	}
+
+	/**
+	 * Registers a service, replacing one with the same id. Equal checks go on with their
+	 * results, and the health that the application has set stays, unless it registers the
+	 * service with another one than before.
+	 * @throws IllegalArgumentException if there are too many services, or it is too large
+	 */
+	public Local register(ServiceRegistration registration) {
+		String id = registration.service().id();
+		Local before = this.services.get(id);
+		if (before == null && this.services.size() >= this.limits.services()) {
+			throw new IllegalArgumentException("There are " + this.limits.services() + " services already, the limit");
+		}
+		this.room.check(registration.service());
+		Local local = new Local(registration);
+		for (CheckDefinition definition : registration.checks()) {
+			LocalCheck known = (before != null) ? before.check(definition.id()) : null;
+			local.checks.put(definition.id(), (known != null && known.definition().equals(definition)) ? known
+					: new LocalCheck(definition, this.runtime.wallClock()));
+		}
+		this.services.put(id, local);
+		this.backends.forEach((backend) -> backend.registered(id));
+		local.revision = (before != null) ? before.revision : 0;
+		if (before != null) {
+			// an unchanged entry stays in sync
+			local.entry = before.entry;
+			if (registration.health() == before.registration.health()) {
+				local.said = before.said;
+			}
+		}
+		update(local, before == null);
+		return local;
+	}
+
+	public boolean deregister(String id) {
+		if (this.services.remove(id) == null) {
+			return false;
+		}
+		this.room.free(id);
+		this.backends.forEach((backend) -> backend.deregistered(id));
+		this.imposed.forEach((checks) -> checks.deregistered(id));
+		changed();
+		return true;
+	}
+
+	/** Sets the health of a service on behalf of the application. */
+	public void say(Local local, HealthStatus health) {
+		local.said = health;
+		update(local, false);
+	}
+
+	/** Sets the result of a check. */
+	public void report(Local local, LocalCheck check, HealthStatus status, String output) {
+		check.result(status, output, this.runtime.wallClock());
+		update(local, false);
+	}
+
+	public @Nullable Local find(String id) {
+		return this.services.get(id);
+	}
+
+	public Collection<Local> all() {
+		return List.copyOf(this.services.values());
+	}
+
+	/** Runs a callback once all catalogs are in sync. */
+	public void whenInSync(Runnable then) {
+		if (this.outOfSync == 0) {
+			then.run();
+		}
+		else {
+			this.waitingForSync.add(then);
+		}
+	}
+
+	/** Publishes a snapshot to readers. */
+	void publish() {
+		Map<String, LocalService> seen = new TreeMap<>();
+		int wrong = this.backends.stream().mapToInt(BackendSync::pendingDeletes).sum();
+		for (Local local : this.services.values()) {
+			boolean inSync = this.backends.stream().allMatch((backend) -> backend.isInSync(local.id(), local.revision));
+			wrong += inSync ? 0 : 1;
+			List<CheckResult> checks = new ArrayList<>(local.imposed);
+			local.checks.values().forEach((check) -> checks.add(check.result()));
+			seen.put(local.id(), new LocalService(local.entry.service(), local.entry.health(), checks, inSync));
+		}
+		this.view = seen;
+		this.outOfSync = wrong;
+		if (wrong == 0 && !this.waitingForSync.isEmpty()) {
+			List<Runnable> waiting = List.copyOf(this.waitingForSync);
+			this.waitingForSync.clear();
+			waiting.forEach(Runnable::run);
+		}
+	}
+
+	private void update(Local local, boolean isNew) {
+		HealthStatus health = local.said;
+		for (LocalCheck check : local.checks.values()) {
+			health = health.worse(check.result().status());
+		}
+		String id = local.registration.service().id();
+		local.imposed = this.imposed.stream().flatMap((checks) -> checks.of(id).stream()).toList();
+		for (CheckResult check : local.imposed) {
+			health = health.worse(check.status());
+		}
+		ServiceEntry entry = this.room.entry(local.registration.service(), health,
+				local.imposed.isEmpty() ? null : local.imposed.get(0).output());
+		if (isNew || !entry.equals(local.entry)) {
+			local.entry = entry;
+			local.revision = ++this.revisions;
+			changed();
+		}
+		else {
+			publish();
+		}
+	}
+
+	private void changed() {
+		publish();
+		if (!this.gathering) {
+			this.gathering = true;
+			this.runtime.schedule(GATHERING_NANOS, this::syncNow);
+		}
+	}
+
+	/** Syncs gathered changes without waiting for more. */
+	public void syncNow() {
+		if (this.gathering) {
+			this.gathering = false;
+			this.syncTriggers.forEach(Runnable::run);
+		}
+	}
+
+	// any thread
+
+	public Map<String, LocalService> view() {
+		return this.view;
+	}
+
+	public int outOfSync() {
+		return this.outOfSync;
+	}
+
+}

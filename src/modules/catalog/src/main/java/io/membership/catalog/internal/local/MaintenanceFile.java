@@ -1,0 +1,111 @@
+package io.membership.catalog.internal.local;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+
+import io.membership.FileProblem;
+import io.membership.SafeText;
+import io.membership.catalog.Maintenance;
+import io.membership.cluster.file.DurableFile;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps maintenances over a restart of the process, in a properties file beside the
+ * snapshot: the scope, and {@code since,timeToLive,reason} with times in milliseconds.
+ * All methods block.
+ */
+public final class MaintenanceFile {
+
+	private static final Logger logger = LoggerFactory.getLogger(MaintenanceFile.class);
+
+	private static final String SUFFIX = ".maintenance";
+
+	private static final long MAX_BYTES = 1024 * 1024;
+
+	private static final int FIELDS = 3;
+
+	private final Path path;
+
+	public MaintenanceFile(Path snapshot) {
+		this.path = snapshot.resolveSibling(snapshot.getFileName() + SUFFIX);
+	}
+
+	/** Reads the file; a missing or unusable one counts as empty. */
+	public Map<String, Maintenances.Active> load() {
+		Map<String, Maintenances.Active> found = new TreeMap<>();
+		try {
+			if (!Files.exists(this.path)) {
+				return found;
+			}
+			if (Files.size(this.path) > MAX_BYTES) {
+				unusable("it has more than " + MAX_BYTES + " bytes");
+			}
+			else {
+				Properties properties = new Properties();
+				properties.load(new StringReader(Files.readString(this.path)));
+				for (String scope : properties.stringPropertyNames()) {
+					try {
+						found.put(scope, parse(properties.getProperty(scope)));
+					}
+					catch (IllegalArgumentException | ArrayIndexOutOfBoundsException ex) {
+						logger.atWarn()
+							.addKeyValue("path", this)
+							.log("A service may be back in rotation too early: entry '{}' of the maintenance file {} is damaged",
+									SafeText.of(scope), this);
+					}
+				}
+			}
+		}
+		catch (IOException ex) {
+			unusable(FileProblem.of(ex));
+		}
+		catch (IllegalArgumentException ex) {
+			unusable("it is damaged");
+		}
+		return found;
+	}
+
+	private static Maintenances.Active parse(String entry) {
+		String[] fields = entry.split(",", FIELDS);
+		long timeToLive = Long.parseLong(fields[1]);
+		return new Maintenances.Active(
+				new Maintenance(fields[2], (timeToLive > 0) ? Duration.ofMillis(timeToLive) : null, true),
+				Instant.ofEpochMilli(Long.parseLong(fields[0])));
+	}
+
+	private void unusable(String reason) {
+		logger.atWarn()
+			.addKeyValue("path", this)
+			.log("Services may be back in rotation too early: the maintenance file {} cannot be read, because {}", this,
+					reason);
+	}
+
+	/** Replaces the file. */
+	void save(Map<String, Maintenances.Active> all) throws IOException {
+		Properties properties = new Properties();
+		all.forEach((scope, active) -> {
+			Duration timeToLive = active.maintenance().timeToLive();
+			properties.setProperty(scope, active.since().toEpochMilli() + ","
+					+ ((timeToLive != null) ? timeToLive.toMillis() : 0) + "," + active.maintenance().reason());
+		});
+		StringWriter out = new StringWriter();
+		properties.store(out, null);
+		DurableFile.replace(this.path, ".new", out.toString().getBytes(StandardCharsets.UTF_8), DurableFile.PRIVATE);
+	}
+
+	@Override
+	public String toString() {
+		return SafeText.of(this.path.toString());
+	}
+
+}

@@ -1,0 +1,174 @@
+package io.membership.catalog.internal.local;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+import io.membership.FileProblem;
+import io.membership.SafeText;
+import io.membership.catalog.CheckResult;
+import io.membership.catalog.HealthStatus;
+import io.membership.catalog.Maintenance;
+import io.membership.runtime.LimitedExecutor;
+import io.membership.runtime.NodeRuntime;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The maintenances of this member, each with a scope: the id of a service, or the whole
+ * member. As in Consul, a maintenance is a critical check, and those of a service and of
+ * the member begin and end independently. Event-loop only; readers on other threads see
+ * the last published snapshot.
+ */
+public final class Maintenances implements ImposedChecks {
+
+	/** The scope of a maintenance of all services; no service has this id. */
+	public static final String MEMBER = "";
+
+	/** A maintenance that has begun. */
+	public record Active(Maintenance maintenance, Instant since) {
+
+		/** Returns the time of its end, or {@code null} if it has no time to live. */
+		@Nullable Instant until() {
+			return (this.maintenance.timeToLive() != null) ? this.since.plus(this.maintenance.timeToLive()) : null;
+		}
+
+		private CheckResult check(String id) {
+			Instant until = until();
+			return new CheckResult(id, HealthStatus.CRITICAL,
+					"maintenance" + ((until != null) ? " until " + until.truncatedTo(ChronoUnit.SECONDS) : "") + ": "
+							+ SafeText.of(this.maintenance.reason()),
+					this.since);
+		}
+
+	}
+
+	private final NodeRuntime runtime;
+
+	private final LocalServiceState services;
+
+	private final @Nullable MaintenanceFile file;
+
+	private final Executor writes;
+
+	private final Map<String, Active> active = new TreeMap<>();
+
+	private volatile Map<String, Active> view = Map.of();
+
+	public Maintenances(NodeRuntime runtime, LocalServiceState services, @Nullable MaintenanceFile file) {
+		this.runtime = runtime;
+		this.services = services;
+		this.file = file;
+		this.writes = new LimitedExecutor(runtime.blocking(), 1);
+	}
+
+	/** Continues maintenances that began before a restart. */
+	public void resume(Map<String, Active> before) {
+		before.forEach(this::begin);
+	}
+
+	/**
+	 * Begins a maintenance, which replaces one of the same scope.
+	 * @return completes when it has begun and, if it is persistent, is on the disk
+	 */
+	public CompletableFuture<@Nullable Void> start(String scope, Maintenance maintenance) {
+		if (maintenance.persistent() && this.file == null) {
+			throw new IllegalArgumentException("A persistent maintenance needs a snapshot file, beside which the "
+					+ "member keeps it; configure the path of the snapshot");
+		}
+		Active before = this.active.get(scope);
+		begin(scope, new Active(maintenance, this.runtime.wallClock()));
+		return save(maintenance.persistent() || isPersistent(before));
+	}
+
+	private void begin(String scope, Active begun) {
+		this.active.put(scope, begun);
+		Instant until = begun.until();
+		if (until != null) {
+			long left = Math.max(0, until.toEpochMilli() - this.runtime.wallClock().toEpochMilli());
+			this.runtime.schedule(left * 1_000_000, () -> {
+				if (begun.equals(this.active.get(scope))) {
+					end(scope);
+				}
+			});
+		}
+		changed();
+	}
+
+	/** Ends the maintenance of a scope, if there is one. */
+	public CompletableFuture<@Nullable Void> end(String scope) {
+		Active ended = this.active.remove(scope);
+		changed();
+		return save(isPersistent(ended));
+	}
+
+	/** Ends the maintenance of the service, unless it is persistent. */
+	@Override
+	public void deregistered(String id) {
+		Active known = this.active.get(id);
+		if (known != null && !known.maintenance().persistent()) {
+			end(id);
+		}
+	}
+
+	private void changed() {
+		this.view = Map.copyOf(this.active);
+		this.services.checkAgain();
+	}
+
+	private static boolean isPersistent(@Nullable Active known) {
+		return known != null && known.maintenance().persistent();
+	}
+
+	private CompletableFuture<@Nullable Void> save(boolean needed) {
+		MaintenanceFile target = this.file;
+		if (!needed || target == null) {
+			return CompletableFuture.completedFuture(null);
+		}
+		Map<String, Active> kept = new TreeMap<>(this.active);
+		kept.values().removeIf((each) -> !each.maintenance().persistent());
+		CompletableFuture<@Nullable Void> saved = new CompletableFuture<>();
+		this.writes.execute(() -> {
+			try {
+				target.save(kept);
+				this.runtime.execute(() -> saved.complete(null));
+			}
+			catch (IOException ex) {
+				this.runtime
+					.execute(
+							() -> saved.completeExceptionally(
+									new IllegalStateException(
+											"The maintenance has changed, but a restart would undo that: the file "
+													+ target + " cannot be written, because " + FileProblem.of(ex),
+											ex)));
+			}
+		});
+		return saved;
+	}
+
+	@Override
+	public List<CheckResult> of(String id) {
+		List<CheckResult> checks = new ArrayList<>();
+		Active member = this.active.get(MEMBER);
+		if (member != null) {
+			checks.add(member.check("_node_maintenance"));
+		}
+		Active service = this.active.get(id);
+		if (service != null) {
+			checks.add(service.check("_service_maintenance:" + id));
+		}
+		return checks;
+	}
+
+	// any thread
+
+	public Map<String, Active> view() {
+		return this.view;
+	}
+
+}

@@ -1,0 +1,243 @@
+package io.membership.catalog.internal.local;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Flow;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+import io.membership.SafeText;
+import io.membership.catalog.CheckDefinition;
+import io.membership.catalog.HealthStatus;
+import io.membership.runtime.LimitedExecutor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs checks by HTTP and TCP. Follows no redirect, reads only the beginning of a body,
+ * and gives up when the time-out of the check has passed, however slowly the peer sends.
+ * No thread waits for a peer, so checks that hang do not delay the others.
+ */
+public final class SocketCheckProbe implements CheckProbe {
+
+	private static final int THREADS = 2;
+
+	private static final int MAX_BODY_BYTES = 4096;
+
+	private static final int TOO_MANY_REQUESTS = 429;
+
+	/** Longest time between two looks whether a connection is open. */
+	private static final Duration MAX_LOOK = Duration.ofMillis(64);
+
+	private final Executor executor;
+
+	private final BiConsumer<Duration, Runnable> timer;
+
+	private final HostLookup hosts;
+
+	private volatile @Nullable HttpClient client;
+
+	/**
+	 * Creates the probe.
+	 * @param blocking looks up host names, and runs the callbacks of connections
+	 * @param timer runs a task after a delay
+	 */
+	public SocketCheckProbe(Executor blocking, BiConsumer<Duration, Runnable> timer) {
+		this(blocking, timer, InetAddress::getByName);
+	}
+
+	public SocketCheckProbe(Executor blocking, BiConsumer<Duration, Runnable> timer, HostLookup.Resolver resolver) {
+		this.executor = new LimitedExecutor(blocking, THREADS);
+		this.timer = timer;
+		this.hosts = new HostLookup(resolver, blocking);
+	}
+
+	@Override
+	public void probe(CheckDefinition check, Consumer<Finding> found) {
+		if (check instanceof CheckDefinition.Http http) {
+			// the client finds the address in the cache of the platform
+			probe(http.url().getHost(), http.timeout(), found, (address, result) -> get(http, result));
+		}
+		else if (check instanceof CheckDefinition.Tcp tcp) {
+			probe(tcp.host(), tcp.timeout(), found,
+					(address, result) -> connect(new InetSocketAddress(address, tcp.port()), result));
+		}
+	}
+
+	private void probe(String host, Duration timeout, Consumer<Finding> found,
+			BiConsumer<InetAddress, CompletableFuture<Finding>> attempt) {
+		CompletableFuture<Finding> result = new CompletableFuture<>();
+		result.whenCompleteAsync(
+				(finding, failure) -> found
+					.accept((failure == null) ? finding : new Finding(HealthStatus.CRITICAL, text(failure, timeout))),
+				this.executor);
+		this.timer.accept(timeout, () -> result.completeExceptionally(new TimeoutException()));
+		this.hosts.find(host).whenCompleteAsync((address, failure) -> {
+			if (failure != null) {
+				result.completeExceptionally(failure);
+			}
+			else if (!result.isDone()) {
+				attempt.accept(address, result);
+			}
+		}, this.executor);
+	}
+
+	private void get(CheckDefinition.Http check, CompletableFuture<Finding> result) {
+		HttpRequest request = HttpRequest.newBuilder(check.url())
+			.timeout(check.timeout())
+			.header("User-Agent", "membership-health-check")
+			.GET()
+			.build();
+		CompletableFuture<HttpResponse<String>> sent = client().sendAsync(request, (info) -> new Beginning());
+		// the request's own time-out ends with the header
+		result.whenComplete((finding, failure) -> sent.cancel(true));
+		sent.whenComplete((response, failure) -> {
+			if (failure != null) {
+				result.completeExceptionally(failure);
+			}
+			else {
+				result.complete(new Finding(verdict(response.statusCode()),
+						"HTTP " + response.statusCode() + ": " + SafeText.of(response.body())));
+			}
+		});
+	}
+
+	private static HealthStatus verdict(int code) {
+		if (code >= 200 && code < 300) {
+			return HealthStatus.PASSING;
+		}
+		return (code == TOO_MANY_REQUESTS) ? HealthStatus.WARNING : HealthStatus.CRITICAL;
+	}
+
+	private void connect(InetSocketAddress address, CompletableFuture<Finding> result) {
+		try {
+			SocketChannel channel = SocketChannel.open();
+			result.whenComplete((finding, failure) -> close(channel));
+			channel.configureBlocking(false);
+			channel.connect(address);
+			look(channel, result, Duration.ofMillis(1));
+		}
+		catch (IOException | RuntimeException ex) {
+			result.completeExceptionally(ex);
+		}
+	}
+
+	/**
+	 * Looks at a connection from time to time, which needs neither thread nor selector.
+	 */
+	private void look(SocketChannel channel, CompletableFuture<Finding> result, Duration next) {
+		if (result.isDone()) {
+			return;
+		}
+		try {
+			if (channel.finishConnect()) {
+				result.complete(new Finding(HealthStatus.PASSING, "connected"));
+				return;
+			}
+			Duration later = (next.compareTo(MAX_LOOK) < 0) ? next.multipliedBy(2) : next;
+			this.timer.accept(next, () -> this.executor.execute(() -> look(channel, result, later)));
+		}
+		catch (IOException ex) {
+			result.completeExceptionally(ex);
+		}
+	}
+
+	private static void close(SocketChannel channel) {
+		try {
+			channel.close();
+		}
+		catch (IOException ex) {
+			// closed enough
+		}
+	}
+
+	private static String text(Throwable failure, Duration timeout) {
+		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
+				: failure;
+		if (cause instanceof TimeoutException) {
+			return "Timeout: no answer within " + timeout.toMillis() + " ms";
+		}
+		return SafeText.of(cause.getClass().getSimpleName() + ": " + cause.getMessage());
+	}
+
+	private HttpClient client() {
+		HttpClient current = this.client;
+		if (current == null) {
+			current = HttpClient.newBuilder()
+				.followRedirects(HttpClient.Redirect.NEVER)
+				.version(HttpClient.Version.HTTP_1_1)
+				.executor(this.executor)
+				.build();
+			this.client = current;
+		}
+		return current;
+	}
+
+	/** Reads the beginning of a body and discards the rest. */
+	private static final class Beginning implements HttpResponse.BodySubscriber<String> {
+
+		private final CompletableFuture<String> body = new CompletableFuture<>();
+
+		private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+
+		private Flow.@Nullable Subscription subscription;
+
+		@Override
+		public CompletionStage<String> getBody() {
+			return this.body;
+		}
+
+		@Override
+		public void onSubscribe(Flow.Subscription given) {
+			this.subscription = given;
+			given.request(1);
+		}
+
+		@Override
+		public void onNext(List<ByteBuffer> buffers) {
+			for (ByteBuffer buffer : buffers) {
+				int wanted = Math.min(buffer.remaining(), MAX_BODY_BYTES - this.bytes.size());
+				byte[] part = new byte[wanted];
+				buffer.get(part);
+				this.bytes.writeBytes(part);
+			}
+			Flow.Subscription current = this.subscription;
+			if (current == null) {
+				return;
+			}
+			if (this.bytes.size() >= MAX_BODY_BYTES) {
+				current.cancel();
+				onComplete();
+			}
+			else {
+				current.request(1);
+			}
+		}
+
+		@Override
+		public void onError(Throwable failure) {
+			this.body.completeExceptionally(failure);
+		}
+
+		@Override
+		public void onComplete() {
+			this.body.complete(this.bytes.toString(StandardCharsets.UTF_8));
+		}
+
+	}
+
+}

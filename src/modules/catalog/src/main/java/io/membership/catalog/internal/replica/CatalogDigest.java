@@ -1,0 +1,48 @@
+package io.membership.catalog.internal.replica;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+
+import io.membership.catalog.internal.replica.OwnerRecord.Version;
+import io.membership.wire.ByteReader;
+import io.membership.wire.ByteWriter;
+import io.membership.wire.WireDrop;
+import io.membership.wire.WireException;
+
+/**
+ * The digest of a replica: the version of each record. <pre>
+ *  02 | owner, epoch, complete, hash | ...
+ * </pre>
+ */
+final class CatalogDigest {
+
+	private static final int VERSION = 2;
+
+	private static final int MAX_NAME = 4096;
+
+	private CatalogDigest() {
+	}
+
+	static byte[] encode(Collection<OwnerRecord> records) {
+		ByteWriter out = new ByteWriter().u8(VERSION);
+		for (OwnerRecord record : records) {
+			Version version = record.version();
+			out.text(record.owner()).number(version.epoch()).number(version.complete()).number(version.hash());
+		}
+		return out.toByteArray();
+	}
+
+	static Map<String, Version> decode(byte[] digest) throws WireException {
+		ByteReader in = new ByteReader(digest, 0);
+		if (in.u8() != VERSION) {
+			throw new WireException(WireDrop.VERSION_INVALID, "digest of another version");
+		}
+		Map<String, Version> versions = new HashMap<>();
+		while (!in.isAtEnd()) {
+			versions.put(in.text(MAX_NAME), new Version(in.number(), in.number(), in.number()));
+		}
+		return versions;
+	}
+
+}

@@ -1,0 +1,112 @@
+package io.membership.catalog.internal.replica;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+import io.membership.catalog.CatalogEvent;
+import io.membership.catalog.CatalogInstance;
+import io.membership.catalog.CatalogListener;
+import io.membership.catalog.internal.replica.CatalogView.Key;
+import io.membership.runtime.Mailbox;
+import io.membership.runtime.MailboxMetrics;
+
+/**
+ * Delivers changes in the catalog to one listener. Its mailbox holds the keys of changed
+ * instances, each once, and not events: a delivery compares the last delivered state with
+ * the current one. So no change is lost, and the size of the catalog bounds the mailbox.
+ */
+public final class CatalogSubscription implements Consumer<Key> {
+
+	/** The event is computed at delivery, so one entry per key is enough. */
+	private static final class Once implements Mailbox.Rule<Key> {
+
+		@Override
+		public Object key(Key changed) {
+			return changed;
+		}
+
+		@Override
+		public Key merge(Key first, Key last) {
+			return first;
+		}
+
+	}
+
+	private volatile CatalogView view;
+
+	private final CatalogListener listener;
+
+	private final Mailbox<Key> mailbox;
+
+	/** The last delivered state; used by one delivery at a time. */
+	private final Map<Key, CatalogInstance> told = new HashMap<>();
+
+	public CatalogSubscription(CatalogView view, CatalogListener listener, Executor executor, MailboxMetrics figures,
+			LongSupplier clock) {
+		this.view = view;
+		this.listener = listener;
+		this.mailbox = new Mailbox<>(listener.getClass().getName(), this, executor, new Mailbox.Limits(0, 0),
+				new Once(), figures, clock);
+	}
+
+	/**
+	 * Schedules the delivery of a change of an instance, at once or after
+	 * {@link #resume()}.
+	 */
+	public void changed(Key key) {
+		this.mailbox.put(key);
+	}
+
+	/** Continues with the view of the next run of the member. */
+	public void follow(CatalogView next) {
+		CatalogView former = this.view;
+		if (former == next) {
+			return;
+		}
+		this.view = next;
+		next.add(this);
+		former.keys().forEach(this::changed);
+		next.keys().forEach(this::changed);
+	}
+
+	public void pause() {
+		this.mailbox.pause();
+	}
+
+	public void resume() {
+		this.mailbox.resume();
+	}
+
+	public void close() {
+		this.view.remove(this);
+		this.mailbox.close();
+	}
+
+	@Override
+	public void accept(Key key) {
+		CatalogInstance now = this.view.get(key);
+		CatalogInstance before = (now != null) ? this.told.put(key, now) : this.told.remove(key);
+		if (now == null) {
+			if (before != null) {
+				this.listener.catalogEvent(new CatalogEvent.ServiceDeregistered(before));
+			}
+		}
+		else if (before == null) {
+			this.listener.catalogEvent(new CatalogEvent.ServiceRegistered(now));
+		}
+		else if (!now.service().name().equals(before.service().name())) {
+			this.listener.catalogEvent(new CatalogEvent.ServiceDeregistered(before));
+			this.listener.catalogEvent(new CatalogEvent.ServiceRegistered(now));
+		}
+		else if (now.health() != before.health()) {
+			this.listener.catalogEvent(new CatalogEvent.HealthChanged(now, before.health()));
+		}
+		else if (!now.equals(before)) {
+			this.listener.catalogEvent(new CatalogEvent.ServiceUpdated(now, before));
+		}
+	}
+
+}

@@ -1,0 +1,166 @@
+package io.membership.catalog.internal.replica;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+
+import io.membership.SafeText;
+import io.membership.catalog.CatalogConfig;
+import io.membership.wire.ByteReader;
+import io.membership.wire.ByteWriter;
+import io.membership.wire.WireDrop;
+import io.membership.wire.WireException;
+
+/**
+ * An update of the services of one owner, complete or partial. Only the owner creates
+ * updates; other members pass them on.
+ * <p>
+ * The owner gives each version of each entry a new, larger number. The manifest is the
+ * set of numbers valid at a moment: one list of small numbers says which entries exist,
+ * which do not exist any more, and, compared with a replica's own entries, which are
+ * missing. Tombstones are not needed. <pre>
+ *  owner | epoch | sequence | manifest: count, differences | entries: count, (number,
+ * bytes)
+ * </pre>
+ *
+ * @param owner name of the member that runs the services
+ * @param epoch the life of the owner; a later life has a larger epoch
+ * @param sequence number of the latest change in this epoch
+ * @param manifest numbers of the valid entries, ascending
+ * @param entries entries of the manifest, not necessarily all
+ */
+public record OwnerUpdate(String owner, long epoch, long sequence, long[] manifest, List<StoredEntry> entries) {
+
+	private static final int VERSION = 1;
+
+	private static final int MAX_NAME = 4096;
+
+	/** An empty update, without its name. */
+	private static final int OBJECTS = 200;
+
+	/** Returns about how many bytes of memory the update takes. */
+	public long memory() {
+		return OBJECTS + 2L * this.owner.length() + (long) Long.BYTES * this.manifest.length
+				+ this.entries.stream().mapToLong(StoredEntry::memory).sum();
+	}
+
+	/** Returns whether the update contains all entries of the manifest. */
+	boolean isWhole() {
+		return this.entries.size() == this.manifest.length;
+	}
+
+	/** Returns whether the owner has published this update after another one. */
+	boolean isLaterThan(OwnerUpdate other) {
+		return this.epoch > other.epoch || (this.epoch == other.epoch && this.sequence > other.sequence);
+	}
+
+	public static byte[] encode(List<OwnerUpdate> updates) {
+		ByteWriter out = new ByteWriter().u8(VERSION);
+		for (OwnerUpdate update : updates) {
+			out.text(update.owner).number(update.epoch).number(update.sequence).number(update.manifest.length);
+			long last = 0;
+			for (long number : update.manifest) {
+				out.number(number - last);
+				last = number;
+			}
+			out.number(update.entries.size());
+			update.entries.forEach((entry) -> out.number(entry.number()).bytes(entry.encoded()));
+		}
+		return out.toByteArray();
+	}
+
+	/**
+	 * Decodes updates. A message can carry the updates of many owners, so one that is
+	 * malformed or over a limit is left out alone.
+	 * @param refused receives the reason for each update that is left out
+	 */
+	public static List<OwnerUpdate> decode(byte[] bytes, CatalogConfig.Limits limits, Consumer<WireException> refused) {
+		List<OwnerUpdate> updates = new ArrayList<>();
+		try {
+			ByteReader in = new ByteReader(bytes, 0);
+			if (in.u8() != VERSION) {
+				throw new WireException(WireDrop.VERSION_INVALID, "catalog of another version");
+			}
+			while (!in.isAtEnd()) {
+				Raw raw = Raw.next(in);
+				try {
+					updates.add(raw.check(limits));
+				}
+				catch (WireException ex) {
+					refused.accept(ex);
+				}
+			}
+		}
+		catch (WireException ex) {
+			// without its structure the rest cannot be found
+			refused.accept(ex);
+		}
+		return updates;
+	}
+
+	/**
+	 * An update whose structure is known and whose contents are not checked.
+	 *
+	 * @param steps differences between the numbers of the manifest
+	 * @param numbers numbers of the entries
+	 * @param entries bytes of the entries
+	 */
+	private record Raw(String owner, long epoch, long sequence, long[] steps, long[] numbers, List<byte[]> entries) {
+
+		static Raw next(ByteReader in) throws WireException {
+			String owner = in.text(in.remaining());
+			long epoch = in.number();
+			long sequence = in.number();
+			// each element has at least one byte
+			long[] steps = new long[in.count(in.remaining())];
+			for (int i = 0; i < steps.length; i++) {
+				steps[i] = in.number();
+			}
+			long[] numbers = new long[in.count(in.remaining())];
+			List<byte[]> entries = new ArrayList<>();
+			for (int i = 0; i < numbers.length; i++) {
+				numbers[i] = in.number();
+				entries.add(in.bytes(in.remaining()));
+			}
+			return new Raw(owner, epoch, sequence, steps, numbers, entries);
+		}
+
+		OwnerUpdate check(CatalogConfig.Limits limits) throws WireException {
+			if (this.epoch < 0 || this.sequence < 0 || this.owner.isEmpty() || this.owner.length() > MAX_NAME) {
+				throw new WireException(WireDrop.MALFORMED, "owner, epoch or sequence out of range");
+			}
+			if (this.steps.length > limits.services() || this.numbers.length > this.steps.length) {
+				throw new WireException(WireDrop.TOO_LARGE, this.steps.length + " services of "
+						+ SafeText.of(this.owner) + " are over the limit of " + limits.services());
+			}
+			long[] manifest = new long[this.steps.length];
+			long last = 0;
+			for (int i = 0; i < manifest.length; i++) {
+				if (this.steps[i] <= 0 || this.steps[i] > this.sequence - last) {
+					throw new WireException(WireDrop.MALFORMED, "manifest is not ascending");
+				}
+				last += this.steps[i];
+				manifest[i] = last;
+			}
+			long bytes = 0;
+			List<StoredEntry> stored = new ArrayList<>();
+			for (int i = 0; i < this.numbers.length; i++) {
+				byte[] encoded = this.entries.get(i);
+				if (Arrays.binarySearch(manifest, this.numbers[i]) < 0) {
+					throw new WireException(WireDrop.MALFORMED, "an entry is missing in the manifest");
+				}
+				bytes += encoded.length;
+				if (encoded.length > limits.entryBytes() || bytes > limits.memberBytes()) {
+					throw new WireException(WireDrop.TOO_LARGE,
+							"the services of " + SafeText.of(this.owner) + " are over the limit of "
+									+ limits.memberBytes() + " bytes, or one is over " + limits.entryBytes());
+				}
+				stored.add(new StoredEntry(this.numbers[i], encoded, EntryCodec.decode(encoded)));
+			}
+			return new OwnerUpdate(this.owner, this.epoch, this.sequence, manifest, stored);
+		}
+
+	}
+
+}

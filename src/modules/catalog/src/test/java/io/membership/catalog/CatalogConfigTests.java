@@ -1,0 +1,100 @@
+package io.membership.catalog;
+
+import java.net.URI;
+import java.time.Duration;
+
+import io.membership.SafeText;
+import io.membership.catalog.consul.ConsulConfig;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+/** The ranges of the settings of the catalog, of checks and of maintenance. */
+class CatalogConfigTests {
+
+	private static final Duration SECOND = Duration.ofSeconds(1);
+
+	@ParameterizedTest
+	@CsvSource({ "1, 1, 0, 1, true", "0, 1, 0, 1, false", "-1, 1, 0, 1, false", "1, 0, 0, 1, false",
+			"1, -1, 0, 1, false", "1, 1, -1, 1, false", "1, 1, 0, 0, false", "1, 1, 0, -1, false" })
+	void onlyTheStaggerOfASyncMayBeZero(int interval, int retry, int stagger, int timeout, boolean valid) {
+		check(valid,
+				() -> new CatalogConfig.Sync(seconds(interval), seconds(retry), seconds(stagger), seconds(timeout)));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0, true", "1, true", "-0.1, false", "1.1, false", "NaN, false" })
+	void aShareIsBetweenZeroAndOne(double share, boolean valid) {
+		check(valid, () -> new CatalogConfig.Preservation(true, share, 1, SECOND, SECOND));
+		check(valid, () -> new CatalogConfig.Drain(true, HealthStatus.WARNING, SECOND, share, 1, 0.5));
+		check(valid, () -> new CatalogConfig.Drain(true, HealthStatus.WARNING, SECOND, 0.5, 1, share));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1, true", "0, false", "-1, false" })
+	void countsAndTimesArePositive(int value, boolean valid) {
+		Duration time = seconds(value);
+		URI url = URI.create("https://host/");
+		check(valid, () -> new CatalogConfig.Preservation(true, 0.5, value, SECOND, SECOND));
+		check(valid, () -> new CatalogConfig.Drain(true, HealthStatus.CRITICAL, time, 0.5, 1, 0.5));
+		check(valid, () -> new CatalogConfig.Drain(true, HealthStatus.CRITICAL, SECOND, 0.5, value, 0.5));
+		check(valid, () -> new CatalogConfig.Limits(value, 1, 1));
+		check(valid, () -> new CatalogConfig.Limits(1, value, 1));
+		check(valid, () -> new CatalogConfig.Limits(1, 1, value));
+		check(valid, () -> new CheckDefinition.Ttl("check", time));
+		check(valid, () -> new CheckDefinition.Http("check", url, time, SECOND));
+		check(valid, () -> new CheckDefinition.Http("check", url, SECOND, time));
+		check(valid, () -> new CheckDefinition.Tcp("check", "host", 80, time, SECOND));
+		check(valid, () -> new CheckDefinition.Tcp("check", "host", 80, SECOND, time));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0, false", "1, true", "65535, true", "65536, false" })
+	void aTcpCheckNeedsAPort(int port, boolean valid) {
+		check(valid, () -> new CheckDefinition.Tcp("check", "host", port, SECOND, SECOND));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "HTTP://host, true", "ftp://host, false", "http:/path, false", "/path, false" })
+	void anHttpCheckNeedsAnHttpUrl(URI url, boolean valid) {
+		check(valid, () -> new CheckDefinition.Http("check", url, SECOND, SECOND));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0, false", "365, true", "366, false" })
+	void aMaintenanceLastsAYearAtMost(int days, boolean valid) {
+		check(valid, () -> Maintenance.of("repair").withTimeToLive(Duration.ofDays(days)));
+	}
+
+	@Test
+	void aLongReasonIsShortened() {
+		String longest = "r".repeat(SafeText.MAX_LENGTH);
+		assertThat(Maintenance.of(longest).reason()).isEqualTo(longest);
+		assertThat(Maintenance.of(longest + "r").reason()).hasSameSizeAs(longest).endsWith("\u2026");
+	}
+
+	@Test
+	void theTokenOfConsulIsNotShown() {
+		assertThat(ConsulConfig.of(URI.create("http://consul")).withToken("secret").toString()).contains("token=***")
+			.doesNotContain("secret");
+	}
+
+	private static Duration seconds(int seconds) {
+		return Duration.ofSeconds(seconds);
+	}
+
+	private static void check(boolean valid, ThrowingCallable creation) {
+		if (valid) {
+			assertThatNoException().isThrownBy(creation);
+		}
+		else {
+			assertThatIllegalArgumentException().isThrownBy(creation);
+		}
+	}
+
+}

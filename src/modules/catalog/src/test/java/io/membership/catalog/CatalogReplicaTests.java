@@ -1,0 +1,141 @@
+package io.membership.catalog;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+import io.membership.catalog.CatalogCluster.Node;
+import io.membership.catalog.CatalogMetrics.Counter;
+import io.membership.catalog.internal.replica.CatalogReplica;
+import io.membership.catalog.internal.replica.EntryCodec;
+import io.membership.catalog.internal.replica.OwnerRecordsTests;
+import io.membership.catalog.internal.replica.OwnerUpdate;
+import io.membership.simulation.LinkConditions;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Which updates a replica takes, and when it shares its own services. */
+class CatalogReplicaTests {
+
+	private final CatalogCluster cluster = new CatalogCluster(3,
+			CatalogConfig.DEFAULT.withExchangeInterval(Duration.ofHours(9)));
+
+	private final Node reader;
+
+	private final Node owner;
+
+	CatalogReplicaTests() {
+		this.cluster.form(2);
+		this.reader = this.cluster.node(0);
+		this.owner = this.cluster.node(1);
+		this.cluster.run(Duration.ofSeconds(10));
+	}
+
+	@Test
+	void aServiceWithoutAnAddressHasThatOfItsMember() {
+		this.owner.register("web", 80);
+		this.owner.services.local()
+			.register(ServiceRegistration.of(ServiceDefinition.of("db", 1).withAddress("db.example")));
+		this.cluster.run(Duration.ofSeconds(1));
+		ServiceCatalog catalog = this.reader.services.catalog();
+		assertThat(catalog.instances("web").get(0).service().address()).isEqualTo("10.0.0.2");
+		assertThat(catalog.instances("db").get(0).service().address()).isEqualTo("db.example");
+		assertThat(count(Counter.UPDATES_APPLIED)).isPositive();
+		assertThat(this.owner.services.metrics().count(Counter.OWN_OUTBID)).isZero();
+	}
+
+	@Test
+	void anUpdateOfAnEarlierLifeIsRefused() {
+		merge(OwnerRecordsTests.update("n1", epochOf(this.owner) / 2, 1));
+		assertThat(count(Counter.UPDATES_REFUSED)).isOne();
+		assertThat(this.reader.holds()).isEmpty();
+	}
+
+	@Test
+	void malformedUpdatesAndDigestsAreCounted() {
+		merge(OwnerRecordsTests.update("n1", Long.MAX_VALUE, 1));
+		merge(OwnerRecordsTests.update("", 1, 1));
+		onLoop(this.reader, (replica) -> replica.merge(new byte[] { 9 }));
+		onLoop(this.reader, (replica) -> replica.difference(new byte[] { 9 }));
+		assertThat(count(Counter.UPDATES_MALFORMED)).isEqualTo(4);
+	}
+
+	@Test
+	void aMemberOutbidsAForgedUpdateOfItsServicesAtOnce() {
+		long forged = epochOf(this.reader) + 5;
+		merge(OwnerRecordsTests.update("n0", forged, 1));
+		assertThat(count(Counter.OWN_OUTBID)).isOne();
+		assertThat(this.owner.services.parts().replica().record("n0").epoch()).isGreaterThan(forged);
+	}
+
+	@Test
+	void aMemberThatMissesAChangeAsksTheOwnerAfterTheNextOne() {
+		onLoop(this.owner, (replica) -> {
+			ServiceEntry entry = new ServiceEntry(ServiceDefinition.of("missed", 80), HealthStatus.PASSING);
+			replica.own().put(entry, EntryCodec.encode(entry));
+		});
+		merge(new OwnerUpdate("n1", epochOf(this.owner), 1, new long[] { 1 }, List.of()));
+		this.cluster.expect(() -> this.reader.holds().containsKey("n1/missed"), 5);
+	}
+
+	@Test
+	void anOwnerChecksThatItsChangeHasArrived() {
+		this.cluster.simulation.network().conditions(LinkConditions.GOOD.withPacketsBlocked());
+		this.owner.register("web", 80);
+		this.cluster.expect(() -> this.reader.holds().containsKey("n1/web"), 6);
+	}
+
+	@Test
+	void theSnapshotHasTheServicesOfPresentMembersOnly() {
+		this.owner.register("web", 80);
+		this.cluster.run(Duration.ofSeconds(1));
+		assertThat(ownersInSnapshot()).containsExactly("n0", "n1");
+		this.owner.crash();
+		this.cluster.run(Duration.ofSeconds(10));
+		assertThat(ownersInSnapshot()).containsExactly("n0");
+	}
+
+	@Test
+	void onlyAMemberThatHasLostAllOthersHoldsASingleFailedInstance() {
+		Node third = this.cluster.start("n2");
+		third.join(this.reader);
+		third.register("db", 1);
+		this.owner.register("web", 80);
+		this.cluster.run(Duration.ofSeconds(5));
+		third.crash();
+		this.cluster.run(Duration.ofSeconds(10));
+		assertThat(this.reader.services.catalog().service("db").stale()).isFalse();
+		this.owner.crash();
+		this.cluster.run(Duration.ofSeconds(10));
+		assertThat(this.reader.services.catalog().service("web").stale()).isTrue();
+		assertThat(this.reader.passing("web")).containsExactly("n1");
+	}
+
+	private List<String> ownersInSnapshot() {
+		byte[] snapshot = this.reader.services.parts().replica().snapshot();
+		return OwnerUpdate.decode(snapshot, CatalogConfig.Limits.DEFAULT, Assertions::fail)
+			.stream()
+			.map(OwnerUpdate::owner)
+			.toList();
+	}
+
+	private static long epochOf(Node node) {
+		return node.services.parts().replica().own().epoch();
+	}
+
+	private long count(Counter counter) {
+		return this.reader.services.metrics().count(counter);
+	}
+
+	private void merge(OwnerUpdate update) {
+		onLoop(this.reader, (replica) -> replica.merge(OwnerUpdate.encode(List.of(update))));
+	}
+
+	private void onLoop(Node node, Consumer<CatalogReplica> work) {
+		node.cluster.runtime().execute(() -> work.accept(node.services.parts().replica()));
+		this.cluster.run(Duration.ofMillis(50));
+	}
+
+}

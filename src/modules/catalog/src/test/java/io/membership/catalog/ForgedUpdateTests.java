@@ -1,0 +1,146 @@
+package io.membership.catalog;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+import com.code_intelligence.jazzer.api.FuzzedDataProvider;
+import io.membership.catalog.CatalogCluster.Node;
+import io.membership.catalog.internal.replica.EntryCodec;
+import io.membership.catalog.internal.replica.OwnerRecord;
+import io.membership.catalog.internal.replica.OwnerUpdate;
+import io.membership.catalog.internal.replica.StoredEntry;
+import io.membership.runtime.Transport;
+import io.membership.runtime.TransportOptions;
+import io.membership.testing.Draw;
+import io.membership.testing.Property;
+import io.membership.wire.ByteWriter;
+import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
+import io.membership.wire.Tags;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Whoever can send to a member can speak for another one, but the owner has the last
+ * word.
+ */
+class ForgedUpdateTests {
+
+	/**
+	 * Epochs up to the far future are believed, because the clock of an owner may be
+	 * wrong.
+	 */
+	private static final long LATEST = 36_500L * 86_400_000 << 16;
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1, LATEST, (1L << 61), (1L << 62) - 1, 1L << 62, (1L << 62) + 1, Long.MAX_VALUE, -1 })
+	void noForgedEpochTakesTheServicesOfAMemberAway(long epoch) {
+		CatalogCluster cluster = formed();
+		tell(cluster.node(3), cluster.node(2), new OwnerUpdate("n1", epoch, 1, new long[0], List.of()));
+		cluster.run(Duration.ofSeconds(5));
+		cluster.node(1).register("new", 1);
+		cluster.expect(cluster::agreed, 120);
+		cluster.node(1).crash();
+		cluster.run(Duration.ofSeconds(40));
+		Node again = cluster.start("n1", cluster.node(1).address, true);
+		again.join(cluster.node(0));
+		again.register("orders", 1001);
+		cluster.expect(cluster::agreed, 120);
+	}
+
+	/**
+	 * A member that was cut off for a moment hears the forgery in place of the update
+	 * that it has missed, so only the contents tell that it is wrong.
+	 */
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 3000 })
+	void aForgedUpdateInPlaceOfAMissedOneIsCorrectedWithoutAChangeOfTheOwner(int size) {
+		CatalogCluster cluster = formed();
+		Node victim = cluster.node(1);
+		Node fooled = cluster.node(2);
+		cluster.simulation.network()
+			.partition(List.of(List.of(fooled.address),
+					List.of(cluster.node(0).address, victim.address, cluster.node(3).address)));
+		victim.register("new", 1);
+		cluster.expect(() -> cluster.node(0).passing("new").size() == 1, 2);
+		OwnerRecord real = victim.services.parts().replica().own();
+		byte[] forgery = OwnerUpdate.encode(List.of(forge(real.owner(), real.epoch(), real.sequence(), size)));
+		fooled.cluster.runtime().execute(() -> fooled.services.parts().replica().merge(forgery));
+		cluster.expect(() -> fooled.passing("forged").size() == 1, 1);
+		cluster.simulation.network().heal();
+		cluster.expect(cluster::agreed, 180);
+		assertThat(fooled.passing("new")).containsExactly("n1");
+	}
+
+	/** The member refutes it, and no member has to fetch its services again. */
+	@ParameterizedTest
+	@ValueSource(strings = { "", "99999999999999" })
+	void aForgedAliveMessageHidesTheServicesOfAMemberForAMomentOnly(String run) throws Exception {
+		CatalogCluster cluster = formed();
+		cluster.run(Duration.ofSeconds(60));
+		Node victim = cluster.node(1);
+		Map<String, String> tags = run.isEmpty() ? Map.of("role", "app") : Map.of("role", "app", "_ms", run);
+		InetSocketAddress stranger = cluster.simulation.nextAddress();
+		Transport transport = cluster.simulation.transportFactory()
+			.bind(TransportOptions.of(stranger, Duration.ofSeconds(1)));
+		byte[] alive = MessageCodec.encode(new Message.Alive(99, "n1", victim.address.getAddress().getAddress(),
+				victim.address.getPort(), Tags.encode(tags, 5), new byte[] { 1, 5, 2, 2, 5, 5 }));
+		cluster.nodes
+			.forEach((node) -> transport.runtime().execute(() -> transport.sendPacket(node.address, alive, null)));
+		cluster.run(Duration.ofMillis(200));
+		assertThat(cluster.agreed()).isTrue();
+	}
+
+	@Property(tries = 20)
+	void whateverIsSaidOfTheServicesOfAMemberAllSeeWhatItSaysItself(FuzzedDataProvider data) {
+		Draw draw = new Draw(data);
+		CatalogCluster cluster = formed();
+		for (int i = 0; i < 5; i++) {
+			OwnerRecord real = cluster.node(draw.between(0, 3)).services.parts().replica().own();
+			tell(cluster.node(3), cluster.node(draw.between(0, 2)), forged(draw, real));
+			cluster.run(Duration.ofMillis(draw.between(0, 3000)));
+		}
+		cluster.expect(cluster::agreed, 180);
+		assertThat(cluster.node(0).holds()).hasSize(4);
+	}
+
+	/** Near what the owner has said, or anything. */
+	private static OwnerUpdate forged(Draw draw, OwnerRecord real) {
+		long epoch = draw.bool() ? real.epoch() + draw.between(-1, 1) : draw.u64() & Long.MAX_VALUE;
+		long sequence = Math.max(1, draw.bool() ? real.sequence() + draw.between(-1, 1) : draw.u64() & Long.MAX_VALUE);
+		if (draw.bool()) {
+			return new OwnerUpdate(real.owner(), epoch, sequence, new long[0], List.of());
+		}
+		return forge(real.owner(), epoch, sequence, draw.bool() ? 0 : 3000);
+	}
+
+	private static CatalogCluster formed() {
+		CatalogCluster cluster = new CatalogCluster(77);
+		cluster.form(4);
+		for (int i = 0; i < 4; i++) {
+			cluster.node(i).register("orders", 1000 + i);
+		}
+		cluster.expect(cluster::agreed, 60);
+		return cluster;
+	}
+
+	/** Sends what a stranger can put into a packet. */
+	private static void tell(Node from, Node to, OwnerUpdate update) {
+		byte[] change = OwnerUpdate.encode(List.of(update));
+		from.cluster.memberlist()
+			.sendReliable(to.address, new ByteWriter().u8(0xc5).u8(1).u8(0).text("catalog").raw(change).toByteArray());
+	}
+
+	private static OwnerUpdate forge(String owner, long epoch, long sequence, int size) {
+		ServiceEntry entry = new ServiceEntry(
+				ServiceDefinition.of("forged", 666).withMetadata(Map.of("text", "x".repeat(size))),
+				HealthStatus.PASSING);
+		return new OwnerUpdate(owner, epoch, sequence, new long[] { sequence },
+				List.of(new StoredEntry(sequence, EntryCodec.encode(entry), entry)));
+	}
+
+}

@@ -1,0 +1,174 @@
+package io.membership.catalog;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+import ch.qos.logback.classic.Level;
+import io.membership.catalog.CatalogCluster.Node;
+import io.membership.catalog.internal.local.MaintenanceFile;
+import io.membership.testing.RecordedLog;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
+
+/** Services that their member takes out of rotation for a while. */
+class MaintenanceTests {
+
+	private final CatalogCluster cluster = new CatalogCluster(5);
+
+	@Test
+	void allMembersSeeAServiceInMaintenanceAsCriticalWithTheReason() {
+		this.cluster.form(4);
+		Node node = registered(this.cluster.node(1));
+		this.cluster.await(node.services.local().startMaintenance("web", Maintenance.of("new disk")));
+		this.cluster.expect(() -> passing("web").isEmpty() && passing("api").equals(List.of("n1")), 2);
+		this.cluster.run(Duration.ofSeconds(1));
+		CatalogInstance seen = this.cluster.node(3).services.catalog().instances("web").get(0);
+		assertThat(seen.health()).isEqualTo(HealthStatus.CRITICAL);
+		assertThat(seen.reason()).contains("maintenance: new disk");
+		this.cluster.await(node.services.local().setHealth("web", HealthStatus.PASSING));
+		this.cluster.run(Duration.ofSeconds(2));
+		assertThat(passing("web")).as("only its end brings it back").isEmpty();
+		this.cluster.await(node.services.local().endMaintenance("web"));
+		this.cluster.expect(() -> passing("web").equals(List.of("n1")), 2);
+		this.cluster.run(Duration.ofSeconds(1));
+		assertThat(this.cluster.node(3).services.catalog().instances("web").get(0).reason()).isEmpty();
+	}
+
+	@Test
+	void theMaintenanceOfAMemberCoversAllItsServicesAlsoLaterOnesAndEndsAfterItsTime() {
+		this.cluster.form(3);
+		Node node = registered(this.cluster.node(1));
+		this.cluster.await(
+				node.services.local().startMaintenance(Maintenance.of("kernel").withTimeToLive(Duration.ofMinutes(5))));
+		node.register("late", 8082);
+		this.cluster.run(Duration.ofMinutes(4));
+		assertThat(List.of(passing("web"), passing("api"), passing("late"))).containsOnly(List.of());
+		assertThat(node.services.local().service("late").orElseThrow().checks()).singleElement()
+			.returns("_node_maintenance", CheckResult::id)
+			.extracting(CheckResult::output, STRING)
+			.matches("maintenance until [-0-9]+T[:0-9]+Z: kernel");
+		this.cluster.run(Duration.ofMinutes(2));
+		assertThat(List.of(passing("web"), passing("api"), passing("late"))).containsOnly(List.of("n1"));
+		assertThat(node.services.local().maintenance()).isEmpty();
+	}
+
+	@Test
+	void aServiceStaysOutOfRotationUntilBothItsMaintenanceAndThatOfTheMemberHaveEnded() {
+		this.cluster.form(2);
+		Node node = registered(this.cluster.node(1));
+		this.cluster.await(node.services.local().startMaintenance(Maintenance.of("drained")));
+		this.cluster.await(node.services.local().startMaintenance("web", Maintenance.of("by hand")));
+		this.cluster.await(node.services.local().endMaintenance());
+		this.cluster.expect(() -> passing("api").equals(List.of("n1")), 2);
+		assertThat(passing("web")).isEmpty();
+	}
+
+	@Test
+	void onlyAPersistentMaintenanceContinuesInTheNextProcess(@TempDir Path folder) {
+		this.cluster.withSnapshots(folder).form(3);
+		Node node = registered(this.cluster.node(1));
+		LocalServices local = node.services.local();
+		this.cluster
+			.await(local.startMaintenance("web", new Maintenance("new disk = 1,\n2", Duration.ofHours(1), true)));
+		this.cluster.await(local.startMaintenance("api", Maintenance.of("short")));
+		node.crash();
+		this.cluster.run(Duration.ofSeconds(20));
+		Node again = registered(this.cluster.start("n1", node.address, true));
+		again.join(this.cluster.node(0));
+		this.cluster.expect(() -> passing("api").equals(List.of("n1")), 10);
+		assertThat(passing("web")).isEmpty();
+		assertThat(again.services.local().maintenance("web"))
+			.contains(new Maintenance("new disk = 1,\n2", Duration.ofHours(1), true));
+		this.cluster.run(Duration.ofHours(1));
+		assertThat(passing("web")).containsExactly("n1");
+	}
+
+	@Test
+	void aDeregistrationEndsTheMaintenanceUnlessItIsPersistent(@TempDir Path folder) {
+		this.cluster.withSnapshots(folder).form(2);
+		Node node = registered(this.cluster.node(1));
+		LocalServices local = node.services.local();
+		this.cluster.await(local.startMaintenance("web", Maintenance.of("new disk").withPersistent(true)));
+		this.cluster.await(local.startMaintenance("api", Maintenance.of("short")));
+		this.cluster.await(local.deregisterAll());
+		registered(node);
+		this.cluster.expect(() -> passing("api").equals(List.of("n1")), 2);
+		assertThat(passing("web")).isEmpty();
+	}
+
+	@Test
+	void aReasonForWhichThereIsNoRoomIsShortened() {
+		CatalogCluster small = new CatalogCluster(6,
+				CatalogConfig.DEFAULT.withLimits(new CatalogConfig.Limits(4, 45, 100)));
+		small.form(2);
+		Node node = small.node(1);
+		node.register("web", 8080);
+		small.await(node.services.local().startMaintenance("web", Maintenance.of("a reason that is far too long")));
+		small.run(Duration.ofSeconds(2));
+		assertThat(small.node(0).services.catalog().instances("web")).singleElement()
+			.returns(HealthStatus.CRITICAL, CatalogInstance::health)
+			.returns(Optional.of("out of rotation"), CatalogInstance::reason);
+		assertThat(small.node(0).services.catalog().criticalMembers()).as("not sick").isEmpty();
+	}
+
+	@Test
+	void aVeryLongReasonIsShortened() {
+		Maintenance maintenance = Maintenance.of("disk".repeat(1_000_000));
+		assertThat(maintenance.reason()).hasSize(128).startsWith("diskdisk").endsWith("\u2026");
+	}
+
+	@Test
+	void aFileThatIsTooLargeIsReported(@TempDir Path folder) throws IOException {
+		Path snapshot = folder.resolve("snapshot");
+		Files.write(folder.resolve("snapshot.maintenance"), new byte[1024 * 1024 + 1]);
+		try (RecordedLog log = new RecordedLog(MaintenanceFile.class.getName())) {
+			assertThat(new MaintenanceFile(snapshot).load()).isEmpty();
+			assertThat(log.at(Level.WARN)).singleElement().asString().contains("more than 1048576 bytes");
+		}
+	}
+
+	@Test
+	void aMaintenanceThatCannotBeKeptOrHasNoReasonIsRefused() {
+		this.cluster.form(1);
+		Node node = registered(this.cluster.node(0));
+		assertThatThrownBy(() -> this.cluster
+			.await(node.services.local().startMaintenance(Maintenance.of("new disk").withPersistent(true))))
+			.hasMessageContaining("needs a snapshot file");
+		assertThatThrownBy(
+				() -> this.cluster.await(node.services.local().startMaintenance("other", Maintenance.of("x"))))
+			.hasMessageContaining("There is no service 'other'");
+		assertThat(passing("web")).containsExactly("n0");
+		assertThatIllegalArgumentException().isThrownBy(() -> Maintenance.of(" "));
+		assertThatIllegalArgumentException().isThrownBy(() -> Maintenance.of("x").withTimeToLive(Duration.ofDays(400)));
+	}
+
+	@Test
+	void aDamagedEntryOfTheFileLeavesTheOthers(@TempDir Path folder) throws IOException {
+		Files.writeString(folder.resolve("snapshot.maintenance"), "a=1,0,disk\nb=1\nc=1,0,disk\nd=x,y,z\ne=1,0,disk\n");
+		try (RecordedLog log = new RecordedLog(MaintenanceFile.class.getName())) {
+			assertThat(new MaintenanceFile(folder.resolve("snapshot")).load()).containsOnlyKeys("a", "c", "e");
+			assertThat(log.at(Level.WARN)).hasSize(2);
+		}
+	}
+
+	private Node registered(Node node) {
+		node.register("web", 8080);
+		node.register("api", 8081);
+		this.cluster.expect(() -> node.services.local().services().size() >= 2, 1);
+		return node;
+	}
+
+	private List<String> passing(String service) {
+		return this.cluster.node(0).passing(service);
+	}
+
+}

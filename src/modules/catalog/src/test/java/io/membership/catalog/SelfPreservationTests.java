@@ -1,0 +1,214 @@
+package io.membership.catalog;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+
+import io.membership.catalog.CatalogCluster.Node;
+import io.membership.catalog.internal.replica.SelfPreservation;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What is believed when instances vanish, in virtual time. */
+class SelfPreservationTests {
+
+	private CatalogCluster cluster = new CatalogCluster(13);
+
+	@Test
+	void oneOfTwoInstancesThatCrashesIsOutOfRotation() {
+		form(3, 1, 2);
+		this.cluster.node(1).crash();
+		this.cluster.expect(() -> passing(0).equals(List.of("n2")), 30);
+		this.cluster.run(Duration.ofMinutes(1));
+		assertThat(passing(0)).containsExactly("n2");
+		assertThat(this.cluster.node(0).services.catalog().isStale()).isFalse();
+	}
+
+	@Test
+	void instancesThatHaveDiedAreNotPassingAgainHoweverManyTheyAre() {
+		form(7, 1, 2, 3, 4, 5);
+		for (int i = 1; i <= 3; i++) {
+			this.cluster.node(i).crash();
+		}
+		this.cluster.expect(() -> passing(0).equals(List.of("n4", "n5")), 60);
+		this.cluster.node(0).events.clear();
+		for (int i = 0; i < 420; i++) {
+			this.cluster.run(Duration.ofSeconds(1));
+			assertThat(passing(0)).containsExactly("n4", "n5");
+			assertThat(this.cluster.node(0).services.metrics().instances(HealthStatus.PASSING)).isEqualTo(2);
+		}
+		assertThat(this.cluster.node(0).events).noneMatch(CatalogEvent.HealthChanged.class::isInstance);
+	}
+
+	@Test
+	void whenAllInstancesVanishAtOnceTheLastKnownOnesAreOfferedForAWhile() {
+		form(7, 1, 2, 3);
+		this.cluster.node(3).services.local().setHealth("web", HealthStatus.CRITICAL);
+		this.cluster.expect(() -> passing(0).equals(List.of("n1", "n2")), 5);
+		for (int i = 1; i <= 3; i++) {
+			this.cluster.node(i).crash();
+		}
+		this.cluster.expect(() -> this.cluster.node(0).services.metrics().instances(HealthStatus.CRITICAL) == 3, 60);
+		assertThat(passing(0)).containsExactly("n1", "n2");
+		this.cluster.run(Duration.ofMinutes(7));
+		assertThat(passing(0)).isEmpty();
+	}
+
+	@Test
+	void whenMostInstancesVanishAtOnceTheLastKnownListIsKeptAndMarked() {
+		form(12, 1, 2, 3, 4, 5, 6);
+		for (int i = 1; i <= 4; i++) {
+			this.cluster.node(i).crash();
+		}
+		this.cluster.expect(() -> this.cluster.node(0).services.catalog().service("web").stale(), 60);
+		this.cluster.run(Duration.ofMinutes(1));
+		CatalogService view = this.cluster.node(0).services.catalog().service("web");
+		assertThat(view.instances()).hasSize(6);
+		assertThat(view.passing()).extracting(CatalogInstance::member).containsExactly("n5", "n6");
+		assertThat(view.instances()).filteredOn(CatalogInstance::stale)
+			.extracting(CatalogInstance::member)
+			.containsExactly("n1", "n2", "n3", "n4");
+		assertThat(this.cluster.node(0).services.catalog().isStale()).isTrue();
+	}
+
+	@Test
+	void aListThatWasKeptForLongIsBelievedInTheEnd() {
+		form(12, 1, 2, 3, 4, 5, 6);
+		for (int i = 1; i <= 4; i++) {
+			this.cluster.node(i).crash();
+		}
+		this.cluster.run(Duration.ofMinutes(7));
+		assertThat(passing(0)).containsExactly("n5", "n6");
+		assertThat(this.cluster.node(0).services.catalog().instances("web")).hasSize(6);
+		assertThat(this.cluster.node(0).services.catalog().isStale()).isFalse();
+	}
+
+	@Test
+	void withoutSelfPreservationEveryListIsBelieved() {
+		this.cluster = new CatalogCluster(13, CatalogConfig.DEFAULT.withPreservation(CatalogConfig.Preservation.OFF));
+		form(12, 1, 2, 3, 4, 5, 6);
+		for (int i = 1; i <= 4; i++) {
+			this.cluster.node(i).crash();
+		}
+		this.cluster.expect(() -> passing(0).equals(List.of("n5", "n6")), 60);
+	}
+
+	@Test
+	void aMemberThatIsCutOffKeepsWhatItKnewForAsLongAsThatLasts() {
+		form(6, 1, 2, 3);
+		this.cluster.run(Duration.ofMinutes(1));
+		cutOff(this.cluster.node(0));
+		this.cluster.run(Duration.ofMinutes(20));
+		assertThat(passing(0)).containsExactly("n1", "n2", "n3");
+		assertThat(this.cluster.node(0).services.catalog().service("web").stale()).isTrue();
+		assertThat(this.cluster.node(0).services.catalog().instances("web")).allMatch(CatalogInstance::stale);
+		this.cluster.simulation.network().heal();
+		this.cluster.expect(() -> !this.cluster.node(0).services.catalog().isStale(), 120);
+		assertThat(passing(0)).containsExactly("n1", "n2", "n3");
+		assertThat(this.cluster.node(0).services.catalog().instances("web")).noneMatch(CatalogInstance::stale);
+	}
+
+	@Test
+	void theOthersDoNotForgetWhatAMemberRunsThatWasCutOff() {
+		form(6, 0, 1, 2);
+		cutOff(this.cluster.node(0));
+		this.cluster.run(Duration.ofMinutes(3));
+		assertThat(this.cluster.node(4).passing("web")).containsExactly("n1", "n2");
+		assertThat(this.cluster.node(4).services.catalog().instances("web")).hasSize(3);
+		this.cluster.simulation.network().heal();
+		this.cluster.expect(() -> this.cluster.node(4).passing("web").size() == 3, 120);
+		assertThat(this.cluster.node(4).happened()).noneMatch((event) -> event.startsWith("ServiceDeregistered"));
+	}
+
+	@Test
+	void whatIsDeregisteredIsBelievedHoweverMuchItIs() {
+		form(6, 1, 2, 3, 4);
+		for (int i = 1; i <= 4; i++) {
+			this.cluster.node(i).services.local().deregisterAll();
+		}
+		this.cluster.expect(() -> this.cluster.node(0).services.catalog().services().isEmpty(), 5);
+	}
+
+	@Test
+	void membersThatLeaveAreBelievedHoweverManyTheyAre() {
+		form(6, 1, 2, 3, 4);
+		for (int i = 1; i <= 4; i++) {
+			Node node = this.cluster.node(i);
+			node.cluster.leave().whenComplete((ok, failure) -> node.cluster.shutdown());
+			node.running = false;
+		}
+		this.cluster.expect(() -> this.cluster.node(0).services.catalog().services().isEmpty(), 30);
+	}
+
+	@Test
+	void aMemberThatWasPausedDoesNotEmptyItsLists() {
+		form(6, 1, 2, 3, 4);
+		this.cluster.simulation.node(this.cluster.node(0).address).pause(Duration.ofSeconds(90));
+		this.cluster.run(Duration.ofSeconds(90));
+		for (int i = 0; i < 600; i++) {
+			this.cluster.run(Duration.ofMillis(100));
+			assertThat(passing(0)).hasSize(4);
+		}
+	}
+
+	/** The default holds a service if more than a third of it fails within 30 s. */
+	@ParameterizedTest
+	@CsvSource({ "3, 2, 30, false, false, 300", "4, 2, 0, false, false, 0", "3, 2, 31, false, false, 0",
+			"0, 1, 0, false, false, 0", "9, 1, 0, true, false, 30", "9, 1, 0, false, true, 30",
+			"9, 1, 31, true, true, 0" })
+	void theReasonDecidesHowLongAServiceIsHeld(int present, int failed, int secondsAgo, boolean alone, boolean stalled,
+			int secondsHeld) {
+		SelfPreservation rule = new SelfPreservation(CatalogConfig.Preservation.DEFAULT);
+		long[] failedAt = new long[failed];
+		Arrays.fill(failedAt, nanosAt(-secondsAgo));
+		rule.look("web", present, failedAt, alone, stalled, nanosAt(0));
+		assertThat(secondOfRelease(rule, present, failedAt)).isEqualTo(secondsHeld);
+	}
+
+	@Test
+	void furtherFailuresTurnAShortHoldIntoALongOne() {
+		SelfPreservation rule = new SelfPreservation(CatalogConfig.Preservation.DEFAULT);
+		rule.look("web", 2, new long[] { nanosAt(0) }, false, true, nanosAt(0));
+		assertThat(secondOfRelease(rule, 1, new long[] { nanosAt(0), nanosAt(1) })).isEqualTo(300);
+	}
+
+	private static int secondOfRelease(SelfPreservation rule, int present, long[] failedAt) {
+		int second = 0;
+		while (rule.isHeld("web") && second < 1000) {
+			rule.look("web", present, failedAt, false, false, nanosAt(++second));
+		}
+		return second;
+	}
+
+	/** The origin of a monotonic clock is arbitrary, so its times may be negative. */
+	private static long nanosAt(int second) {
+		return Duration.ofSeconds(second - 5000).toNanos();
+	}
+
+	private void cutOff(Node node) {
+		List<InetSocketAddress> rest = this.cluster.running()
+			.stream()
+			.filter((other) -> other != node)
+			.map((other) -> other.address)
+			.toList();
+		this.cluster.simulation.network().partition(List.of(List.of(node.address), rest));
+	}
+
+	private List<String> passing(int index) {
+		return this.cluster.node(index).passing("web");
+	}
+
+	private void form(int count, int... instances) {
+		this.cluster.form(count);
+		for (int instance : instances) {
+			this.cluster.node(instance).register("web", 80);
+		}
+		this.cluster.expect(() -> passing(0).size() == instances.length && this.cluster.agreed(), 10);
+		this.cluster.run(Duration.ofSeconds(40));
+	}
+
+}

@@ -1,0 +1,167 @@
+package io.membership.catalog;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.membership.catalog.CatalogCluster.Node;
+import io.membership.catalog.internal.local.CheckProbe;
+import io.membership.catalog.internal.local.CheckProbe.Finding;
+import io.membership.runtime.NodeRuntime;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What must not make a healthy service critical for the whole cluster. */
+class SteadyHealthTests {
+
+	private static final Duration TIME_TO_LIVE = Duration.ofSeconds(6);
+
+	private final CatalogCluster cluster = new CatalogCluster(3);
+
+	private Node owner;
+
+	private Node observer;
+
+	@BeforeEach
+	void start() {
+		this.cluster.form(3);
+		this.owner = this.cluster.node(0);
+		this.observer = this.cluster.node(1);
+	}
+
+	@Test
+	void aServiceThatIsRegisteredAgainKeepsItsHealthAndTheExpiryOfItsReport() {
+		ServiceRegistration registration = registration();
+		this.cluster.await(this.owner.services.local().register(registration));
+		this.cluster.await(this.owner.services.local().report("web", "beat", HealthStatus.PASSING, "ok"));
+		this.cluster.expect(() -> this.observer.passing("web").size() == 1, 5);
+		this.observer.events.clear();
+		this.cluster.run(Duration.ofSeconds(3));
+		this.cluster.await(this.owner.services.local().register(registration));
+		this.cluster.await(this.owner.services.local()
+			.register(new ServiceRegistration(registration.service().withMetadata(Map.of("version", "2")),
+					registration.checks(), HealthStatus.PASSING)));
+		this.cluster.run(Duration.ofSeconds(2));
+		assertThat(this.observer.happened()).containsExactly("ServiceUpdated web/web@n0[passing]");
+		this.cluster.run(Duration.ofSeconds(2));
+		assertThat(this.observer.passing("web")).isEmpty();
+	}
+
+	@Test
+	void aServiceThatIsRegisteredAgainWithAnotherCheckWaitsForItsFirstReport() {
+		this.cluster.await(this.owner.services.local().register(registration()));
+		this.cluster.await(this.owner.services.local().report("web", "beat", HealthStatus.PASSING, "ok"));
+		this.cluster.await(this.owner.services.local()
+			.register(registration().withChecks(new CheckDefinition.Ttl("beat", Duration.ofSeconds(60)))));
+		assertThat(health()).isEqualTo(HealthStatus.CRITICAL);
+	}
+
+	@Test
+	void aServiceThatIsRegisteredAgainKeepsTheHealthThatTheApplicationHasSet() {
+		LocalServices local = this.owner.services.local();
+		ServiceRegistration registration = ServiceRegistration.of(ServiceDefinition.of("web", 8080));
+		this.cluster.await(local.register(registration));
+		this.cluster.await(local.setHealth("web", HealthStatus.CRITICAL));
+		this.cluster.await(local.register(registration));
+		assertThat(health()).isEqualTo(HealthStatus.CRITICAL);
+		this.cluster.await(local.register(registration.withHealth(HealthStatus.WARNING)));
+		assertThat(health()).isEqualTo(HealthStatus.WARNING);
+		this.cluster.await(local.deregister("web"));
+		this.cluster.await(local.register(registration));
+		assertThat(health()).isEqualTo(HealthStatus.PASSING);
+	}
+
+	@Test
+	void anHttpCheckGoesOnAtItsIntervalWhenItsServiceIsRegisteredAgain() {
+		AtomicInteger runs = new AtomicInteger();
+		ServiceDiscovery services = services((check, found) -> {
+			runs.incrementAndGet();
+			found.accept(new Finding(HealthStatus.PASSING, "ok"));
+		});
+		for (int i = 0; i < 60; i++) {
+			this.cluster.await(services.local()
+				.register(ServiceRegistration.of(ServiceDefinition.of("web", 8080 + i)).withChecks(tcp())));
+			this.cluster.run(Duration.ofSeconds(1));
+		}
+		assertThat(runs.get()).isBetween(5, 8);
+		assertThat(services.local().service("web").orElseThrow().health()).isEqualTo(HealthStatus.PASSING);
+	}
+
+	@Test
+	void aPauseDoesNotExpireTheReportsOfAnApplicationThatGoesOnReporting() {
+		this.cluster.await(this.owner.services.local().register(registration()));
+		beat();
+		this.cluster.expect(() -> this.observer.passing("web").size() == 1, 5);
+		for (int i = 0; i < 20; i++) {
+			this.cluster.run(Duration.ofMillis(7300));
+			// others may take the member for failed meanwhile, but it does not blame its
+			// service
+			this.owner.events.clear();
+			this.cluster.simulation.node(this.owner.address).pause(Duration.ofMillis(6000 + 100 * i));
+			this.cluster.run(Duration.ofSeconds(12));
+			assertThat(this.owner.happened()).isEmpty();
+		}
+	}
+
+	@Test
+	void aPauseDoesNotKeepTheReportOfAnApplicationThatIsSilent() {
+		this.cluster.await(this.owner.services.local().register(registration()));
+		this.cluster.await(this.owner.services.local().report("web", "beat", HealthStatus.PASSING, "ok"));
+		this.cluster.simulation.node(this.owner.address).pause(Duration.ofSeconds(8));
+		this.cluster.run(Duration.ofSeconds(22));
+		assertThat(health()).isEqualTo(HealthStatus.CRITICAL);
+	}
+
+	@Test
+	void aCheckThatTimesOutDuringAPauseRunsAgainBeforeItCounts() {
+		AtomicInteger runs = new AtomicInteger();
+		Node node = this.cluster.start("checking", this.cluster.simulation.nextAddress(), false);
+		ServiceDiscovery services = new ServiceDiscovery(node.cluster, CatalogConfig.DEFAULT, (check, found) -> {
+			boolean hangs = runs.incrementAndGet() == 3;
+			node.cluster.runtime()
+				.schedule(hangs ? Duration.ofSeconds(1).toNanos() : 0, () -> found
+					.accept(new Finding(hangs ? HealthStatus.CRITICAL : HealthStatus.PASSING, "as the run demands")));
+		});
+		services.start();
+		node.join(this.observer);
+		services.local().register(ServiceRegistration.of(ServiceDefinition.of("db", 5432)).withChecks(tcp()));
+		this.cluster.expect(() -> this.observer.passing("db").size() == 1, 30);
+		this.observer.events.clear();
+		this.cluster.expect(() -> runs.get() == 3, 30);
+		this.cluster.simulation.node(node.address).pause(Duration.ofSeconds(3));
+		this.cluster.run(Duration.ofSeconds(30));
+		assertThat(runs.get()).isGreaterThan(3);
+		assertThat(this.observer.happened()).isEmpty();
+	}
+
+	private ServiceDiscovery services(CheckProbe probe) {
+		Node node = this.cluster.start("checking", this.cluster.simulation.nextAddress(), false);
+		ServiceDiscovery services = new ServiceDiscovery(node.cluster, CatalogConfig.DEFAULT, probe);
+		services.start();
+		return services;
+	}
+
+	/** The thread of the application takes a moment until it runs. */
+	private void beat() {
+		NodeRuntime runtime = this.owner.cluster.runtime();
+		runtime.schedule(Duration.ofMillis(20).toNanos(),
+				() -> this.owner.services.local().report("web", "beat", HealthStatus.PASSING, "ok"));
+		runtime.schedule(Duration.ofSeconds(2).toNanos(), this::beat);
+	}
+
+	private HealthStatus health() {
+		return this.owner.services.local().service("web").orElseThrow().health();
+	}
+
+	private static ServiceRegistration registration() {
+		return ServiceRegistration.of(ServiceDefinition.of("web", 8080))
+			.withChecks(new CheckDefinition.Ttl("beat", TIME_TO_LIVE));
+	}
+
+	private static CheckDefinition tcp() {
+		return new CheckDefinition.Tcp("port", "127.0.0.1", 80, Duration.ofSeconds(10), Duration.ofSeconds(1));
+	}
+
+}

@@ -1,0 +1,27 @@
+package io.membership.catalog.internal.local;
+
+import java.util.List;
+
+import io.membership.catalog.CatalogConfig;
+import io.membership.catalog.HealthStatus;
+import io.membership.catalog.ServiceDefinition;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+class EntryRoomTests {
+
+	@Test
+	void theServicesOfAMemberShareItsBytes() {
+		EntryRoom room = new EntryRoom(new CatalogConfig.Limits(10, 300, 300));
+		ServiceDefinition first = ServiceDefinition.of("first", 80).withTags(List.of("t".repeat(150)));
+		ServiceDefinition second = first.withId("second");
+		room.entry(first, HealthStatus.PASSING, null);
+		assertThatNoException().as("in place of itself").isThrownBy(() -> room.check(first));
+		assertThatIllegalArgumentException().isThrownBy(() -> room.check(second)).withMessageEndingWith("limit is 300");
+		room.free(first.id());
+		assertThatNoException().isThrownBy(() -> room.check(second));
+	}
+
+}

@@ -1,0 +1,127 @@
+package io.membership.campaign;
+
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+import io.membership.catalog.ServiceDiscovery;
+import io.membership.channel.ForgedMessages;
+import io.membership.gossip.internal.direct.ForgedDirectMessages;
+import io.membership.wire.Message;
+import io.membership.wire.SerfCodec;
+import io.membership.wire.SerfMessage;
+
+/** What a hostile node says about the members of a swarm, on every layer. */
+final class Lies {
+
+	private static final List<byte[]> VERSIONS = List.of(new byte[] { 1, 5, 2, 2, 5, 5 },
+			new byte[] { 1, 5, 9, 0, 0, 0 }, new byte[] { 0, 0, 0, 0, 0, 0 }, new byte[] { 1, 5, 2 });
+
+	private final Swarm swarm;
+
+	private final RandomGenerator random;
+
+	/** Name and address of the node that the next lie is about. */
+	private String name = "";
+
+	private InetSocketAddress address;
+
+	/** When its process began, which some layers use as its number. */
+	private long began;
+
+	Lies(Swarm swarm, RandomGenerator random) {
+		this.swarm = swarm;
+		this.random = random;
+		this.address = swarm.any().address();
+	}
+
+	/** A message for a packet. */
+	Message next() {
+		chooseNode();
+		return switch (this.random.nextInt(16)) {
+			case 0, 1 -> new Message.Suspect(number(), this.name, "intruder");
+			case 2, 3 -> new Message.Dead(number(), this.name, this.random.nextBoolean() ? this.name : "x");
+			case 4 -> serf(new SerfMessage.Leave(number(), this.name, this.random.nextBoolean()));
+			case 5 -> serf(new SerfMessage.Join(number(), this.name));
+			case 6 -> serf(new SerfMessage.UserEvent(number(), "forged", text(), false));
+			case 7 -> new Message.User(service());
+			case 8 -> new Message.User(channel());
+			case 9, 10 -> new Message.User(direct());
+			default -> new Message.Alive(number(), this.name, this.address.getAddress().getAddress(),
+					this.address.getPort(), new byte[this.random.nextInt(600)], version());
+		};
+	}
+
+	/** One side of an exchange of the whole state. */
+	Message.PushPull exchange() {
+		List<Message.NodeState> nodes = new ArrayList<>();
+		for (int i = this.random.nextInt(4); i > 0; i--) {
+			chooseNode();
+			nodes.add(new Message.NodeState(this.name, this.address.getAddress().getAddress(), this.address.getPort(),
+					new byte[this.random.nextInt(600)], number(), this.random.nextInt(5), version()));
+		}
+		SerfMessage state = new SerfMessage.PushPull(number(), Map.of(this.name, number()),
+				this.random.nextBoolean() ? List.of(this.name) : List.of(), number(),
+				List.of(new SerfMessage.EventSlot(number(), List.of(new SerfMessage.Event("forged", text())))),
+				number());
+		return new Message.PushPull(this.random.nextBoolean(), nodes, SerfCodec.encode(state));
+	}
+
+	private void chooseNode() {
+		Life life = this.swarm.any().life();
+		boolean ghost = this.random.nextInt(4) == 0;
+		this.name = ghost ? "ghost" + this.random.nextInt(100) : life.node.name;
+		this.address = ghost ? new InetSocketAddress("10.9.9.9", this.random.nextInt(1, 65536)) : life.node.address();
+		this.began = life.began + this.random.nextInt(3) - 1;
+	}
+
+	private byte[] service() {
+		long epoch = this.random.nextBoolean() ? this.began << 16 : number();
+		return ForgedMessages.change(ServiceDiscovery.CHANNEL,
+				ForgedServices.of(this.name, epoch, 1 + number(), this.random.nextInt(500)));
+	}
+
+	private byte[] channel() {
+		return switch (this.random.nextInt(4)) {
+			case 0 -> ForgedMessages.change("words", text());
+			case 1 -> ForgedMessages.exchange(this.random.nextBoolean() ? "words" : "messages", this.name, number());
+			default -> ForgedMessages.message("messages", this.name, this.random.nextBoolean() ? this.began : number(),
+					1 + number(), text());
+		};
+	}
+
+	private byte[] direct() {
+		long run = this.random.nextInt(3);
+		return switch (this.random.nextInt(3)) {
+			case 0 -> ForgedDirectMessages.report(this.name, run, 1 + number());
+			case 1 -> ForgedDirectMessages.limits(this.name, run, 1 + number());
+			default -> ForgedDirectMessages.message(this.name, run, 1 + number(),
+					SerfCodec.encode(new SerfMessage.UserEvent(number(), "forged", text(), false)));
+		};
+	}
+
+	private static Message serf(SerfMessage message) {
+		return new Message.User(SerfCodec.encode(message));
+	}
+
+	private byte[] text() {
+		return ("forged" + this.swarm.now()).getBytes(StandardCharsets.US_ASCII);
+	}
+
+	private byte[] version() {
+		return VERSIONS.get(this.random.nextInt(VERSIONS.size()));
+	}
+
+	/** An incarnation, a number or a Lamport time: small, at a limit, or anything. */
+	private long number() {
+		return switch (this.random.nextInt(4)) {
+			case 0 -> 0xFFFFFFFFL - this.random.nextInt(3);
+			case 1 -> this.random.nextLong(1L << 32);
+			default -> this.random.nextInt(50);
+		};
+	}
+
+}

@@ -1,0 +1,138 @@
+package io.membership.campaign;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Base64;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+import io.membership.Addresses;
+import io.membership.catalog.CatalogConfig;
+import io.membership.catalog.CatalogInstance;
+import io.membership.catalog.ServiceDiscovery;
+import io.membership.channel.MessageChannel;
+import io.membership.channel.StateChannel;
+import io.membership.channel.StateChannelConfig;
+import io.membership.cluster.Cluster;
+import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.ClusterMember;
+import io.membership.cluster.MemberState;
+
+/** One process of a member, from its start to its end. */
+final class Life {
+
+	final Node node;
+
+	final Cluster cluster;
+
+	final ServiceDiscovery services;
+
+	final Words words = new Words();
+
+	/** Messages on the message channel. */
+	final Mail mail = new Mail();
+
+	/** When it began, by its own clock in milliseconds. */
+	final long began;
+
+	private final StateChannel channel;
+
+	private final MessageChannel messages;
+
+	Life(Swarm swarm, Node node, ClusterConfig config) {
+		this.node = node;
+		this.cluster = Cluster.create(config, swarm.simulation.transportFactory());
+		this.cluster.subscribe((event) -> {
+			if (event instanceof ClusterEvent.Query asked) {
+				asked.query().respond(asked.query().payload());
+			}
+			swarm.told(this, event);
+		});
+		try {
+			this.cluster.start();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		this.services = ServiceDiscovery.create(this.cluster,
+				CatalogConfig.DEFAULT.withPreservation(CatalogConfig.Preservation.OFF));
+		this.services.start();
+		this.channel = this.cluster.channel(StateChannelConfig.of("words"), this.words);
+		this.began = this.cluster.runtime().wallClock().toEpochMilli();
+		this.messages = MessageChannel.open("messages", node.name, this.cluster.runtime(), this.cluster.memory(),
+				this.cluster.metrics().listeners(), this.cluster::channel, this.mail);
+		this.messages.resume();
+	}
+
+	/** Adds a word to the state that all members share. */
+	void say(String word) {
+		byte[] added = this.words.merge(Words.encode(List.of(word)));
+		if (added != null) {
+			this.channel.broadcast(added);
+		}
+	}
+
+	/** Sends a message to all others. */
+	void send(String text) {
+		this.messages.send(this.mail.sent(text));
+	}
+
+	/** Its keys in Base64, the primary one first. */
+	List<String> keys() {
+		Base64.Encoder base64 = Base64.getEncoder();
+		return this.cluster.config()
+			.memberlist()
+			.encryption()
+			.keyring()
+			.keys()
+			.stream()
+			.map(base64::encodeToString)
+			.toList();
+	}
+
+	/** Whether this one knows a member that has not left, and may return. */
+	boolean expects(Node other) {
+		return this.cluster.member(other.name)
+			.filter((member) -> member.isPresent() || member.state() == MemberState.FAILED)
+			.isPresent();
+	}
+
+	/** The addresses of the members that this one sees alive, by name. */
+	TreeMap<String, String> addresses() {
+		return view((member) -> member.suspect() ? "suspect" : Addresses.format(member.address()));
+	}
+
+	/** The tags of the members that this one sees alive, by name. */
+	TreeMap<String, String> tags() {
+		return view((member) -> member.tags().toString());
+	}
+
+	private TreeMap<String, String> view(Function<ClusterMember, String> what) {
+		TreeMap<String, String> view = new TreeMap<>();
+		this.cluster.members()
+			.stream()
+			.filter(ClusterMember::isPresent)
+			.forEach((member) -> view.put(member.name(), what.apply(member)));
+		return view;
+	}
+
+	/** The services in the catalog: member and health by member and id. */
+	TreeMap<String, String> catalog() {
+		TreeMap<String, String> held = new TreeMap<>();
+		for (String name : this.services.catalog().services()) {
+			for (CatalogInstance instance : this.services.catalog().instances(name)) {
+				held.put(instance.member() + "/" + instance.service().id(),
+						instance.service().port() + " " + instance.health());
+			}
+		}
+		return held;
+	}
+
+	@Override
+	public String toString() {
+		return this.node.name;
+	}
+
+}
