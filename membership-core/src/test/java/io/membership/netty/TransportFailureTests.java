@@ -5,9 +5,9 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 
 import ch.qos.logback.classic.Level;
-import io.membership.gossip.RecordedLog;
 import io.membership.runtime.Transport;
 import io.membership.runtime.TransportOptions;
+import io.membership.testing.RecordedLog;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.nio.NioIoOps;
 import io.netty.channel.nio.NioSelectableChannelIoHandle;
