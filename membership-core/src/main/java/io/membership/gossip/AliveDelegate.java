@@ -3,8 +3,8 @@ package io.membership.gossip;
 import org.jspecify.annotations.Nullable;
 
 /**
- * May veto single nodes. Called for every alive message that would change something, off
- * the event loop; the message waits for the answer.
+ * Can veto individual nodes. Called off the event loop for every alive message that would
+ * change the member table; the message is held until the call returns.
  *
  * @since 0.1.0
  */
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public interface AliveDelegate {
 
 	/**
-	 * Decides on a node.
+	 * Decides whether to accept a node.
 	 * @param member the node as it describes itself
 	 * @return {@code null} to accept it, or the reason for ignoring it
 	 */

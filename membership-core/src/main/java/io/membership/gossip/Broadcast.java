@@ -2,8 +2,8 @@ package io.membership.gossip;
 
 /**
  * A message for all members of the cluster. Most are {@linkplain #unique unique} or
- * {@linkplain #named named}; implement the interface for a broadcast that decides itself
- * which waiting ones it makes obsolete.
+ * {@linkplain #named named}; implement the interface for a broadcast with custom rules
+ * for superseding queued broadcasts.
  *
  * @since 0.1.0
  */
@@ -16,11 +16,11 @@ public interface Broadcast {
 	byte[] message();
 
 	/**
-	 * Returns whether this broadcast makes a waiting one obsolete, which then leaves the
-	 * queue. Called when this broadcast is queued, on the thread that queues it.
-	 * @param waiting another implementation of this interface; those created by
-	 * {@link #unique} and {@link #named} are replaced only by their own rules
-	 * @return whether to drop the waiting one
+	 * Returns whether this broadcast supersedes a queued one, which is then removed from
+	 * the queue. Called when this broadcast is queued, on the queuing thread.
+	 * @param waiting a queued custom implementation of this interface; broadcasts created
+	 * by {@link #unique} and {@link #named} follow their own rules
+	 * @return whether to drop the queued broadcast
 	 */
 	default boolean invalidates(Broadcast waiting) {
 		return false;
@@ -29,13 +29,13 @@ public interface Broadcast {
 	/**
 	 * Called once when the broadcast has been transmitted often enough, was replaced or
 	 * was dropped. {@link Memberlist#broadcast} and {@link Memberlist#broadcastDirect}
-	 * let the member call it off the event loop.
+	 * call it off the event loop.
 	 */
 	default void finished() {
 	}
 
 	/**
-	 * Creates a broadcast that replaces nothing and is replaced by nothing.
+	 * Creates a broadcast that neither replaces nor is replaced by other broadcasts.
 	 * @param message the bytes
 	 * @return the broadcast
 	 */
@@ -44,7 +44,7 @@ public interface Broadcast {
 	}
 
 	/**
-	 * Creates a broadcast that replaces nothing and is replaced by nothing.
+	 * Creates a broadcast that neither replaces nor is replaced by other broadcasts.
 	 * @param message the bytes
 	 * @param finished called as {@link #finished()}
 	 * @return the broadcast
@@ -54,7 +54,7 @@ public interface Broadcast {
 	}
 
 	/**
-	 * Creates a broadcast that replaces a waiting one of the same name.
+	 * Creates a broadcast that replaces a queued one with the same name.
 	 * @param name the name
 	 * @param message the bytes
 	 * @return the broadcast
@@ -64,7 +64,7 @@ public interface Broadcast {
 	}
 
 	/**
-	 * Creates a broadcast that replaces a waiting one of the same name.
+	 * Creates a broadcast that replaces a queued one with the same name.
 	 * @param name the name
 	 * @param message the bytes
 	 * @param finished called as {@link #finished()}

@@ -3,13 +3,13 @@ package io.membership.gossip;
 import java.util.List;
 
 /**
- * Provides messages of the application to gossip, usually from a
- * {@link TransmitLimitedQueue}: {@code delegates.withBroadcasts(queue::take)}.
+ * Supplies application messages to gossip, usually from a {@link TransmitLimitedQueue}:
+ * {@code delegates.withBroadcasts(queue::take)}.
  * <p>
- * The member asks off the event loop in every gossip interval, for the packets of the
- * next round, and only while it knows other members. Each returned message is sent once,
- * to one member, so the application decides how often to return it. Use
- * {@link Memberlist#broadcast} unless the application needs a queue of its own.
+ * Called off the event loop once per gossip interval to fill the packets of the next
+ * round, as long as other members are known. Each returned message is sent once, to one
+ * member, so the application decides how often to return it. Use
+ * {@link Memberlist#broadcast} unless the application needs to manage the queue.
  *
  * @since 0.1.0
  */

@@ -9,7 +9,7 @@ import io.membership.ConfigException;
  * A network in CIDR notation.
  *
  * @param network an address in the network
- * @param prefixLength how many leading bits of it count
+ * @param prefixLength the number of leading bits that identify the network
  * @since 0.1.0
  */
 public record CidrBlock(InetAddress network, int prefixLength) {

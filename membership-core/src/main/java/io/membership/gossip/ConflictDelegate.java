@@ -9,8 +9,8 @@ package io.membership.gossip;
 public interface ConflictDelegate {
 
 	/**
-	 * Called when a node with another address claims the name of a known member. This
-	 * member keeps the known one. Repeated claims are reported at a limited rate.
+	 * Called when a node with another address claims the name of a known member. The
+	 * known member is kept. Notifications of repeated claims are rate limited.
 	 * @param existing the known member, which may be the local one
 	 * @param other the node that claims the same name
 	 */

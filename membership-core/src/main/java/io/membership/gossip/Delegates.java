@@ -3,10 +3,10 @@ package io.membership.gossip;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The application's hooks into a {@link Memberlist}; each may be absent.
+ * The application's hooks into a {@link Memberlist}; all are optional.
  *
- * @param events receives the changes of the membership
- * @param user receives messages and carries the state of the application
+ * @param events receives membership changes
+ * @param user receives messages and carries application state
  * @param metadata provides the metadata of the local member
  * @param broadcasts provides messages to gossip
  * @param conflict receives name conflicts
@@ -22,7 +22,7 @@ public record Delegates(@Nullable EventDelegate events, @Nullable UserDelegate u
 		@Nullable PingDelegate ping, @Nullable GossipObserver observer) {
 
 	/**
-	 * No hooks at all.
+	 * Returns an instance without any delegates.
 	 * @return empty delegates
 	 */
 	public static Delegates none() {

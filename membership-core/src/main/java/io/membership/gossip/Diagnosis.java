@@ -8,17 +8,17 @@ import io.membership.runtime.DropReason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a member does or does not see others: its addresses, what became of each seed, the
- * traffic that it refused, and its own condition. All text is safe to display, and no
- * part contains a key.
+ * Explains why a member does or does not see its peers: its addresses, the result for
+ * each seed, the traffic that it rejected, and its local health. All text is safe to
+ * display and contains no keys.
  *
- * @param self the member
- * @param seeds the configured seeds and those that providers found, each tried just now
- * @param providers the latest answers of the seed providers
- * @param refusals inbound traffic that was dropped, by reason
- * @param condition clock, stalls and health of the member
- * @param fingerprints to compare keys and cluster name of two members
- * @param findings the problems that follow from all that; empty if there is none
+ * @param self the local member
+ * @param seeds the configured and discovered seeds, each of which has just been contacted
+ * @param providers the latest results of the seed providers
+ * @param refusals dropped inbound traffic, by reason
+ * @param condition clock, pauses and health of the member
+ * @param fingerprints fingerprints for comparing the keys and cluster name of two members
+ * @param findings the problems that were detected; empty if there are none
  * @since 0.1.0
  * @see Memberlist#diagnose()
  */
@@ -34,11 +34,11 @@ public record Diagnosis(Self self, List<Seed> seeds, List<Provider> providers, L
 	}
 
 	/**
-	 * The member.
-	 *
+	 * The local member.
+	 * 
 	 * @param name its name
 	 * @param bound the address that UDP and TCP are bound to
-	 * @param advertised the address that the other members are told
+	 * @param advertised the address advertised to other members
 	 * @param reason why the member advertises this address
 	 * @param members number of present members that it knows, itself included
 	 */
@@ -48,10 +48,10 @@ public record Diagnosis(Self self, List<Seed> seeds, List<Provider> providers, L
 
 	/**
 	 * An address to join.
-	 *
-	 * @param seed the address as the configuration or a provider names it
-	 * @param targets the IP addresses that it leads to
-	 * @param error why it leads to none, or {@code null}
+	 * 
+	 * @param seed the address as configured or provided
+	 * @param targets the IP addresses that it resolves to
+	 * @param error why it could not be resolved, or {@code null}
 	 */
 	public record Seed(String seed, List<Target> targets, @Nullable String error) {
 
@@ -64,11 +64,11 @@ public record Diagnosis(Self self, List<Seed> seeds, List<Provider> providers, L
 
 	/**
 	 * An IP address and port of a seed.
-	 *
+	 * 
 	 * @param address the address and port
-	 * @param isSelf whether it leads to this member itself, which is then not tried
-	 * @param udp the answer to a ping by UDP; {@code null} for this member itself
-	 * @param tcp the answer to a ping by TCP; {@code null} for this member itself
+	 * @param isSelf whether this is the local member, which is not contacted
+	 * @param udp the result of a UDP ping; {@code null} for the local member
+	 * @param tcp the result of a TCP ping; {@code null} for the local member
 	 * @param lastJoin the last attempt to join through it; {@code null} if there was none
 	 */
 	public record Target(String address, boolean isSelf, @Nullable Answer udp, @Nullable Answer tcp,
@@ -87,8 +87,8 @@ public record Diagnosis(Self self, List<Seed> seeds, List<Provider> providers, L
 	}
 
 	/**
-	 * An attempt that has ended.
-	 *
+	 * A completed attempt.
+	 * 
 	 * @param at when it ended
 	 * @param error why it failed, or {@code null} if it succeeded
 	 */
@@ -97,8 +97,8 @@ public record Diagnosis(Self self, List<Seed> seeds, List<Provider> providers, L
 	}
 
 	/**
-	 * The last answer of a seed provider.
-	 *
+	 * The latest result of a seed provider.
+	 * 
 	 * @param name the name of its source
 	 * @param seeds number of addresses that it found
 	 * @param last when it answered, and why it failed if it did
@@ -124,24 +124,25 @@ public record Diagnosis(Self self, List<Seed> seeds, List<Provider> providers, L
 	}
 
 	/**
-	 * Clock, stalls and health of the member.
-	 *
+	 * Clock, pauses and health of the member.
+	 * 
 	 * @param clock its wall clock
 	 * @param healthScore its local health score; 0 is healthy
-	 * @param stalls how often its event loop was stalled
-	 * @param longestStall the longest stall
+	 * @param stalls number of pauses of its event loop
+	 * @param longestStall the longest pause
 	 */
 	public record Condition(Instant clock, int healthScore, long stalls, Duration longestStall) {
 
 	}
 
 	/**
-	 * Short codes that are equal on two members if the settings are. They reveal nothing
-	 * about a key.
-	 *
-	 * @param keys those of the encryption keys, the primary one first; empty without
+	 * Short fingerprints that match on two members if their settings match. They reveal
+	 * nothing about a key.
+	 * 
+	 * @param keys fingerprints of the encryption keys, primary key first; empty without
 	 * encryption
-	 * @param clusterName that of the cluster name, or {@code null} if there is none
+	 * @param clusterName fingerprint of the cluster name, or {@code null} if there is
+	 * none
 	 */
 	public record Fingerprints(List<String> keys, @Nullable String clusterName) {
 
@@ -153,8 +154,8 @@ public record Diagnosis(Self self, List<Seed> seeds, List<Provider> providers, L
 	}
 
 	/**
-	 * A problem and its remedy.
-	 *
+	 * A problem and how to fix it.
+	 * 
 	 * @param problem the problem, as a sentence
 	 * @param action the advice, as a sentence
 	 */

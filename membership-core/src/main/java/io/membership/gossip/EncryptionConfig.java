@@ -3,16 +3,16 @@ package io.membership.gossip;
 import io.membership.Keyring;
 
 /**
- * Encryption of everything that the member sends.
+ * Settings for encrypting the member's traffic.
  *
  * @param keyring keys, the same in the whole cluster; the first one encrypts, all of them
- * decrypt. Without a key the cluster talks in plaintext, and any host that reaches the
- * port can read and forge membership
+ * decrypt. Without a key the cluster uses plaintext, and any host that reaches the port
+ * can read and forge membership
  * @param verifyIncoming whether the member refuses plaintext once it has a key. Set it to
- * false only while you bring encryption to a running cluster; while it is false, any host
- * that reaches the port can inject messages
+ * false only while you enable encryption on a running cluster; while it is false, any
+ * host that reaches the port can inject messages
  * @param verifyOutgoing whether the member encrypts everything that it sends once it has
- * a key. Set it to false only while you bring encryption to a running cluster
+ * a key. Set it to false only while you enable encryption on a running cluster
  * @since 0.1.0
  */
 public record EncryptionConfig(Keyring keyring, boolean verifyIncoming, boolean verifyOutgoing) {

@@ -3,9 +3,9 @@ package io.membership.gossip;
 import java.util.concurrent.BlockingQueue;
 
 /**
- * Listens for changes of the membership. Called off the event loop, one call at a time,
- * in order per member. A slow call delays only later calls; when too many wait, the
- * changes of one member are merged into their net effect.
+ * Listens for membership changes. Calls are made off the event loop, sequentially, and in
+ * order for each member. A slow call delays only later calls; when too many events are
+ * pending, the changes of a member are coalesced into their net effect.
  *
  * @since 0.1.0
  */
@@ -19,10 +19,10 @@ public interface EventDelegate {
 	void memberEvent(MemberEvent event);
 
 	/**
-	 * Returns a delegate that puts the events into a queue, for an application that reads
-	 * them in a loop of its own. No event is lost while the queue is full: the member
-	 * collects further ones and merges those of one member. Read the queue until the
-	 * member is shut down, because a full one holds a thread of the member.
+	 * Returns a delegate that adds events to a queue, for an application that consumes
+	 * them in its own loop. No event is lost while the queue is full: later events are
+	 * buffered and coalesced per member. Keep consuming until the member is shut down,
+	 * because a full queue blocks one of the member's threads.
 	 * @param queue receives the events
 	 * @return the delegate
 	 */

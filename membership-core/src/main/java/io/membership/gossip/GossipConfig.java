@@ -10,11 +10,11 @@ import io.membership.SettingRules;
  * Dissemination of changes and broadcasts.
  *
  * @param interval time between gossip rounds. Lower it to spread changes faster, raise it
- * to send less. Traffic and CPU time grow as it shrinks. Query time-outs are a multiple
- * of it
+ * to send less. Traffic and CPU time grow as it shrinks. Query timeouts are a multiple of
+ * it
  * @param nodes number of random members that receive gossip in each round. Raise it to
  * spread changes faster and to survive more packet loss; the traffic grows in proportion.
- * 0 switches gossip rounds off
+ * 0 disables gossip rounds
  * @param toTheDeadTime how long failed members still receive gossip, which gives them the
  * chance to refute. Raise it if members are often unreachable for longer; each round
  * spends some of its packets on them
@@ -22,28 +22,28 @@ import io.membership.SettingRules;
  * a broadcast, which is multiplier * ceil(log10(n + 1)) for n members. Raise it where
  * packets are lost, so that more changes arrive without waiting for a push/pull. Each
  * broadcast then costs more traffic
- * @param immediate whether a new broadcast leaves at once, within a budget of two early
- * rounds, rather than at the next round. Changes arrive sooner at the cost of small
+ * @param immediate whether a new broadcast is sent immediately, within a budget of two
+ * early rounds, rather than in the next round. Changes arrive sooner at the cost of small
  * bursts. Set it to false for the timing of memberlist
  * @param udpBufferSize size in bytes of the largest UDP packet that the member sends,
  * which also limits the size of broadcasts, user events and queries. Raise it only where
  * the path carries larger packets, because IP drops a packet if a single fragment is
  * lost. Lower it if the path has a smaller MTU
- * @param userBroadcastShare share of each packet, in percent, that broadcasts of the
- * application are guaranteed when membership traffic would fill it. Raise it if
- * broadcasts must arrive in time even while many members come and go; membership changes
- * then spread more slowly
- * @param maxBroadcasts number of broadcasts of the application that may wait to be sent.
- * Beyond it, the member drops the most often transmitted ones. Raise it for bursts; each
- * waiting broadcast takes memory
- * @param direct whether this member sends news directly to all members of a cluster in
- * which all understand that. News then takes one packet for each member, and arrives in
- * one hop, or in two in a cluster of more than 256 members. Set it to false to let all
- * news travel by gossip, as with memberlist
+ * @param userBroadcastShare share of each packet, in percent, that is reserved for
+ * application broadcasts when membership traffic would fill it. Raise it if broadcasts
+ * must arrive in time even while many members come and go; membership changes then spread
+ * more slowly
+ * @param maxBroadcasts maximum number of queued application broadcasts. Beyond it, the
+ * member drops the most often transmitted ones. Raise it for bursts; each queued
+ * broadcast takes memory
+ * @param direct whether this member sends updates directly to all members that support
+ * direct broadcast. An update then takes one packet for each member, and arrives in one
+ * hop, or in two in a cluster of more than 256 members. Set it to false to disseminate
+ * all updates by gossip, as memberlist does
  * @param bandwidth bytes per second up to which gossip rounds speed up while more
- * broadcasts wait than one round carries. Raise it to clear bursts sooner in a cluster
- * with Serf agents or Go members; all members then receive more packets during a burst. 0
- * keeps the interval, as memberlist does
+ * broadcasts are queued than one round carries. Raise it to clear bursts sooner in a
+ * cluster with Serf agents or Go members; all members then receive more packets during a
+ * burst. 0 keeps the interval, as memberlist does
  * @since 0.1.0
  */
 public record GossipConfig(Duration interval, int nodes, Duration toTheDeadTime, int retransmitMultiplier,

@@ -3,13 +3,13 @@ package io.membership.gossip;
 import io.membership.runtime.DropReason;
 
 /**
- * Reasons of the protocol to drop messages that were decoded.
+ * Reasons for which the protocol drops a successfully decoded message.
  *
  * @since 0.1.0
  */
 public enum GossipDrop implements DropReason {
 
-	/** A ping names another node. */
+	/** A ping is addressed to another node. */
 	WRONG_NODE,
 	/**
 	 * A peer asks to send something to an address that is neither a member's nor allowed.
@@ -17,7 +17,7 @@ public enum GossipDrop implements DropReason {
 	SOURCE_REFUSED,
 	/** A member's address is not in an allowed network, or is not usable. */
 	ADDRESS_NOT_ALLOWED,
-	/** A node that a stranger has announced does not answer at its address. */
+	/** A node announced by an unknown peer does not respond at its address. */
 	NOT_CONFIRMED,
 	/** A member's metadata is over 512 bytes. */
 	METADATA_TOO_LARGE,
@@ -25,11 +25,11 @@ public enum GossipDrop implements DropReason {
 	NAME_INVALID,
 	/** The member table is full. */
 	MEMBER_LIMIT,
-	/** The memory for members is used up. */
+	/** The memory budget for members is exhausted. */
 	MEMORY_LIMIT,
-	/** An incarnation is in the range that is reserved so that it can never run out. */
+	/** An incarnation is in the range that is reserved to prevent overflow. */
 	INCARNATION_RESERVED,
-	/** The queue towards the application's listeners is full. */
+	/** The queue for the application's listeners is full. */
 	APPLICATION_QUEUE_FULL
 
 }

@@ -3,8 +3,7 @@ package io.membership.gossip;
 import java.time.Duration;
 
 /**
- * Listens for measurements that a counter cannot hold. Called off the event loop,
- * possibly concurrently.
+ * Receives timing measurements. Called off the event loop, possibly concurrently.
  *
  * @since 0.1.0
  */

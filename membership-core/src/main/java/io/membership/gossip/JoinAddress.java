@@ -11,8 +11,8 @@ import io.membership.Addresses;
 import io.membership.Internal;
 
 /**
- * An address to join, as users write it: {@code host}, {@code host:port},
- * {@code [v6]:port} or a bare IPv6 address, each optionally behind {@code name/}.
+ * An address to join, as configured: {@code host}, {@code host:port}, {@code [v6]:port}
+ * or a bare IPv6 address, each optionally prefixed with {@code name/}.
  *
  * @param host name or literal address
  * @param port the port
@@ -20,10 +20,10 @@ import io.membership.Internal;
 @Internal
 public record JoinAddress(String host, int port) {
 
-	/** What a URL or a list has, and a host has not. */
+	/** Characters that occur in a URL or a list, but not in a host name. */
 	private static final Pattern SEPARATOR = Pattern.compile("[/;\\s]");
 
-	/** Looks up host names. Blocks. Tests replace it. */
+	/** Resolves host names; blocking. Replaced in tests. */
 	@FunctionalInterface
 	public interface Resolver {
 
@@ -88,7 +88,7 @@ public record JoinAddress(String host, int port) {
 		throw new IllegalArgumentException("'" + text + "' has an invalid port '" + port + "'; use 1 to 65535");
 	}
 
-	/** Looks up all addresses of the host. Blocks. */
+	/** Resolves all addresses of the host; blocking. */
 	public List<InetSocketAddress> resolve(Resolver resolver) throws UnknownHostException {
 		List<InetSocketAddress> addresses = new ArrayList<>();
 		for (InetAddress address : resolver.resolve(this.host)) {

@@ -3,20 +3,20 @@ package io.membership.gossip;
 import io.membership.ConfigException;
 
 /**
- * Limits for what other nodes can make a member remember.
+ * Limits the memory that remote nodes can cause a member to use.
  *
- * @param memory memory for everything that others tell this member, in bytes: members,
- * their services, events, queries, broadcasts, messages that are being received, and what
- * waits for listeners. The member refuses what exceeds it, and drops the oldest where
- * that helps. Zero means a quarter of the heap. Raise it for a large cluster on a small
- * heap; a member takes between 2 and 8 KB
+ * @param memory budget in bytes for all data received from peers: members, their
+ * services, events, queries, broadcasts, partially received messages, and events pending
+ * for listeners. When it is exceeded, the member rejects new data or evicts the oldest.
+ * Zero means a quarter of the heap. Raise it for a large cluster on a small heap; a
+ * member takes between 2 and 8 KB
  * @since 0.1.0
  */
 public record LimitsConfig(long memory) {
 
 	static final LimitsConfig DEFAULT = new LimitsConfig(0);
 
-	/** With less, a member has no room for a single message of the largest size. */
+	/** A smaller budget could not hold a single message of the maximum size. */
 	private static final long LEAST = 4 * 1024 * 1024;
 
 	/** Returns a copy with another {@link #memory()}. */

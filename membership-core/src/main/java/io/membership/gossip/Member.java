@@ -15,7 +15,7 @@ import io.membership.wire.Message;
 import io.membership.wire.WireBytes;
 
 /**
- * A member of the cluster as this member knew it at one moment. Immutable. The name and
+ * An immutable snapshot of a cluster member, as seen by the local member. The name and
  * the metadata come from the network: treat them as untrusted text. {@link #toString()}
  * is safe to log.
  *
@@ -91,7 +91,7 @@ public final class Member {
 	}
 
 	/**
-	 * Returns the status of the member in the eyes of this one.
+	 * Returns the status of the member as seen by the local member.
 	 * @return the status
 	 */
 	public MemberStatus status() {
@@ -115,8 +115,8 @@ public final class Member {
 	}
 
 	/**
-	 * Returns the incarnation. Only the member itself raises it, to refute an accusation
-	 * or to announce a change.
+	 * Returns the incarnation. Only the member itself raises it, to refute a suspicion or
+	 * to announce a change.
 	 * @return the incarnation, 0..2^32-1
 	 */
 	public long incarnation() {
@@ -132,8 +132,8 @@ public final class Member {
 	}
 
 	/**
-	 * Returns when the status last changed, by the wall clock of this machine.
-	 * @return the time of the last change of status
+	 * Returns when the status last changed, according to the local wall clock.
+	 * @return the time of the last status change
 	 */
 	public Instant since() {
 		return this.since;

@@ -1,8 +1,8 @@
 package io.membership.gossip;
 
 /**
- * A change of a member. The events of one member are delivered in the order of the
- * changes; a leave or failure follows a join before the next join.
+ * A membership change. Events for one member are delivered in order; two joins are always
+ * separated by a leave or a failure.
  *
  * @param type the kind of change
  * @param member the member after the change

@@ -1,7 +1,7 @@
 package io.membership.gossip;
 
 /**
- * The status of a member in the eyes of this one. The order is that of the wire.
+ * The status of a member as seen by the local member. Ordinals match the wire format.
  *
  * @since 0.1.0
  */

@@ -5,19 +5,19 @@ import java.time.Duration;
 import io.membership.SettingRules;
 
 /**
- * Limits of the list of members.
+ * Limits of the member table.
  *
- * @param max number of members that this member keeps, gone ones included. It forgets
- * gone members earlier to make room, and refuses new ones when all are present. Protects
- * memory against forged members; keep it well above the size of the cluster
+ * @param max maximum number of entries, including failed and left members. These are
+ * evicted early to make room; new members are rejected once all entries are live members.
+ * Protects memory against forged members; keep it well above the size of the cluster
  * @param deadNodeReclaimTime time after which a node with another address may take the
- * name of a member that failed, if the known address does not answer; that of a member
- * that left is free at once. Lower it where members often restart with a new address;
- * raise it to be safer against two nodes with one name. Zero means never after a failure,
- * as in memberlist
+ * name of a member that failed, if the known address does not answer; the name of a
+ * member that left is available immediately. Lower it where members often restart with a
+ * new address; raise it to be safer against two nodes with one name. Zero means never
+ * after a failure, as in memberlist
  * @param deadMemberRetention how long the gossip layer remembers members that failed or
  * left, at least as long as it gossips to them. {@link Memberlist#allMembers()} lists
- * them for this time; the cluster layer has its own times
+ * them for this time; the cluster layer has separate retention settings
  * @since 0.1.0
  */
 public record MemberTableConfig(int max, Duration deadNodeReclaimTime, Duration deadMemberRetention) {

@@ -28,12 +28,12 @@ import io.membership.runtime.TransportFactory;
  * {@linkplain MemberlistConfig#seeds() seeds}, and those that a {@link SeedProvider}
  * finds, are then joined in the background and retried for as long as the member runs.
  * Every method may be called from any thread. Methods that return a future never block,
- * and complete it off the event loop. They report every failure through it: an invalid
- * argument as an {@link IllegalArgumentException}, and a member that is not running or
- * has left the cluster as an {@link IllegalStateException}.
+ * and complete it off the event loop. All failures are reported through the future: an
+ * invalid argument as an {@link IllegalArgumentException}, and a member that is not
+ * running or has left the cluster as an {@link IllegalStateException}.
  * <p>
- * A member that was shut down can be started again. It then continues with its listeners,
- * its metadata and the members that it knew, so listeners receive only what has changed.
+ * A member that was shut down can be started again. It keeps its listeners, metadata and
+ * member table, so listeners receive only what has changed.
  *
  * @since 0.1.0
  */
@@ -53,9 +53,9 @@ public interface Memberlist extends AutoCloseable {
 
 	/**
 	 * Binds the sockets, starts the protocol, and begins to join the configured seeds in
-	 * the background. Unreachable seeds do not make the start fail.
+	 * the background. Unreachable seeds do not cause startup to fail.
 	 * @throws IOException if the address or port cannot be bound
-	 * @throws IllegalStateException if it is running, or its shutdown has not ended
+	 * @throws IllegalStateException if it is running, or its shutdown has not completed
 	 */
 	void start() throws IOException;
 
@@ -131,18 +131,18 @@ public interface Memberlist extends AutoCloseable {
 	CompletableFuture<Void> updateMetadata();
 
 	/**
-	 * Announces that this member leaves, so the others consider it left rather than
+	 * Announces that this member is leaving, so that peers mark it as left rather than
 	 * failed. The member keeps answering until {@link #shutdown()}. Idempotent.
 	 * @param timeout how long to wait for the others
 	 * @return completes when all other members have acknowledged the announcement, or it
 	 * has been gossiped often enough, or immediately if no other member is present; fails
-	 * with {@link java.util.concurrent.TimeoutException} after the time-out
+	 * with {@link java.util.concurrent.TimeoutException} after the timeout
 	 */
 	CompletableFuture<Void> leave(Duration timeout);
 
 	/**
-	 * Stops without an announcement. Unless this member has left before, the others will
-	 * consider it failed. Idempotent.
+	 * Stops without notifying peers. Unless this member has left first, they will mark it
+	 * as failed. Idempotent.
 	 * @return completes when the sockets are closed
 	 */
 	CompletableFuture<Void> shutdown();
@@ -162,14 +162,13 @@ public interface Memberlist extends AutoCloseable {
 	 * Pings a member once by UDP.
 	 * @param member the member
 	 * @return the round-trip time; fails with {@link PingTimeoutException} if there is no
-	 * answer within the probe time-out
+	 * answer within the probe timeout
 	 */
 	CompletableFuture<Duration> ping(Member member);
 
 	/**
-	 * Finds out why this member does or does not see others: resolves its seeds, pings
-	 * each of them by UDP and TCP, and adds what it knows of refused traffic and of
-	 * itself. Works the same with a protocol on top.
+	 * Diagnoses connectivity: resolves the seeds, pings each of them over UDP and TCP,
+	 * and reports rejected traffic and local health. Also works underneath Serf's layer.
 	 * @return the result, within about five seconds
 	 */
 	CompletableFuture<Diagnosis> diagnose();
@@ -221,16 +220,17 @@ public interface Memberlist extends AutoCloseable {
 	CompletableFuture<Void> sendReliable(InetSocketAddress to, byte[] message);
 
 	/**
-	 * Queues a broadcast for gossip. It replaces those waiting ones that it invalidates;
-	 * a {@link #broadcastDirect} waits only once the event loop has queued its gossip. As
-	 * in memberlist, only this member transmits it, to a few others; it reaches a larger
-	 * cluster if each receiver passes it on with this method. {@link #broadcastDirect}
-	 * reaches all members sooner and with fewer packets.
+	 * Queues a broadcast for gossip, replacing the queued broadcasts that it invalidates.
+	 * A {@link #broadcastDirect direct broadcast} can be replaced only after the event
+	 * loop has queued its gossip. As in memberlist, only this member transmits the
+	 * message, to a few peers; to reach a larger cluster, each receiver must relay it by
+	 * calling this method. {@link #broadcastDirect} reaches all members sooner and with
+	 * fewer packets.
 	 * <p>
-	 * If all members have got the same bytes by direct broadcast in the last five seconds
-	 * or so, the first call with them counts as passing them on: the broadcast replaces
-	 * waiting ones and finishes, but is not transmitted.
-	 * @param broadcast the message; asked on the thread of the caller
+	 * If all members received the same bytes by direct broadcast within about the last
+	 * five seconds, the first call with those bytes is treated as a relay: the broadcast
+	 * replaces queued ones and finishes, but is not transmitted.
+	 * @param broadcast the message; its methods are invoked on the calling thread
 	 * @throws IllegalArgumentException if it is longer than {@link #maxBroadcastBytes()}
 	 * @throws IllegalStateException if this member is not running
 	 */
@@ -244,40 +244,39 @@ public interface Memberlist extends AutoCloseable {
 	int maxBroadcastBytes();
 
 	/**
-	 * Sends a new message to all present members. Never blocks.
+	 * Sends a new message to all live members. Never blocks.
 	 * <p>
-	 * Each member that understands {@linkplain GossipConfig#direct() direct broadcast}
-	 * gets it directly, and asks for it again if the packet is lost. It receives the
-	 * messages of this member once and in their order, unless it is cut off for seconds,
-	 * is short of memory, has known this member for less than two seconds, has seen it
-	 * leave, or gets more than 4,096 later messages before a lost one. Other members,
-	 * such as those written in Go, get the message by gossip. Gossip can bring a message
-	 * more than once, also to members that have got it directly.
+	 * Each member that supports {@linkplain GossipConfig#direct() direct broadcast}
+	 * receives the message directly and requests a retransmission if the packet is lost.
+	 * It receives this member's messages once and in order, unless it is unreachable for
+	 * several seconds, is low on memory, has known this member for less than two seconds,
+	 * has seen it leave, or receives more than 4,096 later messages before a lost one.
+	 * Other members, such as Go's memberlist, receive the message by gossip. Gossip can
+	 * deliver duplicates, even to members that already received the message directly.
 	 * <p>
-	 * The method acts like {@link #broadcast}, and so reaches only a few members, if
-	 * direct broadcast is off for this member or too many messages wait: 4 MiB, or less
-	 * with a small heap. The member logs a warning in the second case. A fast sender
-	 * should wait for {@link Broadcast#finished()} after each batch.
+	 * This method falls back to {@link #broadcast}, and so reaches only a few members, if
+	 * direct broadcast is disabled or too many messages are pending (4 MiB, or less on a
+	 * small heap). The latter is logged as a warning. A fast sender should wait for
+	 * {@link Broadcast#finished()} after each batch.
 	 * <p>
-	 * Call this method only where a message originates. A receiver need not pass the
-	 * message on; if it does, for the sake of Go members, it must use {@link #broadcast}.
-	 * If every receiver called this method, each would send to all others.
+	 * Call this method only where a message originates. Receivers do not need to relay
+	 * it; one that does so for the sake of Go members must use {@link #broadcast}, or
+	 * every receiver would send to all others.
 	 * <p>
-	 * The broadcast replaces those that it invalidates and that wait for gossip. Once the
-	 * event loop has queued its gossip, a later one can end that, but not its direct
-	 * delivery. {@link Broadcast#finished()} is called off the event loop when it has
-	 * been sent and its gossip, if any, has ended.
-	 * @param broadcast the message; asked on the thread of the caller
+	 * The broadcast replaces the queued gossip that it invalidates. Once the event loop
+	 * has queued its own gossip, a later broadcast can cancel that gossip, but not the
+	 * direct delivery. {@link Broadcast#finished()} is called off the event loop when the
+	 * message has been sent and its gossip, if any, has completed.
+	 * @param broadcast the message; its methods are invoked on the calling thread
 	 * @throws IllegalArgumentException if it is longer than {@link #maxDirectBytes()}
 	 * @throws IllegalStateException if this member is not running
-	 * @since 0.1.0
 	 */
 	void broadcastDirect(Broadcast broadcast);
 
 	/**
 	 * Returns the size of the largest message that fits into a {@link #broadcastDirect}
 	 * with the current settings. It is less than {@link #maxBroadcastBytes()}, because
-	 * the packet also carries a number and the name of this member.
+	 * the packet also carries a sequence number and the name of this member.
 	 * @return the number of bytes
 	 * @throws IllegalStateException if this member was not started
 	 * @since 0.1.0
@@ -285,10 +284,10 @@ public interface Memberlist extends AutoCloseable {
 	int maxDirectBytes();
 
 	/**
-	 * Opens a channel, on which members share a state of the application. It carries
-	 * changes of any size: small ones are gossiped, larger ones are sent to every member
-	 * by TCP. Every member should open it, see {@link StateChannel}. It is closed when
-	 * the member shuts down; open it again after another start.
+	 * Opens a channel that replicates application state among members. It carries changes
+	 * of any size: small ones are gossiped, larger ones are sent to every member by TCP.
+	 * Every member should open it, see {@link StateChannel}. It is closed when the member
+	 * shuts down; open it again after a restart.
 	 * @param settings name and settings; must be the same on every member
 	 * @param state this member's copy of the state
 	 * @return the channel
@@ -299,14 +298,14 @@ public interface Memberlist extends AutoCloseable {
 
 	/**
 	 * Returns the metrics of the channels of this member, with either protocol.
-	 * @return the live figures
+	 * @return the live metrics
 	 */
-	MemberChannelMetrics memberChannelMetrics();
+	MemberChannelMetrics channelMetrics();
 
 	/**
-	 * Forgets a failed or left member at once, and stops trying to reach it.
+	 * Removes a failed or left member immediately, and stops trying to reach it.
 	 * @param name its name
-	 * @return {@code true} if it was forgotten; {@code false} if it is unknown or still
+	 * @return {@code true} if it was removed; {@code false} if it is unknown or still
 	 * present
 	 */
 	CompletableFuture<Boolean> forget(String name);
@@ -327,7 +326,7 @@ public interface Memberlist extends AutoCloseable {
 	Subscription subscribe(MemberlistListener listener);
 
 	/**
-	 * Adds a listener whose events are collected until {@link Subscription#resume()}.
+	 * Adds a listener whose events are buffered until {@link Subscription#resume()}.
 	 * @param listener is called off the event loop
 	 * @return resumes and ends the subscription
 	 */
@@ -368,8 +367,8 @@ public interface Memberlist extends AutoCloseable {
 	NodeRuntime runtime();
 
 	/**
-	 * Returns the memory for what other nodes say, for layers built on this member. Each
-	 * run has its own.
+	 * Returns the memory budget for data received from peers, for layers built on this
+	 * member. Each run has a new budget.
 	 * @return the budget, which {@link LimitsConfig#memory()} sizes
 	 * @throws IllegalStateException if this member was not started
 	 */

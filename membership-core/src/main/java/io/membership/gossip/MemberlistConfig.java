@@ -13,17 +13,18 @@ import io.membership.SettingRules;
 /**
  * Settings of a {@link Memberlist}. Immutable. Start from one of the presets
  * {@link #lan}, {@link #wan} and {@link #local}, which have memberlist's values for a
- * local network, the internet and the loopback interface, and change groups of settings:
- * {@code MemberlistConfig.lan("a").withProbe((probe) -> probe.withTimeout(timeout))}.
+ * local network, the internet and the loopback interface, and adjust individual groups:
+ * {@code
+ * MemberlistConfig.lan("a").withProbe((probe) -> probe.withTimeout(timeout))}.
  * {@link Memberlist#create Memberlist.create} checks the settings.
  *
  * @param name name of the member, unique in the cluster and the same after a restart
  * @param label label of the cluster; members refuse traffic with another label. Empty for
  * none. Not a secret
  * @param metadata bytes that other members see, up to 512
- * @param eventQueueCapacity number of events and user messages that may wait for the
- * application. When the queue is full, messages are dropped and changes of one member are
- * merged. Raise it for bursts
+ * @param eventQueueCapacity number of events and user messages that can be pending for
+ * the application. When the queue is full, messages are dropped and changes of one member
+ * are coalesced. Raise it for bursts
  * @param network addresses to bind to and to advertise
  * @param seeds members to join, and how often to try
  * @param encryption keys, and whether plaintext is accepted
@@ -31,10 +32,10 @@ import io.membership.SettingRules;
  * @param probe failure detection
  * @param suspicion time that a suspected member has to refute
  * @param pushPull exchange of the full state
- * @param transport packets and streams: time-outs, accepted addresses and limits
- * @param members how many gone members are remembered, and for how long
+ * @param transport packets and streams: timeouts, accepted addresses and limits
+ * @param members how many failed and left members are retained, and for how long
  * @param versions protocol versions
- * @param limits memory for what other nodes say
+ * @param limits memory budget for data received from peers
  * @since 0.1.0
  */
 public record MemberlistConfig(String name, String label, byte[] metadata, int eventQueueCapacity,
@@ -198,7 +199,7 @@ public record MemberlistConfig(String name, String label, byte[] metadata, int e
 
 	/**
 	 * Checks all settings. {@link Memberlist#create Memberlist.create} calls this method;
-	 * call it to find an invalid setting earlier.
+	 * call it to detect invalid settings earlier.
 	 * @throws ConfigException if a setting is invalid or contradicts another one
 	 */
 	public void check() {
@@ -233,7 +234,7 @@ public record MemberlistConfig(String name, String label, byte[] metadata, int e
 		}
 		if (this.transport.skipInboundLabelCheck() && this.label.isEmpty()) {
 			throw new ConfigException("transport.skip-inbound-label-check", "it is true, but no cluster-name is set.",
-					"Set a cluster-name, or switch the option off.");
+					"Set a cluster-name, or disable the option.");
 		}
 		checkMetadata(this.metadata);
 	}

@@ -1,9 +1,9 @@
 package io.membership.gossip;
 
 /**
- * Listens to a {@link Memberlist}. Called off the event loop, one call at a time and in
+ * Listens to a {@link Memberlist}. Calls are made off the event loop, sequentially and in
  * order. A slow listener delays only itself. When its mailbox is full, messages are
- * dropped and changes of one member are merged into their net effect.
+ * dropped and changes of one member are coalesced into their net effect.
  *
  * @since 0.1.0
  */

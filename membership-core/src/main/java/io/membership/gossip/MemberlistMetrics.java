@@ -18,9 +18,9 @@ import io.membership.wire.MessageType;
 import io.membership.wire.WireDrop;
 
 /**
- * The counters and gauges of one member. Counters only grow; gauges show a state that is
- * at most a fraction of a second old. Every method is lock-free, takes constant time and
- * may be called from any thread. Written by the event loop only.
+ * The counters and gauges of one member. Counters are monotonic; gauges are at most a
+ * fraction of a second old. Every method is lock-free, takes constant time and may be
+ * called from any thread. Written by the event loop only.
  *
  * @since 0.1.0
  */
@@ -41,15 +41,14 @@ public final class MemberlistMetrics {
 
 		/** Direct ack in time. */
 		DIRECT,
-		/** Ack after the direct time-out or through a helper. */
+		/** Ack after the direct timeout, or through an indirect probe. */
 		INDIRECT,
-		/** Answered by TCP only: UDP between the two does not work. */
+		/** Answered over TCP only, which means that UDP does not work between the two. */
 		TCP,
 		/** No answer: the member is suspected. */
 		FAILED,
 		/**
-		 * No answer, but this member was itself stalled meanwhile, so that it does not
-		 * count.
+		 * No answer, but the local member was paused meanwhile, so the probe is ignored.
 		 */
 		VOID
 
@@ -58,13 +57,15 @@ public final class MemberlistMetrics {
 	/** The start or outcome of a suspicion. */
 	public enum SuspicionOutcome {
 
-		/** A suspicion has begun. */
+		/** A suspicion has started. */
 		STARTED,
 		/** The suspected member refuted. */
 		REFUTED,
-		/** No refutation came in time: this member declared the other one failed. */
+		/**
+		 * No refutation arrived in time, so the local member declared the suspect failed.
+		 */
 		EXPIRED,
-		/** The verdict of another member came first, or the member left. */
+		/** Another member declared the failure first, or the suspect left. */
 		OVERTAKEN
 
 	}
@@ -76,14 +77,15 @@ public final class MemberlistMetrics {
 		TRANSMITS,
 		/** User broadcasts dropped because the queue was full. */
 		BROADCASTS_DROPPED,
-		/** Accusations against this member that it refuted. */
+		/** Suspicions about the local member that it refuted. */
 		REFUTATIONS,
-		/** Stalls of the event loop of this member. */
+		/** Pauses of the event loop. */
 		STALLS,
-		/** Accusations held back because this member was unwell itself. */
+		/** Suspicions suppressed because the local member was unhealthy. */
 		ACCUSATIONS_SUPPRESSED,
 		/**
-		 * Times this member stopped accusing others, because too many did not answer it.
+		 * Times that the local member stopped suspecting peers because too many were
+		 * unresponsive.
 		 */
 		ACCUSATION_BRAKES,
 		/** Push/pull exchanges started by this member that succeeded. */
@@ -95,7 +97,7 @@ public final class MemberlistMetrics {
 		/** Claims of a known member's name by another address. */
 		NAME_CONFLICTS,
 		/**
-		 * Messages sent to all members at once that did not arrive, nor when repeated.
+		 * Direct broadcasts that were not received despite retransmission requests.
 		 */
 		DIRECT_BROADCASTS_LOST
 
@@ -245,8 +247,8 @@ public final class MemberlistMetrics {
 	}
 
 	/**
-	 * Returns the local health score of Lifeguard: 0 is healthy, more means that this
-	 * member has reason to doubt itself.
+	 * Returns the local health score of Lifeguard: 0 is healthy, and higher values
+	 * indicate local problems.
 	 * @return the score
 	 */
 	public int healthScore() {
@@ -254,40 +256,40 @@ public final class MemberlistMetrics {
 	}
 
 	/**
-	 * Returns how many broadcasts wait, membership and user ones together.
-	 * @return how many
+	 * Returns the number of queued membership and user broadcasts.
+	 * @return the queue depth
 	 */
 	public int broadcastQueueDepth() {
 		return this.queueDepth;
 	}
 
 	/**
-	 * Returns the number of bytes in the broadcasts that wait.
-	 * @return how many
+	 * Returns the total size of the queued broadcasts.
+	 * @return the size in bytes
 	 */
 	public long broadcastQueueBytes() {
 		return this.queueBytes;
 	}
 
 	/**
-	 * Returns how many user broadcasts wait.
-	 * @return how many
+	 * Returns the number of queued user broadcasts.
+	 * @return the queue depth
 	 */
 	public int userBroadcastQueueDepth() {
 		return this.userQueueDepth;
 	}
 
 	/**
-	 * Returns what waits for the application's listeners and delegates, and what has
-	 * become of the rest. With a protocol on top, these are its figures.
-	 * @return the figures, alive
+	 * Returns the metrics of the mailboxes of the application's listeners and delegates.
+	 * Underneath Serf's layer, these are the metrics of that layer.
+	 * @return the live metrics
 	 */
 	public MailboxMetrics listeners() {
 		return this.listeners;
 	}
 
 	/**
-	 * Returns the longest stall of the event loop so far.
+	 * Returns the longest pause of the event loop so far.
 	 * @return nanoseconds
 	 */
 	public long maxStallNanos() {
@@ -295,7 +297,7 @@ public final class MemberlistMetrics {
 	}
 
 	/**
-	 * Returns the latest stall of the event loop.
+	 * Returns the latest pause of the event loop.
 	 * @return nanoseconds; 0 if there was none
 	 */
 	public long lastStallNanos() {
@@ -303,7 +305,7 @@ public final class MemberlistMetrics {
 	}
 
 	/**
-	 * Returns the total time of all stalls of the event loop.
+	 * Returns the total duration of all pauses of the event loop.
 	 * @return nanoseconds since the creation of the member
 	 */
 	public long totalStallNanos() {
@@ -311,15 +313,15 @@ public final class MemberlistMetrics {
 	}
 
 	/**
-	 * Returns whether the event loop has not recovered from a stall yet.
-	 * @return {@code true} while it is stalled
+	 * Returns whether the event loop is still recovering from a pause.
+	 * @return {@code true} until it has recovered
 	 */
 	public boolean stalled() {
 		return this.stalled;
 	}
 
 	/**
-	 * Returns when the event loop last gave a sign of life.
+	 * Returns the time of the event loop's latest heartbeat.
 	 * @return {@link System#nanoTime()} of that moment
 	 */
 	public long heartbeatNanoTime() {
@@ -336,7 +338,7 @@ public final class MemberlistMetrics {
 	}
 
 	/**
-	 * Returns the memory that the member spends on what other nodes have told it.
+	 * Returns the memory used for data received from peers.
 	 * @return the estimated size in bytes
 	 */
 	public long memoryUsed() {
@@ -412,7 +414,7 @@ public final class MemberlistMetrics {
 		this.userQueueDepth = userDepth;
 	}
 
-	/** Called at each start of the member; counters go on. */
+	/** Called on every start of the member; counters are not reset. */
 	@Internal
 	public void begin(long nanoTime) {
 		this.heartbeatNanoTime = nanoTime;

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * May veto a join. Called on both sides before another cluster is merged with this one,
- * off the event loop; the join waits for the answer.
+ * Can veto a join. Called on both sides before another cluster is merged with this one,
+ * off the event loop; the join waits for the call to return.
  *
  * @since 0.1.0
  */
@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 public interface MergeDelegate {
 
 	/**
-	 * Decides on a merge.
+	 * Decides whether to allow a merge.
 	 * @param members every node that the other side knows, of any status
-	 * @return {@code null} to go ahead, or the reason for the veto
+	 * @return {@code null} to proceed, or the reason for the veto
 	 */
 	@Nullable String vetoMerge(List<Member> members);
 

@@ -11,7 +11,7 @@ package io.membership.gossip;
 public interface MetadataDelegate {
 
 	/**
-	 * Returns the present metadata.
+	 * Returns the current metadata.
 	 * @param limit largest number of bytes
 	 * @return the metadata that the other members will see
 	 */

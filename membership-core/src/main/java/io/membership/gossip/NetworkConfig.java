@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  * Addresses that the member binds to, and those that it advertises.
  *
  * @param bindAddress address to bind UDP and TCP to. The default is the IPv6 wildcard
- * {@code ::}, which takes IPv4 as well; on a host without IPv6 it stands for
- * {@code 0.0.0.0}
+ * {@code ::}, which accepts IPv4 as well; on a host without IPv6 it stands for {@code
+ * 0.0.0.0}
  * @param bindPort port to bind UDP and TCP to; 0 picks a free one
- * @param advertiseAddress address that other members use to reach this one; {@code
- * null} for the bind address; if that is a wildcard, for the address of the interface
- * that leads to a seed, or else of the default route. Set it behind NAT
+ * @param advertiseAddress address that other members use to reach this one; {@code null}
+ * for the bind address; if that is a wildcard, for the address of the interface that
+ * routes to a seed, or else of the default route. Set it behind NAT
  * @param advertisePort port that other members use to reach this one; 0 for the bound
  * port
  * @since 0.1.0
@@ -52,8 +52,7 @@ public record NetworkConfig(InetAddress bindAddress, int bindPort, @Nullable Ine
 	}
 
 	/**
-	 * Returns the port of seeds that are written without one. It is never a port that the
-	 * system chose for this member.
+	 * Returns the default port for seeds. It is never an ephemeral port.
 	 */
 	@Internal
 	public int seedPort() {
@@ -74,7 +73,7 @@ public record NetworkConfig(InetAddress bindAddress, int bindPort, @Nullable Ine
 		}
 	}
 
-	/** Whether a socket that is bound to an address can take packets to another one. */
+	/** Whether a socket bound to one address can receive packets sent to another. */
 	private static boolean takes(InetAddress bound, InetAddress told) {
 		boolean sameFamily = (bound instanceof Inet4Address) == (told instanceof Inet4Address);
 		return sameFamily || (bound.isAnyLocalAddress() && !(bound instanceof Inet4Address));

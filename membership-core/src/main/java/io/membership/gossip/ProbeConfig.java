@@ -12,13 +12,13 @@ import io.membership.SettingRules;
  *
  * @param interval time between probes; each probes one member. Lower it to detect
  * failures faster; a loaded network or machine then causes more false suspicions.
- * Suspicion time-outs are a multiple of it. Use the same value on all members
+ * Suspicion timeouts are a multiple of it. Use the same value on all members
  * @param timeout time to wait for the answer to a direct ping; after it, other members
  * are asked to ping. Set it to about the 99th percentile of the round-trip time between
  * members. Must be shorter than {@link #interval()}
  * @param indirectChecks number of other members that are asked to ping a member that does
  * not answer. Raise it to rule out bad links between two members; each failed probe then
- * causes more traffic. 0 switches indirect probes off
+ * causes more traffic. 0 disables indirect probes
  * @param tcpFallback whether the member also pings over TCP when a direct ping by UDP is
  * not answered. It keeps members alive where UDP is blocked, and logs a warning. Set it
  * to false if only working UDP should count
@@ -27,11 +27,11 @@ import io.membership.SettingRules;
  * @param awarenessMaxMultiplier limit for slowing down while this member is itself slow:
  * the probe interval is multiplied by its health score plus 1, and the score stays below
  * this limit. Raise it on overloaded hosts to avoid false suspicions; such a member then
- * detects failures more slowly. 1 switches the slowdown off
- * @param exitWatch whether this member notices at once when the process of another one
- * ends while its host lives, because the host closes and refuses connections. Set it to
- * false if a firewall between members sometimes rejects connections instead of dropping
- * packets
+ * detects failures more slowly. 1 disables the slowdown
+ * @param exitWatch whether to use socket-based failure detection, which immediately
+ * detects a process exit because the peer's host closes and refuses connections. Set it
+ * to false if a firewall between members sometimes rejects connections instead of
+ * dropping packets
  * @since 0.1.0
  */
 public record ProbeConfig(Duration interval, Duration timeout, int indirectChecks, boolean tcpFallback,
@@ -91,7 +91,7 @@ public record ProbeConfig(Duration interval, Duration timeout, int indirectCheck
 		if (this.timeout.compareTo(this.interval) >= 0) {
 			throw new ConfigException("probe.timeout",
 					this.timeout + " is not shorter than probe.interval " + this.interval + ".",
-					"Shorten the time-out or lengthen the interval, so that indirect probes have time to answer.");
+					"Shorten the timeout or lengthen the interval, so that indirect probes have time to answer.");
 		}
 		SettingRules.between("probe.indirect-checks", this.indirectChecks, 0, 100);
 		SettingRules.between("probe.awareness-max-multiplier", this.awarenessMaxMultiplier, 1, 1000);

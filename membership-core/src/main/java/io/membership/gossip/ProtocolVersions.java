@@ -26,7 +26,7 @@ public record ProtocolVersions(int protocolMin, int protocolMax, int protocolCur
 	/** Protocol version spoken unless configured otherwise, as memberlist does. */
 	public static final int DEFAULT = 2;
 
-	/** The versions of a member that has sent none. */
+	/** Placeholder for a member that has not sent its versions. */
 	@Internal
 	public static final ProtocolVersions UNKNOWN = new ProtocolVersions(0, 0, 0, 0, 0, 0);
 

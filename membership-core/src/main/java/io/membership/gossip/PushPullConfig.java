@@ -9,8 +9,8 @@ import io.membership.SettingRules;
  *
  * @param interval time between exchanges of the full state. It grows with the cluster:
  * above 32 members, each doubling adds one interval. Lower it to converge faster after
- * packet loss; each exchange transfers the state of all members over TCP. Zero switches
- * periodic exchanges off
+ * packet loss; each exchange transfers the state of all members over TCP. Zero disables
+ * periodic exchanges
  * @param userStateTimeout how long an exchange waits for the state that a
  * {@link UserDelegate} provides before it sends the previous one. Raise it if the state
  * takes longer to collect; joins and exchanges then take longer, too

@@ -3,16 +3,14 @@ package io.membership.gossip;
 import java.util.List;
 
 /**
- * Finds members to join when their addresses are not known beforehand: asks a name
- * server, reads a file, queries a registry.
+ * Discovers members to join when their addresses are not known in advance, for example
+ * from DNS, a file or a registry.
  * <p>
- * Called for the first join, before the member chooses the address that it tells others,
- * and again at each further attempt and each periodic rejoin, for as long as the member
- * runs; the addresses are joined together with the {@linkplain MemberlistConfig#seeds()
- * seeds} of the settings. Not called again while a call still runs. A call that takes
- * longer than five seconds is not waited for; its result is used on the next occasion. If
- * a provider throws, a warning is logged at a limited rate, and the call counts as one
- * without addresses.
+ * Called for the first join, before the member selects its advertise address, and again
+ * for every retry and periodic rejoin. The addresses are joined together with the
+ * configured {@linkplain MemberlistConfig#seeds() seeds}. Calls never overlap. The member
+ * waits up to five seconds for a call; a later result is used for the next attempt. An
+ * exception is logged as a rate-limited warning and treated as an empty result.
  *
  * @since 0.1.0
  */
@@ -24,13 +22,14 @@ public interface SeedProvider {
 	 * blocking work, by one thread at a time.
 	 * @return addresses as {@link Memberlist#join} takes them, in no particular order;
 	 * untrusted. The address of this member may be among them, and an invalid address
-	 * does not affect the others. Of very many, a random choice is contacted at one time
-	 * @throws Exception if the addresses cannot be found at this moment
+	 * does not affect the others. If there are very many, each attempt contacts a random
+	 * subset
+	 * @throws Exception if the addresses are currently unavailable
 	 */
 	List<String> seeds() throws Exception;
 
 	/**
-	 * Returns what this provider asks, for an operator.
+	 * Describes the source of this provider for operators.
 	 * @return a few words; the name of the class unless overridden
 	 */
 	default String description() {
@@ -38,9 +37,9 @@ public interface SeedProvider {
 	}
 
 	/**
-	 * Returns the last answers of the providers that this one combines, for
+	 * Returns the latest results of the providers that this one delegates to, for
 	 * {@link Memberlist#diagnose()}. May be called on any thread, and must not block.
-	 * @return an answer for each; empty if it combines none
+	 * @return one result per provider; empty if this is not a composite
 	 */
 	default List<Diagnosis.Provider> answers() {
 		return List.of();

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param addresses addresses to join in the background, as {@code host}, {@code
  * host:port}, {@code [v6]:port} or {@code name/host:port}. Two or three members that are
- * usually up are enough. The member resolves host names to all their addresses, again at
- * each attempt
- * @param provider finds more addresses, again at each attempt; {@code null} for none
+ * usually up are enough. The member resolves host names to all their addresses on every
+ * attempt
+ * @param provider discovers additional addresses on every attempt; {@code null} for none
  * @param retry attempts to reach seeds and lost members
  * @since 0.1.0
  */
@@ -30,7 +30,7 @@ public record SeedsConfig(List<String> addresses, @Nullable SeedProvider provide
 
 	/**
 	 * Returns whether there is neither an address nor a provider of addresses.
-	 * @return {@code true} if the member joins no other by itself
+	 * @return {@code true} if the member does not join automatically
 	 */
 	public boolean isEmpty() {
 		return this.addresses.isEmpty() && this.provider == null;
@@ -66,16 +66,17 @@ public record SeedsConfig(List<String> addresses, @Nullable SeedProvider provide
 
 	/**
 	 * Attempts to reach seeds and lost members.
-	 *
-	 * @param enabled whether the member goes on trying seeds and lost members for as long
+	 * 
+	 * @param enabled whether the member keeps retrying seeds and lost members for as long
 	 * as it runs. Without it, a member that starts first stays alone, and a partition
 	 * that lasts longer than {@link GossipConfig#toTheDeadTime()} may never heal
 	 * @param initialDelay delay after the first join that reached no member. It doubles
 	 * once; after 30 seconds, when other members have had the time to start, it doubles
 	 * up to {@link #maxDelay()}, with jitter. Lower it to join sooner when all members
-	 * start at the same time; each attempt costs name look-ups and connections
+	 * start at the same time; each attempt costs DNS lookups and connections
 	 * @param maxDelay longest delay between attempts while no member has been reached.
-	 * Lower it to join sooner after a long outage of the seeds; raise it to spare DNS
+	 * Lower it to join sooner after a long outage of the seeds; raise it to reduce the
+	 * load on DNS
 	 * @param interval time between attempts to reach seeds and lost members once the
 	 * member has joined, with jitter. Partitions of up to an hour heal sooner, because
 	 * lost members are also pinged every few seconds. Lower it to heal longer ones

@@ -4,7 +4,7 @@ import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A broadcast that replaces a waiting one of the same name.
+ * A broadcast that replaces a queued one with the same name.
  *
  * @param message the bytes
  * @param name the name, or {@code null} for a unique one

@@ -5,22 +5,21 @@ import io.membership.SettingRules;
 /**
  * Time that a suspected member has to refute before it counts as failed.
  *
- * @param multiplier multiplier for the shortest time-out of a suspicion, which is
- * multiplier * max(1, log10(n)) * {@link ProbeConfig#interval()} for n members. Raise it
- * to give members more time to refute after a pause or packet loss; real failures then
- * take longer to detect
- * @param maxTimeoutMultiplier factor between the shortest time-out of a suspicion and the
- * longest, which applies while no other member confirms it. Raise it to protect against a
+ * @param multiplier multiplier for the minimum suspicion timeout, which is multiplier *
+ * max(1, log10(n)) * {@link ProbeConfig#interval()} for n members. Raise it to give
+ * members more time to refute after a pause or packet loss; real failures then take
+ * longer to detect
+ * @param maxTimeoutMultiplier ratio of the maximum suspicion timeout, which applies until
+ * another member confirms the suspicion, to the minimum. Raise it to protect against a
  * single member with a bad link; a failure that few members can see then takes longer to
  * detect
- * @param stallGuard whether the member postpones its own accusations when it was itself
- * stalled, for example by garbage collection or CPU limits. Set it to false only to get
+ * @param stallGuard whether the member postpones suspecting peers after a local pause,
+ * caused for example by garbage collection or CPU limits. Set it to false only to get
  * exactly the behavior of memberlist
- * @param accusationShare percentage of the cluster that the member suspects by itself, at
- * least three members, before it considers itself the cause. Then it accuses no others
- * until they answer again, or for the longest time-out of a suspicion. Raise it if many
- * members fail together; 100 switches this off, and so does {@link #stallGuard()} when it
- * is false
+ * @param accusationShare percentage of the cluster that the member can suspect (at least
+ * three members) before it assumes a local fault. It then suspects no more peers until
+ * they respond again or the maximum suspicion timeout expires. Raise it if many members
+ * fail together; 100 disables the limit, as does setting {@link #stallGuard()} to false
  * @since 0.1.0
  */
 public record SuspicionConfig(int multiplier, int maxTimeoutMultiplier, boolean stallGuard, int accusationShare) {

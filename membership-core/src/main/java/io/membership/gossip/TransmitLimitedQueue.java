@@ -18,18 +18,17 @@ import org.jspecify.annotations.Nullable;
  * A queue of broadcasts, each of which goes into a limited number of packets that grows
  * with the logarithm of the size of the cluster.
  * <p>
- * {@link Memberlist#broadcast} uses such a queue. An application that wants a queue of
- * its own, for example to look into it or to prune it, lets the member fetch from it:
- * {@code Delegates.none().withBroadcasts(queue::take)}.
+ * {@link Memberlist#broadcast} uses such a queue. To inspect or prune the queue, an
+ * application can create its own and register it as a delegate: {@code
+ * Delegates.none().withBroadcasts(queue::take)}.
  * <p>
- * The order is memberlist's: the least transmitted first, among those the longest, among
- * those the newest. A packet is filled tier by tier: with the largest broadcast of the
- * least transmitted ones that still fits, again and again, then from the next tier. So a
- * new broadcast always goes first, and packets are well filled.
+ * The order is memberlist's: least transmitted first, then longest, then newest. A packet
+ * is filled tier by tier, always taking the largest broadcast that still fits. So a new
+ * broadcast always goes first, and packets are well filled.
  * <p>
- * A broadcast can replace waiting ones, see {@link Broadcast}. The queue is bounded: when
+ * A broadcast can replace queued ones; see {@link Broadcast}. The queue is bounded: when
  * it is full, it drops the most transmitted, shortest, oldest one. Thread-safe; the queue
- * calls {@link Broadcast#finished} on the thread whose call made the broadcast leave.
+ * calls {@link Broadcast#finished} on the thread whose call removed the broadcast.
  *
  * @since 0.1.0
  */
@@ -45,17 +44,17 @@ public final class TransmitLimitedQueue {
 
 	private final Guarded<BroadcastTiers> tiers;
 
-	/** The size of the tiers; each packet asks for it, so it needs no lock. */
+	/** Read for every packet, so it is kept outside the lock. */
 	private volatile int size;
 
 	/**
 	 * Creates an empty queue.
-	 * @param members returns the size of the cluster, usually
-	 * {@code () -> memberlist.members().size()}
+	 * @param members returns the size of the cluster, usually {@code () ->
+	 * memberlist.members().size()}
 	 * @param retransmitMultiplier a broadcast goes into multiplier * ceil(log10(n + 1))
 	 * packets of this member in a cluster of n; 4 is memberlist's value for a local
 	 * network
-	 * @param capacity number of broadcasts that may wait
+	 * @param capacity maximum number of queued broadcasts
 	 * @throws IllegalArgumentException if a number is not positive
 	 */
 	public TransmitLimitedQueue(IntSupplier members, int retransmitMultiplier, int capacity) {
@@ -67,9 +66,9 @@ public final class TransmitLimitedQueue {
 	 * Creates an empty queue.
 	 * @param members returns the size of the cluster
 	 * @param retransmitMultiplier factor for how often a broadcast is transmitted
-	 * @param capacity returns how many broadcasts may wait
-	 * @param maxBytes the memory that they may take
-	 * @param callbacks calls the owners of broadcasts that have left the queue
+	 * @param capacity returns the maximum number of queued broadcasts
+	 * @param maxBytes their memory limit
+	 * @param callbacks runs the callbacks of removed broadcasts
 	 */
 	@Internal
 	public TransmitLimitedQueue(IntSupplier members, int retransmitMultiplier, IntSupplier capacity, long maxBytes,
@@ -118,7 +117,7 @@ public final class TransmitLimitedQueue {
 		long compared = 0;
 		while (true) {
 			long from = compared;
-			// asks the broadcast between the calls, because its answer may take long
+			// invalidates() may be slow, so it is called outside the lock
 			List<QueuedBroadcast> others = change((queued) -> queued.addAfterComparing(item, invalid, from, max));
 			if (others.isEmpty()) {
 				return;
@@ -142,7 +141,7 @@ public final class TransmitLimitedQueue {
 		add(new QueuedBroadcast(encoded, name, null, finished));
 	}
 
-	/** Queues an item, which replaces one of the same name. Asks no broadcast. */
+	/** Queues an item, which replaces one of the same name. Runs no application code. */
 	@Internal
 	public void add(QueuedBroadcast item) {
 		int max = this.capacity.getAsInt();
@@ -162,7 +161,7 @@ public final class TransmitLimitedQueue {
 			change((queued) -> queued.remove(queued.named(standard.name())));
 			return;
 		}
-		// asks the broadcast between the calls, because its answer may take long
+		// invalidates() may be slow, so it is called outside the lock
 		List<QueuedBroadcast> invalid = this.tiers.with(BroadcastTiers::custom)
 			.stream()
 			.filter((other) -> broadcast.invalidates(Objects.requireNonNull(other.custom)))
@@ -214,7 +213,7 @@ public final class TransmitLimitedQueue {
 	}
 
 	/**
-	 * Returns how many broadcasts wait.
+	 * Returns the number of queued broadcasts.
 	 * @return the number
 	 */
 	public int size() {
@@ -255,7 +254,7 @@ public final class TransmitLimitedQueue {
 		return this.tiers.with(BroadcastTiers::transmittedBytes);
 	}
 
-	/** Changes the queue, then calls the owners of the broadcasts that have left it. */
+	/** Modifies the queue, then runs the callbacks of the removed broadcasts. */
 	private <R> R change(Function<BroadcastTiers, R> change) {
 		List<Runnable> finished = new ArrayList<>(0);
 		R result = this.tiers.with((queued) -> {

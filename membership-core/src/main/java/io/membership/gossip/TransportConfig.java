@@ -12,7 +12,7 @@ import io.membership.runtime.TlsEngines;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Packets and streams: time-outs, accepted addresses and limits.
+ * Packets and streams: timeouts, accepted addresses and limits.
  *
  * @param tcpTimeout limit for connecting to a member and exchanging a message or the full
  * state over TCP. Raise it for slow links or very large clusters. Until it expires, an
@@ -24,20 +24,21 @@ import org.jspecify.annotations.Nullable;
  * encryption, an address is only a claim
  * @param strictSource whether the member, while it accepts plaintext, sends acks and
  * indirect pings only to members, to allowed networks and to the sender itself, and
- * believes in a node that a stranger announces only when the node has answered. This
- * keeps strangers from using the member to send traffic to others, and from filling its
- * list of members. Set it to false only if NAT hides the addresses of members
+ * accepts a node announced by an unknown peer only after that node has responded. This
+ * prevents unknown peers from reflecting traffic through the member or filling its member
+ * table. Set it to false only if NAT hides the addresses of members
  * @param skipInboundLabelCheck whether the member accepts traffic without a label as if
  * it carried the label of this cluster, and refuses traffic that has one. Set it to true
  * only behind a proxy that removes labels
  * @param maxInboundStreams number of TCP connections that other members may have open to
- * this one at the same time. Further ones are refused. Raise it for very large clusters
- * in which many members join at once; each connection takes a socket and buffers
+ * this one at the same time. Additional connections are refused. Raise it for very large
+ * clusters in which many members join concurrently; each connection takes a socket and
+ * buffers
  * @param maxInboundStreamsPerAddress same limit for the connections from one address.
  * Raise it if many members share an address, as behind NAT
  * @param inboundByteBudget memory for messages that are being received over TCP, in
  * bytes, all connections together. A connection that would exceed it is closed. Raise it
- * for very large clusters or a large state of the application
+ * for very large clusters or large application state
  * @param tls protects all TCP connections between members by TLS; all members need it
  * then. {@code null} for plain TCP. Requires {@code io.netty:netty-handler}
  * @param packets the protocol that carries packets, the same in the whole cluster. Choose
@@ -106,7 +107,7 @@ public record TransportConfig(Duration tcpTimeout, boolean compression, List<Cid
 		return Records.with(this, "packets", value);
 	}
 
-	/** Returns whether certificates protect everything that members send. */
+	/** Returns whether all traffic between members is authenticated by certificates. */
 	@Internal
 	public boolean isAuthenticated() {
 		return this.tls != null && this.packets == PacketProtocol.TCP;

@@ -1,8 +1,8 @@
 package io.membership.gossip;
 
 /**
- * Receives messages of other members, and exchanges a state with them. Called off the
- * event loop. Messages are delivered one at a time in the order of arrival.
+ * Receives messages from other members and exchanges application state with them. Called
+ * off the event loop. Messages are delivered one at a time in the order of arrival.
  *
  * @since 0.1.0
  */
@@ -10,8 +10,8 @@ public interface UserDelegate {
 
 	/**
 	 * Called when a user message has arrived: one that was gossiped, or one that was sent
-	 * to this member. As in memberlist, a broadcast is not passed on; to spread it
-	 * further, queue the message again. A message may arrive more than once.
+	 * to this member. As in memberlist, a broadcast is not relayed automatically; to
+	 * spread it further, queue the message again. A message may arrive more than once.
 	 * @param message the bytes, owned by the callee
 	 */
 	default void message(byte[] message) {

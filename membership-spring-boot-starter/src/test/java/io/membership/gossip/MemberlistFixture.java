@@ -63,7 +63,7 @@ public final class MemberlistFixture {
 		given(memberlist.keyring()).willReturn(config.encryption().keyring());
 		given(memberlist.isEncrypted()).willReturn(config.isEncrypted());
 		given(memberlist.metrics()).willReturn(metrics);
-		given(memberlist.memberChannelMetrics()).willReturn(new MemberChannelMetrics());
+		given(memberlist.channelMetrics()).willReturn(new MemberChannelMetrics());
 		given(memberlist.allMembers()).willReturn(all);
 		given(memberlist.members()).willReturn(all.stream().filter((member) -> member.status().isPresent()).toList());
 		given(memberlist.localMember()).willReturn(members[0]);

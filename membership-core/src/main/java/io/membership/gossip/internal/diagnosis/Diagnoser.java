@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out why this member does not see others: tries all seeds, and adds what it
- * remembers. Logs the findings if no seed was reached some time after the start. Confined
- * to the event loop.
+ * Diagnoses why this member does not see its peers, by contacting all seeds and adding
+ * the recorded history. Logs the findings if no seed is reached soon after startup.
+ * Confined to the event loop.
  */
 public final class Diagnoser {
 
@@ -49,19 +49,9 @@ public final class Diagnoser {
 
 	private final SeedCheck.Tools tools;
 
-	/** Those that wait for the check that runs. */
+	/** Callers waiting for the running check. */
 	private final List<Consumer<Diagnosis>> waiting = new ArrayList<>();
 
-	/**
-	 * Creates the part.
-	 * @param context the member
-	 * @param local its address
-	 * @param table the known members
-	 * @param self knows whether this member is leaving
-	 * @param seeds knows the addresses to join
-	 * @param joiner remembers the attempts to join them
-	 * @param tools tries them
-	 */
 	public Diagnoser(NodeContext context, LocalAddress local, MemberTable table, LocalMember self, SeedSource seeds,
 			Joiner joiner, SeedCheck.Tools tools) {
 		this.context = context;
@@ -74,7 +64,8 @@ public final class Diagnoser {
 	}
 
 	/**
-	 * Watches the first join. It has succeeded if the others have left or failed since.
+	 * Monitors the first join. It counts as successful even if the peers have since left
+	 * or failed.
 	 */
 	public void start() {
 		if (!this.seeds.isEmpty()) {
@@ -87,8 +78,8 @@ public final class Diagnoser {
 	}
 
 	/**
-	 * Tries the seeds; takes up to {@link SeedCheck#LIMIT}.
-	 * @param done receives the result; calls at the same time share one
+	 * Contacts the seeds; takes up to {@link SeedCheck#LIMIT}.
+	 * @param done receives the result; concurrent calls share one check
 	 */
 	public void diagnose(Consumer<Diagnosis> done) {
 		this.waiting.add(done);
@@ -135,7 +126,7 @@ public final class Diagnoser {
 				config.label().isEmpty() ? null : Keyring.fingerprint(config.label().getBytes(StandardCharsets.UTF_8)));
 	}
 
-	/** Does not warn of a member that is meant to be the first of its cluster. */
+	/** Stays silent for a member that is meant to be the first of its cluster. */
 	private void warn(Diagnosis diagnosis) {
 		if (!isAlone() || hasMetOthers() || diagnosis.findings().contains(Findings.ONLY_SELF)) {
 			return;
@@ -152,7 +143,7 @@ public final class Diagnoser {
 						.collect(Collectors.joining()));
 	}
 
-	/** Returns whether an address is only known on this machine. */
+	/** Returns whether an address is reachable only from this machine. */
 	static boolean isLoopback(InetSocketAddress address) {
 		return address.getAddress().isLoopbackAddress();
 	}

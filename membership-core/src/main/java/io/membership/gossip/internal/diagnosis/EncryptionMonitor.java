@@ -41,13 +41,6 @@ public final class EncryptionMonitor {
 
 	private boolean warned;
 
-	/**
-	 * Creates the watch.
-	 * @param context the member
-	 * @param table the known members
-	 * @param warnAt number of messages, sent by the whole cluster, after which the key
-	 * should be replaced
-	 */
 	public EncryptionMonitor(NodeContext context, MemberTable table, long warnAt) {
 		this.context = context;
 		this.table = table;

@@ -16,10 +16,10 @@ import io.membership.gossip.internal.table.RefusalAdvice;
 import io.membership.runtime.PacketProtocol;
 import org.jspecify.annotations.Nullable;
 
-/** Derives problems, and what to do about them, from what a member knows. */
+/** Derives problems and recommended actions from the state of a member. */
 public final class Findings {
 
-	/** No problem for the first member of a cluster. */
+	/** Expected for the first member of a cluster. */
 	public static final Diagnosis.Finding ONLY_SELF = new Diagnosis.Finding("All seeds lead to this member itself.",
 			"Add the address of another member to membership.join.");
 
@@ -35,19 +35,13 @@ public final class Findings {
 
 	private final List<Diagnosis.Finding> all = new ArrayList<>();
 
-	/**
-	 * Creates an empty list.
-	 * @param context the member
-	 * @param local its address
-	 * @param alone whether it sees no other member
-	 */
 	Findings(NodeContext context, LocalAddress local, boolean alone) {
 		this.context = context;
 		this.local = local;
 		this.alone = alone;
 	}
 
-	/** Returns the problems, each once, those that keep a member alone first. */
+	/** Returns the distinct problems, starting with those that isolate the member. */
 	List<Diagnosis.Finding> all() {
 		return this.all.stream().distinct().toList();
 	}
@@ -131,7 +125,8 @@ public final class Findings {
 			}
 		}
 		if (this.context.metrics().count(Counter.NAME_CONFLICTS) > 0) {
-			add("Two members use one name.", "Give each member a membership.node-name of its own; the log names them.");
+			add("Two members use one name.",
+					"Give each member a unique membership.node-name; see the log for the addresses.");
 		}
 	}
 
@@ -155,7 +150,7 @@ public final class Findings {
 		}
 	}
 
-	/** The first packet then waits for a connection, so a late answer is no problem. */
+	/** The first packet waits for a connection then, so a late answer is expected. */
 	private boolean hasPacketsByTcp() {
 		return this.context.config().transport().packets() == PacketProtocol.TCP;
 	}

@@ -22,17 +22,17 @@ import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves all seeds, and pings each of their addresses by UDP and by TCP, at the same
- * time. Used once. Confined to the event loop.
+ * Resolves all seeds and concurrently pings each address over UDP and TCP. Single use.
+ * Confined to the event loop.
  */
 public final class SeedCheck {
 
-	/** The longest that a check takes. */
+	/** Maximum duration of a check. */
 	static final Duration LIMIT = Duration.ofSeconds(5);
 
 	private static final Duration TCP_TIMEOUT = Duration.ofSeconds(4);
 
-	/** Addresses that one check pings. */
+	/** Maximum number of addresses that one check pings. */
 	private static final int MAX_TARGETS = 32;
 
 	private static final String NO_ANSWER = "no answer in time";
@@ -49,19 +49,11 @@ public final class SeedCheck {
 
 	private int targets;
 
-	/** The answers that are missing, and one for the start itself. */
+	/** Outstanding answers, plus one until all pings have been started. */
 	private int pending = 1;
 
 	private boolean over;
 
-	/**
-	 * Creates the check.
-	 * @param context the member
-	 * @param local its address
-	 * @param tools reach the seeds
-	 * @param seeds the addresses to check
-	 * @param done receives the results
-	 */
 	SeedCheck(NodeContext context, LocalAddress local, Tools tools, List<String> seeds, Consumer<List<Seed>> done) {
 		this.context = context;
 		this.local = local;
@@ -118,7 +110,7 @@ public final class SeedCheck {
 	}
 
 	private void ping(Target target) {
-		// a node answers a ping without a name, whatever its own is
+		// every node answers a ping that carries no name
 		this.tools.pinger().ping("", target.address, (roundTrip) -> {
 			target.udp = roundTrip;
 			answered();
@@ -163,8 +155,8 @@ public final class SeedCheck {
 	}
 
 	/**
-	 * Reaches other members.
-	 *
+	 * The collaborators that contact other members.
+	 * 
 	 * @param resolver resolves host names
 	 * @param pinger pings by UDP
 	 * @param streams pings by TCP

@@ -11,36 +11,35 @@ import io.membership.gossip.internal.direct.DirectMessage.Relayed;
 import io.membership.runtime.StableHash;
 
 /**
- * Sends packets to all members: directly in a cluster of usual size, and along a tree in
- * a large one. Confined to the event loop.
+ * Sends packets to all members: directly in a cluster of typical size, and along a tree
+ * in a large one. Confined to the event loop.
  * <p>
- * The names of the members, hashed, form a ring. A sender divides the ring after itself
- * into arcs and sends the packet to the first member of each, which passes it on to the
- * rest of its arc in the same way (El-Ansary et al., "Efficient Broadcast in Structured
- * P2P Networks", 2003). So no member sends the packet to all, and every sender has
- * another tree. The members of a relay that has failed hear of the messages from any
- * other member and ask for them.
+ * The hashed member names form a ring. A sender divides the ring into arcs and sends the
+ * packet to the first member of each, which relays it to the rest of its arc in the same
+ * way (El-Ansary et al., "Efficient Broadcast in Structured P2P Networks", 2003). No
+ * member has to send to all others, and every sender uses a different tree. If a relay
+ * fails, the members behind it learn of the messages from digests and request them.
  * <p>
- * A relay may not know a new member yet, and a new member cannot tell which messages it
- * has missed. So the sender reaches new members directly. All members are new to a
- * newcomer, so it uses no relays at first.
+ * A relay may not know a new member yet, and a new member cannot detect which messages it
+ * missed, so the sender reaches new members directly. A member that has just joined sees
+ * all peers as new and therefore uses no relays at first.
  * <p>
- * Each member gets the packet once, except in the second half of the time for which it is
- * new: then it also gets it from a relay, and drops that copy. Without this overlap, the
- * sender and a relay that has learned of the member later would both leave it out.
+ * Each member receives the packet once, except during the second half of the period in
+ * which it counts as new, when it also receives a copy from a relay and drops it. Without
+ * this overlap, both the sender and a relay that learned of the member later could skip
+ * it.
  */
 final class BroadcastTree {
 
-	/** Most members to which one member sends a packet directly. */
+	/** Maximum number of members to which a packet is sent directly. */
 	private static final int DIRECT = 256;
 
-	/** Number of arcs of a ring with more members. */
+	/** Number of arcs into which a larger ring is divided. */
 	private static final int BRANCHES = 64;
 
 	/**
-	 * A relay leaves out the members that it has known for less than this. The sender may
-	 * have known them for longer, so this is shorter than the time for which they are
-	 * new.
+	 * A relay skips members that it has known for less than this. The sender may have
+	 * known them longer, so this is shorter than the period in which they count as new.
 	 */
 	private static final Duration LEFT_TO_SENDER = Timings.INTRODUCTION.dividedBy(2);
 
@@ -77,7 +76,7 @@ final class BroadcastTree {
 	}
 
 	/**
-	 * Passes the packet of another member on to the members in an arc.
+	 * Relays another member's packet to the members in an arc.
 	 * @return the number of packets that were sent
 	 */
 	int passOn(byte[] packet, Arc arc, long now) {
@@ -101,7 +100,7 @@ final class BroadcastTree {
 		return packets;
 	}
 
-	/** Lets the first dependable member pass the packet on to the rest. */
+	/** Sends the packet to the first suitable relay, which forwards it to the rest. */
 	private int sendByRelay(List<Receiver> members, long until, byte[] packet, long now) {
 		int relay = 0;
 		while (relay < members.size() - 1 && !Receivers.isDependable(members.get(relay), now)) {

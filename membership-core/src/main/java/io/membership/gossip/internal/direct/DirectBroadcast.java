@@ -22,20 +22,19 @@ import io.membership.wire.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends messages to all members that understand direct broadcast, with one packet for
- * each member and in one hop, or in two if there are more than 256 members. A receiver
- * that misses a message, because a later one or the digest of any other member mentions
- * it, asks the sender to repeat it. Confined to the event loop.
+ * Sends messages to all members that support direct broadcast, using one packet per
+ * member and one hop (two above 256 members). A receiver detects a gap from a later
+ * message or from any member's digest, and asks the sender to retransmit. Confined to the
+ * event loop.
  * <p>
- * The method is that of reliable direct broadcast with negative acknowledgements, as in
- * RFC 3208 (Pragmatic General Direct broadcast). The messages of one sender arrive in
- * their order. A packet that arrives again is dropped while the first copy is in the
- * {@link RetransmitBuffer}, so a message rarely arrives twice.
+ * This is NACK-based reliable delivery as in RFC 3208 (PGM), over unicast. Messages from
+ * one sender arrive in order. A duplicate packet is dropped while the first copy is in
+ * the {@link RetransmitBuffer}, so duplicates are rare.
  */
 @Internal
 public final class DirectBroadcast {
 
-	/** Streams that are remembered for each member that can send. */
+	/** Number of streams retained per sender. */
 	private static final int RUNS = 2;
 
 	private static final int SPARE_STREAMS = 16;
@@ -50,7 +49,7 @@ public final class DirectBroadcast {
 
 	private final SendStream sendStream;
 
-	/** The streams of other members, the longest unused first. */
+	/** Streams of other members, least recently used first. */
 	private final Map<Stream, ReceiveStream> incoming = new LinkedHashMap<>(16, 0.75f, true);
 
 	/** The packets of other members. */
@@ -58,13 +57,6 @@ public final class DirectBroadcast {
 
 	private final MemoryBudget.Share memory;
 
-	/**
-	 * Creates a direct broadcast without receivers.
-	 * @param self the name of this member
-	 * @param runtime the event loop
-	 * @param network carries the packets
-	 * @param memory limits the messages that are kept
-	 */
 	public DirectBroadcast(String self, NodeRuntime runtime, DirectNetwork network, MemoryBudget memory) {
 		this.self = self;
 		this.runtime = runtime;
@@ -75,8 +67,7 @@ public final class DirectBroadcast {
 	}
 
 	/**
-	 * Adds a member that understands direct broadcast, or changes what is known of it.
-	 * @param receiver the member
+	 * Adds or updates a member that supports direct broadcast.
 	 */
 	public void add(Receiver receiver) {
 		if (!receiver.name().equals(this.self)) {
@@ -85,38 +76,34 @@ public final class DirectBroadcast {
 	}
 
 	/**
-	 * Removes a member that is gone or does not understand direct broadcast any more.
-	 * @param name its name
+	 * Removes a member that is gone or no longer supports direct broadcast.
 	 */
 	public void remove(String name) {
 		this.receivers.remove(name);
 	}
 
 	/**
-	 * Returns whether a member gets the messages.
-	 * @param name its name
-	 * @return whether it was added
+	 * Returns whether a member is a receiver.
 	 */
 	public boolean reaches(String name) {
 		return this.receivers.contains(name);
 	}
 
 	/**
-	 * Returns how many members get the messages.
-	 * @return the number, without this member
+	 * Returns the number of receivers, excluding the local member.
 	 */
 	public int receivers() {
 		return this.receivers.size();
 	}
 
 	/**
-	 * Sends a message soon. Messages that are sent in the same turn of the event loop
+	 * Queues a message for sending. Messages queued in the same turn of the event loop
 	 * share packets.
 	 * @param message the bytes; must not change
 	 * @param sent called on the event loop when the message has been sent; {@code null}
 	 * for no call
-	 * @return whether it will be sent; not if there is no receiver, it does not fit into
-	 * a packet, or too many messages wait
+	 * @return whether it will be sent; {@code false} if there are no receivers, it does
+	 * not fit into a packet, or the queue is full
 	 */
 	public boolean send(byte[] message, @Nullable Runnable sent) {
 		return this.sendStream.send(message, sent);
@@ -132,8 +119,8 @@ public final class DirectBroadcast {
 	}
 
 	/**
-	 * Sends messages to one member that all others have already, so the member treats
-	 * them as direct broadcast. A lost packet is not repeated.
+	 * Sends one member the messages that all others already have, marked as a direct
+	 * broadcast. Lost packets are not retransmitted.
 	 * @param name the name of the member; nothing is sent unless it was added
 	 * @param messages the messages, each of which fits into a packet
 	 */
@@ -145,10 +132,9 @@ public final class DirectBroadcast {
 	}
 
 	/**
-	 * Returns a message with the streams that were active recently, to be sent with any
-	 * other packet.
+	 * Returns a digest of recently active streams, to be piggybacked on another packet.
 	 * @param room bytes that are free
-	 * @return the message, or {@code null} if there is nothing to tell or no room
+	 * @return the message, or {@code null} if there is nothing to report or no room
 	 */
 	public byte @Nullable [] digest(int room) {
 		forgetQuietStreams();
@@ -176,9 +162,7 @@ public final class DirectBroadcast {
 	}
 
 	/**
-	 * Returns whether a user message of memberlist belongs to direct broadcast.
-	 * @param message the message
-	 * @return whether it begins like one
+	 * Returns whether a memberlist user message starts like a direct broadcast message.
 	 */
 	public static boolean isMessage(byte[] message) {
 		return DirectMessage.isOne(message);
@@ -188,9 +172,8 @@ public final class DirectBroadcast {
 	 * Handles a user message that belongs to direct broadcast.
 	 * @param from the address that it came from
 	 * @param message the message
-	 * @param trusted whether that is the address of a member. A stranger can only
-	 * introduce itself: this member delivers what it sends, but neither keeps nor repeats
-	 * it
+	 * @param trusted whether that is the address of a member. An unknown peer can only
+	 * introduce itself: its messages are delivered, but not buffered or retransmitted
 	 * @throws WireException if it cannot be decoded
 	 */
 	public void receive(InetSocketAddress from, byte[] message, boolean trusted) throws WireException {
@@ -238,7 +221,7 @@ public final class DirectBroadcast {
 	}
 
 	/**
-	 * Returns whether this is the first time that a packet arrives, as far as is known.
+	 * Returns whether this packet has not been seen before.
 	 */
 	private boolean receive(InetSocketAddress from, Data data, byte[] packet) {
 		ReceiveStream stream = this.incoming.get(data.stream());
@@ -249,7 +232,8 @@ public final class DirectBroadcast {
 		}
 		if (stream != null) {
 			if (stream.isPast(data) && this.retransmitBuffer.contains(data.stream(), data.first(), packet)) {
-				// The numbers alone prove nothing: a forged packet may have taken them.
+				// Sequence numbers alone prove nothing, because a forged packet may have
+				// used them.
 				return false;
 			}
 			// the name of the stream that is known already, not the copy in this packet
@@ -287,13 +271,13 @@ public final class DirectBroadcast {
 		}
 	}
 
-	/** The earlier messages of a new member may not have been meant for this one. */
+	/** A new member's earlier messages may not have been addressed to this member. */
 	private boolean isNew(String sender) {
 		return this.receivers.isNew(sender, this.runtime.nanoTime());
 	}
 
 	/**
-	 * Begins to receive a stream if it is of a member that understands direct broadcast.
+	 * Starts receiving a stream if its sender supports direct broadcast.
 	 */
 	private @Nullable ReceiveStream remember(Stream stream, long next, InetSocketAddress from) {
 		if (!reaches(stream.sender())) {
@@ -312,7 +296,7 @@ public final class DirectBroadcast {
 		return created;
 	}
 
-	/** A sender says how many messages came before, so a quiet stream needs no record. */
+	/** Senders report how many messages came before, so idle streams need no state. */
 	private void forgetQuietStreams() {
 		long now = this.runtime.nanoTime();
 		this.retransmitBuffer.forget(now);

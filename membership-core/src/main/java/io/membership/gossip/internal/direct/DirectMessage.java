@@ -27,10 +27,10 @@ sealed interface DirectMessage {
 	/** Longest name of a member in bytes, as elsewhere in gossip. */
 	int MAX_NAME = 255 * 4;
 
-	/** No run of a member sends as many messages. Keeps sums in range. */
+	/** Upper bound of sequence numbers, which prevents overflow. */
 	long MAX_NUMBER = 1L << 62;
 
-	/** Most entries of any list in a message. */
+	/** Maximum number of entries in any list of a message. */
 	int MAX_ENTRIES = 1024;
 
 	/**
@@ -61,10 +61,10 @@ sealed interface DirectMessage {
 	}
 
 	/**
-	 * The recent messages of a stream, as far as the reporting member has them.
-	 *
+	 * The recent messages of a stream, that the reporting member holds.
+	 * 
 	 * @param stream the stream
-	 * @param first number of the first message that it can repeat
+	 * @param first number of the first message that it can retransmit
 	 * @param next the number after its last one
 	 */
 	record Position(Stream stream, long first, long next) {
@@ -83,46 +83,46 @@ sealed interface DirectMessage {
 	}
 
 	/**
-	 * Asks for messages that have not arrived.
-	 *
-	 * @param receiver name of the member that asks
+	 * Requests the retransmission of missing messages.
+	 * 
+	 * @param receiver name of the requesting member
 	 * @param stream the stream
-	 * @param missing the numbers
+	 * @param missing the missing sequence numbers
 	 */
 	record Nack(String receiver, Stream stream, List<Range> missing) implements DirectMessage {
 	}
 
 	/**
-	 * Answers a request for messages that the sender cannot repeat.
-	 *
+	 * Answers a NACK for messages that can no longer be retransmitted.
+	 * 
 	 * @param stream the stream
-	 * @param first the first number that the sender can repeat
+	 * @param first the first number that the sender can retransmit
 	 * @param next the number that its next message will have
 	 */
 	record Limits(Stream stream, long first, long next) implements DirectMessage {
 	}
 
 	/**
-	 * Reports how far the streams are that were active recently.
-	 *
+	 * Reports the positions of recently active streams.
+	 * 
 	 * @param positions the streams, those of the sender and of others
 	 */
 	record Digest(List<Position> positions) implements DirectMessage {
 	}
 
 	/**
-	 * A part of the ring of members: the positions after one up to another, past the
-	 * largest number if need be.
-	 *
+	 * A part of the ring of members: a half-open range of positions, which may wrap
+	 * around.
+	 * 
 	 * @param after the position before the first one
-	 * @param until the last position; none is in the arc if it equals the former
+	 * @param until the last position; the arc is empty if both are equal
 	 */
 	record Arc(long after, long until) {
 	}
 
 	/**
-	 * Messages that the receiver passes on to other members.
-	 *
+	 * Messages that the receiver relays to other members.
+	 * 
 	 * @param arc the positions of these members
 	 * @param data the encoded {@link Data}
 	 */
@@ -130,9 +130,9 @@ sealed interface DirectMessage {
 	}
 
 	/**
-	 * Messages for one member that all others have already. They have no numbers, and are
-	 * not repeated.
-	 *
+	 * Messages for one member that all others have already. They have no sequence numbers
+	 * and are not retransmitted.
+	 * 
 	 * @param parts the messages
 	 */
 	record Copies(List<byte[]> parts) implements DirectMessage {

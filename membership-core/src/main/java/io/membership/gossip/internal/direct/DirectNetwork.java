@@ -6,7 +6,7 @@ import java.util.Collection;
 import io.membership.Internal;
 
 /**
- * The gossip layer as direct broadcast uses it. Confined to the event loop.
+ * The view of the gossip layer that direct broadcast needs. Confined to the event loop.
  */
 @Internal
 public interface DirectNetwork {
@@ -19,7 +19,7 @@ public interface DirectNetwork {
 	int maxMessageBytes();
 
 	/**
-	 * Sends one packet with a message to each of some members.
+	 * Sends one packet with a message to each of the given addresses.
 	 * @param to the addresses
 	 * @param message the bytes
 	 */
@@ -34,7 +34,7 @@ public interface DirectNetwork {
 	void deliver(InetSocketAddress from, byte[] message);
 
 	/**
-	 * Called when messages are lost for good.
+	 * Called when messages are permanently lost.
 	 * @param count how many
 	 */
 	void lost(long count);

@@ -2,21 +2,16 @@ package io.membership.gossip.internal.direct;
 
 import java.time.Duration;
 
-/** Limits packets to a rate, which a short burst may exceed. */
+/** Limits the packet rate while allowing short bursts. */
 final class Pacer {
 
 	private static final long BURST_NANOS = Duration.ofMillis(10).toNanos();
 
 	private final long packetNanos;
 
-	/** When the rate allows for all packets that were sent so far. */
+	/** The time at which all packets sent so far conform to the rate. */
 	private long even;
 
-	/**
-	 * Creates a limit.
-	 * @param packetsPerSecond the rate
-	 * @param now the monotonic time
-	 */
 	Pacer(int packetsPerSecond, long now) {
 		this.packetNanos = Duration.ofSeconds(1).toNanos() / packetsPerSecond;
 		this.even = now;
@@ -27,7 +22,7 @@ final class Pacer {
 		return this.even - now <= BURST_NANOS;
 	}
 
-	/** Notes that packets were sent. */
+	/** Records sent packets. */
 	void sent(int packets, long now) {
 		this.even = now + Math.max(0, this.even - now) + packets * this.packetNanos;
 	}

@@ -16,15 +16,15 @@ import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives one stream of another member, and asks for messages that are missing: the
- * sender, and in turn with it the member that has mentioned them. Confined to the event
+ * Receives one stream from another member and sends NACKs for missing messages,
+ * alternating between the sender and the member that reported them. Confined to the event
  * loop.
  */
 final class ReceiveStream {
 
 	/**
-	 * Waiting times before each request for the same missing messages. At 20 % packet
-	 * loss, all twelve fail for one gap in 200,000.
+	 * Delays before successive NACKs for the same gap. At 20% packet loss, all twelve
+	 * fail for one gap in 200,000.
 	 */
 	private static final List<Duration> PATIENCE = IntStream.of(5, 50, 50, 100, 100, 100, 200, 200, 200, 200, 400, 400)
 		.mapToObj(Duration::ofMillis)
@@ -48,7 +48,7 @@ final class ReceiveStream {
 	/** The address of the sender; if that is gone, the source of the latest packet. */
 	private InetSocketAddress from;
 
-	/** A member that has messages that this one lacks. */
+	/** A member that reported messages that this one lacks. */
 	private @Nullable InetSocketAddress teller;
 
 	private long active;
@@ -67,15 +67,15 @@ final class ReceiveStream {
 	private boolean asking;
 
 	/**
-	 * Begins to receive a stream.
+	 * Starts receiving a stream.
 	 * @param self the name of this member
 	 * @param runtime the event loop
 	 * @param network sends requests and receives the messages
 	 * @param members knows the address of the sender
 	 * @param stream the stream
 	 * @param next the number of the first message to receive
-	 * @param memory for messages that wait for earlier ones
-	 * @param from where this member has heard of the stream
+	 * @param memory budget of the reorder buffer
+	 * @param from the address from which the stream was first seen
 	 */
 	ReceiveStream(String self, NodeRuntime runtime, DirectNetwork network, Receivers members, Stream stream, long next,
 			MemoryBudget.Share memory, InetSocketAddress from) {
@@ -99,7 +99,7 @@ final class ReceiveStream {
 		return this.reorderBuffer.isComplete();
 	}
 
-	/** Delivers what waits for earlier messages, and asks for nothing more. */
+	/** Delivers all buffered messages and stops sending NACKs. */
 	void close() {
 		lost(this.reorderBuffer.giveUp(end()));
 	}
@@ -119,7 +119,7 @@ final class ReceiveStream {
 		return this.reorderBuffer.end();
 	}
 
-	/** Returns whether this member waits for none of the numbers of a packet. */
+	/** Returns whether none of the packet's sequence numbers is still expected. */
 	boolean isPast(Data data) {
 		return data.first() + data.parts().size() <= this.reorderBuffer.next();
 	}
@@ -127,8 +127,8 @@ final class ReceiveStream {
 	void receive(InetSocketAddress sender, Data data) {
 		this.active = this.runtime.nanoTime();
 		this.from = Objects.requireNonNullElse(this.members.addressOf(this.stream.sender()), sender);
-		// Only news counts. If repeats did, members would tell each other of old messages
-		// long after the sender has dropped them.
+		// Only new messages count. If retransmissions did, members would keep reporting
+		// old messages long after the sender has dropped them.
 		if (data.first() + data.parts().size() > end()) {
 			this.reportedUntil = this.active + REPORTED.toNanos();
 		}
@@ -139,7 +139,7 @@ final class ReceiveStream {
 		askIfIncomplete();
 	}
 
-	/** Compares the stream with what another member has of it. */
+	/** Compares the stream with the position that another member reports. */
 	void compare(InetSocketAddress other, Position position) {
 		if (position.next() > this.reorderBuffer.end()) {
 			this.teller = other;
@@ -148,7 +148,7 @@ final class ReceiveStream {
 		askIfIncomplete();
 	}
 
-	/** Applies what the sender says of the messages that it can repeat. */
+	/** Applies the range that the sender can still retransmit. */
 	void limit(Limits limits) {
 		lost(this.reorderBuffer.limit(limits.first(), limits.next()));
 	}
@@ -177,7 +177,7 @@ final class ReceiveStream {
 		}
 		if (this.requests == PATIENCE.size()) {
 			this.asking = false;
-			// a later gap has not had all its requests
+			// a later gap has not used all its NACKs yet
 			lost(this.reorderBuffer.giveUp(this.wantedUntil));
 			askIfIncomplete();
 			return;

@@ -5,9 +5,8 @@ import java.net.InetSocketAddress;
 import io.membership.Internal;
 
 /**
- * A member that understands direct broadcast. The layer above implements it with its own
- * record of the member, so direct broadcast needs no object for each one. Confined to the
- * event loop.
+ * A member that supports direct broadcast, implemented by the member table's record.
+ * Confined to the event loop.
  */
 @Internal
 public interface Receiver {
@@ -25,13 +24,13 @@ public interface Receiver {
 	InetSocketAddress address();
 
 	/**
-	 * Returns whether it may have failed; no other member depends on it then.
+	 * Returns whether it is suspected, in which case it is not used as a relay.
 	 * @return whether it is suspected
 	 */
 	boolean isSuspect();
 
 	/**
-	 * Returns when direct broadcast began to reach it.
+	 * Returns when it became a receiver.
 	 * @return the monotonic time in nanoseconds
 	 */
 	long reachedNanos();

@@ -16,7 +16,7 @@ import io.membership.gossip.internal.direct.DirectMessage.Arc;
 import io.membership.runtime.StableHash;
 import org.jspecify.annotations.Nullable;
 
-/** The members that understand direct broadcast. Confined to the event loop. */
+/** The members that support direct broadcast. Confined to the event loop. */
 final class Receivers {
 
 	/** How long a member counts as new. */
@@ -27,10 +27,10 @@ final class Receivers {
 
 	private final Map<String, Receiver> byName = new LinkedHashMap<>();
 
-	/** The members in the order of their positions. Only large clusters need it. */
+	/** Members in ring order. Needed only in large clusters. */
 	private @Nullable List<Receiver> ring;
 
-	/** The addresses of all, each once; {@code null} after a change. */
+	/** Distinct addresses of all members; {@code null} after a change. */
 	private @Nullable List<InetSocketAddress> addresses;
 
 	void put(Receiver receiver) {
@@ -81,14 +81,14 @@ final class Receivers {
 	}
 
 	/**
-	 * Returns whether other members can depend on one. A new one may not know them yet,
-	 * and they may not know it.
+	 * Returns whether a member can act as a relay. A new member and its peers may not
+	 * know each other yet.
 	 */
 	static boolean isDependable(Receiver receiver, long now) {
 		return !receiver.isSuspect() && !isNew(receiver, now);
 	}
 
-	/** Returns the place of a member in the ring of all members. */
+	/** Returns the position of a member on the ring. */
 	static long positionOf(Receiver receiver) {
 		return StableHash.of(receiver.name());
 	}

@@ -12,20 +12,20 @@ import io.membership.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the messages of one stream into order: holds back those that arrive while an
- * earlier one is missing. Confined to the event loop.
+ * Restores the order of one stream by buffering messages that arrive after a gap.
+ * Confined to the event loop.
  */
 final class ReorderBuffer {
 
 	/**
-	 * How far a message that waits may be ahead of the first missing one. One further
-	 * ahead is delivered at once, and again after the missing ones.
+	 * Maximum distance of a buffered message from the first missing one. A message beyond
+	 * it is delivered immediately, and again once the gap is filled.
 	 */
 	static final int WINDOW = 4096;
 
 	private static final int MAX_RANGES = 64;
 
-	/** Estimated bytes of a message that is held back, beside its content. */
+	/** Estimated overhead of a buffered message, in bytes. */
 	private static final int MESSAGE_BYTES = 100;
 
 	private final MemoryBudget.Share memory;
@@ -41,9 +41,9 @@ final class ReorderBuffer {
 	private long end;
 
 	/**
-	 * Creates the reception of a stream.
+	 * Creates an empty buffer.
 	 * @param next the number of its first message that this member should get
-	 * @param memory for the messages that are held back
+	 * @param memory budget for buffered messages
 	 * @param target receives the messages
 	 */
 	ReorderBuffer(long next, MemoryBudget.Share memory, Consumer<byte[]> target) {
@@ -69,9 +69,9 @@ final class ReorderBuffer {
 	}
 
 	/**
-	 * Takes a message that has arrived. Each one is delivered, if not in its order then
-	 * at once: it is most likely repeated, but a forged message may have moved the
-	 * numbers, or taken this one.
+	 * Accepts a message. One that cannot be delivered in order is delivered immediately:
+	 * it is most likely a duplicate, but a forged message may have advanced the sequence
+	 * or used this number.
 	 */
 	void arrive(long number, byte[] message) {
 		extend(number + 1);
@@ -85,7 +85,7 @@ final class ReorderBuffer {
 		}
 	}
 
-	/** Returns whether a message waits until the earlier ones have arrived. */
+	/** Buffers a message until the earlier ones arrive, and returns whether it did. */
 	private boolean hold(long number, byte[] message) {
 		byte[] known = this.held.get(number);
 		if (known != null) {
@@ -98,15 +98,17 @@ final class ReorderBuffer {
 		return true;
 	}
 
-	/** Notes that the messages before a number exist, as far as the window reaches. */
+	/**
+	 * Records that all messages before a sequence number exist, up to the window size.
+	 */
 	void extend(long until) {
 		this.end = Math.max(this.end, Math.min(until, this.next + WINDOW));
 	}
 
 	/**
-	 * Notes that the sender can repeat messages only from a first number on, and has sent
-	 * none from an end on.
-	 * @return the number of messages that are given up
+	 * Records the first message that the sender can retransmit and the end of what it has
+	 * sent.
+	 * @return the number of messages that are abandoned
 	 */
 	long limit(long first, long sent) {
 		// another node may have claimed that there are more
@@ -117,15 +119,15 @@ final class ReorderBuffer {
 	}
 
 	/**
-	 * Gives up the missing messages before a number.
-	 * @return how many they are
+	 * Abandons the missing messages before a number.
+	 * @return the number of abandoned messages
 	 */
 	long giveUp(long until) {
 		return skipTo(Math.min(until, this.end));
 	}
 
 	/**
-	 * Returns the missing messages, the earliest first, as many as fit into a request.
+	 * Returns the missing messages, earliest first, as many as fit into a NACK.
 	 */
 	List<Range> missing() {
 		List<Range> ranges = new ArrayList<>();

@@ -16,18 +16,17 @@ import io.membership.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the latest packets of streams for a while, so that they can be repeated. Confined
- * to the event loop.
+ * Retains recent packets for retransmission. Confined to the event loop.
  */
 final class RetransmitBuffer {
 
-	/** How long a packet can be repeated. */
+	/** How long a packet is retained. */
 	static final Duration KEPT = Duration.ofSeconds(10);
 
-	/** Most bytes of packets, if the memory allows. */
+	/** Maximum total size of the packets, if the memory budget allows. */
 	private static final int MAX_BYTES = 4 * 1024 * 1024;
 
-	/** Estimated bytes of a packet beside its content. */
+	/** Estimated overhead of a packet, in bytes. */
 	private static final int PACKET_BYTES = 200;
 
 	private record Packet(Stream stream, long first, int count, byte[] bytes, long since) {
@@ -52,7 +51,7 @@ final class RetransmitBuffer {
 
 	RetransmitBuffer(MemoryBudget.Share memory) {
 		this.memory = memory;
-		// A member has two archives, which must leave room for the messages that wait.
+		// A member has two of these buffers, which must leave room for the send queue.
 		this.maxBytes = Math.min(MAX_BYTES, memory.limit() / 3);
 	}
 
@@ -84,7 +83,7 @@ final class RetransmitBuffer {
 		return true;
 	}
 
-	/** Returns whether a packet with these very bytes is kept. */
+	/** Returns whether a packet with exactly these bytes is retained. */
 	boolean contains(Stream stream, long first, byte[] encoded) {
 		TreeMap<Long, Packet> known = this.streams.get(stream);
 		Packet packet = (known != null) ? known.get(first) : null;
@@ -99,8 +98,8 @@ final class RetransmitBuffer {
 	}
 
 	/**
-	 * Returns the packets that hold the messages of some ranges, as far as they are kept.
-	 * @param max the most packets to return
+	 * Returns the packets still retained for the given ranges.
+	 * @param max the maximum number of packets to return
 	 */
 	List<byte[]> find(Stream stream, List<Range> ranges, int max) {
 		TreeMap<Long, Packet> known = this.streams.get(stream);
@@ -124,7 +123,7 @@ final class RetransmitBuffer {
 		return found;
 	}
 
-	/** Drops the packets that are too old, or too many. */
+	/** Evicts packets by age and total size. */
 	void forget(long now) {
 		while (!this.packets.isEmpty()
 				&& (now - this.packets.element().since() > KEPT.toNanos() || this.bytes > this.maxBytes)) {

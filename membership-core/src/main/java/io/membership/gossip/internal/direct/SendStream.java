@@ -18,37 +18,35 @@ import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends packets to other members: the messages of this one, as many in a packet as fit,
- * and packets that others miss. Sends no faster than a rate of packets. Confined to the
- * event loop.
+ * Sends paced packets to other members: batches of local messages, relayed packets and
+ * retransmissions. Confined to the event loop.
  */
 final class SendStream {
 
-	/** Most bytes of messages that wait. */
+	/** Maximum total size of queued messages. */
 	private static final int MAX_WAITING_BYTES = 4 * 1024 * 1024;
 
-	/** Most packets of other members that wait. */
+	/** Maximum number of packets queued for relaying. */
 	private static final int MAX_RELAYED = 4096;
 
-	/** Packets a second, one for each receiver of a message. */
+	/** Packets per second; a message takes one packet per receiver. */
 	private static final int RATE = 50_000;
 
-	/** Packets a second that are sent again: a request can be forged. */
+	/** Retransmitted packets per second, limited because NACKs can be forged. */
 	private static final int REPEAT_RATE = 5000;
 
-	/** Most packets that one request brings. */
+	/** Maximum number of packets retransmitted for one NACK. */
 	private static final int MAX_REPEATED = 64;
 
 	/**
-	 * Bytes of a packet of messages beside its messages and the name of the sender, also
-	 * if another member passes it on.
+	 * Packet overhead in bytes, including the relay header but not the sender's name.
 	 */
 	private static final int HEADER_BYTES = 56;
 
 	/** Bytes of the length before each message. */
 	private static final int PART_BYTES = 3;
 
-	/** Estimated memory of a waiting message beside its content. */
+	/** Estimated overhead of a queued message, in bytes. */
 	private static final int MESSAGE_BYTES = 100;
 
 	private record Message(byte[] bytes, @Nullable Runnable sent) {
@@ -82,19 +80,11 @@ final class SendStream {
 	/** Set with the first message, because a constructor may run off the event loop. */
 	private @Nullable Stream stream;
 
-	/** Number of the first message that waits. */
+	/** Sequence number of the first queued message. */
 	private long next = 1;
 
 	private boolean planned;
 
-	/**
-	 * Creates a stream of no messages.
-	 * @param self the name of this member
-	 * @param runtime the event loop
-	 * @param network sends the packets
-	 * @param receivers the members that get the messages
-	 * @param memory for messages that wait or can be repeated
-	 */
 	SendStream(String self, NodeRuntime runtime, DirectNetwork network, Receivers receivers,
 			MemoryBudget.Share memory) {
 		this.self = self;
@@ -109,11 +99,11 @@ final class SendStream {
 	}
 
 	/**
-	 * Sends a message to all receivers soon.
+	 * Queues a message for all receivers.
 	 * @param sent called on the event loop when it has been sent; {@code null} for no
 	 * call
-	 * @return whether it will be sent; not if there is no receiver, it is too large for a
-	 * packet, or too many wait
+	 * @return whether it will be sent; {@code false} if there are no receivers, it is too
+	 * large, or the queue is full
 	 */
 	boolean send(byte[] message, @Nullable Runnable sent) {
 		if (this.receivers.size() == 0 || message.length > maxMessageBytes()
@@ -132,7 +122,7 @@ final class SendStream {
 		return room() - PART_BYTES;
 	}
 
-	/** Sends messages to one member at once, in as many packets as they need. */
+	/** Sends messages to one member immediately, in as many packets as they need. */
 	void sendCopies(InetSocketAddress to, List<byte[]> messages) {
 		int from = 0;
 		while (from < messages.size()) {
@@ -155,20 +145,19 @@ final class SendStream {
 		}
 	}
 
-	/** Returns which recent messages there are; {@code null} for none. */
+	/** Returns the range of recent messages, or {@code null} if there are none. */
 	@Nullable Position position() {
 		Long first = (this.stream != null) ? this.retransmitBuffer.first(this.stream, this.runtime.nanoTime()) : null;
 		return (first != null) ? new Position(stream(), first, this.next) : null;
 	}
 
-	/** Whether a stream is the one of this member. */
+	/** Whether a stream is the local member's. */
 	boolean isOwn(Stream other) {
 		return other.equals(this.stream);
 	}
 
 	/**
-	 * Passes a packet of another member on. If too many wait, the other members have to
-	 * ask for it.
+	 * Relays another member's packet. If the queue is full, receivers must request it.
 	 */
 	void passOn(Relayed packet) {
 		if (this.relayed.size() < MAX_RELAYED && this.memory.take(packet.data().length)) {
@@ -177,7 +166,7 @@ final class SendStream {
 		}
 	}
 
-	/** Repeats messages of this member for another one that misses them. */
+	/** Retransmits local messages in response to a NACK. */
 	void repeat(Nack nack) {
 		InetSocketAddress to = this.receivers.addressOf(nack.receiver());
 		if (to == null || !this.repeats.allows(this.runtime.nanoTime())) {
@@ -194,7 +183,7 @@ final class SendStream {
 		}
 	}
 
-	/** Repeats packets from an archive, as far as the rate allows. */
+	/** Retransmits packets from a buffer, subject to the rate limit. */
 	void repeat(Nack nack, RetransmitBuffer from, InetSocketAddress to) {
 		long now = this.runtime.nanoTime();
 		if (this.repeats.allows(now)) {

@@ -1,8 +1,8 @@
 /**
- * Reliable direct broadcast among the members that understand it: the sender numbers its
- * messages and sends each once to every member, and receivers ask it for those that they
- * miss. In a large cluster, some members pass the messages on. Gossip uses it for what is
- * new, so that news arrives in one or two hops and costs one packet for each member.
+ * Reliable broadcast over unicast, among the members that support it. The sender numbers
+ * its messages and sends each once to every member; receivers request the ones they miss.
+ * In a large cluster, some members act as relays. Gossip uses it for new updates, so that
+ * they arrive in one or two hops and cost one packet per member.
  */
 @NullMarked
 package io.membership.gossip.internal.direct;

@@ -23,8 +23,8 @@ import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
 
 /**
- * Moves calls of the application, or of the protocol above, to the event loop, and their
- * results back to the executor of the caller. Thread-safe.
+ * Passes calls from the application or the upper layer to the event loop, and completes
+ * their results on the caller's executor. Thread-safe.
  */
 public final class Calls {
 
@@ -38,7 +38,7 @@ public final class Calls {
 	private final Supplier<GossipParts> parts;
 
 	/**
-	 * Creates the calls of a member that may not be started yet.
+	 * Creates an instance for a member that may not have started yet.
 	 * @param calls moves calls to the event loop
 	 * @param parts returns the parts of the member; called only after the start
 	 */
@@ -65,8 +65,8 @@ public final class Calls {
 	}
 
 	/**
-	 * Asks the application for the metadata and announces the answer. Asks one question
-	 * at a time, so that the announced metadata is the latest.
+	 * Fetches the metadata from the application and announces it. Fetches are serialized,
+	 * so that the latest value wins.
 	 */
 	CompletableFuture<Void> updateMetadata(Supplier<byte[]> question) {
 		return this.calls.call((result) -> CompletableFuture.supplyAsync(question, parts().metadataQuestions)
@@ -141,7 +141,7 @@ public final class Calls {
 	}
 
 	/**
-	 * Queues a broadcast on the thread of the caller, because the broadcast may be asked.
+	 * Queues a broadcast on the calling thread, because this can run application code.
 	 */
 	void broadcast(Broadcast broadcast) {
 		byte[] encoded = encode(broadcast, this::maxBroadcastBytes);
@@ -150,7 +150,7 @@ public final class Calls {
 		this.calls.run(running.queues::queued);
 	}
 
-	/** Asks a broadcast on the thread of the caller, then sends it on the event loop. */
+	/** Evaluates a broadcast on the calling thread, then sends it on the event loop. */
 	void broadcastDirect(Broadcast broadcast) {
 		QueuedBroadcast item = QueuedBroadcast.of(encode(broadcast, this::maxDirectBytes), broadcast);
 		UserBroadcasts broadcasts = parts().userBroadcasts;

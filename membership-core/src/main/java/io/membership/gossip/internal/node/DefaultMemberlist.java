@@ -46,13 +46,6 @@ public final class DefaultMemberlist implements Memberlist {
 
 	private final Calls calls;
 
-	/**
-	 * Creates the API of a member.
-	 * @param config its settings
-	 * @param core the member
-	 * @param calls moves calls to the event loop, and their results to the executor of
-	 * the caller
-	 */
 	DefaultMemberlist(MemberlistConfig config, GossipCore core, Calls calls) {
 		this.config = config;
 		this.core = core;
@@ -65,9 +58,9 @@ public final class DefaultMemberlist implements Memberlist {
 	}
 
 	/**
-	 * Creates a member that carries another protocol, and is not started yet.
+	 * Creates, without starting it, a member that hosts an upper layer.
 	 * @param config the settings
-	 * @param layer the protocol above; its delegates are called on the event loop
+	 * @param layer the upper layer; its delegates are called on the event loop
 	 * @param transports creates the transport
 	 * @return the member
 	 * @throws ConfigException if a setting is invalid or contradicts another one
@@ -213,8 +206,8 @@ public final class DefaultMemberlist implements Memberlist {
 	}
 
 	@Override
-	public MemberChannelMetrics memberChannelMetrics() {
-		return this.core.memberChannelMetrics();
+	public MemberChannelMetrics channelMetrics() {
+		return this.core.channelMetrics();
 	}
 
 	@Override
@@ -267,7 +260,7 @@ public final class DefaultMemberlist implements Memberlist {
 		return this.core.parts().context.memory();
 	}
 
-	/** Returns the underlying core, for tests of this package. */
+	/** Returns the underlying core, for tests. */
 	public GossipCore core() {
 		return this.core;
 	}

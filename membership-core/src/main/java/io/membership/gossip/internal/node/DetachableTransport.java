@@ -28,7 +28,7 @@ final class DetachableTransport implements Transport {
 		this.network = network;
 	}
 
-	/** Returns the transport that is always attached. */
+	/** Returns the underlying transport, which is always attached. */
 	Transport network() {
 		return this.network;
 	}
@@ -94,7 +94,7 @@ final class DetachableTransport implements Transport {
 		runtime().execute(() -> callback.failed(new IOException("This member takes no part in the cluster")));
 	}
 
-	/** Drops what arrives while the member is detached. */
+	/** Drops inbound traffic while the member is detached. */
 	private final class Handler implements TransportHandler {
 
 		private final TransportHandler member;

@@ -47,16 +47,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts and stops one member, any number of times. Its {@link GossipParts}, created by
- * each start, implement the protocol; they take over what the member knew before.
- * Thread-safe.
+ * Starts and stops one member, any number of times. Each start creates new
+ * {@link GossipParts}, which implement the protocol and inherit the state of the previous
+ * run. Thread-safe.
  */
 public final class GossipCore {
 
 	private static final Logger logger = LoggerFactory.getLogger(GossipCore.class);
 
 	/**
-	 * More than one, because code that is attached to a future may block on another call.
+	 * More than one, because a future's callback may block on another call.
 	 */
 	private static final int COMPLETION_THREADS = 8;
 
@@ -65,7 +65,7 @@ public final class GossipCore {
 	 */
 	interface Layer extends Reconnector.FirstJoin {
 
-		/** Returns the layer's figures for the listeners of the application. */
+		/** Returns the layer's mailbox metrics for application listeners. */
 		MailboxMetrics listeners();
 
 		/**
@@ -81,7 +81,7 @@ public final class GossipCore {
 
 	}
 
-	/** One run of the member, from the start to the end of the shutdown. */
+	/** One run of the member, from startup until shutdown completes. */
 	private static final class Run {
 
 		private final CompletableFuture<Transport> bound = new CompletableFuture<>();
@@ -104,23 +104,22 @@ public final class GossipCore {
 
 	private final MemberView view = new MemberView();
 
-	/** The present run; {@code null} while the member is stopped. */
+	/** The current run; {@code null} while the member is stopped. */
 	private final AtomicReference<@Nullable Run> run = new AtomicReference<>();
 
 	/**
-	 * Moves calls of the application to the event loop, and completes their futures off
-	 * it.
+	 * Passes application calls to the event loop and completes their futures off it.
 	 */
 	private final LoopCalls applicationCalls;
 
-	/** Moves calls of the layer to the event loop, and completes their futures there. */
+	/** Passes the layer's calls to the event loop and completes their futures there. */
 	private final LoopCalls layerCalls;
 
 	private final Calls calls;
 
 	private final MemberlistMetrics metrics;
 
-	private final MemberChannelMetrics memberChannelMetrics = new MemberChannelMetrics();
+	private final MemberChannelMetrics channelMetrics = new MemberChannelMetrics();
 
 	private final Subscribers<Notice> subscribers;
 
@@ -155,8 +154,8 @@ public final class GossipCore {
 
 	/**
 	 * Binds the sockets and starts the protocol.
-	 * @throws IOException if the address cannot be bound; the start can then be repeated
-	 * @throws IllegalStateException if the member runs, or its shutdown has not ended
+	 * @throws IOException if the address cannot be bound; the start can then be retried
+	 * @throws IllegalStateException if the member is running or still shutting down
 	 */
 	public void start() throws IOException {
 		Run started = new Run();
@@ -219,7 +218,7 @@ public final class GossipCore {
 		this.metrics.memory(memory);
 		GossipParts started = new GossipParts(this.config.withSeeds((seeds) -> seeds.withProvider(early)), memory,
 				local, transport, this.delegates, this.layer, this.view, this.subscribers, this.metrics,
-				this.memberChannelMetrics, this.resolver, this.parts);
+				this.channelMetrics, this.resolver, this.parts);
 		this.parts = started;
 		NodeRuntime runtime = transport.runtime();
 		this.applicationCalls.open(runtime, new LimitedExecutor(runtime.blocking(), COMPLETION_THREADS));
@@ -244,7 +243,7 @@ public final class GossipCore {
 					local.reason());
 	}
 
-	/** Each run has a budget, because it begins with what it takes over. */
+	/** Each run has a new budget, which is first charged with the inherited state. */
 	private static MemoryBudget memory(MemberlistConfig config, TransportFactory transports) {
 		return MemoryBudget.of(config.limits().memory(), transports.maxMemory());
 	}
@@ -262,7 +261,7 @@ public final class GossipCore {
 		started.start(provided);
 	}
 
-	/** Returns the metadata of this member, for which it may ask the application. */
+	/** Returns the local metadata, which may involve calling the application. */
 	byte[] metadata() {
 		MetadataDelegate delegate = this.delegates.metadata();
 		if (delegate == null) {
@@ -287,14 +286,14 @@ public final class GossipCore {
 		return this.calls;
 	}
 
-	/** Adds a listener of the application. */
+	/** Adds an application listener. */
 	Subscription subscribe(MemberlistListener listener, boolean paused) {
 		return this.subscribers.add(listener.getClass().getName(), (notice) -> {
 			if (notice instanceof Notice.Change change) {
 				listener.memberEvent(change.event());
 			}
 			else if (notice instanceof Notice.Message message) {
-				// other listeners own their messages
+				// each listener owns its copy
 				listener.message(message.payload().clone());
 			}
 		}, paused);
@@ -353,11 +352,11 @@ public final class GossipCore {
 		return channels;
 	}
 
-	MemberChannelMetrics memberChannelMetrics() {
-		return this.memberChannelMetrics;
+	MemberChannelMetrics channelMetrics() {
+		return this.channelMetrics;
 	}
 
-	/** Returns the metrics of the member, which go on over a restart. */
+	/** Returns the member's metrics, which survive a restart. */
 	MemberlistMetrics metrics() {
 		return this.metrics;
 	}
@@ -394,7 +393,7 @@ public final class GossipCore {
 		}
 	}
 
-	/** No host reaches a simulated member, which has no network of a machine. */
+	/** A simulated member has no host network and cannot be reached from outside. */
 	private boolean isReachable(LocalAddress local) {
 		if (local.network() == HostNetwork.NONE) {
 			return false;

@@ -84,10 +84,10 @@ import io.membership.wire.StreamCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the parts of one member, from the sockets up, and passes each part its
- * collaborators. Where two parts need each other, the earlier one gets a callback to the
- * later one; these callbacks are the private methods at the end. Parts exist only while
- * the sockets are bound.
+ * The composition root of the gossip layer: builds the parts of one member from the
+ * sockets up and wires them together. Where two parts depend on each other, the earlier
+ * one gets a callback, implemented by the private methods at the end. Parts exist only
+ * while the sockets are bound.
  */
 public final class GossipParts {
 
@@ -105,7 +105,7 @@ public final class GossipParts {
 
 	public final MemberTable table;
 
-	/** The members that this one knew when it was shut down, until the start. */
+	/** The member table of the previous run; released at startup. */
 	private @Nullable MemberTable former;
 
 	public final AckHandlers acks;
@@ -124,12 +124,12 @@ public final class GossipParts {
 
 	final ChannelNetwork channelNetwork;
 
-	/** The channels of the application; {@code null} if there is a layer with its own. */
+	/** The application's channels; {@code null} if an upper layer provides them. */
 	final @Nullable Channels channels;
 
 	final DelegateDispatcher delegateDispatcher;
 
-	/** Asks the application for its metadata. */
+	/** Serializes calls to the metadata delegate. */
 	final Executor metadataQuestions;
 
 	private final @Nullable SuppliedBroadcasts supplied;
@@ -166,7 +166,7 @@ public final class GossipParts {
 
 	public final SocketFailureDetector exits;
 
-	/** Requests of the layer above. */
+	/** Requests from the upper layer. */
 	final LayerRequests layerRequests;
 
 	final Prober prober;
@@ -184,7 +184,7 @@ public final class GossipParts {
 	/**
 	 * Builds the parts of a member whose sockets are bound.
 	 * @param config the settings
-	 * @param memory the memory for what other nodes say
+	 * @param memory the memory budget
 	 * @param local the address of the member
 	 * @param transport its sockets
 	 * @param delegates the callbacks of the application or the layer
@@ -193,13 +193,13 @@ public final class GossipParts {
 	 * @param view publishes the members to readers on other threads
 	 * @param subscribers the listeners of the application
 	 * @param metrics the counters and gauges of the member
-	 * @param memberChannelMetrics counts what the channels do
+	 * @param channelMetrics the metrics of the channels
 	 * @param resolver resolves the host names of seeds
 	 * @param before the parts of the member's previous run, if there was one
 	 */
 	GossipParts(MemberlistConfig config, MemoryBudget memory, LocalAddress local, DetachableTransport transport,
 			Delegates delegates, Reconnector.@Nullable FirstJoin layer, MemberView view,
-			Subscribers<Notice> subscribers, MemberlistMetrics metrics, MemberChannelMetrics memberChannelMetrics,
+			Subscribers<Notice> subscribers, MemberlistMetrics metrics, MemberChannelMetrics channelMetrics,
 			JoinAddress.Resolver resolver, @Nullable GossipParts before) {
 		NodeRuntime runtime = transport.runtime();
 		boolean layered = layer != null;
@@ -229,7 +229,7 @@ public final class GossipParts {
 		// the application
 		Vetoes vetoes = new Vetoes(this.context, new LimitedExecutor(runtime.blocking(), VETO_THREADS));
 		this.channelNetwork = new MemberNetwork(this.context, this.streams, this.sender, this.broadcasts,
-				memberChannelMetrics);
+				channelMetrics);
 		this.channels = layered ? null : new Channels(config.name(), runtime, this.channelNetwork,
 				() -> view.all().stream().map(MemberOfChannel::new).toList(), ChannelSupport.EVERY_MEMBER);
 		this.table.onForgotten(this::forgotten);
@@ -240,7 +240,7 @@ public final class GossipParts {
 		this.supplied = (supplier != null) ? new SuppliedBroadcasts(this.context, this.table, supplier,
 				this.broadcasts.newOnceLane(), this.sender.maxMessageBytes()) : null;
 
-		// the state of the members
+		// member state
 		this.acks = new AckHandlers(0);
 		this.pinger = new Pinger(this.context, local, this.table, this.acks, this.sender, this.delegateDispatcher);
 		this.nameOwnerCheck = new NameOwnerCheck(this.context, this.pinger,
@@ -269,7 +269,7 @@ public final class GossipParts {
 
 		AddressValidator addressValidator = new AddressValidator(this.context, this.table, this.addressRules, local,
 				this.acks, this.pinger, this.sender, gate, this.sponsor, this::ask);
-		// full states
+		// full state synchronization
 		LocalState localState = new LocalState(this.context, this.table, this.claims, delegates.user(), layered);
 		this.pushPull = new PushPull(
 				this.context, this.table, this.streams, localState, new StateMerger(this.context, this.table, gate,

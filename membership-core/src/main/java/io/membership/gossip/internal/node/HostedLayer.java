@@ -24,8 +24,8 @@ import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects a {@link ProtocolLayer} to the member below it: forwards callbacks to the
- * layer, and gives the layer access to the parts of the member.
+ * Connects a {@link ProtocolLayer} to the underlying member: forwards callbacks to the
+ * layer and gives it access to the member's parts.
  */
 final class HostedLayer implements GossipCore.Layer {
 

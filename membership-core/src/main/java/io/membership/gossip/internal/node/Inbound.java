@@ -9,7 +9,7 @@ import io.membership.runtime.TransportHandler;
 import io.membership.wire.StreamCodec;
 import org.jspecify.annotations.Nullable;
 
-/** Receives everything that arrives at the sockets. Confined to the event loop. */
+/** Entry point for all inbound packets and streams. Confined to the event loop. */
 public final class Inbound implements TransportHandler {
 
 	private final Refusals refusals;
@@ -39,7 +39,7 @@ public final class Inbound implements TransportHandler {
 
 	@Override
 	public void dropped(DropReason reason, @Nullable InetSocketAddress from) {
-		// the port of a connection changes each time
+		// the source port differs for each connection
 		this.refusals.dropped(reason, (from != null) ? from.getAddress().getHostAddress() : null);
 	}
 

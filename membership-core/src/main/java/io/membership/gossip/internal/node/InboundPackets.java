@@ -25,8 +25,8 @@ import io.membership.wire.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes packets and dispatches each message to its handler. Errors in them are counted,
- * never thrown. Confined to the event loop.
+ * Decodes packets and dispatches each message to its handler. Malformed packets are
+ * counted, never thrown. Confined to the event loop.
  */
 final class InboundPackets {
 
@@ -51,7 +51,8 @@ final class InboundPackets {
 	private final BroadcastRouter broadcasts;
 
 	/**
-	 * Records user messages that arrive by direct broadcast; {@code null} below a layer.
+	 * Records user messages received by direct broadcast; {@code null} with an upper
+	 * layer.
 	 */
 	private final @Nullable UserBroadcasts relays;
 
@@ -82,7 +83,7 @@ final class InboundPackets {
 	}
 
 	/**
-	 * Handles a message that its sender sends to all members. Only news travels this way.
+	 * Handles a message received by direct broadcast, which carries only new updates.
 	 */
 	void covered(InetSocketAddress from, byte[] message) {
 		Packet packet = new Packet(from);
@@ -174,8 +175,7 @@ final class InboundPackets {
 			}
 			catch (WireException ex) {
 				if (InboundPackets.this.directBroadcast.receivers() == 0) {
-					// the application of a Go member may begin its messages in the same
-					// way
+					// a Go member's application message may start with the same bytes
 					InboundPackets.this.delegateDispatcher.userMessage(user.payload());
 				}
 				else {

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decodes the requests that arrive on streams, dispatches each to its handler and sends
- * the answer. Errors in them are counted, never thrown. Confined to the event loop.
+ * the response. Malformed requests are counted, never thrown. Confined to the event loop.
  */
 final class InboundRequests {
 
@@ -54,8 +54,8 @@ final class InboundRequests {
 	private final MemoryBudget.Share memory;
 
 	/**
-	 * Encodes and decodes frames, few at a time because a small frame can hold a large
-	 * message.
+	 * Encodes and decodes frames with limited concurrency, because a small frame can
+	 * expand to a large message.
 	 */
 	private final Executor codecs;
 
@@ -85,7 +85,7 @@ final class InboundRequests {
 		});
 	}
 
-	/** Passes a message to the event loop if there is memory for it. */
+	/** Passes a message to the event loop if the memory budget allows. */
 	private void handle(InetSocketAddress from, Message message, FrameReply reply) throws FrameRefusedException {
 		long size = sizeOf(message);
 		if (!this.memory.take(size)) {
@@ -115,7 +115,7 @@ final class InboundRequests {
 	}
 
 	private void dropped(DropReason reason, InetSocketAddress from) {
-		// the port of a connection changes each time
+		// the source port differs for each connection
 		this.context.refusals().dropped(reason, from.getAddress().getHostAddress());
 	}
 
@@ -130,8 +130,8 @@ final class InboundRequests {
 	}
 
 	/**
-	 * Refuses a frame. The peer learns of a mistake in its configuration, as with
-	 * memberlist: an answer in another key informs it just as well as the text.
+	 * Rejects a frame. As in memberlist, the response reveals a configuration error to
+	 * the peer, even if it is encrypted with a key that the peer does not have.
 	 */
 	private void refuse(InetSocketAddress from, FrameRefusedException refusal, FrameReply reply) {
 		dropped(refusal.reason(), from);
@@ -151,7 +151,7 @@ final class InboundRequests {
 
 		private final FrameReply reply;
 
-		/** The memory that was taken for the message. */
+		/** The memory reserved for the message. */
 		private long memory;
 
 		/** Whether the message is still needed after its handler has returned. */

@@ -19,14 +19,11 @@ import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A protocol on top of gossip, as Serf is on memberlist. Unlike the delegates of an
- * application, those of a layer are called <em>on the event loop</em>, immediately, and
- * never from within a call into the {@link Memberlist}. They share the thread that owns
- * the state of the member, so they must not block. The layer must call its own users on
- * another thread. The merge and alive delegates, which can veto, and the observer are
- * called off the event loop, like those of an application.
- *
- * @since 0.1.0
+ * A protocol layered on gossip, as Serf is on memberlist. Unlike an application's
+ * delegates, a layer's delegates are called synchronously <em>on the event loop</em>,
+ * though never from within a call into the {@link Memberlist}. They must not block, and
+ * the layer must call application code on another thread. The merge and alive delegates,
+ * which can veto, and the observer are still called off the event loop.
  */
 public interface ProtocolLayer {
 
@@ -37,15 +34,15 @@ public interface ProtocolLayer {
 	Delegates delegates();
 
 	/**
-	 * Returns the figures of the application's listeners that subscribed to the layer.
-	 * They become part of the metrics of the member.
-	 * @return the live figures
+	 * Returns the mailbox metrics of the application listeners that subscribed to the
+	 * layer. They become part of the member's metrics.
+	 * @return the live metrics
 	 */
 	MailboxMetrics listeners();
 
 	/**
 	 * Called when the sockets of the member are bound, by {@link Memberlist#start()} on
-	 * the thread of its caller. From then on the layer can run tasks on the event loop.
+	 * the calling thread. From then on the layer can run tasks on the event loop.
 	 * @param runtime the member's event loop, clock and randomness
 	 * @param context the parts of the member that the layer may use
 	 */
@@ -62,8 +59,8 @@ public interface ProtocolLayer {
 	}
 
 	/**
-	 * Called on the event loop when that join has ended and the received states have been
-	 * merged. Until an address is reached, further joins follow.
+	 * Called on the event loop when that join has completed and the received states have
+	 * been merged. Until an address is reached, the join is retried.
 	 * @param reached the number of addresses that were reached
 	 */
 	default void joined(int reached) {
@@ -80,8 +77,8 @@ public interface ProtocolLayer {
 		Memberlist memberlist();
 
 		/**
-		 * Returns the memory for what other nodes say, which the layers share.
-		 * @return the memory
+		 * Returns the memory budget, which the layers share.
+		 * @return the budget
 		 */
 		MemoryBudget memory();
 
@@ -94,14 +91,14 @@ public interface ProtocolLayer {
 		BroadcastQueue newLane();
 
 		/**
-		 * Creates such a queue for broadcasts that should arrive in their order: of the
-		 * least transmitted ones the oldest goes first.
+		 * Creates a queue for broadcasts that should arrive in order: among the least
+		 * transmitted, the oldest is sent first.
 		 * @return a new queue, confined to the event loop
 		 */
 		BroadcastQueue newOrderedLane();
 
 		/**
-		 * Returns what channels of the layer need of the member.
+		 * Returns the network that the layer's channels use.
 		 * @return the network of the channels
 		 */
 		ChannelNetwork channelNetwork();
@@ -122,20 +119,19 @@ public interface ProtocolLayer {
 		boolean endSponsorship(String name);
 
 		/**
-		 * Lets this member leave. First lets the joins end that have made it known to
-		 * others. Then sends a farewell to every other member, and then that this one is
-		 * gone, so that each member has the farewell by then.
-		 * @param farewell creates the farewell when no join is open any more
-		 * @param limit longest time for which the messages to members that do not answer
-		 * are repeated
+		 * Leaves the cluster. Waits for pending joins that have made this member known,
+		 * then sends every other member the layer's leave message followed by the
+		 * gossip-level leave, so that they arrive in that order.
+		 * @param farewell creates the layer's leave message once no join is pending
+		 * @param limit how long to retransmit to members that do not respond
 		 * @param told called on the event loop when every other member has acknowledged
-		 * the leave; not if some do not within the limit
+		 * the leave; never called if the limit expires first
 		 */
 		void leave(Supplier<byte[]> farewell, Duration limit, Runnable told);
 
 		/**
-		 * Returns the reply address of a message if this member may send to it. Where
-		 * strangers can forge messages, it must be the address of a known member; see
+		 * Returns the reply address of a message if this member may send to it. If
+		 * unknown peers can forge messages, it must be the address of a known member; see
 		 * {@link TransportConfig#strictSource()}.
 		 * @param address 4 or 16 bytes from the wire
 		 * @param port the port
@@ -145,33 +141,33 @@ public interface ProtocolLayer {
 		@Nullable InetSocketAddress replyAddress(byte @Nullable [] address, int port);
 
 		/**
-		 * Looks for a member of an earlier run as for one that has failed, until it
-		 * returns.
+		 * Tries to reconnect to a member known from an earlier run, as if it had failed.
 		 * @param name its name
 		 * @param address IP address and port, as {@code host:port}
 		 */
 		void lookFor(String name, String address);
 
 		/**
-		 * Returns whether the name of a member that is gone is claimed by another
-		 * address, to which it is about to move.
+		 * Returns whether the name of a failed or left member has a pending claim from
+		 * another address.
 		 * @param name the name
 		 * @return whether it is
 		 */
 		boolean isClaimed(String name);
 
 		/**
-		 * Stops or resumes all traffic of the member, as if its network cable was pulled.
-		 * For a member that must not take part for a while, but may return.
+		 * Stops or resumes all traffic of the member, as if its network cable were
+		 * unplugged, so that it can withdraw temporarily.
 		 * @param detach whether to stop the traffic
 		 */
 		void detach(boolean detach);
 
 		/**
-		 * Asks a node by TCP whether it has the name of this member, even while the
-		 * member is detached.
+		 * Checks over TCP whether a node uses this member's name, even while the member
+		 * is detached.
 		 * @param address the address of the other node
-		 * @param answer called on the event loop: whether the node lives and has the name
+		 * @param answer called on the event loop: whether the node is alive and uses the
+		 * name
 		 */
 		void askForOwnName(InetSocketAddress address, Consumer<Boolean> answer);
 
@@ -194,14 +190,14 @@ public interface ProtocolLayer {
 		void request(Member member, byte[] request, Consumer<byte[]> answer, Consumer<IOException> failed);
 
 		/**
-		 * Sets what answers the requests of the same layer of other members.
+		 * Sets the handler for requests from the same layer on other members.
 		 * @param handler called on the event loop with each request, untrusted bytes;
 		 * returns the answer, or {@code null} for none
 		 */
 		void answerRequests(Function<byte[], byte @Nullable []> handler);
 
 		/**
-		 * Exchanges the full state with a random member, to get what gossip has missed.
+		 * Exchanges the full state with a random member, to catch up on missed updates.
 		 * Does nothing if such an exchange began less than a second ago.
 		 */
 		void catchUp();

@@ -16,9 +16,9 @@ import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.wire.Message;
 
 /**
- * The second attempt of a probe, when the direct ping is not answered in time (SWIM,
- * section 3.1): asks some other members to ping the target, and pings it by TCP. Confined
- * to the event loop.
+ * The second phase of a probe, used when the direct ping is not answered in time (SWIM,
+ * section 3.1): asks other members to ping the target, and pings it over TCP. Confined to
+ * the event loop.
  */
 public final class IndirectPinger {
 
@@ -46,7 +46,7 @@ public final class IndirectPinger {
 		this.streams = streams;
 	}
 
-	/** Returns whether the protocol version of a node has pings by TCP. */
+	/** Returns whether the protocol version of a node supports TCP pings. */
 	public static boolean answersByStream(NodeRecord node) {
 		return node.versions().protocolMax() >= STREAM_PING_SINCE;
 	}
@@ -100,7 +100,7 @@ public final class IndirectPinger {
 
 			@Override
 			public void failed(IOException cause) {
-				// after other failures the other answers decide
+				// any other failure is inconclusive
 				if (Streams.isRefusal(cause)) {
 					refused.run();
 				}

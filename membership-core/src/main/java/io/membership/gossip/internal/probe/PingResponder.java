@@ -15,10 +15,11 @@ import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers pings, and pings other members on request. Confined to the event loop.
+ * Responds to pings and performs indirect pings for other members. Confined to the event
+ * loop.
  * <p>
- * The sender chooses the addresses in these messages, and in a cluster without encryption
- * any host can be the sender; so a packet cannot make this member send to strangers (see
+ * The sender chooses the addresses in these messages, and without encryption any host can
+ * be the sender. To prevent reflection attacks, replies never go to unknown peers (see
  * {@link AddressRules#isReplyAllowed}).
  */
 public final class PingResponder {
@@ -61,7 +62,7 @@ public final class PingResponder {
 			this.context.metrics().increment(GossipDrop.WRONG_NODE);
 			return;
 		}
-		// a sender that may not be answered where it wishes is answered where it is
+		// if the requested reply address is not allowed, reply to the source address
 		InetSocketAddress wished = replyAddress(from, ping.sourceAddr(), ping.sourcePort());
 		this.sender.send((wished != null) ? wished : from, new Message.Ack(ping.seqNo(), this.ackPayload), null);
 		if (wished != null && !ping.sourceNode().isEmpty()) {
@@ -70,7 +71,7 @@ public final class PingResponder {
 		}
 	}
 
-	/** Pings a node on behalf of another one and passes the ack, or a nack, back. */
+	/** Pings a node on behalf of another one and relays the ack, or sends a nack. */
 	public void indirectPing(InetSocketAddress from, Message.IndirectPing request) {
 		int port = (request.port() == 0 || this.context.config().versions().gossip() < 2) ? this.local.boundPort()
 				: request.port();
@@ -105,7 +106,7 @@ public final class PingResponder {
 		return node.isEmpty() || this.context.isSelf(node);
 	}
 
-	/** Where to send an answer; {@code null} if that is not allowed. */
+	/** Returns the reply address, or {@code null} if replying is not allowed. */
 	private @Nullable InetSocketAddress replyAddress(InetSocketAddress from, byte @Nullable [] address, int port) {
 		if (address == null || address.length == 0 || port == 0) {
 			return from;

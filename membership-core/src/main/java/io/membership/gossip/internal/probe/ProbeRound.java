@@ -17,22 +17,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One probe of one member: a direct ping; if no ack arrives in time, pings through other
- * members and by TCP; without any answer until the end of the interval, a suspicion.
- * Helpers that cannot reach the member either send a nack. If even the nacks are missing,
- * this member is probably cut off itself, and its health score rises (Lifeguard, section
+ * One probe of one member: a direct ping, then indirect pings and a TCP ping if no ack
+ * arrives in time, and finally a suspicion if the interval ends without a response.
+ * Relays that cannot reach the member send a nack. If even the nacks are missing, the
+ * local member is probably isolated, and its health score rises (Lifeguard, section
  * IV.A). Confined to the event loop.
  * <p>
- * If the host of the member refuses the connection of the TCP ping, the process has
- * ended. Then the probe ends after one interval, whatever the health of this member.
+ * If the member's host refuses the TCP connection, the process has exited. The probe then
+ * ends after one interval, regardless of local health.
  */
 public final class ProbeRound {
 
 	private static final Logger logger = LoggerFactory.getLogger(ProbeRound.class);
 
 	/**
-	 * How many probes of one member in a row may be void. Without a limit, a member that
-	 * is throttled every second would never find a dead one.
+	 * Maximum number of consecutive void probes of one member. Without a limit, a member
+	 * that is throttled every second would never detect a failure.
 	 */
 	private static final int MAX_VOID_PROBES = 3;
 
@@ -139,7 +139,7 @@ public final class ProbeRound {
 			return;
 		}
 		this.refused = true;
-		// the host answers promptly, so this member needs no more time than a healthy one
+		// the host responds promptly, so local health need not extend the probe
 		long end = this.start + this.context.config().probe().interval().toNanos();
 		this.context.stalls().after(end - this.context.now(), this::timedOut);
 		this.observer.gone();
@@ -152,7 +152,7 @@ public final class ProbeRound {
 		}
 		this.acks.remove(this.sequence);
 		if (!this.address.equals(this.target.address())) {
-			// the name has moved: the former owner was silent, not the present one
+			// the name has moved: the former owner was silent, not the current one
 			end(ProbeOutcome.VOID);
 			return;
 		}
@@ -164,7 +164,7 @@ public final class ProbeRound {
 		}
 		if (this.context.config().suspicion().stallGuard() && this.context.stalls().totalNanos() != this.stallMark
 				&& this.target.voidProbes < MAX_VOID_PROBES) {
-			// this member was stalled and may have missed the answer
+			// this member was paused and may have missed the ack
 			this.target.voidProbes++;
 			this.suspicionPolicy.stalled();
 			end(ProbeOutcome.VOID);

@@ -10,9 +10,8 @@ import io.membership.gossip.internal.table.NodeRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes one member after the other, in the random order of the table, one in each probe
- * interval (SWIM, section 4.3: round-robin randomised probing bounds the time until a
- * failure is noticed). Confined to the event loop.
+ * Probes one member per interval, in the table's random order (SWIM, section 4.3:
+ * randomized round-robin probing bounds the detection time). Confined to the event loop.
  */
 public final class Prober {
 
@@ -23,16 +22,16 @@ public final class Prober {
 		/**
 		 * Starts a probe.
 		 * @param target the member
-		 * @param observer is told what becomes of it, never before this method returns
+		 * @param observer receives the outcome, never before this method returns
 		 */
 		void start(NodeRecord target, Observer observer);
 
 	}
 
-	/** Learns what becomes of a probe. */
+	/** Receives the outcome of a probe. */
 	public interface Observer {
 
-		/** The process of the member has ended. The outcome follows. */
+		/** The member's process has exited. The outcome follows. */
 		void gone();
 
 		/**
@@ -44,8 +43,8 @@ public final class Prober {
 	}
 
 	/**
-	 * How many more members are probed within an interval in which one turned out to be
-	 * gone.
+	 * Number of additional members probed in an interval in which a process exit was
+	 * detected.
 	 */
 	private static final int EXTRA_PROBES = 4;
 
@@ -73,7 +72,7 @@ public final class Prober {
 		this.probe = probe;
 	}
 
-	/** Starts the rounds, the first one after a random part of the interval. */
+	/** Starts probing after a random fraction of the interval. */
 	public void start() {
 		long interval = interval();
 		long stagger = this.context.runtime().random().nextLong(interval);
@@ -90,8 +89,8 @@ public final class Prober {
 	}
 
 	private void probeNext() {
-		// A probe without an answer lasts a whole interval, several if this member is
-		// degraded; the next one then follows at once.
+		// An unanswered probe takes a whole interval, or several if this member is
+		// degraded; the next one then starts immediately.
 		this.tickMissed = this.probing;
 		if (this.tickMissed) {
 			return;
@@ -122,8 +121,8 @@ public final class Prober {
 	}
 
 	/**
-	 * Processes often end together, when a host or a whole zone restarts: looks at the
-	 * next members at once.
+	 * Probes the next members immediately, because processes often exit together when a
+	 * host or a zone restarts.
 	 */
 	private void probeOthers() {
 		while (this.extraProbes > 0) {
@@ -143,7 +142,7 @@ public final class Prober {
 		}
 		this.probing = false;
 		if (this.tickMissed) {
-			// not before the round has drawn its conclusions
+			// only after the round has applied its outcome
 			this.context.runtime().execute(this::probeNext);
 		}
 	}

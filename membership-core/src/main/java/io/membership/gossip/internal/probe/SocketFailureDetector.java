@@ -30,42 +30,43 @@ import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
 
 /**
- * Notices within moments that the process of another member has ended although its host
- * lives. The host then closes the connections of the process, and refuses new ones, which
- * a process that is only slow or paused never does.
+ * Detects almost immediately that another member's process has exited while its host is
+ * still up. The host then closes the process's connections and refuses new ones, which
+ * never happens for a process that is merely slow or paused.
  * <p>
- * The members form a ring in the order of the hashes of their names. Each member keeps an
- * idle connection to the two before it, if they understand that. The end of a connection
- * is only a reason to look: the member accuses the other one if it refuses two
- * connections and does not answer pings either, neither directly nor through helpers. The
- * verdict needs a second accuser, usually the other member that watches, except in a
- * cluster of two. Nothing else on the wire differs from memberlist, and a host that is
- * gone is detected by probes. Confined to the event loop.
+ * Members form a ring ordered by the hashes of their names, and each keeps an idle
+ * connection to its two predecessors if they support it. A closed connection only
+ * triggers a check: the peer is suspected if it refuses two connections and answers
+ * neither direct nor indirect pings. Declaring it failed requires confirmation by a
+ * second member, usually the other watcher, except in a cluster of two. The loss of a
+ * whole host is detected by regular probes. Confined to the event loop.
  */
 public final class SocketFailureDetector {
 
 	/** Number of members that watch each member. */
 	static final int WATCHERS = 2;
 
-	/** Most connections that other members may keep to this one. */
+	/** Maximum number of monitoring connections accepted from other members. */
 	static final int MAX_HELD = 16;
 
 	/**
-	 * After this time a connection is opened again, if the member is still a neighbour.
+	 * Connections are reopened after this time if the member is still a neighbor.
 	 */
 	private static final Duration KEPT = Duration.ofMinutes(5);
 
 	/**
-	 * How long a member is not watched after its connection has ended although it lives.
+	 * How long to stop watching a member whose connection closed although it is alive.
 	 */
 	private static final Duration PAUSE = Duration.ofSeconds(30);
 
-	/** The wait between the two looks is this part of the time-out of a probe. */
+	/**
+	 * The delay between the two connection attempts is the probe timeout divided by this.
+	 */
 	private static final int LOOKS_PER_TIMEOUT = 5;
 
 	private static final int REMEMBERED = 256;
 
-	/** First bytes of the request for a connection that stays open; a name follows. */
+	/** Prefix of the request for a monitoring connection; a name follows. */
 	private static final byte[] REQUEST = { (byte) 0xc7, 1 };
 
 	private final NodeContext context;
@@ -87,13 +88,13 @@ public final class SocketFailureDetector {
 	/** Names of the members to which a connection is open. */
 	private final Set<String> watched = new HashSet<>();
 
-	/** When the members whose connection has ended may be watched again. */
+	/** When members whose connection closed may be watched again. */
 	private final Map<String, Long> pauses = new HashMap<>();
 
-	/** Names of the members that are being looked at. */
+	/** Names of the members that are being checked. */
 	private final Set<String> looks = new HashSet<>();
 
-	/** When this member has last looked after others. */
+	/** When each member was last checked because a peer suspected it. */
 	private final Map<String, Long> lookedAfter = new RecentMap<>(REMEMBERED);
 
 	/** The connections that other members keep to this one, the oldest first. */
@@ -142,7 +143,7 @@ public final class SocketFailureDetector {
 	}
 
 	/**
-	 * Returns the nearest members on the ring that understand this.
+	 * Returns the nearest members on the ring that support socket-based detection.
 	 * @param after whether to return those after the node, which watch it, or those
 	 * before it
 	 */
@@ -199,7 +200,9 @@ public final class SocketFailureDetector {
 		}
 	}
 
-	/** Looks after a member that another one accuses, if this one should watch it. */
+	/**
+	 * Checks a member that a peer suspects, if the local member is one of its watchers.
+	 */
 	public void accused(String name) {
 		NodeRecord node = this.table.get(name);
 		if (!this.context.config().probe().exitWatch() || node == null || node.status() != MemberStatus.SUSPECT
@@ -214,7 +217,7 @@ public final class SocketFailureDetector {
 		}
 	}
 
-	/** Looks after a member whose host has refused the connection of a probe. */
+	/** Checks a member whose host refused the connection of a probe. */
 	void refused(NodeRecord node) {
 		if (this.context.config().probe().exitWatch()) {
 			look(node);
@@ -232,7 +235,7 @@ public final class SocketFailureDetector {
 		return node.status().isPresent() && this.table.get(node.name) == node;
 	}
 
-	/** Returns whether a user message asks for a connection that stays open. */
+	/** Returns whether a user message requests a monitoring connection. */
 	public static boolean isRequest(byte[] message) {
 		return message.length > REQUEST.length && Arrays.equals(message, 0, REQUEST.length, REQUEST, 0, REQUEST.length);
 	}
@@ -263,7 +266,7 @@ public final class SocketFailureDetector {
 		return true;
 	}
 
-	/** Finds out whether the process of a member has ended. */
+	/** Checks whether a member's process has exited. */
 	private final class Look {
 
 		private final NodeRecord node;

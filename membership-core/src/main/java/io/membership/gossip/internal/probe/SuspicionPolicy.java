@@ -15,16 +15,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Draws the conclusions from probes: about the health of this member, and about members
- * that do not answer. Confined to the event loop.
+ * Applies probe outcomes: updates local health and suspects unresponsive members.
+ * Confined to the event loop.
  * <p>
- * Only accusations that this member makes alone count for the {@link SuspicionLimiter}.
- * If another member accuses the same one, if the helpers report that they cannot reach it
- * either, or if its host refuses connections, this member is not the cause.
+ * Only unconfirmed suspicions count toward the {@link SuspicionLimiter}. If another
+ * member suspects the same peer, if the relays cannot reach it either, or if its host
+ * refuses connections, the fault is not local.
  */
 public final class SuspicionPolicy {
 
-	/** A member that doubts itself asks this many others for what they know. */
+	/** Number of peers with which a member that assumes a local fault exchanges state. */
 	private static final int ADVISERS = 2;
 
 	private static final Logger logger = LoggerFactory.getLogger(SuspicionPolicy.class);
@@ -54,22 +54,22 @@ public final class SuspicionPolicy {
 		this.pushPull = pushPull;
 	}
 
-	/** Notes that a member has answered a probe. */
+	/** Records an answered probe. */
 	void answered() {
 		this.awareness.apply(-1);
 		this.brake.answered(this.table.clusterSize());
 	}
 
-	/** Notes that a probe does not count, because this member was stalled. */
+	/** Records a probe that is void because the local member was paused. */
 	void stalled() {
 		this.awareness.apply(1);
 		this.context.metrics().increment(Counter.ACCUSATIONS_SUPPRESSED);
 	}
 
 	/**
-	 * Accuses a member that did not answer a probe.
+	 * Suspects a member that did not answer a probe.
 	 * @param incarnation the incarnation that was probed
-	 * @param missing how many of those that should have answered instead did not either
+	 * @param missing the number of expected nacks that did not arrive
 	 */
 	void unanswered(NodeRecord target, long incarnation, int missing) {
 		this.awareness.apply(missing);
@@ -89,8 +89,8 @@ public final class SuspicionPolicy {
 	}
 
 	/**
-	 * Accuses a member whose host refuses connections: its process has ended, and the
-	 * answer of the host proves that the network of this member works.
+	 * Suspects a member whose host refuses connections: its process has exited, and the
+	 * refusal proves that the local network works.
 	 * @param incarnation the incarnation that was probed
 	 */
 	void gone(NodeRecord target, long incarnation) {
@@ -99,9 +99,9 @@ public final class SuspicionPolicy {
 	}
 
 	/**
-	 * Accuses a member whose process has ended without doubt. The verdict needs one more
-	 * accuser, but no time.
-	 * @param incarnation the incarnation that was looked at
+	 * Suspects a member whose process has verifiably exited. It is declared failed as
+	 * soon as one peer confirms, without waiting for the timeout.
+	 * @param incarnation the incarnation that was checked
 	 */
 	void ended(NodeRecord target, long incarnation) {
 		this.state.suspect(new Message.Suspect(incarnation, target.name, this.context.name()));
@@ -118,8 +118,8 @@ public final class SuspicionPolicy {
 		this.context.metrics().increment(Counter.ACCUSATION_BRAKES);
 		logger.atWarn()
 			.addKeyValue("member", SafeText.of(target.name))
-			.log("Too many members do not answer, the latest is {}; this member assumes that it is the cause and "
-					+ "accuses no others for now", target.describe());
+			.log("Too many members do not answer, the latest is {}; assuming a local fault and "
+					+ "suspending further suspicions", target.describe());
 	}
 
 }

@@ -7,9 +7,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the handlers that wait for acks. The ack or the time-out removes a handler,
- * whichever comes first; a nack leaves it in place. An ack or nack with an unknown
- * sequence number is ignored. Confined to the event loop.
+ * Holds the handlers of pending acks. The ack or the timeout removes a handler, whichever
+ * comes first; a nack leaves it in place. An ack or nack with an unknown sequence number
+ * is ignored. Confined to the event loop.
  */
 public final class AckHandlers {
 
@@ -46,7 +46,7 @@ public final class AckHandlers {
 		return this.sequence;
 	}
 
-	/** Returns a sequence number that strangers cannot guess. */
+	/** Returns a sequence number that unknown peers cannot guess. */
 	public long randomSequence(RandomGenerator random) {
 		long drawn;
 		do {
@@ -67,7 +67,7 @@ public final class AckHandlers {
 
 	/**
 	 * Removes the handler of a ping that has timed out or could not be sent.
-	 * @return whether it was still waiting
+	 * @return whether it was still pending
 	 */
 	public boolean remove(long sequence) {
 		return this.entries.remove(sequence) != null;

@@ -14,19 +14,19 @@ import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
 
 /**
- * Sends messages by UDP to every other member until it has acknowledged them. Each packet
- * begins with a ping, which members of any version answer: the ack proves that the rest
- * of the packet has arrived, too. Confined to the event loop.
+ * Sends messages over UDP to every other member and retransmits until each acknowledges.
+ * Each packet starts with a ping, which members of any version answer, so the ack proves
+ * that the whole packet arrived. Confined to the event loop.
  */
 public final class AckedDelivery {
 
 	/**
-	 * Most packets without an ack at the same time, so that the acks of a large cluster
-	 * do not overflow the receive buffer.
+	 * Maximum number of unacknowledged packets, so that the acks of a large cluster do
+	 * not overflow the receive buffer.
 	 */
 	private static final int WINDOW = 64;
 
-	/** A packet is repeated after this part of the probe time-out. */
+	/** The retransmission interval is the probe timeout divided by this. */
 	private static final int REPEATS_PER_TIMEOUT = 10;
 
 	private final NodeContext context;
@@ -48,12 +48,12 @@ public final class AckedDelivery {
 	}
 
 	/**
-	 * Sends messages to all present members, those included that become known meanwhile.
-	 * Sends them at least once, even without any time.
+	 * Sends messages to all live members, including those that become known in the
+	 * meantime. Sends them at least once, even if the limit is zero.
 	 * @param messages the messages, which share one packet and arrive in this order
-	 * @param limitNanos time after which no packet is repeated
-	 * @param acknowledged called when no member is left without them; immediately if
-	 * there is no other member, and never after the limit
+	 * @param limitNanos time after which retransmission stops
+	 * @param acknowledged called when all members have acknowledged; immediately if there
+	 * are no other members, and never after the limit
 	 */
 	public void send(List<Message> messages, long limitNanos, Runnable acknowledged) {
 		new Run(messages.stream().map(MessageCodec::encode).toList(), acknowledged).start(limitNanos);

@@ -11,9 +11,7 @@ import io.membership.wire.MessageCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue for the broadcasts of a {@link ProtocolLayer}. Confined to the event loop.
- *
- * @since 0.1.0
+ * A queue for the broadcasts of the upper layer or a channel. Confined to the event loop.
  */
 public final class BroadcastQueue implements ChannelNetwork.Lane {
 
@@ -26,10 +24,10 @@ public final class BroadcastQueue implements ChannelNetwork.Lane {
 	private final Runnable onQueued;
 
 	/**
-	 * Creates a lane.
+	 * Creates a queue.
 	 * @param queue holds its broadcasts
-	 * @param covered whether the sender of a received message sends it to all members
-	 * @param direct sends a message to all members, if all understand that
+	 * @param covered whether a received message arrived by direct broadcast
+	 * @param direct sends a message to all members, if all support direct broadcast
 	 * @param onQueued called when something was queued
 	 */
 	BroadcastQueue(TransmitLimitedQueue queue, Predicate<byte[]> covered,
@@ -74,8 +72,7 @@ public final class BroadcastQueue implements ChannelNetwork.Lane {
 	}
 
 	/**
-	 * Returns how many broadcasts wait.
-	 * @return the number
+	 * Returns the number of queued broadcasts.
 	 */
 	public int size() {
 		return this.queue.size();

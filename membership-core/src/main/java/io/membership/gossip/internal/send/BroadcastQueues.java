@@ -19,21 +19,21 @@ import io.membership.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues the broadcasts of the membership and of the application, and divides a packet
- * between them. {@link BroadcastRouter} decides which messages need gossip.
+ * Queues membership and application broadcasts, and divides each packet between them.
+ * {@link BroadcastRouter} decides which messages need gossip.
  * <p>
- * Membership goes first, but if it would fill packet after packet, the application gets a
- * share: it earns a part of the room in every packet, and once it has earned enough for
- * its next message, that much is reserved. (In memberlist user broadcasts can starve for
- * as long as membership traffic lasts: its issue 299.) Confined to the event loop, except
- * for the queue of the application.
+ * Membership has priority, but cannot starve the application: the application earns
+ * credit with every packet, and once it has enough for its next message, that space is
+ * reserved. (In memberlist, user broadcasts can starve for as long as membership traffic
+ * lasts; see its issue 299.) Confined to the event loop, except for the application's
+ * queue.
  */
 public final class BroadcastQueues {
 
-	/** The order in which lanes are drained. */
+	/** The order in which queues are drained. */
 	private enum Turn {
 
-		/** The lanes that other parts create, in the order of their creation. */
+		/** The queues that other parts create, in the order of their creation. */
 		PARTS,
 
 		/** The broadcasts of {@link Memberlist#broadcast}. */
@@ -47,14 +47,16 @@ public final class BroadcastQueues {
 	/** A queue, and the members that its broadcasts go to; {@code null} for all. */
 	private record Lane(Turn turn, TransmitLimitedQueue queue, @Nullable Predicate<Member> audience) {
 
-		/** Whether a broadcast waits for a member; {@code null} for an unknown node. */
+		/**
+		 * Whether a broadcast is queued for a member; {@code null} means an unknown node.
+		 */
 		private boolean hasFor(@Nullable Member target) {
 			return this.queue.size() > 0 && (this.audience == null || (target != null && this.audience.test(target)));
 		}
 
 	}
 
-	/** Half of the memory divided by the usual number of lanes. */
+	/** Half of the memory divided by the usual number of queues. */
 	private static final int LANES_IN_MEMORY = 10;
 
 	private final TransmitLimitedQueue membership;
@@ -62,7 +64,7 @@ public final class BroadcastQueues {
 	/** Holds the broadcasts of {@link Memberlist#broadcast}. */
 	private final TransmitLimitedQueue user;
 
-	/** The queues of the application's side in the order in which they are drained. */
+	/** The non-membership queues, in the order in which they are drained. */
 	private final List<Lane> lanes = new ArrayList<>();
 
 	private final IntSupplier nodes;
@@ -73,7 +75,7 @@ public final class BroadcastQueues {
 
 	private final MemberlistMetrics metrics;
 
-	/** Tells failed members that they are considered failed. */
+	/** Notifies failed members that they are considered failed. */
 	private final TransmitLimitedQueue toTheDead;
 
 	private final MemoryBudget.Share memory;
@@ -93,9 +95,9 @@ public final class BroadcastQueues {
 	 * Creates empty queues.
 	 * @param config the settings
 	 * @param nodes returns the size of the cluster
-	 * @param maxMembership returns how many broadcasts about members may wait
-	 * @param metrics shows the size of the queues
-	 * @param callbacks calls the owners of broadcasts of {@link Memberlist#broadcast}
+	 * @param maxMembership returns the capacity of the membership queue
+	 * @param metrics receives the queue depths
+	 * @param callbacks runs the callbacks of {@link Memberlist#broadcast}
 	 * @param memory the memory for all queues
 	 */
 	public BroadcastQueues(MemberlistConfig config, IntSupplier nodes, IntSupplier maxMembership,
@@ -198,7 +200,7 @@ public final class BroadcastQueues {
 	 * @param overhead bytes that each message costs in addition
 	 * @param free bytes that are free in the packet
 	 * @param target the member that the packet goes to, if known
-	 * @param counts whether this is one of the limited transmissions of the broadcasts
+	 * @param counts whether this counts toward the transmit limit
 	 * @return the encoded messages, those about the membership first
 	 */
 	List<byte[]> take(int overhead, int free, @Nullable Member target, boolean counts) {
@@ -225,7 +227,7 @@ public final class BroadcastQueues {
 		return parts;
 	}
 
-	/** Returns the room that messages take in a packet. */
+	/** Returns the space that messages take in a packet. */
 	static int bytesOf(List<byte[]> parts, int overhead) {
 		int bytes = 0;
 		for (byte[] part : parts) {
@@ -238,12 +240,12 @@ public final class BroadcastQueues {
 		return this.membership.size() == 0 && userSize() == 0;
 	}
 
-	/** Returns the size of all waiting broadcasts. */
+	/** Returns the size of all queued broadcasts. */
 	long bytes() {
 		return this.membership.bytes() + sum(TransmitLimitedQueue::bytes);
 	}
 
-	/** Whether any broadcast waits for a member. */
+	/** Whether any broadcast is queued for a member. */
 	boolean hasFor(@Nullable Member target) {
 		if (this.membership.size() > 0) {
 			return true;
@@ -274,7 +276,7 @@ public final class BroadcastQueues {
 		return new TransmitLimitedQueue(size, multiplier, this.config.gossip()::maxBroadcasts, laneMemory(), callbacks);
 	}
 
-	/** Each queue of the application's side may take a part of the other half. */
+	/** The non-membership queues share the other half of the memory. */
 	private long laneMemory() {
 		return this.memory.limit() / LANES_IN_MEMORY;
 	}
@@ -291,7 +293,7 @@ public final class BroadcastQueues {
 		return sum;
 	}
 
-	/** Gossips soon, because there is something new to gossip. */
+	/** Requests an early gossip round for a new broadcast. */
 	public void queued() {
 		report();
 		this.onQueued.run();

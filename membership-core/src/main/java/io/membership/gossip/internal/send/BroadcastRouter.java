@@ -19,21 +19,21 @@ import io.membership.wire.MessageCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides how a message is sent: by {@link DirectBroadcast} if all members understand it,
- * otherwise into the {@link BroadcastQueues} for gossip. A message that has arrived by
- * direct broadcast is <em>covered</em>: its sender sends it to all members, so this one
- * need not pass it on. Confined to the event loop.
+ * Decides how a message is sent: by {@link DirectBroadcast} if all members support it,
+ * otherwise through the {@link BroadcastQueues} for gossip. A message received by direct
+ * broadcast is <em>covered</em>: its sender reaches all members, so it does not need to
+ * be relayed. Confined to the event loop.
  */
 public final class BroadcastRouter {
 
-	/** A message that its sender sends to every member. */
+	/** A message received by direct broadcast. */
 	private static final class Covered {
 
 		private final Message message;
 
 		private final byte[] encoded;
 
-		/** Whether this member has accepted it as news. */
+		/** Whether it changed the local state. */
 		private boolean applied;
 
 		private Covered(Message message, byte[] encoded) {
@@ -53,22 +53,15 @@ public final class BroadcastRouter {
 
 	private final JoinRetransmitter joinRetransmitter;
 
-	/** Whether the settings let this member send by direct broadcast. */
+	/** Whether direct broadcast is enabled. */
 	private final boolean enabled;
 
-	/** The message at hand, if its sender sends it to every member. */
+	/** The message being handled, if it was received by direct broadcast. */
 	private @Nullable Covered covered;
 
-	/** The latest such messages that may be held back until a node has answered. */
+	/** Recent covered alive messages that may be held back for address validation. */
 	private final Map<ByteBuffer, Boolean> coveredIntroductions = new RecentMap<>(256);
 
-	/**
-	 * Creates a router.
-	 * @param context the member
-	 * @param queues hold the messages for gossip
-	 * @param directBroadcast sends a message to all members that understand it
-	 * @param table counts the members
-	 */
 	public BroadcastRouter(NodeContext context, BroadcastQueues queues, DirectBroadcast directBroadcast,
 			MemberTable table) {
 		this.context = context;
@@ -79,7 +72,7 @@ public final class BroadcastRouter {
 		this.enabled = context.config().gossip().direct();
 	}
 
-	/** Notes that this member has joined. */
+	/** Records that this member has joined. */
 	public void joined() {
 		this.joinRetransmitter.joined();
 	}
@@ -99,15 +92,14 @@ public final class BroadcastRouter {
 		}
 	}
 
-	/** Queues a message about a node, even if its sender sends it to all members. */
+	/** Queues a message about a node, even if it is covered. */
 	public void gossip(String node, Message message) {
 		this.queues.membership(node, MessageCodec.encode(message), null);
 	}
 
 	/**
-	 * Sends a message in which this member is the first to say something about a node:
-	 * directly to all members if they understand that, else as
-	 * {@link #membership(String, Message, Runnable)}.
+	 * Sends an update about a node that originates here: directly if all members support
+	 * that, otherwise like {@link #membership(String, Message, Runnable)}.
 	 */
 	public void announce(String node, Message message, @Nullable Runnable finished) {
 		byte[] encoded = MessageCodec.encode(message);
@@ -122,7 +114,7 @@ public final class BroadcastRouter {
 		}
 	}
 
-	/** Sends a message of a lane directly to all members, if all understand that. */
+	/** Sends a queue's message directly to all members, if all support that. */
 	private boolean directOfQueue(byte[] encoded, @Nullable Runnable sent) {
 		boolean direct = broadcastDirect(encoded, sent);
 		if (direct) {
@@ -132,7 +124,7 @@ public final class BroadcastRouter {
 	}
 
 	/**
-	 * Sends a message directly to all members, if all understand that; otherwise does
+	 * Sends a message directly to all members, if all support that; otherwise does
 	 * nothing.
 	 * @return whether it was sent
 	 */
@@ -141,15 +133,15 @@ public final class BroadcastRouter {
 	}
 
 	/**
-	 * Sends a message directly to all members, unless this member has left: the others do
-	 * not ask it for lost packets then.
+	 * Sends a message directly to all members, unless this member has left: peers would
+	 * no longer request retransmissions.
 	 * @return whether it was sent; if not, the message needs gossip
 	 */
 	private boolean broadcastDirect(byte[] encoded, @Nullable Runnable sent) {
 		return this.table.isSelfPresent() && reachesAll() && this.directBroadcast.send(encoded, sent);
 	}
 
-	/** Returns whether there are other members, and all understand direct broadcast. */
+	/** Returns whether there are other members, and all support direct broadcast. */
 	public boolean reachesAll() {
 		return reachesAny() && !missesAny();
 	}
@@ -160,7 +152,7 @@ public final class BroadcastRouter {
 	}
 
 	/**
-	 * Returns whether any other member needs gossip, because direct broadcast misses it.
+	 * Returns whether any other member can be reached only by gossip.
 	 */
 	boolean missesAny() {
 		return receivers() < this.table.othersCount();
@@ -176,9 +168,9 @@ public final class BroadcastRouter {
 	}
 
 	/**
-	 * Handles a message that its sender sends to all members, and that needs no gossip
-	 * for this reason.
-	 * @param trusted whether the sender is a member; a stranger must not end any gossip
+	 * Handles a covered message, which needs no gossip.
+	 * @param trusted whether the sender is a member; an unknown peer must not be able to
+	 * cancel gossip
 	 */
 	public void handleCovered(Message message, byte[] encoded, boolean trusted, Runnable handling) {
 		Covered atHand = new Covered(message, encoded);
@@ -200,7 +192,7 @@ public final class BroadcastRouter {
 		}
 	}
 
-	/** Returns whether a message is old news, rather than held back. */
+	/** Returns whether a message is already known, as opposed to held back. */
 	private boolean isKnown(Message.Alive alive) {
 		NodeRecord node = this.table.get(alive.node());
 		return node != null && node.status().isPresent() && alive.incarnation() == node.incarnation()
@@ -225,22 +217,22 @@ public final class BroadcastRouter {
 				&& this.coveredIntroductions.remove(ByteBuffer.wrap(encoded)) != null && reachesAll();
 	}
 
-	/** Creates a lane that is drained before the broadcasts of the application. */
+	/** Creates a queue that is drained before the application's broadcasts. */
 	public BroadcastQueue newLane() {
 		return laneOf(this.queues.newLane(null, this.table::clusterSize));
 	}
 
-	/** Creates such a lane whose oldest broadcasts go first. */
+	/** Like {@link #newLane()}, but sends the oldest broadcasts first. */
 	public BroadcastQueue newOrderedLane() {
 		return laneOf(this.queues.newOrderedLane());
 	}
 
-	/** Creates such a lane for broadcasts that go only to some members. */
+	/** Like {@link #newLane()}, but for broadcasts that go only to some members. */
 	BroadcastQueue newLane(Predicate<Member> audience, IntSupplier size) {
 		return laneOf(this.queues.newLane(audience, size));
 	}
 
-	/** Creates such a lane that transmits each broadcast once. */
+	/** Like {@link #newLane()}, but transmits each broadcast only once. */
 	public BroadcastQueue newOnceLane() {
 		return laneOf(this.queues.newOnceLane());
 	}

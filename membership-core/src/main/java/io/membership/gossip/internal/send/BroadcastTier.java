@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A new broadcast belongs at one end. Transmitted ones arrive in the order of the tier
  * before, so each one usually belongs next to the previous arrival. In these cases an
- * insertion takes constant time, however deep the queue is.
+ * insertion takes constant time, regardless of the queue depth.
  */
 final class BroadcastTier {
 

@@ -13,13 +13,13 @@ import io.membership.gossip.TransmitLimitedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The waiting broadcasts of a {@link TransmitLimitedQueue} in the order of memberlist.
- * Not thread-safe. Calls no code of the application: {@link #takeFinished} returns the
- * callbacks of the broadcasts that have left the queue.
+ * The broadcasts of a {@link TransmitLimitedQueue}, in memberlist's order. Not
+ * thread-safe. Runs no application code: {@link #takeFinished} returns the callbacks of
+ * removed broadcasts.
  */
 public final class BroadcastTiers {
 
-	/** In place of a limit: the transmission does not count. */
+	/** A transmit limit which means that the transmission is not counted. */
 	public static final int UNCOUNTED = Integer.MAX_VALUE;
 
 	/** Estimated memory of an item besides its message. */
@@ -34,7 +34,7 @@ public final class BroadcastTiers {
 
 	private final Map<String, QueuedBroadcast> byName = new HashMap<>();
 
-	/** The items that decide themselves what they invalidate, by id. */
+	/** Items with custom invalidation rules, by id. */
 	private final TreeMap<Long, QueuedBroadcast> custom = new TreeMap<>();
 
 	private List<Runnable> finished = new ArrayList<>();
@@ -53,8 +53,8 @@ public final class BroadcastTiers {
 
 	/**
 	 * Creates an empty queue.
-	 * @param oldestFirst whether only the age counts among items that were transmitted as
-	 * often
+	 * @param oldestFirst whether items with equal transmit counts are ordered by age
+	 * alone
 	 * @param maxBytes the memory that the items may take
 	 */
 	public BroadcastTiers(boolean oldestFirst, long maxBytes) {
@@ -80,8 +80,8 @@ public final class BroadcastTiers {
 	}
 
 	/**
-	 * Adds an item that decides itself what it invalidates, unless it must be compared
-	 * with further ones first.
+	 * Adds an item with custom invalidation rules, unless it must first be compared with
+	 * more items.
 	 * @param item the item
 	 * @param invalid the items that it invalidates, as far as they are known
 	 * @param compared the first id to compare
@@ -174,12 +174,12 @@ public final class BroadcastTiers {
 		return (item != null) ? List.of(item) : List.of();
 	}
 
-	/** Returns the items that decide themselves what they invalidate. */
+	/** Returns the items with custom invalidation rules. */
 	public List<QueuedBroadcast> custom() {
 		return List.copyOf(this.custom.values());
 	}
 
-	/** Removes those of some items that still wait. Returns how many are left. */
+	/** Removes the given items if they are still queued. Returns how many are left. */
 	public int remove(Collection<QueuedBroadcast> items) {
 		for (QueuedBroadcast item : items) {
 			if (item.tier != null) {
@@ -206,7 +206,7 @@ public final class BroadcastTiers {
 		}
 	}
 
-	/** Returns the callbacks of the items that have left since the last call. */
+	/** Returns the callbacks of the items removed since the last call. */
 	public List<Runnable> takeFinished() {
 		if (this.finished.isEmpty()) {
 			return List.of();

@@ -13,13 +13,13 @@ import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.gossip.internal.table.RecentMap;
 
 /**
- * Sends the queued broadcasts to a few random members in every gossip interval, and to
- * members that failed a short while ago, so that they can refute.
+ * Sends queued broadcasts to a few random members in every gossip interval, including
+ * recently failed members so that they can refute.
  * <p>
- * A new broadcast need not wait for the next round: a few rounds may run early, from a
- * budget that the regular rounds refill. While more broadcasts wait than one round
- * carries, rounds follow each other as fast as {@link GossipConfig#bandwidth()} allows.
- * An idle member sets no timer. Confined to the event loop.
+ * A new broadcast does not have to wait for the next round: a few rounds may run early,
+ * from a budget that regular rounds refill. While the backlog exceeds one round, rounds
+ * run as fast as {@link GossipConfig#bandwidth()} allows. An idle member sets no timer.
+ * Confined to the event loop.
  */
 public final class Gossiper {
 
@@ -27,7 +27,7 @@ public final class Gossiper {
 
 	private static final long MIN_PAUSE_NANOS = 1_000_000;
 
-	/** Most nodes of a small cluster, with those that are gone. */
+	/** Maximum size of a small cluster, including failed and left members. */
 	private static final int SMALL = 32;
 
 	private final NodeContext context;
@@ -49,13 +49,18 @@ public final class Gossiper {
 
 	private boolean earlyPending;
 
-	/** Whether a timer for the next round runs. */
+	/** Whether the next round is scheduled. */
 	private boolean ticking;
 
-	/** A time of a regular round, which keeps members out of step after a rest. */
+	/**
+	 * The time of a regular round, which keeps members desynchronized after an idle
+	 * period.
+	 */
 	private long phase;
 
-	/** Whether the latest round went to an alive member; if not, haste is useless. */
+	/**
+	 * Whether the latest round reached an alive member; if not, speeding up is pointless.
+	 */
 	private boolean heard;
 
 	public Gossiper(NodeContext context, MemberTable table, MemberView view, BroadcastQueues queues,
@@ -132,8 +137,8 @@ public final class Gossiper {
 			return false;
 		}
 		List<NodeRecord> chosen = audience(this.context.config().gossip().nodes());
-		// suspected and failed members hardly listen; in a small cluster they would use
-		// up the few transmissions that the others need
+		// suspected and failed members are unlikely to receive it; in a small cluster
+		// they would use up the few transmissions that the others need
 		this.heard = chosen.stream().anyMatch((node) -> node.status() == MemberStatus.ALIVE);
 		boolean sent = false;
 		for (NodeRecord node : chosen) {
@@ -144,8 +149,9 @@ public final class Gossiper {
 	}
 
 	/**
-	 * Chooses random members; in a small cluster, those that have waited longest. There
-	 * the few transmissions of a broadcast are enough for all, if none gets two of them.
+	 * Selects random members or, in a small cluster, the least recently selected ones.
+	 * The few transmissions of a broadcast then reach everyone, because no member gets
+	 * two.
 	 */
 	private List<NodeRecord> audience(int count) {
 		if (this.table.size() > SMALL) {

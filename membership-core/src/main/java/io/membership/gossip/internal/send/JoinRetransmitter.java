@@ -10,9 +10,9 @@ import io.membership.gossip.internal.table.PauseDetector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats the news that a member direct broadcasts right after its join. The others do
- * not ask a new member for its earlier messages, because they cannot tell whether those
- * were meant for them. Confined to the event loop.
+ * Retransmits the direct broadcasts that a member sends right after joining. Peers do not
+ * request a new member's earlier messages, because they cannot know whether they were
+ * among the recipients. Confined to the event loop.
  */
 final class JoinRetransmitter {
 
@@ -25,7 +25,7 @@ final class JoinRetransmitter {
 
 	private final Consumer<byte[]> direct;
 
-	/** The messages to repeat; {@code null} unless this member is new. */
+	/** The messages to retransmit; {@code null} unless this member is new. */
 	private @Nullable List<byte[]> kept;
 
 	JoinRetransmitter(PauseDetector stalls, Consumer<byte[]> direct) {
@@ -33,7 +33,7 @@ final class JoinRetransmitter {
 		this.direct = direct;
 	}
 
-	/** Begins to keep messages, and plans their repetition. */
+	/** Starts recording messages and schedules their retransmission. */
 	void joined() {
 		if (this.kept != null) {
 			return;
@@ -46,7 +46,7 @@ final class JoinRetransmitter {
 		});
 	}
 
-	/** Notes a direct broadcast that does no harm if it arrives twice. */
+	/** Records an idempotent direct broadcast. */
 	void sent(byte[] encoded) {
 		if (this.kept != null && this.kept.size() < MAX_MESSAGES) {
 			this.kept.add(encoded);

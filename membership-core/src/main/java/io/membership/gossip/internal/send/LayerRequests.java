@@ -11,13 +11,13 @@ import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries requests between the layers above gossip: one message on a stream, and one as
- * the answer. Memberlist has no such requests, so they go only to members that run this
+ * Carries request/response exchanges between the upper layers of two members over a
+ * stream. memberlist has no such requests, so they go only to members that run this
  * library. Confined to the event loop.
  */
 public final class LayerRequests {
 
-	/** First bytes of a request; that of the layer follows. */
+	/** Prefix of a request; the layer's payload follows. */
 	private static final byte[] PREFIX = { (byte) 0xc8, 1 };
 
 	private final NodeContext context;

@@ -18,7 +18,7 @@ import io.membership.wire.PacketCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends packets, and fills the free room in them with broadcasts. Confined to the event
+ * Sends packets and piggybacks broadcasts in their free space. Confined to the event
  * loop.
  */
 public final class PacketSender {
@@ -33,7 +33,7 @@ public final class PacketSender {
 
 	private static final int MESSAGE_TYPE = 1;
 
-	/** First protocol version that knows the CRC layer. */
+	/** First protocol version that supports the CRC layer. */
 	private static final int CRC_SINCE = 5;
 
 	private final Transport transport;
@@ -92,7 +92,9 @@ public final class PacketSender {
 		sendEncoded(to, List.of(encoded), crc, onFailure);
 	}
 
-	/** Sends a packet with a user message to each of some members that know the CRC. */
+	/**
+	 * Sends a user message to each of the given members, all of which support the CRC.
+	 */
 	public void sendAlone(Collection<InetSocketAddress> to, byte[] message) {
 		List<byte[]> packets = this.codec.encode(List.of(MessageCodec.encode(new Message.User(message))), true);
 		for (byte[] packet : packets) {
@@ -105,7 +107,7 @@ public final class PacketSender {
 
 	/**
 	 * Sends one packet of broadcasts to a node.
-	 * @param counts whether this is one of the limited transmissions of the broadcasts
+	 * @param counts whether this counts toward the transmit limit
 	 * @return whether there was anything to send
 	 */
 	boolean gossip(NodeRecord to, boolean counts) {
@@ -119,7 +121,7 @@ public final class PacketSender {
 		return true;
 	}
 
-	/** Returns broadcasts for the free room of a packet, and a digest if that fits. */
+	/** Returns broadcasts for the free space of a packet, and a digest if that fits. */
 	private List<byte[]> fill(int free, @Nullable Member target, boolean counts) {
 		List<byte[]> parts = this.broadcasts.take(COMPOUND_PART, free, target, counts);
 		if (target != null && this.directBroadcast.reaches(target.name())) {
@@ -137,7 +139,7 @@ public final class PacketSender {
 		return this.packetSize - COMPOUND_HEADER - COMPOUND_PART - this.codec.overhead() - CRC_BYTES - MESSAGE_TYPE;
 	}
 
-	/** Whether a node understands packets with a CRC. */
+	/** Whether a node supports packets with a CRC. */
 	public static boolean knowsCrc(NodeRecord node) {
 		return node.versions().protocolMax() >= CRC_SINCE;
 	}

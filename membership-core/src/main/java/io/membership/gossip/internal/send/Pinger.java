@@ -21,8 +21,8 @@ import io.membership.wire.MessageCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates and sends pings by UDP: single ones outside of the probe rounds, and the direct
- * ping of a round. Confined to the event loop.
+ * Creates and sends UDP pings, both ad hoc pings and the direct ping of a probe. Confined
+ * to the event loop.
  */
 public final class Pinger {
 
@@ -55,7 +55,7 @@ public final class Pinger {
 	 * @param address the address
 	 * @param answered receives the round-trip time
 	 * @param failed receives a {@link PingTimeoutException} if no ack arrives within the
-	 * probe time-out, or the error if the ping could not be sent
+	 * probe timeout, or the error if the ping could not be sent
 	 */
 	public void ping(String name, InetSocketAddress address, Consumer<Duration> answered,
 			Consumer<IOException> failed) {
@@ -78,7 +78,7 @@ public final class Pinger {
 	/**
 	 * Pings a member once outside of the probe rounds. A suspected member learns of the
 	 * suspicion.
-	 * @param answered receives whether an ack arrived within the probe time-out
+	 * @param answered receives whether an ack arrived within the probe timeout
 	 */
 	public void ping(NodeRecord node, Consumer<Boolean> answered) {
 		awaitAck((sequence) -> send(node, sequence, null), (payload) -> answered.accept(true),
@@ -103,9 +103,9 @@ public final class Pinger {
 	}
 
 	/**
-	 * Sends a ping for which the caller has registered an ack handler. The packet tells a
-	 * suspected member of the suspicion, so that it can refute at once (the buddy system
-	 * of Lifeguard, section IV.C).
+	 * Sends a ping for which the caller has registered an ack handler. The packet
+	 * notifies a suspected member, so that it can refute immediately (the buddy system of
+	 * Lifeguard, section IV.C).
 	 * @param onFailure called if the packet could not be sent
 	 */
 	public void send(NodeRecord node, long sequence, Transport.@Nullable FailureCallback onFailure) {

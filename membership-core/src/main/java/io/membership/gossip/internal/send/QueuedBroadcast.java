@@ -19,7 +19,7 @@ public final class QueuedBroadcast {
 	/** Grows with each broadcast, or falls if the oldest goes first. */
 	public long id;
 
-	/** The tier in which it waits; {@code null} outside the queue. */
+	/** The number of transmissions so far. */
 	@Nullable BroadcastTier tier;
 
 	@Nullable QueuedBroadcast previous;
@@ -31,9 +31,9 @@ public final class QueuedBroadcast {
 	/**
 	 * Creates a broadcast outside the queue.
 	 * @param message the bytes to transmit
-	 * @param name replaces a waiting broadcast of the same name; {@code null} for a
+	 * @param name replaces a queued broadcast with the same name; {@code null} for a
 	 * unique one
-	 * @param custom the broadcast if it decides itself what it invalidates
+	 * @param custom the broadcast if it has custom invalidation rules
 	 * @param finished called when it has left the queue; {@code null} for no call
 	 */
 	public QueuedBroadcast(byte[] message, @Nullable String name, @Nullable Broadcast custom,

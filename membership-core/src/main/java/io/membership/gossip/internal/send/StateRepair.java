@@ -9,10 +9,9 @@ import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
 
 /**
- * Tells single nodes what gossip should have told them and evidently has not, each at
- * most once a probe interval. Gossip reaches all members only with high probability; in a
- * cluster of eight, about one refutation in a hundred misses a member. Confined to the
- * event loop.
+ * Sends individual nodes an update that they evidently missed, at most once per probe
+ * interval each. Gossip reaches all members only with high probability; in a cluster of
+ * eight, about one refutation in a hundred misses a member. Confined to the event loop.
  */
 public final class StateRepair {
 
@@ -29,26 +28,27 @@ public final class StateRepair {
 	}
 
 	/**
-	 * Tells a node that it is considered gone although it is alive, in an incarnation
-	 * that does not refute. After a restart the node does not know of the verdict:
-	 * members gossip to the dead only for a while (memberlist issue 311), and not at all
-	 * to nodes that have left, so the victim of a forged leave would never learn of it.
+	 * Notifies a live node that it is considered failed or left, when its incarnation is
+	 * too low to refute that. A restarted node would not know: members gossip to the dead
+	 * only for a while (memberlist issue 311) and never to nodes that left, so the victim
+	 * of a forged leave would never find out.
 	 */
 	public void tellTheDead(NodeRecord node) {
 		tell(node, deadOf(node, this.context.name()));
 	}
 
 	/**
-	 * Answers a ping of a node that is considered gone. The accusation names this member,
-	 * so a node that has refuted already repeats its refutation here.
+	 * Responds to a ping from a node that is considered gone. The message names this
+	 * member as the accuser, so a node that has already refuted resends its refutation
+	 * here.
 	 */
 	public void tellTheReturned(NodeRecord node) {
 		tell(node, new Message.Suspect(node.incarnation(), node.name, this.context.name()));
 	}
 
 	/**
-	 * Repeats a refutation to a member that accuses this one of something refuted before:
-	 * the refutation has not reached it, and its suspicion would run out.
+	 * Resends a refutation to a member whose suspicion was already refuted. That member
+	 * missed the refutation, and its suspicion would otherwise expire.
 	 */
 	public void tellTheAccuser(NodeRecord self, String from, boolean leaving) {
 		NodeRecord accuser = this.table.get(from);
@@ -58,18 +58,18 @@ public final class StateRepair {
 	}
 
 	/**
-	 * Tells a node what this member knows of it, after another one has told something
-	 * else of the same incarnation. A node that has started again counts its incarnations
-	 * from 1, so members that missed the restart would keep its former metadata. The node
-	 * answers with a higher incarnation if this member is wrong.
+	 * Sends a node the local view of it after a peer reported different data for the same
+	 * incarnation. A restarted node counts incarnations from 1 again, so members that
+	 * missed the restart would keep its old metadata. If the local view is wrong, the
+	 * node responds with a higher incarnation.
 	 */
 	public void tellTheOwner(NodeRecord node) {
 		tell(node, aliveOf(node));
 	}
 
 	/**
-	 * Makes a node that has taken over a name outbid the incarnation of the former owner.
-	 * Until it does, this member ignores accusations of it, even true ones.
+	 * Forces the new owner of a name to raise its incarnation above the former owner's.
+	 * Until it does, this member ignores suspicions about it, even valid ones.
 	 */
 	public void tellTheSuccessor(NodeRecord node) {
 		long former = (node.dispute() != null) ? node.dispute().formerIncarnation : -1;

@@ -17,8 +17,8 @@ import io.membership.wire.Message;
 import io.membership.wire.StreamCodec;
 
 /**
- * Sends messages on streams. Confined to the event loop, but encodes and decodes off it,
- * because that takes time in proportion to the size of the cluster.
+ * Sends messages on streams. Confined to the event loop, but encodes and decodes on other
+ * threads, because that takes time in proportion to the size of the cluster.
  */
 public final class Streams {
 
@@ -40,7 +40,7 @@ public final class Streams {
 		void replied(Message reply);
 
 		/**
-		 * Notes that there is no usable answer.
+		 * Called when there is no usable response.
 		 * @param cause the reason
 		 */
 		void failed(IOException cause);
@@ -79,8 +79,7 @@ public final class Streams {
 	}
 
 	/**
-	 * Returns whether a request failed because the host at the address has no process
-	 * that listens there.
+	 * Returns whether a request failed because no process is listening at the address.
 	 */
 	public static boolean isRefusal(IOException cause) {
 		return cause instanceof ConnectException && String.valueOf(cause.getMessage()).contains("refused");

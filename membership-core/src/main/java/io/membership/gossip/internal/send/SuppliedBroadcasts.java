@@ -16,11 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gossips the messages that a {@link BroadcastDelegate} provides. Asks it off the event
- * loop ahead of time, for one round of packets, because a packet cannot wait for the
- * application. Queues the messages of one answer only after those of the previous one
- * have left: two answers can contain the same message, which must not go into one packet
- * twice. Confined to the event loop.
+ * Gossips the messages that a {@link BroadcastDelegate} provides. Prefetches one round
+ * off the event loop, because a packet cannot wait for the application. A batch is queued
+ * only after the previous one has been sent, because two batches can contain the same
+ * message, which must not appear twice in one packet. Confined to the event loop.
  */
 public final class SuppliedBroadcasts {
 
@@ -49,14 +48,6 @@ public final class SuppliedBroadcasts {
 
 	private final RateLimit warnings = new RateLimit(WARN_INTERVAL);
 
-	/**
-	 * Creates the part.
-	 * @param context the member
-	 * @param table the known nodes
-	 * @param delegate provides the messages
-	 * @param lane transmits each message once
-	 * @param maxMessageBytes length of the longest message that fits into a packet
-	 */
 	public SuppliedBroadcasts(NodeContext context, MemberTable table, BroadcastDelegate delegate, BroadcastQueue lane,
 			int maxMessageBytes) {
 		this.context = context;
@@ -119,7 +110,7 @@ public final class SuppliedBroadcasts {
 		return false;
 	}
 
-	/** Queues the next answer once all messages of the previous one have left. */
+	/** Queues the next batch once the previous one has been sent. */
 	private void next() {
 		while (this.lane.size() == 0 && !this.answers.isEmpty()) {
 			this.answers.remove().forEach((message) -> this.lane.queue(message, this::next));

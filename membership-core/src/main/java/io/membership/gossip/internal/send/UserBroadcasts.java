@@ -19,24 +19,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the broadcasts of an application that uses memberlist's protocol.
+ * Sends the broadcasts of an application that uses the plain memberlist protocol.
  * <p>
- * In memberlist the application passes each message on, so a member cannot tell a new
- * message from a relayed one. The application therefore says which it is: it starts a
- * message with {@link Memberlist#broadcastDirect}, and relays with
- * {@link Memberlist#broadcast}. A relay is skipped if all members have got the message by
- * direct broadcast. Confined to the event loop, except where a method says otherwise.
+ * In memberlist the application relays each message, so a member cannot distinguish a new
+ * message from a relayed one. The application therefore originates a message with
+ * {@link Memberlist#broadcastDirect} and relays with {@link Memberlist#broadcast}. A
+ * relay is skipped if all members received the message by direct broadcast. Confined to
+ * the event loop unless stated otherwise.
  */
 public final class UserBroadcasts {
 
 	private static final Logger logger = LoggerFactory.getLogger(UserBroadcasts.class);
 
-	/** How long after its arrival the broadcast of a message counts as its relay. */
+	/**
+	 * How long after receiving a message a broadcast of the same bytes counts as a relay.
+	 */
 	private static final Duration RELAY_TIME = Duration.ofSeconds(5);
 
 	private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(1);
 
-	/** Most arrivals that are remembered. The relays of earlier ones are gossiped. */
+	/** Maximum number of remembered messages. Relays of older ones are gossiped. */
 	private static final int MAX_ARRIVALS = 4096;
 
 	private final NodeContext context;
@@ -52,21 +54,13 @@ public final class UserBroadcasts {
 	/** Gossips messages to the members that direct broadcast does not reach. */
 	private final TransmitLimitedQueue toTheRest;
 
-	/** When messages have arrived that all members get, by their hashes. */
+	/** Arrival times of the messages that all members receive, by hash. */
 	private final Guarded<Map<UUID, Long>> arrivals = new Guarded<>(new RecentMap<>(MAX_ARRIVALS));
 
 	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(1));
 
 	private boolean sweeping;
 
-	/**
-	 * Creates the part.
-	 * @param context the member
-	 * @param queues hold the messages for gossip
-	 * @param router knows which members direct broadcast reaches
-	 * @param directBroadcast sends to those members
-	 * @param callbacks calls the owners of broadcasts off the event loop
-	 */
 	public UserBroadcasts(NodeContext context, BroadcastQueues queues, BroadcastRouter router,
 			DirectBroadcast directBroadcast, Executor callbacks) {
 		this.context = context;
@@ -79,8 +73,8 @@ public final class UserBroadcasts {
 
 	/**
 	 * Queues a broadcast for gossip, unless it relays a message that all members have.
-	 * Called on the thread of the application; {@link BroadcastQueues#queued} must follow
-	 * on the event loop.
+	 * Called on an application thread; {@link BroadcastQueues#queued} must follow on the
+	 * event loop.
 	 */
 	public void gossip(byte[] encoded, Broadcast broadcast) {
 		UUID hash = UUID.nameUUIDFromBytes(encoded);
@@ -95,8 +89,8 @@ public final class UserBroadcasts {
 	}
 
 	/**
-	 * Drops the waiting broadcasts that a new one invalidates. Called on the thread of
-	 * the application.
+	 * Drops the queued broadcasts that a new one invalidates. Called on an application
+	 * thread.
 	 */
 	public void invalidate(Broadcast broadcast) {
 		this.toTheRest.invalidate(broadcast);
@@ -104,8 +98,8 @@ public final class UserBroadcasts {
 	}
 
 	/**
-	 * Sends a broadcast directly to the members that understand direct broadcast, and
-	 * gossips it to the rest.
+	 * Sends a broadcast directly to the members that support it, and gossips it to the
+	 * rest.
 	 */
 	public void broadcastDirect(QueuedBroadcast broadcast) {
 		boolean direct = this.router.reachesAny();
@@ -141,14 +135,13 @@ public final class UserBroadcasts {
 		this.queues.user().queue(broadcast.message, null, broadcast.finished);
 		if (this.warnings.tryAcquire(this.context.now())) {
 			logger.atWarn()
-				.log("Too many direct broadcasts wait, so further ones travel by gossip and reach all members only if "
-						+ "receivers pass them on. Send more slowly, or wait for Broadcast.finished()");
+				.log("Too many direct broadcasts are pending; new ones fall back to gossip and reach all members only if "
+						+ "receivers relay them. Send more slowly, or wait for Broadcast.finished()");
 		}
 	}
 
 	/**
-	 * Notes a user message that a member has sent by direct broadcast, before its
-	 * delivery.
+	 * Records a user message received by direct broadcast, before it is delivered.
 	 */
 	public void arrived(byte[] encoded) {
 		if (this.router.reachesAll()) {
@@ -172,7 +165,7 @@ public final class UserBroadcasts {
 		}
 	}
 
-	/** Forgets old arrivals, and ends the gossip for members that are gone. */
+	/** Expires old arrivals and cancels gossip for members that are gone. */
 	private void sweep() {
 		this.sweeping = false;
 		if (this.toTheRest.size() > 0 && !this.router.missesAny()) {

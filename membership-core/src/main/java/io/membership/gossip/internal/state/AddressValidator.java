@@ -27,32 +27,31 @@ import io.membership.wire.MessageCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds back what strangers say about unknown nodes until the node itself has answered a
- * ping at the address that they name.
+ * Holds back an unknown peer's announcement of a new node until that node answers a ping
+ * at the announced address.
  * <p>
- * In a cluster without encryption any host can announce a node. If members believed it,
- * one forged packet would make all of them probe an address of the forger's choice, and a
- * flood of them would fill the member table. So a member believes only other members, and
- * the answers to its own questions. Everything else costs the named address
- * {@value #MAX_PINGS} small pings from one member, and that member some memory for a
- * moment. The oldest newcomer makes room for a new one: a real one answers soon. Confined
- * to the event loop.
+ * Without encryption, any host can announce a node. If members accepted that, one forged
+ * packet would make all of them probe an address of the attacker's choice, and a flood
+ * would fill the member table. A member therefore trusts only other members and responses
+ * to its own requests. Any other announcement costs the announced address at most
+ * {@value #MAX_PINGS} small pings. When too many validations are pending, the oldest is
+ * evicted, since a real node responds quickly. Confined to the event loop.
  */
 public final class AddressValidator {
 
-	/** Newcomers that may wait for their answer at the same time. */
+	/** Maximum number of pending validations. */
 	static final int MAX_WAITING = 2048;
 
-	/** Most pings to one address in each {@link #WINDOW}, for any number of names. */
+	/** Maximum number of pings to one address per {@link #WINDOW}, across all names. */
 	static final int MAX_PINGS = 3;
 
 	/**
-	 * Most unanswered pings to all ports of one address in that time, so that this member
-	 * scans no ports for others.
+	 * Maximum number of unanswered pings to one host per window, so that this member
+	 * cannot be used for port scans.
 	 */
 	static final int MAX_PINGS_OF_HOST = 64;
 
-	/** Most pings in that time. */
+	/** Maximum total number of pings per window. */
 	static final int MAX_ALL_PINGS = 2048;
 
 	static final Duration WINDOW = Duration.ofSeconds(5);
@@ -101,7 +100,7 @@ public final class AddressValidator {
 
 	private final Map<Key, Newcomer> waiting = new LinkedHashMap<>();
 
-	/** How many pings each address got in the present window. */
+	/** Number of pings sent to each address in the current window. */
 	private final Map<InetSocketAddress, Integer> pings = new HashMap<>();
 
 	private final Map<InetAddress, Integer> pingsOfHost = new HashMap<>();
@@ -112,19 +111,6 @@ public final class AddressValidator {
 
 	private boolean ticking;
 
-	/**
-	 * Creates the part.
-	 * @param context the member
-	 * @param table the known nodes
-	 * @param addressRules decides whose word counts
-	 * @param local the address of this member
-	 * @param acks takes the answers
-	 * @param pinger creates the pings
-	 * @param sender sends them
-	 * @param gate takes the news that are believed
-	 * @param sponsor notes which member tells them
-	 * @param asking exchanges states with the node at an address
-	 */
 	public AddressValidator(NodeContext context, MemberTable table, AddressRules addressRules, LocalAddress local,
 			AckHandlers acks, Pinger pinger, PacketSender sender, AliveGate gate, Sponsor sponsor,
 			Consumer<InetSocketAddress> asking) {
@@ -157,7 +143,7 @@ public final class AddressValidator {
 		}
 	}
 
-	/** Handles a dead message: a newcomer that leaves does not come in any more. */
+	/** Handles a dead message, which cancels the pending validation of that node. */
 	public void dead(Message.Dead dead) {
 		if (!this.waiting.isEmpty() && dead.from().equals(dead.node())) {
 			this.waiting.entrySet().removeIf((entry) -> {
@@ -171,8 +157,8 @@ public final class AddressValidator {
 	}
 
 	/**
-	 * Handles one entry of a state that another node has sent without being asked for it.
-	 * @param speaker the entry of that node, if there is one
+	 * Handles one entry of a push/pull that a peer initiated.
+	 * @param speaker the peer's own entry, if there is one
 	 */
 	@SuppressWarnings("ReferenceEquality")
 	public // the speaker is an entry of the same list
@@ -186,8 +172,8 @@ public final class AddressValidator {
 	}
 
 	/**
-	 * Handles a ping of an unknown node, or of a gone one at a new address: if it answers
-	 * at its address, this member has missed its arrival and asks it for its state.
+	 * Handles a ping from an unknown node, or from a departed one at a new address. If it
+	 * responds at that address, this member missed its arrival and requests its state.
 	 */
 	public void heardFrom(String name, InetSocketAddress address) {
 		if (isMissed(name, address) && !MessageChecks.isTooLong(name)) {
@@ -201,8 +187,8 @@ public final class AddressValidator {
 	}
 
 	/**
-	 * Finds the entry of the node that sends a state. The address of a connection cannot
-	 * be forged, but all processes of one machine share it.
+	 * Finds the entry of the sender of a push/pull. The address of a connection cannot be
+	 * forged, but all processes of one machine share it.
 	 * @param from the address of the connection
 	 * @param nodes all entries
 	 * @return the only entry at that address, or {@code null}
@@ -275,7 +261,7 @@ public final class AddressValidator {
 	private void ping(Key key, Newcomer newcomer) {
 		newcomer.rounds++;
 		if (isPingAllowed(key.address())) {
-			// without broadcasts, so that it is no larger than what has caused it
+			// no piggybacking, so that the ping cannot amplify traffic
 			this.sender.sendAlone(key.address(),
 					MessageCodec.encode(this.pinger.newPing(newcomer.sequence, key.name())), false, null);
 		}

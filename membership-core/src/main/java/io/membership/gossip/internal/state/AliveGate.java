@@ -28,10 +28,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets messages about nodes through to the state machine. The alive delegate, which may
- * veto, is asked off the event loop; while an alive message waits for its answer, later
- * messages about the same node wait behind it. Without a delegate, every message passes
- * at once. Confined to the event loop.
+ * Applies the alive delegate's veto before messages reach the state machine. The delegate
+ * is called off the event loop; while an alive message waits for the result, later
+ * messages about the same node queue behind it. Without a delegate, every message passes
+ * immediately. Confined to the event loop.
  */
 public final class AliveGate {
 
@@ -55,7 +55,7 @@ public final class AliveGate {
 
 	private int waiting;
 
-	/** Later messages about a node for which one waits, in the order of their arrival. */
+	/** Messages queued behind a pending decision, per node and in arrival order. */
 	private final Map<String, Deque<Runnable>> behind = new HashMap<>();
 
 	public AliveGate(NodeContext context, LocalAddress local, MemberTable table, Vetoes vetoes,
@@ -100,7 +100,7 @@ public final class AliveGate {
 		});
 	}
 
-	/** Applies what a push/pull says of one node. */
+	/** Applies one push/pull entry. */
 	public void merge(Message.NodeState node) {
 		if (node.state() == MemberStatus.FAILED.ordinal()) {
 			inOrder(node.name(), () -> this.state.failedElsewhere(node));
@@ -114,13 +114,13 @@ public final class AliveGate {
 		}
 	}
 
-	/** Creates the alive message that says the same as an entry of a push/pull. */
+	/** Converts a push/pull entry to the equivalent alive message. */
 	static Message.Alive aliveOf(Message.NodeState node) {
 		return new Message.Alive(node.incarnation(), node.name(), node.addr(), node.port(), node.meta(), node.vsn(),
 				node.extensions());
 	}
 
-	/** Does something about a node, after every message about it that still waits. */
+	/** Runs an action for a node after all of its pending messages. */
 	private void inOrder(String node, Runnable work) {
 		Deque<Runnable> queue = this.behind.get(node);
 		if (queue == null) {
@@ -157,7 +157,10 @@ public final class AliveGate {
 		});
 	}
 
-	/** The member that the delegate is asked about; {@code null} if there can be none. */
+	/**
+	 * Returns the member to pass to the delegate, or {@code null} if the message is
+	 * invalid.
+	 */
 	private @Nullable Member memberOf(Message.Alive alive) {
 		byte[] vsn = alive.vsn();
 		if (vsn == null || vsn.length < VersionRules.VECTOR_BYTES) {
@@ -175,8 +178,7 @@ public final class AliveGate {
 	}
 
 	/**
-	 * Continues with the messages that waited behind an answer, up to the next one that
-	 * the delegate is asked about.
+	 * Processes the queued messages, up to the next one that needs the delegate.
 	 */
 	private void release(String node) {
 		Deque<Runnable> queue = this.behind.remove(node);
@@ -192,9 +194,9 @@ public final class AliveGate {
 	}
 
 	/**
-	 * Whether the delegate need not be asked: the message is out of date, or a present
-	 * member repeats what was admitted before. Such a refutation must not wait for the
-	 * application, or a suspected member would be declared dead because it is slow.
+	 * Whether the delegate can be skipped: the message is stale, or a live member repeats
+	 * what was already accepted. Such a refutation must not wait for the application, or
+	 * a slow delegate could cause a false failure.
 	 */
 	private boolean changesNothing(Message.Alive alive) {
 		NodeRecord node = this.table.get(alive.node());

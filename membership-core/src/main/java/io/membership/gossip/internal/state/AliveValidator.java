@@ -15,9 +15,9 @@ import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether hearsay about a node is believed: its address, and an incarnation that
- * the node itself could still exceed. Asks the node where that is in doubt. Confined to
- * the event loop.
+ * Validates alive messages received from third parties: the address must be allowed, and
+ * the incarnation must be one that the node can still exceed. Contacts the node itself
+ * when in doubt. Confined to the event loop.
  */
 public final class AliveValidator {
 
@@ -31,13 +31,9 @@ public final class AliveValidator {
 
 	private final Consumer<InetSocketAddress> asking;
 
-	/** The latest unknown node that has told its incarnation itself. */
+	/** The latest unknown node that reported its own incarnation. */
 	private Message.@Nullable NodeState introduced;
 
-	/**
-	 * Creates the part.
-	 * @param asking exchanges states with the node at an address
-	 */
 	public AliveValidator(NodeContext context, MemberTable table, AddressRules addressRules, MemberCapacity room,
 			Consumer<InetSocketAddress> asking) {
 		this.context = context;
@@ -48,9 +44,9 @@ public final class AliveValidator {
 	}
 
 	/**
-	 * Takes note of what a node has said of itself when this member asked it at its
-	 * address. It knows its incarnation best, so its alive message, which must follow, is
-	 * believed even where hearsay is not.
+	 * Records the state that a node reported about itself when contacted. The node is
+	 * authoritative for its incarnation, so the alive message that must follow is
+	 * accepted even if a third party's would not be.
 	 */
 	public void introduce(Message.NodeState node) {
 		NodeRecord known = this.table.get(node.name());
@@ -63,17 +59,17 @@ public final class AliveValidator {
 		}
 	}
 
-	/** Asks the node at an address itself, because hearsay about it is in doubt. */
+	/** Contacts the node at an address to verify a doubtful third-party report. */
 	void ask(InetSocketAddress address) {
 		this.asking.accept(address);
 	}
 
-	/** Returns why an alive message is not believed; {@code null} if it is. */
+	/** Returns why an alive message is rejected, or {@code null} if it is accepted. */
 	@Nullable DropReason refusal(@Nullable NodeRecord node, Message.Alive alive, InetSocketAddress address) {
 		return (node != null) ? refusalOfKnown(node, alive, address) : refusalOfNew(alive, address);
 	}
 
-	/** Why a known node is not believed to be alive at an address. */
+	/** Why an alive message about a known node is rejected. */
 	private @Nullable DropReason refusalOfKnown(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
 		if (Incarnations.isFarAhead(alive.incarnation(), node.incarnation())) {
 			if (!this.context.isSelf(node.name) && node.isAt(address)) {
@@ -87,7 +83,7 @@ public final class AliveValidator {
 		return null;
 	}
 
-	/** Why an unknown node does not become a member. */
+	/** Why an alive message about an unknown node is rejected. */
 	private @Nullable DropReason refusalOfNew(Message.Alive alive, InetSocketAddress address) {
 		if (alive.incarnation() == 0) {
 			// no node starts with it; it would be stored as a dead node that never lived

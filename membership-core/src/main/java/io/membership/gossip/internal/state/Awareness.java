@@ -3,10 +3,9 @@ package io.membership.gossip.internal.state;
 import io.membership.gossip.MemberlistMetrics;
 
 /**
- * Local health of Lifeguard (section IV.A of the paper): a score that rises when this
- * member has reason to think that it is itself slow - a probe without answer, a missing
- * nack, an accusation that it had to refute - and falls with every probe that is
- * answered. Probing slows down in proportion.
+ * Lifeguard's local health score (section IV.A of the paper). It rises on signs of local
+ * slowness (an unanswered probe, a missing nack, a suspicion that had to be refuted) and
+ * falls with every answered probe. Probing slows down in proportion.
  */
 public final class Awareness {
 
@@ -26,7 +25,7 @@ public final class Awareness {
 		this.metrics.healthScore(this.score);
 	}
 
-	/** Notes that this member is certainly unwell. */
+	/** Sets the worst score, because this member is known to be unhealthy. */
 	public void toWorst() {
 		apply(this.max);
 	}

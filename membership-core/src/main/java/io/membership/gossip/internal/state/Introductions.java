@@ -22,21 +22,21 @@ import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
 
 /**
- * Decides how the news of a node spreads. Usually each member gossips it, as in
- * memberlist. A join takes a shorter way if all members understand direct broadcast:
+ * Decides how updates about a node are disseminated. Usually every member gossips them,
+ * as in memberlist. If all members support direct broadcast, a join takes a shortcut:
  * <ul>
- * <li>The seed sends the newcomer to all members. They trust the seed, so they need not
- * ping the newcomer, and simultaneous joins share packets.
- * <li>The newcomer does not gossip the state of the seed, which the cluster knows.
- * <li>The first announcement of the newcomer's layer also goes through the seed, its
- * {@link Sponsor}.
- * <li>The seed tells the newcomer of departures that cross its join.
+ * <li>The seed announces the new member to everyone. Peers trust the seed, so they skip
+ * address validation, and concurrent joins share packets.
+ * <li>The new member does not gossip the seed's state, which the cluster already has.
+ * <li>The first announcement of the new member's upper layer also goes through the seed,
+ * its {@link Sponsor}.
+ * <li>The seed notifies the new member of departures that overlap its join.
  * </ul>
  * Confined to the event loop.
  */
 public final class Introductions {
 
-	/** As many as joins can run at the same time. */
+	/** Maximum number of concurrent joins. */
 	private static final int MAX_EXPECTED = 256;
 
 	/** How long a member counts as new. */
@@ -55,7 +55,7 @@ public final class Introductions {
 
 	private final Sponsor sponsor;
 
-	/** When each node that joins through this member has got the state. */
+	/** When each node that joins through this member received the state. */
 	private final Map<String, Long> expected = new RecentMap<>(MAX_EXPECTED);
 
 	/** The same for nodes that return under the name of one that is gone. */
@@ -67,7 +67,7 @@ public final class Introductions {
 	/** When this member has introduced each of its latest newcomers. */
 	private final Map<NodeRecord, Long> introduced = new RecentMap<>(MAX_EXPECTED);
 
-	/** When this member has last heard that a node is alive. */
+	/** When the latest alive message was received. */
 	private long latestAlive;
 
 	/** Whether this member has merged the state of any join. */
@@ -85,7 +85,9 @@ public final class Introductions {
 		this.latestAlive = context.now();
 	}
 
-	/** Notes the state of a node that joins through this member, before its merge. */
+	/**
+	 * Records the state of a node that joins through this member, before it is merged.
+	 */
 	public void expect(List<Message.NodeState> state) {
 		this.joined = true;
 		if (state.size() == 1) {
@@ -102,8 +104,8 @@ public final class Introductions {
 	}
 
 	/**
-	 * Runs the merge of the state of a seed, which this member has asked while it was
-	 * alone. A further seed may belong to another cluster, which must hear of the first.
+	 * Merges the state of a seed that was contacted while this member was alone. A later
+	 * seed may belong to another cluster, which must learn about the first.
 	 * @param unknown whether the seed did not know this member
 	 */
 	public void learn(InetSocketAddress seed, List<Message.NodeState> state, boolean unknown, Runnable merge) {
@@ -130,7 +132,7 @@ public final class Introductions {
 		return this.sponsored.remove(name) != null;
 	}
 
-	/** Passes on an alive message that this member has just applied to a node. */
+	/** Disseminates an alive message that this member has just applied to a node. */
 	void spread(NodeRecord node, Message.Alive alive) {
 		this.latestAlive = this.context.now();
 		Long asked = this.expected.remove(node.name);
@@ -147,8 +149,8 @@ public final class Introductions {
 	}
 
 	/**
-	 * Passes on a dead message of another member. Its direct broadcast misses the members
-	 * that the sender does not know yet.
+	 * Relays another member's dead message. Its direct broadcast misses the members that
+	 * the sender does not know yet.
 	 */
 	void spread(NodeRecord node, Message.Dead dead) {
 		long now = this.context.now();
@@ -167,8 +169,8 @@ public final class Introductions {
 	}
 
 	/**
-	 * Tells a newcomer of the members that came or went while it had to answer a ping or
-	 * to refute its departure, and notes it for the departures that follow.
+	 * Sends a new member the joins and departures that happened while it was being
+	 * validated or was refuting, and registers it for later departures.
 	 */
 	private void welcome(NodeRecord newcomer, long asked) {
 		this.introduced.put(newcomer, this.context.now());

@@ -18,8 +18,9 @@ import io.membership.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Speaks for this member: announces it, refutes what others wrongly say of it, and says
- * that it leaves. Only this class raises its incarnation. Confined to the event loop.
+ * Manages the local member's entry: announces it, refutes incorrect claims about it, and
+ * announces its leave. Only this class raises the local incarnation. Confined to the
+ * event loop.
  */
 public final class LocalMember {
 
@@ -104,8 +105,8 @@ public final class LocalMember {
 	}
 
 	/**
-	 * Introduces this member to those that it has just found, so that they need not wait
-	 * until gossip brings the news.
+	 * Announces this member to newly discovered peers, so that they do not have to wait
+	 * for gossip.
 	 */
 	public void introduce() {
 		NodeRecord self = this.table.get(this.context.name());
@@ -117,7 +118,7 @@ public final class LocalMember {
 	/**
 	 * Marks this member as left.
 	 * @param gossiped called when that has been gossiped
-	 * @return the message that says so; {@code null} if this member is gone already
+	 * @return the leave message; {@code null} if this member is gone already
 	 */
 	public Message.@Nullable Dead leave(Runnable gossiped) {
 		this.leaving = true;
@@ -132,7 +133,7 @@ public final class LocalMember {
 		return dead;
 	}
 
-	/** Compares what others say of this member with the truth. */
+	/** Checks an alive message about the local member against its actual state. */
 	void alive(NodeRecord self, Message.Alive alive) {
 		if (alive.incarnation() < self.incarnation()) {
 			return;
@@ -142,7 +143,7 @@ public final class LocalMember {
 		}
 	}
 
-	/** Answers an accusation: this member is alive, in a higher incarnation than it. */
+	/** Refutes a suspicion by announcing a higher incarnation. */
 	void refute(NodeRecord self, long accused) {
 		this.incarnation = Incarnations.after(Math.max(this.incarnation, accused));
 		self.incarnation(this.incarnation);

@@ -26,17 +26,17 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Decides when a name may move to another address. A present member keeps its name. The
- * name of a failed one can be reclaimed after a short time, in which a live owner would
- * have refuted, and that of a left one immediately; but only after a ping to the known
- * address has found no answer, because gossip may have missed this member. So a restarted
- * container gets its name back soon (memberlist issue 157), and a forged leave gives it
- * to no other node. The latest claim is kept and honoured when the time comes, because
- * the claimant may not repeat it for long.
+ * Decides when a name may move to another address. A live member keeps its name. A failed
+ * member's name can be reclaimed after a short delay in which a live owner would have
+ * refuted, and a left member's name immediately, but only after a ping to the known
+ * address goes unanswered, because gossip may have missed this member. A restarted
+ * container thus regains its name quickly (memberlist issue 157), while a forged leave
+ * cannot steal one. The latest claim is retained and granted when due, because the
+ * claimant may not repeat it soon.
  * <p>
- * If the known address proves that the owner is not there any more, the owner has failed
- * and the name moves immediately, so that members which restart with new addresses, or
- * those of each other, are soon back. Confined to the event loop.
+ * If the known address proves that the owner is gone, the owner is declared failed and
+ * the name moves immediately, so that members that restart with new or swapped addresses
+ * rejoin quickly. Confined to the event loop.
  */
 public final class NameClaims {
 
@@ -44,7 +44,7 @@ public final class NameClaims {
 
 	private static final long REPORT_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
-	/** Time after which the same conflict is worth another warning. */
+	/** Minimum time between warnings about the same conflict. */
 	private static final Duration WARN_INTERVAL = Duration.ofMinutes(10);
 
 	private static final long CLAIM_LIFETIME_NANOS = Duration.ofMinutes(2).toNanos();
@@ -65,20 +65,9 @@ public final class NameClaims {
 
 	private final Consumer<Message.Alive> retry;
 
-	/** The node whose claim is being honoured, after its known address was silent. */
+	/** The node whose claim is being granted after its known address did not respond. */
 	private @Nullable NodeRecord silent;
 
-	/**
-	 * Creates the rules.
-	 * @param context the member
-	 * @param table the known nodes
-	 * @param pinger pings the known address of a claimed name
-	 * @param stateRepair informs an owner that answers that it is considered gone
-	 * @param delegateDispatcher is told of conflicts
-	 * @param inquiry asks the known address for the name
-	 * @param verdict declares an owner dead that is not there any more
-	 * @param retry applies a claim again when its time has come
-	 */
 	public NameClaims(NodeContext context, MemberTable table, Pinger pinger, StateRepair stateRepair,
 			DelegateDispatcher delegateDispatcher, NameOwnerCheck inquiry, Consumer<Message.Dead> verdict,
 			Consumer<Message.Alive> retry) {
@@ -100,8 +89,8 @@ public final class NameClaims {
 	}
 
 	/**
-	 * Whether the name of a gone node is claimed by another address. What is known of the
-	 * old owner is then not told to others, who could apply it to the new one.
+	 * Whether another address claims the name of a departed node. The old owner's state
+	 * is then not shared, because peers could apply it to the new owner.
 	 */
 	public boolean isClaimed(NodeRecord node) {
 		return !node.status().isPresent() && node.claim() != null
@@ -191,7 +180,7 @@ public final class NameClaims {
 				.addKeyValue("address", Addresses.format(node.address()))
 				.addKeyValue("other", Addresses.format(address))
 				.log("Another node at {} claims the name of member {}; the known member is kept. Give each member a "
-						+ "membership.node-name of its own", Addresses.format(address), node.describe());
+						+ "unique membership.node-name", Addresses.format(address), node.describe());
 			this.delegateDispatcher.reportConflict(node, alive, address);
 		}
 	}
@@ -225,7 +214,7 @@ public final class NameClaims {
 		honour(node);
 	}
 
-	/** Plans to honour a remembered claim of the name of a node that is gone. */
+	/** Schedules granting a pending claim to the name of a departed node. */
 	void gone(NodeRecord node) {
 		if (node.claim() != null && !node.status().isPresent() && reclaimNanos() > 0) {
 			long since = this.context.now() - node.statusChangedNanos;

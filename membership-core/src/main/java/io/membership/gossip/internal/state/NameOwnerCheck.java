@@ -11,17 +11,17 @@ import io.membership.gossip.internal.table.NodeContext;
 import io.membership.wire.Message;
 
 /**
- * Asks whether the node at an address has a name, with a ping by TCP. Unlike silence on
- * UDP, a refused or closed connection proves that it has not: a paused process neither
- * refuses nor closes one. Works while this member is detached from the network. Confined
- * to the event loop.
+ * Checks with a TCP ping whether the node at an address uses a name. Unlike UDP silence,
+ * a refused or closed connection proves that it does not, because a paused process does
+ * neither. Works while this member is detached from the network. Confined to the event
+ * loop.
  */
 public final class NameOwnerCheck {
 
-	/** Outcome of the question. */
+	/** Outcome of the check. */
 	public enum Answer {
 
-		/** A node with the name lives there. */
+		/** A live node with the name is at that address. */
 		YES,
 		/** There is no node, or one with another name. */
 		NO,
@@ -36,12 +36,6 @@ public final class NameOwnerCheck {
 
 	private final Streams streams;
 
-	/**
-	 * Creates the part.
-	 * @param context the member
-	 * @param pinger creates the ping
-	 * @param streams send it even if the member is detached
-	 */
 	public NameOwnerCheck(NodeContext context, Pinger pinger, Streams streams) {
 		this.context = context;
 		this.pinger = pinger;

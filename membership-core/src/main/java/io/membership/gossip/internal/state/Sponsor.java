@@ -16,12 +16,12 @@ import io.membership.wire.MessageCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A newcomer's view of its sponsor: the seed that introduces it to the cluster by direct
- * broadcast. {@link Introductions} is the seed's side. Confined to the event loop.
+ * A joining member's view of its sponsor, the seed that announces it to the cluster by
+ * direct broadcast. {@link Introductions} is the seed's side. Confined to the event loop.
  */
 public final class Sponsor {
 
-	/** How long a newcomer waits for its introduction before it gossips its arrival. */
+	/** How long to wait for the sponsor's announcement before falling back to gossip. */
 	private static final Duration PATIENCE = Timings.INTRODUCTION;
 
 	private final NodeContext context;
@@ -49,8 +49,8 @@ public final class Sponsor {
 	}
 
 	/**
-	 * Notes the seed that introduces this member, and holds back the gossip of this
-	 * member's arrival. If that overtook the introduction, all members would pass it on.
+	 * Records the sponsor and holds back the gossip of this member's arrival. If the
+	 * gossip overtook the announcement, all members would relay it.
 	 */
 	void found(InetSocketAddress seed) {
 		this.address = seed;
@@ -61,7 +61,7 @@ public final class Sponsor {
 		Message.Alive arrival = StateRepair.aliveOf(self);
 		if (this.broadcasts.withdraw(self.name, MessageCodec.encode(arrival))) {
 			this.context.stalls().after(PATIENCE.toNanos(), () -> {
-				// later news of this member must stay in the queue
+				// later updates about this member must stay in the queue
 				if (!this.announced && self.incarnation() == arrival.incarnation() && self.status().isPresent()) {
 					this.broadcasts.gossip(self.name, arrival);
 				}
@@ -85,8 +85,8 @@ public final class Sponsor {
 	}
 
 	/**
-	 * Notes an alive message of a packet.
-	 * @param added whether it has made this member add another one
+	 * Records an alive message from a packet.
+	 * @param added whether it added a member
 	 */
 	void heard(InetSocketAddress from, Message.Alive alive, boolean added) {
 		if (from.equals(this.address)) {

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * (section 4.2), in memberlist's order.
  * <p>
  * Only the node itself raises its incarnation. Alive needs a higher incarnation than the
- * known one, suspect and dead at least the known one; so an accusation beats the alive
- * message that it answers, and only the accused can beat the accusation. Confined to the
- * event loop.
+ * known one, suspect and dead at least the known one; so a suspicion overrides the alive
+ * message that it refers to, and only the suspect can override the suspicion. Confined to
+ * the event loop.
  */
 public final class StateMachine {
 
@@ -107,8 +107,7 @@ public final class StateMachine {
 			reclaimed = true;
 		}
 		else if (Incarnations.isReserved(node.incarnation()) && !Incarnations.isReserved(alive.incarnation())) {
-			// a restarted node does not believe in such an incarnation, so it cannot
-			// refute
+			// a restarted node rejects such an incarnation, so it cannot refute
 			reclaimed = !own && this.claims.isReclaimable(node);
 			if (!own && !reclaimed) {
 				this.aliveValidator.ask(address);
@@ -129,7 +128,7 @@ public final class StateMachine {
 		}
 		else if (alive.incarnation() == node.incarnation() && node.state().extensions() == 0
 				&& alive.extensions() != 0) {
-			// the first message came through a member that does not pass on the field
+			// the first message was relayed by a member that drops this field
 			this.transitions.extend(node, alive.extensions());
 		}
 		else if (alive.incarnation() == node.incarnation() && !node.isDescribedBy(alive)) {
@@ -160,7 +159,7 @@ public final class StateMachine {
 		this.transitions.suspect(node, suspect);
 	}
 
-	/** Notes that the state of another member lists a node as failed. */
+	/** Records that another member's state lists a node as failed. */
 	void failedElsewhere(Message.NodeState entry) {
 		NodeRecord node = this.table.get(entry.name());
 		if (node != null && entry.incarnation() >= node.incarnation()
@@ -187,8 +186,8 @@ public final class StateMachine {
 			return;
 		}
 		this.transitions.gone(node, dead);
-		// The verdict of an unwell member is often wrong. By gossip, the refutation can
-		// overtake it.
+		// An unhealthy member's verdict is often wrong. Gossip is slow enough for the
+		// refutation to overtake it.
 		if (this.context.isSelf(dead.from()) && !isUnwell()) {
 			this.broadcasts.announce(node.name, dead, null);
 		}
@@ -198,8 +197,8 @@ public final class StateMachine {
 	}
 
 	/**
-	 * Notes that a node has sent something, although not in which incarnation: if it is
-	 * considered gone, or has yet to outbid the former owner of its name, it is told so.
+	 * Records traffic from a node of unknown incarnation. The node is notified if it is
+	 * considered gone or has yet to supersede the former owner of its name.
 	 */
 	public void heardFrom(String name, InetSocketAddress address) {
 		NodeRecord node = this.table.get(name);
@@ -215,9 +214,9 @@ public final class StateMachine {
 	}
 
 	/**
-	 * Whether what others say of a node may mean the former owner of its name, at another
-	 * address. They may know that one for a while, and the present owner need not refute
-	 * what is said in a lower incarnation than its own.
+	 * Whether a message may refer to the former owner of the name, at another address.
+	 * Peers can remember that owner for a while, and the current owner does not refute
+	 * messages with a lower incarnation than its own.
 	 */
 	boolean isOfFormerOwner(String name, long incarnation) {
 		NodeRecord node = this.table.get(name);
@@ -226,15 +225,15 @@ public final class StateMachine {
 				&& this.context.now() - dispute.movedNanos <= this.context.config().gossip().toTheDeadTime().toNanos();
 	}
 
-	/** Whether the health of this member is worse than one failed probe explains. */
+	/** Whether local health is worse than one failed probe would explain. */
 	private boolean isUnwell() {
 		return this.context.metrics().healthScore() > Math.max(1, this.context.config().probe().indirectChecks());
 	}
 
-	/** The node that is accused, unless the accusation is out of date or not believed. */
+	/** Returns the accused node, unless the message is stale or rejected. */
 	private @Nullable NodeRecord accused(String name, long incarnation, String from) {
 		if (MessageChecks.isTooLong(from)) {
-			// no member has such a name, and passed on it would not fit into a packet
+			// no member has such a name, and a relayed copy would not fit into a packet
 			this.context.metrics().increment(GossipDrop.NAME_INVALID);
 			return null;
 		}

@@ -1,20 +1,19 @@
 package io.membership.gossip.internal.state;
 
 /**
- * Notices that this member accuses more others than can have failed. A member that gets
- * no answers would otherwise suspect one after the other, although it is itself cut off,
- * starved or deaf. Pure state, without a clock of its own.
+ * Detects that this member suspects more peers than can plausibly have failed. A member
+ * that receives no responses would otherwise suspect one peer after another, although it
+ * is the one that is isolated or starved. Pure state, with no clock.
  * <p>
- * Each accusation uses up a part of an allowance, and each answered probe restores a
- * part: a whole round of answered probes restores all. So the measure is a share of the
- * probes, however slowly a member probes that doubts its health.
+ * Each suspicion consumes part of an allowance and each answered probe restores part of
+ * it; a full round of answered probes restores all. The limit is therefore a share of the
+ * probes, however slowly an unhealthy member probes.
  */
 public final class SuspicionLimiter {
 
 	/**
-	 * This many accusations are always allowed, so that the members of a small cluster
-	 * detect simultaneous failures at once; but no more without an answered probe between
-	 * them.
+	 * Number of consecutive suspicions that is always allowed, so that a small cluster
+	 * detects simultaneous failures immediately.
 	 */
 	static final int ALWAYS_ALLOWED = 3;
 
@@ -33,15 +32,15 @@ public final class SuspicionLimiter {
 	private long until;
 
 	/**
-	 * Creates a brake.
-	 * @param sharePercent the percentage of the cluster that this member may accuse
-	 * without an answer from the others; 100 for no brake
+	 * Creates a limiter.
+	 * @param sharePercent the percentage of the cluster that may be suspected without any
+	 * probe being answered; 100 for no limit
 	 */
 	public SuspicionLimiter(int sharePercent) {
 		this.sharePercent = sharePercent;
 	}
 
-	/** Notes that a probe was answered. */
+	/** Records an answered probe. */
 	public void answered(int nodes) {
 		this.unansweredInARow = 0;
 		this.used = Math.max(0, this.used - allowance(nodes) / Math.max(1, nodes));
@@ -50,11 +49,11 @@ public final class SuspicionLimiter {
 	}
 
 	/**
-	 * Asks whether this member may accuse one more.
+	 * Returns whether this member may suspect one more peer.
 	 * @param nodes the size of the cluster
 	 * @param now the time
-	 * @param longestNanos how long the brake may hold: if no probe is answered in all
-	 * that time, the others have failed indeed
+	 * @param longestNanos how long the limit may apply; if no probe is answered for that
+	 * long, the peers really have failed
 	 * @return whether it may
 	 */
 	public boolean allows(int nodes, long now, long longestNanos) {
@@ -74,7 +73,7 @@ public final class SuspicionLimiter {
 		return false;
 	}
 
-	/** Returns for how many nanoseconds more this member must not accuse; 0 if it may. */
+	/** Returns the nanoseconds until suspicions are allowed again; 0 if they are. */
 	public long remaining(long now) {
 		return this.pulled ? Math.max(0, this.until - now) : 0;
 	}

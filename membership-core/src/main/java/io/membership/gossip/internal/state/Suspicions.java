@@ -14,16 +14,18 @@ import io.membership.gossip.internal.table.Suspicion;
 import io.membership.wire.Message;
 
 /**
- * Runs the suspicions of this member to their end. Confined to the event loop.
+ * Runs the suspicion timers. Confined to the event loop.
  * <p>
- * A suspicion that ends while this member was stalled is put off by the length of the
- * stall, and the suspected node is probed once more before it is declared dead: silence
- * during a stall proves nothing. Only the verdict of this member waits; it still believes
- * the verdicts of others.
+ * If the local member was paused during a suspicion, the timeout is extended by the
+ * length of the pause, and the suspect is probed once more before it is declared dead,
+ * because silence during a pause proves nothing. Only the local verdict is delayed;
+ * verdicts from other members are still accepted.
  */
 public final class Suspicions {
 
-	/** In clusters up to this size all members watch a suspect, not only its accusers. */
+	/**
+	 * Up to this cluster size, all members keep pinging a suspect, not just its accusers.
+	 */
 	private static final int ALL_WATCH = 16;
 
 	private final NodeContext context;
@@ -38,15 +40,6 @@ public final class Suspicions {
 
 	private final Consumer<Message.Dead> verdict;
 
-	/**
-	 * Creates the keeper of the suspicions.
-	 * @param context the member
-	 * @param table the known nodes
-	 * @param brake says whether this member must not accuse others at the moment
-	 * @param pinger pings a suspected node once more after a stall
-	 * @param catchUp asks another member for its state
-	 * @param verdict declares a node dead
-	 */
 	public Suspicions(NodeContext context, MemberTable table, SuspicionLimiter brake, Pinger pinger, Runnable catchUp,
 			Consumer<Message.Dead> verdict) {
 		this.context = context;
@@ -71,7 +64,7 @@ public final class Suspicions {
 		}
 	}
 
-	/** Registers an accuser; returns whether to gossip the accusation. */
+	/** Registers an accuser and returns whether to gossip the suspicion. */
 	boolean confirm(NodeRecord node, String from) {
 		Suspicion suspicion = node.suspicion();
 		if (suspicion == null) {
@@ -79,7 +72,7 @@ public final class Suspicions {
 		}
 		boolean counts = suspicion.confirm(from);
 		if (suspicion.isProven(this.table.othersCount())) {
-			// after the accusation itself, which the caller may gossip
+			// after the suspicion itself, which the caller may gossip
 			this.context.runtime().execute(() -> conclude(node, suspicion));
 		}
 		else if (counts) {
@@ -89,8 +82,8 @@ public final class Suspicions {
 	}
 
 	/**
-	 * Notes that this member has seen that the process of a suspected node has ended. The
-	 * verdict follows as soon as another member accuses the node, too.
+	 * Records local evidence that a suspect's process has exited. It is declared dead as
+	 * soon as another member suspects it too.
 	 */
 	public void prove(NodeRecord node) {
 		Suspicion suspicion = node.suspicion();
@@ -114,7 +107,7 @@ public final class Suspicions {
 		}
 	}
 
-	/** Shortens the suspicion of a node, if there is one, as all confirmations would. */
+	/** Shortens a node's suspicion, if any, as if it were fully confirmed. */
 	public void corroborate(NodeRecord node) {
 		if (node.suspicion() != null) {
 			node.suspicion().corroborate();
@@ -123,8 +116,8 @@ public final class Suspicions {
 	}
 
 	/**
-	 * Ends a suspicion that has waited in vain for confirmations, because the other
-	 * members have declared the node dead already and no longer probe it.
+	 * Ends a suspicion that cannot get confirmations, because the other members have
+	 * already declared the node dead and no longer probe it.
 	 */
 	void failedElsewhere(NodeRecord node) {
 		if (node.suspicion() != null && node.suspicion().hasAskedForAdvice()) {
@@ -133,12 +126,11 @@ public final class Suspicions {
 	}
 
 	/**
-	 * Pings a suspect that this member accuses after each probe time-out until the
-	 * suspicion ends. The broadcast of the accusation has a limited number of
-	 * transmissions; if the network to the suspect is interrupted just then, it would
-	 * learn of the suspicion by chance only, and possibly too late. If neither a
-	 * refutation nor confirmations arrive, this member may have missed a verdict or a
-	 * move, and asks another one for its state.
+	 * Pings a suspect after each probe timeout until the suspicion ends. The suspect
+	 * message is transmitted only a limited number of times, so a suspect that is
+	 * unreachable just then might learn of it too late to refute. If neither a refutation
+	 * nor confirmations arrive, this member may have missed a verdict or an address
+	 * change, and requests a peer's state.
 	 */
 	public void watch(NodeRecord node) {
 		Suspicion suspicion = node.suspicion();
@@ -164,7 +156,7 @@ public final class Suspicions {
 		});
 	}
 
-	/** Returns how long a suspicion of today lasts at most, in nanoseconds. */
+	/** Returns the current maximum suspicion timeout, in nanoseconds. */
 	public long longestTimeout() {
 		return shortestTimeout() * this.context.config().suspicion().maxTimeoutMultiplier();
 	}
@@ -185,7 +177,7 @@ public final class Suspicions {
 	}
 
 	private void expire(NodeRecord node, Suspicion suspicion) {
-		// a timer of a suspicion that has ended, or whose end has moved, is stale
+		// the timer of a suspicion that has ended or was extended is stale
 		if (node.suspicion() != suspicion || suspicion.remaining(this.context.now()) > 0) {
 			return;
 		}
@@ -214,7 +206,7 @@ public final class Suspicions {
 				return;
 			}
 			if (answered) {
-				// it lives and has just been told of the suspicion: time to refute
+				// it is alive and has just been notified, so give it time to refute
 				suspicion.extendByMinimum(this.context.now());
 				arm(node, suspicion);
 			}

@@ -24,9 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes the status of nodes in the member table, and reports each change to the
- * application and the log. Does not ask whether a change is right. Confined to the event
- * loop.
+ * Applies status changes to the member table and reports each to the application and the
+ * log. Validation is up to the caller. Confined to the event loop.
  */
 public final class Transitions {
 
@@ -68,8 +67,8 @@ public final class Transitions {
 	}
 
 	/**
-	 * Marks a node as alive with what its message says of it. Reports that it joined,
-	 * recovered or changed.
+	 * Marks a node as alive and applies the contents of its message. Reports that it
+	 * joined, recovered or changed.
 	 */
 	void alive(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
 		MemberStatus before = node.status();
@@ -105,7 +104,7 @@ public final class Transitions {
 				logger.atWarn()
 					.addKeyValue("member", SafeText.of(node.name))
 					.log("Member {} has an IPv6 address, but this member is bound to IPv4 and cannot send to it. Remove "
-							+ "membership.bind-address to take both", node.describe());
+							+ "membership.bind-address to use both", node.describe());
 			}
 			return;
 		}
@@ -129,7 +128,7 @@ public final class Transitions {
 				alive.incarnation(), MemberStatus.ALIVE.ordinal(), vsn, alive.extensions());
 	}
 
-	/** Notes the extensions of a present node whose first message lacked them. */
+	/** Records the extensions of a present node whose first message lacked them. */
 	void extend(NodeRecord node, int extensions) {
 		Message.NodeState known = node.state();
 		change(node, new Message.NodeState(known.name(), known.addr(), known.port(), known.meta(), known.incarnation(),
@@ -168,7 +167,7 @@ public final class Transitions {
 			.log(left ? "Member {} has left" : "Member {} has failed", node.describe());
 	}
 
-	/** Forgets a node that must make room, as if it had failed. */
+	/** Evicts a node to make room, and reports it as failed. */
 	public void evict(NodeRecord node) {
 		MemberStatus before = node.status();
 		this.suspicions.end(node);

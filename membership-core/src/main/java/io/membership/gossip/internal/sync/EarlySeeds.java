@@ -12,9 +12,9 @@ import io.membership.gossip.SeedProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a {@link SeedProvider} before the member starts, because the address to tell
- * depends on the route to the seeds. The first join gets the same answer: only one thread
- * at a time may ask the provider, and it may be slow. Thread-safe.
+ * Queries a {@link SeedProvider} before the member starts, because the advertise address
+ * depends on the route to the seeds. The first join reuses the result, since the provider
+ * may be slow and must not be called concurrently. Thread-safe.
  */
 public final class EarlySeeds implements SeedProvider {
 
@@ -27,7 +27,7 @@ public final class EarlySeeds implements SeedProvider {
 	}
 
 	/**
-	 * Asks the provider. Called at most once, before {@link #seeds()}.
+	 * Queries the provider. Called at most once, before {@link #seeds()}.
 	 * @param blocking runs the call
 	 * @return completes with the addresses, or exceptionally if the provider fails
 	 */

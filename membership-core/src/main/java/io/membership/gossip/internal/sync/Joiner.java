@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Joins through addresses: resolves each to all its IP addresses, and exchanges the full
- * state with every one of them, a few at the same time. Confined to the event loop.
+ * state with every one of them, with limited concurrency. Confined to the event loop.
  */
 public final class Joiner {
 
@@ -69,7 +69,7 @@ public final class Joiner {
 	}
 
 	/**
-	 * Joins through addresses as a user writes them.
+	 * Joins through addresses in their configured form.
 	 * @param addresses see {@link JoinAddress}
 	 * @param done receives the result on the event loop
 	 */
@@ -119,11 +119,11 @@ public final class Joiner {
 	}
 
 	/**
-	 * Outcome of an attempt to join.
-	 *
+	 * Outcome of a join attempt.
+	 * 
 	 * @param result the result; this member's own addresses are not in it
 	 * @param through the first address that was reached, or {@code null}
-	 * @param news whether it told of members that this one did not consider present
+	 * @param news whether it discovered new live members
 	 */
 	public record Attempt(JoinResult result, @Nullable InetSocketAddress through, boolean news) {
 
@@ -145,7 +145,7 @@ public final class Joiner {
 
 		private boolean news;
 
-		/** Whether it has found members to which no seed introduces this one. */
+		/** Whether it found members to which no seed announces this one. */
 		private boolean unintroduced;
 
 		private Run(Set<InetSocketAddress> addresses, Map<String, String> failures, Consumer<Attempt> done) {

@@ -14,10 +14,10 @@ import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Announces, once, that this member leaves. Every member is told directly and
- * acknowledges it, so a leave takes two round trips and not the time of gossip; gossip
- * reaches those that do not answer. If all members understand direct broadcast, they know
- * before the first acknowledgement. Confined to the event loop.
+ * Announces, once, that this member is leaving. Every member is notified directly and
+ * acknowledges, so a leave takes two round trips instead of several gossip rounds; gossip
+ * reaches those that do not respond. If all members support direct broadcast, they know
+ * even before the first acknowledgment. Confined to the event loop.
  */
 public final class LeaveAnnouncement {
 
@@ -35,7 +35,7 @@ public final class LeaveAnnouncement {
 
 	private final AckedDelivery delivery;
 
-	/** Callbacks to run when the others know. */
+	/** Callbacks to run once the other members have been notified. */
 	private final List<Runnable> waiting = new ArrayList<>();
 
 	private boolean begun;
@@ -52,15 +52,16 @@ public final class LeaveAnnouncement {
 	}
 
 	/**
-	 * Starts the announcement, if it has not started yet. Lets open joins end, tells all
-	 * members the farewell, and then that this member is gone. Each step has a third of
-	 * the time; members that do not answer hold up neither the next step nor each other.
-	 * @param farewell creates a message that each member must receive before it sees this
-	 * one gone, or {@code null}; called when no join is open any more
-	 * @param limitNanos time after which nothing is repeated
-	 * @param then called when every present member has acknowledged the leave, or,
-	 * without a farewell, when it has been gossiped as often as any other news;
-	 * immediately if there is no other member
+	 * Starts the announcement unless it has already started: waits for pending joins,
+	 * sends all members the upper layer's leave message, and then the gossip-level leave.
+	 * Each step gets a third of the time; unresponsive members delay neither the next
+	 * step nor each other.
+	 * @param farewell creates the message that each member must receive before the leave,
+	 * or {@code null}; called once no join is pending
+	 * @param limitNanos time after which retransmission stops
+	 * @param then called when every live member has acknowledged the leave or, without an
+	 * upper layer's message, when its gossip has finished; immediately if there are no
+	 * other members
 	 */
 	public void announce(Supplier<Message.@Nullable User> farewell, long limitNanos, Runnable then) {
 		if (this.told) {
@@ -91,7 +92,7 @@ public final class LeaveAnnouncement {
 
 	private void leave(List<Message> farewell, long limitNanos) {
 		boolean direct = this.broadcasts.reachesAll();
-		// a layer sets a limit until which it waits for members that do not answer
+		// an upper layer sets its own limit for unresponsive members
 		Message.Dead dead = this.self.leave(farewell.isEmpty() ? this::told : () -> {
 		});
 		if (dead == null) {
@@ -100,7 +101,7 @@ public final class LeaveAnnouncement {
 		}
 		List<Message> messages = new ArrayList<>(farewell);
 		messages.add(dead);
-		// a busy memberlist handles the latest of the waiting messages first
+		// a busy memberlist processes its queued messages newest first
 		messages.addAll(farewell);
 		Runnable confirm = () -> this.delivery.send(messages, limitNanos, this::told);
 		if (direct) {
@@ -119,7 +120,7 @@ public final class LeaveAnnouncement {
 		callbacks.forEach(Runnable::run);
 	}
 
-	/** Runs a step, and the next one as soon as it is done or its time is over. */
+	/** Runs a step, then the next one when the first completes or times out. */
 	private void within(long nanos, Consumer<Runnable> step, Runnable next) {
 		Once once = new Once(next);
 		step.accept(once);

@@ -21,11 +21,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects the state that this member sends in a push/pull exchange: every node that it
- * knows, and the application's state. The user delegate is asked off the event loop, one
- * question at a time; if it takes too long, its previous answer is used. The delegate of
- * a {@link ProtocolLayer} answers on the loop, so it needs no time-out, and its answer is
- * not kept. Confined to the event loop.
+ * Collects the state that this member sends in a push/pull: all known nodes and the
+ * application's state. The user delegate is called off the event loop, one call at a
+ * time; if it times out, its previous result is used. The delegate of a
+ * {@link ProtocolLayer} runs on the loop, so it needs neither a timeout nor a cached
+ * result. Confined to the event loop.
  */
 public final class LocalState {
 
@@ -54,14 +54,6 @@ public final class LocalState {
 
 	private long nextToken;
 
-	/**
-	 * Creates the source of the state.
-	 * @param context the member
-	 * @param table the known nodes
-	 * @param claims knows the names that are about to move
-	 * @param user the delegate that is asked, if there is one
-	 * @param layered whether it is the delegate of a layer
-	 */
 	public LocalState(NodeContext context, MemberTable table, NameClaims claims, @Nullable UserDelegate user,
 			boolean layered) {
 		this.context = context;
@@ -76,7 +68,7 @@ public final class LocalState {
 	/**
 	 * Collects the state for one exchange.
 	 * @param join whether the exchange is a join
-	 * @param consumer receives the state on the event loop, within the time-out for the
+	 * @param consumer receives the state on the event loop, within the timeout for the
 	 * application's state
 	 */
 	void collect(boolean join, Consumer<Message.PushPull> consumer) {
@@ -98,14 +90,14 @@ public final class LocalState {
 		if (this.question.isOpen()) {
 			return;
 		}
-		// the answer may lack what happens after the question
+		// the result may not include changes made after the call started
 		long next = this.nextToken;
 		this.question.<byte[]>ask(() -> stateOf(delegate, join), (state) -> {
 			byte[] sent = (state != null) ? state : this.previous;
 			if (!this.layered) {
 				this.previous = sent;
 			}
-			// one answer serves all exchanges that wait for the same
+			// one result serves all exchanges that are waiting for it
 			answer((request) -> request.join() == join && request.token() < next, sent);
 			Waiting unserved = this.waiting.peek();
 			if (unserved != null) {

@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Exchanges the full state with another member: each side sends all that it knows and
- * merges the other's state. Members do that when they join, and periodically with a
- * random member, to repair what gossip has missed. Confined to the event loop.
+ * Exchanges the full state with another member: each side sends its state and merges the
+ * other's. Members do this when they join, and periodically with a random member, to
+ * repair what gossip has missed. Confined to the event loop.
  */
 public final class PushPull {
 
@@ -34,7 +34,7 @@ public final class PushPull {
 		/**
 		 * Called when the other node has accepted the connection, before it gets the
 		 * state.
-		 * @return whether to go on; otherwise the exchange fails
+		 * @return whether to proceed; otherwise the exchange fails
 		 */
 		default boolean connected() {
 			return true;
@@ -56,15 +56,15 @@ public final class PushPull {
 
 	/**
 	 * The state of the other side, compared with the state of this one.
-	 *
+	 * 
 	 * @param disagreement whether one side considers nodes present that the other
 	 * considers gone
 	 * @param news whether the other side considers nodes present that this one did not
-	 * @param onlySelf whether the only node present there is this member in its present
-	 * life. Every other member is present in its own state, so the answer came from this
+	 * @param onlySelf whether the only node present there is this member in its current
+	 * run. Every other member is present in its own state, so the answer came from this
 	 * member itself, for example through a load balancer
 	 * @param newcomer whether this member was alone and unknown to the other side, which
-	 * introduces it to the cluster
+	 * announces it to the cluster
 	 */
 	public record Merged(boolean disagreement, boolean news, boolean onlySelf, boolean newcomer) {
 
@@ -81,10 +81,10 @@ public final class PushPull {
 
 	private static final int MAX_POSTPONEMENTS = 3;
 
-	/** Pause between two exchanges in a burst of joins in a small cluster. */
+	/** Delay between exchanges during a burst of joins in a small cluster. */
 	private static final long BURST_NANOS = 200_000_000L;
 
-	/** Most exchanges of a member in a burst of joins. */
+	/** Maximum number of exchanges during a burst of joins. */
 	private static final int MAX_IN_BURST = 5;
 
 	private final NodeContext context;
@@ -128,7 +128,7 @@ public final class PushPull {
 	}
 
 	/**
-	 * Exchanges the state with random members at once, but at most once a second.
+	 * Exchanges the state with random members immediately, at most once per second.
 	 * @param members how many
 	 */
 	public void now(int members) {
@@ -140,7 +140,8 @@ public final class PushPull {
 	}
 
 	/**
-	 * Exchanges the state with the node at an address at once, but at most once a second.
+	 * Exchanges the state with the node at an address immediately, at most once per
+	 * second.
 	 */
 	public void ask(InetSocketAddress address) {
 		if (this.questions.tryAcquire(this.context.now())) {
@@ -149,11 +150,11 @@ public final class PushPull {
 	}
 
 	/**
-	 * Exchanges the state once more a short while after a join. If many members join at
-	 * the same time, each knows few others yet and drops a rumour early; what they missed
-	 * would have to wait for the next periodic exchange. So a member that hears of others
-	 * meanwhile, except from the seed that introduces them all, does not wait that long,
-	 * and exchanges the state until it hears of no more.
+	 * Repeats the exchange shortly after a join. When many members join concurrently,
+	 * each knows few peers and stops gossiping an update early, so anything missed would
+	 * have to wait for the next periodic exchange. A member that learns of new peers in
+	 * the meantime, other than from its sponsor, therefore keeps exchanging state until
+	 * no more appear.
 	 */
 	void afterJoin() {
 		afterIntroductions(++this.joins, MAX_POSTPONEMENTS);
@@ -161,8 +162,8 @@ public final class PushPull {
 	}
 
 	/**
-	 * Postpones the exchange while the sponsor introduces a crowd, because the state
-	 * would be out of date at once.
+	 * Postpones the exchange while the sponsor is announcing many members, because the
+	 * state would be stale immediately.
 	 */
 	private void afterIntroductions(long join, int postponements) {
 		int before = this.sponsor.introduced();
@@ -300,7 +301,7 @@ public final class PushPull {
 
 			@Override
 			public void succeeded(Merged merged) {
-				// the next one comes anyway
+				// the next periodic exchange will retry
 			}
 
 			@Override

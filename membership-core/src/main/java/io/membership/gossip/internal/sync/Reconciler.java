@@ -10,10 +10,10 @@ import io.membership.gossip.internal.state.LocalMember;
 import io.membership.gossip.internal.table.NodeContext;
 
 /**
- * Repeats the exchange with a node that disagrees about the present members. When two
- * halves of a cluster meet again, they first accuse each other; the accused refute within
- * their own half, and only the next exchange carries the refutations across. Confined to
- * the event loop.
+ * Repeats the exchange with a node that disagrees about which members are alive. When a
+ * partition heals, the two sides first report each other as failed; the accused members
+ * refute within their own side, and only the next exchange carries the refutations
+ * across. Confined to the event loop.
  */
 public final class Reconciler {
 

@@ -12,16 +12,15 @@ import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.gossip.internal.table.OpenJoins;
 
 /**
- * Pings lost members every few seconds, and exchanges states with those that answer, so
- * that a partition ends for the members soon after it ends in the network. The
- * {@link Reconnector} tries them much more rarely, but for as long as this member runs,
- * and by TCP.
+ * Pings lost members every few seconds and exchanges state with those that respond, so
+ * that the cluster merges soon after a partition heals. The {@link Reconnector} retries
+ * much less often, but indefinitely and over TCP.
  * <p>
- * All members that see each other send about {@link #PINGS} pings a round together,
- * however many there are and however many they have lost. That is enough, because a
- * single exchange unites two parts of a cluster. When the first ones return, each member
- * also tells a few that it still misses that it considers them dead, since gossip may
- * have missed it; those that are alive object. Confined to the event loop.
+ * Each side of a partition sends about {@link #PINGS} pings per round in total,
+ * regardless of its size and of how many members it has lost. That is enough, because a
+ * single exchange merges two sides. When the first members return, each member also
+ * notifies a few that are still missing that it considers them dead, in case it missed
+ * their gossip; those that are alive refute. Confined to the event loop.
  */
 public final class ReconnectProbe {
 
@@ -30,7 +29,7 @@ public final class ReconnectProbe {
 
 	private static final long INTERVAL_NANOS = 5_000_000_000L;
 
-	/** How many members are told that they are still missed. */
+	/** Number of missing members that are notified after a merge. */
 	private static final int MISSED = 8;
 
 	/** Time for gossip to bring back all members that return together. */
@@ -63,7 +62,7 @@ public final class ReconnectProbe {
 		this.stateRepair = stateRepair;
 	}
 
-	/** Starts the rounds, unless the member must not look for others by itself. */
+	/** Starts the rounds, unless retries are disabled. */
 	public void start() {
 		if (this.context.config().seeds().retry().enabled()) {
 			this.lost.onReturn(this::othersMayReturn);

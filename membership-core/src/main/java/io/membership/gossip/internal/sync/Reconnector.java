@@ -27,27 +27,25 @@ import org.slf4j.event.Level;
 
 /**
  * Joins the configured seeds in the background for as long as the member runs, so that a
- * partition of any length heals by itself, as does a start before the other members (in
- * memberlist two halves of a cluster that have forgotten each other never meet again: its
- * issue 222).
+ * partition of any length heals and the start order of members does not matter. (In
+ * memberlist, two halves that have forgotten each other never merge; see its issue 222.)
  * <p>
- * Until a seed is reached, all of them are tried again with a jittered delay, which grows
- * once the other members have had the time to start. Afterwards the seeds are resolved
- * again at long intervals; addresses that belong to no present member are contacted, and
- * so are some of the lost members. The intervals are short for a while after the last
- * seed has gone, because a seed that starts again knows only the other seeds. Confined to
- * the event loop.
+ * Until a seed is reached, all seeds are retried with a jittered delay that backs off
+ * once the other members have had time to start. After that, seeds are resolved again at
+ * long intervals, and addresses that belong to no live member are contacted, along with
+ * some lost members. Intervals are shorter for a while after the last seed has gone,
+ * because a restarted seed knows only the other seeds. Confined to the event loop.
  */
 public final class Reconnector {
 
-	/** Follows the join through the configured seeds, on the event loop. */
+	/** Observes the join through the configured seeds, on the event loop. */
 	public interface FirstJoin {
 
 		/** An attempt begins. */
 		void joining();
 
 		/**
-		 * An attempt has ended, and the states that came with it are merged.
+		 * An attempt has completed and the received states are merged.
 		 * @param reached how many addresses were reached; another attempt follows if
 		 * there is none
 		 */
@@ -61,10 +59,10 @@ public final class Reconnector {
 
 	private static final int MAX_REASONS = 5;
 
-	/** While the other members may still be starting, the delay hardly grows. */
+	/** Backoff is minimal while the other members may still be starting. */
 	private static final long EAGER_NANOS = 30_000_000_000L;
 
-	/** How long after the last seed has gone this member expects one back. */
+	/** How long a seed is expected to return after the last one has gone. */
 	private static final long EXPECTED_NANOS = Duration.ofMinutes(10).toNanos();
 
 	/** Interval of the rounds during that time, in a small cluster. */
@@ -97,7 +95,7 @@ public final class Reconnector {
 
 	private final long startedAt;
 
-	/** The addresses to which the seeds led the last time. */
+	/** The addresses to which the seeds last resolved. */
 	private Set<InetSocketAddress> seedAddresses = Set.of();
 
 	private long seedExpectedUntil;
@@ -105,16 +103,6 @@ public final class Reconnector {
 	/** Identifies the timer of the next round; {@code null} during a round. */
 	private @Nullable Object timer;
 
-	/**
-	 * Creates the part.
-	 * @param context the member
-	 * @param table the known members
-	 * @param joins knows whether this member leaves
-	 * @param seeds finds the addresses to join
-	 * @param joiner joins them
-	 * @param lost the members to look for
-	 * @param listener is called when a first join begins and ends, or {@code null}
-	 */
 	public Reconnector(NodeContext context, MemberTable table, OpenJoins joins, SeedSource seeds, Joiner joiner,
 			LostMembers lost, @Nullable FirstJoin listener) {
 		this.context = context;
@@ -156,7 +144,7 @@ public final class Reconnector {
 		});
 	}
 
-	/** Returns a few members that this one already knew before it was started again. */
+	/** Returns a few members known from the previous run. */
 	private List<String> known() {
 		return this.table.random(KNOWN, (node) -> node.status().isPresent() && !this.context.isSelf(node.name))
 			.stream()
@@ -174,8 +162,8 @@ public final class Reconnector {
 		}
 		this.context.metrics().increment(Counter.REJOIN_ATTEMPTS);
 		boolean onlySelf = result.reached() == 0 && result.failures().isEmpty();
-		// names and a provider that lead only to this member, or nowhere, may soon lead
-		// to more
+		// host names and providers that resolve only to this member, or to nothing, may
+		// soon resolve to more
 		this.joined = result.reached() > 0 || (onlySelf && !this.seeds.isChanging());
 		tell(result, attempt.through(), onlySelf);
 		if (this.joined) {
@@ -210,13 +198,13 @@ public final class Reconnector {
 		}
 	}
 
-	/** Whether a node at another address has, or had until lately, this member's name. */
+	/** Whether a node at another address uses, or recently used, this member's name. */
 	private boolean isNameTaken() {
 		NodeRecord self = this.table.get(this.context.name());
 		return self != null && self.dispute() != null && self.dispute().conflictReported;
 	}
 
-	/** Lists the failures, of which each part is safe to log, on a line that ends. */
+	/** Formats the failures as one line of bounded length that is safe to log. */
 	private static String reasons(Map<String, String> failures) {
 		String first = failures.entrySet()
 			.stream()

@@ -15,13 +15,12 @@ import io.membership.runtime.Futures;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves the configured seeds, and those that a provider finds, before the start, to
- * see which routes lead to them. A slow name server delays the start by no more than
- * {@link #PATIENCE}.
+ * Resolves the configured and discovered seeds before startup, to find the routes to
+ * them. A slow name server delays startup by at most {@link #PATIENCE}.
  */
 public final class SeedAddresses {
 
-	/** The longest that the provider and all names together may take. */
+	/** Total timeout for the provider and all name lookups. */
 	static final Duration PATIENCE = Duration.ofSeconds(1);
 
 	private final JoinAddress.Resolver resolver;
@@ -35,7 +34,7 @@ public final class SeedAddresses {
 
 	/**
 	 * Resolves what can be found and resolved in time. Blocks.
-	 * @param seeds addresses as users write them
+	 * @param seeds addresses in their configured form
 	 * @param provider finds more of them; {@code null} for none
 	 * @param defaultPort the port of those without one
 	 * @return the addresses, in the order of the seeds, then those of the provider
@@ -86,7 +85,8 @@ public final class SeedAddresses {
 			return address.resolve(this.resolver);
 		}
 		catch (UnknownHostException ex) {
-			// another seed, or the default route, has to do; the join reports the failure
+			// fall back to another seed or the default route; the join reports the
+			// failure
 			return List.of();
 		}
 	}

@@ -26,13 +26,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class SeedSource {
 
-	/** After this time the seeds of the settings are joined without the provider's. */
+	/** Timeout after which the configured seeds are joined without the provider's. */
 	static final Duration PATIENCE = Duration.ofSeconds(5);
 
 	/**
-	 * How many addresses of the provider are used at one time. Enough that members which
-	 * each choose others are one cluster at once, and so few that a large cluster that
-	 * starts all together does not exchange its state in all pairs.
+	 * Maximum number of discovered addresses used per attempt: enough for members that
+	 * pick different subsets to form one cluster, and few enough that a large cluster
+	 * starting together does not exchange state between all pairs.
 	 */
 	public static final int MAX_PROVIDED = 64;
 
@@ -57,7 +57,7 @@ public final class SeedSource {
 
 	private final AsyncCall question;
 
-	/** An answer that came too late for its caller. */
+	/** A result that arrived after the timeout. */
 	private List<String> late = List.of();
 
 	/** The latest answer of the provider, and when it came. */
@@ -78,12 +78,12 @@ public final class SeedSource {
 		this.question = new AsyncCall(context.runtime(), context.runtime().blocking());
 	}
 
-	/** Whether there is no address to join, and never will be. */
+	/** Whether there are neither configured seeds nor a provider. */
 	public boolean isEmpty() {
 		return this.fixed.isEmpty() && this.provider == null;
 	}
 
-	/** Whether the seeds may lead elsewhere the next time, as host names may. */
+	/** Whether the seeds may resolve differently next time, as host names can. */
 	boolean isChanging() {
 		return this.provider != null || this.fixed.stream().anyMatch(SeedSource::isHostName);
 	}
@@ -121,7 +121,7 @@ public final class SeedSource {
 
 	/**
 	 * Finds the addresses to join. One caller at a time.
-	 * @param done receives them on the event loop; at once if there is no provider
+	 * @param done receives them on the event loop; immediately if there is no provider
 	 */
 	void seeds(Consumer<List<String>> done) {
 		if (this.provider == null) {
@@ -131,7 +131,7 @@ public final class SeedSource {
 		this.waiting = done;
 		long mine = ++this.token;
 		if (this.question.isOpen()) {
-			// it did not answer the last time and still does not
+			// the previous call has still not returned
 			answer(List.of());
 			return;
 		}
@@ -145,7 +145,7 @@ public final class SeedSource {
 		});
 	}
 
-	/** Runs off the event loop. No error of the provider may end the rejoining. */
+	/** Runs off the event loop. A provider error must never stop the retries. */
 	private static Said ask(SeedProvider asked) {
 		List<String> said = new ArrayList<>();
 		String problem = null;

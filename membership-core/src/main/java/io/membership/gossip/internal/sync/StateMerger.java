@@ -33,11 +33,11 @@ public final class StateMerger {
 
 	/**
 	 * The node that a state comes from.
-	 *
-	 * @param address the address at which this member has asked it, or from which it has
+	 * 
+	 * @param address the address at which this member contacted it, or from which it has
 	 * connected
-	 * @param asked whether this member has asked for the state
-	 * @param alone whether this member knew no other node when it asked
+	 * @param asked whether this member initiated the exchange
+	 * @param alone whether this member knew no other node at that time
 	 */
 	record Source(InetSocketAddress address, boolean asked, boolean alone) {
 

@@ -17,11 +17,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Picks the address to advertise when none is configured and the member is bound to a
- * wildcard. In this order: the pod's address in Kubernetes ({@code POD_IP}), the source
- * address of the route to a seed, the one of the default route, a private address,
- * another global one, loopback. The address always has a family that the socket takes.
- * Never fails, so that a member also starts on a machine without a network.
+ * Selects the advertise address when none is configured and the member is bound to a
+ * wildcard. In order of preference: the Kubernetes pod address ({@code POD_IP}), the
+ * source address of the route to a seed, that of the default route, a private address,
+ * another global address, loopback. The address family always matches the socket. Never
+ * fails, so that a member also starts on a machine without a network.
  */
 final class AddressPicker {
 
@@ -77,8 +77,8 @@ final class AddressPicker {
 	}
 
 	/**
-	 * Looks at the seeds on other machines first. The list of seeds may lead to this
-	 * member, too, also by an address in a network that the others are not part of.
+	 * Prefers seeds on other machines. The seed list may include this member, possibly
+	 * with an address on a network that the others cannot reach.
 	 */
 	private @Nullable Choice ofRoutes(boolean ipv4Only, Collection<InetSocketAddress> seeds) {
 		List<InetSocketAddress> othersFirst = seeds.stream()

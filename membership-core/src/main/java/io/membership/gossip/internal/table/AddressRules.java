@@ -10,8 +10,8 @@ import io.membership.gossip.CidrBlock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which addresses from the wire are believed, and which ones a packet can make
- * this member send to.
+ * Decides which addresses from the wire are trusted, and where a packet may cause this
+ * member to send.
  */
 public final class AddressRules {
 
@@ -26,7 +26,7 @@ public final class AddressRules {
 	/**
 	 * Creates the rules.
 	 * @param allowed networks that members may be in; empty for all
-	 * @param strict whether packets may make this member send to strangers
+	 * @param strict whether unknown peers are distrusted
 	 * @param table the known members
 	 * @param joins the seeds that this member is joining through
 	 */
@@ -60,14 +60,14 @@ public final class AddressRules {
 	}
 
 	/**
-	 * Whether the word of strangers does not count, because any host can send packets.
+	 * Whether unknown peers are distrusted, because any host can send packets.
 	 */
 	public boolean isStrict() {
 		return this.strict.getAsBoolean();
 	}
 
 	/**
-	 * Whether this member believes what a packet says about nodes that it does not know.
+	 * Whether this member trusts a packet's announcements of unknown nodes.
 	 * @param source the source of the packet
 	 */
 	public boolean isVouchedBy(InetSocketAddress source) {
@@ -92,8 +92,8 @@ public final class AddressRules {
 
 	/**
 	 * Whether a message that is gossiped to all members can make this one send to an
-	 * address. All of them may answer it, so it must be the very address of a member, and
-	 * not just another port of its machine.
+	 * address. All of them may answer it, so it must be the exact address of a member,
+	 * and not just another port of its machine.
 	 */
 	public boolean isAnswerAllowed(InetSocketAddress address) {
 		return !isStrict() || this.table.knowsSocket(address) || isListed(address.getAddress());

@@ -52,15 +52,6 @@ public final class DelegateDispatcher {
 
 	private final @Nullable Channels channels;
 
-	/**
-	 * Creates the part.
-	 * @param context the member
-	 * @param delegates the callbacks of the application or the layer
-	 * @param subscribers the listeners of the application
-	 * @param vetoes asks the delegates that can veto
-	 * @param channels the channels of the application; {@code null} if the delegates are
-	 * those of a layer, which has its own
-	 */
 	public DelegateDispatcher(NodeContext context, Delegates delegates, Subscribers<Notice> subscribers, Vetoes vetoes,
 			@Nullable Channels channels) {
 		this.context = context;
@@ -93,7 +84,7 @@ public final class DelegateDispatcher {
 		this.subscribers.tell(change);
 	}
 
-	/** Runs a callback of the application that takes no data. Any thread. */
+	/** Runs an application callback that takes no data. Thread-safe. */
 	public void callback(Runnable callback) {
 		this.application.put(new Notice.Call(callback, 0));
 	}
@@ -178,7 +169,10 @@ public final class DelegateDispatcher {
 		}
 	}
 
-	/** Calls the layer. Catches its errors, so they cannot disturb gossip. */
+	/**
+	 * Calls the upper layer and catches its exceptions, so that they cannot affect
+	 * gossip.
+	 */
 	private void tellLayer(Notice notice) {
 		try {
 			deliver(notice);

@@ -1,7 +1,7 @@
 package io.membership.gossip.internal.table;
 
 /**
- * Formulas that scale time-outs, intervals and limits with the size of the cluster, as in
+ * Formulas that scale timeouts, intervals and limits with the size of the cluster, as in
  * memberlist. Pure functions.
  */
 public final class Formulas {

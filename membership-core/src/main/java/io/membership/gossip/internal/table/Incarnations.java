@@ -1,21 +1,20 @@
 package io.membership.gossip.internal.table;
 
 /**
- * The rules of the incarnation numbers, which are unsigned 32 bits on the wire and never
+ * Rules for incarnation numbers, which are unsigned 32-bit values on the wire and never
  * wrap around. Pure functions.
  * <p>
- * Only a node itself raises its incarnation, to refute an accusation with a higher one.
- * So it could never refute an accusation with the highest number (memberlist issue 358).
- * Therefore the uppermost numbers are reserved: from hearsay members believe only small
- * steps there. A member that hears of a larger one asks the node itself, over a
- * connection to its address, and believes the answer. A node that was pushed to the end
- * starts again at one.
+ * Only a node itself raises its incarnation, to refute a suspicion, so it could never
+ * refute one that carries the maximum value (memberlist issue 358). The top of the range
+ * is therefore reserved: there, members accept only small increments from third parties.
+ * A member that sees a larger increment connects to the node and accepts its own answer.
+ * A node that was pushed to the maximum restarts at one.
  */
 public final class Incarnations {
 
 	public static final long MAX = 0xffff_ffffL;
 
-	/** From this number on, members believe only small steps. */
+	/** From this number on, only small increments are accepted. */
 	public static final long RESERVED = 0xfff0_0000L;
 
 	/** More than a node announces while one member misses its announcements. */
@@ -24,7 +23,7 @@ public final class Incarnations {
 	private Incarnations() {
 	}
 
-	/** Whether a number is too far ahead of the known one to be believed. */
+	/** Whether a number is too far ahead of the known one to be accepted. */
 	public static boolean isFarAhead(long incarnation, long known) {
 		return isReserved(incarnation) && incarnation > known + LARGEST_STEP;
 	}
@@ -33,7 +32,7 @@ public final class Incarnations {
 		return incarnation >= RESERVED;
 	}
 
-	/** Returns the number after another one; after the highest one it is the first. */
+	/** Returns the next incarnation; the maximum is followed by the first. */
 	public static long after(long incarnation) {
 		return (incarnation < MAX) ? incarnation + 1 : 1;
 	}

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The address of the local member.
  *
- * @param advertised the address that the other members are told
+ * @param advertised the address advertised to other members
  * @param bound the address that UDP and TCP are bound to
- * @param reason why that address is told
+ * @param reason why that address was chosen
  * @param network provides the other addresses of this machine
  */
 public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound, String reason, HostNetwork network) {
@@ -29,7 +29,7 @@ public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound
 	 * @param config the settings
 	 * @param bound the address that the transport is bound to
 	 * @param network the network of this machine
-	 * @param seeds finds the addresses of seeds; asked only if the choice depends on it
+	 * @param seeds finds the addresses of seeds; called only if the choice depends on it
 	 */
 	public static LocalAddress choose(NetworkConfig config, InetSocketAddress bound, HostNetwork network,
 			Supplier<? extends Collection<InetSocketAddress>> seeds) throws UnknownHostException {
@@ -50,12 +50,12 @@ public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound
 		return new LocalAddress(new InetSocketAddress(unnamed, port), bound, reason, network);
 	}
 
-	/** Returns the raw IP address that the other members are told. */
+	/** Returns the raw advertised IP address. */
 	public byte[] ip() {
 		return this.advertised.getAddress().getAddress();
 	}
 
-	/** Returns the port that the other members are told. */
+	/** Returns the advertised port. */
 	public int port() {
 		return this.advertised.getPort();
 	}
@@ -80,8 +80,8 @@ public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound
 	}
 
 	/**
-	 * Returns whether what is sent to an address comes to this member itself. May take
-	 * some milliseconds.
+	 * Returns whether traffic to an address reaches this member itself. May take some
+	 * milliseconds.
 	 * @param target a resolved address
 	 */
 	public boolean isReachedBy(InetSocketAddress target) {

@@ -17,15 +17,15 @@ import io.membership.gossip.internal.sync.Reconnector;
 
 /**
  * Remembers the addresses of failed members until they return, leave or are forgotten, so
- * that the {@link ReconnectProbe} and the {@link Reconnector} can look for them after a
- * partition. Confined to the event loop.
+ * that the {@link ReconnectProbe} and the {@link Reconnector} can reconnect to them after
+ * a partition. Confined to the event loop.
  */
 public final class LostMembers {
 
-	/** How many are remembered; the longest lost are forgotten first. */
+	/** Maximum number of entries; the oldest are evicted first. */
 	private static final int MAX_LOST = 1024;
 
-	/** How many the whole cluster contacts at one time, roughly. */
+	/** Approximate number of lost members that the whole cluster contacts per round. */
 	private static final int PER_ROUND = 3;
 
 	/** How long after its loss a member is pinged. */
@@ -89,14 +89,14 @@ public final class LostMembers {
 		this.lost.remove(name);
 	}
 
-	/** Whether a member is looked for. */
+	/** Whether a member is a reconnect target. */
 	public boolean isLost(String name) {
 		return this.lost.containsKey(name);
 	}
 
 	/**
-	 * Returns those that have waited longest, of the members that were lost lately.
-	 * @param count how many at most
+	 * Returns the recently lost members that were pinged least recently.
+	 * @param count the maximum number
 	 */
 	public List<Lost> next(int count) {
 		if (count == 0 || this.lost.isEmpty()) {
@@ -112,8 +112,7 @@ public final class LostMembers {
 	}
 
 	/**
-	 * Draws a few of the lost members, so few that the members of the cluster together do
-	 * not storm them.
+	 * Samples a few lost members, so that the cluster as a whole does not overwhelm them.
 	 */
 	public Set<InetSocketAddress> draw() {
 		Set<InetSocketAddress> some = new LinkedHashSet<>();

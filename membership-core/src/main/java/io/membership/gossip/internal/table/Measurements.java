@@ -10,23 +10,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports measurements to the application's {@link GossipObserver} off the event loop,
- * also if that observer belongs to a {@link ProtocolLayer}. Its mailbox has separate
- * figures, because a dropped measurement is not a missed event.
+ * even if that observer belongs to a {@link ProtocolLayer}. Its mailbox has separate
+ * metrics, because a dropped measurement is not a missed event.
  */
 final class Measurements {
 
-	/** Room for a burst of probes; further measurements are dropped. */
+	/** Enough for a burst of probes; any more measurements are dropped. */
 	private static final int CAPACITY = 1024;
 
 	private final @Nullable GossipObserver observer;
 
 	private final Mailbox<Runnable> mailbox;
 
-	/**
-	 * Creates the part.
-	 * @param context the member
-	 * @param observer receives the measurements, or {@code null}
-	 */
 	Measurements(NodeContext context, @Nullable GossipObserver observer) {
 		this.observer = observer;
 		this.mailbox = new Mailbox<>("observer", (call) -> run(context, call), context.runtime().blocking(),

@@ -14,10 +14,10 @@ import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes room for new members when there are too many, or too little memory for them.
- * Nodes that are gone go first, the longest gone before others. Then go those that have
- * never answered this member, the oldest first: forged ones never do. A member that has
- * answered stays. Confined to the event loop.
+ * Evicts nodes when the member table or its memory budget is full. Failed and left nodes
+ * go first, oldest first, followed by nodes that have never responded to this member, as
+ * forged ones never do. A live member that has responded is never evicted. Confined to
+ * the event loop.
  */
 public final class MemberCapacity {
 
@@ -39,12 +39,6 @@ public final class MemberCapacity {
 	/** Nodes that had not answered when they were added; some have since. */
 	private final Deque<NodeRecord> unconfirmed = new ArrayDeque<>();
 
-	/**
-	 * Creates the part.
-	 * @param context the member
-	 * @param table the known nodes
-	 * @param eviction removes a present node that must make room
-	 */
 	public MemberCapacity(NodeContext context, MemberTable table, Consumer<NodeRecord> eviction) {
 		this.context = context;
 		this.table = table;
@@ -80,7 +74,7 @@ public final class MemberCapacity {
 		return full;
 	}
 
-	/** Notes that a node was added. */
+	/** Records that a node was added. */
 	public void added(NodeRecord node) {
 		if (this.unconfirmed.size() > 2 * this.table.size()) {
 			this.unconfirmed.removeIf((other) -> !isUnconfirmed(other));

@@ -29,13 +29,13 @@ import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All nodes that this member knows, in the random order in which it probes them, and the
- * limits on how many gone ones it remembers. Confined to the event loop; readers on other
- * threads use the {@link MemberView} that it maintains.
+ * All known nodes in random probe order, with limits on how many failed and left nodes
+ * are retained. Confined to the event loop; other threads read the {@link MemberView}
+ * that it maintains.
  */
 public final class MemberTable {
 
-	/** Gone members that are always kept, however small the cluster is. */
+	/** Number of failed and left members that are retained regardless of cluster size. */
 	private static final int MIN_GONE_KEPT = 256;
 
 	private final NodeContext context;
@@ -70,7 +70,7 @@ public final class MemberTable {
 	 * Creates an empty table.
 	 * @param context the member
 	 * @param view publishes the members to readers on other threads
-	 * @param directBroadcast learns which members are present and understand it
+	 * @param directBroadcast learns which live members support it
 	 */
 	public MemberTable(NodeContext context, MemberView view, DirectBroadcast directBroadcast) {
 		this.context = context;
@@ -163,7 +163,7 @@ public final class MemberTable {
 		this.addresses.merge(node.address(), 1, Integer::sum);
 	}
 
-	/** Takes over the nodes that this member knew when it was shut down. */
+	/** Inherits the nodes from the previous run. */
 	public void takeOver(MemberTable before) {
 		for (NodeRecord node : before.order) {
 			node.forgetRun();
@@ -192,7 +192,7 @@ public final class MemberTable {
 
 	/**
 	 * Hides a gone node from readers. The record stays for as long as old messages about
-	 * the node may be under way, which would otherwise bring it back.
+	 * the node may be in flight, which would otherwise bring it back.
 	 */
 	public void hide(NodeRecord node) {
 		node.hidden = true;
@@ -211,7 +211,7 @@ public final class MemberTable {
 
 	/**
 	 * Replaces the state of a node in the table. {@link #publish} shows it to readers.
-	 * @param wallClock the present time, which counts only if the status changes
+	 * @param wallClock the current time, used only if the status changes
 	 */
 	public void change(NodeRecord node, Message.NodeState state, Instant wallClock) {
 		InetSocketAddress from = node.state().hasAddressOf(state) ? null : node.address();
@@ -317,7 +317,7 @@ public final class MemberTable {
 	}
 
 	/**
-	 * Draws up to k different random nodes that fulfil a condition. A small table is
+	 * Selects up to k distinct random nodes that satisfy a condition. A small table is
 	 * searched completely; a large one is sampled first, and searched only if that finds
 	 * too few, so that no candidate is ever missed.
 	 */

@@ -10,7 +10,7 @@ import io.membership.wire.Message;
 import io.membership.wire.WireDrop;
 import org.jspecify.annotations.Nullable;
 
-/** Checks messages for contents that no member sends. Pure functions. */
+/** Rejects messages with contents that no valid member sends. Pure functions. */
 public final class MessageChecks {
 
 	private static final char REPLACEMENT_CHARACTER = '\ufffd';

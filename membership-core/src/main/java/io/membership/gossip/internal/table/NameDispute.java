@@ -6,13 +6,13 @@ import io.membership.wire.Message.Alive;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The claims of other addresses to the name of one node. Few nodes ever have any.
- * Confined to the event loop.
+ * Claims by other addresses to one node's name. Few nodes ever have any. Confined to the
+ * event loop.
  */
 public final class NameDispute {
 
 	/**
-	 * Latest claim of this name by another address, to be honoured once that is allowed.
+	 * Latest claim of this name by another address, to be granted once that is allowed.
 	 */
 	public Message.@Nullable Alive claim;
 
@@ -38,7 +38,7 @@ public final class NameDispute {
 	/** The incarnation of the former owner of the name; -1 if there was none. */
 	public long formerIncarnation = -1;
 
-	/** When the name moved to the present address. */
+	/** When the name moved to the current address. */
 	public long movedNanos;
 
 	public long conflictNanos;

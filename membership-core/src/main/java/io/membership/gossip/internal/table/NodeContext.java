@@ -6,14 +6,14 @@ import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
 
 /**
- * The surroundings that every part of one member shares. Everything else that a part uses
- * is an argument of its constructor.
+ * The context shared by all parts of one member. A part receives all other dependencies
+ * through its constructor.
  *
  * @param config the settings of the member
  * @param runtime its event loop, clock and randomness
  * @param metrics its counters and gauges
- * @param refusals counts inbound traffic that it drops, and warns of its senders
- * @param memory the memory for what other nodes say
+ * @param refusals counts inbound traffic that it drops, and logs its senders
+ * @param memory the memory budget
  * @param stalls schedules the timers of the protocol and measures how late they fire
  */
 public record NodeContext(MemberlistConfig config, NodeRuntime runtime, MemberlistMetrics metrics, Refusals refusals,
@@ -24,7 +24,7 @@ public record NodeContext(MemberlistConfig config, NodeRuntime runtime, Memberli
 	 * @param config the settings of the member
 	 * @param runtime its event loop
 	 * @param metrics its counters and gauges
-	 * @param memory the memory for what other nodes say
+	 * @param memory the memory budget
 	 */
 	public static NodeContext create(MemberlistConfig config, NodeRuntime runtime, MemberlistMetrics metrics,
 			MemoryBudget memory) {

@@ -30,13 +30,13 @@ public final class NodeRecord implements Receiver {
 
 	public long statusChangedNanos;
 
-	/** When direct broadcast began to reach it. */
+	/** When it became a receiver of direct broadcasts. */
 	long reachedNanos;
 
 	/** Whether a probe of this node has not ended yet. */
 	public boolean probed;
 
-	/** How many probes in a row had no answer and did not count. */
+	/** Number of consecutive void probes. */
 	public byte voidProbes;
 
 	private @Nullable Suspicion suspicion;
@@ -109,14 +109,14 @@ public final class NodeRecord implements Receiver {
 		return this.member.versions();
 	}
 
-	/** Returns whether it understands an extension: a bit of {@link Message.Alive}. */
+	/** Returns whether it supports an extension: a bit of {@link Message.Alive}. */
 	public boolean understands(int extension) {
 		return (state().extensions() & extension) != 0;
 	}
 
 	/**
 	 * Replaces the state. For {@link MemberTable#change} only.
-	 * @param now the monotonic time, which counts only if the status changes
+	 * @param now the monotonic time, used only if the status changes
 	 * @param wallClock the same time by the wall clock
 	 */
 	void change(Message.NodeState state, long now, Instant wallClock) {
@@ -134,7 +134,9 @@ public final class NodeRecord implements Receiver {
 		this.member = new Member(state().with(state().state(), incarnation), versions(), this.member.since());
 	}
 
-	/** Returns whether to correct the node, which happens once in a probe interval. */
+	/**
+	 * Returns whether a state repair is due, which is at most once per probe interval.
+	 */
 	public boolean isCorrectionDue(NodeContext context) {
 		return limits(context).corrections().tryAcquire(context.now());
 	}
@@ -165,7 +167,7 @@ public final class NodeRecord implements Receiver {
 		this.suspicion = null;
 	}
 
-	/** Drops what belongs to a run of the local member that has ended. */
+	/** Discards state from the local member's previous run. */
 	void forgetRun() {
 		endSuspicion();
 		this.voidProbes = 0;
@@ -206,7 +208,7 @@ public final class NodeRecord implements Receiver {
 	}
 
 	/**
-	 * Returns whether the node is alive, and an entry of a state says exactly the same.
+	 * Returns whether the node is alive and a push/pull entry matches it exactly.
 	 */
 	public boolean isAliveAs(Message.NodeState entry) {
 		return status() == MemberStatus.ALIVE && state().equals(entry);

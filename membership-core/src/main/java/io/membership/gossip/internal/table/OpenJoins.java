@@ -7,9 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the joins in which another node already has, or is about to get, the state of
- * this member. A member that leaves lets them end first: the other node considers it
- * alive from then on, and has to be told. Confined to the event loop.
+ * Tracks joins in which another node has received, or is about to receive, this member's
+ * state. A leaving member waits for them to complete, because that node considers it
+ * alive from then on and must be notified. Confined to the event loop.
  */
 public final class OpenJoins {
 
@@ -34,7 +34,7 @@ public final class OpenJoins {
 		this.settledAt = context.now();
 	}
 
-	/** Returns whether this member no longer joins, because it leaves. */
+	/** Returns whether joins are rejected because this member is leaving. */
 	public boolean isClosed() {
 		return this.closed;
 	}
@@ -64,8 +64,8 @@ public final class OpenJoins {
 	}
 
 	/**
-	 * Refuses further joins.
-	 * @param then called when those that have begun are over
+	 * Rejects new joins.
+	 * @param then called when the pending ones have completed
 	 */
 	public void close(Runnable then) {
 		this.closed = true;

@@ -9,15 +9,15 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Detects stalls of this member - a stopped process, a long garbage collection, a
- * throttled container, a starved CPU - and measures how long they last.
+ * Detects and measures pauses of the local member: a stopped process, a long garbage
+ * collection, a throttled container or CPU starvation.
  * <p>
- * Every timer of the protocol goes through {@link #after}. A timer that fires much later
- * than it was due proves a stall, and the stall is recorded before the task of the timer
- * runs, which may be about to accuse a member. A heartbeat timer ensures that one is
- * always due soon. Transports deliver the packets that wait in the socket before timers,
- * so that messages which arrived during the stall count first. Pauses that are too short
- * to make a timer late, such as those of a CPU limit, are known to the runtime.
+ * Every protocol timer goes through {@link #after}. A timer that fires much later than
+ * scheduled indicates a pause, which is recorded before the timer's task runs, since that
+ * task may be about to suspect a member. A heartbeat ensures that a timer is always due
+ * soon. Transports deliver packets waiting in the socket before timers, so that messages
+ * which arrived during the pause are processed first. Pauses too short to delay a timer,
+ * such as CPU throttling, are reported by the runtime.
  */
 public final class PauseDetector {
 
@@ -25,7 +25,7 @@ public final class PauseDetector {
 
 	private static final long MIN_THRESHOLD_NANOS = 250_000_000L;
 
-	/** A stall that is worth a line at INFO. */
+	/** Pauses of this length are logged at INFO. */
 	private static final long LONG_NANOS = 1_000_000_000L;
 
 	/** Short pauses are added up over this time. */
@@ -77,16 +77,16 @@ public final class PauseDetector {
 	}
 
 	/**
-	 * Runs a task when the clock next shows a multiple of a period. The event loop wakes
-	 * up once for all such tasks that coincide, also those of other members.
+	 * Runs a task at the next multiple of a period. Aligned tasks, including those of
+	 * other members, share one wakeup of the event loop.
 	 */
 	public void atNextMultiple(long periodNanos, Runnable task) {
 		after(periodNanos - Math.floorMod(this.runtime.nanoTime(), periodNanos), task);
 	}
 
 	/**
-	 * Runs a task after a delay, unless it has become needless by the next heartbeat.
-	 * Then the event loop does not wake up for it.
+	 * Runs a task after a delay, unless it has become unnecessary by the next heartbeat,
+	 * which saves a wakeup of the event loop.
 	 */
 	public void afterUnless(long delayNanos, BooleanSupplier needless, Runnable task) {
 		if (delayNanos <= HEARTBEAT_NANOS) {
@@ -101,14 +101,14 @@ public final class PauseDetector {
 		});
 	}
 
-	/** Returns the total time of all stalls since the start. */
+	/** Returns the total duration of all pauses since startup. */
 	public long totalNanos() {
 		return this.totalNanos;
 	}
 
 	private void observe(long due) {
 		long now = this.runtime.nanoTime();
-		// timers that became due during one stall prove the same stall only once
+		// timers that became due during the same pause count it only once
 		long from = Math.max(due, this.coveredUntil);
 		if (now - from > this.thresholdNanos) {
 			stalled(now - from);
@@ -117,8 +117,8 @@ public final class PauseDetector {
 	}
 
 	/**
-	 * Looks for pauses that are each too short to make a timer late: a member that could
-	 * run for less than half of the time was stalled.
+	 * Detects pauses that are each too short to delay a timer: a member that ran for less
+	 * than half of the time counts as paused.
 	 */
 	private void observeShortPauses() {
 		long now = this.runtime.nanoTime();
@@ -143,7 +143,8 @@ public final class PauseDetector {
 		this.metrics.stalled(true);
 		logger.atLevel((length >= LONG_NANOS) ? Level.INFO : Level.DEBUG)
 			.addKeyValue("durationMs", length / 1_000_000)
-			.log("This member was stalled for {} ms; it does not accuse others for what it missed", length / 1_000_000);
+			.log("This member was stalled for {} ms; responses missed during the pause do not cause suspicions",
+					length / 1_000_000);
 	}
 
 	private void beat() {

@@ -3,7 +3,7 @@ package io.membership.gossip.internal.table;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Forgets the entry that was used the longest time ago when it is full. */
+/** A bounded map that evicts the least recently used entry. */
 public final class RecentMap<K, V> extends LinkedHashMap<K, V> {
 
 	private static final long serialVersionUID = 1L;

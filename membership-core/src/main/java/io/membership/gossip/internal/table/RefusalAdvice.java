@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import static java.util.Map.entry;
 
 /**
- * Explains to an operator why two members do not understand each other, in words that
- * name the property to change. Pure functions.
+ * Explains to an operator why two members cannot communicate, and names the property to
+ * change. Pure functions.
  */
 public final class RefusalAdvice {
 

@@ -19,16 +19,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts inbound traffic that this member drops, remembers its latest senders, and warns
- * of those that an operator has configured differently: neither side would otherwise
- * notice that they ignore each other. A forged sender costs no more than one line in
- * {@link #LOG_INTERVAL} for each reason. Confined to the event loop.
+ * Counts dropped inbound traffic, remembers its latest senders, and warns about peers
+ * that are configured differently, since neither side would otherwise notice that they
+ * ignore each other. Forged senders cause at most one log line per {@link #LOG_INTERVAL}
+ * and reason. Confined to the event loop.
  */
 public final class Refusals {
 
 	static final Duration LOG_INTERVAL = Duration.ofSeconds(5);
 
-	/** Time after which the same peer is worth another line. */
+	/** Minimum time between log lines about the same peer. */
 	static final Duration REPEAT_INTERVAL = Duration.ofMinutes(10);
 
 	/** Peers that are remembered for each reason. */
@@ -118,8 +118,8 @@ public final class Refusals {
 		}
 
 		/**
-		 * A packet shows the port of its sender, but a connection does not: without a
-		 * port, a peer is any one of its host.
+		 * A packet reveals the sender's port, but a connection does not, so a peer
+		 * without a port matches any peer on its host.
 		 */
 		private static boolean isSame(String peer, String other) {
 			return peer.equals(other) || peer.equals(host(other)) || other.equals(host(peer));

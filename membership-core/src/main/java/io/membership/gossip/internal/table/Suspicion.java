@@ -4,12 +4,12 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The clock of one suspicion, which ends unless the suspected member refutes. It starts
- * with the longest time-out and gets shorter with every independent confirmation
- * (Lifeguard, section IV.B): a single sick accuser is believed late, an accusation that
- * many members share is believed soon.
+ * The timer of one suspicion, which expires unless the suspect refutes. It starts at the
+ * maximum timeout and shrinks with every independent confirmation (Lifeguard, section
+ * IV.B), so a single unhealthy accuser takes long to cause a failure, while a widely
+ * shared suspicion expires quickly.
  * <p>
- * The first accuser is known from the start and never counts as a confirmation.
+ * The first accuser never counts as a confirmation.
  */
 public final class Suspicion {
 
@@ -60,21 +60,21 @@ public final class Suspicion {
 		return true;
 	}
 
-	/** Notes evidence that is worth all confirmations. */
+	/** Records evidence that is equivalent to full confirmation. */
 	public void corroborate() {
 		this.confirmations = this.wanted;
 	}
 
-	/** Notes that the local member has seen that the process has ended. */
+	/** Records local evidence that the process has exited. */
 	public void prove() {
 		this.proven = true;
 	}
 
 	/**
-	 * Returns whether the local member has seen that the process has ended, and another
-	 * member accuses it, too.
+	 * Returns whether the process exit was observed locally and another member suspects
+	 * the node too.
 	 * @param others the number of other present members; if the suspect is the only one,
-	 * no second member can accuse it
+	 * no second member can confirm
 	 */
 	public boolean isProven(int others) {
 		return this.proven && (this.accusers.size() > 1 || others <= 1);
@@ -85,7 +85,9 @@ public final class Suspicion {
 		return this.accusers.size() == 1 && this.accusers.contains(name);
 	}
 
-	/** Returns once that the suspect must be watched. */
+	/**
+	 * Returns {@code true} the first time only, when pinging of the suspect should start.
+	 */
 	public boolean startWatch() {
 		boolean first = !this.watched;
 		this.watched = true;
@@ -93,7 +95,7 @@ public final class Suspicion {
 	}
 
 	/**
-	 * Returns {@code true} once for each shortest time-out that the suspicion outlasts.
+	 * Returns {@code true} once for each minimum timeout that the suspicion outlasts.
 	 */
 	public boolean needsAdvice(long now) {
 		boolean due = now - this.startNanos > (this.questions + 1) * this.minNanos;
@@ -119,10 +121,10 @@ public final class Suspicion {
 	}
 
 	/**
-	 * Puts the end off by the time that the local member was stalled meanwhile, in total
-	 * by no more than the longest time-out.
-	 * @param totalStallNanos how long the member was stalled since its start
-	 * @return whether the end was put off
+	 * Extends the timeout by the local member's pauses, in total by at most the maximum
+	 * timeout.
+	 * @param totalStallNanos the total pause time since startup
+	 * @return whether the timeout was extended
 	 */
 	public boolean extendForStalls(long totalStallNanos) {
 		long stalled = totalStallNanos - this.stallMark;
@@ -132,7 +134,7 @@ public final class Suspicion {
 		}
 		long extension = Math.min(stalled, this.maxNanos - this.extensionNanos);
 		if (extension <= 0) {
-			// a member that is stalled all the time must still come to a verdict
+			// a member that pauses constantly must still reach a verdict
 			return false;
 		}
 		this.freshProbeNeeded = true;
@@ -140,15 +142,15 @@ public final class Suspicion {
 		return true;
 	}
 
-	/** Puts the end off once more by the shortest time-out, counted from now. */
+	/** Extends the timeout to the minimum timeout from now. */
 	public void extendByMinimum(long now) {
 		this.extensionNanos += Math.max(0, this.minNanos - remaining(now));
 	}
 
 	/**
-	 * Gives a suspect that has answered the shortest time-out to refute, counted from
-	 * now. Works once, so that a node which answers but never refutes has an end.
-	 * @return whether the end was put off
+	 * Gives a suspect that has responded the minimum timeout to refute, starting now.
+	 * Works only once, so that a node which responds but never refutes still fails.
+	 * @return whether the timeout was extended
 	 */
 	public boolean reprieve(long now) {
 		boolean first = !this.reprieved;
@@ -159,7 +161,10 @@ public final class Suspicion {
 		return first;
 	}
 
-	/** Returns once, after a stall, that a fresh probe must confirm the suspicion. */
+	/**
+	 * Returns {@code true} once after a pause, when a new probe must confirm the
+	 * suspicion.
+	 */
 	public boolean takeFreshProbeNeeded() {
 		boolean needed = this.freshProbeNeeded;
 		this.freshProbeNeeded = false;

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * version that the other understands, of the gossip protocol and of the application's.
  * <p>
  * memberlist compares all nodes with each other and refuses the whole exchange if one of
- * them does not fit, so one record with nonsense keeps every new node out. Here each node
- * is judged alone, and only by its own versions. Pure functions.
+ * them is incompatible, so one corrupt record keeps every new node out. Here each node is
+ * checked individually, and only by its own versions. Pure functions.
  */
 public final class VersionRules {
 

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the delegates that may veto. They may block, so a question is asked off the event
- * loop, even on behalf of a {@link ProtocolLayer}, and the answer returns to it.
+ * Calls the delegates that can veto. They may block, so they always run off the event
+ * loop, even for a {@link ProtocolLayer}, and the result is passed back to the loop.
  */
 public final class Vetoes {
 
@@ -21,19 +21,13 @@ public final class Vetoes {
 
 	private final Executor executor;
 
-	/**
-	 * Creates a channel to the delegates.
-	 * @param context the member
-	 * @param executor runs the delegates; a limited share of the threads for blocking
-	 * work
-	 */
 	public Vetoes(NodeContext context, Executor executor) {
 		this.context = context;
 		this.executor = executor;
 	}
 
 	/**
-	 * Asks for a veto. A delegate that throws vetoes.
+	 * Calls a delegate. An exception counts as a veto.
 	 * @param question returns the reason for the veto, or {@code null} to agree
 	 * @param answer receives that result on the event loop
 	 */

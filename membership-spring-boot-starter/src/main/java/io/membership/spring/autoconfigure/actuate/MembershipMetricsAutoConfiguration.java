@@ -57,7 +57,7 @@ public final class MembershipMetricsAutoConfiguration {
 		}
 
 		static ChannelMeters channels(ClusterRuntime runtime, MembershipProperties properties) {
-			return new ChannelMeters(runtime.node().memberlist().memberChannelMetrics(),
+			return new ChannelMeters(runtime.node().memberlist().channelMetrics(),
 					ClusterNameTag.of(properties, runtime.name()));
 		}
 
