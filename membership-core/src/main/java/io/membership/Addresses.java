@@ -25,7 +25,7 @@ public final class Addresses {
 	/**
 	 * Parses an IP address without ever looking up a name.
 	 * @param text an IPv4 or IPv6 address, or anything else
-	 * @return the address; {@code null} if the text is none
+	 * @return the address; {@code null} if the text is not an IP address
 	 */
 	public static @Nullable InetAddress literal(String text) {
 		if (!LITERAL.matcher(text).matches()) {
@@ -55,8 +55,8 @@ public final class Addresses {
 	}
 
 	/**
-	 * Formats an address without the scope of a link-local IPv6 address, which has a
-	 * meaning on this machine only.
+	 * Formats an address without the scope of a link-local IPv6 address, which is
+	 * meaningful only on this machine.
 	 * @param address the address
 	 * @return the text
 	 */

@@ -1,8 +1,8 @@
 package io.membership;
 
 /**
- * Thrown for an invalid setting. The message names the setting and its value and gives
- * the remedy.
+ * Thrown for an invalid setting. The message names the setting and its value and explains
+ * how to fix it.
  *
  * @since 0.1.0
  */
@@ -22,7 +22,7 @@ public class ConfigException extends IllegalArgumentException {
 	 * probe.timeout}. A setting that has no Spring Boot property is named by its record
 	 * and component, for example {@code LeaveConfig.propagateDelay}
 	 * @param problem the problem, naming the value (never a secret)
-	 * @param action the remedy
+	 * @param action how to fix it
 	 */
 	public ConfigException(String setting, String problem, String action) {
 		super("Invalid " + setting + ": " + problem + " " + action);
@@ -57,7 +57,7 @@ public class ConfigException extends IllegalArgumentException {
 	}
 
 	/**
-	 * Returns the remedy.
+	 * Returns how to fix the problem.
 	 * @return a sentence
 	 */
 	public String action() {

@@ -8,8 +8,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 
 /**
- * Says why a file cannot be used. The message of most exceptions of the file system is
- * only the path.
+ * Describes why a file cannot be used, because the message of most file system exceptions
+ * is only the path.
  */
 @Internal
 public final class FileProblem {
@@ -18,7 +18,7 @@ public final class FileProblem {
 	}
 
 	/**
-	 * Returns the reason of a failure, without the path.
+	 * Returns the reason for a failure, without the path.
 	 * @param failure the failure
 	 * @return the reason in words, safe to display
 	 */

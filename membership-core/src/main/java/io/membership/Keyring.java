@@ -42,10 +42,10 @@ public final class Keyring {
 
 	/**
 	 * Creates a keyring.
-	 * @param keys the keys, of 16, 24 or 32 bytes; the first is the primary one. A key
-	 * that repeats an earlier one is left out
+	 * @param keys the keys, of 16, 24 or 32 bytes; the first is the primary one.
+	 * Duplicates are ignored
 	 * @return a new keyring
-	 * @throws IllegalArgumentException if a key has another size
+	 * @throws IllegalArgumentException if a key has an invalid size
 	 */
 	public static Keyring of(List<byte[]> keys) {
 		Keyring keyring = empty();
@@ -90,7 +90,7 @@ public final class Keyring {
 	 * Adds a key after the others; the first one becomes the primary key. Adding a key
 	 * again has no effect.
 	 * @param key the key, of 16, 24 or 32 bytes
-	 * @throws IllegalArgumentException if it has another size
+	 * @throws IllegalArgumentException if it has an invalid size
 	 */
 	public void add(byte[] key) {
 		checkSize(key);

@@ -9,9 +9,8 @@ package io.membership;
 public interface Subscription extends AutoCloseable {
 
 	/**
-	 * Starts to call the listener if the subscription was created paused: first with the
-	 * events collected since, in order, then with new ones. Idempotent; has no effect if
-	 * the subscription was not paused.
+	 * Starts delivering events if the subscription was created paused, beginning with the
+	 * buffered ones. Idempotent; has no effect if the subscription was not paused.
 	 */
 	default void resume() {
 	}

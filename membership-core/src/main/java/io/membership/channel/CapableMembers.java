@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The present members, other than this one, that support channels. Confined to the event
+ * The live members, other than this one, that support channels. Confined to the event
  * loop.
  */
 final class CapableMembers {

@@ -22,13 +22,13 @@ final class Channel implements StateChannel {
 
 	private static final Logger logger = LoggerFactory.getLogger(Channel.class);
 
-	/** Most reliable sends of large changes at the same time. */
+	/** Maximum number of concurrent reliable sends of large changes. */
 	private static final int MAX_SENDING = 8;
 
-	/** Most bytes that may wait to be merged off the event loop, or to be sent. */
+	/** Maximum number of bytes queued for merging off the event loop, or for sending. */
 	private static final long MAX_WAITING_BYTES = 64L * 1024 * 1024;
 
-	/** A large change to send reliably, and the members that it was not sent to yet. */
+	/** A large change to send reliably, and its remaining recipients. */
 	private record Parcel(byte[] encoded, Deque<ChannelMember> receivers) {
 	}
 
@@ -48,7 +48,7 @@ final class Channel implements StateChannel {
 
 	private final int headerBytes;
 
-	/** Runs the calls of the state, in order. */
+	/** Runs calls to the state, in order. */
 	private final Executor stateCalls;
 
 	private final Deque<Parcel> parcels = new ArrayDeque<>();
@@ -65,16 +65,6 @@ final class Channel implements StateChannel {
 
 	private boolean closed;
 
-	/**
-	 * Creates a channel without opening it.
-	 * @param self the name of this member
-	 * @param runtime the event loop
-	 * @param network carries the messages
-	 * @param members the members that support channels
-	 * @param config the settings
-	 * @param state this member's copy of the state
-	 * @param onClose called with the channel when it is closed
-	 */
 	Channel(String self, NodeRuntime runtime, ChannelNetwork network, CapableMembers members, StateChannelConfig config,
 			ReplicatedState state, Consumer<Channel> onClose) {
 		this.runtime = runtime;
@@ -194,7 +184,7 @@ final class Channel implements StateChannel {
 		}
 	}
 
-	/** Merges a change, passes on the new part of it, and continues. */
+	/** Merges a change, relays the part that was new, and continues. */
 	void merge(byte[] change, Runnable then) {
 		call(change.length, () -> {
 			byte[] news = this.state.merge(change);
@@ -237,7 +227,7 @@ final class Channel implements StateChannel {
 		return this.state;
 	}
 
-	/** Runs a task on the event loop, at once if called on it. */
+	/** Runs a task on the event loop, immediately if already on it. */
 	void onLoop(Runnable work) {
 		if (this.runtime.inEventLoop()) {
 			work.run();

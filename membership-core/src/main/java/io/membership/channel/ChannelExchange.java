@@ -37,7 +37,8 @@ final class ChannelExchange {
 	private static final int MAX_WAITING = 64;
 
 	/**
-	 * Early exchanges that may fail in a row before the next one waits for the interval.
+	 * Number of consecutive early exchanges that may fail before falling back to the
+	 * interval.
 	 */
 	private static final int MAX_RETRIES = 3;
 
@@ -48,7 +49,7 @@ final class ChannelExchange {
 
 	private static final long LATER_NANOS = 2_000_000_000L;
 
-	/** Keeps a member from being asked by more than a hundred others in a second. */
+	/** Limits the requests that one member receives to about a hundred per second. */
 	private static final long PER_MEMBER_NANOS = 10_000_000L;
 
 	private static final int SCALE_THRESHOLD = 32;
@@ -156,7 +157,7 @@ final class ChannelExchange {
 			return;
 		}
 		long interval = scaled(this.channel.config().exchangeInterval().toNanos(), this.members.size() + 1);
-		// half to one and a half of the interval, so that members do not fall into step
+		// 0.5 to 1.5 times the interval, so that members do not synchronize
 		this.runtime.schedule(interval / 2 + this.runtime.random().nextLong(interval), this::tick);
 		long now = this.runtime.nanoTime();
 		this.begun.values().removeIf((waiting) -> now - waiting.since() > EXPIRY_NANOS);
@@ -186,7 +187,7 @@ final class ChannelExchange {
 		begin((peer != null) ? peer : members.get(this.runtime.random().nextInt(members.size())));
 	}
 
-	/** Takes the next member that is still there, and forgets those that are not. */
+	/** Takes the next member that is still present and discards the others. */
 	private @Nullable ChannelMember nextAhead() {
 		Iterator<String> names = this.ahead.iterator();
 		while (names.hasNext()) {

@@ -30,7 +30,7 @@ public interface ChannelMember {
 	Map<String, String> tags();
 
 	/**
-	 * Returns whether the member takes part in channels.
+	 * Returns whether the member supports channels.
 	 * @return whether it has an open channel
 	 */
 	boolean channels();

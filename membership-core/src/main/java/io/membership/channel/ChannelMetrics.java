@@ -6,14 +6,14 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongSupplier;
 
 /**
- * Counters of a {@link StateChannel}, which continue when a closed channel is opened
- * again. Thread-safe.
+ * Counters of a {@link StateChannel}, which are not reset when the channel is closed and
+ * reopened. Thread-safe.
  *
  * @since 0.1.0
  */
 public final class ChannelMetrics {
 
-	/** Counted events. */
+	/** The available counters. */
 	public enum Counter {
 
 		/** Bytes sent reliably, without the overhead of the gossip layer. */
@@ -26,17 +26,20 @@ public final class ChannelMetrics {
 		BROADCASTS_SMALL,
 		/** Changes of this member that were sent reliably. */
 		BROADCASTS_LARGE,
-		/** Exchanges begun by this member. */
+		/** Exchanges initiated by this member. */
 		EXCHANGES,
-		/** Exchanges begun by this member that found a difference. */
+		/** Exchanges initiated by this member that found a difference. */
 		EXCHANGES_DIFFERENT,
 		/** Exchanges that failed because the other member was not reached. */
 		EXCHANGES_FAILED,
 		/** Messages that could not be decoded, or belonged to no current exchange. */
 		REFUSED,
-		/** Messages dropped because too many bytes waited to be merged. */
+		/** Messages dropped because too many bytes were queued for merging. */
 		OVERFLOWED,
-		/** Large changes dropped because too many bytes waited to be sent, per member. */
+		/**
+		 * Large changes dropped because too many bytes were queued for sending, per
+		 * member.
+		 */
 		SENDS_DROPPED,
 		/** Large changes that did not reach a member. */
 		SENDS_FAILED,

@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gossip layer as the channels of a member use it. Confined to the event loop, except
- * for {@link #maxMessageBytes()} and {@link #figures()}.
+ * The view of the gossip layer that channels need. Confined to the event loop, except for
+ * {@link #maxMessageBytes()} and {@link #figures()}.
  *
  * @since 0.1.0
  */
@@ -24,7 +24,7 @@ public interface ChannelNetwork {
 
 	/**
 	 * Returns the metrics of the member's channels. Any thread.
-	 * @return the figures
+	 * @return the metrics
 	 */
 	MemberChannelMetrics figures();
 
@@ -56,7 +56,8 @@ public interface ChannelNetwork {
 		 * @param message the bytes
 		 * @param sent called on the event loop when it has been sent; {@code null} for no
 		 * call
-		 * @return whether all members understand that; if not, the message must be queued
+		 * @return whether all members support direct broadcast; if not, the message must
+		 * be queued
 		 */
 		boolean broadcastDirect(byte[] message, @Nullable Runnable sent);
 
@@ -69,7 +70,7 @@ public interface ChannelNetwork {
 		void queue(byte[] message, @Nullable Runnable finished);
 
 		/**
-		 * Queues a message that replaces a waiting one of the same name.
+		 * Queues a message that replaces a queued one with the same name.
 		 * @param message the bytes
 		 * @param name the name
 		 * @param finished as in {@link #queue(byte[], Runnable)}; also called when it is

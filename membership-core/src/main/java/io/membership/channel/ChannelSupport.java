@@ -22,9 +22,9 @@ public interface ChannelSupport {
 	};
 
 	/**
-	 * Returns whether applications send messages of their own, which may begin like those
-	 * of channels.
-	 * @return whether a message that cannot be decoded may be one of the application
+	 * Returns whether applications send messages that may start with the same bytes as
+	 * channel messages.
+	 * @return whether a message that cannot be decoded may be an application message
 	 */
 	default boolean sharesMessages() {
 		return false;

@@ -45,14 +45,6 @@ public final class Channels {
 	/** Names of the open channels. Any thread. */
 	private final Set<String> names = ConcurrentHashMap.newKeySet();
 
-	/**
-	 * Creates an empty table of channels.
-	 * @param self the name of this member
-	 * @param runtime the event loop
-	 * @param network carries the messages of the channels
-	 * @param known all known members, this one included
-	 * @param support announces that this member supports channels
-	 */
 	public Channels(String self, NodeRuntime runtime, ChannelNetwork network,
 			Supplier<? extends Collection<? extends ChannelMember>> known, ChannelSupport support) {
 		this.self = self;

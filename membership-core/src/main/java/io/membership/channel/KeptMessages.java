@@ -9,8 +9,8 @@ import io.membership.channel.MessageLogFormat.Message;
 import io.membership.runtime.MemoryBudget;
 
 /**
- * The messages of the last minutes, for members that have missed them. Drops the oldest
- * ones when there is no room. Not thread-safe.
+ * Retains the messages of the last few minutes for members that missed them, and evicts
+ * the oldest when full. Not thread-safe.
  */
 final class KeptMessages {
 
@@ -49,13 +49,13 @@ final class KeptMessages {
 		forgetOld(now);
 	}
 
-	/** Returns the messages with their present age. */
+	/** Returns the messages with their current age. */
 	List<Message> all(long now) {
 		forgetOld(now);
 		return this.messages.stream().map((kept) -> kept.at(now)).toList();
 	}
 
-	/** Gives the memory back. */
+	/** Releases the memory. */
 	void clear() {
 		while (!this.messages.isEmpty()) {
 			dropOldest();

@@ -9,19 +9,19 @@ import java.util.function.BiConsumer;
 import io.membership.runtime.Guarded;
 
 /**
- * The metrics of all channels that a member has opened since it was created. Channels
- * that are opened again continue to count. Thread-safe.
+ * The metrics of all channels that a member has opened since it was created. Counts are
+ * not reset when a channel is reopened. Thread-safe.
  *
  * @since 0.1.0
  */
 public final class MemberChannelMetrics {
 
-	/** Number of channels with metrics of their own. */
+	/** Maximum number of channels with separate metrics. */
 	public static final int MAX_NAMES = 16;
 
 	/**
-	 * Name under which all further channels count, so that a member with very many
-	 * channels does not have very many meters.
+	 * Name under which all remaining channels are counted, which bounds the number of
+	 * meters.
 	 */
 	public static final String OTHERS = "others";
 
@@ -35,7 +35,7 @@ public final class MemberChannelMetrics {
 
 	private final Guarded<State> state = new Guarded<>(new State());
 
-	/** Creates figures without a channel. */
+	/** Creates an instance without any channels. */
 	public MemberChannelMetrics() {
 	}
 

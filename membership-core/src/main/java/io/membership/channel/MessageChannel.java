@@ -14,16 +14,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends messages of any size up to 1 MiB to all other members that have the same channel
  * open. Small ones go directly to all members, or are gossiped, and large ones are sent
- * to each member by TCP. Members exchange what one of them has missed in the last five
- * minutes, as far as their {@link MemoryBudget} allows, and learn what they have lost if
- * they were cut off for longer, or if their receiver was too slow. Each message arrives
- * once, in no particular order, and only at members that had opened the channel before it
- * was sent. Thread-safe.
+ * to each member by TCP. Messages missed in the last five minutes are recovered from
+ * peers, as far as their {@link MemoryBudget} allows. Losses due to a longer outage or a
+ * slow receiver are reported. Each message arrives once, in no particular order, and only
+ * at members that had opened the channel before it was sent. Thread-safe.
  */
 @Internal
 public final class MessageChannel implements AutoCloseable {
 
-	/** Messages that wait for the receiver at most. */
+	/** Maximum number of messages pending for the receiver. */
 	static final int WAITING_MESSAGES = 10_000;
 
 	private final NodeRuntime runtime;
@@ -92,7 +91,8 @@ public final class MessageChannel implements AutoCloseable {
 	}
 
 	/**
-	 * Begins to call the receiver, first with what has arrived since the channel is open.
+	 * Starts calling the receiver, beginning with the messages buffered since the channel
+	 * was opened.
 	 */
 	public void resume() {
 		this.mailbox.resume();
@@ -138,8 +138,8 @@ public final class MessageChannel implements AutoCloseable {
 	}
 
 	/**
-	 * Counts lost messages until the receiver learns of them, in one call for each
-	 * sender: those that never arrived, and those for which there was no room.
+	 * Counts lost messages (never received, or dropped for lack of space) until the
+	 * receiver is notified, with one call per sender.
 	 */
 	private static final class Losses implements Mailbox.Rule<Delivery> {
 

@@ -15,11 +15,11 @@ import io.membership.wire.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings messages of any size to all members that have the same channel open, each once.
- * Members keep the messages of the last minutes, and exchanges of the channel find those
- * that one has missed. A member that was cut off for longer learns that it has missed
- * some. Messages from before a member has created its log are not for it. The order is
- * that of arrival. Confined to the event loop.
+ * Delivers messages of any size, once each, to all members that have the same channel
+ * open. Members retain the messages of the last few minutes, and the channel's exchanges
+ * recover missed ones. A member that was unreachable for longer is notified of the loss.
+ * Messages sent before a member created its log are not delivered to it. Messages are
+ * delivered in arrival order. Confined to the event loop.
  */
 final class MessageLog implements ReplicatedState {
 
@@ -105,7 +105,7 @@ final class MessageLog implements ReplicatedState {
 		return MessageLogFormat.encode(heads(), offered().toList());
 	}
 
-	/** Also gives up messages that have been missing for too long. */
+	/** Also abandons messages that have been missing for too long. */
 	@Override
 	public byte[] digest() {
 		this.streams.giveUp();
@@ -139,9 +139,9 @@ final class MessageLog implements ReplicatedState {
 	}
 
 	/**
-	 * Notes that another member mentions a message. If this one should have sent it but
-	 * has not, it begins a new stream, whose numbers nothing has taken. A run that others
-	 * refuse takes none either.
+	 * Records that another member refers to a message. If the message is attributed to
+	 * this member but was never sent, starts a new stream with unused sequence numbers. A
+	 * run that peers reject is replaced as well.
 	 */
 	private void claimed(Source source, long number) {
 		if (source.member().equals(this.self) && source.run() <= this.streams.latestRun()
@@ -155,7 +155,7 @@ final class MessageLog implements ReplicatedState {
 		return (stream != null) ? stream.end() : 0;
 	}
 
-	/** Gives the memory back. */
+	/** Releases the memory. */
 	void close() {
 		this.streams.clear();
 		this.kept.clear();

@@ -121,8 +121,8 @@ final class MessageLogFormat {
 	}
 
 	/**
-	 * How far the messages of a process reach.
-	 *
+	 * The latest sequence number of a process.
+	 * 
 	 * @param source the process
 	 * @param last the number of its last message
 	 */

@@ -6,10 +6,10 @@ import java.util.TreeSet;
 
 import io.membership.runtime.MemoryBudget;
 
-/** Which messages of one process are known. Not thread-safe. */
+/** Tracks which messages of one process have been received. Not thread-safe. */
 final class MessageStream {
 
-	/** Most messages behind a gap that are remembered. */
+	/** Maximum number of messages tracked beyond a gap. */
 	static final int MAX_LATER = 10_000;
 
 	/** Memory that such a message takes. */
@@ -23,7 +23,7 @@ final class MessageStream {
 
 	private final MemoryBudget.Share memory;
 
-	/** All messages up to this number are known, or given up. */
+	/** All messages up to this number are known, or abandoned. */
 	private long complete;
 
 	/** The numbers of known messages behind a gap. */
@@ -35,7 +35,7 @@ final class MessageStream {
 	/** When the gap was noticed. */
 	private long since;
 
-	/** Messages that were given up early, because too many had come after them. */
+	/** Messages abandoned early because too many later ones had arrived. */
 	private long skipped;
 
 	/**
@@ -65,8 +65,8 @@ final class MessageStream {
 	}
 
 	/**
-	 * Notes a message. Without memory for what is behind a gap, gives up the messages
-	 * that are missing.
+	 * Records a message. If there is no memory to track it beyond a gap, abandons the
+	 * missing messages.
 	 * @return whether it is new
 	 */
 	boolean take(long number, long now) {
@@ -87,7 +87,7 @@ final class MessageStream {
 		return true;
 	}
 
-	/** Notes that the messages up to a number exist. */
+	/** Records that the messages up to a number exist. */
 	void extend(long last, long now) {
 		if (this.complete == this.end) {
 			this.since = now;
@@ -96,7 +96,7 @@ final class MessageStream {
 	}
 
 	/**
-	 * Gives up messages that have been missing for too long.
+	 * Abandons messages that have been missing for too long.
 	 * @return how many are lost
 	 */
 	long giveUp(long now) {
@@ -109,7 +109,7 @@ final class MessageStream {
 	}
 
 	/**
-	 * Gives up all missing messages, and the memory for the others.
+	 * Abandons all missing messages and releases the memory.
 	 * @return how many are lost
 	 */
 	long giveUp() {

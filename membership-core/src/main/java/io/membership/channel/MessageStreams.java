@@ -16,18 +16,19 @@ import io.membership.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which messages of all members are known, and which are lost. Confined to the event
- * loop.
+ * Tracks received and lost messages for all members. Confined to the event loop.
  */
 final class MessageStreams {
 
-	/** Processes of one member whose messages may be on their way at the same time. */
+	/**
+	 * Number of processes of one member that can have messages in flight concurrently.
+	 */
 	private static final int RUNS = 2;
 
-	/** Largest difference between the wall clocks of two members. */
+	/** Maximum tolerated clock skew between two members. */
 	private static final Duration CLOCK_DIFFERENCE = Duration.ofDays(1);
 
-	/** How far they usually are apart at most. */
+	/** Typical upper bound of the clock skew. */
 	private static final Duration USUAL_DIFFERENCE = Duration.ofMinutes(1);
 
 	/** Processes of forgotten members that are remembered. */
@@ -56,13 +57,6 @@ final class MessageStreams {
 	 */
 	private final Map<Source, Long> former = new LinkedHashMap<>();
 
-	/**
-	 * Creates the streams of a new log.
-	 * @param self this process
-	 * @param clock monotonic nanoseconds
-	 * @param memory the memory for the numbers of messages
-	 * @param receiver learns of lost messages
-	 */
 	MessageStreams(Source self, LongSupplier clock, MemoryBudget.Share memory, MessageChannel.Receiver receiver) {
 		this.self = self;
 		this.clock = clock;
@@ -111,7 +105,9 @@ final class MessageStreams {
 		return !this.streams.containsKey(source) && runsOf(source.member()).size() >= RUNS;
 	}
 
-	/** All messages of a process that began after this one are for this one. */
+	/**
+	 * All messages of a process that started after this one are addressed to this one.
+	 */
 	private MessageStream create(Source source, long before) {
 		Long last = this.former.get(source);
 		if (last == null) {
@@ -133,13 +129,13 @@ final class MessageStreams {
 				+ Duration.ofNanos(this.clock.getAsLong() - this.created).plus(CLOCK_DIFFERENCE).toMillis();
 	}
 
-	/** Gives up messages that have been missing for too long. */
+	/** Abandons messages that have been missing for too long. */
 	void giveUp() {
 		long now = this.clock.getAsLong();
 		this.streams.forEach((source, stream) -> lost(source, stream.giveUp(now)));
 	}
 
-	/** Notes that a member is known, or forgotten. */
+	/** Records that a member is known, or forgotten. */
 	void memberChanged(String member, boolean known) {
 		if (known) {
 			this.members.add(member);
@@ -174,7 +170,7 @@ final class MessageStreams {
 		this.memory.add(-FORMER_BYTES);
 	}
 
-	/** Gives the memory back. */
+	/** Releases the memory. */
 	void clear() {
 		this.streams.values().forEach(MessageStream::giveUp);
 		this.streams.clear();

@@ -3,9 +3,8 @@ package io.membership.channel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A state that every member of a {@link StateChannel} holds a copy of. Any member may
- * make changes; gossip brings them to the others, and exchanges of the state recover
- * missed ones.
+ * State that is replicated to every member of a {@link StateChannel}. Any member may make
+ * changes; gossip disseminates them, and state exchanges recover missed ones.
  * <p>
  * {@link #merge} must be commutative and idempotent: changes arrive in any order, more
  * than once, and are also part of a {@link #snapshot}. Examples are a set that only
@@ -25,7 +24,7 @@ public interface ReplicatedState {
 	 * @param change a change that another member has passed to
 	 * {@link StateChannel#broadcast}, or a {@link #difference}, or a {@link #snapshot};
 	 * untrusted bytes
-	 * @return the new part, to be passed on to others; {@code null} if the change had no
+	 * @return the new part, to be relayed to others; {@code null} if the change had no
 	 * effect, or other members do not need it
 	 */
 	byte @Nullable [] merge(byte[] change);

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
  * soon after a member has appeared, two members compare their states and send each other
  * the missing parts.
  * <p>
- * Only members that run this library take part. With Serf's protocol, a member with an
+ * Only members that run this library participate. With Serf's protocol, a member with an
  * open channel announces it by the tag {@value #TAG}, and messages of a channel go only
  * to members with that tag: a Serf agent in the same cluster sees the tag and nothing
- * else. Memberlist's protocol has no tags, so the messages go to every member; one that
- * has not opened the channel, or is written in Go, receives them as messages of the
- * application, which begin with the byte {@code c5}.
+ * else. The memberlist protocol has no tags, so the messages go to every member; one that
+ * has not opened the channel, or is written in Go, receives them as application messages,
+ * which start with the byte {@code c5}.
  * <p>
  * Every method may be called from any thread and never blocks.
  *
@@ -64,7 +64,7 @@ public interface StateChannel extends AutoCloseable {
 	/**
 	 * Exchanges the state soon with a member that has changes which this one lacks.
 	 * @param member the name of the member; if the channel does not know it, a random one
-	 * takes its place
+	 * is used instead
 	 */
 	void exchangeSoon(String member);
 

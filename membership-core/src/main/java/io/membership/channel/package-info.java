@@ -1,6 +1,6 @@
 /**
- * State that members share, with either protocol: small changes are gossiped, large ones
- * are sent reliably, and exchanges between two members recover missed changes.
+ * Replicated state for either protocol: small changes are gossiped, large ones are sent
+ * reliably, and pairwise exchanges recover missed changes.
  */
 @NullMarked
 package io.membership.channel;

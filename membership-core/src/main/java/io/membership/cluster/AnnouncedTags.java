@@ -14,11 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The tags that a member announces: those of its application, and the meaning of the one
- * that announces channel support. Immutable.
+ * The tags that a member announces: the application's tags, and the decoded tag for
+ * channel support. Immutable.
  *
  * @param own the tags of the application, sorted by name
- * @param channels whether the member takes part in channels
+ * @param channels whether the member supports channels
  * @param channelsSince when its run began, if it has opened a channel in it; otherwise 0
  */
 @Internal

@@ -7,17 +7,17 @@ import io.membership.SettingRules;
 /**
  * Limits of each of the three broadcast queues: joins and leaves, user events, queries.
  *
- * @param checkInterval time between checks of the queues, which trim them and warn about
- * their depth. Lower it to notice a flood earlier
+ * @param checkInterval time between checks of the queues, which trim them and log their
+ * depth. Lower it to detect a flood earlier
  * @param depthWarning depth from which a check logs a warning. Raise it if bursts are
  * normal in your cluster
  * @param maxDepth number of broadcasts that a queue keeps; beyond it, the member drops
  * the most often transmitted ones. Raise it for large bursts of events; each entry takes
  * memory and bandwidth
- * @param minDepth lower bound of a limit that follows the cluster: if positive, a queue
- * keeps twice as many broadcasts as there are members, and at least this many. Set it in
- * clusters of thousands of members, where {@link #maxDepth()} is too small when many of
- * them come and go. Zero means the fixed limit {@link #maxDepth()}
+ * @param minDepth lower bound of a limit that scales with the cluster: if positive, a
+ * queue keeps twice as many broadcasts as there are members, and at least this many. Set
+ * it in clusters of thousands of members, where {@link #maxDepth()} is too small when
+ * many of them come and go. Zero means the fixed limit {@link #maxDepth()}
  * @since 0.1.0
  */
 public record BroadcastLimits(Duration checkInterval, int depthWarning, int maxDepth, int minDepth) {

@@ -26,20 +26,20 @@ import io.membership.runtime.TransportFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of a cluster that speaks Serf's protocol. Members have tags; they leave or
- * fail, and the cluster remembers them for a while. User events are ordered by a Lamport
- * clock, queries are answered directly to the sender, and encryption keys can change at
- * run time. A member also keeps network coordinates, and a snapshot from which it rejoins
- * after a restart. Wire-compatible with Serf agents.
+ * A member of a cluster that speaks Serf's protocol. Members have tags, and are retained
+ * for a while after they leave or fail. User events are ordered by a Lamport clock,
+ * queries are answered directly to the sender, and encryption keys can change at runtime.
+ * A member also keeps network coordinates, and a snapshot from which it rejoins after a
+ * restart. Wire-compatible with Serf agents.
  * <p>
  * Every method may be called from any thread. Methods that return a future never block,
- * and report every failure through it: an invalid argument as an
+ * and report every failure through the future: an invalid argument as an
  * {@link IllegalArgumentException}, and a member that is not running or has left the
  * cluster as an {@link IllegalStateException}.
  * <p>
- * A cluster that was shut down can be started again. It then continues with its
- * listeners, its tags, its clocks and the members that it knew: listeners receive what
- * has changed meanwhile, and no event twice.
+ * A cluster that was shut down can be started again. It keeps its listeners, tags, clocks
+ * and member table, so listeners receive only what changed in the meantime and never the
+ * same event twice.
  *
  * @since 0.1.0
  */
@@ -74,7 +74,7 @@ public interface Cluster extends AutoCloseable {
 	 * reads it first and joins its members in the background.
 	 * @throws IOException if the address or port cannot be bound
 	 * @throws ConfigException if the snapshot file cannot be read
-	 * @throws IllegalStateException if it is running, or its shutdown has not ended
+	 * @throws IllegalStateException if it is running, or its shutdown has not completed
 	 */
 	void start() throws IOException;
 
@@ -102,8 +102,8 @@ public interface Cluster extends AutoCloseable {
 	Optional<ClusterMember> member(String name);
 
 	/**
-	 * Returns the members that the snapshot named when this run began: those that were
-	 * alive or had failed at the end of the previous run.
+	 * Returns the members that the snapshot listed at startup: those that were alive or
+	 * had failed at the end of the previous run.
 	 * @return the names, without this member's own; empty without a snapshot
 	 */
 	Set<String> remembered();
@@ -118,30 +118,29 @@ public interface Cluster extends AutoCloseable {
 	CompletableFuture<Void> updateTags(Map<String, String> tags);
 
 	/**
-	 * Sends a user event to the whole cluster, this member included. The events of one
-	 * member are sent in the order of these calls, no faster than the other members can
-	 * receive them; the others wait.
+	 * Sends a user event to the whole cluster, including this member. Events are sent in
+	 * call order, and are queued if they are published faster than the other members can
+	 * receive them.
 	 * @param name its name
 	 * @param payload its payload; name and payload together must not exceed the
 	 * configured limit
 	 * @param coalesce whether receivers may deliver only the latest event of that name
-	 * @return completes when its turn to be sent has come, so a caller with many events
-	 * can wait; fails with an {@link IllegalArgumentException} if it is too large, and
-	 * with an {@link IllegalStateException} if as many events wait as
-	 * {@link EventsConfig#queueCapacity()} allows
+	 * @return completes when the event leaves the send queue, which lets a caller apply
+	 * back pressure; fails with an {@link IllegalArgumentException} if it is too large,
+	 * and with an {@link IllegalStateException} if {@link EventsConfig#queueCapacity()}
+	 * events are already queued
 	 */
 	CompletableFuture<@Nullable Void> publish(String name, byte[] payload, boolean coalesce);
 
 	/**
-	 * Sends a user event that belongs to a trace. Members that use this library get the
-	 * span with the event, if both fit into the limit of its size, and if gossip carries
-	 * the event: a member that was absent gets it later, without the span.
+	 * Sends a user event with a trace context. Members that use this library receive the
+	 * context if it fits within the event size limit. A member that catches up later
+	 * through push/pull receives the event without it.
 	 * @param name its name
 	 * @param payload its payload
 	 * @param coalesce whether receivers may deliver only the latest event of that name
-	 * @param traceParent the span in which the application publishes, as in W3C's header
-	 * traceparent; {@code null} for none. Malformed text counts as none: tracing never
-	 * stops an event
+	 * @param traceParent the W3C {@code traceparent} of the publishing span; {@code null}
+	 * for none. A malformed value is ignored, so that tracing never blocks an event
 	 * @return as {@link #publish(String, byte[], boolean)} does
 	 */
 	CompletableFuture<@Nullable Void> publish(String name, byte[] payload, boolean coalesce,
@@ -159,20 +158,20 @@ public interface Cluster extends AutoCloseable {
 	CompletableFuture<@Nullable Void> leave();
 
 	/**
-	 * Declares a failed member left, so no member tries to reconnect to it. A member that
-	 * is alive refutes this.
+	 * Marks a failed member as left, so that no member tries to reconnect to it. A member
+	 * that is alive refutes this.
 	 * @param name its name
-	 * @param prune whether all members also forget it at once
+	 * @param prune whether all members also remove it immediately
 	 * @return completes when the intent has been gossiped; fails with a
-	 * {@link TimeoutException} after the broadcast time-out, and with an
+	 * {@link TimeoutException} after the broadcast timeout, and with an
 	 * {@link IllegalArgumentException} for this member itself
 	 */
 	CompletableFuture<@Nullable Void> forceLeave(String name, boolean prune);
 
 	/**
-	 * Forgets a failed or left member at once, on this member only.
+	 * Removes a failed or left member immediately, on this member only.
 	 * @param name its name
-	 * @return whether a member was forgotten
+	 * @return whether a member was removed
 	 */
 	CompletableFuture<Boolean> forget(String name);
 
@@ -185,7 +184,7 @@ public interface Cluster extends AutoCloseable {
 	Optional<Coordinate> coordinate(String name);
 
 	/**
-	 * Sends a query to the cluster, this member included if it matches the filters.
+	 * Sends a query to the cluster, including this member if it matches the filters.
 	 * @param request the query and its filters
 	 * @param listener receives acks and answers; not called if this member is not running
 	 * @return the query; its futures fail with an {@link IllegalStateException} if this
@@ -194,16 +193,16 @@ public interface Cluster extends AutoCloseable {
 	PendingQuery query(QueryRequest request, QueryListener listener);
 
 	/**
-	 * Returns the default time-out of queries, which grows with the cluster.
+	 * Returns the default query timeout, which grows with the cluster.
 	 * @return gossip interval times multiplier times ceil(log10(members + 1))
 	 */
 	Duration defaultQueryTimeout();
 
 	/**
-	 * Adds a listener. It receives all later events, on another thread and one at a time.
+	 * Adds a listener. It receives all later events, sequentially and off the event loop.
 	 * Each listener has a bounded mailbox, so a slow one does not delay the others. When
 	 * the mailbox is full, user events and queries are dropped and counted, and events of
-	 * one member are merged into their net effect.
+	 * one member are coalesced into their net effect.
 	 * @param listener receives the events
 	 * @return ends the subscription
 	 * @see ClusterMetrics#listeners()
@@ -211,16 +210,16 @@ public interface Cluster extends AutoCloseable {
 	Subscription subscribe(ClusterListener listener);
 
 	/**
-	 * Adds a listener whose events are collected until {@link Subscription#resume()}.
+	 * Adds a listener whose events are buffered until {@link Subscription#resume()}.
 	 * @param listener receives the events, as for {@link #subscribe}
 	 * @return resumes and ends the subscription
 	 */
 	Subscription subscribePaused(ClusterListener listener);
 
 	/**
-	 * Adds a listener for some kinds of events, which are collected until
-	 * {@link Subscription#resume()}. Separate listeners for user events and queries can
-	 * wait in one for what the other does.
+	 * Adds a listener for some kinds of events, which are buffered until
+	 * {@link Subscription#resume()}. With separate listeners for user events and queries,
+	 * one can block on the other without deadlock.
 	 * @param listener receives the events, as for {@link #subscribe}
 	 * @param kinds the kinds of events that it receives
 	 * @return resumes and ends the subscription
@@ -247,8 +246,8 @@ public interface Cluster extends AutoCloseable {
 	Map<String, String> tags();
 
 	/**
-	 * Opens a channel on which members that run this library share a state. When the
-	 * first channel opens, this member announces its support by the tag
+	 * Opens a channel that replicates state among the members that run this library. When
+	 * the first channel opens, this member announces its support by the tag
 	 * {@value StateChannel#TAG}.
 	 * @param settings name and settings; must be the same on every member
 	 * @param state this member's copy of the state
@@ -268,8 +267,8 @@ public interface Cluster extends AutoCloseable {
 	NodeRuntime runtime();
 
 	/**
-	 * Returns the memory for what other nodes say, for layers built on this member. Each
-	 * run has its own.
+	 * Returns the memory budget for data received from peers, for layers built on this
+	 * member. Each run has a new budget.
 	 * @return the budget, which {@link io.membership.gossip.LimitsConfig#memory()} sizes
 	 * @throws IllegalStateException if this member was not started
 	 */
@@ -288,7 +287,7 @@ public interface Cluster extends AutoCloseable {
 	ClusterConfig config();
 
 	/**
-	 * Returns the gossip layer below.
+	 * Returns the underlying gossip layer.
 	 * @return the member of the gossip cluster
 	 */
 	Memberlist memberlist();

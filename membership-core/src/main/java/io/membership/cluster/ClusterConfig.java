@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Settings of a {@link Cluster}. Immutable. Start from {@link #of}, which has the
- * defaults of Serf's library, and change groups of settings: {@code
+ * defaults of Serf's library, and adjust individual groups: {@code
  * ClusterConfig.of(memberlist).withQueries((queries) -> queries.withSizeLimit(2048))}.
  * {@link Cluster#create Cluster.create} checks the settings.
  *
@@ -28,16 +28,16 @@ import org.jspecify.annotations.Nullable;
  * to 512 bytes when encoded
  * @param protocolVersion version of Serf's protocol to speak, 2 to 5. Lower it only while
  * members with an old version of Serf are in the cluster; tags need 3 and queries 4
- * @param members how members are remembered, reached again and forgotten
+ * @param members retention of and reconnection to failed and left members
  * @param events user events, and how events reach the listeners
- * @param queries limits and time-outs of queries
+ * @param queries limits and timeouts of queries
  * @param broadcasts limits of the broadcast queues
  * @param leave how the member leaves
  * @param snapshot the snapshot file for rejoining after a restart
- * @param keyringFile file in which the member saves its keys whenever they change at run
- * time; {@code null} for none. The member does not read it: see {@link #readKeyring}
+ * @param keyringFile file in which the member saves its keys whenever they change at
+ * runtime; {@code null} for none. The member does not read it: see {@link #readKeyring}
  * @param coordinates whether the member keeps network coordinates, from which it
- * estimates the round-trip time between any two members. They make acks some bytes larger
+ * estimates the round-trip time between any two members. They add a few bytes to each ack
  * @since 0.1.0
  */
 public record ClusterConfig(MemberlistConfig memberlist, Map<String, String> tags, int protocolVersion,
@@ -136,7 +136,7 @@ public record ClusterConfig(MemberlistConfig memberlist, Map<String, String> tag
 
 	/**
 	 * Checks all settings of this layer. {@link Cluster#create Cluster.create} calls this
-	 * method; call it to find an invalid setting earlier.
+	 * method; call it to detect invalid settings earlier.
 	 * @throws ConfigException if a setting is invalid
 	 */
 	public void check() {

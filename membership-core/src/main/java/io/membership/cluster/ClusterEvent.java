@@ -33,13 +33,13 @@ public sealed interface ClusterEvent {
 
 	/**
 	 * A user event arrived.
-	 *
+	 * 
 	 * @param time its Lamport time, unsigned
 	 * @param name its name, untrusted text
 	 * @param payload its payload
 	 * @param coalesce whether only the latest event of that name is wanted
-	 * @param traceParent the sender's span, as in W3C's header traceparent; {@code
-	 * null} if the sender does not trace, or the event arrived by an exchange of states
+	 * @param traceParent the W3C {@code traceparent} of the sender's span; {@code null}
+	 * if the sender does not trace, or the event arrived through push/pull
 	 */
 	record User(long time, String name, byte[] payload, boolean coalesce,
 			@Nullable String traceParent) implements ClusterEvent {
@@ -69,13 +69,13 @@ public sealed interface ClusterEvent {
 	/**
 	 * Another node uses this member's name, and the cluster has voted on which of the two
 	 * is the real one.
-	 *
+	 * 
 	 * @param name the name
 	 * @param other address of the other node
 	 * @param votes number of members that answered
 	 * @param forThisMember number of votes for this member
-	 * @param lost whether this member lost the vote and stepped back: it takes no part in
-	 * the cluster while the other node lives, and {@link Cluster#state()} is
+	 * @param lost whether this member lost the vote and withdrew: it stays out of the
+	 * cluster while the other node is alive, and {@link Cluster#state()} is
 	 * {@link LifecycleState#NAME_LOST}
 	 */
 	record NameConflict(String name, InetSocketAddress other, int votes, int forThisMember,

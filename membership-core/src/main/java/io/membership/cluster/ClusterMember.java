@@ -14,7 +14,7 @@ import io.membership.gossip.ProtocolVersions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of the cluster as this member knew it at one moment. Immutable. Names and tags
+ * An immutable snapshot of a cluster member, as seen by the local member. Names and tags
  * come from the network: treat them as untrusted text. {@link #toString()} is safe to
  * log.
  *
@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  * @param statusTime Lamport time of the latest change of its status, unsigned; 0 with
  * memberlist's protocol
  * @param versions its protocol versions; the delegate ones are Serf's
- * @param reapAt when it will be forgotten; {@code null} while it is present, and with
+ * @param reapAt when it will be reaped; {@code null} while it is present, and with
  * memberlist's protocol
- * @param channels whether it takes part in {@linkplain StateChannel channels}
+ * @param channels whether it supports {@linkplain StateChannel channels}
  * @param channelsSince when its run began, in milliseconds by its own clock, if it has
  * opened a channel in it; otherwise 0
  * @since 0.1.0

@@ -16,7 +16,7 @@ import io.membership.runtime.MailboxMetrics;
  */
 public final class ClusterMetrics {
 
-	/** Counted events. */
+	/** The available counters. */
 	public enum Counter {
 
 		/** User events received for the first time. */
@@ -33,29 +33,28 @@ public final class ClusterMetrics {
 		QUERY_DUPLICATE_RESPONSES,
 		/** New intents to join or to leave. */
 		INTENTS,
-		/** Members that failed and came back within the flap time-out. */
+		/** Members that failed and came back within the flap timeout. */
 		FLAPS,
 		/** Coordinates of other members that were rejected. */
 		COORDINATES_REJECTED,
 		/** Messages with a Lamport time that is implausibly far ahead. */
 		CLOCK_JUMPS_REFUSED,
-		/** User events that were too old when this member could have received them. */
+		/** User events that were dropped because they were too old on arrival. */
 		EVENTS_TOO_OLD,
 		/**
-		 * User events of this member that were refused because too many waited to be
-		 * sent, or that still waited when it stopped.
+		 * Local user events that were rejected because the send queue was full, or were
+		 * still queued at shutdown.
 		 */
 		EVENTS_NOT_SENT,
 		/**
-		 * Exchanges of the state that should have brought many user events to a member
-		 * and failed.
+		 * Failed state exchanges that should have delivered a burst of user events.
 		 */
 		EVENT_HANDOVERS_FAILED,
 		/** Serf messages that could not be decoded. */
 		UNDECODABLE,
 		/**
-		 * Answers and acks not sent because the address in the query belongs to no known
-		 * member as their destination.
+		 * Answers and acks not sent because the query's reply address belongs to no known
+		 * member.
 		 */
 		REPLIES_REFUSED,
 		/** Snapshot writes that failed. */
@@ -131,9 +130,9 @@ public final class ClusterMetrics {
 	}
 
 	/**
-	 * Returns the mailbox figures of all listeners of this member, including those of its
+	 * Returns the mailbox metrics of all listeners of this member, including those of its
 	 * services.
-	 * @return a live view of the figures
+	 * @return a live view of the metrics
 	 */
 	public MailboxMetrics listeners() {
 		return this.listeners;

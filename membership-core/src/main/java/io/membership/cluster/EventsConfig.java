@@ -18,12 +18,12 @@ import io.membership.SettingRules;
  * member may be cut off; older ones are then lost. Each push/pull carries this buffer
  * @param replayOnJoin whether the first join delivers user events from before it. Set it
  * to true if events carry state that a new member needs. With a snapshot, a restarted
- * member receives the events that it missed in any case
- * @param queueCapacity number of events that may wait for a listener of the application.
- * When the queue is full, user events are dropped and changes of one member are merged.
- * Raise it for bursts; it does not help a listener that is always slower. As many user
- * events of this member may wait to be sent; further ones are refused
- * @param coalescing merging of many events into few
+ * member receives the events that it missed regardless
+ * @param queueCapacity maximum number of events pending for an application listener. When
+ * the queue is full, user events are dropped and changes of one member are coalesced.
+ * Raise it for bursts; it does not help a listener that is always slower. The same limit
+ * applies to outgoing user events; any more are rejected
+ * @param coalescing coalescing of bursts
  * @since 0.1.0
  */
 public record EventsConfig(int sizeLimit, int buffer, boolean replayOnJoin, int queueCapacity, Coalescing coalescing) {
@@ -77,30 +77,28 @@ public record EventsConfig(int sizeLimit, int buffer, boolean replayOnJoin, int 
 	}
 
 	/**
-	 * Merging of events that follow each other quickly. A period of zero switches the
-	 * merging of that kind off.
-	 *
-	 * @param memberPeriod longest time that changes of members wait to be delivered
-	 * together, with the last state of each member only. Raise it (Serf's agent uses 3s)
-	 * if listeners do costly work on every change, such as rewriting a configuration;
-	 * they then hear of each change later. Zero delivers each change as it comes
-	 * @param memberQuiescentPeriod time without a further change of a member after which
-	 * the waiting changes are delivered early; with zero, no change waits for others.
-	 * Serf's agent uses 1s
-	 * @param userPeriod longest time that user events which allow merging wait for later
-	 * ones of the same name, of which only the latest is delivered. Raise it if events
-	 * repeat quickly and only the last counts. Zero delivers each event as it comes
-	 * @param userQuiescentPeriod time without a further user event after which the
-	 * waiting ones are delivered early; with zero, no event waits for others. Serf's
-	 * agent uses 1s
+	 * Coalescing of events that occur in quick succession. A period of zero disables
+	 * coalescing for that kind of event.
+	 * 
+	 * @param memberPeriod maximum time for which member changes are batched, keeping only
+	 * the last state of each member. Raise it (Serf's agent uses 3s) if listeners do
+	 * expensive work on every change, such as rewriting a configuration; each change is
+	 * then delivered later. Zero delivers each change immediately
+	 * @param memberQuiescentPeriod quiet time after which batched member changes are
+	 * delivered early; zero disables batching. Serf's agent uses 1s
+	 * @param userPeriod maximum time for which coalescable user events are held, so that
+	 * only the latest with each name is delivered. Raise it if events repeat quickly and
+	 * only the last matters. Zero delivers each event immediately
+	 * @param userQuiescentPeriod quiet time after which held user events are delivered
+	 * early; zero disables holding. Serf's agent uses 1s
 	 */
 	public record Coalescing(Duration memberPeriod, Duration memberQuiescentPeriod, Duration userPeriod,
 			Duration userQuiescentPeriod) {
 
-		/** Delivers each event as it comes: the default of Serf's library. */
+		/** Delivers each event immediately: the default of Serf's library. */
 		public static final Coalescing OFF = new Coalescing(Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO);
 
-		/** The times of the {@code serf} agent. */
+		/** The periods that the {@code serf} agent uses. */
 		public static final Coalescing AGENT = new Coalescing(Duration.ofSeconds(3), Duration.ofSeconds(1),
 				Duration.ofSeconds(3), Duration.ofSeconds(1));
 

@@ -6,8 +6,8 @@ import io.membership.gossip.MergeDelegate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hooks of an application into the gossip layer of a {@link Cluster}, for callbacks that
- * Serf's protocol does not use itself. All run off the event loop.
+ * Application hooks into the gossip layer of a {@link Cluster}, for callbacks that Serf's
+ * protocol does not use itself. All run off the event loop.
  *
  * @param merge may veto joins, or {@code null}
  * @param alive may veto members, or {@code null}

@@ -5,14 +5,14 @@ import java.time.Duration;
 import io.membership.SettingRules;
 
 /**
- * Departure from the cluster.
+ * Settings for leaving the cluster.
  *
  * @param broadcastTimeout longest time to wait until the removal of another member has
  * been gossiped. Raise it in very large clusters, where gossip takes longer
  * @param propagateDelay longest time that a leaving member waits until all others have
  * acknowledged its leave. They usually do so within milliseconds, and a member that is
  * alone does not wait. Raise it on networks that lose many packets. With zero the member
- * tells the others once and does not wait
+ * notifies its peers once and does not wait
  * @since 0.1.0
  */
 public record LeaveConfig(Duration broadcastTimeout, Duration propagateDelay) {

@@ -15,13 +15,13 @@ public enum LifecycleState {
 	ALIVE,
 	/** Announcing that it leaves. */
 	LEAVING,
-	/** Has left; still serving. */
+	/** Has left, but still responds to peers. */
 	LEFT,
 	/** Shut down. */
 	SHUTDOWN,
 	/**
-	 * Has stepped back, because most of the cluster considers another node to be the
-	 * member of its name. Returns to {@link #ALIVE} when that node is gone.
+	 * Has withdrawn, because a majority of the cluster associates its name with another
+	 * node. Returns to {@link #ALIVE} when that node is gone.
 	 */
 	NAME_LOST;
 

@@ -9,15 +9,15 @@ import io.membership.SettingRules;
  * Retention and reconnection of members that failed or left.
  *
  * @param reapInterval time between checks for members that have been gone long enough to
- * be forgotten. Lower it only if the other times are that short, for example in tests
+ * be reaped. Lower it only if the other timeouts are that short, for example in tests
  * @param reconnectInterval time between attempts to reach a failed member again. Lower it
  * to bring members back sooner after an outage; each attempt opens a connection. In a
  * cluster with few failed members, a member skips most attempts
- * @param reconnectTimeout time after which a failed member is forgotten and no longer
- * tried. Lower it to some minutes where members come back under new names, as pods of a
- * Deployment do; a member that was gone for longer must join again
- * @param tombstoneTimeout time after which a member that left is forgotten. Lower it to
- * some minutes where members come back under new names, as pods of a Deployment do; until
+ * @param reconnectTimeout time after which a failed member is reaped and no longer
+ * contacted. Lower it to a few minutes where members come back under new names, as pods
+ * of a Deployment do; a member that was gone for longer must join again
+ * @param tombstoneTimeout time after which a member that left is reaped. Lower it to a
+ * few minutes where members come back under new names, as pods of a Deployment do; until
  * then the member stays listed
  * @param recentIntentTimeout how long the member remembers announced joins and leaves of
  * members that it does not know yet, because gossip can arrive in any order. The default
@@ -27,8 +27,7 @@ import io.membership.SettingRules;
  * @param nameConflictResolution whether the member asks the cluster which node is the
  * real one when another node uses its name. The member that loses the vote shuts down.
  * Set it to false if it should only report the conflict
- * @param reconnectTimeoutOverride decides for single members when they are forgotten
- * after a failure
+ * @param reconnectTimeoutOverride overrides the reconnect timeout for individual members
  * @since 0.1.0
  */
 public record MembersConfig(Duration reapInterval, Duration reconnectInterval, Duration reconnectTimeout,

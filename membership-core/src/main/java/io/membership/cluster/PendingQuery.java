@@ -5,14 +5,14 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query that accepts answers. Thread-safe.
+ * A query in progress that still accepts answers. Thread-safe.
  *
  * @since 0.1.0
  */
 public interface PendingQuery {
 
 	/**
-	 * Returns a future with whether the query was sent.
+	 * Returns a future that tracks the sending of the query.
 	 * @return completes when the query is queued to be gossiped, usually before the first
 	 * reply; fails as {@link #result()} does if nothing was sent
 	 */
@@ -21,13 +21,13 @@ public interface PendingQuery {
 	/**
 	 * Returns a future of all replies. Each answer is kept in memory until then.
 	 * @return completes with the replies so far at the deadline, when the query is
-	 * cancelled, or when the member is shut down; fails with an
+	 * canceled, or when the member is shut down; fails with an
 	 * {@link IllegalArgumentException} if the query is too large or a filter is not a
 	 * valid expression, in which case nothing was sent
 	 */
 	CompletableFuture<QueryResult> result();
 
-	/** Accepts no more answers. The members that received the query are not notified. */
+	/** Stops accepting answers. The members that received the query are not notified. */
 	void cancel();
 
 }

@@ -3,7 +3,7 @@ package io.membership.cluster;
 import io.membership.SettingRules;
 
 /**
- * Limits and time-outs of queries.
+ * Limits and timeouts of queries.
  *
  * @param sizeLimit largest query in bytes when encoded. It must fit into one packet.
  * Raise it together with the size of packets, on all members
@@ -11,15 +11,15 @@ import io.membership.SettingRules;
  * UDP packet, so large ones are lost more often. Raise it on all members
  * @param streamResponseSizeLimit largest answer in bytes that this member sends or
  * accepts on a stream, because it is too large for a packet. Only members that run this
- * library do so. Raise it for larger answers, on all members; the asking member keeps all
- * answers in memory until the query ends. 0 for no such answers
- * @param timeoutMultiplier multiplier for the time that a query without a time-out of its
- * own collects answers, which is gossip interval * multiplier * ceil(log10(n + 1)) for n
- * members. Raise it if handlers are slow or answers get lost; callers that wait for all
- * members then wait longer when one is missing
+ * library do so. Raise it for larger answers, on all members; the querying member keeps
+ * all answers in memory until the query ends. 0 disables such answers
+ * @param timeoutMultiplier multiplier for the default query timeout, which is gossip
+ * interval * multiplier * ceil(log10(n + 1)) for n members. Raise it if handlers are slow
+ * or answers get lost; callers that wait for all members then wait longer when one is
+ * missing
  * @param buffer number of Lamport times for which the member remembers queries, to answer
- * each only once. Raise it if members ask very many queries at the same time; each takes
- * some memory
+ * each only once. Raise it if members send very many concurrent queries; each takes some
+ * memory
  * @since 0.1.0
  */
 public record QueryLimits(int sizeLimit, int responseSizeLimit, int streamResponseSizeLimit, int timeoutMultiplier,

@@ -33,7 +33,7 @@ public interface QueryListener {
 
 	/**
 	 * Called when a member cannot answer, for example because its answer is too large.
-	 * Serf agents do not say so.
+	 * Serf agents never send a reason.
 	 * @param from name of the member, untrusted text
 	 * @param reason why there is no answer; untrusted text, safe to display
 	 */
@@ -41,7 +41,7 @@ public interface QueryListener {
 	}
 
 	/**
-	 * Called when the time is over, the query was cancelled, or the member was shut down.
+	 * Called when the query has timed out or was canceled, or the member was shut down.
 	 */
 	default void closed() {
 	}

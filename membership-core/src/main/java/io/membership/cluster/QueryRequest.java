@@ -18,13 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param nodes names of the members that should answer; empty for all
  * @param tags tags that a member must have to answer: an RE2 expression for each name,
  * which matches anywhere in the value; a missing tag counts as empty
- * @param ack whether each matching member acknowledges at once
- * @param relayFactor number of other members over which each answer is also sent, 0 to
- * 255
+ * @param ack whether each matching member acknowledges immediately
+ * @param relayFactor number of other members that also relay each answer, 0 to 255
  * @param timeout how long answers are accepted; {@code null} for a time that grows with
  * the cluster, see {@link Cluster#defaultQueryTimeout()}
- * @param traceParent the span in which this member asks, as in W3C's header traceparent;
- * {@code null} for none. Malformed text counts as none: tracing never stops a query
+ * @param traceParent the W3C {@code traceparent} of the querying span; {@code null} for
+ * none. A malformed value is ignored, so that tracing never blocks a query
  * @since 0.1.0
  */
 public record QueryRequest(String name, byte[] payload, List<String> nodes, Map<String, String> tags, boolean ack,
@@ -42,7 +41,7 @@ public record QueryRequest(String name, byte[] payload, List<String> nodes, Map<
 	}
 
 	/**
-	 * Creates a query to all members, without acks and with the default time-out.
+	 * Creates a query to all members, without acks and with the default timeout.
 	 * @param name its name
 	 * @param payload its payload
 	 * @return the query
@@ -83,7 +82,7 @@ public record QueryRequest(String name, byte[] payload, List<String> nodes, Map<
 
 	/**
 	 * Returns a copy with relayed answers.
-	 * @param factor number of other members over which each answer is also sent
+	 * @param factor number of other members that also relay each answer
 	 * @return the copy
 	 */
 	public QueryRequest withRelayFactor(int factor) {
@@ -92,7 +91,7 @@ public record QueryRequest(String name, byte[] payload, List<String> nodes, Map<
 	}
 
 	/**
-	 * Returns a copy with another time-out.
+	 * Returns a copy with a different timeout.
 	 * @param limit how long answers are accepted; {@code null} for the default
 	 * @return the copy
 	 */
@@ -102,10 +101,9 @@ public record QueryRequest(String name, byte[] payload, List<String> nodes, Map<
 	}
 
 	/**
-	 * Returns a copy that belongs to a trace. Members that use this library get the span
-	 * with the query, if both fit into the limit of its size.
-	 * @param span the span in which this member asks, as in W3C's header traceparent;
-	 * {@code null} for none
+	 * Returns a copy with a trace context. Members that use this library receive it if it
+	 * fits within the query size limit.
+	 * @param span the W3C {@code traceparent} of the querying span; {@code null} for none
 	 * @return the copy
 	 */
 	public QueryRequest withTraceParent(@Nullable String span) {

@@ -20,8 +20,8 @@ public interface ReceivedQuery {
 	long time();
 
 	/**
-	 * Returns the number that the sender has assigned to the query.
-	 * @return the number, unsigned
+	 * Returns the ID that the sender has assigned to the query.
+	 * @return the ID, unsigned
 	 */
 	int id();
 
@@ -50,9 +50,8 @@ public interface ReceivedQuery {
 	Duration remaining();
 
 	/**
-	 * Returns the span in which the sender asks.
-	 * @return the span, as in W3C's header traceparent; empty if the sender does not
-	 * trace
+	 * Returns the sender's trace context.
+	 * @return the W3C {@code traceparent}; empty if the sender does not trace
 	 */
 	default Optional<String> traceParent() {
 		return Optional.empty();
@@ -66,14 +65,14 @@ public interface ReceivedQuery {
 	 * @return completes when the answer was sent; fails with an
 	 * {@link IllegalStateException} after the deadline or if the query was answered
 	 * already, and with an {@link IllegalArgumentException} if the answer is too large,
-	 * after which another attempt is possible; the sender is told, unless it is a Serf
-	 * agent, and may not wait for it
+	 * after which another attempt is possible; the sender is notified, unless it is a
+	 * Serf agent, and may not wait for it
 	 */
 	CompletableFuture<@Nullable Void> respond(byte[] payload);
 
 	/**
-	 * Tells the sender why this member does not answer. Does nothing if the sender is a
-	 * Serf agent, which would take the reason for an answer.
+	 * Declines the query and sends the reason to the sender. Does nothing if the sender
+	 * is a Serf agent, which would mistake the reason for an answer.
 	 * @param reason why there is no answer
 	 */
 	default void refuse(String reason) {

@@ -3,8 +3,8 @@ package io.membership.cluster;
 import java.time.Duration;
 
 /**
- * Decides for single failed members when they are forgotten, like Serf's override; for
- * example from a tag of the member. Called on the event loop: must be quick and must not
+ * Overrides, for individual failed members, the time after which they are reaped, for
+ * example based on a tag. Called on the event loop, so it must be fast and must not
  * block.
  *
  * @since 0.1.0
@@ -12,14 +12,14 @@ import java.time.Duration;
 @FunctionalInterface
 public interface ReconnectTimeoutOverride {
 
-	/** Uses the configured time-out for all members. */
+	/** Uses the configured timeout for all members. */
 	ReconnectTimeoutOverride NONE = (member, timeout) -> timeout;
 
 	/**
-	 * Returns the time-out for a failed member.
+	 * Returns the timeout for a failed member.
 	 * @param member the failed member
-	 * @param timeout the configured time-out
-	 * @return the time after which the member is forgotten
+	 * @param timeout the configured timeout
+	 * @return the time after which the member is reaped
 	 */
 	Duration timeout(ClusterMember member, Duration timeout);
 

@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Snapshot file for rejoining after a restart.
  *
- * @param path file in Serf's format in which the member keeps the present members and the
+ * @param path file in Serf's format in which the member keeps the live members and the
  * Lamport times. After a restart or a crash it joins them again and receives no user
  * event twice. Put it on a disk that survives the restart. {@code null} for none: the
  * member then relies on its seeds
- * @param rejoinAfterLeave whether the member also joins the members of the snapshot again
- * if it had left before. Set it to true if every shutdown is a leave and the seeds are
- * not always there
+ * @param rejoinAfterLeave whether the member also rejoins the members in the snapshot
+ * after a graceful leave. Set it to true if every shutdown is a leave and the seeds are
+ * not always available
  * @since 0.1.0
  */
 public record SnapshotConfig(@Nullable Path path, boolean rejoinAfterLeave) {

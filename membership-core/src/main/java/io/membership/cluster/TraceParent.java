@@ -6,8 +6,8 @@ import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The span to which a message belongs, as in the header traceparent of W3C's Trace
- * Context. Comes from other members and from the tracer of the application.
+ * Validates the W3C Trace Context header {@code traceparent}, as received from other
+ * members or from the application's tracer.
  */
 @Internal
 public final class TraceParent {

@@ -1,9 +1,9 @@
 /**
- * Serf's additions to the gossip of {@code io.membership.gossip}: Lamport clocks and
- * intents, user events and queries, coalescing, keyring and snapshot files.
+ * Serf's additions to {@code io.membership.gossip}: tags, Lamport clocks and intents,
+ * user events and queries, coalescing, and the keyring and snapshot files.
  * <p>
- * Nothing here has a thread, a lock or a clock of its own. Files are read and written on
- * the executor for blocking work, never on the event loop.
+ * Start with {@link io.membership.cluster.Cluster}. The layer runs on the gossip layer's
+ * event loop; file I/O runs on the executor for blocking work.
  */
 @NullMarked
 package io.membership.cluster;

@@ -19,16 +19,16 @@ import io.membership.runtime.Subscribers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the cluster from one member and draws conclusions: whether there is a
- * {@link Quorum}, whether the cluster was split, and which members are the
- * {@link Owners}. Looks once a second, on the event loop of the member. Works with either
+ * Derives coordination state from one member's view of the cluster: whether there is a
+ * {@link Quorum}, whether the cluster has split, and which members are the
+ * {@link Owners}. Polls once per second on the member's event loop. Works with either
  * protocol. Thread-safe.
  *
  * @since 0.1.0
  */
 public final class Coordination {
 
-	/** Time between two looks. */
+	/** The polling interval. */
 	static final Duration INTERVAL = Duration.ofSeconds(1);
 
 	private static final int WAITING_EVENTS = 1000;
@@ -45,7 +45,7 @@ public final class Coordination {
 
 	private final Owners owners;
 
-	/** The work that this member offers to do. */
+	/** The keys for which this member is a candidate. */
 	private final Set<String> offered = ConcurrentHashMap.newKeySet();
 
 	private volatile @Nullable Poller poller;
@@ -82,8 +82,8 @@ public final class Coordination {
 	}
 
 	/**
-	 * Begins to watch. Call it after each start of the member; it ends when the member is
-	 * shut down.
+	 * Starts polling. Call this after each start of the member; polling stops when the
+	 * member is shut down.
 	 * @throws IllegalStateException if the member was not started
 	 */
 	public void start() {
@@ -101,7 +101,7 @@ public final class Coordination {
 	}
 
 	/**
-	 * Returns the choice of members for work that one of them should do.
+	 * Returns the assignment of keys to members.
 	 * @return the owners as this member sees them
 	 */
 	public Owners owners() {
@@ -109,14 +109,14 @@ public final class Coordination {
 	}
 
 	/**
-	 * Offers this member for work that one of several members should do. Only members
-	 * that have offered themselves for the same key can own the work, and so none of
-	 * another application or of an older version that does not have it. The members tell
-	 * each other by a channel.
+	 * Registers this member as a candidate for a job that only one member should run.
+	 * Only candidates for the same key can own it, which excludes other applications and
+	 * older versions that do not have the job. Candidates are replicated through a
+	 * channel.
 	 * @param key the name of the work, the same on all members
-	 * @return whether this member owns the work at the moment of the call, and has a
-	 * quorum; from memory
-	 * @throws IllegalArgumentException if this member offers itself for too many keys
+	 * @return a non-blocking check of whether this member currently owns the key and has
+	 * a quorum
+	 * @throws IllegalArgumentException if this member is a candidate for too many keys
 	 */
 	public BooleanSupplier offer(String key) {
 		if (this.offered.size() >= OwnerCandidates.MAX_KEYS && !this.offered.contains(key)) {
@@ -136,9 +136,9 @@ public final class Coordination {
 	}
 
 	/**
-	 * Adds a listener whose events are collected until {@link Subscription#resume()}. It
-	 * is called off the event loop, with one event at a time. When very many wait, a
-	 * later state replaces an earlier one.
+	 * Adds a listener whose events are buffered until {@link Subscription#resume()}. It
+	 * is called off the event loop, with one event at a time. If too many are pending,
+	 * later states replace earlier ones.
 	 * @param listener receives the events
 	 * @return resumes and ends the subscription
 	 */

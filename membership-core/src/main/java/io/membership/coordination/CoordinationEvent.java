@@ -7,15 +7,16 @@ import java.util.Optional;
 import io.membership.cluster.ClusterMember;
 
 /**
- * A change that {@link Coordination} has noticed. Delivered off the event loop, in order.
+ * A change that {@link Coordination} has detected. Delivered off the event loop, in
+ * order.
  *
  * @since 0.1.0
  */
 public sealed interface CoordinationEvent {
 
 	/**
-	 * This member has a quorum now, for the first time or again, or has lost it.
-	 *
+	 * This member has gained, regained or lost its quorum.
+	 * 
 	 * @param status the quorum as the member knows it
 	 */
 	record QuorumChanged(QuorumStatus status) implements CoordinationEvent {
@@ -38,21 +39,21 @@ public sealed interface CoordinationEvent {
 	}
 
 	/**
-	 * Another member is the oldest one now.
-	 *
-	 * @param previous the oldest member until now; empty at the start
+	 * The oldest member has changed.
+	 * 
+	 * @param previous the previous oldest member; empty at the start
 	 * @param oldest the oldest member
 	 */
 	record OldestChanged(Optional<ClusterMember> previous, ClusterMember oldest) implements CoordinationEvent {
 	}
 
 	/**
-	 * A watched key has another owner now.
-	 *
+	 * The owner of a watched key has changed.
+	 * 
 	 * @param key the key
 	 * @param tags the tags that an owner must have
-	 * @param previous the owner until now; empty if there was none, and in the first
-	 * event after {@link Owners#watch}
+	 * @param previous the previous owner; empty if there was none, and in the first event
+	 * after {@link Owners#watch}
 	 * @param owner the owner; empty if this member has no quorum, or none can own the key
 	 */
 	record OwnerChanged(String key, Map<String, String> tags, Optional<ClusterMember> previous,

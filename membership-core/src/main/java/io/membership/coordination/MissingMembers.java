@@ -12,11 +12,11 @@ import java.util.Set;
 import io.membership.cluster.ClusterMember;
 
 /**
- * Counts members that are not listed, but may still run in another part of a split
- * cluster: those that failed and are forgotten, and those of the previous run that this
- * one has not met. Each counts for some time after it failed. A member that leaves the
- * list before its time was removed by an operator, and does not count. Works on regular
- * looks, without a clock of its own.
+ * Counts members that are no longer listed but may still be running on the other side of
+ * a partition: failed members that were reaped, and members from the previous run that
+ * have not been seen again. Each counts for a while after it failed. A member that
+ * disappears from the list early was removed by an operator and does not count. Driven by
+ * polling; has no clock.
  */
 final class MissingMembers {
 
@@ -47,7 +47,7 @@ final class MissingMembers {
 	/**
 	 * Creates the counter.
 	 * @param remembered members of the previous run
-	 * @param begin the begin of this run
+	 * @param begin the start of this run
 	 * @param listed how long failed members are listed
 	 * @param window how long failed members count at least
 	 */
@@ -59,7 +59,7 @@ final class MissingMembers {
 	}
 
 	/**
-	 * Compares the members with those of the last look.
+	 * Compares the members with those of the previous poll.
 	 * @param members all listed members
 	 * @param now the time
 	 * @return the number of members that are missing and not listed

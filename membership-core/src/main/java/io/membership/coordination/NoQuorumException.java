@@ -17,7 +17,7 @@ public final class NoQuorumException extends IllegalStateException {
 	}
 
 	/**
-	 * Returns what the member knew.
+	 * Returns the quorum status at the time of the failure.
 	 * @return the status
 	 */
 	public QuorumStatus status() {

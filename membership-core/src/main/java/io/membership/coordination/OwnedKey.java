@@ -18,7 +18,6 @@ import io.membership.runtime.StableHash;
  */
 record OwnedKey(String key, Map<String, String> tags) {
 
-	/** Copies the tags. */
 	OwnedKey {
 		tags = Map.copyOf(tags);
 	}
@@ -28,7 +27,7 @@ record OwnedKey(String key, Map<String, String> tags) {
 	 * keys over.
 	 * @param members all known members
 	 * @param count the largest number of owners
-	 * @return the owners, the first choice first
+	 * @return the owners, in order of preference
 	 */
 	List<ClusterMember> owners(List<ClusterMember> members, int count) {
 		record Candidate(ClusterMember member, long score) {

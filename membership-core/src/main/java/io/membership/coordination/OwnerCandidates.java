@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 final class OwnerCandidates implements ReplicatedState {
 
-	/** Most keys that a member offers. */
+	/** Maximum number of keys per member. */
 	static final int MAX_KEYS = 1000;
 
 	private static final int FORMAT = 1;
@@ -40,10 +40,10 @@ final class OwnerCandidates implements ReplicatedState {
 	/** Half of the bits tell keys apart well enough. */
 	private static final int HASH_SHIFT = 32;
 
-	/** Largest difference between the wall clocks of two members. */
+	/** Maximum tolerated clock skew between two members. */
 	private static final Duration CLOCK_DIFFERENCE = Duration.ofDays(1);
 
-	/** How often a member asks others soon after it has met the first of them. */
+	/** Number of early exchanges after the first peer appears. */
 	private static final int QUESTIONS = 5;
 
 	private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(1);
@@ -51,8 +51,8 @@ final class OwnerCandidates implements ReplicatedState {
 	private static final Logger logger = LoggerFactory.getLogger(OwnerCandidates.class);
 
 	/**
-	 * The work that a member offers to do.
-	 *
+	 * The keys for which a member is a candidate.
+	 * 
 	 * @param run number of its run, higher for a later one
 	 * @param keys the hashes of the keys
 	 */
@@ -75,17 +75,12 @@ final class OwnerCandidates implements ReplicatedState {
 
 	private @Nullable StateChannel channel;
 
-	/**
-	 * Creates an empty copy.
-	 * @param self the name of this member
-	 * @param runtime the event loop of this member
-	 */
 	OwnerCandidates(String self, NodeRuntime runtime) {
 		this.self = self;
 		this.runtime = runtime;
 	}
 
-	/** Returns whether a member offers to do some work. Any thread. */
+	/** Returns whether a member is a candidate for a key. Thread-safe. */
 	boolean has(String member, String key) {
 		Offer offer = this.offers.get(member);
 		return offer != null && offer.keys().contains(hash(key));
@@ -99,7 +94,7 @@ final class OwnerCandidates implements ReplicatedState {
 		this.channel = opened;
 	}
 
-	/** Offers this member for the work of these keys, and announces new ones. */
+	/** Makes this member a candidate for these keys and announces the new ones. */
 	void offer(Collection<String> keys) {
 		SortedSet<Long> hashes = new TreeSet<>();
 		keys.forEach((key) -> hashes.add(hash(key)));

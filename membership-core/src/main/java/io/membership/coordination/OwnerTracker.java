@@ -8,7 +8,7 @@ import java.util.Optional;
 
 import io.membership.cluster.ClusterMember;
 
-/** Notices changes of the oldest member and of owners at regular looks. */
+/** Detects changes of the oldest member and of key owners by polling. */
 final class OwnerTracker {
 
 	private final WatchedKeys watched;
@@ -22,7 +22,7 @@ final class OwnerTracker {
 	}
 
 	/**
-	 * Compares the choice among the members with that of the last look.
+	 * Compares the current assignment with that of the previous poll.
 	 * @param members all known members
 	 * @param quorum whether this member has a quorum; without it there are no owners
 	 * @return the changes

@@ -10,10 +10,11 @@ import io.membership.cluster.ClusterMember;
 import io.membership.cluster.MemberState;
 
 /**
- * Chooses members for work that one of them, or a few, should do. Members with the same
- * view choose the same ones, without asking each other. The choice is advice: after a
- * change two members can take themselves for the owner for some seconds. Use a lock in a
- * database where work must never run twice. Thread-safe, and answers from memory.
+ * Assigns keys to members, for work that only one or a few of them should do. Members
+ * with the same view compute the same owners without communicating. Ownership is
+ * advisory: after a membership change, two members can both consider themselves the owner
+ * for a few seconds. Use a lock where work must never run twice. Thread-safe and
+ * non-blocking.
  *
  * @since 0.1.0
  */
@@ -35,9 +36,9 @@ public final class Owners {
 	}
 
 	/**
-	 * Restricts the choice to members with some tags, which only Serf's protocol has.
+	 * Restricts ownership to members with the given tags, which requires Serf's protocol.
 	 * @param required the tags that an owner must have
-	 * @return the same for these members
+	 * @return a view limited to those members
 	 */
 	public Owners withTags(Map<String, String> required) {
 		return new Owners(this.vantage, this.quorum, this.watched, Map.copyOf(required));
@@ -53,10 +54,10 @@ public final class Owners {
 	}
 
 	/**
-	 * Returns several owners of a key, for example for copies of data.
+	 * Returns several owners of a key, for example for replicas.
 	 * @param key any text, the same on all members
 	 * @param count the number of owners
-	 * @return the owners, the first choice first; fewer if there are not so many members,
+	 * @return the owners, in order of preference; fewer if there are not enough members,
 	 * and none if this member has no quorum
 	 */
 	public List<ClusterMember> owners(String key, int count) {
@@ -76,10 +77,10 @@ public final class Owners {
 	}
 
 	/**
-	 * Returns the member that has been running for longest, by the clock of each member.
-	 * Only members with an open channel tell when they started, and members of the
-	 * service catalog have one. The others follow, sorted by name. Does not need a
-	 * quorum: two halves of a split cluster have two oldest members.
+	 * Returns the member that has been running longest, according to each member's own
+	 * clock. Only members with an open channel, such as the service catalog's, announce
+	 * their start time. The others follow, sorted by name. Does not need a quorum: two
+	 * halves of a split cluster have two oldest members.
 	 * @return the oldest member that is alive; empty if there is none with the tags
 	 */
 	public Optional<ClusterMember> oldest() {
@@ -87,9 +88,9 @@ public final class Owners {
 	}
 
 	/**
-	 * Asks for a {@link CoordinationEvent.OwnerChanged} for the present owner of a key,
+	 * Requests a {@link CoordinationEvent.OwnerChanged} for the current owner of a key,
 	 * if there is one, and for each later change. All subscribers receive these events,
-	 * also if the key was watched already.
+	 * even if the key was already being watched.
 	 * @param key any text, the same on all members
 	 * @return ends the events
 	 */

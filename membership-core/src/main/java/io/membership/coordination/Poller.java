@@ -15,22 +15,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at the members once a second during one run of a member, and reports what has
- * changed. Confined to the event loop, except for {@link #status()}.
+ * Polls the member list once per second during one run of a member, and reports changes.
+ * Confined to the event loop, except for {@link #status()}.
  */
 final class Poller {
 
-	/** Result of the last look, for readers on other threads. */
+	/** Result of the latest poll, for readers on other threads. */
 	private record Look(long at, QuorumStatus quorum) {
 	}
 
-	/** Name of the channel by which members learn the offers of the others. */
+	/** Name of the channel that replicates owner candidates. */
 	private static final String CHANNEL = "offers";
 
-	/** A member without a quorum says so this long after its start. */
+	/** Time after startup at which a missing quorum is logged. */
 	private static final long REPORT_NANOS = Duration.ofMinutes(1).toNanos();
 
-	/** The loop may be late by this many looks before the member doubts itself. */
+	/** Number of polls that the loop may miss before the result counts as stale. */
 	private static final int LATE = 3;
 
 	private static final Logger logger = LoggerFactory.getLogger(Poller.class);
@@ -82,8 +82,8 @@ final class Poller {
 	}
 
 	/**
-	 * The time after which the others may have given up a silent member: the shortest
-	 * time-out of a suspicion.
+	 * The time after which peers may have declared a silent member failed: the minimum
+	 * suspicion timeout.
 	 */
 	private static long patience(MemberlistConfig config) {
 		return Math.max(LATE * Coordination.INTERVAL.toNanos(),
@@ -95,8 +95,7 @@ final class Poller {
 	}
 
 	/**
-	 * Returns the quorum. A member that was stopped until this moment does not trust its
-	 * last look.
+	 * Returns the quorum. After a pause, the latest poll is not trusted.
 	 */
 	QuorumStatus status() {
 		Look seen = this.last;
@@ -105,7 +104,7 @@ final class Poller {
 		return trusted ? seen.quorum() : seen.quorum().with(QuorumState.LOST);
 	}
 
-	/** Returns whether a member offers to do some work. Any thread. */
+	/** Returns whether a member is a candidate for a key. Thread-safe. */
 	boolean isOffered(String member, String key) {
 		return this.ownerCandidates.has(member, key);
 	}
@@ -130,7 +129,7 @@ final class Poller {
 		this.owners.look(members, status.state() == QuorumState.PRESENT).forEach(this.listener);
 	}
 
-	/** Announces the work that this member offers to do. */
+	/** Announces the keys for which this member is a candidate. */
 	private void offer() {
 		if (this.offered.isEmpty()) {
 			return;
@@ -140,7 +139,7 @@ final class Poller {
 				this.ownerCandidates.channel(
 						this.vantage.channel(StateChannelConfig.of(CHANNEL).withEventLoop(), this.ownerCandidates));
 			}
-			// the channel opens in a task of its own
+			// the channel opens in a separate task
 			this.runtime.execute(() -> this.ownerCandidates.offer(this.offered));
 		}
 		catch (IllegalStateException | ConfigException ex) {

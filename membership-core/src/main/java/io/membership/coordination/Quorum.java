@@ -3,9 +3,9 @@ package io.membership.coordination;
 import java.util.function.Supplier;
 
 /**
- * Tells whether this member sees enough of its cluster to act for it. The answer is
- * advice: after a split, the smaller part needs some seconds to notice it. Thread-safe,
- * and answers from memory.
+ * Reports whether this member sees enough of its cluster to act on its behalf. The result
+ * is advisory: after a partition, the minority side takes a few seconds to notice.
+ * Thread-safe and non-blocking.
  *
  * @since 0.1.0
  */
@@ -18,7 +18,7 @@ public final class Quorum {
 	}
 
 	/**
-	 * Returns what this member knows.
+	 * Returns the quorum as this member sees it.
 	 * @return the current status
 	 */
 	public QuorumStatus status() {
@@ -34,7 +34,7 @@ public final class Quorum {
 	}
 
 	/**
-	 * Returns if this member sees a quorum, and throws otherwise.
+	 * Asserts that this member sees a quorum.
 	 * @throws NoQuorumException if there is none
 	 */
 	public void require() {

@@ -8,18 +8,19 @@ import io.membership.SettingRules;
 /**
  * Conditions for a quorum.
  *
- * @param size number of members that must answer, this one included; 0 to use the share
- * @param share percentage of the members that have not left, of which more must answer.
- * 50 means a majority, and 0 means that a member alone is enough
+ * @param size number of members that must be reachable, including this one; 0 to use the
+ * share
+ * @param share percentage of the members that have not left; more than this must be
+ * reachable. 50 means a majority, and 0 means that a member alone is enough
  * @param grace how long a quorum must be missing before it counts as lost, and how long a
- * member that was stopped must see one before it trusts itself again
- * @param window how long a member that has failed counts as missing at least. It counts
- * for longer if it is listed for longer
+ * member must see one after a long pause before it counts as restored
+ * @param window minimum time for which a failed member counts as missing. It keeps
+ * counting for as long as it is listed
  * @since 0.1.0
  */
 public record QuorumConfig(int size, int share, Duration grace, Duration window) {
 
-	/** A majority, with a grace of ten seconds and a window of one hour. */
+	/** A majority, with a grace period of ten seconds and a window of one hour. */
 	public static final QuorumConfig DEFAULT = new QuorumConfig(0, 50, Duration.ofSeconds(10), Duration.ofHours(1));
 
 	private static final int MOST = 1_000_000;
@@ -47,8 +48,8 @@ public record QuorumConfig(int size, int share, Duration grace, Duration window)
 	}
 
 	/**
-	 * Checks the settings. {@link Coordination} calls this method; call it to find an
-	 * invalid setting earlier.
+	 * Checks the settings. {@link Coordination} calls this method; call it to detect
+	 * invalid settings earlier.
 	 * @throws ConfigException if a setting is invalid
 	 */
 	public void check() {

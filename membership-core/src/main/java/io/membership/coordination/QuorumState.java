@@ -13,7 +13,7 @@ public enum QuorumState {
 	FORMING,
 	/** The member sees a quorum. */
 	PRESENT,
-	/** The member saw a quorum and does not any more. */
+	/** The member had a quorum and has lost it. */
 	LOST;
 
 	/**

@@ -1,13 +1,13 @@
 package io.membership.coordination;
 
 /**
- * Quorum of a member at one moment.
+ * A snapshot of a member's quorum.
  *
  * @param state whether there is a quorum
- * @param answering number of members that are alive and not suspected, this one included
+ * @param answering number of members that are alive and not suspected, including this one
  * @param required number of members that must answer
  * @param expected number of members that have not left: those that answer, and those that
- * are suspected, have failed or have not been met again since a restart
+ * are suspected, have failed or have not been seen again since a restart
  * @since 0.1.0
  */
 public record QuorumStatus(QuorumState state, int answering, int required, int expected) {

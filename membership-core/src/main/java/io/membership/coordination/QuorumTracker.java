@@ -1,24 +1,24 @@
 package io.membership.coordination;
 
 /**
- * Decides whether there is a quorum, from what a member sees at regular looks. A pure
- * function of the looks, without a clock of its own.
+ * Decides whether there is a quorum from periodic observations. Has no clock.
  * <p>
- * A quorum is lost when it has been missing for a grace. It is lost at once for a member
- * that was stopped for so long that the others may have given it up; such a member must
- * see a quorum for the same grace before it trusts itself again.
+ * The quorum is lost when it has been missing for the grace period. After a pause so long
+ * that peers may have declared the member failed, it is lost immediately, and is restored
+ * only after the member has seen a quorum for the grace period.
  */
 final class QuorumTracker {
 
 	/**
-	 * Members as one of them sees them.
-	 *
+	 * One observation of the cluster.
+	 * 
 	 * @param answering number of members that are alive and not suspected
 	 * @param expected number of members that have not left
-	 * @param formed whether the member may know the whole cluster: it has met others, or
-	 * looks for none
+	 * @param formed whether the member may know the whole cluster: it has seen other
+	 * members, or has no seeds
 	 * @param takesPart whether the member is running and has not left
-	 * @param doubts whether the member considers itself the cause of missing answers
+	 * @param doubts whether the member assumes that a local fault causes missing
+	 * responses
 	 */
 	record Sight(int answering, int expected, boolean formed, boolean takesPart, boolean doubts) {
 	}
@@ -37,7 +37,7 @@ final class QuorumTracker {
 
 	private boolean enough;
 
-	/** Since when there has been enough, or not enough, without interruption. */
+	/** When the current condition (quorum or no quorum) began. */
 	private long since;
 
 	private boolean woken;
@@ -45,8 +45,8 @@ final class QuorumTracker {
 	/**
 	 * Creates the tracker.
 	 * @param config when there is a quorum
-	 * @param patienceNanos longest time between two looks after which the others cannot
-	 * have given up this member
+	 * @param patienceNanos longest gap between polls within which peers cannot have
+	 * declared this member failed
 	 */
 	QuorumTracker(QuorumConfig config, long patienceNanos) {
 		this.config = config;

@@ -8,19 +8,19 @@ import java.util.Set;
 import io.membership.cluster.ClusterMember;
 
 /**
- * Notices that many members fail together, and that they come back. Gossip cannot tell a
- * split network from members that crash at the same time, so this class does not either.
- * Works on regular looks, without a clock of its own.
+ * Detects that many members fail together, and that they return. Gossip cannot
+ * distinguish a partition from simultaneous crashes, so neither can this class. Driven by
+ * polling; has no clock.
  */
 final class SplitTracker {
 
-	/** Fewer failures than this are no split. */
+	/** Minimum number of failures that count as a split. */
 	private static final int LEAST = 2;
 
-	/** Nor are failures of less than this part of the cluster. */
+	/** The failures must also amount to the cluster size divided by this. */
 	private static final int LEAST_PART = 10;
 
-	/** Members that change together, gathered until no other follows. */
+	/** Members that change together, collected until no more follow. */
 	private static final class Wave {
 
 		private static final long QUIET_NANOS = 5_000_000_000L;
@@ -60,10 +60,10 @@ final class SplitTracker {
 	private Wave returning = new Wave();
 
 	/**
-	 * Compares the members with those of the last look.
+	 * Compares the members with those of the previous poll.
 	 * @param members all known members
 	 * @param now the time
-	 * @return the split or the merger that is now complete
+	 * @return the split or the merge that is now complete
 	 */
 	List<CoordinationEvent> look(List<ClusterMember> members, long now) {
 		Set<String> seen = new HashSet<>();

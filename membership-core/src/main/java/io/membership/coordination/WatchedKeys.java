@@ -13,7 +13,7 @@ final class WatchedKeys {
 	/** How often each is watched. */
 	private final ConcurrentMap<OwnedKey, Integer> duties = new ConcurrentHashMap<>();
 
-	/** Those that were watched since the last look, perhaps not for the first time. */
+	/** Keys for which a watch was added since the previous poll. */
 	private final Set<OwnedKey> news = ConcurrentHashMap.newKeySet();
 
 	Subscription add(OwnedKey ownedKey) {
@@ -27,7 +27,7 @@ final class WatchedKeys {
 		};
 	}
 
-	/** Returns whether the present owner of a duty is news for a watcher. */
+	/** Returns whether a new watcher has yet to be notified of a key's current owner. */
 	boolean takeNew(OwnedKey ownedKey) {
 		return this.news.remove(ownedKey);
 	}

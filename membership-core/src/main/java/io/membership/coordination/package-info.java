@@ -1,11 +1,10 @@
 /**
- * Advice for members that act on what they know of the cluster: whether they see enough
- * of it (a quorum), whether it was split, which member is the oldest, and which one owns
- * a key.
+ * Advisory coordination based on the membership: whether a member sees enough of the
+ * cluster (quorum), whether the cluster has split, which member is the oldest, and which
+ * member owns a key.
  * <p>
- * Each member decides by itself from its own view, without asking the others, so both
- * parts of a split cluster may act for some seconds. Use a lock in a database where work
- * must never run twice.
+ * Each member decides from its own view without consulting the others, so both sides of a
+ * partition may act for a few seconds. Use a lock where work must never run twice.
  * <p>
  * Start with {@link io.membership.coordination.Coordination}.
  */

@@ -7,7 +7,7 @@ import java.net.UnknownHostException;
 
 import io.netty.channel.socket.SocketProtocolFamily;
 
-/** Tells IPv4 from IPv6 addresses. */
+/** Distinguishes IPv4 from IPv6 addresses. */
 final class AddressFamilies {
 
 	private static final int MAPPED_PREFIX = 10;

@@ -1,8 +1,8 @@
 package io.membership.netty;
 
 /**
- * How many bytes all streams of a member may hold in buffers together. Used on the event
- * loop only.
+ * Limits the total bytes that a member's streams hold in buffers. Confined to the event
+ * loop.
  */
 final class ByteBudget {
 

@@ -15,7 +15,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.socket.SocketProtocolFamily;
 import org.jspecify.annotations.Nullable;
 
-/** Opens TCP connections to peers, with TLS if the member has it. Event-loop only. */
+/** Opens TCP connections to peers, with TLS if configured. Confined to the event loop. */
 final class Connector {
 
 	private final EventLoop loop;
@@ -40,7 +40,7 @@ final class Connector {
 	}
 
 	/**
-	 * Opens a stream, without a time-out of its own.
+	 * Opens a stream, leaving the timeout to the caller.
 	 * @param to the resolved address of the peer
 	 * @param handler reads what the peer sends
 	 * @return completes when the stream can be written to, which includes the TLS
@@ -71,8 +71,8 @@ final class Connector {
 	}
 
 	/**
-	 * If there can be no socket, for example because too many files are open, Netty calls
-	 * listeners on a thread of its own.
+	 * If no socket can be created, for example because too many files are open, Netty
+	 * calls listeners on a different thread.
 	 */
 	private ChannelFuture onLoop(ChannelFuture connecting) {
 		if (connecting.isDone() && !connecting.isSuccess()) {

@@ -23,7 +23,7 @@ import io.netty.handler.ssl.NotSslRecordException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates exceptions that name the address and the reason, in the same words everywhere.
+ * Creates exceptions with consistent messages that name the address and the reason.
  */
 final class Failures {
 

@@ -38,7 +38,7 @@ final class FrameBuffer {
 	/**
 	 * Adds received bytes.
 	 * @param read the bytes; the caller releases them
-	 * @return the whole frame once it has arrived; bytes behind it are ignored
+	 * @return the whole frame once it has arrived; trailing bytes are ignored
 	 * @throws FrameRefusedException if the frame is malformed, over its limit, over the
 	 * byte budget of all streams, or from a peer with another transport
 	 */

@@ -7,9 +7,9 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 
 /**
- * Writes one frame in small pieces, as fast as the peer takes them. A frame may have 20
- * MiB, and a native socket wants direct memory: with the whole frame in one piece, a few
- * slow peers would use that up.
+ * Writes one frame in small chunks, as fast as the peer accepts them. A frame can be 20
+ * MiB and native sockets need direct memory, so writing whole frames would let a few slow
+ * peers exhaust it.
  */
 final class FrameWriter {
 
@@ -36,7 +36,7 @@ final class FrameWriter {
 		this.whenDone = whenDone;
 	}
 
-	/** Writes on; called at first and whenever the channel has become writable. */
+	/** Continues writing; called initially and whenever the channel becomes writable. */
 	void write() {
 		boolean last = false;
 		while (!last && !this.finished && this.channel.isWritable()) {

@@ -20,15 +20,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A connection opened by a peer to a member whose packets travel by TCP. Either becomes
- * an ordinary stream, or delivers packets as long as the peer sends some. The first frame
- * must arrive within the time-out of streams.
+ * A connection opened by a peer to a member whose packets travel by TCP. It either
+ * becomes an ordinary stream or keeps delivering packets. The first frame must arrive
+ * within the stream timeout.
  */
 final class FramedConnection extends ChannelInboundHandlerAdapter {
 
 	/**
-	 * How long a connection may be quiet. Longer than peers need to probe all members of
-	 * a large cluster, because a peer loses the packet that finds a closed connection.
+	 * Idle timeout. Longer than a peer needs to probe all members of a large cluster,
+	 * because a packet written to a closed connection is lost.
 	 */
 	private static final long QUIET = TimeUnit.MINUTES.toNanos(30);
 
@@ -73,7 +73,7 @@ final class FramedConnection extends ChannelInboundHandlerAdapter {
 	public void channelRead(ChannelHandlerContext context, Object message) {
 		ByteBuf buffer = (ByteBuf) message;
 		if (this.ended) {
-			// the decoder delivers all frames of one read, also those behind a bad one
+			// the decoder delivers all frames of one read, even those after a bad one
 			buffer.release();
 			return;
 		}
@@ -107,7 +107,7 @@ final class FramedConnection extends ChannelInboundHandlerAdapter {
 			closeWhenQuiet();
 		}
 		this.quiet = false;
-		// the connection has another port than the peer listens on
+		// the connection's source port is not the peer's listening port
 		InetSocketAddress sender = (frame.port() != 0) ? new InetSocketAddress(this.from.getAddress(), frame.port())
 				: this.from;
 		try {
@@ -119,9 +119,8 @@ final class FramedConnection extends ChannelInboundHandlerAdapter {
 	}
 
 	/**
-	 * Limits what peers keep in memory by not finishing a frame: all streams and
-	 * connections share one budget, and the rest must follow within the time-out of
-	 * streams.
+	 * Limits the memory that peers can pin with incomplete frames: all connections share
+	 * one budget, and the rest of a frame must arrive within the stream timeout.
 	 */
 	@Override
 	public void channelReadComplete(ChannelHandlerContext context) {

@@ -7,9 +7,9 @@ import java.util.concurrent.Executor;
 import io.netty.util.concurrent.EventExecutor;
 
 /**
- * Passes blocking work to other threads. Work that a datagram causes waits until the
- * event loop has handled all of it, so a listener wakes up once for all its events.
- * Thread-safe.
+ * Passes blocking work to other threads. Work caused by a datagram is held until the
+ * event loop has processed the whole datagram, so that a listener wakes up once for all
+ * its events. Thread-safe.
  */
 final class HandOver implements Executor {
 

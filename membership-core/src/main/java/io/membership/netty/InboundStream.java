@@ -65,7 +65,7 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 		byte[] frame;
 		try {
 			if (this.state != State.READING) {
-				// Ignore bytes behind the frame.
+				// Ignore trailing bytes.
 				return;
 			}
 			frame = buffer().add((ByteBuf) message);
@@ -165,8 +165,9 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 			end();
 			return;
 		}
-		// Closing while the peer still sends would reset the connection, and the reset
-		// may overtake the reply. So say that we are done, and let the peer close first.
+		// Closing while the peer is still sending would reset the connection, and the
+		// reset may overtake the reply. Shut down the output instead and let the peer
+		// close first.
 		this.state = State.LINGERING;
 		this.linger = this.streams.timers().schedule(LINGER, this::end);
 		StreamTls.shutdownOutput(future.channel());

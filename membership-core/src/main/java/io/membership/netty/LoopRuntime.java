@@ -99,7 +99,7 @@ final class LoopRuntime implements NodeRuntime {
 		return this.closed;
 	}
 
-	/** From now on tasks are dropped, also those that are queued already. Any thread. */
+	/** Drops all tasks from now on, including queued ones. Thread-safe. */
 	void drop() {
 		this.closed = true;
 	}

@@ -30,8 +30,8 @@ import io.netty.channel.EventLoop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * UDP and TCP on one port, or TCP alone, on one Netty event loop. Everything but the
- * methods that say otherwise, and the callbacks, runs on the loop.
+ * UDP and TCP on one port, or TCP alone, on one Netty event loop. All methods and
+ * callbacks run on the loop unless stated otherwise.
  */
 final class NettyTransport implements Transport {
 
@@ -236,7 +236,7 @@ final class NettyTransport implements Transport {
 		CompletableFuture.allOf(closing.toArray(CompletableFuture<?>[]::new)).thenRun(this::completeAfterSelect);
 	}
 
-	/** The JDK frees the port of a closed channel when its selector looks next. */
+	/** The JDK releases a closed channel's port on the next select. */
 	private void completeAfterSelect() {
 		try {
 			this.loop.schedule(() -> this.closed.complete(null), 0, TimeUnit.NANOSECONDS);

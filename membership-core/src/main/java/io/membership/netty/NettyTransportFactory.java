@@ -84,10 +84,10 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 	}
 
 	/**
-	 * Creates a factory with one event-loop thread that leaves blocking work, such as the
-	 * calls of listeners, to other threads.
-	 * @param blocking runs the blocking work, each task on a thread of its own, for
-	 * example a virtual one; not closed with the factory
+	 * Creates a factory with one event-loop thread and a custom executor for blocking
+	 * work, such as listener calls.
+	 * @param blocking runs the blocking work, each task on a separate thread, for example
+	 * a virtual one; not closed with the factory
 	 */
 	public NettyTransportFactory(Executor blocking) {
 		this(1, Sockets.best(), blocking, () -> {

@@ -57,7 +57,7 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 	private TimerQueue.@Nullable Timer linger;
 
 	/**
-	 * Creates a stream; the time starts to run now.
+	 * Creates a stream; the timeout starts now.
 	 * @param replyScanner finds the end of the reply, or {@code null} if none is wanted
 	 * @param whenEnded called when nothing is left of the stream
 	 */
@@ -73,7 +73,7 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 		this.deadline = streams.timers().schedule(timeout.toNanos(), this::timedOut);
 	}
 
-	/** Connects. Not called in the frame of the caller, since it may fail at once. */
+	/** Connects. Runs as a separate task, because it may fail immediately. */
 	void connect(Connector connector) {
 		if (this.state == State.ENDED) {
 			return;
@@ -127,8 +127,9 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 		}
 		this.state = State.READING;
 		if (this.reply == null) {
-			// Closing at once would reset the connection if the peer had sent something,
-			// and the reset may overtake our frame. So only say that we are done.
+			// Closing immediately would reset the connection if the peer had sent
+			// something, and the reset may overtake our frame. Shut down the output
+			// instead.
 			ChannelFutureListener listener = this::outputShutDown;
 			StreamTls.shutdownOutput(future.channel()).addListener(listener);
 		}

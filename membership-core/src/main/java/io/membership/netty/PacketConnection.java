@@ -19,24 +19,24 @@ import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection that carries packets to one peer. Packets that the peer does not take in
- * time wait; when too many do, the oldest are dropped, since newer ones say more.
+ * A connection that carries packets to one peer. Packets that the peer does not accept in
+ * time are queued; on overflow the oldest are dropped, since newer ones are more useful.
  */
 final class PacketConnection extends ChannelInboundHandlerAdapter {
 
-	/** How many bytes of packets may wait. */
+	/** Maximum total size of queued packets. */
 	static final int MAX_WAITING_BYTES = 64 * 1024;
 
-	/** How long connecting may take; then the next packet tries again. */
+	/** Connect timeout; the next packet then retries. */
 	private static final long CONNECT = TimeUnit.SECONDS.toNanos(5);
 
-	/** How long packets fail at once after an attempt to connect has failed. */
+	/** How long packets fail fast after a failed connection attempt. */
 	private static final long REST = TimeUnit.SECONDS.toNanos(1);
 
 	/** How long an unused connection stays open. */
 	private static final long UNUSED = TimeUnit.MINUTES.toNanos(10);
 
-	/** After this time a new connection replaces it, with the current certificates. */
+	/** Maximum connection age, so that renewed certificates take effect. */
 	private static final long LONGEST = TimeUnit.HOURS.toNanos(1);
 
 	private final InetSocketAddress peer;
@@ -111,7 +111,9 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 		}
 	}
 
-	/** Keeps this place for a while, so that not every packet tries to connect. */
+	/**
+	 * Stays in place for a while, so that not every packet triggers a connection attempt.
+	 */
 	private void refused(IOException cause) {
 		this.refusal = cause;
 		failWaiting(cause);
@@ -175,7 +177,7 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 		}
 	}
 
-	/** A peer has nothing to say here. */
+	/** Peers send nothing on this connection. */
 	@Override
 	public void channelRead(ChannelHandlerContext context, Object message) {
 		ReferenceCountUtil.release(message);
@@ -204,8 +206,9 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 	}
 
 	/**
-	 * The peer has closed. If it did so at once, it has refused this member: with TLS
-	 * 1.3, a peer sees the certificate only after the connection is ready.
+	 * The peer has closed the connection. If it did so immediately, it rejected this
+	 * member: with TLS 1.3, a peer sees the certificate only after the connection is
+	 * ready.
 	 */
 	private void broken(IOException cause) {
 		if (this.streams.runtime().nanoTime() - this.connected > REST) {
@@ -217,7 +220,7 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 		Connector.close(this.channel);
 	}
 
-	/** Closes the connection and fails the packets that wait. Idempotent. */
+	/** Closes the connection and fails the queued packets. Idempotent. */
 	void close(IOException cause) {
 		if (this.closed) {
 			return;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class PacketConnections implements PacketOutput {
 
 	/**
-	 * As many as Alertmanager keeps. The one that was not used for longest makes room.
+	 * The same limit as Alertmanager's. The least recently used connection is evicted.
 	 */
 	static final int MAX = 1024;
 

@@ -12,10 +12,10 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 
 /**
- * The frames of members whose packets travel by TCP, as Prometheus Alertmanager defines
- * them in {@code cluster/tls_connection.go}: four bytes with the length, little endian,
- * and a message of Protocol Buffers. A frame carries one packet, or says that what
- * follows on the connection is an ordinary stream.
+ * Framing for packets over TCP, as Prometheus Alertmanager defines it in {@code
+ * cluster/tls_connection.go}: a four-byte little-endian length followed by a Protocol
+ * Buffers message. A frame carries one packet, or says that what follows on the
+ * connection is an ordinary stream.
  */
 final class PacketFrames {
 
@@ -165,7 +165,7 @@ final class PacketFrames {
 	}
 
 	/**
-	 * Returns whether bytes begin a frame, which no message of a member resembles.
+	 * Returns whether bytes start a frame. No memberlist message looks like one.
 	 */
 	static boolean isFrame(ByteBuf start) {
 		int version = start.readerIndex() + LENGTH_BYTES;

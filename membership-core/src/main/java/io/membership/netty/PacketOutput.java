@@ -17,9 +17,9 @@ interface PacketOutput {
 	void send(InetSocketAddress to, byte[] packet, @Nullable FailureCallback onFailure);
 
 	/**
-	 * The host of a peer does not answer. The system would repeat what was sent to it at
-	 * ever longer intervals, and packets would still be late long after the end of a
-	 * network failure. So what is open to it must not be used again.
+	 * Called when a peer's host does not respond. TCP would retransmit with exponential
+	 * backoff and delay packets long after the network has recovered, so open connections
+	 * to that peer must not be reused.
 	 */
 	void unreachable(InetSocketAddress peer);
 

@@ -41,7 +41,7 @@ final class PacketReceiver extends ChannelInboundHandlerAdapter {
 			packet = ByteBufUtil.getBytes(datagram.content());
 		}
 		finally {
-			// Before the handler sees the packet, so that the buffer can be used again.
+			// Released before the handler runs, so that the buffer can be reused.
 			datagram.release();
 		}
 		if (receiver == null) {

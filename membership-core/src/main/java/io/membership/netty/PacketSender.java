@@ -60,7 +60,7 @@ final class PacketSender implements PacketOutput {
 		}
 	}
 
-	/** Datagrams are not repeated. */
+	/** Datagrams are not retransmitted. */
 	@Override
 	public void unreachable(InetSocketAddress peer) {
 	}

@@ -13,14 +13,14 @@ import io.netty.util.concurrent.FastThreadLocal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds up how long an event loop was kept from running: by collections of garbage, by the
- * CPU limit of its container (cgroup, versions 1 and 2), and by other threads that had
- * the CPU. Reads some small files of Linux; where they are missing, only the garbage
- * collector counts. Used on the thread of the loop only.
+ * Measures how long an event loop was prevented from running by garbage collection, by
+ * its container's CPU limit (cgroup v1 and v2), and by other threads. Reads a few small
+ * Linux pseudo-files; where they are missing, only garbage collection counts. Confined to
+ * the event loop.
  */
 final class PauseClock {
 
-	/** Members that share a loop read the files once together. */
+	/** Members that share a loop share one reading of the files. */
 	private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
 	private static final FastThreadLocal<PauseClock> OF_THREAD = new FastThreadLocal<>() {
@@ -34,7 +34,7 @@ final class PauseClock {
 
 	private final List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans()
 		.stream()
-		// what these do, they do beside the application
+		// concurrent collector cycles do not pause the application
 		.filter((collector) -> !collector.getName().endsWith("Cycles"))
 		.toList();
 
@@ -110,7 +110,7 @@ final class PauseClock {
 		return 0;
 	}
 
-	/** The second number is the time that the thread was ready to run, but had no CPU. */
+	/** The second number is the time that the thread was runnable but not running. */
 	private long waited() {
 		return number(read(this.schedStat), 1);
 	}

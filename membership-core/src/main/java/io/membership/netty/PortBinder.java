@@ -25,12 +25,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Binds UDP and TCP to the same port. Neither socket reads before it is told to. */
+/** Binds UDP and TCP to the same port. Neither socket reads until reading is enabled. */
 final class PortBinder {
 
 	private static final Logger logger = LoggerFactory.getLogger(PortBinder.class);
 
-	/** A port that TCP got may be taken for UDP; it is very unlikely so many times. */
+	/**
+	 * An ephemeral TCP port may be in use for UDP, but hardly this many times in a row.
+	 */
 	private static final int ATTEMPTS = 20;
 
 	private static final int BACKLOG = 512;
@@ -60,8 +62,8 @@ final class PortBinder {
 	}
 
 	/**
-	 * Replaces the IPv6 wildcard, which takes both families, by that of IPv4 on a machine
-	 * that has only IPv4.
+	 * Replaces the dual-stack IPv6 wildcard with the IPv4 wildcard on a machine without
+	 * IPv6.
 	 */
 	private static InetSocketAddress possible(InetSocketAddress wanted) {
 		boolean both = wanted.getAddress() instanceof Inet6Address address && address.isAnyLocalAddress();
@@ -160,7 +162,7 @@ final class PortBinder {
 		throw Failures.bind(address, protocol, bound.cause());
 	}
 
-	/** Returns when the port is free: the JDK frees it when its selector looks next. */
+	/** Returns once the port is free, which the JDK does on the next select. */
 	private void close(Channel channel) {
 		Promise<Void> freed = this.loop.newPromise();
 		channel.close()
@@ -169,8 +171,8 @@ final class PortBinder {
 	}
 
 	/**
-	 * Both sockets, and the address that they share. Packets that travel by TCP need no
-	 * socket of their own.
+	 * Both sockets, and the address that they share. There is no UDP socket if packets
+	 * use TCP.
 	 */
 	record Bound(@Nullable Channel udp, Channel tcp, InetSocketAddress address) {
 	}

@@ -20,7 +20,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 /** The kinds of sockets that one platform offers. */
 enum Sockets {
 
-	/** Linux's epoll by native code. */
+	/** Linux's native epoll. */
 	EPOLL {
 		@Override
 		IoHandlerFactory ioHandler() {
@@ -87,8 +87,8 @@ enum Sockets {
 	}
 
 	/**
-	 * Returns epoll where its native library can be loaded without a warning of the JVM,
-	 * else the JDK's sockets.
+	 * Returns epoll where its native library can be loaded without a JVM warning,
+	 * otherwise the JDK's sockets.
 	 */
 	static Sockets best() {
 		return nativeCodeIsWelcome() && Epoll.isAvailable() ? EPOLL : NIO;

@@ -18,9 +18,9 @@ import io.netty.handler.ssl.SslHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Protects the connections of one member by TLS, if it has engines for that. Either side
- * must show a certificate. Certificates are checked off the event loop, because that
- * takes milliseconds and may ask a server.
+ * Secures a member's connections with mutual TLS, if configured. Certificates are
+ * verified off the event loop, because that takes milliseconds and may involve network
+ * calls.
  */
 final class StreamTls {
 
@@ -112,7 +112,7 @@ final class StreamTls {
 		return (stream.pipeline().get(HANDLER) != null) ? options.streamTimeout().toNanos() : InboundStream.LINGER;
 	}
 
-	/** Ends what this member sends, and leaves the other direction open. */
+	/** Shuts down the output and leaves the input open. */
 	static ChannelFuture shutdownOutput(Channel stream) {
 		DuplexChannel socket = (DuplexChannel) stream;
 		ChannelHandler handler = stream.pipeline().get(HANDLER);
@@ -130,7 +130,7 @@ final class StreamTls {
 	}
 
 	/**
-	 * Returns whether bytes are a record of TLS, which no message of a member resembles.
+	 * Returns whether bytes start a TLS record. No memberlist message looks like one.
 	 */
 	static boolean isRecord(ByteBuf start) {
 		if (start.readableBytes() < 2) {

@@ -42,7 +42,7 @@ final class SystemNetwork implements HostNetwork {
 	@Override
 	public @Nullable InetAddress sourceTo(InetSocketAddress destination) {
 		int port = (destination.getPort() != 0) ? destination.getPort() : DISCARD;
-		// to connect a UDP socket chooses the route and sends nothing
+		// connecting a UDP socket selects the route without sending anything
 		try (DatagramChannel channel = DatagramChannel.open()) {
 			channel.connect(new InetSocketAddress(destination.getAddress(), port));
 			return (channel.getLocalAddress() instanceof InetSocketAddress local) ? local.getAddress() : null;

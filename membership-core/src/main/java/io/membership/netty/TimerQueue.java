@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
  * The timers of one member. Used on its event loop only.
  * <p>
  * Netty's loop alternates between reading sockets and running tasks, and moves due timers
- * to the tasks when it starts to run these. A pause of the process, a collection of
- * garbage or a slow task between the two makes it run timers before it has looked at the
- * packets that arrived during the pause: a suspicion would end in a false accusation
- * although the refutation waits in the socket. So a timer that is due does not run at
- * once. It first lets the loop read:
+ * to the tasks when it starts to run these. A pause of the process, a garbage collection
+ * or a slow task between the two makes it run timers before it has looked at the packets
+ * that arrived during the pause: a suspicion would expire although its refutation is
+ * waiting in the socket. A due timer therefore does not run immediately. It first lets
+ * the loop read:
  * <ol>
- * <li>The one armed Netty timer fires at the earliest deadline. It only notes the time
+ * <li>The one armed Netty timer fires at the earliest deadline. It only records the time
  * and asks Netty for a second timer without delay, which Netty runs in the next
  * iteration, after a whole read pass over all sockets.
- * <li>After that pass, every timer whose deadline lies before the noted time runs: the
+ * <li>After that pass, every timer whose deadline lies before the recorded time runs: the
  * packets that waited when it became due have been handled.
  * <li>When the pass, or a timer, took so long that new packets may well wait by now,
  * another pass comes first. There is a limit to that, so that a flood of packets does not
@@ -56,11 +56,6 @@ final class TimerQueue {
 
 	private boolean closed;
 
-	/**
-	 * Creates an empty queue.
-	 * @param loop runs the timers
-	 * @param boundary takes what they throw
-	 */
 	TimerQueue(EventExecutor loop, Boundary boundary) {
 		this.loop = loop;
 		this.boundary = boundary;
@@ -68,7 +63,7 @@ final class TimerQueue {
 
 	/**
 	 * Runs a task after a delay and after the packets that wait by then.
-	 * @return to cancel it with
+	 * @return a handle for canceling it
 	 */
 	Timer schedule(long delayNanos, Runnable task) {
 		return at(deadline(delayNanos), task);

@@ -18,10 +18,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the slow tasks of one TLS connection off the event loop, such as checking a
- * certificate. Stands before Netty's {@link io.netty.handler.ssl.SslHandler}, which drops
- * all waiting data at the end of a stream: a peer may have sent everything and closed
- * while its certificate is still being checked. So the end waits for the tasks.
- * Event-loop only.
+ * certificate. Sits in front of Netty's {@link io.netty.handler.ssl.SslHandler}, which
+ * drops all waiting data at the end of a stream: a peer may have sent everything and
+ * closed while its certificate is still being checked. The end of the stream is therefore
+ * deferred until the tasks complete. Confined to the event loop.
  */
 final class TlsGuard extends ChannelInboundHandlerAdapter implements Executor {
 

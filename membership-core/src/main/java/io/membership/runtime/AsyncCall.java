@@ -8,9 +8,9 @@ import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the application questions, one at a time, and takes the answers on the event loop.
- * Every question ends, also if it throws, so that the next one can follow. Used on the
- * event loop.
+ * Calls application code off the event loop, one call at a time, and passes the result
+ * back to the loop. Every call completes, even if it throws, so that the next one can
+ * start. Confined to the event loop.
  */
 @Internal
 public final class AsyncCall {
@@ -22,9 +22,9 @@ public final class AsyncCall {
 	private boolean open;
 
 	/**
-	 * Creates an inquiry without a question.
+	 * Creates an instance with no call in progress.
 	 * @param runtime the event loop
-	 * @param executor runs the questions
+	 * @param executor runs the calls
 	 */
 	public AsyncCall(NodeRuntime runtime, Executor executor) {
 		this.runtime = runtime;
@@ -32,24 +32,24 @@ public final class AsyncCall {
 	}
 
 	/**
-	 * Returns whether a question has no answer yet.
-	 * @return {@code true} until the answer arrives on the event loop
+	 * Returns whether a call is in progress.
+	 * @return {@code true} until its result arrives on the event loop
 	 */
 	public boolean isOpen() {
 		return this.open;
 	}
 
 	/**
-	 * Asks a question.
+	 * Starts a call.
 	 * @param question runs on the executor
-	 * @param answer receives the result on the event loop; {@code null} if the question
-	 * has thrown an exception
+	 * @param answer receives the result on the event loop; {@code null} if the call threw
+	 * an exception
 	 * @param <T> type of the result
-	 * @throws IllegalStateException if another question {@linkplain #isOpen() is open}
+	 * @throws IllegalStateException if another call {@linkplain #isOpen() is in progress}
 	 */
 	public <T> void ask(Supplier<? extends @Nullable T> question, Consumer<? super @Nullable T> answer) {
 		if (this.open) {
-			throw new IllegalStateException("a question is open");
+			throw new IllegalStateException("a call is in progress");
 		}
 		this.executor.execute(() -> run(question, answer));
 		this.open = true;

@@ -11,9 +11,9 @@ import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the wait for futures, and collects their errors. {@link CompletableFuture} has
- * time-outs, too, but their thread outlives the application: a servlet container that
- * undeploys it reports a leak.
+ * Utilities for bounded waits and uniform error handling with futures. The timeouts of
+ * {@link CompletableFuture} are avoided because their thread outlives the application,
+ * which servlet containers report as a leak on undeployment.
  */
 @Internal
 public final class Futures {
@@ -22,8 +22,8 @@ public final class Futures {
 	}
 
 	/**
-	 * Calls a method that returns a future. So a caller has one place to look for errors,
-	 * whether an argument is invalid, the member does not run, or the operation fails.
+	 * Calls a method that returns a future and turns a thrown exception into a failed
+	 * future, so that callers handle all errors in one place.
 	 * @param method the method
 	 * @param <T> type of the result
 	 * @return its future, or one that fails with the exception that the method has thrown
@@ -38,11 +38,11 @@ public final class Futures {
 	}
 
 	/**
-	 * Blocks until a future has ended in any way, or a time has passed. An interrupt does
-	 * not end the wait; the thread is interrupted afterwards.
+	 * Blocks until a future completes or the timeout expires. The wait is
+	 * uninterruptible; the interrupt status is restored afterward.
 	 * @param future the future
 	 * @param limit longest time to wait
-	 * @return whether it has ended
+	 * @return whether it has completed
 	 */
 	public static boolean await(CompletableFuture<?> future, Duration limit) {
 		long deadline = System.nanoTime() + limit.toNanos();
@@ -72,7 +72,7 @@ public final class Futures {
 	}
 
 	/**
-	 * Limits the time of a future, on a thread that ends with it.
+	 * Applies a timeout to a future, using a thread that terminates with it.
 	 * @param future the future, which this method does not change
 	 * @param limit longest time to wait
 	 * @param <T> type of the result

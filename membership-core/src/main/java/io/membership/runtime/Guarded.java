@@ -6,8 +6,8 @@ import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * State that the event loop shares with other threads. A task has the state for itself;
- * it must take a few instructions only, and never call code of the application.
+ * State that the event loop shares with other threads. A task has exclusive access, must
+ * be very short, and must never call application code.
  *
  * @param <S> type of the state
  */

@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The network of this machine, as far as the choice of an address depends on it. Its
- * methods look at the present state and send nothing. They may take some milliseconds.
+ * The network of this machine, as needed to select an advertise address. Its methods
+ * inspect the current state without sending anything, and may take a few milliseconds.
  *
  * @since 0.1.0
  */
@@ -48,8 +48,8 @@ public interface HostNetwork {
 	@Nullable InetAddress sourceTo(InetSocketAddress destination);
 
 	/**
-	 * Returns the environment variable {@code POD_IP}, which tells a pod of Kubernetes
-	 * its address.
+	 * Returns the environment variable {@code POD_IP}, which holds a Kubernetes pod's
+	 * address.
 	 * @return the value, or {@code null} if it is not set
 	 */
 	@Nullable String podIp();

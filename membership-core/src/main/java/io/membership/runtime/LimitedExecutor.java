@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the number of threads of another executor that its tasks use at the same time.
- * Further tasks wait in an unbounded queue.
+ * Limits the concurrency of its tasks on another executor. Excess tasks wait in an
+ * unbounded queue.
  * <p>
  * A transport gives each member such a share of its threads, so that no member starves
  * another. A member gives application code a smaller, separate share, so that callbacks
@@ -80,7 +80,7 @@ public final class LimitedExecutor implements Executor {
 	}
 
 	/**
-	 * Runs a task. Nothing that it throws may end the loop, or its place would be lost.
+	 * Runs a task and catches everything it throws, so that its permit is not lost.
 	 */
 	private static void run(Runnable task) {
 		try {

@@ -11,13 +11,13 @@ import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves calls of other threads to the event loop of a member, and their results back. The
+ * Passes calls from other threads to a member's event loop and returns their results. The
  * future returned to a caller is completed on another executor, because the caller may
  * have attached code that blocks.
  * <p>
- * No future stays incomplete. {@link #close()} fails every call without a result: those
- * whose task the closed event loop has dropped, and those that wait for a timer or a
- * peer. Calls fail before {@link #open} and after {@link #close()}. Thread-safe.
+ * Every future completes eventually. {@link #close()} fails every call without a result:
+ * those whose task the closed event loop has dropped, and those that wait for a timer or
+ * a peer. Calls fail before {@link #open} and after {@link #close()}. Thread-safe.
  */
 @Internal
 public final class LoopCalls {
@@ -141,7 +141,7 @@ public final class LoopCalls {
 	}
 
 	/**
-	 * Makes sure that {@link #close()} also fails a future that other code completes.
+	 * Ensures that {@link #close()} also fails a future that other code completes.
 	 * @param future fails at {@link #close()}, or immediately if the member is not
 	 * running, unless it was completed or {@linkplain #release released} before
 	 */

@@ -19,14 +19,14 @@ import org.slf4j.LoggerFactory;
  * A mailbox is bounded by the number of events and by their size in bytes. While it is
  * full, its {@link Rule} decides what happens to a new event:
  * <ul>
- * <li>An event without a key is dropped and counted. The rule may tell the receiver.
+ * <li>An event without a key is dropped and counted. The rule may notify the receiver.
  * <li>An event with a key is never dropped. It is merged with the waiting events of the
  * same key into one event, their net effect, which takes the place of the oldest of them.
  * If no such event waits, it is added. So a full mailbox grows with the number of keys,
  * not with the number of events.
  * </ul>
  * At most one task of a mailbox runs on the executor at a time, and yields to other tasks
- * after a batch of events. A mailbox may start paused; it then collects events, by the
+ * after a batch of events. A mailbox may start paused; it then buffers events, by the
  * same rules, until {@link #resume()}. Exceptions of the receiver are logged and counted,
  * and do not stop the delivery.
  * <p>
@@ -71,8 +71,8 @@ public final class Mailbox<E> {
 		}
 
 		/**
-		 * Returns an event that tells the receiver of a dropped one. Called only when the
-		 * mailbox is full.
+		 * Returns an event that notifies the receiver of a dropped one. Called only when
+		 * the mailbox is full.
 		 * @param event an event without a key
 		 * @return an event with a key, to be merged like any other; {@code null}, which
 		 * is the default, if the receiver need not know
@@ -100,9 +100,9 @@ public final class Mailbox<E> {
 		@Nullable E merge(E first, E last);
 
 		/**
-		 * Returns whether a merged event says that its key is gone for good. The mailbox
-		 * keeps at most its capacity of such events, so keys that come and go while the
-		 * receiver is stuck cannot exhaust memory.
+		 * Returns whether a merged event says that its key is permanently gone. The
+		 * mailbox keeps at most its capacity of such events, so keys that come and go
+		 * while the receiver is stuck cannot exhaust memory.
 		 * @param merged a merged event
 		 * @return whether the event may be dropped when there are too many
 		 */
@@ -234,14 +234,14 @@ public final class Mailbox<E> {
 		}
 	}
 
-	/** Pauses the delivery. Events are collected until {@link #resume()}. */
+	/** Pauses the delivery. Events are buffered until {@link #resume()}. */
 	public void pause() {
 		synchronized (this.queue) {
 			this.paused = true;
 		}
 	}
 
-	/** Resumes the delivery, starting with the events collected during the pause. */
+	/** Resumes the delivery, starting with the events buffered during the pause. */
 	public void resume() {
 		boolean start;
 		synchronized (this.queue) {

@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Figures of all mailboxes of one member: waiting, delivered, merged and dropped events.
- * Counters only grow. Every method may be called from any thread and never blocks.
+ * Metrics of all mailboxes of one member: pending, delivered, merged and dropped events.
+ * Counters are monotonic. Every method may be called from any thread and never blocks.
  *
  * @since 0.1.0
  */
@@ -25,7 +25,7 @@ public final class MailboxMetrics {
 
 	private volatile @Nullable Throwable lastFailure;
 
-	/** Creates figures that are all zero. */
+	/** Creates metrics with all values at zero. */
 	public MailboxMetrics() {
 	}
 

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The memory that a member spends on what others tell it, in bytes. It is divided into
+ * A member's memory budget for data received from peers, in bytes. It is divided into
  * shares, so that a flood of one kind leaves room for everything else. The sizes are
  * estimates, measured by {@code MemoryBudgetTests}. Thread-safe.
  *
@@ -37,14 +37,12 @@ public final class MemoryBudget {
 		/** Broadcasts that wait to be gossiped. */
 		BROADCASTS(8),
 		/**
-		 * Messages that go to all members at once: those that can be repeated, and those
-		 * that wait for earlier ones.
+		 * Direct broadcasts held for retransmission or reordering.
 		 */
 		DIRECT(5),
 		/**
-		 * Shared state of this library's own channels: messages that another member may
-		 * have missed, the numbers of those that have overtaken others, and notes about
-		 * remedies.
+		 * State of this library's own channels: messages retained for members that missed
+		 * them, sequence numbers received out of order, and remediation state.
 		 */
 		CHANNELS(5),
 		/**
@@ -127,7 +125,7 @@ public final class MemoryBudget {
 		}
 
 		/**
-		 * Takes memory if there is enough.
+		 * Reserves memory if enough is available.
 		 * @param bytes how much
 		 * @return whether there was enough
 		 */
@@ -140,8 +138,9 @@ public final class MemoryBudget {
 		}
 
 		/**
-		 * Changes the used memory, even beyond the limit, for what cannot be refused.
-		 * @param bytes how much more; negative to give memory back
+		 * Changes the used memory, even beyond the limit, for data that cannot be
+		 * rejected.
+		 * @param bytes how much more; negative to release memory
 		 */
 		public void add(long bytes) {
 			this.used.addAndGet(bytes);

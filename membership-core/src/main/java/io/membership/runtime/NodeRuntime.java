@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
  * <p>
  * All protocol state of a member is owned by its event loop. {@link #execute} and
  * {@link #schedule} may be called from any thread; the other methods that act on the loop
- * document their threading. Timers cannot be cancelled: the caller keeps a token and
+ * document their threading. Timers cannot be canceled: the caller keeps a token and
  * ignores a stale firing.
  *
  * @since 0.1.0
@@ -66,10 +66,10 @@ public interface NodeRuntime {
 	void schedule(long delayNanos, Runnable task);
 
 	/**
-	 * Returns for how long the event loop has been kept from running, in many short
+	 * Returns how long the event loop has been prevented from running, in many short
 	 * pauses or few long ones: by the garbage collector, by the CPU limit of a container,
 	 * by other processes. For use on the event loop only. Differences are meaningful.
-	 * @return nanoseconds; always 0 where the environment cannot tell
+	 * @return nanoseconds; always 0 if the environment cannot measure it
 	 */
 	default long heldUpNanos() {
 		return 0;

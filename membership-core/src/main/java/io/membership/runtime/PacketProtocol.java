@@ -11,7 +11,7 @@ public enum PacketProtocol {
 	UDP,
 	/**
 	 * Packets travel on TCP connections that stay open, in the frames of Prometheus
-	 * Alertmanager. For networks that let no UDP pass.
+	 * Alertmanager. For networks that block UDP.
 	 */
 	TCP
 

@@ -5,8 +5,8 @@ import java.time.Duration;
 import io.membership.Internal;
 
 /**
- * Lets one event through in each interval, for example to log a warning that would
- * otherwise repeat without end. The first one always passes. Thread-safe.
+ * Permits one event per interval, for example to throttle a repeating warning. The first
+ * one always passes. Thread-safe.
  */
 @Internal
 public final class RateLimit {
@@ -43,8 +43,7 @@ public final class RateLimit {
 	}
 
 	/**
-	 * Returns how many events were held back since the last call of this method, and
-	 * starts to count again.
+	 * Returns how many events were suppressed since the last call, and resets the count.
 	 * @return the number of events
 	 */
 	public synchronized long takeSuppressed() {

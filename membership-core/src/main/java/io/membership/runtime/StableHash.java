@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import io.membership.Internal;
 
 /**
- * A hash of texts that is the same in every process and release, so that members can
- * agree by it without a message. Not for protection from members that choose their names.
+ * A string hash that is stable across processes and releases, so that members can agree
+ * on a result without communicating. It is not collision resistant.
  */
 @Internal
 public final class StableHash {

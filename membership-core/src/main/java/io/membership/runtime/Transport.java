@@ -41,7 +41,7 @@ public interface Transport {
 	}
 
 	/**
-	 * Starts to deliver inbound packets and frames to the handler. Called once.
+	 * Starts delivering inbound packets and frames to the handler. Called once.
 	 * @param handler receives packets and frames on the event loop
 	 */
 	void start(TransportHandler handler);
@@ -112,7 +112,7 @@ public interface Transport {
 		void completed(byte[] reply);
 
 		/**
-		 * The operation failed: connection refused or reset, time-out, reply refused by
+		 * The operation failed: connection refused or reset, timeout, reply refused by
 		 * the scanner, or the peer closed before a complete reply had arrived
 		 * ({@link java.io.EOFException}).
 		 * @param cause the cause

@@ -27,7 +27,7 @@ public enum TransportDrop implements DropReason {
 	VERSION_INVALID,
 	/** The frame of a packet that arrived by TCP is malformed. */
 	MALFORMED,
-	/** The handler threw an unexpected exception; the member goes on. */
+	/** The handler threw an unexpected exception; the member keeps running. */
 	INTERNAL_ERROR
 
 }

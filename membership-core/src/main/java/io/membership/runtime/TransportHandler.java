@@ -62,8 +62,8 @@ public interface TransportHandler {
 		void close();
 
 		/**
-		 * Keeps the stream open beyond the time-out of streams, until it is answered or
-		 * closed by either side.
+		 * Keeps the stream open beyond the stream timeout, until it is answered or closed
+		 * by either side.
 		 */
 		default void hold() {
 		}

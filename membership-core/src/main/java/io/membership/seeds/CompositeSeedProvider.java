@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Combines several providers. Asks all of them at the same time, on threads of their own;
- * a provider that fails or needs longer than four seconds does not delay the others. The
- * answer of a slow provider counts at the next attempt.
+ * Combines several providers. All are queried concurrently on separate threads, so a
+ * provider that fails or takes longer than four seconds does not delay the others. A late
+ * result is used for the next attempt.
  *
  * @since 0.1.0
  */
@@ -32,14 +32,14 @@ public final class CompositeSeedProvider implements SeedProvider {
 
 	private static final Logger logger = LoggerFactory.getLogger(CompositeSeedProvider.class);
 
-	/** Less than a member waits for a provider. */
+	/** Shorter than the member's timeout for a provider. */
 	private static final Duration PATIENCE = Duration.ofSeconds(4);
 
 	private final List<Part> parts;
 
 	/**
 	 * Creates a provider.
-	 * @param providers those to ask
+	 * @param providers the providers to query
 	 */
 	public CompositeSeedProvider(List<? extends SeedProvider> providers) {
 		this.parts = providers.stream().map(Part::new).toList();
@@ -78,7 +78,7 @@ public final class CompositeSeedProvider implements SeedProvider {
 		return this.parts.stream().map((part) -> part.last).filter(Objects::nonNull).toList();
 	}
 
-	/** One of the providers; asked by one thread at a time. */
+	/** One of the providers; never queried concurrently. */
 	private static final class Part {
 
 		private final SeedProvider provider;
@@ -145,7 +145,7 @@ public final class CompositeSeedProvider implements SeedProvider {
 			return problem;
 		}
 
-		/** Once when it begins, once when it is over. */
+		/** Logs once when a problem starts and once when it ends. */
 		private void tell(@Nullable String problem) {
 			String name = SafeText.of(this.provider.description());
 			if (problem == null) {

@@ -3,7 +3,7 @@ package io.membership.seeds;
 import java.io.IOException;
 import java.util.List;
 
-/** Asks a name server. Calls block. */
+/** Queries a name server; all calls block. */
 interface DnsLookup {
 
 	/**

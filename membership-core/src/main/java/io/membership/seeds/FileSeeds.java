@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads members to join from a text file, one address a line. Text behind a {@code #} is
+ * Reads members to join from a text file, one address per line. Text after a {@code #} is
  * a comment; empty lines are ignored. The file is read at each attempt, so it may change;
  * a missing file counts as empty.
  *
@@ -23,7 +23,7 @@ public final class FileSeeds implements SeedProvider {
 
 	private static final Logger logger = LoggerFactory.getLogger(FileSeeds.class);
 
-	/** Enough for tens of thousands of addresses; more is some other file. */
+	/** Enough for tens of thousands of addresses; anything larger is the wrong file. */
 	private static final long MAX_BYTES = 1024 * 1024;
 
 	private final Path file;

@@ -22,10 +22,10 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * The JDK's own DNS client, which knows also service records. Attributes are read as
- * text; nothing that a name server says is ever loaded as an object. With name servers of
- * its own it asks only those; without, addresses come from the system's resolver, so that
- * its files and search domains count.
+ * Uses the JDK's DNS client, which also supports SRV records. Attributes are read as text
+ * and never loaded as objects. If name servers are configured, only those are queried;
+ * otherwise addresses come from the system resolver, so that the hosts file and search
+ * domains apply.
  */
 final class JndiDns implements DnsLookup {
 
@@ -72,7 +72,7 @@ final class JndiDns implements DnsLookup {
 		return addresses;
 	}
 
-	/** Tells once that one half of an answer is missing. */
+	/** Logs once that one address family is missing from the response. */
 	private void tell(String host, List<String> addresses, IOException failure) {
 		logger.atLevel(this.told.getAndSet(true) ? Level.DEBUG : Level.INFO)
 			.addKeyValue("host", SafeText.of(host))
@@ -101,9 +101,9 @@ final class JndiDns implements DnsLookup {
 	}
 
 	/**
-	 * Records of one type; a name that does not exist has none. Naming services are
-	 * dangerous where they hold objects; the DNS one holds none, and it is named here by
-	 * its class, so that no name can select another.
+	 * Returns the records of one type; a nonexistent name has none. JNDI is dangerous for
+	 * providers that return objects. The DNS provider returns none, and it is selected
+	 * here by class so that no name can choose another.
 	 */
 	@SuppressWarnings({ "BanJNDI", "JdkObsolete" })
 	private List<String> records(String name, String type) throws IOException {

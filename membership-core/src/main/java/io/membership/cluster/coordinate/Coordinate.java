@@ -117,8 +117,8 @@ public final class Coordinate {
 
 	/**
 	 * Returns whether an honest member can have this coordinate. Serf accepts any finite
-	 * one; one with a negative error, or very far away, throws members that learn from it
-	 * out of the space.
+	 * one; one with a negative error or an extreme position corrupts the coordinates of
+	 * members that learn from it.
 	 */
 	boolean isPlausible() {
 		return this.error >= 0 && this.height >= 0 && this.height <= PLAUSIBLE_SECONDS

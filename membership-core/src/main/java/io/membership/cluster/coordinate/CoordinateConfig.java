@@ -9,7 +9,7 @@ package io.membership.cluster.coordinate;
  * @param errorWeight Vivaldi's c_e: how much one measurement changes the error estimate
  * @param positionWeight Vivaldi's c_c: how far one measurement moves the coordinate
  * @param adjustmentWindow number of measurements that the adjustment term averages; 0
- * turns the term off
+ * disables the term
  * @param heightMin the smallest height, in seconds
  * @param latencyFilterSize number of measurements for each member of which the median is
  * used

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Manages the keys of the whole cluster: every operation is a query that each member
- * carries out and answers. Thread-safe; no method blocks.
+ * executes and answers. Thread-safe; no method blocks.
  * <p>
  * The futures complete when every member has answered, or at the query's deadline with
  * the answers so far; check {@link KeyResult#error()}. They fail with an
@@ -45,8 +45,8 @@ public interface KeyManager {
 	CompletableFuture<KeyResult> list();
 
 	/**
-	 * Replaces all keys by a new one, in phases. A phase begins only when every member
-	 * has completed the one before; otherwise the rotation stops and names the members
+	 * Replaces all keys with a new one, in phases. A phase begins only when every member
+	 * has completed the previous one; otherwise the rotation stops and names the members
 	 * that prevented it. Repeating a rotation with the same key is safe.
 	 * <p>
 	 * A failed member stops the rotation as well: it may be alive behind a partition, and
@@ -60,7 +60,7 @@ public interface KeyManager {
 	}
 
 	/**
-	 * Replaces all keys by a new one, as {@link #rotate(String)} does, without waiting
+	 * Replaces all keys with a new one, as {@link #rotate(String)} does, without waiting
 	 * for some of the failed members.
 	 * @param newKey the new key in Base64
 	 * @param gone names of failed members that will not return with the old keys. A

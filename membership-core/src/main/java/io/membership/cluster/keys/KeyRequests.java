@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out requests for this member's keys, with Serf's answers and texts. A member
- * without keys refuses: encryption can only be enabled by configuration, because a
+ * Executes key requests on this member, with the same responses and messages as Serf. A
+ * member without keys refuses: encryption can only be enabled by configuration, because a
  * request that some members miss would split the cluster. Never logs a key.
  */
 @Internal
@@ -76,7 +76,7 @@ public final class KeyRequests {
 	}
 
 	/**
-	 * Carries out a request. Never throws because of its content.
+	 * Executes a request. Never throws because of its content.
 	 * @param operation the operation
 	 * @param payload the payload of the query, untrusted
 	 * @return the answer; completes on any thread, after a change has been written

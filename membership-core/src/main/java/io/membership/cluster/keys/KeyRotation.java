@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The outcome of a key rotation.
  *
- * @param phase the last phase that was begun
+ * @param phase the last phase that was started
  * @param complete whether the rotation is complete
- * @param steps the steps carried out, in order
+ * @param steps the steps executed, in order
  * @param problem the reason why it stopped, or {@code null}
  * @param notAnswered names of the members that stopped it: they did not answer, or
  * reported a failure. Untrusted text

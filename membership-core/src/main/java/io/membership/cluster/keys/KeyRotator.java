@@ -19,15 +19,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one rotation of the keys of the cluster: install, verify, use, verify, remove. At
- * every moment all members can read each other, because no phase begins before every
- * member has completed the one before: a key encrypts only when every member has it, and
- * is removed only when no member encrypts with it.
+ * Runs one rotation of the keys of the cluster: install, verify, use, verify, remove. All
+ * members can decrypt each other's traffic at all times, because no phase starts until
+ * every member has completed the previous one: a key encrypts only when every member has
+ * it, and is removed only when no member encrypts with it.
  * <p>
  * "Every member" means each one that was present in any phase, unless it has left since.
  * A failed member returns with its old keys and would be locked out, so the rotation does
- * not begin without it, unless the caller has given it up. Packets get lost, so members
- * that do not answer are asked again, with relayed answers; every operation is
+ * not begin without it, unless the caller has declared it gone. Packets get lost, so
+ * members that do not answer are asked again, with relayed answers; every operation is
  * idempotent. Not thread-safe, but each step happens after the one before.
  */
 final class KeyRotator {
@@ -131,7 +131,7 @@ final class KeyRotator {
 		return new KeyRotation(this.phase, complete, this.steps, this.problem, this.culprits);
 	}
 
-	/** Carries out one step; the result is {@code null} if the rotation stops. */
+	/** Executes one step; the result is {@code null} if the rotation stops. */
 	private CompletableFuture<@Nullable KeyAnswers> step(Phase next, KeyOperation operation, byte[] with) {
 		this.phase = next;
 		this.seen.addAll(this.present.get());
@@ -224,7 +224,7 @@ final class KeyRotator {
 				old.add(Keyring.ofBase64(List.of(text)).keys().get(0));
 			}
 			catch (IllegalArgumentException ex) {
-				// a member that lists nonsense does not stop the rotation
+				// a member that lists an invalid key does not stop the rotation
 				logger.atDebug().log("A member lists a value that is not a key");
 			}
 		}

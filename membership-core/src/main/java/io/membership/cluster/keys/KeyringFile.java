@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the keys of the cluster over a restart in Serf's format: a JSON array of keys in
+ * Persists the cluster's keys across restarts in Serf's format: a JSON array of keys in
  * Base64, primary key first. All methods block; not thread-safe. No exception and no log
  * line quotes the content of the file.
  * <p>

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the keys of a running member to its keyring file, off the event loop and one
- * write after the other, so that the last one writes the latest keys. Thread-safe.
+ * Writes the keys of a running member to its keyring file, off the event loop and
+ * sequentially, so that the last write has the latest keys. Thread-safe.
  */
 final class KeyringSaver {
 

@@ -1,5 +1,5 @@
 /**
- * The keys of a cluster: operations that each member carries out, a rotation in phases,
+ * Cluster-wide key management: operations that every member executes, phased rotation,
  * and the keyring file in Serf's format.
  */
 @NullMarked

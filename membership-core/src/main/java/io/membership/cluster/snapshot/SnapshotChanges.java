@@ -11,8 +11,8 @@ import java.util.Set;
 import io.membership.Addresses;
 
 /**
- * Tracks the contents of a snapshot file, and the changes that the file does not contain
- * yet. Pure; confined to the event loop.
+ * Tracks the contents of a snapshot file, and the changes that have not been written yet.
+ * Performs no I/O and is confined to the event loop.
  * <p>
  * This is the queue between the member and a disk that may be slow. It holds no events,
  * only the names whose lines are out of date: all changes of a member between two writes
@@ -250,8 +250,7 @@ final class SnapshotChanges {
 	}
 
 	/**
-	 * Returns whether a text fits into one line: a line feed would begin another, forged
-	 * line.
+	 * Returns whether a text fits on one line; a line feed would inject a forged line.
 	 */
 	private static boolean isWritable(String name) {
 		return !name.isEmpty() && name.indexOf('\n') < 0 && StandardCharsets.UTF_8.newEncoder().canEncode(name);

@@ -101,7 +101,7 @@ public final class SnapshotFile {
 	 * @throws IOException if that fails; the file is then damaged
 	 */
 	long append(byte[] lines) throws IOException {
-		// Damaged until all is written, as any exception may come in between.
+		// Counts as damaged until the write completes, in case of an exception.
 		this.damaged = true;
 		FileChannel open = open();
 		DurableFile.write(open, lines);

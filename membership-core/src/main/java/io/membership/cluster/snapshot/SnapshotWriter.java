@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
  * Changes are appended every {@value #FLUSH_MILLIS} ms. When the file has grown far
  * beyond its useful content, it is replaced by the shortest equivalent one. A disk error
  * is logged and counted, but does not affect the member: the writer then replaces the
- * whole file, at once and, while that fails, every 30 seconds. Writes are forced to the
- * disk when the file is replaced, when the member leaves and at the end; a crash of the
- * machine, unlike one of the process, may lose lines appended since.
+ * whole file, immediately and then every 30 seconds until it succeeds. Writes are forced
+ * to the disk when the file is replaced, when the member leaves and on shutdown; a crash
+ * of the machine, unlike one of the process, may lose lines appended since.
  */
 public final class SnapshotWriter {
 
@@ -168,7 +168,7 @@ public final class SnapshotWriter {
 	}
 
 	/**
-	 * Writes pending changes and ends.
+	 * Writes pending changes and closes the file.
 	 * @return completes off the event loop when the changes are on the disk or writing
 	 * them has failed; never exceptionally because of a disk error
 	 */
@@ -193,7 +193,7 @@ public final class SnapshotWriter {
 	private void recordClock() {
 		long time = this.memberClock.getAsLong();
 		if (time != 0) {
-			// the clock shows the next time
+			// the clock holds the next time
 			this.changes.clock(time - 1);
 		}
 	}
@@ -220,7 +220,7 @@ public final class SnapshotWriter {
 
 	/**
 	 * Performs the last write, which cannot wait for a retry: if the file turns out to be
-	 * damaged, replaces it at once.
+	 * damaged, replaces it immediately.
 	 */
 	private void writeDurably(boolean last) {
 		Snapshot snapshot = this.changes.whole();

@@ -21,19 +21,12 @@ public final class Broadcasts {
 
 	private final SerfBroadcastQueue events;
 
-	/**
-	 * Creates the queues.
-	 * @param context the world of this member
-	 * @param gossip creates the lanes below
-	 * @param members supplies the number of known members
-	 * @param maxBytes the largest message that fits into a packet
-	 */
 	public Broadcasts(ClusterContext context, ProtocolLayer.Context gossip, IntSupplier members, IntSupplier maxBytes) {
 		this.context = context;
 		BroadcastLimits limits = context.config().broadcasts();
 		IntSupplier limit = () -> (limits.minDepth() > 0) ? Math.max(limits.minDepth(), 2 * members.getAsInt())
 				: limits.maxDepth();
-		// gossip drains its lanes in the order of their creation
+		// gossip drains its queues in the order of their creation
 		this.intents = new SerfBroadcastQueue("intent", gossip.newLane(), limit, maxBytes, context.metrics(),
 				ClusterMetrics.Gauge.INTENT_QUEUE);
 		this.queries = new SerfBroadcastQueue("query", gossip.newLane(), limit, maxBytes, context.metrics(),
@@ -42,7 +35,7 @@ public final class Broadcasts {
 				ClusterMetrics.Gauge.EVENT_QUEUE);
 	}
 
-	/** Starts to check the depth of the queues at intervals. */
+	/** Starts the periodic check of the queue depths. */
 	public void start() {
 		this.context.after(this.context.config().broadcasts().checkInterval(), this::check);
 	}

@@ -13,7 +13,7 @@ import io.membership.runtime.NodeRuntime;
  * @param config the settings
  * @param runtime the event loop, the clock and the randomness
  * @param metrics counters and gauges
- * @param memory the memory for what other nodes say
+ * @param memory the memory budget
  */
 public record ClusterContext(ClusterConfig config, NodeRuntime runtime, ClusterMetrics metrics, MemoryBudget memory) {
 

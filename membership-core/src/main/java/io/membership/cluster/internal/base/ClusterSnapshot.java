@@ -22,7 +22,7 @@ import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a member's view of the cluster over a restart: reads the snapshot before the
+ * Persists a member's view of the cluster across restarts: reads the snapshot before the
  * member starts, and records changes while it runs. Does nothing without a snapshot file.
  * Confined to the event loop, except for {@link #read()}.
  */
@@ -67,7 +67,7 @@ public final class ClusterSnapshot {
 	}
 
 	/**
-	 * Moves the clocks on to the recorded times, and marks everything delivered in the
+	 * Advances the clocks to the recorded times, and marks everything delivered in the
 	 * earlier run as old.
 	 * @param clocks the clocks
 	 * @param eventsBefore marks all user events before a Lamport time as old
@@ -86,7 +86,7 @@ public final class ClusterSnapshot {
 
 	/**
 	 * Returns the members that were alive in the earlier run, and those that had failed:
-	 * after an outage of the network, they may be all that there are.
+	 * after a network outage, those may be the only ones.
 	 * @param self name of this member, which is left out
 	 * @return addresses as {@code host:port}, by name
 	 */
@@ -149,8 +149,8 @@ public final class ClusterSnapshot {
 	}
 
 	/**
-	 * Forgets members of the earlier run that the cluster does not know any more. Without
-	 * this, members that were replaced while this one was away would be tried after every
+	 * Drops members of the earlier run that the cluster no longer knows. Without this,
+	 * members that were replaced while this one was down would be contacted after every
 	 * restart.
 	 * @param known names of all known members, including those that are gone
 	 */
@@ -168,8 +168,8 @@ public final class ClusterSnapshot {
 	}
 
 	/**
-	 * Writes pending changes and ends.
-	 * @return completes off the event loop, or at once if there is nothing to write;
+	 * Writes pending changes and closes the file.
+	 * @return completes off the event loop, or immediately if there is nothing to write;
 	 * never exceptionally
 	 */
 	public CompletionStage<Void> close() {

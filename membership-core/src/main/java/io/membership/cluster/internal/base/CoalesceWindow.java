@@ -1,9 +1,9 @@
 package io.membership.cluster.internal.base;
 
 /**
- * Tracks how long a coalescer collects: until no event has arrived for the quiescent
- * time, but at most for the period that began with the first event. Times are nanoseconds
- * of one monotonic clock.
+ * Tracks a coalescing window, which closes after the quiescent period without events or
+ * at the end of the period that started with the first event. Times are nanoseconds of
+ * one monotonic clock.
  */
 final class CoalesceWindow {
 

@@ -13,15 +13,14 @@ import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds events back for a short time before they reach the listeners' mailboxes, so that
- * a burst becomes few events; see {@link MemberEventCoalescer} and
- * {@link UserEventCoalescer}. Passes all other events on at once. Confined to the event
- * loop.
+ * Briefly buffers events before they reach the listeners' mailboxes, so that a burst is
+ * coalesced; see {@link MemberEventCoalescer} and {@link UserEventCoalescer}. All other
+ * events pass through immediately. Confined to the event loop.
  */
 public final class EventCoalescing {
 
 	/**
-	 * Considers members that differ only in their times equal: such a change is not an
+	 * Treats members that differ only in timestamps as equal, since that is not an
 	 * update.
 	 */
 	private record Seen(ClusterMember member) {
@@ -54,12 +53,6 @@ public final class EventCoalescing {
 
 	private boolean closed;
 
-	/**
-	 * Creates an empty stage.
-	 * @param runtime the event loop
-	 * @param settings how long events are held back
-	 * @param next receives the events
-	 */
 	public EventCoalescing(NodeRuntime runtime, EventsConfig.Coalescing settings, Consumer<ClusterEvent> next) {
 		this.runtime = runtime;
 		this.next = next;
@@ -96,7 +89,7 @@ public final class EventCoalescing {
 		}
 	}
 
-	/** Delivers all events held back. */
+	/** Delivers all buffered events. */
 	public void close() {
 		this.closed = true;
 		this.memberWindow.end();
@@ -134,7 +127,7 @@ public final class EventCoalescing {
 				this.flush.run();
 			}
 			else if (!this.timed) {
-				// a window is only ever prolonged, so a timer set earlier never fires too
+				// a window is only ever extended, so a timer set earlier never fires too
 				// late
 				this.timed = true;
 				EventCoalescing.this.runtime.schedule(left, () -> {

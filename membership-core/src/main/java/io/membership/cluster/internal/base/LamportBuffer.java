@@ -12,16 +12,16 @@ import io.membership.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which user events or queries are new. Confined to the event loop.
+ * Deduplicates user events or queries. Confined to the event loop.
  * <p>
  * Gossip delivers a message many times and in any order. As in Serf, a ring with one slot
  * for each of the latest Lamport times remembers the entries of that time. An entry older
- * than the ring cannot be distinguished from a repetition and is dropped. A new entry
+ * than the ring cannot be distinguished from a duplicate and is dropped. A new entry
  * replaces the contents of a slot that holds an earlier time.
  * <p>
- * The entries of all slots share a budget of bytes. When it is used up, the earliest
- * slots are dropped in favour of a later entry, and their times count as old from then
- * on: a flood shortens the ring, but later messages still get through.
+ * The entries of all slots share a byte budget. When it is exhausted, the earliest slots
+ * are evicted in favor of a later entry, and their times count as old from then on: a
+ * flood shortens the ring, but later messages still get through.
  *
  * @param <K> identifies an entry among those of the same time; must have value equality
  * @param <E> the entries
@@ -32,8 +32,8 @@ public final class LamportBuffer<K, E> {
 	public static final int DEFAULT_SIZE = 512;
 
 	/**
-	 * Most entries of one slot. Several members may choose the same time at the same
-	 * moment; a thousand that do so are an attack on the memory.
+	 * Maximum number of entries per slot. A few members may pick the same time
+	 * concurrently; a thousand indicate a memory attack.
 	 */
 	static final int MAX_PER_SLOT = 1024;
 
@@ -49,7 +49,7 @@ public final class LamportBuffer<K, E> {
 	/** How to handle an entry. */
 	public enum Verdict {
 
-		/** Not seen before: deliver it and pass it on. */
+		/** Not seen before: deliver it and relay it. */
 		NEW,
 
 		/** Seen before. */
@@ -125,7 +125,8 @@ public final class LamportBuffer<K, E> {
 	}
 
 	/**
-	 * Judges an entry, and remembers it if it is new. Advances the clock beyond its time.
+	 * Classifies an entry, and records it if it is new. Advances the clock beyond its
+	 * time.
 	 * @param time the entry's Lamport time, unsigned
 	 * @param key identifies it among entries of the same time
 	 * @param entry the entry

@@ -6,13 +6,13 @@ import java.util.function.LongSupplier;
  * A Lamport clock, of which Serf has three: an unsigned 64-bit counter that orders events
  * of different members. Confined to the event loop.
  * <p>
- * The times come from the network unauthenticated. In Serf, a single forged time near
- * 2^64 makes the counter jump or wrap, and every later event looks old. Here a message
- * moves a clock that knows its cluster's time by {@value #MAX_JUMP} at most. The clocks
- * that members exchange with their states are followed at any distance, so that clusters
- * of different age can merge, but no time is followed that a cluster cannot have reached
- * today. That limit moves on faster than any cluster counts, so even after a forged jump
- * there are later times for all.
+ * Times from the network are not authenticated. In Serf, a single forged time near 2^64
+ * makes the counter jump or wrap, and every later event looks old. Here, once a clock is
+ * synchronized with its cluster, a message can advance it by at most {@value #MAX_JUMP}.
+ * Clocks exchanged by push/pull are adopted at any distance, so that clusters of
+ * different ages can merge, but never beyond a limit derived from the wall clock. That
+ * limit grows faster than any cluster counts, so later times remain available even after
+ * a forged jump.
  */
 public final class LamportClock {
 
@@ -20,8 +20,8 @@ public final class LamportClock {
 	public static final long MAX_JUMP = 1L << 20;
 
 	/**
-	 * Limit at the start of 1970, to which one is added in each millisecond since. High
-	 * enough for a device whose wall clock is wrong.
+	 * Limit at the start of 1970, which grows by one per millisecond. High enough for a
+	 * device whose wall clock is wrong.
 	 */
 	public static final long LIMIT_AT_EPOCH = 1L << 41;
 
@@ -101,8 +101,8 @@ public final class LamportClock {
 	}
 
 	/**
-	 * Begins again if the time is one that others refuse: the wall clock was far ahead
-	 * when this clock followed it, and has been set right since.
+	 * Resets the clock if peers would reject its time, which happens when the wall clock
+	 * was far ahead and has since been corrected.
 	 */
 	private void correct() {
 		if (Long.compareUnsigned(this.time, limitFor(this.time)) > 0) {

@@ -15,7 +15,7 @@ public final class Lifecycle {
 		return (present != null) ? present : LifecycleState.NEW;
 	}
 
-	/** Returns whether this member runs and does not intend to leave. */
+	/** Returns whether this member is running and not leaving. */
 	public boolean isStaying() {
 		return state() == LifecycleState.ALIVE;
 	}
@@ -28,7 +28,7 @@ public final class Lifecycle {
 		return this.state.compareAndSet(from, to);
 	}
 
-	/** Prepares another start. The member must not be running. */
+	/** Prepares a restart. The member must not be running. */
 	public void renew() {
 		this.state.set(LifecycleState.NEW);
 	}

@@ -12,8 +12,8 @@ import io.membership.cluster.MemberEventType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Coalesces bursts of member events. Pure: the caller passes the time and asks how long
- * to wait before the next flush. Not thread-safe.
+ * Coalesces bursts of member events. Has no clock: the caller passes the time and
+ * schedules the flush. Not thread-safe.
  * <p>
  * A flush delivers, for each member, the shortest legal sequence of events from its last
  * delivered state to its current one. A member that flaps produces no event, or an update
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Serf's coalescer keeps only the last event of a member, so that a reap hides the leave
  * before it; it repeats an update at every later flush, and orders the groups at random.
  *
- * @param <M> the members; two that are equal show no difference worth an update
+ * @param <M> the members; equal members cause no update
  */
 final class MemberEventCoalescer<M> {
 
@@ -114,7 +114,7 @@ final class MemberEventCoalescer<M> {
 	}
 
 	/**
-	 * Returns whether events wait to be flushed.
+	 * Returns whether events are pending.
 	 * @return whether there are such events
 	 */
 	boolean isWaiting() {
@@ -122,7 +122,7 @@ final class MemberEventCoalescer<M> {
 	}
 
 	/**
-	 * Returns the time until the next flush; call only if events wait.
+	 * Returns the time until the next flush; call only if events are pending.
 	 * @param now the time in nanoseconds
 	 * @return nanoseconds; zero or negative if a flush is due
 	 */
@@ -131,7 +131,7 @@ final class MemberEventCoalescer<M> {
 	}
 
 	/**
-	 * Ends the window, even if its time is not over.
+	 * Closes the window, even if it has not expired.
 	 * @return the events to deliver, in groups
 	 */
 	List<Group<M>> flush() {

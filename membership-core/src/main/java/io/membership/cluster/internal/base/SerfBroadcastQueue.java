@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One of Serf's broadcast queues. Each new message enforces the limit; checking only at
- * intervals, as Serf does, loses against a flood. Confined to the event loop.
+ * One of Serf's broadcast queues. The limit is enforced on every insertion, because
+ * Serf's periodic check cannot keep up with a flood. Confined to the event loop.
  */
 public final class SerfBroadcastQueue {
 
@@ -67,8 +67,8 @@ public final class SerfBroadcastQueue {
 	}
 
 	/**
-	 * Sends a message of this member to all others: directly if all understand that, else
-	 * by gossip.
+	 * Sends a message of this member to all others: directly if all support that,
+	 * otherwise by gossip.
 	 * @param encoded the bytes
 	 * @param finished called when it has been sent or gossiped, or was dropped
 	 */
@@ -82,7 +82,7 @@ public final class SerfBroadcastQueue {
 	 * Sends a message of this member directly to all others.
 	 * @param encoded the bytes
 	 * @param sent called when it has been sent
-	 * @return whether all members understand that
+	 * @return whether all members support direct broadcast
 	 */
 	public boolean broadcastDirect(byte[] encoded, @Nullable Runnable sent) {
 		return this.lane.broadcastDirect(encoded, sent);

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Delivers, of the user events of one name within a window, only those of the latest
- * Lamport time. Only for events whose sender allows it. A flush is in the order of the
- * Lamport times; Serf's is random. Pure and not thread-safe, like
+ * Coalesces user events whose sender allows it: within a window, only the events with the
+ * latest Lamport time are delivered for each name. A flush is ordered by Lamport time,
+ * whereas Serf's order is random. Has no clock and is not thread-safe, like
  * {@link MemberEventCoalescer}.
  *
  * @param <E> the events
  */
 final class UserEventCoalescer<E> {
 
-	/** Number of held events from which a flush is due at once. */
+	/** Number of pending events that triggers an immediate flush. */
 	static final int MAX_HELD = 4096;
 
 	private record Latest<E>(long time, List<E> events) {
@@ -61,7 +61,7 @@ final class UserEventCoalescer<E> {
 	}
 
 	/**
-	 * Returns whether events wait to be flushed.
+	 * Returns whether events are pending.
 	 * @return whether there are such events
 	 */
 	boolean isWaiting() {
@@ -69,7 +69,7 @@ final class UserEventCoalescer<E> {
 	}
 
 	/**
-	 * Returns the time until the next flush; call only if events wait.
+	 * Returns the time until the next flush; call only if events are pending.
 	 * @param now the time in nanoseconds
 	 * @return nanoseconds; zero or negative if a flush is due
 	 */
@@ -78,7 +78,7 @@ final class UserEventCoalescer<E> {
 	}
 
 	/**
-	 * Ends the window, even if its time is not over.
+	 * Closes the window, even if it has not expired.
 	 * @return the events to deliver, in the order of their Lamport times
 	 */
 	List<E> flush() {

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the recent user events to all other members at once: exchanges the state, which
- * contains them, with each member. Unlike gossip, this is reliable, keeps the order and
- * reports when the events have arrived. Confined to the event loop.
+ * Delivers a burst of recent user events by running a push/pull, which contains them,
+ * with every other member. Unlike gossip, this is reliable, preserves order and confirms
+ * delivery. Confined to the event loop.
  */
 public final class EventHandover {
 
@@ -36,7 +36,7 @@ public final class EventHandover {
 
 	private static final int PARALLEL = 8;
 
-	/** How long a member that could not be reached is left out. */
+	/** How long an unreachable member is skipped. */
 	private static final Duration LEFT_OUT = Duration.ofSeconds(30);
 
 	private final ClusterContext context;
@@ -65,7 +65,7 @@ public final class EventHandover {
 	}
 
 	/**
-	 * Brings the events to the members that are alive.
+	 * Delivers the events to all alive members.
 	 * @param done called later, when every exchange has succeeded or failed
 	 */
 	void begin(Runnable done) {
@@ -91,7 +91,7 @@ public final class EventHandover {
 					SafeText.of(member.name()), cause.getMessage());
 	}
 
-	/** One exchange with each member, a few at the same time. */
+	/** One exchange with each member, with limited concurrency. */
 	private final class Round {
 
 		private final Queue<Member> targets;

@@ -18,14 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers user events in the order of their Lamport times. Confined to the event loop.
+ * Delivers user events in Lamport order. Confined to the event loop.
  * <p>
- * The clock advances only with an event, so at least one event belongs to each time, and
- * a time without one shows that an event is missing. Later events then wait for it: first
- * for gossip, then for an exchange of the state with another member, which has the recent
- * events. If it still does not arrive, the later ones are delivered without it; it may
- * follow until it is too old. An event that becomes too old without having arrived is
- * lost: it is counted, and the log warns of it.
+ * The clock advances only with an event, so every time has at least one event, and a time
+ * without one reveals a gap. Later events are held while the missing one is awaited,
+ * first from gossip and then from a push/pull, which carries recent events. If it still
+ * does not arrive, the later events are delivered without it, and it may follow until it
+ * is too old. An event that becomes too old before it arrives is counted as lost and
+ * logged.
  */
 public final class EventOrder {
 
@@ -33,16 +33,18 @@ public final class EventOrder {
 
 	private static final Duration WARN_INTERVAL = Duration.ofMinutes(1);
 
-	/** Number of gossip intervals between two looks at the waiting events. */
+	/** Number of gossip intervals between checks of the held events. */
 	private static final int LOOK_INTERVALS = 3;
 
-	/** Number of looks that an event waits before the missing one is asked for. */
+	/** Number of checks before the missing event is requested. */
 	private static final int ASK_AFTER = 2;
 
-	/** Number of looks after which an event is delivered without the missing one. */
+	/** Number of checks before an event is delivered without the missing one. */
 	private static final int GIVE_UP_AFTER = 5;
 
-	/** The events of one time that wait, and the number of the look before they came. */
+	/**
+	 * The held events of one time, and the number of the last check before they arrived.
+	 */
 	private record Held(long since, List<ClusterEvent.User> events) {
 	}
 
@@ -57,29 +59,23 @@ public final class EventOrder {
 	/** Events that wait for an earlier one, by their time. */
 	private final NavigableMap<Long, Held> held = new TreeMap<>(Long::compareUnsigned);
 
-	/** Times that were passed over and may still get their event. */
+	/** Skipped times whose event may still arrive. */
 	private final NavigableSet<Long> missing = new TreeSet<>(Long::compareUnsigned);
 
-	/** The first time of which no event was delivered or passed over. */
+	/** The first time that has been neither delivered nor skipped. */
 	private long next = 1;
 
 	private long looks;
 
 	private boolean watching;
 
-	/**
-	 * Creates the order, which begins with the first Lamport time.
-	 * @param context the world of this member
-	 * @param ask exchanges the state with another member
-	 * @param target takes the events in order
-	 */
 	public EventOrder(ClusterContext context, Runnable ask, Consumer<ClusterEvent.User> target) {
 		this.context = context;
 		this.ask = ask;
 		this.target = target;
 	}
 
-	/** Delivers an event, at once or after the earlier ones. */
+	/** Delivers an event, immediately or after the earlier ones. */
 	void arrived(ClusterEvent.User event) {
 		if (Long.compareUnsigned(event.time(), this.next) < 0) {
 			this.missing.remove(event.time());
@@ -96,7 +92,7 @@ public final class EventOrder {
 		watch();
 	}
 
-	/** Passes the time of an event that was delivered under an earlier time. */
+	/** Skips the time of an event that was delivered under an earlier time. */
 	void deliveredBefore(long time) {
 		if (Long.compareUnsigned(time, this.next) >= 0) {
 			this.held.computeIfAbsent(time, (key) -> new Held(this.looks, new ArrayList<>(0)));
@@ -163,7 +159,7 @@ public final class EventOrder {
 		}
 	}
 
-	/** Makes sure that no event waits for ever. */
+	/** Ensures that no event is held forever. */
 	private void watch() {
 		if (!this.watching && !this.held.isEmpty()) {
 			this.watching = true;

@@ -18,39 +18,39 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the user events of this member, no faster than the others can receive them.
- * Confined to the event loop.
+ * Sends this member's user events no faster than the others can receive them. Confined to
+ * the event loop.
  * <p>
- * A receiver refuses an event that is older than its buffer of Lamport times, 512 with
- * Serf. So an event gets its time only when it is released, in the order of publishing,
- * and a limited number of released events is on the way. A released event travels by
- * gossip if it fits into one packet with those that gossip still transmits; more than
- * that gossip cannot carry without a growing queue. The others wait for an
- * {@link EventHandover}. In a cluster that is too large for it, gossip takes all.
+ * A receiver rejects an event that is older than its buffer of Lamport times (512 in
+ * Serf). An event therefore gets its time only when it is released, in publication order,
+ * and the number of events in flight is limited. A released event is gossiped if it fits
+ * into one packet together with those still being gossiped; any more would make the queue
+ * grow. The rest wait for an {@link EventHandover}, or are gossiped as well if the
+ * cluster is too large for that.
  */
 public final class OutgoingEvents {
 
 	private static final Logger logger = LoggerFactory.getLogger(OutgoingEvents.class);
 
 	/**
-	 * Share of the receivers' buffer that the events of this member take at the same
-	 * time: others may publish, too.
+	 * Fraction of the receivers' buffer that this member's events may occupy, leaving
+	 * room for other publishers.
 	 */
 	private static final int SHARE = 4;
 
-	/** How long a handover waits for further events. */
+	/** How long a handover waits for more events. */
 	private static final Duration COLLECT = Duration.ofMillis(20);
 
-	/** Shortest time between handovers, unless too many events are on the way. */
+	/** Minimum time between handovers, unless too many events are in flight. */
 	private static final Duration PAUSE = Duration.ofMillis(500);
 
 	private static final Duration WARN_INTERVAL = Duration.ofMinutes(1);
 
 	/**
-	 * An event that waits.
-	 *
-	 * @param result is told of the release; {@code null} if that has happened already,
-	 * while there was no other member
+	 * A queued event.
+	 * 
+	 * @param result completed on release; {@code null} if the event was already released
+	 * while this member was alone
 	 */
 	private record Draft(EventContent content, LoopCalls.@Nullable Result<@Nullable Void> result) {
 	}
@@ -65,19 +65,19 @@ public final class OutgoingEvents {
 
 	private final IntSupplier packetRoom;
 
-	/** Number of events that are on their way at the same time. */
+	/** Maximum number of events in flight. */
 	private final int window;
 
 	private final RateLimit warnings = new RateLimit(WARN_INTERVAL);
 
 	private final Deque<Draft> waiting = new ArrayDeque<>();
 
-	/** The latest events that no other member has heard, in order. */
+	/** Recent events that no other member has received, in order. */
 	private final Deque<Draft> unheard = new ArrayDeque<>();
 
 	private final List<Runnable> whenEmpty = new ArrayList<>();
 
-	/** Events that are about to be sent to all members at once. */
+	/** Events about to be sent by direct broadcast. */
 	private int sending;
 
 	/** Events that gossip still transmits. */
@@ -88,21 +88,13 @@ public final class OutgoingEvents {
 	/** Released events that the next handover takes. */
 	private int collected;
 
-	/** Events that the present handover takes. */
+	/** Events in the current handover. */
 	private int handedOver;
 
 	private boolean timed;
 
 	private long lastHandover;
 
-	/**
-	 * Creates the queue.
-	 * @param context the world of this member
-	 * @param events gives events their time, and delivers them to this member
-	 * @param gossip takes events for gossip
-	 * @param handover takes the events that are too many for gossip
-	 * @param packetRoom the largest message that fits into a packet
-	 */
 	public OutgoingEvents(ClusterContext context, UserEvents events, SerfBroadcastQueue gossip, EventHandover handover,
 			IntSupplier packetRoom) {
 		this.context = context;
@@ -115,9 +107,9 @@ public final class OutgoingEvents {
 	}
 
 	/**
-	 * Sends an event when its turn has come.
-	 * @param result completes when it was released, and fails if it is too large or too
-	 * many events wait
+	 * Queues an event for sending.
+	 * @param result completes when it was released, and fails if it is too large or the
+	 * queue is full
 	 */
 	public void publish(EventContent content, LoopCalls.Result<@Nullable Void> result) {
 		int capacity = this.context.config().events().queueCapacity();
@@ -130,9 +122,9 @@ public final class OutgoingEvents {
 	}
 
 	/**
-	 * Runs an action when no event waits any more.
-	 * @param action runs at once or later
-	 * @param limit longest time until it runs in any case
+	 * Runs an action once the queue is empty.
+	 * @param action runs immediately or later
+	 * @param limit timeout after which it runs regardless
 	 */
 	public void whenEmpty(Runnable action, Duration limit) {
 		if (isEmpty()) {
@@ -153,9 +145,9 @@ public final class OutgoingEvents {
 	}
 
 	/**
-	 * Called when this member has exchanged its state with another one: sends the recent
-	 * events from the time when it was alone. They get their time now, as members that
-	 * joined later than that time ignore it.
+	 * Called after a push/pull: sends the recent events that this member published while
+	 * it was alone. They get a new time, because members that joined later would ignore
+	 * the old one.
 	 */
 	public void met() {
 		if (this.unheard.isEmpty()) {
@@ -168,7 +160,7 @@ public final class OutgoingEvents {
 		this.context.runtime().execute(this::advance);
 	}
 
-	/** Gives up the events that still wait. Their futures fail with the shutdown. */
+	/** Abandons the queued events. Their futures fail on shutdown. */
 	public void close() {
 		int left = this.waiting.size();
 		this.waiting.clear();

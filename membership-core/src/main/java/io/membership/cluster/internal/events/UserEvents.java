@@ -22,8 +22,8 @@ import io.membership.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles user events: passes them on to all members, and delivers each once as long as
- * it is not older than the buffer. Confined to the event loop.
+ * Handles user events: relays them, and delivers each once as long as it is not older
+ * than the buffer. Confined to the event loop.
  */
 public final class UserEvents {
 
@@ -48,19 +48,12 @@ public final class UserEvents {
 	/** Whether this member has exchanged its state in this run. */
 	private boolean settled;
 
-	/**
-	 * Creates an empty buffer.
-	 * @param context the world of this member
-	 * @param clocks the Lamport clocks
-	 * @param broadcasts gossips the events
-	 * @param order delivers the events
-	 */
 	public UserEvents(ClusterContext context, Clocks clocks, Broadcasts broadcasts, EventOrder order) {
 		this.context = context;
 		this.clocks = clocks;
 		this.broadcasts = broadcasts;
 		this.order = order;
-		// a member that starts again has seen what came before
+		// a restarted member has already seen the earlier events
 		this.order.startAt(clocks.event().time());
 		this.buffer = new LamportBuffer<>(clocks.event(), context.config().events().buffer(),
 				(event) -> 2 * event.name().length() + WireBytes.orEmpty(event.payload()).length,
@@ -136,7 +129,7 @@ public final class UserEvents {
 
 	/**
 	 * Rejects an event that is too large before it is encoded, so that the caller is
-	 * notified at once.
+	 * notified immediately.
 	 */
 	public static void checkSize(ClusterConfig config, String name, byte[] payload) {
 		int limit = config.events().sizeLimit();
@@ -163,8 +156,8 @@ public final class UserEvents {
 	private boolean deliver(SerfMessage.UserEvent event) {
 		byte[] payload = WireBytes.orEmpty(event.payload());
 		if (event.name().length() + payload.length > EventsConfig.SANE_SIZE_LIMIT) {
-			// no member can be configured to send that much, and the buffer keeps it for
-			// long
+			// no member can be configured to send that much, and the buffer would retain
+			// it for a long time
 			return false;
 		}
 		if (!remember(event, payload)) {
@@ -213,12 +206,12 @@ public final class UserEvents {
 	}
 
 	/**
-	 * Applies the events of a push/pull. What is new to a settled member is probably new
-	 * to others, too, because it comes from the other side of a partition: it is gossiped
-	 * if it is not much. A member that has just started misses what the others know.
-	 * @param join whether it is the one of a join; another member may be faster with a
-	 * push/pull of its own
-	 * @param ignoreOld whether this member is joining and ignores the events from before
+	 * Applies the events of a push/pull. Events that are new to a settled member probably
+	 * come from the other side of a partition and are new to its peers too, so a small
+	 * number of them is gossiped. A member that has just started is only catching up.
+	 * @param join whether the push/pull is part of a join; a peer's periodic push/pull
+	 * may arrive first
+	 * @param ignoreOld whether this member is joining and ignores earlier events
 	 */
 	public void merge(SerfMessage.PushPull remote, boolean join, boolean ignoreOld) {
 		boolean first = !this.joined;

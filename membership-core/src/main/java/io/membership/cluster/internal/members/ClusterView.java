@@ -13,8 +13,8 @@ import io.membership.gossip.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of members, for the event loop and for readers on other threads. It outlasts
- * a run of this member. Thread-safe; only the event loop writes, except for
+ * The table of members, for the event loop and for readers on other threads. It survives
+ * a restart of this member. Thread-safe; only the event loop writes, except for
  * {@link #started}.
  */
 public final class ClusterView {

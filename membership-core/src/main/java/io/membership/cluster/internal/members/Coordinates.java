@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps network coordinates: this member's own, which every answered ping improves, and
- * the latest ones of the others. Confined to the event loop, except for {@link #of}.
+ * Maintains network coordinates: the local one, which every answered ping refines, and
+ * the latest one of each peer. Confined to the event loop, except for {@link #of}.
  */
 public final class Coordinates {
 

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tries to reach failed members again, one at a time, and rarely enough that the whole
- * cluster together does not flood them. Confined to the event loop.
+ * Reconnects to failed members, one at a time and rarely enough that the cluster as a
+ * whole does not flood them. Confined to the event loop.
  */
 public final class FailedMemberReconnector {
 
@@ -52,7 +52,7 @@ public final class FailedMemberReconnector {
 			.filter(MemberEntry::isPresent)
 			.map(MemberEntry::address)
 			.collect(Collectors.toSet());
-		// where another member is now, the failed one will not be found
+		// the failed member cannot be at an address that a live member now uses
 		List<MemberEntry> failed = allFailed.stream().filter((entry) -> !present.contains(entry.address())).toList();
 		if (!this.lifecycle.isStaying() || failed.isEmpty()) {
 			return;

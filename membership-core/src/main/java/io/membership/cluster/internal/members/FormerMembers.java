@@ -7,8 +7,8 @@ import io.membership.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the memory of the members that are gone, which are remembered for a day. When it
- * is used up, the longest gone one must make room. Confined to the event loop.
+ * Accounts for the memory of failed and left members, which are retained for a day. When
+ * the budget is exhausted, the oldest is evicted. Confined to the event loop.
  */
 final class FormerMembers {
 
@@ -27,7 +27,7 @@ final class FormerMembers {
 		this.memory = memory;
 	}
 
-	/** Notes that a member is gone. */
+	/** Records that a member is gone. */
 	void add(MemberEntry entry) {
 		remove(entry.name());
 		int cost = MEMBER_BYTES + COPIES * (entry.name().length() + entry.member().metadata().length);
@@ -35,7 +35,7 @@ final class FormerMembers {
 		this.gone.put(entry.name(), cost);
 	}
 
-	/** Notes that a member has returned or is forgotten. */
+	/** Records that a member has returned or was reaped. */
 	void remove(String name) {
 		Integer cost = this.gone.remove(name);
 		if (cost != null) {
@@ -43,7 +43,7 @@ final class FormerMembers {
 		}
 	}
 
-	/** Returns the name to forget now; {@code null} if there is memory for all. */
+	/** Returns the member to evict, or {@code null} if all fit into the budget. */
 	@Nullable String surplus() {
 		boolean full = this.memory.used() > this.memory.limit();
 		return (full && !this.gone.isEmpty()) ? this.gone.keySet().iterator().next() : null;

@@ -8,19 +8,18 @@ import io.membership.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the latest intent to join or to leave of each member that is not known yet: an
- * intent may arrive before the member itself is known. The newest Lamport time wins.
- * Confined to the event loop.
+ * Buffers the latest join or leave intent of each unknown member, because an intent can
+ * arrive before the member is known. The highest Lamport time wins. Confined to the event
+ * loop.
  * <p>
- * The names are unauthenticated, so their number is bounded; the oldest intent makes room
- * for a new one.
+ * The names are unauthenticated, so the buffer is bounded and evicts the oldest intent.
  */
 public final class IntentBuffer {
 
 	/** Number of members whose intents are kept. */
 	static final int MAX_INTENTS = 8192;
 
-	/** The intention of a member. */
+	/** The kind of intent. */
 	public enum Type {
 
 		JOIN, LEAVE
@@ -101,10 +100,10 @@ public final class IntentBuffer {
 	}
 
 	/**
-	 * Forgets intents older than a time-out.
+	 * Removes expired intents.
 	 * @param now the event loop's time in nanoseconds
-	 * @param timeoutNanos highest age of an intent
-	 * @return the number of forgotten intents
+	 * @param timeoutNanos maximum age of an intent
+	 * @return the number of removed intents
 	 */
 	int expire(long now, long timeoutNanos) {
 		int before = this.intents.size();

@@ -12,9 +12,8 @@ import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.wire.SerfMessage;
 
 /**
- * Applies what members say about joining and leaving, with its Lamport time: intents, and
- * the states of others in a push/pull. The latest statement about a member counts.
- * Confined to the event loop.
+ * Applies Lamport-timestamped joins and leaves, from intents and from push/pull states.
+ * The latest one for a member wins. Confined to the event loop.
  */
 public final class IntentRules {
 
@@ -32,16 +31,6 @@ public final class IntentRules {
 
 	private final Runnable refutation;
 
-	/**
-	 * Creates the rules.
-	 * @param context settings, runtime and metrics of this member
-	 * @param clock the Lamport clock of the membership
-	 * @param lifecycle the state of this member
-	 * @param members the members that the rules change
-	 * @param intents keeps the intents of members that have not joined yet
-	 * @param refutation announces that this member stays when another member claims that
-	 * it leaves
-	 */
 	public IntentRules(ClusterContext context, LamportClock clock, Lifecycle lifecycle, Members members,
 			IntentBuffer intents, Runnable refutation) {
 		this.context = context;
@@ -53,8 +42,8 @@ public final class IntentRules {
 	}
 
 	/**
-	 * Applies an intent to leave, sent by the member itself or forced by another one.
-	 * @return whether the intent is new and should be passed on
+	 * Applies a leave intent, sent by the member itself or forced by another one.
+	 * @return whether the intent is new and should be relayed
 	 */
 	boolean leave(SerfMessage.Leave leave) {
 		if (isImpossible(leave.node()) || !this.clock.witness(leave.ltime())) {
@@ -95,8 +84,8 @@ public final class IntentRules {
 	}
 
 	/**
-	 * Applies an intent to join.
-	 * @return whether the intent is new and should be passed on
+	 * Applies a join intent.
+	 * @return whether the intent is new and should be relayed
 	 */
 	boolean join(SerfMessage.Join join) {
 		if (isImpossible(join.node()) || !this.clock.witness(join.ltime())) {
@@ -130,7 +119,7 @@ public final class IntentRules {
 	 * <p>
 	 * The other side may not know yet that a member has returned, so no present member
 	 * leaves because of this. A Serf agent infers a later leave from the time of the
-	 * known one, and may hold a member that lives for leaving. So a member that learns of
+	 * known one, and may consider a live member to be leaving. So a member that learns of
 	 * a later time than its own announces itself again.
 	 */
 	public void merge(SerfMessage.PushPull remote) {

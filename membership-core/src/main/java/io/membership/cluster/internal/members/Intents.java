@@ -16,8 +16,8 @@ import io.membership.wire.SerfMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the intents of this member to join or to leave, and relays those of others.
- * Confined to the event loop.
+ * Sends this member's join and leave intents, and relays those of others. Confined to the
+ * event loop.
  */
 public final class Intents {
 
@@ -98,9 +98,8 @@ public final class Intents {
 	 */
 	public byte[] leave(String node, boolean prune, Runnable announced) {
 		if (!node.equals(this.context.name())) {
-			// A Serf agent that learns of a leave by an exchange of states adds one to
-			// its
-			// time, and ignores an intent that is not later.
+			// A Serf agent that learns of a leave through push/pull adds one to its time,
+			// and ignores an intent that is not later.
 			this.clocks.member().increment();
 		}
 		SerfMessage.Leave leave = new SerfMessage.Leave(this.clocks.member().time(), node, prune);
@@ -121,7 +120,7 @@ public final class Intents {
 	}
 
 	/**
-	 * Applies a received intent to join.
+	 * Applies a received join intent.
 	 * @param message its bytes, which are relayed unchanged if the intent is new
 	 */
 	public void receive(SerfMessage.Join join, byte[] message) {
@@ -134,7 +133,7 @@ public final class Intents {
 	}
 
 	/**
-	 * Applies a received intent to leave.
+	 * Applies a received leave intent.
 	 * @param message its bytes, which are relayed unchanged if the intent is new
 	 */
 	public void receive(SerfMessage.Leave leave, byte[] message) {

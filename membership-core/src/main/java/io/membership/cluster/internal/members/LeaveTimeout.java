@@ -8,10 +8,10 @@ import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.gossip.Memberlist;
 
 /**
- * Looks after members that are said to leave. A leave takes a few seconds. A member that
- * still answers after them stays, even if its refutation has not arrived: otherwise it
- * would be leaving forever, and its later crash would look like a leave. Confined to the
- * event loop.
+ * Times out the leaving state. A leave takes a few seconds, so a member that still
+ * responds after that is considered alive again, even if its refutation has not arrived.
+ * Otherwise it would be leaving forever, and a later crash would look like a leave.
+ * Confined to the event loop.
  */
 public final class LeaveTimeout {
 
@@ -30,7 +30,7 @@ public final class LeaveTimeout {
 	}
 
 	/**
-	 * Starts to look after a member that is leaving.
+	 * Starts the timeout for a leaving member.
 	 * @param name its name
 	 * @param stays called if it answers although it should have left
 	 */

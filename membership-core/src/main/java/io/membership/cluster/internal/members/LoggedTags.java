@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import io.membership.SafeText;
 
 /**
- * Formats tags for the log. Hides values that look like secrets, by the names that Spring
- * Boot's endpoints go by, and passwords in URLs. Pure functions.
+ * Formats tags for logging. Masks passwords in URLs and the values of keys that Spring
+ * Boot's endpoints treat as sensitive. Pure functions.
  */
 final class LoggedTags {
 

@@ -23,14 +23,6 @@ public final class MemberChanges {
 
 	private final EventDispatcher eventDispatcher;
 
-	/**
-	 * Creates the publisher.
-	 * @param view the table of members
-	 * @param channels notified of each change
-	 * @param coordinates drops the coordinates of forgotten members; {@code null} if
-	 * coordinates are off
-	 * @param eventDispatcher passes the events to the listeners
-	 */
 	public MemberChanges(ClusterView view, Channels channels, @Nullable Coordinates coordinates,
 			EventDispatcher eventDispatcher) {
 		this.view = view;

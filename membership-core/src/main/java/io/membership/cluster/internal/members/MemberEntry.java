@@ -49,7 +49,7 @@ public record MemberEntry(Member member, AnnouncedTags announced, Status status,
 		return with(new Status(state, this.status.leaveTime(), now, wallClock, null), this.statusTime);
 	}
 
-	/** Returns a copy that tells readers when a member that is gone will be forgotten. */
+	/** Returns a copy with the time at which the member will be reaped. */
 	MemberEntry reapedAfter(Duration timeout) {
 		Instant gone = this.status.gone();
 		return (gone == null) ? this

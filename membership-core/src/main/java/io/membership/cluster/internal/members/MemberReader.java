@@ -16,9 +16,9 @@ public final class MemberReader {
 
 	/**
 	 * The members at one moment.
-	 *
+	 * 
 	 * @param version the version of the view
-	 * @param ofGossip the list of gossip, which replaces it after each change
+	 * @param ofGossip the gossip layer's list, which is replaced on every change
 	 * @param members the result
 	 */
 	private record Snapshot(long version, List<Member> ofGossip, List<ClusterMember> members) {

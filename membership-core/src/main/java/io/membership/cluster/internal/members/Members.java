@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The membership as Serf defines it: the members of gossip, refined by intents. Gossip
- * remembers only briefly whether a missing member left or failed. Serf records it with an
- * intent to leave, which the member spreads with a Lamport time before it goes. Failed
+ * remembers only briefly whether a missing member left or failed; Serf records it through
+ * a leave intent, which the member broadcasts with a Lamport time before it goes. Failed
  * and left members are remembered for a while, so they can be looked up and reconnected.
  * Confined to the event loop.
  */
@@ -46,15 +46,6 @@ public final class Members {
 
 	private final FormerMembers former;
 
-	/**
-	 * Creates the membership.
-	 * @param context settings, runtime and metrics of this member
-	 * @param entries the table of members, which only {@code changes} writes
-	 * @param retention how long a missing member is remembered
-	 * @param changes publishes each change
-	 * @param leavings looks after members that are leaving
-	 * @param intents the intents of members that have not joined yet
-	 */
 	public Members(ClusterContext context, ClusterView entries, Retention retention, MemberChanges changes,
 			LeaveTimeout leavings, IntentBuffer intents) {
 		this.context = context;
@@ -93,8 +84,8 @@ public final class Members {
 	}
 
 	/**
-	 * Takes over the members that this one knew when it was shut down. Gossip does the
-	 * same, and reports only what has changed since.
+	 * Inherits the members from the previous run. Gossip does the same, and reports only
+	 * what has changed since.
 	 */
 	public void takeOver() {
 		this.entries.all().stream().filter((entry) -> !entry.isPresent()).forEach(this.former::add);
@@ -136,8 +127,8 @@ public final class Members {
 		if (entry == null || !entry.isPresent()) {
 			return;
 		}
-		// a member that has announced its own end has not failed, even if that news
-		// overtakes its intent to leave
+		// a member that announced its own departure has not failed, even if that message
+		// overtakes its leave intent
 		boolean left = entry.state() == MemberState.LEAVING || member.status() == MemberStatus.LEFT;
 		changed(entry.gone(left ? MemberState.LEFT : MemberState.FAILED, this.context.now(),
 				this.context.runtime().wallClock()), left ? MemberEventType.LEAVE : MemberEventType.FAILED);
@@ -183,7 +174,7 @@ public final class Members {
 				&& before.member().versions().equals(after.member().versions());
 	}
 
-	/** Returns a present member as leaving, and looks after it from now on. */
+	/** Marks a live member as leaving and starts its leave timeout. */
 	MemberEntry leaving(MemberEntry entry) {
 		if (entry.state() != MemberState.LEAVING && !entry.name().equals(this.context.name())) {
 			this.leavings.begin(entry.name(), (staying) -> show(staying.withState(MemberState.ALIVE)));
@@ -198,7 +189,7 @@ public final class Members {
 		return times;
 	}
 
-	/** Forgets members that have been gone long enough, and old intents. */
+	/** Reaps expired members and old intents. */
 	void reap() {
 		long now = this.context.now();
 		List<MemberEntry> expired = new ArrayList<>();
@@ -211,7 +202,7 @@ public final class Members {
 		this.intents.expire(now, this.context.config().members().recentIntentTimeout().toNanos());
 	}
 
-	/** Forgets a failed or left member at once. Returns whether there was one. */
+	/** Removes a failed or left member immediately. Returns whether there was one. */
 	public boolean forgetGone(String name) {
 		MemberEntry entry = this.entries.get(name);
 		if (entry == null || entry.isPresent()) {

@@ -3,7 +3,7 @@ package io.membership.cluster.internal.members;
 import io.membership.cluster.internal.base.ClusterContext;
 
 /**
- * Forgets members that failed or left long ago, at intervals. Confined to the event loop.
+ * Periodically removes members that failed or left long ago. Confined to the event loop.
  */
 public final class Reaper {
 

@@ -45,9 +45,9 @@ public final class TagAnnouncer implements ChannelSupport {
 	private final long since;
 
 	/**
-	 * When this run began if this member has an open channel, negative if it has closed
-	 * all, 0 if there was none in this run. So others can tell a member that has closed
-	 * its channels from one that has started again without them.
+	 * The start time of this run if a channel is open, negative if all have been closed,
+	 * and 0 if none was opened. Peers can thus distinguish a member that closed its
+	 * channels from one that restarted without any.
 	 */
 	private volatile long channels;
 

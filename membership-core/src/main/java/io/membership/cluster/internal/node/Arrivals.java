@@ -12,8 +12,8 @@ import io.membership.gossip.Memberlist;
 import io.membership.runtime.LoopCalls;
 
 /**
- * Joins other members on request of the application, and announces this member after
- * every join. Confined to the event loop, except for {@link #join}.
+ * Joins other members at the application's request, and announces this member after every
+ * join. Confined to the event loop, except for {@link #join}.
  */
 final class Arrivals {
 

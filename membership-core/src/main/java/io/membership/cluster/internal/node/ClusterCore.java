@@ -31,8 +31,8 @@ import io.membership.runtime.Subscribers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs Serf's protocol as a layer on gossip: starts and stops the parts, and forwards
- * gossip's callbacks to them.
+ * Runs Serf's protocol as a layer on gossip: starts and stops the parts, and forwards the
+ * gossip layer's callbacks to them.
  */
 final class ClusterCore implements ProtocolLayer {
 
@@ -65,8 +65,8 @@ final class ClusterCore implements ProtocolLayer {
 	/**
 	 * Creates a member that is not started.
 	 * @param config the settings
-	 * @param hooks the hooks of the application into gossip
-	 * @param memory limits what waits for listeners
+	 * @param hooks the application's gossip hooks
+	 * @param memory bounds the events pending for listeners
 	 */
 	ClusterCore(ClusterConfig config, GossipHooks hooks, MemoryBudget memory) {
 		this.config = config;

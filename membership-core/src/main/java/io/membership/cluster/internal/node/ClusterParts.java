@@ -47,8 +47,8 @@ import io.membership.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the parts of a running member in order: each part gets exactly the collaborators
- * that it uses.
+ * The composition root of Serf's layer: builds the parts of a running member in order and
+ * gives each exactly the collaborators that it uses.
  */
 final class ClusterParts {
 
@@ -105,8 +105,8 @@ final class ClusterParts {
 
 	/**
 	 * Builds the parts; none of them runs before {@link #start()}.
-	 * @param context the world of the member
-	 * @param gossip the operations that the layer may use of gossip
+	 * @param context the shared context
+	 * @param gossip the operations that the gossip layer offers
 	 * @param memberlist the gossip layer
 	 * @param persistent the parts that exist since the creation of the member
 	 * @param listeners runs the listeners of the application

@@ -71,7 +71,7 @@ public final class DefaultCluster implements Cluster {
 
 	private final KeyManager keys;
 
-	/** The end of the present run, or of the previous one until the next start. */
+	/** The shutdown of the current run, or of the previous one until the next start. */
 	private volatile End end = new End();
 
 	private static final class End {

@@ -15,7 +15,7 @@ import io.membership.runtime.LoopCalls;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets members leave on request of the application: this member, or a failed one.
+ * Handles the application's requests to leave, or to force a failed member to leave.
  * Thread-safe.
  */
 final class Departures {
@@ -44,8 +44,8 @@ final class Departures {
 
 	/** Leaves the cluster, see {@link Cluster#leave()}. */
 	CompletableFuture<@Nullable Void> leave() {
-		// the cluster knows another node by this name, which must not be told to have
-		// left
+		// the cluster associates this name with another node, which must not be reported
+		// as left
 		this.lifecycle.change(LifecycleState.NAME_LOST, LifecycleState.LEFT);
 		if (!this.lifecycle.change(LifecycleState.ALIVE, LifecycleState.LEAVING)) {
 			return switch (this.lifecycle.state()) {

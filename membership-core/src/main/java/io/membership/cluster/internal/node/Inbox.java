@@ -118,22 +118,22 @@ final class Inbox {
 
 		@Override
 		public void pushPull(SerfMessage.PushPull state) {
-			// Legal as the user state of memberlist's push/pull only. Serf drops it here.
+			// Valid only as the user state of a push/pull. Serf drops it here.
 		}
 
 		@Override
 		public void conflictResponse(SerfMessage.ConflictResponse response) {
-			// Legal as the payload of an answer only. Serf drops it here.
+			// Valid only as the payload of an answer. Serf drops it here.
 		}
 
 		@Override
 		public void keyRequest(SerfMessage.KeyRequest request) {
-			// Legal as the payload of a query only. Serf drops it here.
+			// Valid only as the payload of a query. Serf drops it here.
 		}
 
 		@Override
 		public void keyResponse(SerfMessage.KeyResponse response) {
-			// Legal as the payload of an answer only. Serf drops it here.
+			// Valid only as the payload of an answer. Serf drops it here.
 		}
 
 	}

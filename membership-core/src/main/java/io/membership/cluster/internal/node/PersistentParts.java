@@ -9,14 +9,14 @@ import io.membership.runtime.LoopCalls;
 import io.membership.runtime.Subscribers;
 
 /**
- * The parts that a member has from its creation on, before it is started.
+ * The parts that exist from a member's creation and survive restarts.
  *
  * @param lifecycle its state
  * @param tags the tags set by the application
  * @param view the table of members
  * @param subscribers the listeners
  * @param snapshot the snapshot of an earlier run
- * @param calls brings calls of other threads to the event loop
+ * @param calls passes calls from other threads to the event loop
  */
 record PersistentParts(Lifecycle lifecycle, LocalTags tags, ClusterView view, Subscribers<ClusterEvent> subscribers,
 		ClusterSnapshot snapshot, LoopCalls calls) {

@@ -11,12 +11,12 @@ import io.membership.cluster.internal.events.OutgoingEvents;
 import io.membership.cluster.internal.query.PendingQueries;
 
 /**
- * Stops a running member: delivers the events that are held back, closes the queries and
- * writes the snapshot.
+ * Stops a running member: delivers buffered events, closes the queries and writes the
+ * snapshot.
  */
 final class Shutdown {
 
-	/** Longest wait for the disk. */
+	/** Maximum time to wait for the disk. */
 	private static final Duration DRAIN = Duration.ofMillis(250);
 
 	private final ClusterContext context;

@@ -15,10 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Joins the members that were alive before a restart: in random order, one after the
- * other, until one can be reached. Gossip then brings the others. If there is none,
- * gossip keeps looking for them. Announces no join, because no member has recorded a
- * leave of this one. Confined to the event loop.
+ * Joins the members that were alive before a restart: sequentially and in random order,
+ * until one is reached. The rest are then learned through gossip. If none is reached, the
+ * gossip layer keeps retrying. Announces no join, because no member has recorded a leave
+ * of this one. Confined to the event loop.
  */
 final class SnapshotRejoin {
 
@@ -32,13 +32,6 @@ final class SnapshotRejoin {
 
 	private final List<String> addresses;
 
-	/**
-	 * Prepares the attempts.
-	 * @param runtime the event loop
-	 * @param addresses the addresses to join, without that of this member
-	 * @param join joins through one address
-	 * @param wanted whether this member still wants to join
-	 */
 	SnapshotRejoin(NodeRuntime runtime, Collection<String> addresses,
 			Function<String, CompletableFuture<JoinResult>> join, BooleanSupplier wanted) {
 		this.runtime = runtime;

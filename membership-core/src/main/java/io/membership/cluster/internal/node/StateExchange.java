@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Adds Serf's part to a push/pull: the three clocks, the Lamport times of the members,
  * the members that have left, and the recent user events. Received states are not
- * gossiped on. Confined to the event loop.
+ * relayed. Confined to the event loop.
  */
 final class StateExchange {
 
@@ -51,17 +51,6 @@ final class StateExchange {
 	 */
 	private boolean joiningFirst;
 
-	/**
-	 * Creates the part.
-	 * @param metrics counts states that cannot be decoded
-	 * @param clocks the three Lamport clocks
-	 * @param members the members
-	 * @param rules applies the states of other members
-	 * @param events the recent user events
-	 * @param outgoing sends events from the time before a join
-	 * @param isClaimed whether the name of a member that is gone is about to move to
-	 * another address
-	 */
 	StateExchange(ClusterMetrics metrics, Clocks clocks, Members members, IntentRules rules, UserEvents events,
 			OutgoingEvents outgoing, Predicate<String> isClaimed) {
 		this.metrics = metrics;
@@ -95,7 +84,7 @@ final class StateExchange {
 	byte[] local() {
 		List<String> left = new ArrayList<>();
 		this.members.in(MemberState.LEFT).forEach((entry) -> {
-			// a Serf agent would apply the leave to the member's next life
+			// a Serf agent would apply the leave to the member's next run
 			if (entry.status().leaveTime() && !this.isClaimed.test(entry.name())) {
 				left.add(entry.name());
 			}

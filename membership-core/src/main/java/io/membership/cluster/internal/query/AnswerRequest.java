@@ -17,7 +17,7 @@ record AnswerRequest(long time, long id) {
 		return new ByteWriter().number(this.time).number(this.id).toByteArray();
 	}
 
-	/** Returns the request, or {@code null} if the bytes are none. */
+	/** Returns the request, or {@code null} if the bytes are malformed. */
 	static @Nullable AnswerRequest decode(byte[] bytes) {
 		try {
 			ByteReader in = new ByteReader(bytes, 0);

@@ -25,10 +25,6 @@ public final class Claimants {
 	/** The time of the latest claim by address. */
 	private final Map<InetSocketAddress, Long> claimants = new LinkedHashMap<>();
 
-	/**
-	 * Creates an empty table.
-	 * @param clock nanoseconds
-	 */
 	public Claimants(LongSupplier clock) {
 		this.clock = clock;
 	}

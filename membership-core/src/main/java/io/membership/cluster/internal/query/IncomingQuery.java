@@ -15,7 +15,7 @@ import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
 import org.jspecify.annotations.Nullable;
 
-/** A query that this member received, and its answer. Thread-safe. */
+/** A received query that this member can answer. Thread-safe. */
 public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 
 	/** Prefix of Serf's errors, which mention keys for every query. */

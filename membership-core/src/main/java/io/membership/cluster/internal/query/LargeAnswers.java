@@ -19,14 +19,14 @@ import io.membership.wire.WireBytes;
 import io.membership.wire.WireException;
 
 /**
- * Fetches the answers to the queries of this member that are too large for a packet. A
- * member only offers such an answer; this one fetches it if it is within the limit, there
- * is memory, and few others are being fetched. It connects only to members, at their
- * known addresses. Confined to the event loop.
+ * Fetches answers to local queries that are too large for a packet. The responder only
+ * offers such an answer; this member fetches it if it is within the size limit, the
+ * memory budget allows it, and the concurrency limit is not reached. It connects only to
+ * known members at their known addresses. Confined to the event loop.
  */
 public final class LargeAnswers {
 
-	/** Answers that are fetched at the same time. */
+	/** Maximum number of concurrent fetches. */
 	static final int PARALLEL = 8;
 
 	/** How often this member tries to fetch an answer. */
@@ -49,12 +49,6 @@ public final class LargeAnswers {
 
 	private int fetching;
 
-	/**
-	 * Creates an empty table.
-	 * @param context the world of this member
-	 * @param gossip carries the requests
-	 * @param members the members that may offer answers
-	 */
 	public LargeAnswers(ClusterContext context, ProtocolLayer.Context gossip, Members members) {
 		this.context = context;
 		this.gossip = gossip;
@@ -152,7 +146,7 @@ public final class LargeAnswers {
 		fetch();
 	}
 
-	/** Forgets an offer. The member may repeat it, and then has another chance. */
+	/** Discards an offer. The member gets another chance if it repeats the offer. */
 	private void giveUp(Offer offer, String why) {
 		if (isOpen(offer)) {
 			release(offer);
@@ -194,7 +188,7 @@ public final class LargeAnswers {
 
 		private int attempts;
 
-		/** Whether memory is taken for the answer. */
+		/** Whether memory is reserved for the answer. */
 		private boolean reserved;
 
 		private Offer(OutgoingQuery query, String from, int size) {

@@ -32,17 +32,17 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Resolves conflicts in which two nodes use one name: this member asks the cluster which
- * of the two it knows, and steps back if most of the voters know the other one. Confined
- * to the event loop.
+ * Resolves conflicts in which two nodes use the same name: this member asks the cluster
+ * which of the two it knows, and withdraws if the majority knows the other. Confined to
+ * the event loop.
  * <p>
- * The vote counts only against a node that lives. After a restart at another address, the
- * cluster knows this member's own former address for a while; no node answers there, and
- * the name stays.
+ * A vote is held only against a live node. After a restart at a new address, the cluster
+ * remembers this member's former address for a while; nothing responds there, so the
+ * member keeps its name.
  * <p>
- * In Serf, a vote without answers is lost. Here it decides nothing: a member that cannot
- * be reached should not lose its name for that. Only answers of present members count, so
- * that a forged voter has no vote.
+ * In Serf, a vote without answers is lost. Here it is inconclusive, because a member
+ * should not lose its name for being unreachable. Only answers from live members count,
+ * so votes cannot be forged under other names.
  */
 public final class NameConflicts {
 
@@ -68,25 +68,13 @@ public final class NameConflicts {
 
 	private final Consumer<InetSocketAddress> retreat;
 
-	/** Limits the lines about a conflict that goes on. */
+	/** Limits log lines about an ongoing conflict. */
 	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(10));
 
 	private boolean warns;
 
 	private boolean deciding;
 
-	/**
-	 * Creates the arbiter.
-	 * @param context the world of this member
-	 * @param lifecycle the state of this member
-	 * @param memberlist knows this member's address
-	 * @param members the members whose votes count
-	 * @param queries asks for the votes
-	 * @param claimants takes the address of each other node
-	 * @param eventDispatcher takes events for the listeners
-	 * @param gossip asks the other node for its name
-	 * @param retreat makes this member step back in favour of the node at an address
-	 */
 	public NameConflicts(ClusterContext context, Lifecycle lifecycle, Memberlist memberlist, Members members,
 			QuerySender queries, Claimants claimants, EventDispatcher eventDispatcher, ProtocolLayer.Context gossip,
 			Consumer<InetSocketAddress> retreat) {

@@ -18,13 +18,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes this member out of the cluster when another node has won its name, and brings it
- * back when that node no longer answers to the name. Serf ends the process instead.
+ * Withdraws this member from the cluster when another node has won its name, and rejoins
+ * when that node no longer responds under the name. Serf exits the process instead.
  * Confined to the event loop.
  * <p>
- * The member announces nothing when it goes, as a leave would apply to the other node; it
- * only detaches from the network. It asks the other node again and again, more rarely
- * each time, and more rarely still if it returns and soon loses the name once more.
+ * The member only detaches from the network, because a leave would apply to the other
+ * node. It checks the other node with exponential backoff, which grows further if it
+ * rejoins and soon loses the name again.
  */
 public final class NameRetreat {
 
@@ -50,14 +50,6 @@ public final class NameRetreat {
 
 	private long returnedNanos;
 
-	/**
-	 * Creates the part.
-	 * @param context the world of this member
-	 * @param lifecycle the state of this member
-	 * @param gossip detaches this member from the network
-	 * @param members the members to join on the return
-	 * @param join joins the cluster through some addresses
-	 */
 	public NameRetreat(ClusterContext context, Lifecycle lifecycle, ProtocolLayer.Context gossip, Members members,
 			Consumer<List<String>> join) {
 		this.context = context;
@@ -67,7 +59,7 @@ public final class NameRetreat {
 		this.join = join;
 	}
 
-	/** Steps back in favour of the node at another address. */
+	/** Withdraws in favor of the node at another address. */
 	public void begin(InetSocketAddress winner) {
 		if (!this.lifecycle.change(LifecycleState.ALIVE, LifecycleState.NAME_LOST)) {
 			return;

@@ -16,10 +16,10 @@ import io.membership.wire.SerfMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the answers of this member that are too large for a packet, until the sender of
- * the query has fetched them: offers each one by packets, the first of which may be lost,
- * and returns it on request. So the sender decides when it has room for an answer.
- * Confined to the event loop, except for {@link #offer}.
+ * Holds local answers that are too large for a packet until the query's sender fetches
+ * them. Each answer is offered repeatedly by UDP, since packets can be lost, and returned
+ * on request, so the sender decides when it has room. Confined to the event loop, except
+ * for {@link #offer}.
  */
 public final class OfferedAnswers {
 
@@ -45,13 +45,6 @@ public final class OfferedAnswers {
 
 	private final Map<AnswerRequest, Offer> offers = new HashMap<>();
 
-	/**
-	 * Creates an empty table.
-	 * @param context the world of this member
-	 * @param replies sends the offers
-	 * @param pending the queries of this member, which take answers at once
-	 * @param calls brings answers to the event loop
-	 */
 	public OfferedAnswers(ClusterContext context, Replies replies, PendingQueries pending, LoopCalls calls) {
 		this.context = context;
 		this.replies = replies;

@@ -31,7 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class OutgoingQuery implements PendingQuery {
 
-	/** Accepted answers beyond two for each member: members join while the query runs. */
+	/**
+	 * Number of answers accepted beyond two per member, for members that join during the
+	 * query.
+	 */
 	private static final int SLACK = 16;
 
 	/** Unbounded, because the number of accepted answers is limited. */
@@ -71,15 +74,6 @@ final class OutgoingQuery implements PendingQuery {
 
 	private int limit;
 
-	/**
-	 * Creates a query that is not sent yet.
-	 * @param request the query to send
-	 * @param listener receives the replies
-	 * @param calls completes the futures if nothing else does
-	 * @param listeners runs the listener
-	 * @param context the world of this member
-	 * @param onCancel called when the application cancels the query
-	 */
 	OutgoingQuery(QueryRequest request, QueryListener listener, LoopCalls calls, Executor listeners,
 			ClusterContext context, Consumer<OutgoingQuery> onCancel) {
 		this.request = request;
@@ -139,7 +133,7 @@ final class OutgoingQuery implements PendingQuery {
 		}
 	}
 
-	/** Notes why a member does not answer. */
+	/** Records why a member declined to answer. */
 	void refused(String from, String reason) {
 		String safe = SafeText.of(reason);
 		if (!this.closed && this.refusals.size() < this.limit && this.refusals.putIfAbsent(from, safe) == null) {
@@ -147,7 +141,7 @@ final class OutgoingQuery implements PendingQuery {
 		}
 	}
 
-	/** Notes that this member fetches an answer. */
+	/** Records that an answer is being fetched. */
 	void announced(String from, int bytes) {
 		this.mailbox.put(() -> this.listener.announced(from, bytes));
 	}

@@ -9,7 +9,7 @@ import io.membership.wire.SerfMessage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The queries of this member that accept answers. Confined to the event loop. */
+/** This member's queries that still accept answers. Confined to the event loop. */
 public final class PendingQueries {
 
 	private static final Logger logger = LoggerFactory.getLogger(PendingQueries.class);
@@ -21,11 +21,6 @@ public final class PendingQueries {
 	/** Queries by Lamport time. */
 	private final Map<Long, OutgoingQuery> pending = new HashMap<>();
 
-	/**
-	 * Creates an empty table.
-	 * @param self the name of this member
-	 * @param large fetches answers that are too large for a packet
-	 */
 	public PendingQueries(String self, LargeAnswers large) {
 		this.self = self;
 		this.large = large;

@@ -15,8 +15,8 @@ import io.membership.wire.WireException;
 
 /**
  * Filters that select the members that answer a query. All filters must match; an invalid
- * one matches no member. The expressions are those of RE2 as in Serf and match anywhere
- * in the value; costly ones match no member either.
+ * one matches no member. As in Serf, expressions use RE2 syntax and match anywhere in the
+ * value. An overly expensive expression matches no member either.
  *
  * @param named whether the filters by name let this member answer
  * @param tags the filters by tag

@@ -31,8 +31,8 @@ public final class QueryReceiver {
 	private static final Logger logger = LoggerFactory.getLogger(QueryReceiver.class);
 
 	/**
-	 * Most queries that may wait for the matching of their expressions against the tags.
-	 * This member does not answer further ones.
+	 * Maximum number of queries waiting for their tag filters to be evaluated. Any more
+	 * are not answered.
 	 */
 	private static final int MAX_MATCHING = 64;
 
@@ -58,16 +58,6 @@ public final class QueryReceiver {
 
 	private int matching;
 
-	/**
-	 * Creates the receiver.
-	 * @param context the world of this member
-	 * @param clock the Lamport clock of queries
-	 * @param tags the tags to match filters against
-	 * @param broadcasts relays queries
-	 * @param replies sends acks and answers
-	 * @param offered keeps answers that are too large for a packet
-	 * @param eventDispatcher takes queries for the listeners
-	 */
 	public QueryReceiver(ClusterContext context, LamportClock clock, LocalTags tags, Broadcasts broadcasts,
 			Replies replies, OfferedAnswers offered, EventDispatcher eventDispatcher) {
 		this.context = context;

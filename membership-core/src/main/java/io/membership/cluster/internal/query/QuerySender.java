@@ -46,18 +46,6 @@ public final class QuerySender {
 
 	private final Executor listeners;
 
-	/**
-	 * Creates the sender.
-	 * @param context the world of this member
-	 * @param clocks the Lamport clocks
-	 * @param memberlist knows this member's address and the size of the cluster
-	 * @param members the members that may answer
-	 * @param broadcasts gossips queries
-	 * @param pending takes the answers
-	 * @param receiver delivers the query to this member itself
-	 * @param calls makes sure that the futures of a query are completed
-	 * @param listeners runs the listeners
-	 */
 	public QuerySender(ClusterContext context, Clocks clocks, Memberlist memberlist, Members members,
 			Broadcasts broadcasts, PendingQueries pending, QueryReceiver receiver, LoopCalls calls,
 			Executor listeners) {
@@ -86,7 +74,7 @@ public final class QuerySender {
 			Duration timeout = request.timeout();
 			if (request.relayFactor() < 0 || request.relayFactor() > 255 || (timeout != null && timeout.isNegative())) {
 				throw new IllegalArgumentException(
-						"A query must have a relay factor from 0 to 255 and a time-out that is not negative");
+						"A query must have a relay factor from 0 to 255 and a timeout that is not negative");
 			}
 			List<byte[]> filters = QueryFilters.encode(request);
 			this.context.runtime().execute(() -> send(query, filters));

@@ -6,13 +6,13 @@ import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.MemberStatus;
 import io.membership.gossip.Memberlist;
 
-/** Computes the time-out of a query that does not set one, as Serf does. */
+/** Computes the default query timeout, as Serf does. */
 public final class QueryTimeout {
 
 	private QueryTimeout() {
 	}
 
-	/** Returns the time-out for the current size of the cluster. Any thread. */
+	/** Returns the timeout for the current size of the cluster. Any thread. */
 	public static Duration of(ClusterConfig config, Memberlist memberlist) {
 		int present = memberlist.count(MemberStatus.ALIVE) + memberlist.count(MemberStatus.SUSPECT);
 		int scale = (int) Math.ceil(Math.log10(Math.max(1, present) + 1.0));

@@ -6,9 +6,9 @@ import java.util.Deque;
 import io.membership.Internal;
 
 /**
- * Estimates how large the compiled program of an expression becomes. RE2 matches in
- * linear time, but nested counted repetitions multiply: a dozen characters make a program
- * of a million steps, and the expressions of a query are unauthenticated. The estimate is
+ * Estimates the size of a regular expression's compiled program. RE2 matches in linear
+ * time, but nested counted repetitions multiply: a dozen characters make a program of a
+ * million steps, and the expressions of a query are unauthenticated. The estimate is
  * rough, and errs on the large side.
  */
 @Internal
@@ -76,8 +76,8 @@ public final class RegexCost {
 	}
 
 	/**
-	 * Opens a group. Flags such as {@code (?i)} are none: a repetition after them applies
-	 * to the atom before them. Returns the last position that it has read.
+	 * Opens a group and returns the last position read. Flags such as {@code (?i)} are
+	 * not groups: a repetition after them applies to the preceding atom.
 	 */
 	private int group(int at) {
 		if (this.expression.startsWith("(?", at)) {

@@ -29,13 +29,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends answers and acks to the sender of a query: directly and, if the query requests
- * it, also over other members in case packets are lost. Relays replies of other members.
+ * Sends answers and acks to the sender of a query, directly and, if the query requests
+ * it, also through other members in case packets are lost. Relays the replies of other
+ * members.
  * <p>
- * A query names the address to answer to. A query can be forged, and it is gossiped to
- * the whole cluster: without a rule, a forged one would make every member send a packet
- * to one victim. So answers go only to addresses to which gossip may send acks, and only
- * replies are relayed, and only to members.
+ * A query carries its reply address, can be forged, and is gossiped to the whole cluster,
+ * so a forged one could make every member send a packet to one victim. Answers therefore
+ * go only to addresses to which gossip may send acks, and only replies are relayed, and
+ * only to members.
  */
 public final class Replies {
 
@@ -64,17 +65,6 @@ public final class Replies {
 
 	private final Consumer<byte[]> inbox;
 
-	/**
-	 * Creates the sender of replies.
-	 * @param context the world of this member
-	 * @param gossip decides which addresses may receive replies
-	 * @param memberlist sends them
-	 * @param members the members over which replies are relayed
-	 * @param queries the queries of this member, whose replies need no packet
-	 * @param claimants nodes that are not members and receive replies
-	 * @param calls brings replies to the event loop
-	 * @param inbox takes replies to this member itself
-	 */
 	public Replies(ClusterContext context, ProtocolLayer.Context gossip, Memberlist memberlist, Members members,
 			PendingQueries queries, Claimants claimants, LoopCalls calls, Consumer<byte[]> inbox) {
 		this.context = context;
@@ -111,7 +101,7 @@ public final class Replies {
 	}
 
 	/**
-	 * Tells the log and the sender of a query that the answer is too large. Any thread.
+	 * Logs that an answer is too large and notifies the query's sender. Any thread.
 	 * @param query the query
 	 * @param reason the size and the limit
 	 * @param property the name of the limit below {@code membership.queries}
@@ -128,8 +118,8 @@ public final class Replies {
 	}
 
 	/**
-	 * Tells the sender of a query why there is no answer, if it understands that. Any
-	 * thread.
+	 * Sends the query's sender the reason for declining, if it supports that.
+	 * Thread-safe.
 	 */
 	void refuse(SerfMessage.Query query, String reason) {
 		if (query.takesRefusals()) {
