@@ -1,15 +1,17 @@
 package io.membership.agent;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterMetrics;
-import io.membership.cluster.ListeningNode;
+import io.membership.cluster.ClusterScenario;
 import io.membership.cluster.MemberState;
-import io.membership.cluster.SimulatedMembers;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,22 +19,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The figures of {@code serf info}. */
 class SerfStatsTests {
 
-	private final SimulatedMembers members = new SimulatedMembers(11);
+	private final SimulatedCluster world = SimulatedCluster.of(0).seed(11).start();
 
 	@Test
 	void theStatsAreSerfs() {
-		List<ListeningNode> four = IntStream.range(0, 4)
-			.mapToObj((i) -> this.members.start("n" + i, (config) -> config))
+		List<SimulatedMember> four = IntStream.range(0, 4)
+			.mapToObj((i) -> this.world.start("n" + i, (config) -> config))
 			.toList();
-		this.members.join(four);
+		ClusterScenario.formAndSettle(this.world, four);
 		Cluster watched = four.get(0).cluster();
 		Cluster leaving = four.get(3).cluster();
 		leaving.leave().whenComplete((ok, failure) -> leaving.shutdown());
-		this.members.expect(() -> watched.metrics().members(MemberState.LEFT) == 1, 60);
-		four.get(2).faults().crash();
-		this.members.expect(() -> watched.metrics().members(MemberState.FAILED) == 1, 60);
+		this.world.await(() -> watched.metrics().members(MemberState.LEFT) == 1, Duration.ofSeconds(60));
+		four.get(2).crash();
+		this.world.await(() -> watched.metrics().members(MemberState.FAILED) == 1, Duration.ofSeconds(60));
 		watched.publish("deploy", "".getBytes(StandardCharsets.UTF_8), false);
-		this.members.run(30);
+		this.world.advance(Duration.ofSeconds(30));
 		Map<String, String> stats = SerfStats.of(watched);
 		assertThat(stats.keySet()).containsExactly("members", "failed", "left", "health_score", "member_time",
 				"event_time", "query_time", "intent_queue", "event_queue", "query_queue", "encrypted",

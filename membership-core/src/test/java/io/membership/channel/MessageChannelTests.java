@@ -9,9 +9,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ListeningNode;
-import io.membership.cluster.SimulatedMembers;
 import io.membership.simulation.Network;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.WireException;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 /** Messages to all members, in virtual time. */
 class MessageChannelTests {
 
-	private final SimulatedMembers members = new SimulatedMembers(31);
+	private final SimulatedCluster world = SimulatedCluster.of(0).seed(31).start();
 
 	private final List<Node> nodes = new ArrayList<>();
 
@@ -49,7 +49,7 @@ class MessageChannelTests {
 				run(1);
 			}
 		}
-		this.members.expect(() -> this.nodes.get(4).received.size() == sent.size(), 250);
+		this.world.await(() -> this.nodes.get(4).received.size() == sent.size(), Duration.ofSeconds(250));
 		run(300);
 		assertThat(this.nodes.subList(2, 5))
 			.allSatisfy((node) -> assertThat(node.received).containsExactlyInAnyOrderElementsOf(sent));
@@ -63,7 +63,7 @@ class MessageChannelTests {
 		this.nodes.get(0).send("missed");
 		run(40);
 		cutOffLast(false);
-		this.members.expect(() -> this.nodes.get(3).received.contains("missed"), 120);
+		this.world.await(() -> this.nodes.get(3).received.contains("missed"), Duration.ofSeconds(120));
 	}
 
 	@Test
@@ -77,7 +77,7 @@ class MessageChannelTests {
 		this.nodes.get(0).send("missed");
 		run(600);
 		cutOffLast(false);
-		this.members.expect(() -> this.nodes.get(3).lost > 0, 600);
+		this.world.await(() -> this.nodes.get(3).lost > 0, Duration.ofSeconds(600));
 		assertThat(this.nodes.get(3).lost).isEqualTo(2);
 		assertThat(this.nodes.get(3).received).containsExactly("first");
 		this.nodes.get(0).send("later");
@@ -97,7 +97,7 @@ class MessageChannelTests {
 		run(600);
 		cutOffLast(false);
 		this.nodes.get(3).member.join(this.nodes.get(1).member);
-		this.members.expect(() -> this.nodes.get(3).lost > 0, 600);
+		this.world.await(() -> this.nodes.get(3).lost > 0, Duration.ofSeconds(600));
 		assertThat(this.nodes.get(3).lost).isEqualTo(1);
 		assertThat(this.nodes.get(3).received).containsExactly("first");
 	}
@@ -107,7 +107,7 @@ class MessageChannelTests {
 		form(4);
 		cutOffLast(true);
 		run(60);
-		this.nodes.get(0).member.faults().crash();
+		this.nodes.get(0).member.crash();
 		run(60);
 		Node again = new Node("n0");
 		again.member.join(this.nodes.get(1).member);
@@ -115,7 +115,7 @@ class MessageChannelTests {
 		again.send("missed");
 		run(600);
 		cutOffLast(false);
-		this.members.expect(() -> this.nodes.get(3).lost > 0, 600);
+		this.world.await(() -> this.nodes.get(3).lost > 0, Duration.ofSeconds(600));
 		assertThat(this.nodes.get(3).lost).isEqualTo(1);
 	}
 
@@ -167,7 +167,7 @@ class MessageChannelTests {
 		form(3);
 		this.nodes.get(0).send("before");
 		run(5);
-		this.nodes.get(0).member.faults().crash();
+		this.nodes.get(0).member.crash();
 		run(60);
 		Node again = new Node("n0");
 		again.member.join(this.nodes.get(1).member);
@@ -233,11 +233,11 @@ class MessageChannelTests {
 	}
 
 	private Network network() {
-		return this.members.simulation().network();
+		return this.world.simulation().network();
 	}
 
 	private void run(int seconds) {
-		this.members.run(seconds);
+		this.world.advance(Duration.ofSeconds(seconds));
 	}
 
 	private void form(int count) {
@@ -253,10 +253,11 @@ class MessageChannelTests {
 				node.member.join(this.nodes.get(0).member);
 			}
 		}
-		this.members.expect(() -> this.nodes.stream()
-			.allMatch((node) -> node.member.cluster().members().size() == count
-					&& node.member.cluster().members().stream().allMatch((member) -> member.channels())),
-				30);
+		this.world.await(
+				() -> this.nodes.stream()
+					.allMatch((node) -> node.member.cluster().members().size() == count
+							&& node.member.cluster().members().stream().allMatch((member) -> member.channels())),
+				Duration.ofSeconds(30));
 		run(40);
 	}
 
@@ -274,7 +275,7 @@ class MessageChannelTests {
 
 	private final class Node implements MessageChannel.Receiver {
 
-		private final ListeningNode member;
+		private final SimulatedMember member;
 
 		private final MessageChannel channel;
 
@@ -290,7 +291,7 @@ class MessageChannelTests {
 		}
 
 		private Node(String name, UnaryOperator<ClusterConfig> settings) {
-			this.member = MessageChannelTests.this.members.start(name, settings);
+			this.member = MessageChannelTests.this.world.start(name, settings);
 			this.channel = MessageChannel.open("messages", name, this.member.cluster().runtime(),
 					this.member.cluster().memory(), this.member.cluster().metrics().listeners(), (config, state) -> {
 						this.log = state;

@@ -2,6 +2,7 @@ package io.membership.channel;
 
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,11 +13,11 @@ import java.util.stream.Stream;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ListeningNode;
 import io.membership.cluster.MemberEventType;
-import io.membership.cluster.SimulatedMembers;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.runtime.NodeRuntime;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Variations;
 import io.membership.wire.WireException;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 /** Applications that share a set of words, in virtual time. */
 class StateChannelTests {
 
-	private final SimulatedMembers members = new SimulatedMembers(18);
+	private final SimulatedCluster world = SimulatedCluster.of(0).seed(18).start();
 
 	private final List<Node> nodes = new ArrayList<>();
 
@@ -135,16 +136,16 @@ class StateChannelTests {
 		form(2);
 		Node late = new Node("late", false);
 		late.join(this.nodes.get(0));
-		ListeningNode observer = this.nodes.get(1).member;
-		expect(() -> observer.happened("late").equals(List.of(MemberEventType.JOIN)), 5);
+		SimulatedMember observer = this.nodes.get(1).member;
+		expect(() -> observer.changesOf("late").equals(List.of(MemberEventType.JOIN)), 5);
 		late.open();
 		expect(() -> observer.cluster().member("late").orElseThrow().channels(), 5);
 		late.channel.close();
 		expect(() -> !observer.cluster().member("late").orElseThrow().channels(), 5);
-		assertThat(observer.happened("late")).containsExactly(MemberEventType.JOIN);
-		assertThat(late.member.happened("late")).containsExactly(MemberEventType.JOIN);
+		assertThat(observer.changesOf("late")).containsExactly(MemberEventType.JOIN);
+		assertThat(late.member.changesOf("late")).containsExactly(MemberEventType.JOIN);
 		late.cluster.updateTags(Map.of("zone", "b"));
-		expect(() -> observer.happened("late").contains(MemberEventType.UPDATE), 5);
+		expect(() -> observer.changesOf("late").contains(MemberEventType.UPDATE), 5);
 	}
 
 	@Test
@@ -169,7 +170,7 @@ class StateChannelTests {
 		assertThatIllegalStateException().isThrownBy(() -> this.nodes.get(0).open())
 			.withMessage("Channel 'words' is already open");
 		Cluster fresh = Cluster.create(ClusterConfig.of(MemberlistConfig.lan("fresh")),
-				this.members.simulation().transportFactory());
+				this.world.simulation().transportFactory());
 		assertThatIllegalStateException()
 			.isThrownBy(() -> fresh.channel(StateChannelConfig.of("words"), new Node.Words()));
 		assertThatIllegalStateException().isThrownBy(fresh::runtime);
@@ -262,9 +263,9 @@ class StateChannelTests {
 			this.nodes.get(0).channel.exchangeSoon("n1");
 		}
 		run(10);
-		long before = this.members.simulation().eventCount();
+		long before = this.world.simulation().eventCount();
 		run(60);
-		return this.members.simulation().eventCount() - before;
+		return this.world.simulation().eventCount() - before;
 	}
 
 	private void form(int count) {
@@ -283,11 +284,11 @@ class StateChannelTests {
 	}
 
 	private void run(int seconds) {
-		this.members.run(seconds);
+		this.world.advance(Duration.ofSeconds(seconds));
 	}
 
 	private void expect(BooleanSupplier condition, int seconds) {
-		this.members.expect(condition, seconds);
+		this.world.await(condition, Duration.ofSeconds(seconds));
 	}
 
 	private static byte[] bytes(String text) {
@@ -296,7 +297,7 @@ class StateChannelTests {
 
 	private final class Node implements ReplicatedState {
 
-		private final ListeningNode member;
+		private final SimulatedMember member;
 
 		private final TreeSet<String> words = new TreeSet<>();
 
@@ -309,7 +310,7 @@ class StateChannelTests {
 		private boolean calledOnLoop;
 
 		private Node(String name, boolean open) {
-			this.member = StateChannelTests.this.members.start(name, (config) -> config);
+			this.member = StateChannelTests.this.world.start(name, (config) -> config);
 			this.cluster = this.member.cluster();
 			if (open) {
 				open();

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.cluster.EventsConfig.Coalescing;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,35 +14,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** A member that holds events back, in virtual time. */
 class ClusterCoalescingTests {
 
-	private final SimulatedMembers members = new SimulatedMembers(22);
+	private final SimulatedCluster world = SimulatedCluster.of(0).seed(22).start();
 
-	private final ListeningNode patient = this.members.start("patient",
+	private final SimulatedMember patient = this.world.start("patient",
 			(config) -> config.withEvents((events) -> events.withCoalescing((coalescing) -> Coalescing.AGENT)));
 
 	@Test
 	void membersThatJoinTogetherAreOneEventAndNothingIsToldTwice() {
-		this.members.run(5);
-		List<ListeningNode> all = new ArrayList<>(List.of(this.patient));
+		this.world.advance(Duration.ofSeconds(5));
+		List<SimulatedMember> all = new ArrayList<>(List.of(this.patient));
 		for (int i = 0; i < 5; i++) {
-			all.add(this.members.start("n" + i, (config) -> config));
+			all.add(this.world.start("n" + i, (config) -> config));
 		}
-		this.members.join(all);
-		this.members.run(60);
+		ClusterScenario.formAndSettle(this.world, all);
+		this.world.advance(Duration.ofSeconds(60));
 		assertThat(this.patient.events()).hasSizeLessThan(4);
-		for (ListeningNode one : all) {
-			assertThat(this.patient.happened(one.name())).containsExactly(MemberEventType.JOIN);
+		for (SimulatedMember one : all) {
+			assertThat(this.patient.changesOf(one.name())).containsExactly(MemberEventType.JOIN);
 		}
 	}
 
 	@Test
 	void ofUserEventsThatMayBeCoalescedTheListenerHearsTheLast() {
-		ListeningNode sender = this.members.start("sender", (config) -> config);
-		this.members.join(List.of(this.patient, sender));
+		SimulatedMember sender = this.world.start("sender", (config) -> config);
+		ClusterScenario.formAndSettle(this.world, List.of(this.patient, sender));
 		for (int i = 0; i < 10; i++) {
 			sender.cluster().publish("deploy", new byte[] { (byte) ('0' + i) }, true);
 			sender.cluster().publish("restart", new byte[] { (byte) ('0' + i) }, false);
 		}
-		this.members.run(10);
+		this.world.advance(Duration.ofSeconds(10));
 		assertThat(this.patient.userEvents().stream().filter((text) -> text.startsWith("deploy")))
 			.containsExactly("deploy=9");
 		assertThat(this.patient.userEvents().stream().filter((text) -> text.startsWith("restart"))).hasSize(10);
@@ -49,12 +51,12 @@ class ClusterCoalescingTests {
 
 	@Test
 	void whatIsHeldBackIsDeliveredBeforeTheEnd() {
-		this.members.run(5);
+		this.world.advance(Duration.ofSeconds(5));
 		this.patient.cluster().publish("deploy", new byte[] { 'x' }, true);
-		this.members.simulation().runFor(Duration.ofMillis(10));
+		this.world.simulation().runFor(Duration.ofMillis(10));
 		assertThat(this.patient.userEvents()).isEmpty();
-		this.members.await(this.patient.cluster().shutdown());
-		this.members.run(1);
+		this.world.await(this.patient.cluster().shutdown());
+		this.world.advance(Duration.ofSeconds(1));
 		assertThat(this.patient.userEvents()).containsExactly("deploy=x");
 	}
 

@@ -16,6 +16,8 @@ import io.membership.cluster.keys.KeyManager;
 import io.membership.cluster.keys.KeyResult;
 import io.membership.cluster.keys.KeyRotation;
 import io.membership.cluster.keys.KeyringFile;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,68 +33,68 @@ class ClusterKeysTests {
 
 	private static final String NEW = "AgICAgICAgICAgICAgICAg==";
 
-	private final SimulatedMembers members = new SimulatedMembers(23);
+	private final SimulatedCluster world = SimulatedCluster.of(0).seed(23).start();
 
 	@TempDir
 	private Path directory;
 
 	@Test
 	void aKeyIsInstalledAndUsedAndTheOldOneRemovedOnEveryMember() {
-		List<ListeningNode> three = form(3);
+		List<SimulatedMember> three = form(3);
 		KeyManager keys = three.get(1).cluster().keys();
-		assertThat(this.members.await(keys.install(NEW)))
+		assertThat(this.world.await(keys.install(NEW)))
 			.isEqualTo(new KeyResult(3, 3, 0, Map.of(), Map.of(), Map.of(), List.of()));
-		assertThat(this.members.await(keys.list()))
+		assertThat(this.world.await(keys.list()))
 			.isEqualTo(new KeyResult(3, 3, 0, Map.of(), Map.of(OLD, 3, NEW, 3), Map.of(OLD, 3), List.of()));
-		assertThat(this.members.await(keys.use(NEW)).error()).isNull();
-		assertThat(this.members.await(keys.list()).primaryKeys()).isEqualTo(Map.of(NEW, 3));
-		assertThat(this.members.await(keys.remove(OLD)).error()).isNull();
+		assertThat(this.world.await(keys.use(NEW)).error()).isNull();
+		assertThat(this.world.await(keys.list()).primaryKeys()).isEqualTo(Map.of(NEW, 3));
+		assertThat(this.world.await(keys.remove(OLD)).error()).isNull();
 		assertThat(three).allMatch((one) -> texts(one).equals(List.of(NEW)));
-		this.members.run(30);
+		this.world.advance(Duration.ofSeconds(30));
 		three.forEach((one) -> three
-			.forEach((other) -> assertThat(one.happened(other.name())).containsExactly(MemberEventType.JOIN)));
+			.forEach((other) -> assertThat(one.changesOf(other.name())).containsExactly(MemberEventType.JOIN)));
 	}
 
 	@Test
 	void whenAllHaveAnsweredNobodyWaitsForTheDeadline() {
-		List<ListeningNode> three = form(3);
-		Duration before = this.members.simulation().now();
-		this.members.await(three.get(0).cluster().keys().list());
-		assertThat(this.members.simulation().now().minus(before)).isLessThan(Duration.ofSeconds(1));
+		List<SimulatedMember> three = form(3);
+		Duration before = this.world.simulation().now();
+		this.world.await(three.get(0).cluster().keys().list());
+		assertThat(this.world.simulation().now().minus(before)).isLessThan(Duration.ofSeconds(1));
 	}
 
 	@Test
 	void whoDoesNotAnswerIsNamedAtTheDeadline() {
-		List<ListeningNode> three = form(3);
+		List<SimulatedMember> three = form(3);
 		three.get(2).faults().pause(Duration.ofSeconds(4));
-		KeyResult result = this.members.await(three.get(0).cluster().keys().install(NEW));
+		KeyResult result = this.world.await(three.get(0).cluster().keys().install(NEW));
 		assertThat(result.error()).isEqualTo("2/3 nodes reported success");
 		assertThat(result.missing()).containsExactly("n2");
 	}
 
 	@Test
 	void whoCannotDoItSaysWhy() {
-		List<ListeningNode> three = form(3);
-		KeyResult result = this.members.await(three.get(0).cluster().keys().use(NEW));
+		List<SimulatedMember> three = form(3);
+		KeyResult result = this.world.await(three.get(0).cluster().keys().use(NEW));
 		assertThat(result.error()).isEqualTo("3/3 nodes reported failure");
 		assertThat(result.messages()).isEqualTo(Map.of("n0", "requested key is not in the keyring", "n1",
 				"requested key is not in the keyring", "n2", "requested key is not in the keyring"));
-		assertThat(this.members.await(three.get(0).cluster().keys().remove(OLD)).messages()).containsEntry("n2",
+		assertThat(this.world.await(three.get(0).cluster().keys().remove(OLD)).messages()).containsEntry("n2",
 				"removing the primary key is not allowed");
 	}
 
 	@Test
 	void inAClusterWithoutKeysNothingSwitchesEncryptionOn() {
-		List<ListeningNode> two = List.of(this.members.start("n0", (config) -> config),
-				this.members.start("n1", (config) -> config));
-		this.members.join(two);
-		KeyResult result = this.members.await(two.get(0).cluster().keys().install(NEW));
+		List<SimulatedMember> two = List.of(this.world.start("n0", (config) -> config),
+				this.world.start("n1", (config) -> config));
+		ClusterScenario.formAndSettle(this.world, two);
+		KeyResult result = this.world.await(two.get(0).cluster().keys().install(NEW));
 		assertThat(result.messages()).isEqualTo(Map.of("n0", "No keyring to modify (encryption not enabled)", "n1",
 				"No keyring to modify (encryption not enabled)"));
 		assertThat(two).allMatch((one) -> one.cluster().memberlist().keyring().isEmpty());
-		assertThat(this.members.await(two.get(0).cluster().keys().list()).messages()).containsEntry("n1",
+		assertThat(this.world.await(two.get(0).cluster().keys().list()).messages()).containsEntry("n1",
 				"Keyring is empty (encryption not enabled)");
-		KeyRotation rotation = this.members.await(two.get(0).cluster().keys().rotate(NEW));
+		KeyRotation rotation = this.world.await(two.get(0).cluster().keys().rotate(NEW));
 		assertThat(rotation.complete()).isFalse();
 		assertThat(rotation.phase()).isEqualTo(KeyRotation.Phase.INSTALL);
 		assertThat(rotation.notAnswered()).containsExactlyInAnyOrder("n0", "n1");
@@ -100,9 +102,9 @@ class ClusterKeysTests {
 
 	@Test
 	void everyMemberKeepsItsKeysInAPrivateFileAndKnowsThemAfterARestart() throws IOException {
-		List<ListeningNode> three = form(3);
-		this.members.await(three.get(0).cluster().keys().rotate(NEW));
-		for (ListeningNode one : three) {
+		List<SimulatedMember> three = form(3);
+		this.world.await(three.get(0).cluster().keys().rotate(NEW));
+		for (SimulatedMember one : three) {
 			Path file = this.directory.resolve(one.name());
 			assertThat(new KeyringFile(file).load().keys()).containsExactly(Base64.getDecoder().decode(NEW));
 			assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
@@ -111,9 +113,9 @@ class ClusterKeysTests {
 
 	@Test
 	void whoCannotWriteItsFileSaysSo() throws IOException {
-		List<ListeningNode> three = form(3);
+		List<SimulatedMember> three = form(3);
 		Files.createDirectories(this.directory.resolve("n1/full"));
-		KeyRotation rotation = this.members.await(three.get(0).cluster().keys().rotate(NEW));
+		KeyRotation rotation = this.world.await(three.get(0).cluster().keys().rotate(NEW));
 		assertThat(rotation.complete()).isFalse();
 		assertThat(rotation.problem()).isEqualTo("1/3 nodes reported failure");
 		assertThat(rotation.notAnswered()).containsExactly("n1");
@@ -128,13 +130,13 @@ class ClusterKeysTests {
 			key[0] = (byte) i;
 			many.add(Base64.getEncoder().encodeToString(key));
 		}
-		List<ListeningNode> two = form(2, many);
-		KeyResult result = this.members.await(two.get(0).cluster().keys().list());
+		List<SimulatedMember> two = form(2, many);
+		KeyResult result = this.world.await(two.get(0).cluster().keys().list());
 		assertThat(result.error()).isNull();
 		assertThat(result.messages()).containsOnlyKeys("n0", "n1");
 		assertThat(result.messages().get("n1")).matches("truncated key list response, showing first \\d+ of 61 keys");
 		assertThat(result.primaryKeys()).isEqualTo(Map.of(OLD, 2));
-		KeyRotation rotation = this.members.await(two.get(0).cluster().keys().rotate(NEW));
+		KeyRotation rotation = this.world.await(two.get(0).cluster().keys().rotate(NEW));
 		assertThat(rotation.complete()).isTrue();
 		assertThat(two).allMatch((one) -> texts(one).equals(List.of(NEW)));
 	}
@@ -142,7 +144,7 @@ class ClusterKeysTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "c2VjcmV0", "c2VjcmV0!!", "AQEBAQEBAQEBAQEBAQEBAQ=!" })
 	void whatIsNoKeyIsRefusedWithoutBeingQuoted(String text) {
-		List<ListeningNode> one = form(1);
+		List<SimulatedMember> one = form(1);
 		assertThat(one.get(0).cluster().keys().install(text)).isCompletedExceptionally();
 		assertThatThrownBy(() -> one.get(0).cluster().keys().rotate(text).join())
 			.hasCauseInstanceOf(IllegalArgumentException.class)
@@ -152,41 +154,41 @@ class ClusterKeysTests {
 
 	@Test
 	void nothingThatIsToldOfKeysShowsThem() {
-		List<ListeningNode> three = form(3);
-		KeyResult list = this.members.await(three.get(0).cluster().keys().list());
-		KeyRotation rotation = this.members.await(three.get(0).cluster().keys().rotate(NEW));
+		List<SimulatedMember> three = form(3);
+		KeyResult list = this.world.await(three.get(0).cluster().keys().list());
+		KeyRotation rotation = this.world.await(three.get(0).cluster().keys().rotate(NEW));
 		assertThat(list.keys()).containsKey(OLD);
 		assertThat(list + " " + rotation + " " + three.get(0).cluster().config()).doesNotContain(OLD, NEW);
 	}
 
 	@Test
 	void aMemberWithRoomForOneRotationRefusesASecond() {
-		List<ListeningNode> three = form(3);
+		List<SimulatedMember> three = form(3);
 		CompletableFuture<KeyRotation> first = three.get(0).cluster().keys().rotate(NEW);
-		KeyRotation second = this.members.await(three.get(0).cluster().keys().rotate(NEW));
+		KeyRotation second = this.world.await(three.get(0).cluster().keys().rotate(NEW));
 		assertThat(second.complete()).isFalse();
 		assertThat(second.problem()).contains("another rotation");
-		assertThat(this.members.await(first).complete()).isTrue();
-		assertThat(this.members.await(three.get(0).cluster().keys().rotate(NEW)).complete()).isTrue();
+		assertThat(this.world.await(first).complete()).isTrue();
+		assertThat(this.world.await(three.get(0).cluster().keys().rotate(NEW)).complete()).isTrue();
 	}
 
-	private List<ListeningNode> form(int count) {
+	private List<SimulatedMember> form(int count) {
 		return form(count, List.of(OLD));
 	}
 
-	private List<ListeningNode> form(int count, List<String> keys) {
-		List<ListeningNode> formed = new ArrayList<>();
+	private List<SimulatedMember> form(int count, List<String> keys) {
+		List<SimulatedMember> formed = new ArrayList<>();
 		for (int i = 0; i < count; i++) {
 			String name = "n" + i;
-			formed.add(this.members.start(name, this.members.simulation().nextAddress(),
-					(config) -> config.withEncryption((encryption) -> encryption.withKeyring(Keyring.ofBase64(keys))),
-					(config) -> config.withKeyringFile(this.directory.resolve(name))));
+			formed.add(this.world.start(name, (config) -> config.withMemberlist(
+					(gossip) -> gossip.withEncryption((encryption) -> encryption.withKeyring(Keyring.ofBase64(keys))))
+				.withKeyringFile(this.directory.resolve(name))));
 		}
-		this.members.join(formed);
+		ClusterScenario.formAndSettle(this.world, formed);
 		return formed;
 	}
 
-	private static List<String> texts(ListeningNode one) {
+	private static List<String> texts(SimulatedMember one) {
 		return one.cluster().memberlist().keyring().keys().stream().map(Base64.getEncoder()::encodeToString).toList();
 	}
 

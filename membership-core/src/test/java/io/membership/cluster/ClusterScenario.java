@@ -13,20 +13,26 @@ import java.util.function.UnaryOperator;
 
 import io.membership.gossip.MemberlistConfig;
 import io.membership.simulation.Simulation;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-/** Whole clusters that speak Serf's protocol, in virtual time. */
+/**
+ * Base class for tests of Serf members: a {@link SimulatedCluster} whose members are
+ * named {@code n0}, {@code n1}, ..., and helpers for events and queries.
+ */
 public abstract class ClusterScenario {
 
-	private final SimulatedMembers members = new SimulatedMembers(11);
+	public final SimulatedCluster world = SimulatedCluster.of(0).seed(11).start();
 
-	public final Simulation simulation = this.members.simulation();
+	public final Simulation simulation = this.world.simulation();
 
-	public final List<ListeningNode> nodes = new ArrayList<>();
+	/** The members under test. A test may remove those that it no longer checks. */
+	public final List<SimulatedMember> nodes = new ArrayList<>();
 
 	public final void form(int count) {
 		form(count, (config) -> config);
@@ -38,52 +44,50 @@ public abstract class ClusterScenario {
 
 	public final void form(int count, UnaryOperator<ClusterConfig> settings, UnaryOperator<MemberlistConfig> gossip) {
 		for (int i = 0; i < count; i++) {
-			ListeningNode node = start("n" + i, settings, gossip);
-			if (i > 0) {
-				finish(node.join(this.nodes.get(0)));
-			}
+			create("n" + i, this.simulation.nextAddress(), (config) -> settings.apply(config.withMemberlist(gossip)));
 		}
-		expect(() -> this.nodes.stream().allMatch((node) -> node.cluster().members().size() == count), 60);
-		// until the intents to join have arrived everywhere, too
-		run(5);
+		formAndSettle(this.world, this.nodes);
 	}
 
-	public final ListeningNode start(String name, UnaryOperator<ClusterConfig> settings) {
+	/** Forms a cluster and gives the join intents time to reach all members. */
+	public static void formAndSettle(SimulatedCluster world, List<SimulatedMember> members) {
+		world.form(members);
+		world.advance(Duration.ofSeconds(5));
+	}
+
+	public final SimulatedMember start(String name, UnaryOperator<ClusterConfig> settings) {
 		return start(name, settings, (gossip) -> gossip);
 	}
 
-	public final ListeningNode start(String name, UnaryOperator<ClusterConfig> settings,
+	public final SimulatedMember start(String name, UnaryOperator<ClusterConfig> settings,
 			UnaryOperator<MemberlistConfig> gossip) {
-		ListeningNode node = this.members.start(name, this.simulation.nextAddress(), gossip, settings);
+		return startAt(name, this.simulation.nextAddress(), (config) -> settings.apply(config.withMemberlist(gossip)));
+	}
+
+	final SimulatedMember startAt(String name, InetSocketAddress address, UnaryOperator<ClusterConfig> settings) {
+		return create(name, address, settings).start();
+	}
+
+	private SimulatedMember create(String name, InetSocketAddress address, UnaryOperator<ClusterConfig> settings) {
+		SimulatedMember node = this.world.create(name, address, settings);
 		this.nodes.add(node);
 		return node;
 	}
 
-	/** Another process of the same name at the same address. */
-	final ListeningNode restart(String name, InetSocketAddress address, UnaryOperator<ClusterConfig> settings) {
-		ListeningNode node = this.members.start(name, address, (gossip) -> gossip, settings);
-		this.nodes.add(node);
-		return node;
-	}
-
-	public final ListeningNode node(int index) {
+	public final SimulatedMember node(int index) {
 		return this.nodes.get(index);
 	}
 
 	public final void run(int seconds) {
-		this.members.run(seconds);
+		this.world.advance(Duration.ofSeconds(seconds));
 	}
 
 	public final void expect(BooleanSupplier condition, int seconds) {
-		this.members.expect(condition, seconds);
-	}
-
-	final String timeline() {
-		return this.members.timeline();
+		this.world.await(condition, Duration.ofSeconds(seconds));
 	}
 
 	public final <T> T finish(CompletableFuture<T> future) {
-		return this.members.await(future);
+		return this.world.await(future);
 	}
 
 	/** What a future fails with. */
@@ -94,8 +98,8 @@ public abstract class ClusterScenario {
 	}
 
 	/** Brings a message to a node as if it was gossiped. */
-	public final void inject(ListeningNode to, SerfMessage message) {
-		ListeningNode from = this.nodes.stream()
+	public final void inject(SimulatedMember to, SerfMessage message) {
+		SimulatedMember from = this.nodes.stream()
 			.filter((node) -> node != to && this.simulation.isBound(node.address()))
 			.reduce((first, second) -> second)
 			.orElseThrow();
@@ -104,13 +108,26 @@ public abstract class ClusterScenario {
 	}
 
 	/** Publishes many events at once, and returns them as listeners record them. */
-	public static List<String> burst(ListeningNode from, int count) {
+	public static List<String> burst(SimulatedMember from, int count) {
 		List<String> sent = new ArrayList<>();
 		for (int i = 0; i < count; i++) {
 			from.cluster().publish("event-" + i, bytes(from.name()), false);
 			sent.add("event-" + i + "=" + from.name());
 		}
 		return sent;
+	}
+
+	static void answerWithName(SimulatedMember member) {
+		member.onQuery((query) -> query.respond(bytes(member.name())));
+	}
+
+	/** Returns the names of the queries that a member has received. */
+	static List<String> queries(SimulatedMember member) {
+		return member.events()
+			.stream()
+			.filter(ClusterEvent.Query.class::isInstance)
+			.map((event) -> ((ClusterEvent.Query) event).query().name())
+			.toList();
 	}
 
 	public static byte[] bytes(String text) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,14 +17,14 @@ class ClusterTests extends ClusterScenario {
 		form(3);
 		this.nodes.get(1).cluster().updateTags(Map.of("role", "web", "zone", "b"));
 		expect(() -> this.nodes.stream()
-			.allMatch((node) -> node.member("n1").tags().equals(Map.of("role", "web", "zone", "b"))), 5);
+			.allMatch((node) -> node.view("n1").orElseThrow().tags().equals(Map.of("role", "web", "zone", "b"))), 5);
 		run(1);
-		assertThat(this.nodes.get(0).happened("n1")).containsExactly(MemberEventType.JOIN, MemberEventType.UPDATE);
+		assertThat(this.nodes.get(0).changesOf("n1")).containsExactly(MemberEventType.JOIN, MemberEventType.UPDATE);
 	}
 
 	@Test
 	void aMemberSeesItselfAsSoonAsItHasStarted() {
-		ListeningNode node = start("n0", (config) -> config.withTags(Map.of("role", "web")));
+		SimulatedMember node = start("n0", (config) -> config.withTags(Map.of("role", "web")));
 		assertThat(node.cluster().members()).singleElement()
 			.satisfies((self) -> assertThat(self.tags()).containsEntry("role", "web"));
 	}
@@ -31,14 +32,14 @@ class ClusterTests extends ClusterScenario {
 	@Test
 	void aMemberThatLeavesIsLeftAndNotFailed() {
 		form(4);
-		ListeningNode leaver = this.nodes.get(2);
+		SimulatedMember leaver = this.nodes.get(2);
 		finish(leaver.cluster().leave());
 		leaver.cluster().shutdown();
 		run(30);
-		for (ListeningNode node : List.of(this.nodes.get(0), this.nodes.get(1), this.nodes.get(3))) {
-			assertThat(node.member("n2").state()).isEqualTo(MemberState.LEFT);
-			assertThat(node.member("n2").reapAt()).isNotNull();
-			assertThat(node.happened("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.LEAVE);
+		for (SimulatedMember node : List.of(this.nodes.get(0), this.nodes.get(1), this.nodes.get(3))) {
+			assertThat(node.view("n2").orElseThrow().state()).isEqualTo(MemberState.LEFT);
+			assertThat(node.view("n2").orElseThrow().reapAt()).isNotNull();
+			assertThat(node.changesOf("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.LEAVE);
 		}
 	}
 
@@ -46,12 +47,12 @@ class ClusterTests extends ClusterScenario {
 	void aCrashedMemberFailsAndIsReapedAfterTheReconnectTimeout() {
 		form(3, (config) -> config.withMembers((members) -> members.withReconnectTimeout(Duration.ofMinutes(10))));
 		this.simulation.node(this.nodes.get(2).address()).crash();
-		expect(() -> this.nodes.get(0).state("n2") == MemberState.FAILED, 60);
+		expect(() -> this.nodes.get(0).stateOf("n2") == MemberState.FAILED, 60);
 		run(9 * 60);
 		assertThat(this.nodes.get(0).cluster().member("n2")).isPresent();
 		run(3 * 60);
 		assertThat(this.nodes.get(0).cluster().member("n2")).isEmpty();
-		assertThat(this.nodes.get(0).happened("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.FAILED,
+		assertThat(this.nodes.get(0).changesOf("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.FAILED,
 				MemberEventType.REAP);
 	}
 
@@ -59,11 +60,11 @@ class ClusterTests extends ClusterScenario {
 	void aForcedLeaveTurnsAFailedMemberIntoALeftOneEverywhere() {
 		form(3);
 		this.simulation.node(this.nodes.get(2).address()).crash();
-		expect(() -> this.nodes.get(0).state("n2") == MemberState.FAILED
-				&& this.nodes.get(1).state("n2") == MemberState.FAILED, 60);
+		expect(() -> this.nodes.get(0).stateOf("n2") == MemberState.FAILED
+				&& this.nodes.get(1).stateOf("n2") == MemberState.FAILED, 60);
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
-		expect(() -> this.nodes.get(1).state("n2") == MemberState.LEFT, 5);
-		assertThat(this.nodes.get(0).state("n2")).isEqualTo(MemberState.LEFT);
+		expect(() -> this.nodes.get(1).stateOf("n2") == MemberState.LEFT, 5);
+		assertThat(this.nodes.get(0).stateOf("n2")).isEqualTo(MemberState.LEFT);
 	}
 
 	/**
@@ -73,21 +74,21 @@ class ClusterTests extends ClusterScenario {
 	void aRepeatedForcedLeaveIsAlsoNewsForAgentsThatAreOneAhead() {
 		form(3);
 		this.simulation.node(this.nodes.get(2).address()).crash();
-		expect(() -> this.nodes.get(0).state("n2") == MemberState.FAILED
-				&& this.nodes.get(1).state("n2") == MemberState.FAILED, 60);
+		expect(() -> this.nodes.get(0).stateOf("n2") == MemberState.FAILED
+				&& this.nodes.get(1).stateOf("n2") == MemberState.FAILED, 60);
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
-		expect(() -> this.nodes.get(1).state("n2") == MemberState.LEFT, 5);
-		long first = this.nodes.get(1).member("n2").statusTime();
+		expect(() -> this.nodes.get(1).stateOf("n2") == MemberState.LEFT, 5);
+		long first = this.nodes.get(1).view("n2").orElseThrow().statusTime();
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
-		expect(() -> this.nodes.get(1).member("n2").statusTime() > first + 1, 5);
+		expect(() -> this.nodes.get(1).view("n2").orElseThrow().statusTime() > first + 1, 5);
 	}
 
 	@Test
 	void aForcedLeaveWithPruneForgetsAFailedMemberEverywhere() {
 		form(3);
 		this.simulation.node(this.nodes.get(2).address()).crash();
-		expect(() -> this.nodes.get(0).state("n2") == MemberState.FAILED
-				&& this.nodes.get(1).state("n2") == MemberState.FAILED, 60);
+		expect(() -> this.nodes.get(0).stateOf("n2") == MemberState.FAILED
+				&& this.nodes.get(1).stateOf("n2") == MemberState.FAILED, 60);
 		finish(this.nodes.get(0).cluster().forceLeave("n2", true));
 		expect(() -> this.nodes.get(0).cluster().member("n2").isEmpty()
 				&& this.nodes.get(1).cluster().member("n2").isEmpty(), 10);
@@ -98,8 +99,8 @@ class ClusterTests extends ClusterScenario {
 		form(3);
 		this.nodes.get(0).cluster().forceLeave("n2", false);
 		run(10);
-		for (ListeningNode node : this.nodes) {
-			assertThat(node.member("n2").state()).isEqualTo(MemberState.ALIVE);
+		for (SimulatedMember node : this.nodes) {
+			assertThat(node.view("n2").orElseThrow().state()).isEqualTo(MemberState.ALIVE);
 		}
 	}
 
@@ -108,7 +109,7 @@ class ClusterTests extends ClusterScenario {
 		form(5);
 		finish(this.nodes.get(3).cluster().publish("deploy", bytes("v1"), false));
 		run(60);
-		for (ListeningNode node : this.nodes) {
+		for (SimulatedMember node : this.nodes) {
 			assertThat(node.userEvents()).containsExactly("deploy=v1");
 		}
 	}
@@ -118,10 +119,10 @@ class ClusterTests extends ClusterScenario {
 		form(3);
 		finish(this.nodes.get(0).cluster().publish("deploy", bytes("v1"), false));
 		run(10);
-		ListeningNode curious = start("curious", (config) -> config);
+		SimulatedMember curious = start("curious", (config) -> config);
 		finish(curious.join(this.nodes.get(0)));
-		ListeningNode indifferent = start("indifferent", (config) -> config);
-		finish(indifferent.cluster().join(List.of(this.nodes.get(0).text()), true));
+		SimulatedMember indifferent = start("indifferent", (config) -> config);
+		finish(indifferent.cluster().join(List.of(this.nodes.get(0).joinAddress()), true));
 		run(90);
 		assertThat(curious.userEvents()).containsExactly("deploy=v1");
 		assertThat(indifferent.userEvents()).isEmpty();
@@ -132,11 +133,11 @@ class ClusterTests extends ClusterScenario {
 		form(3);
 		finish(this.nodes.get(0).cluster().publish("deploy", bytes("v1"), false));
 		run(10);
-		List<String> seeds = List.of(this.nodes.get(0).text());
-		ListeningNode curious = start("curious",
+		List<String> seeds = List.of(this.nodes.get(0).joinAddress());
+		SimulatedMember curious = start("curious",
 				(config) -> config.withEvents((events) -> events.withReplayOnJoin(true)),
 				(config) -> config.withSeeds((join) -> join.withAddresses(seeds)));
-		ListeningNode usual = start("usual", (config) -> config,
+		SimulatedMember usual = start("usual", (config) -> config,
 				(config) -> config.withSeeds((join) -> join.withAddresses(seeds)));
 		run(90);
 		assertThat(curious.userEvents()).containsExactly("deploy=v1");
@@ -148,18 +149,18 @@ class ClusterTests extends ClusterScenario {
 	@Test
 	void aJoinByTheSeedsIsAnnouncedWithATimeAfterAnEarlierLeave() {
 		form(3);
-		ListeningNode leaver = this.nodes.get(2);
+		SimulatedMember leaver = this.nodes.get(2);
 		finish(leaver.cluster().leave());
 		finish(leaver.cluster().shutdown());
-		long left = this.nodes.get(1).member("n2").statusTime();
-		List<String> seeds = List.of(this.nodes.get(0).text());
-		ListeningNode again = start("n2", (config) -> config,
+		long left = this.nodes.get(1).view("n2").orElseThrow().statusTime();
+		List<String> seeds = List.of(this.nodes.get(0).joinAddress());
+		SimulatedMember again = start("n2", (config) -> config,
 				(config) -> config.withSeeds((join) -> join.withAddresses(seeds)));
-		expect(() -> this.nodes.get(1).state("n2") == MemberState.ALIVE
-				&& this.nodes.get(1).member("n2").statusTime() > left, 20);
+		expect(() -> this.nodes.get(1).stateOf("n2") == MemberState.ALIVE
+				&& this.nodes.get(1).view("n2").orElseThrow().statusTime() > left, 20);
 		run(120);
-		assertThat(this.nodes.get(0).state("n2")).isEqualTo(MemberState.ALIVE);
-		assertThat(again.state("n2")).isEqualTo(MemberState.ALIVE);
+		assertThat(this.nodes.get(0).stateOf("n2")).isEqualTo(MemberState.ALIVE);
+		assertThat(again.stateOf("n2")).isEqualTo(MemberState.ALIVE);
 	}
 
 	@Test
@@ -175,7 +176,7 @@ class ClusterTests extends ClusterScenario {
 		this.simulation.network().latency(Duration.ofMillis(10), Duration.ofMillis(10));
 		form(4);
 		run(300);
-		ListeningNode node = this.nodes.get(0);
+		SimulatedMember node = this.nodes.get(0);
 		Duration estimate = node.cluster()
 			.coordinate("n0")
 			.orElseThrow()
@@ -188,7 +189,7 @@ class ClusterTests extends ClusterScenario {
 		form(3);
 		this.simulation.node(this.nodes.get(0).address()).stickBlocking(Duration.ofMinutes(1));
 		run(60);
-		assertThat(this.nodes.get(1).happened("n0")).containsExactly(MemberEventType.JOIN);
+		assertThat(this.nodes.get(1).changesOf("n0")).containsExactly(MemberEventType.JOIN);
 	}
 
 }

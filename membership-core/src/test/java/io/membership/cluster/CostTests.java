@@ -9,6 +9,8 @@ import java.util.function.UnaryOperator;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.ProbeConfig;
 import io.membership.simulation.Traffic;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -74,7 +76,7 @@ class CostTests extends ClusterScenario {
 		Traffic before = this.simulation.network().traffic();
 		CompletableFuture<?> left = node(7).cluster().leave();
 		this.simulation.runFor(Duration.ofNanos(1_100_000));
-		assertThat(this.nodes).allMatch((node) -> node.state("n7") == MemberState.LEFT);
+		assertThat(this.nodes).allMatch((node) -> node.stateOf("n7") == MemberState.LEFT);
 		run(2);
 		assertThat(left).isCompleted();
 		// the news, a ping and its ack; without the probes
@@ -85,10 +87,10 @@ class CostTests extends ClusterScenario {
 	void aNewcomerAnnouncesItsIntentItselfIfItsSeedFails() {
 		form(20);
 		run(15);
-		ListeningNode late = start("late", (config) -> config);
+		SimulatedMember late = start("late", (config) -> config);
 		late.join(node(0));
 		expect(() -> late.cluster().members().size() == 21, 1);
-		node(0).faults().crash();
+		node(0).crash();
 		this.simulation.runFor(Duration.ofMillis(2100));
 		assertThat(this.nodes.subList(1, 20))
 			.allSatisfy((node) -> assertThat(node.cluster().member("late").orElseThrow().statusTime()).isPositive());
@@ -99,19 +101,19 @@ class CostTests extends ClusterScenario {
 		int seeds = 10;
 		long sum = 0;
 		for (int seed = 1; seed <= seeds; seed++) {
-			SimulatedMembers world = new SimulatedMembers(seed);
-			List<ListeningNode> all = new ArrayList<>();
+			SimulatedCluster world = SimulatedCluster.of(0).seed(seed).start();
+			List<SimulatedMember> all = new ArrayList<>();
 			for (int i = 0; i < 10; i++) {
-				all.add(world.start("n" + i, world.simulation().nextAddress(), (gossip) -> gossip.withProbe(probe),
-						(config) -> config));
+				all.add(world.start("n" + i, (config) -> config.withMemberlist((gossip) -> gossip.withProbe(probe))));
 			}
 			all.subList(1, 10).forEach((node) -> node.join(all.get(0)));
-			world.run(15);
-			ListeningNode lost = all.remove(1);
+			world.advance(Duration.ofSeconds(15));
+			SimulatedMember lost = all.remove(1);
 			world.simulation().network().silent(lost.address(), true);
-			lost.faults().crash();
+			lost.crash();
 			Duration start = world.simulation().now();
-			world.expect(() -> all.stream().allMatch((node) -> node.state("n1") == MemberState.FAILED), 30);
+			world.await(() -> all.stream().allMatch((node) -> node.stateOf("n1") == MemberState.FAILED),
+					Duration.ofSeconds(30));
 			sum += world.simulation().now().minus(start).toMillis();
 		}
 		return sum / seeds;

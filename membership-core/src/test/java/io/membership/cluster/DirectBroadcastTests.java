@@ -6,6 +6,7 @@ import java.util.Map;
 
 import io.membership.gossip.MemberStatus;
 import io.membership.simulation.Traffic;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,8 +43,8 @@ class DirectBroadcastTests extends ClusterScenario {
 	@Test
 	void theFirstNewsOfANewcomerReachesTheMembersThatHaveLostIt() {
 		form(10, (config) -> config, (gossip) -> gossip.withPushPull((each) -> each.withInterval(Duration.ZERO)));
-		List<ListeningNode> unlucky = List.copyOf(this.nodes.subList(5, 10));
-		ListeningNode late = start("late", (config) -> config);
+		List<SimulatedMember> unlucky = List.copyOf(this.nodes.subList(5, 10));
+		SimulatedMember late = start("late", (config) -> config);
 		finish(late.join(node(0)));
 		this.simulation.runFor(Duration.ofMillis(20));
 
@@ -55,7 +56,7 @@ class DirectBroadcastTests extends ClusterScenario {
 		run(4);
 
 		assertThat(this.nodes).allSatisfy((node) -> {
-			assertThat(node.member("late").tags()).containsEntry("role", "web");
+			assertThat(node.view("late").orElseThrow().tags()).containsEntry("role", "web");
 			assertThat(node.userEvents()).containsExactly("hello=");
 		});
 	}
@@ -64,13 +65,13 @@ class DirectBroadcastTests extends ClusterScenario {
 	void aFailureIsKnownToAllAtOnce() {
 		form(20);
 		run(30);
-		node(7).faults().crash();
+		node(7).crash();
 		expect(() -> this.nodes.stream()
 			.filter((node) -> node != node(7))
-			.anyMatch((node) -> node.state("n7") == MemberState.FAILED), 60);
+			.anyMatch((node) -> node.stateOf("n7") == MemberState.FAILED), 60);
 		this.simulation.runFor(Duration.ofMillis(20));
 		assertThat(this.nodes).filteredOn((node) -> node != node(7))
-			.allSatisfy((node) -> assertThat(node.state("n7")).isEqualTo(MemberState.FAILED));
+			.allSatisfy((node) -> assertThat(node.stateOf("n7")).isEqualTo(MemberState.FAILED));
 		assertThat(node(0).cluster().memberlist().member("n7").orElseThrow().status()).isEqualTo(MemberStatus.FAILED);
 	}
 

@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import io.membership.cluster.ClusterMetrics.Counter;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistMetrics;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,9 +29,9 @@ class EventBurstTests extends ClusterScenario {
 		List<String> sent = burst(node(0), 2000);
 		expect(() -> this.nodes.stream().allMatch((node) -> node.userEvents().size() >= 2000), 30);
 		run(60);
-		for (ListeningNode node : this.nodes) {
+		for (SimulatedMember node : this.nodes) {
 			assertThat(node.userEvents()).isEqualTo(sent);
-			assertThat(node.count(Counter.EVENTS_TOO_OLD)).isZero();
+			assertThat(node.cluster().metrics().count(Counter.EVENTS_TOO_OLD)).isZero();
 		}
 	}
 
@@ -41,7 +42,7 @@ class EventBurstTests extends ClusterScenario {
 		run(60);
 		List<String> sent = burst(node(0), 3500);
 		run(5);
-		for (ListeningNode node : this.nodes) {
+		for (SimulatedMember node : this.nodes) {
 			assertThat(node.userEvents()).isEqualTo(sent);
 		}
 	}
@@ -59,7 +60,7 @@ class EventBurstTests extends ClusterScenario {
 
 	@Test
 	void aMemberThatIsAloneIsNotHeldUpAndWhoJoinsItGetsTheRecentEvents() {
-		ListeningNode lonely = start("lonely", (config) -> config);
+		SimulatedMember lonely = start("lonely", (config) -> config);
 		Duration begin = this.simulation.now();
 		for (int i = 0; i < 1000; i++) {
 			finish(lonely.cluster().publish("e" + i, bytes(""), false));
@@ -67,11 +68,11 @@ class EventBurstTests extends ClusterScenario {
 		assertThat(this.simulation.now().minus(begin)).isLessThan(Duration.ofSeconds(1));
 		run(1);
 		assertThat(lonely.userEvents()).hasSize(1000);
-		ListeningNode late = start("late", (config) -> config);
+		SimulatedMember late = start("late", (config) -> config);
 		finish(late.join(lonely));
 		run(1);
 		assertThat(late.userEvents()).hasSize(512).endsWith("e999=");
-		assertThat(late.count(Counter.EVENTS_TOO_OLD)).isZero();
+		assertThat(late.cluster().metrics().count(Counter.EVENTS_TOO_OLD)).isZero();
 	}
 
 	@ParameterizedTest
@@ -80,15 +81,15 @@ class EventBurstTests extends ClusterScenario {
 		form(3);
 		burst(node(0), earlier);
 		run(20);
-		this.nodes.forEach(ListeningNode::clearEvents);
-		ListeningNode late = start("late", (config) -> config);
+		this.nodes.forEach(SimulatedMember::clearEvents);
+		SimulatedMember late = start("late", (config) -> config);
 		finish(late.cluster().publish("hello", bytes(""), false));
-		finish(late.cluster().join(List.of(node(0).text()), true));
+		finish(late.cluster().join(List.of(node(0).joinAddress()), true));
 		finish(late.cluster().publish("joined", bytes(""), false));
 		run(60);
-		for (ListeningNode node : this.nodes) {
+		for (SimulatedMember node : this.nodes) {
 			assertThat(node.userEvents()).containsExactly("hello=", "joined=");
-			assertThat(node.count(Counter.EVENTS_TOO_OLD)).as(node.name()).isZero();
+			assertThat(node.cluster().metrics().count(Counter.EVENTS_TOO_OLD)).as(node.name()).isZero();
 		}
 	}
 
@@ -97,12 +98,12 @@ class EventBurstTests extends ClusterScenario {
 	void aMemberThatStillWaitsForASeedReceivesTheEventsAfterItsJoin() {
 		form(2);
 		this.simulation.node(node(1).address()).pause(Duration.ofMinutes(5));
-		ListeningNode late = start("late", (config) -> config.withMemberlist(
-				(gossip) -> gossip.withSeeds((seeds) -> seeds.withAddresses(List.of(node(0).text(), node(1).text())))));
+		SimulatedMember late = start("late", (config) -> config.withMemberlist((gossip) -> gossip
+			.withSeeds((seeds) -> seeds.withAddresses(List.of(node(0).joinAddress(), node(1).joinAddress())))));
 		run(1);
 		burst(node(0), 5);
 		run(1);
-		ListeningNode next = start("next", (config) -> config);
+		SimulatedMember next = start("next", (config) -> config);
 		finish(next.join(node(0)));
 		finish(next.join(late));
 		inject(late, event(2, "from a slow member"));
@@ -115,15 +116,15 @@ class EventBurstTests extends ClusterScenario {
 		form(2);
 		burst(node(0), 5);
 		run(5);
-		ListeningNode late = start("late", (config) -> config);
-		finish(late.cluster().join(List.of(node(0).text()), true));
+		SimulatedMember late = start("late", (config) -> config);
+		finish(late.cluster().join(List.of(node(0).joinAddress()), true));
 		run(5);
-		this.nodes.forEach(ListeningNode::clearEvents);
-		ListeningNode lonely = start("lonely", (config) -> config);
+		this.nodes.forEach(SimulatedMember::clearEvents);
+		SimulatedMember lonely = start("lonely", (config) -> config);
 		finish(lonely.cluster().publish("hello", bytes(""), false));
-		finish(lonely.cluster().join(List.of(node(0).text()), true));
+		finish(lonely.cluster().join(List.of(node(0).joinAddress()), true));
 		run(60);
-		for (ListeningNode node : this.nodes) {
+		for (SimulatedMember node : this.nodes) {
 			assertThat(node.userEvents()).containsExactly("hello=");
 		}
 	}
@@ -147,7 +148,7 @@ class EventBurstTests extends ClusterScenario {
 		this.simulation.network().loss(0.2);
 		List<String> sent = burst(node(0), 1000);
 		run(120);
-		for (ListeningNode node : this.nodes) {
+		for (SimulatedMember node : this.nodes) {
 			assertThat(node.userEvents()).isEqualTo(sent);
 		}
 	}
@@ -157,7 +158,7 @@ class EventBurstTests extends ClusterScenario {
 		form(5);
 		List<List<String>> sent = this.nodes.stream().map((node) -> burst(node, 500)).toList();
 		expect(() -> this.nodes.stream().allMatch((node) -> node.userEvents().size() >= 2500), 60);
-		for (ListeningNode node : this.nodes) {
+		for (SimulatedMember node : this.nodes) {
 			assertThat(node.userEvents())
 				.containsExactlyInAnyOrderElementsOf(sent.stream().flatMap(List::stream).toList());
 		}
@@ -191,7 +192,7 @@ class EventBurstTests extends ClusterScenario {
 		assertThat(node(0).userEvents()).containsExactly("second=");
 		inject(node(0), event(1, "first"));
 		assertThat(node(0).userEvents()).containsExactly("second=", "first=");
-		assertThat(node(0).count(Counter.EVENTS_TOO_OLD)).isZero();
+		assertThat(node(0).cluster().metrics().count(Counter.EVENTS_TOO_OLD)).isZero();
 	}
 
 	@Test
@@ -203,7 +204,8 @@ class EventBurstTests extends ClusterScenario {
 		List<String> sent = burst(node(0), 2000);
 		run(120);
 		assertThat(node(1).userEvents()).hasSize(2001).containsAll(sent);
-		assertThat(node(2).userEvents().size() + node(2).count(Counter.EVENTS_TOO_OLD)).isEqualTo(2001);
+		assertThat(node(2).userEvents().size() + node(2).cluster().metrics().count(Counter.EVENTS_TOO_OLD))
+			.isEqualTo(2001);
 	}
 
 	@Test
@@ -215,7 +217,7 @@ class EventBurstTests extends ClusterScenario {
 			.toList();
 		run(30);
 		long refused = calls.stream().filter(CompletableFuture::isCompletedExceptionally).count();
-		assertThat(refused).isPositive().isEqualTo(node(0).count(Counter.EVENTS_NOT_SENT));
+		assertThat(refused).isPositive().isEqualTo(node(0).cluster().metrics().count(Counter.EVENTS_NOT_SENT));
 		assertThat(node(1).userEvents()).hasSize((int) (1000 - refused));
 		assertThat(failure(calls.get(999))).isInstanceOf(IllegalStateException.class)
 			.hasMessageContaining("membership.events.queue-capacity");

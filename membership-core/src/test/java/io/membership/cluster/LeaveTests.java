@@ -8,6 +8,7 @@ import java.util.List;
 import io.membership.Keyring;
 import io.membership.runtime.DropReason;
 import io.membership.simulation.LinkConditions;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.CodecSettings;
 import io.membership.wire.Message;
 import io.membership.wire.MessageType;
@@ -35,7 +36,7 @@ class LeaveTests extends ClusterScenario {
 
 	@Test
 	void aMemberWhoseSeedsDoNotAnswerLeavesAtOnce() {
-		ListeningNode node = start("n0", (config) -> config,
+		SimulatedMember node = start("n0", (config) -> config,
 				(gossip) -> gossip.withSeeds((seeds) -> seeds.withAddresses(List.of("10.9.9.9:7946"))));
 		this.simulation.network().silent(new InetSocketAddress("10.9.9.9", 7946), true);
 		this.simulation.runFor(Duration.ofMillis(300));
@@ -54,7 +55,7 @@ class LeaveTests extends ClusterScenario {
 		form(members);
 		assertThat(timeToLeave(node(1))).isLessThan(TWO_ROUND_TRIPS);
 		node(1).cluster().shutdown();
-		assertThat(others(node(1))).allSatisfy((other) -> assertThat(other.state("n1")).isEqualTo(MemberState.LEFT));
+		assertThat(others(node(1))).allSatisfy((other) -> assertThat(other.stateOf("n1")).isEqualTo(MemberState.LEFT));
 		run(60);
 		assertAllSawItLeave(node(1));
 	}
@@ -96,7 +97,7 @@ class LeaveTests extends ClusterScenario {
 	void membersThatLeaveAtTheSameTimeDoNotWaitForEachOther() {
 		form(5);
 		Duration start = this.simulation.now();
-		List<ListeningNode> leaving = List.copyOf(this.nodes.subList(1, 5));
+		List<SimulatedMember> leaving = List.copyOf(this.nodes.subList(1, 5));
 		List<Duration> ends = new ArrayList<>();
 		leaving.forEach((node) -> node.cluster().leave().thenRun(() -> {
 			ends.add(this.simulation.now().minus(start));
@@ -105,7 +106,7 @@ class LeaveTests extends ClusterScenario {
 		expect(() -> ends.size() == leaving.size(), 10);
 		assertThat(ends).allSatisfy((end) -> assertThat(end).isLessThan(Duration.ofMillis(200)));
 		run(60);
-		leaving.forEach((gone) -> assertThat(node(0).happened(gone.name())).containsExactly(MemberEventType.JOIN,
+		leaving.forEach((gone) -> assertThat(node(0).changesOf(gone.name())).containsExactly(MemberEventType.JOIN,
 				MemberEventType.LEAVE));
 	}
 
@@ -115,7 +116,7 @@ class LeaveTests extends ClusterScenario {
 	void aMemberThatLeavesWhileItJoinsIsNeverSeenAsFailed(boolean knownFromBefore) {
 		form(3);
 		if (knownFromBefore) {
-			ListeningNode before = start("guest", (config) -> config);
+			SimulatedMember before = start("guest", (config) -> config);
 			finish(before.join(node(0)));
 			run(5);
 			finish(before.cluster().leave());
@@ -123,19 +124,19 @@ class LeaveTests extends ClusterScenario {
 			this.nodes.remove(before);
 			run(10);
 		}
-		List<String> seeds = this.nodes.stream().map(ListeningNode::text).toList();
+		List<String> seeds = this.nodes.stream().map(SimulatedMember::joinAddress).toList();
 		for (int micros = 0; micros < 12_000; micros += 400) {
-			this.nodes.forEach(ListeningNode::clearEvents);
-			ListeningNode guest = start("guest", (config) -> config,
+			this.nodes.forEach(SimulatedMember::clearEvents);
+			SimulatedMember guest = start("guest", (config) -> config,
 					(gossip) -> gossip.withSeeds((join) -> join.withAddresses(seeds)));
 			this.nodes.remove(guest);
 			this.simulation.runFor(Duration.ofNanos(micros * 1000L));
 			assertThat(timeToLeave(guest)).isLessThan(Duration.ofMillis(100));
 			finish(guest.cluster().shutdown());
 			run(60);
-			for (ListeningNode node : this.nodes) {
-				assertThat(node.happened("guest")).as(this::timeline).doesNotContain(MemberEventType.FAILED);
-				assertThat(node.state("guest")).as(this::timeline).isIn(null, MemberState.LEFT);
+			for (SimulatedMember node : this.nodes) {
+				assertThat(node.changesOf("guest")).as(this.world::timeline).doesNotContain(MemberEventType.FAILED);
+				assertThat(node.stateOf("guest")).as(this.world::timeline).isIn(null, MemberState.LEFT);
 			}
 		}
 	}
@@ -171,20 +172,20 @@ class LeaveTests extends ClusterScenario {
 		assertThat(latest).startsWith(MessageType.USER);
 	}
 
-	private Duration timeToLeave(ListeningNode node) {
+	private Duration timeToLeave(SimulatedMember node) {
 		Duration start = this.simulation.now();
 		finish(node.cluster().leave());
 		return this.simulation.now().minus(start);
 	}
 
-	private List<ListeningNode> others(ListeningNode node) {
+	private List<SimulatedMember> others(SimulatedMember node) {
 		return this.nodes.stream().filter((other) -> other != node).toList();
 	}
 
-	private void assertAllSawItLeave(ListeningNode gone) {
+	private void assertAllSawItLeave(SimulatedMember gone) {
 		assertThat(others(gone)).allSatisfy((other) -> {
-			assertThat(other.state(gone.name())).isEqualTo(MemberState.LEFT);
-			assertThat(other.happened(gone.name())).containsOnlyOnce(MemberEventType.LEAVE)
+			assertThat(other.stateOf(gone.name())).isEqualTo(MemberState.LEFT);
+			assertThat(other.changesOf(gone.name())).containsOnlyOnce(MemberEventType.LEAVE)
 				.doesNotContain(MemberEventType.FAILED);
 		});
 	}

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,8 +20,8 @@ class ManyAtOnceTests extends ClusterScenario {
 		watch(100);
 		this.nodes.forEach((node) -> assertThat(counts(node)).isEqualTo(List.of(MEMBERS, 0, 0)));
 		// a third leaves, a third joins, and some die, in the same turn
-		List<ListeningNode> leaving = List.copyOf(this.nodes.subList(1, 7));
-		List<ListeningNode> dying = List.copyOf(this.nodes.subList(7, 10));
+		List<SimulatedMember> leaving = List.copyOf(this.nodes.subList(1, 7));
+		List<SimulatedMember> dying = List.copyOf(this.nodes.subList(7, 10));
 		leaving.forEach((node) -> node.cluster().leave());
 		dying.forEach((node) -> this.simulation.node(node.address()).crash());
 		this.nodes.removeAll(leaving);
@@ -41,7 +42,7 @@ class ManyAtOnceTests extends ClusterScenario {
 
 	private void startAndJoin(int first, int count) {
 		for (int i = first; i < first + count; i++) {
-			ListeningNode node = start("n" + i, (config) -> config);
+			SimulatedMember node = start("n" + i, (config) -> config);
 			if (i > 0) {
 				node.join(node(0));
 			}
@@ -52,19 +53,19 @@ class ManyAtOnceTests extends ClusterScenario {
 	private void watch(int steps) {
 		for (int step = 0; step < steps; step++) {
 			this.simulation.runFor(Duration.ofMillis(100));
-			for (ListeningNode node : this.nodes) {
+			for (SimulatedMember node : this.nodes) {
 				List<String> names = new ArrayList<>();
 				node.cluster().members().forEach((member) -> names.add(member.name()));
 				assertThat(names).doesNotHaveDuplicates().isSorted().hasSizeLessThanOrEqualTo(MEMBERS + 6);
 				String own = node.cluster().config().memberlist().name();
 				assertThat(names).contains(own);
-				assertThat(node.state(own)).isEqualTo(MemberState.ALIVE);
+				assertThat(node.stateOf(own)).isEqualTo(MemberState.ALIVE);
 				assertThat(counts(node).stream().mapToInt(Integer::intValue).sum()).isLessThanOrEqualTo(names.size());
 			}
 		}
 	}
 
-	private List<Integer> counts(ListeningNode node) {
+	private List<Integer> counts(SimulatedMember node) {
 		List<ClusterMember> members = node.cluster().members();
 		return List.of(count(members, MemberState.ALIVE), count(members, MemberState.LEFT),
 				count(members, MemberState.FAILED));

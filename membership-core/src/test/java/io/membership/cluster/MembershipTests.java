@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,24 +22,24 @@ class MembershipTests extends ClusterScenario {
 		form(2);
 		inject(node(0), new SerfMessage.Leave(50, "late", false));
 		run(10);
-		ListeningNode late = start("late", (config) -> config);
+		SimulatedMember late = start("late", (config) -> config);
 		// gossip alone, without an intent to join
-		finish(late.cluster().memberlist().join(List.of(node(0).text())));
+		finish(late.cluster().memberlist().join(List.of(node(0).joinAddress())));
 		expect(() -> node(0).cluster().member("late").isPresent(), 5);
-		assertThat(node(0).state("late")).isEqualTo(MemberState.LEAVING);
-		assertThat(node(0).member("late").statusTime()).isEqualTo(50);
-		assertThat(node(1).count(ClusterMetrics.Counter.INTENTS)).isPositive();
+		assertThat(node(0).stateOf("late")).isEqualTo(MemberState.LEAVING);
+		assertThat(node(0).view("late").orElseThrow().statusTime()).isEqualTo(50);
+		assertThat(node(1).cluster().metrics().count(ClusterMetrics.Counter.INTENTS)).isPositive();
 	}
 
 	@Test
 	void anIntentToJoinThatOvertakesItsMemberGivesItItsTime() {
 		form(2);
 		inject(node(0), new SerfMessage.Join(50, "late"));
-		ListeningNode late = start("late", (config) -> config);
-		finish(late.cluster().memberlist().join(List.of(node(0).text())));
+		SimulatedMember late = start("late", (config) -> config);
+		finish(late.cluster().memberlist().join(List.of(node(0).joinAddress())));
 		expect(() -> node(0).cluster().member("late").isPresent(), 5);
-		assertThat(node(0).state("late")).isEqualTo(MemberState.ALIVE);
-		assertThat(node(0).member("late").statusTime()).isEqualTo(50);
+		assertThat(node(0).stateOf("late")).isEqualTo(MemberState.ALIVE);
+		assertThat(node(0).view("late").orElseThrow().statusTime()).isEqualTo(50);
 	}
 
 	@Test
@@ -49,25 +50,25 @@ class MembershipTests extends ClusterScenario {
 		inject(node(0), new SerfMessage.Leave(61, "b", false));
 		inject(node(0), new SerfMessage.Join(55, "b"));
 		for (String name : List.of("a", "b")) {
-			ListeningNode late = start(name, (config) -> config);
-			finish(late.cluster().memberlist().join(List.of(node(0).text())));
+			SimulatedMember late = start(name, (config) -> config);
+			finish(late.cluster().memberlist().join(List.of(node(0).joinAddress())));
 		}
 		expect(() -> node(0).cluster().members().size() == 4, 5);
-		assertThat(node(0).state("a")).isEqualTo(MemberState.ALIVE);
-		assertThat(node(0).state("b")).isEqualTo(MemberState.LEAVING);
+		assertThat(node(0).stateOf("a")).isEqualTo(MemberState.ALIVE);
+		assertThat(node(0).stateOf("b")).isEqualTo(MemberState.LEAVING);
 	}
 
 	@Test
 	void anIntentThatIsNotNewerThanWhatIsKnownIsIgnoredAndNotPassedOn() {
 		form(3);
-		long known = node(0).member("n1").statusTime();
-		long intents = node(0).count(ClusterMetrics.Counter.INTENTS);
+		long known = node(0).view("n1").orElseThrow().statusTime();
+		long intents = node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS);
 		inject(node(0), new SerfMessage.Leave(known, "n1", false));
 		inject(node(0), new SerfMessage.Join(known, "n1"));
 		run(5);
-		assertThat(node(0).state("n1")).isEqualTo(MemberState.ALIVE);
-		assertThat(node(0).member("n1").statusTime()).isEqualTo(known);
-		assertThat(node(0).count(ClusterMetrics.Counter.INTENTS)).isEqualTo(intents);
+		assertThat(node(0).stateOf("n1")).isEqualTo(MemberState.ALIVE);
+		assertThat(node(0).view("n1").orElseThrow().statusTime()).isEqualTo(known);
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS)).isEqualTo(intents);
 	}
 
 	@Test
@@ -75,12 +76,12 @@ class MembershipTests extends ClusterScenario {
 		form(3);
 		assertThat(node(0).cluster().members()).noneMatch(ClusterMember::suspect);
 		this.simulation.node(node(2).address()).crash();
-		expect(() -> node(0).member("n2").suspect(), 30);
-		assertThat(node(0).state("n2")).isEqualTo(MemberState.ALIVE);
-		assertThat(node(0).member("n2")).hasToString("n2@" + node(2).address().getAddress().getHostAddress() + ":"
-				+ node(2).address().getPort() + "[alive, suspect]");
-		expect(() -> node(0).state("n2") == MemberState.FAILED, 60);
-		assertThat(node(0).member("n2").suspect()).isFalse();
+		expect(() -> node(0).view("n2").orElseThrow().suspect(), 30);
+		assertThat(node(0).stateOf("n2")).isEqualTo(MemberState.ALIVE);
+		assertThat(node(0).view("n2").orElseThrow()).hasToString("n2@" + node(2).address().getAddress().getHostAddress()
+				+ ":" + node(2).address().getPort() + "[alive, suspect]");
+		expect(() -> node(0).stateOf("n2") == MemberState.FAILED, 60);
+		assertThat(node(0).view("n2").orElseThrow().suspect()).isFalse();
 	}
 
 	@Test
@@ -88,11 +89,11 @@ class MembershipTests extends ClusterScenario {
 		form(3);
 		isolate(node(1));
 		inject(node(0), new SerfMessage.Leave(100, "n1", false));
-		assertThat(node(0).state("n1")).isEqualTo(MemberState.LEAVING);
+		assertThat(node(0).stateOf("n1")).isEqualTo(MemberState.LEAVING);
 		inject(node(0), new SerfMessage.Join(99, "n1"));
-		assertThat(node(0).state("n1")).isEqualTo(MemberState.LEAVING);
+		assertThat(node(0).stateOf("n1")).isEqualTo(MemberState.LEAVING);
 		inject(node(0), new SerfMessage.Join(101, "n1"));
-		assertThat(node(0).state("n1")).isEqualTo(MemberState.ALIVE);
+		assertThat(node(0).stateOf("n1")).isEqualTo(MemberState.ALIVE);
 	}
 
 	@ParameterizedTest
@@ -106,11 +107,11 @@ class MembershipTests extends ClusterScenario {
 		run(seconds);
 		this.simulation.network().heal();
 		run(180);
-		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.state("n2")).isEqualTo(MemberState.ALIVE));
-		node(2).faults().crash();
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.stateOf("n2")).isEqualTo(MemberState.ALIVE));
+		node(2).crash();
 		run(60);
 		assertThat(List.of(node(0), node(1), node(3)))
-			.allSatisfy((node) -> assertThat(node.state("n2")).isEqualTo(MemberState.FAILED));
+			.allSatisfy((node) -> assertThat(node.stateOf("n2")).isEqualTo(MemberState.FAILED));
 	}
 
 	@Test
@@ -118,28 +119,28 @@ class MembershipTests extends ClusterScenario {
 		form(3);
 		InetSocketAddress n1 = node(1).address();
 		// n1 does not hear of it and cannot refute
-		inject(node(0), new SerfMessage.Leave(node(0).member("n1").statusTime() + 1, "n1", false));
+		inject(node(0), new SerfMessage.Leave(node(0).view("n1").orElseThrow().statusTime() + 1, "n1", false));
 		this.simulation.network().partition(List.of(List.of(n1), List.of(node(0).address(), node(2).address())));
 		run(1);
 		this.simulation.network().heal();
 		run(40);
-		assertThat(node(0).state("n1")).isEqualTo(MemberState.ALIVE);
+		assertThat(node(0).stateOf("n1")).isEqualTo(MemberState.ALIVE);
 	}
 
 	@Test
 	void twoLeavesInTheWrongOrderAreNotPassedOnForEver() {
 		form(3);
 		this.simulation.node(node(2).address()).crash();
-		expect(() -> node(0).state("n2") == MemberState.FAILED && node(1).state("n2") == MemberState.FAILED, 60);
-		long before = node(0).count(ClusterMetrics.Counter.INTENTS);
+		expect(() -> node(0).stateOf("n2") == MemberState.FAILED && node(1).stateOf("n2") == MemberState.FAILED, 60);
+		long before = node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS);
 		inject(node(0), new SerfMessage.Leave(101, "n2", false));
 		inject(node(0), new SerfMessage.Leave(100, "n2", false));
 		inject(node(1), new SerfMessage.Leave(100, "n2", false));
 		run(60);
-		assertThat(node(0).count(ClusterMetrics.Counter.INTENTS) - before).isEqualTo(1);
-		for (ListeningNode node : List.of(node(0), node(1))) {
-			assertThat(node.state("n2")).isEqualTo(MemberState.LEFT);
-			assertThat(node.happened("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.FAILED,
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS) - before).isEqualTo(1);
+		for (SimulatedMember node : List.of(node(0), node(1))) {
+			assertThat(node.stateOf("n2")).isEqualTo(MemberState.LEFT);
+			assertThat(node.changesOf("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.FAILED,
 					MemberEventType.LEAVE);
 			assertThat(node.cluster().metrics().value(ClusterMetrics.Gauge.INTENT_QUEUE)).isZero();
 		}
@@ -153,17 +154,17 @@ class MembershipTests extends ClusterScenario {
 		inject(node(0), new SerfMessage.Leave(1L << 40, "n1", false));
 		inject(node(0), new SerfMessage.Leave(-1, "n1", false));
 		assertThat(time(node(0))).isEqualTo(1001);
-		assertThat(node(0).state("n1")).isEqualTo(MemberState.ALIVE);
-		assertThat(node(0).count(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED)).isEqualTo(2);
+		assertThat(node(0).stateOf("n1")).isEqualTo(MemberState.ALIVE);
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED)).isEqualTo(2);
 	}
 
 	@Test
 	void anIntentOfANameThatNobodyCanHaveIsIgnored() {
 		form(2);
-		long before = node(0).count(ClusterMetrics.Counter.INTENTS);
+		long before = node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS);
 		inject(node(0), new SerfMessage.Join(50, "x".repeat(300)));
 		inject(node(0), new SerfMessage.Join(50, ""));
-		assertThat(node(0).count(ClusterMetrics.Counter.INTENTS)).isEqualTo(before);
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS)).isEqualTo(before);
 	}
 
 	@Test
@@ -172,11 +173,11 @@ class MembershipTests extends ClusterScenario {
 		leave(node(2));
 		finish(node(0).cluster().forceLeave("n2", false));
 		run(5);
-		assertThat(node(1).state("n2")).isEqualTo(MemberState.LEFT);
+		assertThat(node(1).stateOf("n2")).isEqualTo(MemberState.LEFT);
 		finish(node(0).cluster().forceLeave("n2", true));
 		expect(() -> node(0).cluster().member("n2").isEmpty() && node(1).cluster().member("n2").isEmpty(), 5);
 		run(1);
-		assertThat(node(1).happened("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.LEAVE,
+		assertThat(node(1).changesOf("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.LEAVE,
 				MemberEventType.REAP);
 	}
 
@@ -185,12 +186,12 @@ class MembershipTests extends ClusterScenario {
 		// with direct broadcast, a member is leaving and gone in one packet
 		form(3, (config) -> config, (config) -> config.withGossip((gossip) -> gossip.withDirect(false)));
 		CompletableFuture<?> left = node(2).cluster().leave();
-		expect(() -> node(0).state("n2") == MemberState.LEAVING, 5);
+		expect(() -> node(0).stateOf("n2") == MemberState.LEAVING, 5);
 		node(0).cluster().forceLeave("n2", true);
 		finish(left);
 		node(2).cluster().shutdown();
 		expect(() -> node(0).cluster().member("n2").isEmpty() && node(1).cluster().member("n2").isEmpty(), 30);
-		assertThat(node(0).happened("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.LEAVE,
+		assertThat(node(0).changesOf("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.LEAVE,
 				MemberEventType.REAP);
 	}
 
@@ -200,8 +201,8 @@ class MembershipTests extends ClusterScenario {
 		node(0).cluster().forceLeave("n2", true);
 		run(60);
 		assertThat(this.nodes).allSatisfy((node) -> {
-			assertThat(node.state("n2")).isEqualTo(MemberState.ALIVE);
-			assertThat(node.happened("n2")).containsExactly(MemberEventType.JOIN);
+			assertThat(node.stateOf("n2")).isEqualTo(MemberState.ALIVE);
+			assertThat(node.changesOf("n2")).containsExactly(MemberEventType.JOIN);
 		});
 	}
 
@@ -209,7 +210,7 @@ class MembershipTests extends ClusterScenario {
 	void aMemberDoesNotForceItselfToLeave() {
 		form(2);
 		assertThat(failure(node(0).cluster().forceLeave("n0", false))).isInstanceOf(IllegalArgumentException.class);
-		assertThat(node(1).state("n0")).isEqualTo(MemberState.ALIVE);
+		assertThat(node(1).stateOf("n0")).isEqualTo(MemberState.ALIVE);
 	}
 
 	@Test
@@ -217,11 +218,11 @@ class MembershipTests extends ClusterScenario {
 		form(3);
 		InetSocketAddress address = node(2).address();
 		this.simulation.node(address).crash();
-		expect(() -> node(0).state("n2") == MemberState.FAILED, 60);
-		restart("n2", address, (config) -> config);
-		expect(() -> node(0).state("n2") == MemberState.ALIVE && node(1).state("n2") == MemberState.ALIVE, 300);
+		expect(() -> node(0).stateOf("n2") == MemberState.FAILED, 60);
+		startAt("n2", address, (config) -> config);
+		expect(() -> node(0).stateOf("n2") == MemberState.ALIVE && node(1).stateOf("n2") == MemberState.ALIVE, 300);
 		run(1);
-		assertThat(node(0).happened("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.FAILED,
+		assertThat(node(0).changesOf("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.FAILED,
 				MemberEventType.JOIN);
 	}
 
@@ -230,11 +231,11 @@ class MembershipTests extends ClusterScenario {
 		form(3);
 		InetSocketAddress address = node(2).address();
 		this.simulation.node(address).crash();
-		expect(() -> node(0).state("n2") == MemberState.FAILED, 60);
-		ListeningNode back = restart("n2", address, (config) -> config);
+		expect(() -> node(0).stateOf("n2") == MemberState.FAILED, 60);
+		SimulatedMember back = startAt("n2", address, (config) -> config);
 		finish(back.join(node(0)));
-		expect(() -> node(0).state("n2") == MemberState.ALIVE, 30);
-		assertThat(node(0).count(ClusterMetrics.Counter.FLAPS)).isEqualTo(1);
+		expect(() -> node(0).stateOf("n2") == MemberState.ALIVE, 30);
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.FLAPS)).isEqualTo(1);
 	}
 
 	@Test
@@ -242,14 +243,14 @@ class MembershipTests extends ClusterScenario {
 		form(3, (config) -> config.withTags(Map.of("role", "foo")));
 		InetSocketAddress address = node(2).address();
 		leave(node(2));
-		ListeningNode back = restart("n2", address, (config) -> config.withTags(Map.of("role", "bar")));
+		SimulatedMember back = startAt("n2", address, (config) -> config.withTags(Map.of("role", "bar")));
 		finish(back.join(node(0)));
-		expect(() -> node(1).state("n2") == MemberState.ALIVE && back.cluster().members().size() == 3, 30);
+		expect(() -> node(1).stateOf("n2") == MemberState.ALIVE && back.cluster().members().size() == 3, 30);
 		run(5);
-		assertThat(node(1).member("n2").tags()).containsExactly(Map.entry("role", "bar"));
-		assertThat(node(1).happened("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.LEAVE,
+		assertThat(node(1).view("n2").orElseThrow().tags()).containsExactly(Map.entry("role", "bar"));
+		assertThat(node(1).changesOf("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.LEAVE,
 				MemberEventType.JOIN);
-		assertThat(node(1).member("n2").reapAt()).isNull();
+		assertThat(node(1).view("n2").orElseThrow().reapAt()).isNull();
 	}
 
 	@Test
@@ -257,15 +258,15 @@ class MembershipTests extends ClusterScenario {
 		form(2);
 		InetSocketAddress address = this.simulation.nextAddress();
 		for (int i = 0; i < 3; i++) {
-			ListeningNode guest = restart("guest", address, (config) -> config);
+			SimulatedMember guest = startAt("guest", address, (config) -> config);
 			finish(guest.join(node(0)));
-			expect(() -> node(1).state("guest") == MemberState.ALIVE, 30);
+			expect(() -> node(1).stateOf("guest") == MemberState.ALIVE, 30);
 			run(2);
 			leave(guest);
-			expect(() -> node(1).state("guest") == MemberState.LEFT, 30);
+			expect(() -> node(1).stateOf("guest") == MemberState.LEFT, 30);
 		}
-		assertThat(node(0).happened("guest")).hasSize(6);
-		assertThat(node(1).happened("guest")).hasSize(6);
+		assertThat(node(0).changesOf("guest")).hasSize(6);
+		assertThat(node(1).changesOf("guest")).hasSize(6);
 	}
 
 	@Test
@@ -274,10 +275,10 @@ class MembershipTests extends ClusterScenario {
 			.withReconnectTimeout(Duration.ofHours(1))));
 		leave(node(2));
 		run(4 * 60);
-		assertThat(node(0).state("n2")).isEqualTo(MemberState.LEFT);
+		assertThat(node(0).stateOf("n2")).isEqualTo(MemberState.LEFT);
 		run(2 * 60);
 		assertThat(node(0).cluster().member("n2")).isEmpty();
-		assertThat(node(0).happened("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.LEAVE,
+		assertThat(node(0).changesOf("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.LEAVE,
 				MemberEventType.REAP);
 	}
 
@@ -290,8 +291,8 @@ class MembershipTests extends ClusterScenario {
 		form(3, (config) -> config.withMembers((members) -> members.withReconnectTimeoutOverride(byTag))
 			.withTags(Map.of("forget-after", "PT5M")));
 		this.simulation.node(node(2).address()).crash();
-		expect(() -> node(0).state("n2") == MemberState.FAILED, 60);
-		ClusterMember failed = node(0).member("n2");
+		expect(() -> node(0).stateOf("n2") == MemberState.FAILED, 60);
+		ClusterMember failed = node(0).view("n2").orElseThrow();
 		assertThat(Duration.between(failed.since(), failed.reapAt())).isEqualTo(Duration.ofMinutes(5));
 		run(4 * 60);
 		assertThat(node(0).cluster().member("n2")).isPresent();
@@ -306,7 +307,7 @@ class MembershipTests extends ClusterScenario {
 				throw new IllegalStateException("provoked");
 			})));
 		this.simulation.node(node(2).address()).crash();
-		expect(() -> node(0).state("n2") == MemberState.FAILED, 60);
+		expect(() -> node(0).stateOf("n2") == MemberState.FAILED, 60);
 		run(6 * 60);
 		assertThat(node(0).cluster().member("n2")).isEmpty();
 	}
@@ -315,10 +316,10 @@ class MembershipTests extends ClusterScenario {
 	void whoIsForcedToLeaveIsForgottenByTheTimeAtWhichItFailed() {
 		form(3, (config) -> config.withMembers((members) -> members.withTombstoneTimeout(Duration.ofMinutes(10))));
 		this.simulation.node(node(2).address()).crash();
-		expect(() -> node(0).state("n2") == MemberState.FAILED && node(1).state("n2") == MemberState.FAILED, 60);
+		expect(() -> node(0).stateOf("n2") == MemberState.FAILED && node(1).stateOf("n2") == MemberState.FAILED, 60);
 		run(8 * 60);
 		finish(node(0).cluster().forceLeave("n2", false));
-		assertThat(node(0).state("n2")).isEqualTo(MemberState.LEFT);
+		assertThat(node(0).stateOf("n2")).isEqualTo(MemberState.LEFT);
 		run(3 * 60);
 		assertThat(node(0).cluster().member("n2")).isEmpty();
 	}
@@ -327,10 +328,10 @@ class MembershipTests extends ClusterScenario {
 	void afterTheShutdownNobodyIsForgottenAnyMore() {
 		form(3, (config) -> config.withMembers((members) -> members.withReconnectTimeout(Duration.ofMinutes(5))));
 		this.simulation.node(node(2).address()).crash();
-		expect(() -> node(0).state("n2") == MemberState.FAILED, 60);
+		expect(() -> node(0).stateOf("n2") == MemberState.FAILED, 60);
 		node(0).cluster().shutdown();
 		run(10 * 60);
-		assertThat(node(0).happened("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.FAILED);
+		assertThat(node(0).changesOf("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.FAILED);
 	}
 
 	@Test
@@ -344,12 +345,12 @@ class MembershipTests extends ClusterScenario {
 		finish(leaving);
 		assertThat(cluster.state()).isEqualTo(LifecycleState.LEFT);
 		assertThat(finish(cluster.leave())).isNull();
-		assertThat(failure(cluster.join(List.of(node(0).text()), false)))
+		assertThat(failure(cluster.join(List.of(node(0).joinAddress()), false)))
 			.hasMessage("Serf can't Join after Leave or Shutdown");
 		cluster.shutdown();
 		assertThat(cluster.state()).isEqualTo(LifecycleState.SHUTDOWN);
 		assertThat(failure(cluster.leave())).hasMessage("Leave called after Shutdown");
-		assertThat(failure(cluster.join(List.of(node(0).text()), false)))
+		assertThat(failure(cluster.join(List.of(node(0).joinAddress()), false)))
 			.hasMessage("Serf can't Join after Leave or Shutdown");
 	}
 
@@ -361,22 +362,22 @@ class MembershipTests extends ClusterScenario {
 		assertThat(node(0).cluster().tags()).containsExactly(Map.entry("role", "db"), Map.entry("zone", "b"));
 	}
 
-	private void leave(ListeningNode node) {
+	private void leave(SimulatedMember node) {
 		finish(node.cluster().leave());
 		node.cluster().shutdown();
 		run(5);
 	}
 
 	/** Nothing goes to or comes from a node. */
-	private void isolate(ListeningNode node) {
+	private void isolate(SimulatedMember node) {
 		List<InetSocketAddress> others = this.nodes.stream()
 			.filter((other) -> other != node)
-			.map(ListeningNode::address)
+			.map(SimulatedMember::address)
 			.toList();
 		this.simulation.network().partition(List.of(List.of(node.address()), others));
 	}
 
-	private static long time(ListeningNode node) {
+	private static long time(SimulatedMember node) {
 		return node.cluster().metrics().value(ClusterMetrics.Gauge.MEMBER_TIME);
 	}
 

@@ -64,8 +64,8 @@ class OpenCallsTests extends ClusterScenario {
 		form(2);
 		Cluster cluster = node(0).cluster();
 		finish(cluster.leave());
-		assertThat(List.of(cluster.join(List.of(node(1).text()), false), cluster.updateTags(Map.of("a", "b")),
-				cluster.memberlist().join(List.of(node(1).text()))))
+		assertThat(List.of(cluster.join(List.of(node(1).joinAddress()), false), cluster.updateTags(Map.of("a", "b")),
+				cluster.memberlist().join(List.of(node(1).joinAddress()))))
 			.allSatisfy((call) -> assertThat(failure(call)).isInstanceOf(IllegalStateException.class));
 	}
 

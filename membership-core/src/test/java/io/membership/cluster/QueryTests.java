@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ class QueryTests extends ClusterScenario {
 	@Test
 	void everybodyIsAskedAndAnswersOnceTheSenderToo() {
 		form(4);
-		this.nodes.forEach(ListeningNode::answerWithName);
+		this.nodes.forEach(ClusterScenario::answerWithName);
 		Answers heard = new Answers();
 		PendingQuery query = node(2).cluster().query(QueryRequest.of("load", bytes("now?")), heard);
 		QueryResult result = finish(query.result());
@@ -31,7 +32,7 @@ class QueryTests extends ClusterScenario {
 		assertThat(heard.answers).containsExactlyInAnyOrder("n0=n0", "n1=n1", "n2=n2", "n3=n3");
 		assertThat(heard.closed).isTrue();
 		assertThat(result.acks()).isEmpty();
-		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.queries()).containsExactly("load"));
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(queries(node)).containsExactly("load"));
 	}
 
 	@Test
@@ -50,23 +51,23 @@ class QueryTests extends ClusterScenario {
 		form(3);
 		QueryResult result = ask(QueryRequest.of("_serf_ping", bytes("")).withAck(true));
 		assertThat(result.acks()).hasSize(3);
-		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.queries()).isEmpty());
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(queries(node)).isEmpty());
 	}
 
 	@Test
 	void anUnknownQueryOfSerfsOwnIsIgnored() {
 		form(2);
 		assertThat(ask(QueryRequest.of("_serf_what", bytes(""))).answers()).isEmpty();
-		assertThat(node(1).queries()).isEmpty();
+		assertThat(queries(node(1))).isEmpty();
 	}
 
 	@Test
 	void aFilterByNodeAsksTheseOnly() {
 		form(4);
-		this.nodes.forEach(ListeningNode::answerWithName);
+		this.nodes.forEach(ClusterScenario::answerWithName);
 		QueryResult result = ask(QueryRequest.of("load", bytes("")).toNodes(List.of("n1", "n3")));
 		assertThat(result.answers()).extracting(QueryAnswer::from).containsExactlyInAnyOrder("n1", "n3");
-		assertThat(node(2).queries()).isEmpty();
+		assertThat(queries(node(2))).isEmpty();
 	}
 
 	@Test
@@ -74,7 +75,7 @@ class QueryTests extends ClusterScenario {
 		form(3);
 		node(1).cluster().updateTags(Map.of("role", "web-frontend"));
 		node(2).cluster().updateTags(Map.of("role", "db"));
-		this.nodes.forEach(ListeningNode::answerWithName);
+		this.nodes.forEach(ClusterScenario::answerWithName);
 		assertThat(ask(QueryRequest.of("load", bytes("")).toTags(Map.of("role", "front"))).answers())
 			.extracting(QueryAnswer::from)
 			.containsExactly("n1");
@@ -91,11 +92,11 @@ class QueryTests extends ClusterScenario {
 	@Test
 	void whoIsNotAskedStillPassesTheQueryOn() {
 		form(3);
-		node(2).answerWithName();
+		answerWithName(node(2));
 		this.simulation.network().cut(node(0).address(), node(2).address());
 		this.simulation.network().cut(node(2).address(), node(0).address());
 		QueryResult result = ask(QueryRequest.of("load", bytes("")).toNodes(List.of("n2")).withRelayFactor(0));
-		assertThat(node(2).queries()).containsExactly("load");
+		assertThat(queries(node(2))).containsExactly("load");
 		assertThat(result.answers()).isEmpty();
 	}
 
@@ -109,7 +110,7 @@ class QueryTests extends ClusterScenario {
 			.query(QueryRequest.of("load", bytes("")).toTags(Map.of("role", "(a{1000}){1000}")), new Answers())
 			.result())).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("too complex");
 		run(5);
-		assertThat(node(1).count(ClusterMetrics.Counter.QUERIES)).isZero();
+		assertThat(node(1).cluster().metrics().count(ClusterMetrics.Counter.QUERIES)).isZero();
 	}
 
 	@Test
@@ -119,8 +120,8 @@ class QueryTests extends ClusterScenario {
 				List.of(SerfCodec.encodeFilter(new SerfMessage.TagFilter("role", "((a{100}){100}){100}")))));
 		run(5);
 		assertThat(this.nodes).allSatisfy((node) -> {
-			assertThat(node.count(ClusterMetrics.Counter.QUERIES)).isEqualTo(1);
-			assertThat(node.queries()).isEmpty();
+			assertThat(node.cluster().metrics().count(ClusterMetrics.Counter.QUERIES)).isEqualTo(1);
+			assertThat(queries(node)).isEmpty();
 		});
 	}
 
@@ -130,8 +131,8 @@ class QueryTests extends ClusterScenario {
 		inject(node(0), query(node(1), 100, 7, 0, List.of(new byte[0])));
 		inject(node(0), query(node(1), 101, 8, 0, List.of(new byte[] { 9, 1, 2 })));
 		run(5);
-		assertThat(node(0).count(ClusterMetrics.Counter.QUERIES)).isEqualTo(2);
-		assertThat(node(0).queries()).isEmpty();
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.QUERIES)).isEqualTo(2);
+		assertThat(queries(node(0))).isEmpty();
 	}
 
 	@Test
@@ -142,7 +143,7 @@ class QueryTests extends ClusterScenario {
 		inject(node(0), query);
 		inject(node(0), query(node(1), 100, 8, 0, List.of()));
 		run(5);
-		assertThat(node(0).queries()).containsExactly("load", "load");
+		assertThat(queries(node(0))).containsExactly("load", "load");
 	}
 
 	@Test
@@ -151,7 +152,7 @@ class QueryTests extends ClusterScenario {
 		inject(node(0), query(node(1), 100, 7, 0, List.of()));
 		inject(node(0), query(node(1), 80, 8, 0, List.of()));
 		run(5);
-		assertThat(node(0).queries()).hasSize(1);
+		assertThat(queries(node(0))).hasSize(1);
 	}
 
 	@Test
@@ -159,8 +160,8 @@ class QueryTests extends ClusterScenario {
 		form(2);
 		inject(node(0), query(node(1), 100, 7, SerfMessage.Query.FLAG_NO_BROADCAST, List.of()));
 		run(5);
-		assertThat(node(0).queries()).hasSize(1);
-		assertThat(node(1).queries()).isEmpty();
+		assertThat(queries(node(0))).hasSize(1);
+		assertThat(queries(node(1))).isEmpty();
 	}
 
 	@Test
@@ -172,7 +173,7 @@ class QueryTests extends ClusterScenario {
 			.hasMessage("query exceeds limit of 1024 bytes");
 		assertThat(heard.closed).isTrue();
 		run(5);
-		assertThat(node(1).queries()).isEmpty();
+		assertThat(queries(node(1))).isEmpty();
 	}
 
 	@Test
@@ -182,7 +183,7 @@ class QueryTests extends ClusterScenario {
 		assertThat(failure(node(0).cluster().query(QueryRequest.of("big", new byte[150]), new Answers()).result()))
 			.hasMessage("query exceeds limit of 150 bytes");
 		AtomicReference<CompletableFuture<Void>> refused = new AtomicReference<>();
-		node(1).answer((query) -> refused.set(query.respond(new byte[200])));
+		node(1).onQuery((query) -> refused.set(query.respond(new byte[200])));
 		ask(QueryRequest.of("q", bytes("")));
 		assertThat(failure(refused.get()))
 			.hasMessage("failed to respond to key query: response exceeds limit of 200 bytes: it has 243");
@@ -196,13 +197,13 @@ class QueryTests extends ClusterScenario {
 		assertThat(failure(query.result())).isInstanceOf(IllegalArgumentException.class)
 			.hasMessageMatching("query of 2\\d\\d\\d bytes exceeds the " + room
 					+ " bytes that a packet carries; raise gossip.udp-buffer-size \\(1400 bytes\\).*");
-		assertThat(node(0).queries()).isEmpty();
+		assertThat(queries(node(0))).isEmpty();
 	}
 
 	@Test
 	void theAskerIsToldThatAnAnswerIsTooLarge() {
 		form(2, (config) -> config.withQueries((queries) -> queries.withStreamResponseSizeLimit(0)));
-		node(1).answer((query) -> query.respond(new byte[2000]));
+		node(1).onQuery((query) -> query.respond(new byte[2000]));
 		Answers heard = new Answers();
 		PendingQuery query = node(0).cluster().query(QueryRequest.of("load", bytes("")), heard);
 		assertThat(finish(query.result()).refusals()).containsOnlyKeys("n1")
@@ -216,7 +217,7 @@ class QueryTests extends ClusterScenario {
 	void anAnswerIsGivenOnceAndATooLargeOneLeavesRoomForAnother() {
 		form(2, (config) -> config.withQueries((queries) -> queries.withStreamResponseSizeLimit(0)));
 		AtomicReference<ReceivedQuery> asked = new AtomicReference<>();
-		node(1).answer(asked::set);
+		node(1).onQuery(asked::set);
 		PendingQuery query = node(0).cluster().query(QueryRequest.of("load", bytes("x")), new Answers());
 		expect(() -> asked.get() != null, 5);
 		assertThat(failure(asked.get().respond(new byte[1025]))).isInstanceOf(IllegalArgumentException.class)
@@ -231,7 +232,7 @@ class QueryTests extends ClusterScenario {
 	void anAnswerAfterTheDeadlineIsRefused() {
 		form(2);
 		AtomicReference<ReceivedQuery> asked = new AtomicReference<>();
-		node(1).answer(asked::set);
+		node(1).onQuery(asked::set);
 		ask(QueryRequest.of("load", bytes("x")).withTimeout(Duration.ofSeconds(1)));
 		run(5);
 		assertThat(asked.get().remaining()).isZero();
@@ -244,7 +245,7 @@ class QueryTests extends ClusterScenario {
 		form(1);
 		assertThat(node(0).cluster().defaultQueryTimeout()).isEqualTo(Duration.ofMillis(3200));
 		for (int i = 1; i < 10; i++) {
-			ListeningNode node = start("n" + i, (config) -> config);
+			SimulatedMember node = start("n" + i, (config) -> config);
 			finish(node.join(node(0)));
 		}
 		expect(() -> node(0).cluster().members().size() == 10, 30);
@@ -254,7 +255,7 @@ class QueryTests extends ClusterScenario {
 	@Test
 	void aQueryThatIsCancelledTakesNoMore() {
 		form(2);
-		node(1).answerWithName();
+		answerWithName(node(1));
 		PendingQuery query = node(0).cluster().query(QueryRequest.of("load", bytes("")), new Answers());
 		query.cancel();
 		run(1);
@@ -277,7 +278,7 @@ class QueryTests extends ClusterScenario {
 	void anAnswerThatIsForgedOrComesTwiceCountsOnce() {
 		form(2);
 		AtomicReference<ReceivedQuery> asked = new AtomicReference<>();
-		node(1).answer(asked::set);
+		node(1).onQuery(asked::set);
 		PendingQuery query = node(0).cluster().query(QueryRequest.of("load", bytes("")), new Answers());
 		expect(() -> asked.get() != null, 5);
 		long time = asked.get().time();
@@ -289,7 +290,7 @@ class QueryTests extends ClusterScenario {
 		assertThat(finish(query.result()).answers())
 			.extracting((answer) -> new String(answer.payload(), StandardCharsets.UTF_8))
 			.containsExactly("right");
-		assertThat(node(0).count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES)).isEqualTo(1);
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES)).isEqualTo(1);
 	}
 
 	@ParameterizedTest
@@ -302,10 +303,10 @@ class QueryTests extends ClusterScenario {
 				SerfMessage.Query.FLAG_ACK | SerfMessage.Query.FLAG_NO_BROADCAST, 0, Duration.ofSeconds(5).toNanos(),
 				"load", bytes(""));
 		AtomicReference<CompletableFuture<Void>> answer = new AtomicReference<>();
-		node(0).answer((query) -> answer.set(query.respond(bytes("secret"))));
+		node(0).onQuery((query) -> answer.set(query.respond(bytes("secret"))));
 		inject(node(0), forged);
 		run(2);
-		assertThat(node(0).count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(2);
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(2);
 		assertThat(failure(answer.get())).hasMessageContaining("no known member");
 	}
 
@@ -317,7 +318,7 @@ class QueryTests extends ClusterScenario {
 		}
 		long time = node(0).cluster().metrics().value(ClusterMetrics.Gauge.QUERY_TIME);
 		assertThat(time).isEqualTo(6);
-		ListeningNode late = start("late", (config) -> config);
+		SimulatedMember late = start("late", (config) -> config);
 		finish(late.join(node(0)));
 		run(5);
 		assertThat(late.cluster().metrics().value(ClusterMetrics.Gauge.QUERY_TIME)).isEqualTo(time);
@@ -325,7 +326,7 @@ class QueryTests extends ClusterScenario {
 
 	@Test
 	void aProtocolWithoutQueriesRefusesThem() {
-		ListeningNode old = start("old", (config) -> config.withProtocolVersion(3));
+		SimulatedMember old = start("old", (config) -> config.withProtocolVersion(3));
 		assertThat(failure(old.cluster().query(QueryRequest.of("load", bytes("")), new Answers()).result()))
 			.hasMessage("Queries need Serf protocol 4 or higher, but membership.versions.serf is 3. "
 					+ "Raise it, or remove the property");
@@ -335,7 +336,7 @@ class QueryTests extends ClusterScenario {
 		return finish(node(0).cluster().query(request, new Answers()).result());
 	}
 
-	private static SerfMessage.Query query(ListeningNode from, long time, long id, long flags, List<byte[]> filters) {
+	private static SerfMessage.Query query(SimulatedMember from, long time, long id, long flags, List<byte[]> filters) {
 		return new SerfMessage.Query(time, id, from.address().getAddress().getAddress(), from.address().getPort(),
 				from.cluster().config().memberlist().name(), filters, flags, 0, Duration.ofSeconds(5).toNanos(), "load",
 				bytes(""));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ class RelayTests extends ClusterScenario {
 	@Test
 	void anAnswerThatIsLostComesOverAnotherMember() {
 		form(4);
-		this.nodes.forEach(ListeningNode::answerWithName);
+		this.nodes.forEach(ClusterScenario::answerWithName);
 		// nothing comes straight from n3 to n0
 		this.simulation.network().cut(node(3).address(), node(0).address());
 		QueryRequest request = QueryRequest.of("load", bytes("")).toNodes(List.of("n3")).withAck(true);
@@ -34,30 +35,31 @@ class RelayTests extends ClusterScenario {
 	@Test
 	void anAnswerThatComesStraightAndRelayedCountsOnce() {
 		form(5);
-		this.nodes.forEach(ListeningNode::answerWithName);
+		this.nodes.forEach(ClusterScenario::answerWithName);
 		QueryResult result = ask(QueryRequest.of("load", bytes("")).withRelayFactor(3));
 		assertThat(result.answers()).extracting(QueryAnswer::from)
 			.containsExactlyInAnyOrder("n0", "n1", "n2", "n3", "n4");
-		assertThat(node(0).count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES)).isEqualTo(4 * 3);
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES))
+			.isEqualTo(4 * 3);
 	}
 
 	@Test
 	void inAClusterWithTooFewMembersNothingIsRelayed() {
 		form(3);
-		this.nodes.forEach(ListeningNode::answerWithName);
+		this.nodes.forEach(ClusterScenario::answerWithName);
 		assertThat(ask(QueryRequest.of("load", bytes("")).withRelayFactor(3)).answers()).hasSize(3);
-		assertThat(node(0).count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES)).isZero();
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES)).isZero();
 	}
 
 	@Test
 	void anAnswerTooLargeToBeWrappedIsSentStraightOnly() {
 		form(4);
 		AtomicReference<CompletableFuture<Void>> sent = new AtomicReference<>();
-		node(1).answer((query) -> sent.set(query.respond(new byte[950])));
+		node(1).onQuery((query) -> sent.set(query.respond(new byte[950])));
 		QueryResult result = ask(QueryRequest.of("load", bytes("")).withRelayFactor(1));
 		assertThat(sent.get()).isCompleted();
 		assertThat(result.answers()).hasSize(1);
-		assertThat(node(0).count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES)).isZero();
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES)).isZero();
 	}
 
 	@Test
@@ -67,7 +69,7 @@ class RelayTests extends ClusterScenario {
 		inject(node(0), new SerfMessage.Relay(InetAddress.getByName("192.0.2.1").getAddress(), 53, "", "n1", answer));
 		inject(node(0), new SerfMessage.Relay(node(1).address().getAddress().getAddress(), 53, "", "n1", answer));
 		run(1);
-		assertThat(node(0).count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(2);
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(2);
 	}
 
 	@Test
@@ -77,7 +79,7 @@ class RelayTests extends ClusterScenario {
 		inject(node(0), relay(node(1), event));
 		inject(node(0), relay(node(1), SerfCodec.encode(relay(node(1), event))));
 		run(1);
-		assertThat(node(0).count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(2);
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(2);
 		assertThat(node(1).userEvents()).isEmpty();
 	}
 
@@ -89,7 +91,7 @@ class RelayTests extends ClusterScenario {
 		byte[] answer = SerfCodec.encode(new SerfMessage.QueryResponse(1, 1, "n1", 0, bytes("x")));
 		InetSocketAddress to = node(1).address();
 		inject(node(0), new SerfMessage.Relay(to.getAddress().getAddress(), to.getPort(), "", name, answer));
-		assertThat(node(0).count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(refused);
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(refused);
 	}
 
 	@Test
@@ -97,10 +99,10 @@ class RelayTests extends ClusterScenario {
 		form(2);
 		finish(node(1).cluster().memberlist().sendReliable(node(0).address(), new byte[] { 3, 0x7f }));
 		inject(node(0), relay(node(1), new byte[] { 5, 0x7f }));
-		assertThat(node(0).count(ClusterMetrics.Counter.UNDECODABLE)).isEqualTo(2);
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.UNDECODABLE)).isEqualTo(2);
 	}
 
-	private static SerfMessage.Relay relay(ListeningNode to, byte[] message) {
+	private static SerfMessage.Relay relay(SimulatedMember to, byte[] message) {
 		return new SerfMessage.Relay(to.address().getAddress().getAddress(), to.address().getPort(), "",
 				to.cluster().config().memberlist().name(), message);
 	}

@@ -15,6 +15,7 @@ import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.UserDelegate;
 import io.membership.runtime.MemoryBudget;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
 import io.membership.wire.SerfCodec;
@@ -40,10 +41,10 @@ class SerfLawTests {
 		world.expect(() -> world.isEverywhere("n1", MemberState.ALIVE), 120);
 		// until the members have compared their clocks
 		world.run(180);
-		world.nodes.forEach(ListeningNode::clearEvents);
+		world.nodes.forEach(SimulatedMember::clearEvents);
 		world.finish(world.node(1).cluster().publish("real", new byte[0], false));
 		world.expect(() -> world.nodes.stream().allMatch((node) -> node.userEvents().contains("real=")), 60);
-		world.nodes.forEach(ListeningNode::answerWithName);
+		world.nodes.forEach(ClusterScenario::answerWithName);
 		QueryRequest request = QueryRequest.of("who", new byte[0]);
 		assertThat(
 				world.finish(world.node(1).cluster().query(request, new ClusterScenario.Answers()).result()).answers())
@@ -69,7 +70,7 @@ class SerfLawTests {
 		world.lie(0,
 				new SerfMessage.PushPull(draw.u64(), times, draw.list(5, () -> draw.text(400)), 0, events, draw.u64()));
 		world.expect(() -> world.node(0).userEvents().contains("good="), 30);
-		assertThat(world.node(0).member("n1").state()).isEqualTo(MemberState.ALIVE);
+		assertThat(world.node(0).view("n1").orElseThrow().state()).isEqualTo(MemberState.ALIVE);
 	}
 
 	@Property
@@ -151,14 +152,14 @@ class SerfLawTests {
 
 					}), this.simulation.transportFactory());
 			this.liar.start();
-			assertThat(finish(this.liar.join(List.of(node(0).text()))).reached()).isEqualTo(1);
+			assertThat(finish(this.liar.join(List.of(node(0).joinAddress()))).reached()).isEqualTo(1);
 			run(2);
 		}
 
 		void lie(int to, SerfMessage message) {
 			if (message instanceof SerfMessage.PushPull) {
 				this.state = SerfCodec.encode(message);
-				finish(this.liar.join(List.of(node(to).text())));
+				finish(this.liar.join(List.of(node(to).joinAddress())));
 				this.state = new byte[0];
 			}
 			else {
@@ -167,7 +168,7 @@ class SerfLawTests {
 		}
 
 		boolean isEverywhere(String name, MemberState state) {
-			return this.nodes.stream().allMatch((node) -> node.state(name) == state);
+			return this.nodes.stream().allMatch((node) -> node.stateOf(name) == state);
 		}
 
 	}

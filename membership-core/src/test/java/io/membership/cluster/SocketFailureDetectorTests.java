@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import io.membership.simulation.LinkConditions;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,29 +20,29 @@ class SocketFailureDetectorTests extends ClusterScenario {
 	void theEndOfAProcessIsKnownToAllInAFewTenthsOfASecond(int members) {
 		form(members);
 		run(10);
-		node(1).faults().crash();
+		node(1).crash();
 		this.simulation.runFor(Duration.ofMillis(400));
-		assertThat(others(1)).allSatisfy((node) -> assertThat(node.state("n1")).isEqualTo(MemberState.FAILED));
+		assertThat(others(1)).allSatisfy((node) -> assertThat(node.stateOf("n1")).isEqualTo(MemberState.FAILED));
 	}
 
 	@Test
 	void halfOfTheProcessesEndTogether() {
 		form(10);
 		run(10);
-		List<ListeningNode> killed = List.copyOf(this.nodes.subList(5, 10));
-		killed.forEach((node) -> node.faults().crash());
-		expect(() -> this.nodes.subList(0, 5).stream().allMatch((node) -> node.alive() == 5), 5);
+		List<SimulatedMember> killed = List.copyOf(this.nodes.subList(5, 10));
+		killed.forEach(SimulatedMember::crash);
+		expect(() -> this.nodes.subList(0, 5).stream().allMatch((node) -> node.alive().size() == 5), 5);
 	}
 
 	@Test
 	void aProcessThatIsBackAtOnceHasNotFailed() {
 		form(5);
 		run(10);
-		ListeningNode back = node(1).crashAndRestart();
-		finish(back.join(node(0)));
+		node(1).crash();
+		finish(node(1).start().join(node(0)));
 		run(30);
 		assertThat(List.of(node(0), node(2), node(3), node(4)))
-			.allSatisfy((node) -> assertThat(node.happened("n1")).doesNotContain(MemberEventType.FAILED));
+			.allSatisfy((node) -> assertThat(node.changesOf("n1")).doesNotContain(MemberEventType.FAILED));
 	}
 
 	@Test
@@ -51,7 +52,7 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		node(1).faults().pause(Duration.ofSeconds(3));
 		run(30);
 		assertThat(others(1))
-			.allSatisfy((node) -> assertThat(node.happened("n1")).containsExactly(MemberEventType.JOIN));
+			.allSatisfy((node) -> assertThat(node.changesOf("n1")).containsExactly(MemberEventType.JOIN));
 	}
 
 	@Test
@@ -59,10 +60,10 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		form(5);
 		run(10);
 		this.simulation.network().silent(node(1).address(), true);
-		node(1).faults().crash();
+		node(1).crash();
 		run(2);
-		assertThat(others(1)).allSatisfy((node) -> assertThat(node.state("n1")).isEqualTo(MemberState.ALIVE));
-		expect(() -> others(1).stream().allMatch((node) -> node.state("n1") == MemberState.FAILED), 15);
+		assertThat(others(1)).allSatisfy((node) -> assertThat(node.stateOf("n1")).isEqualTo(MemberState.ALIVE));
+		expect(() -> others(1).stream().allMatch((node) -> node.stateOf("n1") == MemberState.FAILED), 15);
 	}
 
 	@Test
@@ -71,17 +72,17 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		run(10);
 		this.simulation.network().conditions(LinkConditions.GOOD.withStreamsBlocked());
 		run(600);
-		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.alive()).isEqualTo(5));
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.alive()).hasSize(5));
 	}
 
 	@Test
 	void anotherProgramAtThePortDoesNotKeepTheMemberAlive() {
 		form(5);
 		run(10);
-		List<ListeningNode> others = others(1);
-		node(1).faults().crash();
-		restart("stranger", node(1).address(), (config) -> config);
-		expect(() -> others.stream().allMatch((node) -> node.state("n1") == MemberState.FAILED), 15);
+		List<SimulatedMember> others = others(1);
+		node(1).crash();
+		startAt("stranger", node(1).address(), (config) -> config);
+		expect(() -> others.stream().allMatch((node) -> node.stateOf("n1") == MemberState.FAILED), 15);
 	}
 
 	@Test
@@ -89,14 +90,14 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		form(5);
 		run(10);
 		this.simulation.network().silent(node(1).address(), true);
-		node(1).faults().crash();
+		node(1).crash();
 		this.simulation.runFor(Duration.ofMillis(400));
 		this.simulation.network().silent(node(1).address(), false);
-		assertThat(others(1)).allMatch((node) -> node.state("n1") == MemberState.ALIVE);
-		expect(() -> others(1).stream().allMatch((node) -> node.state("n1") == MemberState.FAILED), 3);
+		assertThat(others(1)).allMatch((node) -> node.stateOf("n1") == MemberState.ALIVE);
+		expect(() -> others(1).stream().allMatch((node) -> node.stateOf("n1") == MemberState.FAILED), 3);
 	}
 
-	private List<ListeningNode> others(int index) {
+	private List<SimulatedMember> others(int index) {
 		return IntStream.range(0, this.nodes.size()).filter((i) -> i != index).mapToObj(this::node).toList();
 	}
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Map;
 
 import io.membership.runtime.MemoryBudget;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,11 +23,11 @@ class StartAgainTests extends ClusterScenario {
 		run(30);
 		cluster.start();
 		assertThat(cluster.state()).isEqualTo(LifecycleState.ALIVE);
-		expect(() -> this.nodes.stream().allMatch((node) -> node.alive() == 4), 2);
+		expect(() -> this.nodes.stream().allMatch((node) -> node.alive().size() == 4), 2);
 		run(60);
 		assertThat(this.nodes).allSatisfy((node) -> {
-			assertThat(node.state("n1")).isEqualTo(MemberState.ALIVE);
-			assertThat(node.member("n1").tags()).containsEntry("role", "web");
+			assertThat(node.stateOf("n1")).isEqualTo(MemberState.ALIVE);
+			assertThat(node.view("n1").orElseThrow().tags()).containsEntry("role", "web");
 		});
 	}
 
@@ -36,18 +37,18 @@ class StartAgainTests extends ClusterScenario {
 		stop(node(1));
 		node(1).clearEvents();
 		stop(node(2));
-		node(3).faults().crash();
-		ListeningNode newcomer = start("n5", (config) -> config);
+		node(3).crash();
+		SimulatedMember newcomer = start("n5", (config) -> config);
 		finish(newcomer.join(node(0)));
 		run(60);
 		node(1).cluster().start();
 		run(60);
-		assertThat(node(1).happened("n0")).isEmpty();
-		assertThat(node(1).happened("n4")).isEmpty();
-		assertThat(node(1).happened("n1")).containsExactly(MemberEventType.JOIN);
-		assertThat(node(1).happened("n2")).containsExactly(MemberEventType.LEAVE);
-		assertThat(node(1).happened("n3")).containsExactly(MemberEventType.FAILED);
-		assertThat(node(1).happened("n5")).containsExactly(MemberEventType.JOIN);
+		assertThat(node(1).changesOf("n0")).isEmpty();
+		assertThat(node(1).changesOf("n4")).isEmpty();
+		assertThat(node(1).changesOf("n1")).containsExactly(MemberEventType.JOIN);
+		assertThat(node(1).changesOf("n2")).containsExactly(MemberEventType.LEAVE);
+		assertThat(node(1).changesOf("n3")).containsExactly(MemberEventType.FAILED);
+		assertThat(node(1).changesOf("n5")).containsExactly(MemberEventType.JOIN);
 	}
 
 	@Test
@@ -64,7 +65,7 @@ class StartAgainTests extends ClusterScenario {
 		run(5);
 		assertThat(node(1).userEvents()).containsExactly("before=1", "meanwhile=2", "after=3");
 		assertThat(node(0).userEvents()).containsExactly("before=1", "meanwhile=2", "after=3");
-		this.nodes.forEach(ListeningNode::answerWithName);
+		this.nodes.forEach(ClusterScenario::answerWithName);
 		assertThat(finish(node(1).cluster().query(QueryRequest.of("who", bytes("")), new Answers()).result()).answers())
 			.hasSize(3);
 	}
@@ -74,34 +75,34 @@ class StartAgainTests extends ClusterScenario {
 		form(3);
 		for (int i = 0; i < 5; i++) {
 			stop(node(1));
-			expect(() -> node(0).state("n1") == MemberState.LEFT, 1);
+			expect(() -> node(0).stateOf("n1") == MemberState.LEFT, 1);
 			node(1).cluster().start();
-			expect(() -> node(0).state("n1") == MemberState.ALIVE && node(2).state("n1") == MemberState.ALIVE, 2);
+			expect(() -> node(0).stateOf("n1") == MemberState.ALIVE && node(2).stateOf("n1") == MemberState.ALIVE, 2);
 		}
 		run(30);
-		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.alive()).isEqualTo(3));
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.alive()).hasSize(3));
 	}
 
 	@Test
 	void aMemberSeesItselfAliveAsSoonAsItHasStartedAgain() throws IOException {
-		ListeningNode node = start("n0", (config) -> config);
+		SimulatedMember node = start("n0", (config) -> config);
 		run(5);
 		stop(node);
-		assertThat(node.state("n0")).isEqualTo(MemberState.LEFT);
+		assertThat(node.stateOf("n0")).isEqualTo(MemberState.LEFT);
 		node.cluster().start();
-		assertThat(node.state("n0")).isEqualTo(MemberState.ALIVE);
+		assertThat(node.stateOf("n0")).isEqualTo(MemberState.ALIVE);
 	}
 
 	@Test
 	void aMemberKeepsTheTimeOfItsLeaveAndChargesItsFormerMembersAgain() throws IOException {
 		form(2);
 		stop(node(1));
-		expect(() -> node(0).state("n1") == MemberState.LEFT, 1);
+		expect(() -> node(0).stateOf("n1") == MemberState.LEFT, 1);
 		stop(node(0));
-		long time = node(0).member("n0").statusTime();
+		long time = node(0).view("n0").orElseThrow().statusTime();
 		node(0).cluster().start();
 		run(1);
-		assertThat(node(0).member("n0").statusTime()).isPositive().isGreaterThanOrEqualTo(time);
+		assertThat(node(0).view("n0").orElseThrow().statusTime()).isPositive().isGreaterThanOrEqualTo(time);
 		MemoryBudget.Share memory = node(0).cluster().memory().share(MemoryBudget.Use.FORMER_MEMBERS);
 		assertThat(memory.used()).isPositive();
 		assertThat(finish(node(0).cluster().forget("n1"))).isTrue();
@@ -117,7 +118,7 @@ class StartAgainTests extends ClusterScenario {
 		assertThatIllegalStateException().isThrownBy(() -> node(1).cluster().start()).withMessageContaining("shutdown");
 	}
 
-	private void stop(ListeningNode node) {
+	private void stop(SimulatedMember node) {
 		finish(node.cluster().leave());
 		finish(node.cluster().shutdown());
 	}

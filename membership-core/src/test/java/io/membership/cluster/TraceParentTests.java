@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
 
@@ -28,9 +29,9 @@ class TraceParentTests extends ClusterScenario {
 
 	@Test
 	void anEventFromATimeAloneKeepsItsSpan() {
-		ListeningNode first = start("first", (config) -> config);
+		SimulatedMember first = start("first", (config) -> config);
 		finish(first.cluster().publish("deploy", bytes(""), false, SPAN));
-		ListeningNode second = start("second", (config) -> config);
+		SimulatedMember second = start("second", (config) -> config);
 		finish(second.join(first));
 		run(5);
 		assertThat(spans(second)).containsExactly("deploy " + SPAN);
@@ -60,7 +61,7 @@ class TraceParentTests extends ClusterScenario {
 	}
 
 	/** The user events and queries that a member has received, each with its span. */
-	private static List<String> spans(ListeningNode node) {
+	private static List<String> spans(SimulatedMember node) {
 		return node.events().stream().mapMulti((ClusterEvent event, Consumer<String> spans) -> {
 			if (event instanceof ClusterEvent.User user) {
 				spans.accept(user.name() + " " + user.traceParent());

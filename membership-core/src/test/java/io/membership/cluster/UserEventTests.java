@@ -15,6 +15,7 @@ import io.membership.Subscription;
 import io.membership.cluster.internal.base.SerfBroadcastQueue;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Network;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -78,9 +79,9 @@ class UserEventTests extends ClusterScenario {
 		InetSocketAddress address = node(2).address();
 		Network network = this.simulation.network();
 		network.cut(address, node(1).address());
-		node(2).faults().crash();
-		ListeningNode back = restart("n2", address, (config) -> ClusterConfig
-			.of(config.memberlist().withSeeds((seeds) -> seeds.withAddresses(List.of(node(1).text())))));
+		node(2).crash();
+		SimulatedMember back = startAt("n2", address, (config) -> ClusterConfig
+			.of(config.memberlist().withSeeds((seeds) -> seeds.withAddresses(List.of(node(1).joinAddress())))));
 		run(2);
 		// only the state of the seed can bring the event
 		network.cut(node(0).address(), address);
@@ -101,7 +102,7 @@ class UserEventTests extends ClusterScenario {
 		inject(node(0), event(1L << 50, "poison", ""));
 		run(2);
 		assertThat(node(0).userEvents()).doesNotContain("poison=");
-		assertThat(node(0).count(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED)).isEqualTo(1);
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED)).isEqualTo(1);
 		finish(node(1).cluster().publish("after", bytes(""), false));
 		run(5);
 		assertThat(node(0).userEvents()).contains("after=");
@@ -125,12 +126,12 @@ class UserEventTests extends ClusterScenario {
 		inject(node(0), event(1100, "after", "a"));
 		run(5);
 		assertThat(node(0).userEvents()).contains("after=a");
-		ListeningNode late = start("late", (config) -> config);
+		SimulatedMember late = start("late", (config) -> config);
 		finish(late.join(node(0)));
 		run(5);
 		assertThat(late.userEvents()).contains("after=a");
-		assertThat(node(0).count(ClusterMetrics.Counter.USER_EVENTS)).isEqualTo(1001);
-		assertThat(late.count(ClusterMetrics.Counter.USER_EVENTS)).isBetween(800L, 950L);
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.USER_EVENTS)).isEqualTo(1001);
+		assertThat(late.cluster().metrics().count(ClusterMetrics.Counter.USER_EVENTS)).isBetween(800L, 950L);
 	}
 
 	@Test
@@ -212,15 +213,15 @@ class UserEventTests extends ClusterScenario {
 		run(5 * 60);
 		assertThat(node(0).cluster().metrics().listeners().dropped()).isPositive();
 		assertThat(node(0).userEvents()).hasSizeLessThanOrEqualTo(17);
-		assertThat(node(0).happened("n1")).containsExactly(MemberEventType.UPDATE);
-		assertThat(node(0).happened("n2")).containsExactly(MemberEventType.FAILED);
+		assertThat(node(0).changesOf("n1")).containsExactly(MemberEventType.UPDATE);
+		assertThat(node(0).changesOf("n2")).containsExactly(MemberEventType.FAILED);
 	}
 
 	@Test
 	void aQueueOfBroadcastsIsBoundedWhenSomethingIsQueued() {
-		ListeningNode lonely = start("lonely",
+		SimulatedMember lonely = start("lonely",
 				(config) -> config.withBroadcasts((broadcasts) -> broadcasts.withMaxDepth(10)));
-		ListeningNode grown = start("grown",
+		SimulatedMember grown = start("grown",
 				(config) -> config.withBroadcasts((broadcasts) -> broadcasts.withMaxDepth(10).withMinDepth(20)));
 		for (int i = 0; i < 50; i++) {
 			lonely.cluster().query(QueryRequest.of("q" + i, bytes("")), new Answers());
@@ -238,7 +239,7 @@ class UserEventTests extends ClusterScenario {
 		Logger logger = (Logger) LoggerFactory.getLogger(SerfBroadcastQueue.class);
 		logger.addAppender(log);
 		try {
-			ListeningNode lonely = start("lonely", (config) -> config
+			SimulatedMember lonely = start("lonely", (config) -> config
 				.withBroadcasts((broadcasts) -> broadcasts.withDepthWarning(40).withMaxDepth(100)));
 			for (int i = 0; i < 50; i++) {
 				lonely.cluster().query(QueryRequest.of("q" + i, bytes("")), new Answers());

@@ -3,16 +3,12 @@ package io.membership.coordination;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.IntStream;
 
 import ch.qos.logback.classic.Level;
 import io.membership.cluster.ClusterMember;
 import io.membership.coordination.CoordinationEvent.Merged;
 import io.membership.coordination.CoordinationEvent.QuorumChanged;
 import io.membership.coordination.CoordinationEvent.Split;
-import io.membership.gossip.Memberlist;
-import io.membership.simulation.Simulation;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
@@ -145,23 +141,19 @@ class QuorumTests {
 
 	@Test
 	void theSmallerPartGetsNoQuorumWhenItForgetsTheLargerOne() {
-		Simulation simulation = new Simulation(1);
-		List<Memberlist> members = IntStream.range(0, 5)
-			.mapToObj((i) -> SimulatedMemberlists.start(simulation, "m" + i))
-			.toList();
-		members.subList(1, 5).forEach((member) -> member.join(List.of(SimulatedMemberlists.address(members.get(0)))));
-		List<Coordination> all = members.stream()
-			.map((member) -> Coordination.of(member, QuorumConfig.DEFAULT))
+		SimulatedCluster cluster = SimulatedCluster.of(5).memberlist().start();
+		List<Coordination> all = cluster.members()
+			.stream()
+			.map((member) -> Coordination.of(member.memberlist(), QuorumConfig.DEFAULT))
 			.toList();
 		all.forEach(Coordination::start);
-		simulation.runFor(MINUTE);
-		simulation.network()
-			.partition(Set.of(members.get(0).localMember().address(), members.get(1).localMember().address()));
-		simulation.runFor(MINUTE.multipliedBy(15));
-		assertThat(members.get(0).allMembers()).hasSize(2);
+		cluster.advance(MINUTE);
+		cluster.partition(cluster.member(1), cluster.member(2));
+		cluster.advance(MINUTE.multipliedBy(15));
+		assertThat(cluster.member(1).memberlist().allMembers()).hasSize(2);
 		assertThat(all.get(0).quorum().status()).isEqualTo(new QuorumStatus(QuorumState.LOST, 2, 3, 5));
 		assertThat(all.get(4).quorum().status()).isEqualTo(new QuorumStatus(QuorumState.PRESENT, 3, 3, 5));
-		simulation.runFor(Duration.ofHours(1));
+		cluster.advance(Duration.ofHours(1));
 		assertThat(all.get(4).quorum().status()).isEqualTo(new QuorumStatus(QuorumState.PRESENT, 3, 2, 3));
 	}
 

@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.Random;
 
 import io.membership.gossip.MemberEvent.Type;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.runtime.TransportDrop;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Network;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,9 +23,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** What memberlist's own tests leave out: faults of networks, clocks and processes. */
 class AdversityTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(19);
+	private final SimulatedCluster cluster = Memberlists.cluster(19);
 
-	private final Network network = this.cluster.simulation.network();
+	private final Network network = this.cluster.simulation().network();
 
 	// X3
 	@Test
@@ -33,15 +34,15 @@ class AdversityTests {
 		SimulatedMember victim = members.get(2);
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "m2");
 		for (int i = 0; i < 20; i++) {
-			long incarnation = victim.list.localMember().incarnation();
+			long incarnation = victim.memberlist().localMember().incarnation();
 			for (SimulatedMember member : members) {
 				evil.tell(member, new Message.Dead(incarnation, "m2", "m2"), evil.alive(incarnation + 1));
 			}
-			this.cluster.run(Duration.ofSeconds(2));
+			this.cluster.advance(Duration.ofSeconds(2));
 		}
-		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(30), "all agree again");
-		assertThat(members).allSatisfy(
-				(member) -> assertThat(member.list.member("m2").orElseThrow().address()).isEqualTo(victim.address));
+		this.cluster.await("all agree again", this.cluster::agreed, Duration.ofSeconds(30));
+		assertThat(members).allSatisfy((member) -> assertThat(member.memberlist().member("m2").orElseThrow().address())
+			.isEqualTo(victim.address()));
 	}
 
 	// X6
@@ -52,13 +53,13 @@ class AdversityTests {
 		SimulatedMember sleeper = members.get(size - 1);
 		for (int i = 0; i < times; i++) {
 			sleeper.pause(Duration.ofSeconds(seconds));
-			this.cluster.run(Duration.ofSeconds(seconds).plusMillis(700 * i + 50));
+			this.cluster.advance(Duration.ofSeconds(seconds).plusMillis(700 * i + 50));
 		}
-		this.cluster.expect(this.cluster::agreed, Duration.ofMinutes(2), "all agree after the pause");
-		this.cluster.run(Duration.ofSeconds(30));
+		this.cluster.await("all agree after the pause", this.cluster::agreed, Duration.ofMinutes(2));
+		this.cluster.advance(Duration.ofSeconds(30));
 		for (SimulatedMember member : members) {
 			for (SimulatedMember other : members.subList(0, size - 1)) {
-				assertThat(member.eventsAbout(other.name)).as("%s about %s", member.name, other.name)
+				assertThat(member.memberEvents(other.name())).as("%s about %s", member.name(), other.name())
 					.doesNotContain(Type.FAILED);
 			}
 		}
@@ -69,17 +70,17 @@ class AdversityTests {
 	void aMemberThatHearsNobodyHarmsNobodyElse() {
 		List<SimulatedMember> members = this.cluster.form(12);
 		SimulatedMember deaf = members.get(5);
-		members.forEach((member) -> this.network.cut(member.address, deaf.address));
-		this.cluster.run(Duration.ofMinutes(5));
+		members.forEach((member) -> this.network.cut(member.address(), deaf.address()));
+		this.cluster.advance(Duration.ofMinutes(5));
 		for (SimulatedMember member : members) {
 			for (SimulatedMember other : members) {
 				if (member != deaf && other != deaf) {
-					assertThat(member.eventsAbout(other.name)).doesNotContain(Type.FAILED);
+					assertThat(member.memberEvents(other.name())).doesNotContain(Type.FAILED);
 				}
 			}
 		}
 		this.cluster.heal();
-		this.cluster.expect(this.cluster::agreed, Duration.ofMinutes(4), "all agree after the heal");
+		this.cluster.await("all agree after the heal", this.cluster::agreed, Duration.ofMinutes(4));
 	}
 
 	// X8
@@ -87,34 +88,34 @@ class AdversityTests {
 	void aMemberThatNobodyHearsHasFailedAndComesBack() {
 		List<SimulatedMember> members = this.cluster.form(8);
 		SimulatedMember mute = members.get(3);
-		members.forEach((member) -> this.network.cut(mute.address, member.address));
-		this.cluster.expect(() -> this.cluster.everyoneSees("m3", MemberStatus.FAILED), Duration.ofMinutes(2),
-				"m3 has failed");
+		members.forEach((member) -> this.network.cut(mute.address(), member.address()));
+		this.cluster.await("m3 has failed", () -> Memberlists.everyoneSees(this.cluster, "m3", MemberStatus.FAILED),
+				Duration.ofMinutes(2));
 		this.cluster.heal();
-		this.cluster.expect(this.cluster::agreed, Duration.ofMinutes(4), "all agree after the heal");
+		this.cluster.await("all agree after the heal", this.cluster::agreed, Duration.ofMinutes(4));
 	}
 
 	// X8
 	@Test
 	void oneDirectionOfOneLinkIsNotMissed() {
 		List<SimulatedMember> members = this.cluster.form(8);
-		this.network.cut(members.get(1).address, members.get(2).address);
-		this.cluster.run(Duration.ofMinutes(5));
+		this.network.cut(members.get(1).address(), members.get(2).address());
+		this.cluster.advance(Duration.ofMinutes(5));
 		assertThat(this.cluster.agreed()).isTrue();
-		assertThat(members).allSatisfy(
-				(member) -> assertThat(member.events).extracting(MemberEvent::type).doesNotContain(Type.FAILED));
+		assertThat(members).allSatisfy((member) -> assertThat(member.memberEvents()).extracting(MemberEvent::type)
+			.doesNotContain(Type.FAILED));
 	}
 
 	// X8
 	@Test
 	void aBridgeBetweenTwoHalvesIsAMemberOfBoth() {
 		List<SimulatedMember> members = this.cluster.form(9);
-		List<InetSocketAddress> addresses = members.stream().map((member) -> member.address).toList();
+		List<InetSocketAddress> addresses = members.stream().map((member) -> member.address()).toList();
 		this.network.partition(addresses.subList(0, 5), addresses.subList(4, 9));
-		this.cluster.run(Duration.ofMinutes(5));
-		assertThat(members).allSatisfy((member) -> assertThat(member.eventsAbout("m4")).doesNotContain(Type.FAILED));
+		this.cluster.advance(Duration.ofMinutes(5));
+		assertThat(members).allSatisfy((member) -> assertThat(member.memberEvents("m4")).doesNotContain(Type.FAILED));
 		this.cluster.heal();
-		this.cluster.expect(this.cluster::agreed, Duration.ofMinutes(4), "all agree after the heal");
+		this.cluster.await("all agree after the heal", this.cluster::agreed, Duration.ofMinutes(4));
 	}
 
 	// X9
@@ -122,16 +123,16 @@ class AdversityTests {
 	@ValueSource(ints = { 500, 900, 1200 })
 	void largePacketsThatVanishCostNobodyTheMembership(int largest) {
 		List<SimulatedMember> members = this.cluster.form(10);
-		this.network.inbound(members.get(3).address, LinkConditions.GOOD.withMaxDatagramBytes(largest));
+		this.network.inbound(members.get(3).address(), LinkConditions.GOOD.withMaxDatagramBytes(largest));
 		byte[] metadata = new byte[500];
 		for (int round = 0; round < 30; round++) {
 			new Random(round).nextBytes(metadata);
-			members.forEach((member) -> member.list.updateMetadata(metadata));
-			this.cluster.run(Duration.ofSeconds(2));
+			members.forEach((member) -> member.memberlist().updateMetadata(metadata));
+			this.cluster.advance(Duration.ofSeconds(2));
 		}
-		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(60), "all agree");
-		assertThat(members).allSatisfy(
-				(member) -> assertThat(member.events).extracting(MemberEvent::type).doesNotContain(Type.FAILED));
+		this.cluster.await("all agree", this.cluster::agreed, Duration.ofSeconds(60));
+		assertThat(members).allSatisfy((member) -> assertThat(member.memberEvents()).extracting(MemberEvent::type)
+			.doesNotContain(Type.FAILED));
 	}
 
 	// X10
@@ -141,16 +142,16 @@ class AdversityTests {
 				LinkConditions.GOOD.withDuplication(1).withLatency(Duration.ofNanos(100_000), Duration.ofMillis(180)));
 		List<SimulatedMember> members = this.cluster.form(10);
 		for (int i = 0; i < 50; i++) {
-			members.get(i % 10).list.updateMetadata(new byte[] { (byte) i });
-			this.cluster.run(Duration.ofMillis(300));
+			members.get(i % 10).memberlist().updateMetadata(new byte[] { (byte) i });
+			this.cluster.advance(Duration.ofMillis(300));
 		}
-		this.cluster.run(Duration.ofSeconds(40));
+		this.cluster.advance(Duration.ofSeconds(40));
 		assertThat(this.cluster.agreed()).isTrue();
 		for (SimulatedMember member : members) {
-			assertThat(member.events).extracting(MemberEvent::type).doesNotContain(Type.FAILED);
+			assertThat(member.memberEvents()).extracting(MemberEvent::type).doesNotContain(Type.FAILED);
 			for (SimulatedMember other : members) {
-				assertThat(member.list.member(other.name).orElseThrow().metadata())
-					.isEqualTo(other.list.localMember().metadata());
+				assertThat(member.memberlist().member(other.name()).orElseThrow().metadata())
+					.isEqualTo(other.memberlist().localMember().metadata());
 			}
 		}
 	}
@@ -158,45 +159,46 @@ class AdversityTests {
 	// X10
 	@Test
 	void nacksThatComeTwiceDoNotMakeAFailedProbeASuccess() {
-		SimulatedCluster quiet = new SimulatedCluster(4, SimulatedCluster::unassisted);
+		SimulatedCluster quiet = Memberlists.cluster(4, Memberlists::unassisted);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer helper = ScriptedPeer.joined(quiet, "helper", a);
 		helper.nacks = true;
-		quiet.simulation.network().outbound(helper.address, LinkConditions.GOOD.withDuplication(1));
+		quiet.simulation().network().outbound(helper.address, LinkConditions.GOOD.withDuplication(1));
 		ScriptedPeer target = ScriptedPeer.joined(quiet, "target", a);
 		target.acks = false;
 		target.acksOnStreams = false;
-		quiet.expect(() -> !target.heard(Message.Ping.class).isEmpty(), Duration.ofSeconds(5), "the target is probed");
+		quiet.await("the target is probed", () -> !target.heard(Message.Ping.class).isEmpty(), Duration.ofSeconds(5));
 		helper.tell(a, helper.suspect("a", 1));
-		assertThat(a.list.healthScore()).isEqualTo(1);
-		quiet.expect(() -> a.status("target") == MemberStatus.SUSPECT, Duration.ofSeconds(2), "the probe fails");
-		assertThat(a.list.healthScore()).as("no nack is missing, but nothing is better either").isEqualTo(1);
+		assertThat(a.memberlist().healthScore()).isEqualTo(1);
+		quiet.await("the probe fails", () -> a.statusOf("target") == MemberStatus.SUSPECT, Duration.ofSeconds(2));
+		assertThat(a.memberlist().healthScore()).as("no nack is missing, but nothing is better either").isEqualTo(1);
 	}
 
 	// X11
 	@Test
 	void stepsOfTheWallClockDoNotMatter() {
-		SimulatedCluster still = new SimulatedCluster(23);
+		SimulatedCluster still = Memberlists.cluster(23);
 		List<SimulatedMember> without = still.form(8);
-		still.run(Duration.ofMinutes(2));
-		SimulatedCluster stepping = new SimulatedCluster(23);
+		still.advance(Duration.ofMinutes(2));
+		SimulatedCluster stepping = Memberlists.cluster(23);
 		List<SimulatedMember> with = stepping.form(8);
 		for (int i = 0; i < 60; i++) {
-			stepping.simulation.node(with.get(i % 8).address)
+			stepping.simulation()
+				.node(with.get(i % 8).address())
 				.stepWallClock(Duration.ofDays((i % 2 == 0) ? 400L * i : -300L * i));
-			stepping.run(Duration.ofSeconds(2));
+			stepping.advance(Duration.ofSeconds(2));
 		}
-		assertThat(stepping.simulation.traceHash()).isEqualTo(still.simulation.traceHash());
+		assertThat(stepping.simulation().traceHash()).isEqualTo(still.simulation().traceHash());
 		for (int i = 0; i < 8; i++) {
-			assertThat(with.get(i).events).extracting(MemberEvent::type)
-				.isEqualTo(without.get(i).events.stream().map(MemberEvent::type).toList());
+			assertThat(with.get(i).memberEvents()).extracting(MemberEvent::type)
+				.isEqualTo(without.get(i).memberEvents().stream().map(MemberEvent::type).toList());
 		}
 	}
 
 	// X13
 	@Test
 	void aStateOfThousandsOfNodesIsMergedAndPassedOn() {
-		SimulatedMember a = this.cluster.start("a", SimulatedCluster::quiet);
+		SimulatedMember a = this.cluster.startMemberlist("a", Memberlists::quiet);
 		ScriptedPeer peer = new ScriptedPeer(this.cluster, "peer");
 		List<Message.NodeState> nodes = new ArrayList<>();
 		for (int i = 0; i < 4500; i++) {
@@ -207,15 +209,15 @@ class AdversityTests {
 		assertThat(first.nodes()).hasSize(1);
 		// only alive members are added; a member does not store members that others
 		// report as dead
-		assertThat(a.list.members()).hasSize(1 + 1125);
+		assertThat(a.memberlist().members()).hasSize(1 + 1125);
 		assertThat(peer.exchange(a, false).nodes()).hasSize(1 + 1125);
 		nodes.replaceAll((node) -> new Message.NodeState(node.name(), node.addr(), node.port(), node.meta(),
 				node.incarnation(), 0, node.vsn()));
 		peer.request(a, new Message.PushPull(false, nodes, new byte[0]));
-		assertThat(a.list.members()).hasSize(1 + 4500);
-		SimulatedMember b = this.cluster.start("b", SimulatedCluster::quiet);
+		assertThat(a.memberlist().members()).hasSize(1 + 4500);
+		SimulatedMember b = this.cluster.startMemberlist("b", Memberlists::quiet);
 		assertThat(this.cluster.await(b.join(a)).reached()).isEqualTo(1);
-		assertThat(b.list.members()).hasSize(2 + 4500);
+		assertThat(b.memberlist().members()).hasSize(2 + 4500);
 	}
 
 	// X14
@@ -227,8 +229,8 @@ class AdversityTests {
 		List<byte[]> captured = new ArrayList<>();
 		this.network.observe((from, to, packet, outcome) -> captured.add(packet));
 		this.cluster.await(b.join(a));
-		b.list.updateMetadata(new byte[20]);
-		this.cluster.run(Duration.ofSeconds(10));
+		b.memberlist().updateMetadata(new byte[20]);
+		this.cluster.advance(Duration.ofSeconds(10));
 		this.network.observe(null);
 		StreamPeer stranger = StreamPeer.mute(this.cluster);
 		Random random = new Random(seed);
@@ -237,15 +239,15 @@ class AdversityTests {
 			for (int flips = random.nextInt(8); flips >= 0; flips--) {
 				packet[random.nextInt(packet.length)] = (byte) random.nextInt(256);
 			}
-			stranger.send(a.address, packet);
+			stranger.send(a.address(), packet);
 			if (i % 100 == 0) {
-				this.cluster.run(Duration.ofMillis(100));
+				this.cluster.advance(Duration.ofMillis(100));
 			}
 		}
-		this.cluster.run(Duration.ofSeconds(20));
-		assertThat(a.list.metrics().drops(TransportDrop.INTERNAL_ERROR)).isZero();
-		assertThat(a.list.isRunning()).isTrue();
-		this.cluster.expect(() -> a.status("b") == MemberStatus.ALIVE, Duration.ofMinutes(2), "b is alive");
+		this.cluster.advance(Duration.ofSeconds(20));
+		assertThat(a.memberlist().metrics().drops(TransportDrop.INTERNAL_ERROR)).isZero();
+		assertThat(a.memberlist().isRunning()).isTrue();
+		this.cluster.await("b is alive", () -> a.statusOf("b") == MemberStatus.ALIVE, Duration.ofMinutes(2));
 	}
 
 	// X15
@@ -255,16 +257,17 @@ class AdversityTests {
 		SimulatedMember unstable = members.get(9);
 		for (int i = 0; i < 60; i++) {
 			unstable.crash();
-			this.cluster.members.remove(unstable);
-			this.cluster.run(Duration.ofMillis(100 + 131 * (i % 30)));
-			unstable = this.cluster.start("m9", unstable.address, (config) -> config
-				.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946", "10.0.0.2:7946"))));
-			this.cluster.run(Duration.ofMillis(50 + 97 * (i % 30)));
+			this.cluster.advance(Duration.ofMillis(100 + 131 * (i % 30)));
+			unstable = this.cluster.startMemberlist("m9", unstable.address(),
+					(config) -> config
+						.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946", "10.0.0.2:7946"))),
+					Delegates.none());
+			this.cluster.advance(Duration.ofMillis(50 + 97 * (i % 30)));
 		}
-		this.cluster.expect(this.cluster::agreed, Duration.ofMinutes(2), "all agree after the storm");
+		this.cluster.await("all agree after the storm", this.cluster::agreed, Duration.ofMinutes(2));
 		for (SimulatedMember member : members.subList(0, 9)) {
 			for (SimulatedMember other : members.subList(0, 9)) {
-				assertThat(member.eventsAbout(other.name)).doesNotContain(Type.FAILED);
+				assertThat(member.memberEvents(other.name())).doesNotContain(Type.FAILED);
 			}
 		}
 	}
@@ -272,21 +275,21 @@ class AdversityTests {
 	// H10
 	@Test
 	void whoMissedMyRefutationIsToldWhenItAccusesMeAgain() {
-		SimulatedCluster quiet = new SimulatedCluster(4, SimulatedCluster::quiet);
+		SimulatedCluster quiet = Memberlists.cluster(4, Memberlists::quiet);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer accuser = ScriptedPeer.joined(quiet, "accuser", a);
 		accuser.tell(a, accuser.suspect("a", 1));
-		quiet.run(Duration.ofSeconds(20));
+		quiet.advance(Duration.ofSeconds(20));
 		accuser.heard.clear();
 		accuser.tell(a, accuser.suspect("a", 1), accuser.dead("a", 1), accuser.suspect("a", 1));
 		assertThat(accuser.heard(Message.Alive.class)).as("once, whatever it says meanwhile")
 			.singleElement()
 			.satisfies((alive) -> assertThat(alive.incarnation()).isEqualTo(2));
 		accuser.heard.clear();
-		quiet.run(Duration.ofHours(7));
+		quiet.advance(Duration.ofHours(7));
 		accuser.tell(a, new Message.Suspect(1, "a", "nobody"), new Message.Suspect(1, "a", "a"));
 		assertThat(accuser.heard(Message.Alive.class)).as("strangers are told nothing").isEmpty();
-		assertThat(a.list.localMember().incarnation()).isEqualTo(2);
+		assertThat(a.memberlist().localMember().incarnation()).isEqualTo(2);
 	}
 
 }

@@ -15,8 +15,9 @@ import java.util.concurrent.TimeUnit;
 
 import io.membership.ConfigException;
 import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.netty.NettyTransportFactory;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Eventually;
 import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /** Delegates that provide data of the application, and those that pass it on. */
 class ApplicationDataTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(23, SimulatedCluster::quiet);
+	private final SimulatedCluster cluster = Memberlists.cluster(23, Memberlists::quiet);
 
 	private final List<String> finished = new ArrayList<>();
 
@@ -36,9 +37,9 @@ class ApplicationDataTests {
 		TransmitLimitedQueue queue = new TransmitLimitedQueue(() -> 2, 4, 100);
 		SimulatedMember a = start("a", Delegates.none().withBroadcasts(queue::take));
 		ScriptedPeer peer = peer("p1", a);
-		this.cluster.await(a.list.leave(Duration.ofSeconds(1)));
+		this.cluster.await(a.memberlist().leave(Duration.ofSeconds(1)));
 		queue.queue(Broadcast.unique(utf8("last")));
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(peer.heard(Message.User.class)).isNotEmpty();
 	}
 
@@ -51,7 +52,7 @@ class ApplicationDataTests {
 			String name = "m" + i;
 			queue.queue(Broadcast.unique(utf8(name), () -> this.finished.add(name)));
 		}
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofSeconds(5));
 		List<String> heard = new ArrayList<>();
 		for (ScriptedPeer peer : peers) {
 			Set<String> inPackets = new HashSet<>();
@@ -65,7 +66,7 @@ class ApplicationDataTests {
 		}
 		assertThat(heard).hasSize(5 * 4);
 		assertThat(this.finished).containsExactlyInAnyOrder("m0", "m1", "m2", "m3", "m4");
-		assertThat(a.list.metrics().userBroadcastQueueDepth()).isZero();
+		assertThat(a.memberlist().metrics().userBroadcastQueueDepth()).isZero();
 	}
 
 	@Test
@@ -75,11 +76,11 @@ class ApplicationDataTests {
 			asked.add(limit);
 			return List.of();
 		}));
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(asked).isEmpty();
 		peer("p", a);
-		this.cluster.run(Duration.ofSeconds(5));
-		assertThat(asked).isNotEmpty().allMatch((limit) -> limit == a.list.maxBroadcastBytes() + 3);
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(asked).isNotEmpty().allMatch((limit) -> limit == a.memberlist().maxBroadcastBytes() + 3);
 	}
 
 	@Test
@@ -91,12 +92,12 @@ class ApplicationDataTests {
 			return answer;
 		}));
 		ScriptedPeer peer = peer("p", a);
-		messages.addAll(List.of(new byte[a.list.maxBroadcastBytes() + 1], new byte[a.list.maxBroadcastBytes()],
-				new byte[] { 7 }));
-		this.cluster.run(Duration.ofSeconds(5));
+		messages.addAll(List.of(new byte[a.memberlist().maxBroadcastBytes() + 1],
+				new byte[a.memberlist().maxBroadcastBytes()], new byte[] { 7 }));
+		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(peer.heard(Message.User.class)).extracting((user) -> user.payload().length)
-			.containsExactlyInAnyOrder(a.list.maxBroadcastBytes(), 1);
-		assertThat(a.list.metrics().count(Counter.BROADCASTS_DROPPED)).isEqualTo(1);
+			.containsExactlyInAnyOrder(a.memberlist().maxBroadcastBytes(), 1);
+		assertThat(a.memberlist().metrics().count(Counter.BROADCASTS_DROPPED)).isEqualTo(1);
 	}
 
 	@Test
@@ -105,7 +106,7 @@ class ApplicationDataTests {
 		ScriptedPeer peer = peer("p", a);
 		for (int i = 0; i < 10; i++) {
 			byte[] message = { (byte) i };
-			a.list.broadcast(new Broadcast() {
+			a.memberlist().broadcast(new Broadcast() {
 
 				@Override
 				public byte[] message() {
@@ -124,7 +125,7 @@ class ApplicationDataTests {
 
 			});
 		}
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(peer.heard(Message.User.class)).isNotEmpty()
 			.allSatisfy((user) -> assertThat(user.payload()).containsExactly(9));
 		assertThat(this.finished).hasSize(10).startsWith("[0]").endsWith("[9]");
@@ -141,11 +142,11 @@ class ApplicationDataTests {
 		this.cluster.await(b.join(a));
 		assertThat(metadata(b, "a")).isEqualTo("one");
 		present.set(0, "two");
-		this.cluster.await(a.list.updateMetadata());
-		this.cluster.expect(() -> metadata(b, "a").equals("two"), Duration.ofSeconds(5), "the change is gossiped");
+		this.cluster.await(a.memberlist().updateMetadata());
+		this.cluster.await("the change is gossiped", () -> metadata(b, "a").equals("two"), Duration.ofSeconds(5));
 		present.set(0, "x".repeat(513));
 		assertThatExceptionOfType(CompletionException.class)
-			.isThrownBy(() -> this.cluster.await(a.list.updateMetadata()))
+			.isThrownBy(() -> this.cluster.await(a.memberlist().updateMetadata()))
 			.withCauseInstanceOf(ConfigException.class)
 			.withMessageContaining("513 bytes");
 		assertThat(metadata(a, "a")).isEqualTo("two");
@@ -154,10 +155,10 @@ class ApplicationDataTests {
 	@Test
 	void aStartWithTooLongMetadataFailsAndCanBeRepeated() throws Exception {
 		List<byte[]> present = new ArrayList<>(List.of(new byte[513]));
-		InetAddress address = this.cluster.simulation.nextAddress().getAddress();
+		InetAddress address = this.cluster.simulation().nextAddress().getAddress();
 		Memberlist list = Memberlist.create(
 				MemberlistConfig.lan("a").withNetwork((network) -> network.withBindAddress(address)),
-				Delegates.none().withMetadata((limit) -> present.get(0)), this.cluster.simulation.transportFactory());
+				Delegates.none().withMetadata((limit) -> present.get(0)), this.cluster.simulation().transportFactory());
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(list::start).withMessageContaining("513 bytes");
 		present.set(0, utf8("short"));
 		list.start();
@@ -200,7 +201,8 @@ class ApplicationDataTests {
 	}
 
 	private SimulatedMember start(String name, Delegates delegates) {
-		return this.cluster.start(name, this.cluster.simulation.nextAddress(), (config) -> config, delegates);
+		return this.cluster.startMemberlist(name, this.cluster.simulation().nextAddress(), (config) -> config,
+				delegates);
 	}
 
 	private ScriptedPeer peer(String name, SimulatedMember member) {
@@ -208,7 +210,7 @@ class ApplicationDataTests {
 	}
 
 	private static String metadata(SimulatedMember reader, String name) {
-		return new String(reader.list.member(name).orElseThrow().metadata(), StandardCharsets.UTF_8);
+		return new String(reader.memberlist().member(name).orElseThrow().metadata(), StandardCharsets.UTF_8);
 	}
 
 	private static byte[] utf8(String text) {

@@ -11,7 +11,8 @@ import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 /** Channels with memberlist's protocol, in virtual time. */
 class ChannelTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(31);
+	private final SimulatedCluster cluster = Memberlists.cluster(31);
 
 	private final List<Words> all = new ArrayList<>();
 
@@ -33,24 +34,24 @@ class ChannelTests {
 		String large = "x".repeat(1_000_000);
 		first.add(small);
 		first.add(large);
-		this.cluster.expect(() -> this.all.stream().allMatch((words) -> words.words.size() == 2), Duration.ofSeconds(5),
-				"all members have both words");
+		this.cluster.await("all members have both words",
+				() -> this.all.stream().allMatch((words) -> words.words.size() == 2), Duration.ofSeconds(5));
 		assertThat(first.channel.metrics().count(Counter.BROADCASTS_SMALL)).isEqualTo(1);
 		assertThat(first.channel.metrics().count(Counter.BROADCASTS_LARGE)).isEqualTo(1);
-		assertThat(this.cluster.members).as("the application gets its own messages only")
-			.allMatch((member) -> member.messages.isEmpty());
+		assertThat(this.cluster.members()).as("the application gets its own messages only")
+			.allMatch((member) -> member.messages().isEmpty());
 	}
 
 	@Test
 	void aMemberThatWasNotReachedIsCountedAndCatchesUp() {
 		form(3);
 		Words first = this.all.get(0);
-		this.cluster.partition(this.cluster.members.subList(0, 2), this.cluster.members.subList(2, 3));
+		this.cluster.partition(List.of(this.cluster.members().subList(0, 2), this.cluster.members().subList(2, 3)));
 		first.add("x".repeat(100_000));
-		this.cluster.expect(() -> first.channel.metrics().count(Counter.SENDS_FAILED) == 1, Duration.ofMinutes(1),
-				"the failure is counted");
+		this.cluster.await("the failure is counted", () -> first.channel.metrics().count(Counter.SENDS_FAILED) == 1,
+				Duration.ofMinutes(1));
 		this.cluster.heal();
-		this.cluster.expect(() -> this.all.get(2).words.size() == 1, Duration.ofMinutes(10), "an exchange repairs it");
+		this.cluster.await("an exchange repairs it", () -> this.all.get(2).words.size() == 1, Duration.ofMinutes(10));
 	}
 
 	@Test
@@ -58,49 +59,49 @@ class ChannelTests {
 		form(3);
 		Words first = this.all.get(0);
 		byte[] large = new byte[19 * 1024 * 1024 - 100];
-		this.cluster.partition(this.cluster.members.subList(0, 1), this.cluster.members.subList(1, 3));
+		this.cluster.partition(List.of(this.cluster.members().subList(0, 1), this.cluster.members().subList(1, 3)));
 		for (int i = 0; i < 10; i++) {
 			first.channel.broadcast(large);
 		}
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(first.channel.metrics().count(Counter.SENDS_DROPPED)).isPositive();
 	}
 
 	@Test
 	void messagesOfTheApplicationMayBeginLikeThoseOfChannels() {
 		form(2);
-		SimulatedMember sender = this.cluster.members.get(0);
-		SimulatedMember receiver = this.cluster.members.get(1);
+		SimulatedMember sender = this.cluster.members().get(0);
+		SimulatedMember receiver = this.cluster.members().get(1);
 		for (byte[] message : List.of(new byte[] { (byte) 0xc5 }, new byte[] { (byte) 0xc5, 1, 0, 5, 'o' })) {
-			this.cluster.await(sender.list.sendReliable(receiver.list.localMember(), message));
+			this.cluster.await(sender.memberlist().sendReliable(receiver.memberlist().localMember(), message));
 		}
-		this.cluster.run(Duration.ofSeconds(1));
-		assertThat(receiver.messages).hasSize(2);
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(receiver.messages()).hasSize(2);
 		assertThat(this.all.get(1).channel.metrics().count(Counter.REFUSED)).isZero();
 	}
 
 	@Test
 	void theStateLearnsOfMembersThatFailAndAreForgotten() {
 		form(3);
-		this.cluster.members.get(2).crash();
-		this.cluster.expect(() -> this.all.get(0).changes.contains("m2 failed"), Duration.ofMinutes(1), "it failed");
-		this.cluster.await(this.cluster.members.get(0).list.forget("m2"));
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.members().get(2).crash();
+		this.cluster.await("it failed", () -> this.all.get(0).changes.contains("m2 failed"), Duration.ofMinutes(1));
+		this.cluster.await(this.cluster.members().get(0).memberlist().forget("m2"));
+		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(this.all.get(0).changes).contains("m0 present", "m1 present", "m2 present").endsWith("m2 forgotten");
 	}
 
 	@Test
 	void aChannelIsOpenedOnARunningMemberOnce() {
 		form(1);
-		SimulatedMember member = this.cluster.members.get(0);
+		SimulatedMember member = this.cluster.members().get(0);
 		assertThatIllegalStateException().isThrownBy(() -> new Words(member)).withMessageContaining("already open");
-		this.cluster.await(member.list.shutdown());
+		this.cluster.await(member.memberlist().shutdown());
 		assertThatIllegalStateException().isThrownBy(() -> new Words(member)).withMessageContaining("not running");
 	}
 
 	private void form(int count) {
 		this.cluster.form(count).forEach((member) -> this.all.add(new Words(member)));
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofSeconds(5));
 	}
 
 	/** A set of words that only grows. */
@@ -113,7 +114,7 @@ class ChannelTests {
 		private final StateChannel channel;
 
 		private Words(SimulatedMember member) {
-			this.channel = member.list.channel(StateChannelConfig.of("words"), this);
+			this.channel = member.memberlist().channel(StateChannelConfig.of("words"), this);
 		}
 
 		private void add(String word) {

@@ -10,12 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 import ch.qos.logback.classic.Level;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.gossip.internal.diagnosis.Diagnoser;
 import io.membership.gossip.internal.diagnosis.Findings;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.gossip.internal.sync.Reconnector;
 import io.membership.simulation.LinkConditions;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
 import io.membership.wire.WireDrop;
 import org.junit.jupiter.api.AfterEach;
@@ -28,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** A member says what keeps it from the others. */
 class DiagnosisTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(10);
+	private final SimulatedCluster cluster = Memberlists.cluster(10);
 
 	private final RecordedLog log = new RecordedLog(Diagnoser.class.getName());
 
@@ -40,8 +41,8 @@ class DiagnosisTests {
 	@Test
 	void aSeedThatAnswersIsShownWithItsRoundTripsAndNothingIsFound() {
 		this.cluster.start("a");
-		SimulatedMember b = this.cluster.start("b", seeds("10.0.0.1:7946"));
-		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(10), "b has joined");
+		SimulatedMember b = this.cluster.startMemberlist("b", seeds("10.0.0.1:7946"));
+		this.cluster.await("b has joined", this.cluster::agreed, Duration.ofSeconds(10));
 		Diagnosis diagnosis = diagnose(b);
 		assertThat(diagnosis.self().name()).isEqualTo("b");
 		assertThat(diagnosis.self().advertised()).isEqualTo("10.0.0.2:7946");
@@ -55,16 +56,16 @@ class DiagnosisTests {
 			assertThat(target.lastJoin().error()).isNull();
 		});
 		assertThat(diagnosis.findings()).isEmpty();
-		this.cluster.run(Duration.ofMinutes(1));
+		this.cluster.advance(Duration.ofMinutes(1));
 		assertThat(this.log.at(Level.WARN)).isEmpty();
 	}
 
 	@Test
 	void aSeedThatDoesNotRunIsToldOnceAfterHalfAMinute() {
-		SimulatedMember a = this.cluster.start("a", seeds("10.0.0.9:7946"));
-		this.cluster.run(Duration.ofSeconds(29));
+		SimulatedMember a = this.cluster.startMemberlist("a", seeds("10.0.0.9:7946"));
+		this.cluster.advance(Duration.ofSeconds(29));
 		assertThat(this.log.at(Level.WARN)).isEmpty();
-		this.cluster.run(Duration.ofMinutes(10));
+		this.cluster.advance(Duration.ofMinutes(10));
 		assertThat(this.log.at(Level.WARN)).singleElement()
 			.asString()
 			.startsWith("Member a has reached no other member within 30 s. "
@@ -83,8 +84,8 @@ class DiagnosisTests {
 	@Test
 	void theFirstFailureToJoinNamesEachAddressOnce() {
 		try (RecordedLog joins = new RecordedLog(Reconnector.class.getName())) {
-			this.cluster.start("a", seeds("10.0.0.9:7946"));
-			this.cluster.run(Duration.ofSeconds(20));
+			this.cluster.startMemberlist("a", seeds("10.0.0.9:7946"));
+			this.cluster.advance(Duration.ofSeconds(20));
 			assertThat(joins.at(Level.INFO)).singleElement()
 				.asString()
 				.startsWith("No seed was reached yet: ")
@@ -94,20 +95,21 @@ class DiagnosisTests {
 
 	@Test
 	void aMemberThatTheOthersHaveLeftIsNotTakenForOneThatHasReachedNone() {
-		SimulatedMember a = this.cluster.start("a", seeds("10.0.0.2:7946"));
+		SimulatedMember a = this.cluster.startMemberlist("a", seeds("10.0.0.2:7946"));
 		SimulatedMember b = this.cluster.start("b");
-		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(10), "a has joined");
-		this.cluster.await(b.list.leave(Duration.ofSeconds(5)));
-		this.cluster.run(Duration.ofMinutes(1));
-		assertThat(a.alive()).containsExactly("a");
+		this.cluster.await("a has joined", this.cluster::agreed, Duration.ofSeconds(10));
+		this.cluster.await(b.memberlist().leave(Duration.ofSeconds(5)));
+		this.cluster.advance(Duration.ofMinutes(1));
+		assertThat(Memberlists.unsuspected(a)).containsExactly("a");
 		assertThat(this.log.at(Level.WARN)).isEmpty();
 	}
 
 	@Test
 	void anotherKeyIsFoundOnBothSidesAndNoKeyIsShown() {
-		SimulatedMember a = this.cluster.start("a", key(1));
-		SimulatedMember b = this.cluster.start("b", (config) -> key(2).apply(seeds("10.0.0.1:7946").apply(config)));
-		this.cluster.run(Duration.ofSeconds(5));
+		SimulatedMember a = this.cluster.startMemberlist("a", key(1));
+		SimulatedMember b = this.cluster.startMemberlist("b",
+				(config) -> key(2).apply(seeds("10.0.0.1:7946").apply(config)));
+		this.cluster.advance(Duration.ofSeconds(5));
 		Diagnosis refusing = diagnose(a);
 		Diagnosis joining = diagnose(b);
 		assertThat(refusing.findings())
@@ -124,9 +126,10 @@ class DiagnosisTests {
 	@Test
 	void equalSettingsHaveEqualFingerprints() {
 		UnaryOperator<MemberlistConfig> settings = (config) -> key(1).apply(config.withLabel("orders"));
-		Diagnosis.Fingerprints a = diagnose(this.cluster.start("a", settings)).fingerprints();
-		assertThat(diagnose(this.cluster.start("b", settings)).fingerprints()).isEqualTo(a);
-		Diagnosis.Fingerprints other = diagnose(this.cluster.start("c", (config) -> config.withLabel("order")))
+		Diagnosis.Fingerprints a = diagnose(this.cluster.startMemberlist("a", settings)).fingerprints();
+		assertThat(diagnose(this.cluster.startMemberlist("b", settings)).fingerprints()).isEqualTo(a);
+		Diagnosis.Fingerprints other = diagnose(
+				this.cluster.startMemberlist("c", (config) -> config.withLabel("order")))
 			.fingerprints();
 		assertThat(other.clusterName()).matches("[0-9a-f]{8}").isNotEqualTo(a.clusterName());
 		assertThat(other.keys()).isEmpty();
@@ -142,9 +145,9 @@ class DiagnosisTests {
 
 	@Test
 	void callsAtTheSameTimeShareOneCheck() {
-		SimulatedMember a = this.cluster.start("a", seeds("10.0.0.9:7946"));
-		CompletableFuture<Diagnosis> first = a.list.diagnose();
-		CompletableFuture<Diagnosis> second = a.list.diagnose();
+		SimulatedMember a = this.cluster.startMemberlist("a", seeds("10.0.0.9:7946"));
+		CompletableFuture<Diagnosis> first = a.memberlist().diagnose();
+		CompletableFuture<Diagnosis> second = a.memberlist().diagnose();
 		assertThat(this.cluster.await(first)).isSameAs(this.cluster.await(second));
 	}
 
@@ -158,16 +161,17 @@ class DiagnosisTests {
 	void aMemberWhoseSeedsLeadOnlyToItselfIsNotWarnedOf() throws IOException {
 		assertThat(findings((host) -> new InetAddress[] { InetAddress.getByName("10.0.0.1") }))
 			.containsExactly(Findings.ONLY_SELF.toString());
-		this.cluster.run(Duration.ofMinutes(1));
+		this.cluster.advance(Duration.ofMinutes(1));
 		assertThat(this.log.at(Level.WARN)).isEmpty();
 	}
 
 	@Test
 	void aProviderThatFailsIsFound() {
-		SimulatedMember a = this.cluster.start("a", (config) -> config.withSeeds((seeds) -> seeds.withProvider(() -> {
-			throw new IOException("registry\nis down");
-		})));
-		this.cluster.run(Duration.ofSeconds(2));
+		SimulatedMember a = this.cluster.startMemberlist("a",
+				(config) -> config.withSeeds((seeds) -> seeds.withProvider(() -> {
+					throw new IOException("registry\nis down");
+				})));
+		this.cluster.advance(Duration.ofSeconds(2));
 		Diagnosis diagnosis = diagnose(a);
 		assertThat(diagnosis.providers()).singleElement()
 			.satisfies((provider) -> assertThat(provider.last().error()).contains("registry\\nis down"));
@@ -182,22 +186,25 @@ class DiagnosisTests {
 					"true | true | does not answer, neither by TCP nor by UDP." })
 	void aFirewallBeforeASeedIsFound(boolean udp, boolean tcp, String problem) {
 		LinkConditions link = udp ? LinkConditions.GOOD.withPacketsBlocked() : LinkConditions.GOOD;
-		this.cluster.simulation.network()
-			.inbound(this.cluster.start("a").address, tcp ? link.withStreamsBlocked() : link);
-		assertThat(problems(this.cluster.start("b", seeds("10.0.0.1:7946")))).contains("10.0.0.1:7946 " + problem);
+		this.cluster.simulation()
+			.network()
+			.inbound(this.cluster.start("a").address(), tcp ? link.withStreamsBlocked() : link);
+		assertThat(problems(this.cluster.startMemberlist("b", seeds("10.0.0.1:7946"))))
+			.contains("10.0.0.1:7946 " + problem);
 	}
 
 	@Test
 	void aRefusedConnectionIsFoundWithoutWaitingForTheLimit() {
-		assertThat(problems(this.cluster.start("a", seeds("10.0.0.9:7946")))).singleElement()
+		assertThat(problems(this.cluster.startMemberlist("a", seeds("10.0.0.9:7946")))).singleElement()
 			.asString()
 			.startsWith("There is no member at 10.0.0.9:7946");
-		assertThat(this.cluster.simulation.now()).isLessThan(Duration.ofSeconds(1));
+		assertThat(this.cluster.simulation().now()).isLessThan(Duration.ofSeconds(1));
 	}
 
 	@Test
 	void anAddressThatTheSeedCannotUseIsFound() {
-		SimulatedMember a = this.cluster.start("a", new InetSocketAddress("127.0.0.1", 7946), seeds("[fd00::9]:7946"));
+		SimulatedMember a = this.cluster.startMemberlist("a", new InetSocketAddress("127.0.0.1", 7946),
+				seeds("[fd00::9]:7946"), Delegates.none());
 		assertThat(problems(a)).satisfiesExactly(
 				(family) -> assertThat(family).endsWith("is an IPv6 address, but this member is bound to IPv4."),
 				(loopback) -> assertThat(loopback).startsWith("This member advertises 127.0.0.1:7946"));
@@ -205,19 +212,19 @@ class DiagnosisTests {
 
 	@Test
 	void aProviderWithoutAddressesIsFound() {
-		SimulatedMember a = this.cluster.start("a",
+		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withSeeds((seeds) -> seeds.withProvider(List::of)));
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(problems(a)).singleElement().asString().endsWith("knows no address.");
 	}
 
 	@Test
 	void problemsOfARunningClusterAreFound() {
-		SimulatedMember a = this.cluster.start("a", SimulatedCluster::trusting);
+		SimulatedMember a = this.cluster.startMemberlist("a", Memberlists::trusting);
 		ScriptedPeer.joined(this.cluster, "deaf", a).acks = false;
 		ScriptedPeer.joined(this.cluster, "a", a);
 		a.pause(Duration.ofSeconds(2));
-		this.cluster.run(Duration.ofSeconds(6));
+		this.cluster.advance(Duration.ofSeconds(6));
 		assertThat(problems(a)).hasSize(3)
 			.contains("Two members use one name.", "Some members answer by TCP, but not by UDP.")
 			.anyMatch((problem) -> problem.startsWith("This member was stalled for up to 1"));
@@ -228,10 +235,10 @@ class DiagnosisTests {
 	}
 
 	private List<String> findings(JoinAddress.Resolver resolver) throws IOException {
-		InetSocketAddress address = this.cluster.simulation.nextAddress();
+		InetSocketAddress address = this.cluster.simulation().nextAddress();
 		MemberlistConfig config = seeds("members.example").apply(MemberlistConfig.lan("a"))
 			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort()));
-		GossipCore core = new GossipCore(config, Delegates.none(), null, this.cluster.simulation.transportFactory(),
+		GossipCore core = new GossipCore(config, Delegates.none(), null, this.cluster.simulation().transportFactory(),
 				resolver);
 		core.start();
 		return this.cluster.await(core.calls().diagnose())
@@ -242,7 +249,7 @@ class DiagnosisTests {
 	}
 
 	private Diagnosis diagnose(SimulatedMember member) {
-		return this.cluster.await(member.list.diagnose());
+		return this.cluster.await(member.memberlist().diagnose());
 	}
 
 	private static UnaryOperator<MemberlistConfig> seeds(String... addresses) {

@@ -5,7 +5,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,23 +14,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Errors of calls that return a future come through it, whatever the reason. */
 class FailedCallTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(7);
+	private final SimulatedCluster cluster = Memberlists.cluster(7);
 
 	@Test
 	void aMemberThatHasLeftCanNeitherJoinNorAnnounceAnything() {
 		List<SimulatedMember> members = this.cluster.form(2);
 		SimulatedMember gone = members.get(0);
-		gone.leave();
-		this.cluster.run(Duration.ofSeconds(10));
-		allFail(IllegalStateException.class, gone.join(members.get(1)), gone.list.updateMetadata(new byte[1]),
-				gone.list.updateMetadata());
-		assertThat(members.get(1).list.members()).hasSize(1);
+		gone.stop();
+		this.cluster.advance(Duration.ofSeconds(10));
+		allFail(IllegalStateException.class, gone.join(members.get(1)), gone.memberlist().updateMetadata(new byte[1]),
+				gone.memberlist().updateMetadata());
+		assertThat(members.get(1).memberlist().members()).hasSize(1);
 	}
 
 	@Test
 	void noCallOfAMemberThatIsShutDownThrows() {
 		List<SimulatedMember> members = this.cluster.form(2);
-		Memberlist list = members.get(0).list;
+		Memberlist list = members.get(0).memberlist();
 		Member other = list.member("m1").orElseThrow();
 		this.cluster.await(list.shutdown());
 		allFail(IllegalStateException.class, members.get(0).join(members.get(1)), list.updateMetadata(new byte[1]),
@@ -39,14 +40,14 @@ class FailedCallTests {
 
 	@Test
 	void anInvalidArgumentFailsTheFutureToo() {
-		Memberlist list = this.cluster.start("a").list;
+		Memberlist list = this.cluster.start("a").memberlist();
 		InetSocketAddress to = list.localMember().address();
 		allFail(IllegalArgumentException.class, list.updateMetadata(new byte[513]),
 				list.sendBestEffort(to, new byte[70_000]), list.sendReliable(to, new byte[21 << 20]));
 	}
 
 	private void allFail(Class<? extends Exception> type, CompletableFuture<?>... calls) {
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(calls).allSatisfy((call) -> {
 			assertThat(call).isCompletedExceptionally();
 			assertThat(call.handle((value, failure) -> failure).join()).isInstanceOf(type);

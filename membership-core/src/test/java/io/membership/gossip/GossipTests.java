@@ -9,11 +9,12 @@ import java.util.List;
 import java.util.Set;
 
 import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.gossip.internal.send.BroadcastQueues;
 import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.MemoryBudget;
 import io.membership.simulation.Traffic;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
 import org.junit.jupiter.api.Test;
@@ -25,17 +26,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** How broadcasts and states spread. */
 class GossipTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(8, SimulatedCluster::quiet);
+	private final SimulatedCluster cluster = Memberlists.cluster(8, Memberlists::quiet);
 
 	// S41
 	@Test
 	void aBroadcastReachesThePeersInTheNextGossipTick() {
-		SimulatedMember a = this.cluster.start("a",
+		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withGossip((gossip) -> gossip.withImmediate(false)));
 		List<ScriptedPeer> peers = List.of(peer("p1", a), peer("p2", a), peer("p3", a));
 		drain(a);
-		a.list.broadcast(Broadcast.unique(new byte[] { 42 }));
-		this.cluster.run(Duration.ofMillis(202));
+		a.memberlist().broadcast(Broadcast.unique(new byte[] { 42 }));
+		this.cluster.advance(Duration.ofMillis(202));
 		assertThat(peers).allSatisfy((peer) -> assertThat(peer.heard(Message.User.class)).singleElement()
 			.satisfies((user) -> assertThat(user.payload()).containsExactly(42)));
 	}
@@ -47,8 +48,8 @@ class GossipTests {
 		List<ScriptedPeer> peers = List.of(peer("p1", a), peer("p2", a), peer("p3", a));
 		drain(a);
 		List<String> finished = new ArrayList<>();
-		a.list.broadcast(Broadcast.unique(new byte[] { 42 }, () -> finished.add("done")));
-		this.cluster.run(Duration.ofSeconds(5));
+		a.memberlist().broadcast(Broadcast.unique(new byte[] { 42 }, () -> finished.add("done")));
+		this.cluster.advance(Duration.ofSeconds(5));
 		// multiplier 4, four nodes
 		assertThat(peers.stream().mapToInt((peer) -> peer.heard(Message.User.class).size()).sum()).isEqualTo(4);
 		assertThat(finished).containsExactly("done");
@@ -57,39 +58,39 @@ class GossipTests {
 	@ParameterizedTest
 	@CsvSource({ "0, 21000", "100000, 100000", "400000, 400000" })
 	void aDeepQueueDrainsAtTheBandwidthAndThenTheMemberIsCalm(long bandwidth, long bytesPerSecond) {
-		SimulatedMember a = this.cluster.start("a",
+		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withGossip((gossip) -> gossip.withBandwidth(bandwidth))
 					.withTransport((transport) -> transport.withCompression(false)));
 		List.of("p1", "p2", "p3").forEach((name) -> peer(name, a));
 		drain(a);
 		for (int i = 0; i < 3000; i++) {
-			a.list.broadcast(Broadcast.unique(new byte[64]));
+			a.memberlist().broadcast(Broadcast.unique(new byte[64]));
 		}
-		this.cluster.run(Duration.ofMillis(400));
+		this.cluster.advance(Duration.ofMillis(400));
 		assertThat(bytesInASecond(a)).isBetween(bytesPerSecond * 9 / 10, bytesPerSecond);
-		this.cluster.run(Duration.ofMinutes(1));
+		this.cluster.advance(Duration.ofMinutes(1));
 		assertThat(bytesInASecond(a)).isZero();
 	}
 
 	// S42
 	@Test
 	void theRecentlyDeadStillGetGossipAndTheLongDeadDoNot() {
-		SimulatedMember a = this.cluster.start("a",
+		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withGossip((gossip) -> gossip.withToTheDeadTime(Duration.ofSeconds(30))));
 		ScriptedPeer dead = peer("dead", a);
 		ScriptedPeer other = peer("other", a);
 		other.tell(a, other.dead("dead", 1));
-		this.cluster.run(Duration.ofSeconds(2));
+		this.cluster.advance(Duration.ofSeconds(2));
 		assertThat(dead.heard(Message.Dead.class)).isNotEmpty();
 		dead.heard.clear();
-		this.cluster.run(Duration.ofSeconds(20));
-		a.list.broadcast(Broadcast.unique(new byte[] { 1 }));
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofSeconds(20));
+		a.memberlist().broadcast(Broadcast.unique(new byte[] { 1 }));
+		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(dead.heard(Message.User.class)).isNotEmpty();
 		dead.heard.clear();
-		this.cluster.run(Duration.ofSeconds(5));
-		a.list.broadcast(Broadcast.unique(new byte[] { 2 }));
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofSeconds(5));
+		a.memberlist().broadcast(Broadcast.unique(new byte[] { 2 }));
+		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(dead.heard).isEmpty();
 		assertThat(other.heard(Message.User.class)).hasSizeGreaterThan(4);
 	}
@@ -111,55 +112,55 @@ class GossipTests {
 	// S44
 	@Test
 	void aPeriodicExchangeFillsInMissingNodes() {
-		SimulatedMember a = this.cluster.start("a",
+		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withPushPull((pushPull) -> pushPull.withInterval(Duration.ofSeconds(30))));
 		ScriptedPeer b = peer("b", a);
 		ScriptedPeer unknown = new ScriptedPeer(this.cluster, "unknown");
 		b.state = List.of(b.entry(1, MemberStatus.ALIVE), unknown.entry(4, MemberStatus.ALIVE));
-		this.cluster.expect(() -> a.status("unknown") == MemberStatus.ALIVE, Duration.ofSeconds(60),
-				"the exchange tells of it");
+		this.cluster.await("the exchange tells of it", () -> a.statusOf("unknown") == MemberStatus.ALIVE,
+				Duration.ofSeconds(60));
 		assertThat(b.heard(Message.PushPull.class)).isNotEmpty().allSatisfy((state) -> {
 			assertThat(state.join()).isFalse();
 			assertThat(state.nodes()).extracting(Message.NodeState::name).contains("a", "b");
 		});
-		assertThat(a.list.metrics().count(Counter.PUSH_PULLS)).isPositive();
+		assertThat(a.memberlist().metrics().count(Counter.PUSH_PULLS)).isPositive();
 	}
 
 	// S44
 	@Test
 	void aPeerThatDoesNotAnswerAnExchangeHarmsNothing() {
-		SimulatedMember a = this.cluster.start("a",
+		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withPushPull((pushPull) -> pushPull.withInterval(Duration.ofSeconds(5))));
 		ScriptedPeer b = peer("b", a);
-		this.cluster.simulation.network().cut(a.address, b.address);
-		this.cluster.run(Duration.ofMinutes(2));
-		assertThat(a.list.metrics().count(Counter.PUSH_PULLS_FAILED)).isPositive();
+		this.cluster.simulation().network().cut(a.address(), b.address);
+		this.cluster.advance(Duration.ofMinutes(2));
+		assertThat(a.memberlist().metrics().count(Counter.PUSH_PULLS_FAILED)).isPositive();
 		this.cluster.heal();
-		this.cluster.expect(() -> a.list.metrics().count(Counter.PUSH_PULLS) > 0, Duration.ofSeconds(20),
-				"exchanges work again");
+		this.cluster.await("exchanges work again", () -> a.memberlist().metrics().count(Counter.PUSH_PULLS) > 0,
+				Duration.ofSeconds(20));
 	}
 
 	@Test
 	void somethingNewIsGossipedAtOnce() {
-		SimulatedMember a = this.cluster.start("a",
+		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withGossip((gossip) -> gossip.withInterval(Duration.ofSeconds(10))));
 		ScriptedPeer b = peer("b", a);
-		this.cluster.run(Duration.ofSeconds(40));
-		a.list.broadcast(Broadcast.unique(new byte[] { 42 }));
-		this.cluster.run(Duration.ofMillis(2));
+		this.cluster.advance(Duration.ofSeconds(40));
+		a.memberlist().broadcast(Broadcast.unique(new byte[] { 42 }));
+		this.cluster.advance(Duration.ofMillis(2));
 		assertThat(b.heard(Message.User.class)).hasSize(1);
 	}
 
 	@Test
 	void whatIsGossipedAtOnceStaysWithinABudget() {
-		SimulatedMember a = this.cluster.start("a",
+		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withGossip((gossip) -> gossip.withInterval(Duration.ofSeconds(10))));
 		List<ScriptedPeer> peers = List.of(peer("p1", a), peer("p2", a), peer("p3", a));
-		this.cluster.run(Duration.ofSeconds(60));
+		this.cluster.advance(Duration.ofSeconds(60));
 		peers.forEach((peer) -> peer.heard.clear());
 		for (int i = 0; i < 1000; i++) {
-			a.list.broadcast(Broadcast.unique(new byte[] { 42 }));
-			this.cluster.run(Duration.ofMillis(1));
+			a.memberlist().broadcast(Broadcast.unique(new byte[] { 42 }));
+			this.cluster.advance(Duration.ofMillis(1));
 		}
 		// two early rounds of three packets, and perhaps one tick
 		assertThat(peers.stream().mapToLong(GossipTests::packets).sum()).isLessThanOrEqualTo(9);
@@ -167,18 +168,18 @@ class GossipTests {
 
 	@Test
 	void whatIsQueuedInOneTurnGoesTogether() {
-		SimulatedMember a = this.cluster.start("a",
+		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withGossip((gossip) -> gossip.withInterval(Duration.ofSeconds(10))));
 		ScriptedPeer b = peer("b", a);
-		this.cluster.run(Duration.ofSeconds(40));
+		this.cluster.advance(Duration.ofSeconds(40));
 		b.heard.clear();
 		List<Message> news = new ArrayList<>();
 		for (int i = 0; i < 8; i++) {
-			news.add(ScriptedPeer.alive("n" + i, 1, this.cluster.simulation.nextAddress(), new byte[0],
+			news.add(ScriptedPeer.alive("n" + i, 1, this.cluster.simulation().nextAddress(), new byte[0],
 					ScriptedPeer.VSN));
 		}
 		b.tell(a, news.toArray(Message[]::new));
-		this.cluster.run(Duration.ofMillis(5));
+		this.cluster.advance(Duration.ofMillis(5));
 		Set<Integer> packets = new HashSet<>();
 		b.heard.forEach((heard) -> packets.add(heard.packet()));
 		assertThat(packets.size()).isLessThanOrEqualTo(1);
@@ -192,13 +193,13 @@ class GossipTests {
 		drain(a);
 		b.heard.clear();
 		byte[] meta = new byte[400];
-		a.list.broadcast(Broadcast.unique(new byte[500]));
+		a.memberlist().broadcast(Broadcast.unique(new byte[500]));
 		for (int round = 1; round < 100; round++) {
 			for (int i = 0; i < 20; i++) {
 				b.tell(a, ScriptedPeer.alive("n" + i, round, addressOf(i), meta, ScriptedPeer.VSN));
 			}
 		}
-		assertThat(a.list.metrics().broadcastQueueDepth()).isGreaterThan(10);
+		assertThat(a.memberlist().metrics().broadcastQueueDepth()).isGreaterThan(10);
 		assertThat(b.heard(Message.User.class)).isNotEmpty();
 		assertThat(b.heard(Message.Alive.class)).hasSizeGreaterThan(20);
 	}
@@ -267,14 +268,14 @@ class GossipTests {
 	}
 
 	private void drain(SimulatedMember a) {
-		this.cluster.expect(() -> a.list.metrics().broadcastQueueDepth() == 0, Duration.ofMinutes(5), "drained");
-		this.cluster.run(Duration.ofMillis(5));
+		this.cluster.await("drained", () -> a.memberlist().metrics().broadcastQueueDepth() == 0, Duration.ofMinutes(5));
+		this.cluster.advance(Duration.ofMillis(5));
 	}
 
 	private long bytesInASecond(SimulatedMember member) {
-		Traffic before = this.cluster.simulation.network().traffic(member.address);
-		this.cluster.run(Duration.ofSeconds(1));
-		return this.cluster.simulation.network().traffic(member.address).since(before).packetBytesSent();
+		Traffic before = this.cluster.simulation().network().traffic(member.address());
+		this.cluster.advance(Duration.ofSeconds(1));
+		return this.cluster.simulation().network().traffic(member.address()).since(before).packetBytesSent();
 	}
 
 }

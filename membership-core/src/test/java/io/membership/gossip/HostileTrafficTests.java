@@ -19,10 +19,11 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.membership.Keyring;
 import io.membership.gossip.MemberEvent.Type;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.runtime.Transport;
 import io.membership.runtime.TransportDrop;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
 import org.junit.jupiter.api.Tag;
@@ -39,21 +40,21 @@ class HostileTrafficTests {
 
 	private static final InetSocketAddress VICTIM = new InetSocketAddress(address(192, 0, 2, 1), 53);
 
-	private final SimulatedCluster cluster = new SimulatedCluster(29);
+	private final SimulatedCluster cluster = Memberlists.cluster(29);
 
 	// H1
 	@ParameterizedTest
 	@CsvSource({ "false, true, true", "true, false, true", "true, true, false" })
 	void nothingIsSentToAStrangerBecauseAPacketAsksForIt(boolean encrypted, boolean verifies, boolean refused) {
 		Keyring keyring = encrypted ? TrafficTests.key(1) : Keyring.empty();
-		SimulatedMember a = this.cluster.start("a",
+		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withEncryption((encryption) -> encryption.withKeyring(keyring)
 					.withVerifyIncoming(verifies)
 					.withVerifyOutgoing(verifies)));
 		List<InetSocketAddress> destinations = new ArrayList<>();
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
-		this.cluster.simulation.network().observe((from, to, packet, outcome) -> {
-			if (from.equals(a.address)) {
+		this.cluster.simulation().network().observe((from, to, packet, outcome) -> {
+			if (from.equals(a.address())) {
 				destinations.add(to);
 			}
 		});
@@ -63,9 +64,9 @@ class HostileTrafficTests {
 		evil.tell(a,
 				new Message.IndirectPing(3, evil.address.getAddress().getAddress(), 7946, "x", true, target, 53, "x"));
 		evil.tell(a, new Message.Ping(4, "a", target, 53, "x"));
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(destinations).doesNotContain(VICTIM);
-		assertThat(a.list.metrics().drops(GossipDrop.SOURCE_REFUSED)).isEqualTo(refused ? 3 : 0);
+		assertThat(a.memberlist().metrics().drops(GossipDrop.SOURCE_REFUSED)).isEqualTo(refused ? 3 : 0);
 		assertThat(destinations.contains(evil.address)).as("the ping itself is answered to its sender")
 			.isEqualTo(refused);
 	}
@@ -74,25 +75,26 @@ class HostileTrafficTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "255.255.255.255", "224.0.0.1", "0.0.0.0", "239.255.255.250" })
 	void nothingIsEverSentToManyAtOnce(String many) throws IOException {
-		SimulatedMember a = this.cluster.start("a",
+		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withTransport((transport) -> transport.withStrictSource(false)));
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
 		byte[] target = InetAddress.getByName(many).getAddress();
-		this.cluster.simulation.network()
+		this.cluster.simulation()
+			.network()
 			.observe((from, to, packet, outcome) -> assertThat(to.getAddress().getAddress()).isNotEqualTo(target));
 		evil.tell(a, new Message.IndirectPing(1, target, 7946, "x", true, null, 0, ""));
 		evil.tell(a, new Message.Ping(4, "a", target, 7946, "x"));
 		evil.tell(a, new Message.Alive(1, "many", target, 7946, null, ScriptedPeer.VSN));
-		this.cluster.run(Duration.ofSeconds(20));
-		assertThat(a.list.members()).hasSize(1);
+		this.cluster.advance(Duration.ofSeconds(20));
+		assertThat(a.memberlist().members()).hasSize(1);
 	}
 
 	// H2
 	@Test
 	void aFloodOfForgedMembersIsStoppedAtTheLimit() {
 		int limit = 1000;
-		SimulatedMember a = this.cluster.start("a",
-				(config) -> SimulatedCluster.quiet(config).withMembers((members) -> members.withMax(limit)));
+		SimulatedMember a = this.cluster.startMemberlist("a",
+				(config) -> Memberlists.quiet(config).withMembers((members) -> members.withMax(limit)));
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
 		byte[] metadata = new byte[400];
 		int forged = 5000;
@@ -104,9 +106,9 @@ class HostileTrafficTests {
 			}
 			evil.tell(a, alives);
 		}
-		assertThat(a.list.count(MemberStatus.ALIVE)).isEqualTo(limit);
-		assertThat(a.list.metrics().drops(GossipDrop.MEMBER_LIMIT)).isEqualTo(forged - limit + 1);
-		assertThat(a.list.metrics().broadcastQueueDepth()).isLessThanOrEqualTo(2 * limit);
+		assertThat(a.memberlist().count(MemberStatus.ALIVE)).isEqualTo(limit);
+		assertThat(a.memberlist().metrics().drops(GossipDrop.MEMBER_LIMIT)).isEqualTo(forged - limit + 1);
+		assertThat(a.memberlist().metrics().broadcastQueueDepth()).isLessThanOrEqualTo(2 * limit);
 		ScriptedPeer late = new ScriptedPeer(this.cluster, "late");
 		late.tell(a, new Message.Ping(1, "a", null, 0, ""));
 		assertThat(late.heard(Message.Ack.class)).as("it serves those that it knows").hasSize(1);
@@ -119,28 +121,28 @@ class HostileTrafficTests {
 		SimulatedMember a = this.cluster.start("a");
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
 		evil.tell(a, evil.alive(incarnation, new byte[metadata]));
-		assertThat(((DefaultMemberlist) a.list).core().parts().table.size()).isEqualTo(1);
-		assertThat(a.list.metrics().drops(reason)).isEqualTo(1);
+		assertThat(((DefaultMemberlist) a.memberlist()).core().parts().table.size()).isEqualTo(1);
+		assertThat(a.memberlist().metrics().drops(reason)).isEqualTo(1);
 	}
 
 	// H2
 	@Test
 	void anAccusationInANameThatIsTooLongIsNotPassedOn() {
-		SimulatedMember a = this.cluster.start("a", SimulatedCluster::quiet);
+		SimulatedMember a = this.cluster.startMemberlist("a", Memberlists::quiet);
 		ScriptedPeer b = ScriptedPeer.joined(this.cluster, "b", a);
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofSeconds(5));
 		b.tell(a, new Message.Suspect(1, "b", "x".repeat(10_000)), new Message.Dead(1, "b", "\u20ac".repeat(86)));
-		this.cluster.run(Duration.ofSeconds(5));
-		assertThat(a.status("b")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(a.list.metrics().drops(GossipDrop.NAME_INVALID)).isEqualTo(2);
-		assertThat(a.list.metrics().broadcastQueueDepth()).isZero();
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(a.memberlist().metrics().drops(GossipDrop.NAME_INVALID)).isEqualTo(2);
+		assertThat(a.memberlist().metrics().broadcastQueueDepth()).isZero();
 	}
 
 	// H3, X12
 	@Test
 	@Tag("slow")
 	void membersThatComeAndGoAHundredThousandTimesLeaveNothingBehind() {
-		SimulatedMember a = this.cluster.start("a", (config) -> SimulatedCluster.trusting(config)
+		SimulatedMember a = this.cluster.startMemberlist("a", (config) -> Memberlists.trusting(config)
 			.withProbe((probe) -> probe.withInterval(Duration.ofMillis(501))));
 		SimulatedMember b = this.cluster.start("b");
 		this.cluster.await(b.join(a));
@@ -154,16 +156,16 @@ class HostileTrafficTests {
 				messages[2 * j + 1] = new Message.Dead(1, name, name);
 			}
 			churn.tell(a, messages);
-			this.cluster.run(Duration.ofMillis(495));
-			largest = Math.max(largest, ((DefaultMemberlist) a.list).core().parts().table.size());
+			this.cluster.advance(Duration.ofMillis(495));
+			largest = Math.max(largest, ((DefaultMemberlist) a.memberlist()).core().parts().table.size());
 		}
 		// what left within the time that the dead are gossiped to, and the few always
 		// kept
 		assertThat(largest).isLessThan(30 * 200 + 256 + 200);
-		this.cluster.run(Duration.ofMinutes(11));
-		assertThat(a.list.allMembers().size()).isLessThanOrEqualTo(2);
-		assertThat(b.list.allMembers().size()).isLessThanOrEqualTo(2);
-		assertThat(((DefaultMemberlist) a.list).core().parts().table.size()).isEqualTo(2);
+		this.cluster.advance(Duration.ofMinutes(11));
+		assertThat(a.memberlist().allMembers().size()).isLessThanOrEqualTo(2);
+		assertThat(b.memberlist().allMembers().size()).isLessThanOrEqualTo(2);
+		assertThat(((DefaultMemberlist) a.memberlist()).core().parts().table.size()).isEqualTo(2);
 		assertThat(churn.exchange(a, false).nodes()).hasSize(2);
 	}
 
@@ -178,7 +180,7 @@ class HostileTrafficTests {
 		logger.setLevel(Level.TRACE);
 		logger.setAdditive(false);
 		try {
-			SimulatedMember a = this.cluster.start("a", SimulatedCluster::trusting);
+			SimulatedMember a = this.cluster.startMemberlist("a", Memberlists::trusting);
 			ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
 			for (String name : List.of("x\n2026-01-01 INFO forged", "\u001b[31mred", "a\u202eb", "tab\there\r\u0000",
 					"\u2028line", "n".repeat(200))) {
@@ -188,7 +190,7 @@ class HostileTrafficTests {
 				evil.exchange(a, true, new Message.NodeState(name, evil.address.getAddress().getAddress(), 7946, null,
 						9, 0, new byte[] { 1, 5, 2, 9, 9, 9 }));
 			}
-			this.cluster.run(Duration.ofSeconds(30));
+			this.cluster.advance(Duration.ofSeconds(30));
 		}
 		finally {
 			logger.detachAppender(appender);
@@ -211,44 +213,45 @@ class HostileTrafficTests {
 		List<SimulatedMember> members = this.cluster.form(6);
 		Set<String> seen = new HashSet<>();
 		List<byte[]> captured = new ArrayList<>();
-		this.cluster.simulation.network().observe((from, to, packet, outcome) -> {
+		this.cluster.simulation().network().observe((from, to, packet, outcome) -> {
 			if (seen.add(Arrays.toString(packet))) {
 				captured.add(packet);
 			}
 		});
 		SimulatedMember restarts = members.get(3);
-		restarts.list.updateMetadata(new byte[] { 1 });
-		this.cluster.run(Duration.ofSeconds(5));
+		restarts.memberlist().updateMetadata(new byte[] { 1 });
+		this.cluster.advance(Duration.ofSeconds(5));
 		restarts.crash();
 		members.get(4).crash();
-		members.get(5).leave();
-		this.cluster.expect(
-				() -> this.cluster.everyoneSees("m4", MemberStatus.FAILED)
-						&& this.cluster.everyoneSees("m3", MemberStatus.FAILED),
-				Duration.ofSeconds(60), "the crashes are noticed");
-		this.cluster.members.remove(restarts);
-		this.cluster.start("m3", restarts.address,
-				(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946"))));
-		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(60), "m3 is back");
-		this.cluster.simulation.network().observe(null);
+		members.get(5).stop();
+		this.cluster
+			.await("the crashes are noticed",
+					() -> Memberlists.everyoneSees(this.cluster, "m4", MemberStatus.FAILED)
+							&& Memberlists.everyoneSees(this.cluster, "m3", MemberStatus.FAILED),
+					Duration.ofSeconds(60));
+		this.cluster.startMemberlist("m3", restarts.address(),
+				(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946"))),
+				Delegates.none());
+		this.cluster.await("m3 is back", this.cluster::agreed, Duration.ofSeconds(60));
+		this.cluster.simulation().network().observe(null);
 		StreamPeer evil = StreamPeer.mute(this.cluster);
 		Random random = new Random(1);
 		for (int i = 0; i < 20_000; i++) {
 			SimulatedMember target = this.cluster.running().get(random.nextInt(this.cluster.running().size()));
-			evil.send(target.address, captured.get(random.nextInt(captured.size())));
+			evil.send(target.address(), captured.get(random.nextInt(captured.size())));
 			if (i % 100 == 0) {
-				this.cluster.run(Duration.ofMillis(200));
+				this.cluster.advance(Duration.ofMillis(200));
 			}
 		}
-		this.cluster.run(Duration.ofSeconds(30));
+		this.cluster.advance(Duration.ofSeconds(30));
 		assertThat(this.cluster.agreed()).isTrue();
 		for (SimulatedMember member : this.cluster.running()) {
-			assertThat(member.status("m4")).isIn(MemberStatus.FAILED, null);
-			assertThat(member.status("m5")).isIn(MemberStatus.LEFT, null);
+			assertThat(member.statusOf("m4")).isIn(MemberStatus.FAILED, null);
+			assertThat(member.statusOf("m5")).isIn(MemberStatus.LEFT, null);
 			for (SimulatedMember other : this.cluster.running()) {
-				assertThat(member.eventsAbout(other.name).stream().filter((type) -> type == Type.FAILED).count())
-					.as("%s about %s", member.name, other.name)
-					.isLessThanOrEqualTo(other.name.equals("m3") ? 1 : 0);
+				assertThat(member.memberEvents(other.name()).stream().filter((type) -> type == Type.FAILED).count())
+					.as("%s about %s", member.name(), other.name())
+					.isLessThanOrEqualTo(other.name().equals("m3") ? 1 : 0);
 			}
 		}
 	}
@@ -260,7 +263,7 @@ class HostileTrafficTests {
 	void noIncarnationTakesTheLastWordFromANode(long incarnation) {
 		List<SimulatedMember> members = this.cluster.form(5);
 		ScriptedPeer poisoner = ScriptedPeer.joined(this.cluster, "poisoner", members.toArray(SimulatedMember[]::new));
-		Message.Alive alive = ScriptedPeer.alive("m3", incarnation, members.get(3).address, new byte[] { 66 },
+		Message.Alive alive = ScriptedPeer.alive("m3", incarnation, members.get(3).address(), new byte[] { 66 },
 				ScriptedPeer.VSN);
 		poisoner.tell(members.get(0), new Message.Suspect(incarnation, "m1", "poisoner"));
 		poisoner.tell(members.get(0), new Message.Dead(incarnation, "m2", "poisoner"));
@@ -269,14 +272,14 @@ class HostileTrafficTests {
 		// and the usual accusation on top of it
 		for (SimulatedMember member : members) {
 			for (String name : List.of("m1", "m2", "m3")) {
-				long known = member.list.member(name).orElseThrow().incarnation();
+				long known = member.memberlist().member(name).orElseThrow().incarnation();
 				poisoner.tell(member, new Message.Suspect(known, name, "poisoner"));
 			}
 		}
-		this.cluster.run(Duration.ofSeconds(60));
+		this.cluster.advance(Duration.ofSeconds(60));
 		for (SimulatedMember member : members) {
-			assertThat(member.alive()).contains("m0", "m1", "m2", "m3", "m4");
-			assertThat(member.list.member("m3").orElseThrow().metadata()).isEmpty();
+			assertThat(Memberlists.unsuspected(member)).contains("m0", "m1", "m2", "m3", "m4");
+			assertThat(member.memberlist().member("m3").orElseThrow().metadata()).isEmpty();
 		}
 	}
 
@@ -295,18 +298,19 @@ class HostileTrafficTests {
 				case 1 -> new Message.Dead(incarnation, name, "poisoner");
 				default -> new Message.Dead(incarnation, name, name);
 			});
-			this.cluster.run(Duration.ofMillis(200));
+			this.cluster.advance(Duration.ofMillis(200));
 		}
-		this.cluster.expect(() -> members.stream().allMatch((member) -> member.list.count(MemberStatus.ALIVE) >= 8),
-				Duration.ofMinutes(3), "all members are alive again");
-		assertThat(members).allSatisfy(
-				(member) -> assertThat(member.alive()).contains("m0", "m1", "m2", "m3", "m4", "m5", "m6", "m7"));
+		this.cluster.await("all members are alive again",
+				() -> members.stream().allMatch((member) -> member.memberlist().count(MemberStatus.ALIVE) >= 8),
+				Duration.ofMinutes(3));
+		assertThat(members).allSatisfy((member) -> assertThat(Memberlists.unsuspected(member)).contains("m0", "m1",
+				"m2", "m3", "m4", "m5", "m6", "m7"));
 	}
 
 	// H8
 	@Test
 	void streamsOverTheirLimitsAreRefusedAndCounted() {
-		SimulatedMember a = this.cluster.start("a",
+		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withTransport((transport) -> transport.withMaxInboundStreams(6)
 					.withMaxInboundStreamsPerAddress(3)
 					.withInboundByteBudget(1024 * 1024)));
@@ -316,14 +320,14 @@ class HostileTrafficTests {
 		byte[] begun = Arrays.copyOf(unfinished, 400_000);
 		List<Throwable> failures = new ArrayList<>();
 		for (int i = 0; i < 10; i++) {
-			evil.open(a.address, begun, Duration.ofSeconds(60), failing(failures));
+			evil.open(a.address(), begun, Duration.ofSeconds(60), failing(failures));
 		}
-		this.cluster.run(Duration.ofSeconds(1));
-		assertThat(a.list.metrics().drops(TransportDrop.STREAM_LIMIT)).isEqualTo(7);
-		assertThat(a.list.metrics().drops(TransportDrop.BYTE_BUDGET)).isEqualTo(1);
-		this.cluster.run(Duration.ofSeconds(30));
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(a.memberlist().metrics().drops(TransportDrop.STREAM_LIMIT)).isEqualTo(7);
+		assertThat(a.memberlist().metrics().drops(TransportDrop.BYTE_BUDGET)).isEqualTo(1);
+		this.cluster.advance(Duration.ofSeconds(30));
 		assertThat(failures).hasSize(10);
-		assertThat(a.list.metrics().drops(TransportDrop.STREAM_TIMEOUT)).isEqualTo(2);
+		assertThat(a.memberlist().metrics().drops(TransportDrop.STREAM_TIMEOUT)).isEqualTo(2);
 		SimulatedMember b = this.cluster.start("b");
 		assertThat(this.cluster.await(b.join(a)).reached()).as("there is room again").isEqualTo(1);
 	}

@@ -9,8 +9,9 @@ import java.util.Map;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.MemberlistMetrics.Direction;
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.simulation.Traffic;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
 import io.membership.wire.MessageType;
@@ -23,20 +24,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /** The figures of a member agree with the events in the simulator. */
 class MemberlistMetricsTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(4,
+	private final SimulatedCluster cluster = Memberlists.cluster(4,
 			(config) -> config.withProbe((probe) -> probe.withExitWatch(false)));
 
 	private final SimulatedMember a = this.cluster.start("a");
 
-	private final MemberlistMetrics metrics = this.a.list.metrics();
+	private final MemberlistMetrics metrics = this.a.memberlist().metrics();
 
 	@Test
 	void bothSidesCountTheTrafficThatTheNetworkCarries() {
 		SimulatedMember b = this.cluster.start("b");
 		b.join(this.a);
-		this.cluster.run(Duration.ofSeconds(10));
-		Traffic sent = this.cluster.simulation.network().traffic(this.a.address);
-		MemberlistMetrics other = b.list.metrics();
+		this.cluster.advance(Duration.ofSeconds(10));
+		Traffic sent = this.cluster.simulation().network().traffic(this.a.address());
+		MemberlistMetrics other = b.memberlist().metrics();
 		assertThat(sent.packetsSent()).isEqualTo(this.metrics.packets(Direction.OUT))
 			.isEqualTo(other.packets(Direction.IN));
 		assertThat(sent.packetBytesSent()).isEqualTo(this.metrics.packetBytes(Direction.OUT))
@@ -50,28 +51,28 @@ class MemberlistMetricsTests {
 
 	@Test
 	void stallsAreMeasuredAndTheDoubtEndsAfterThreeHeartbeats() {
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.advance(Duration.ofSeconds(1));
 		long heartbeat = this.metrics.heartbeatNanoTime();
 		this.a.pause(Duration.ofSeconds(5));
-		this.cluster.run(Duration.ofSeconds(6));
+		this.cluster.advance(Duration.ofSeconds(6));
 		this.a.pause(Duration.ofSeconds(2));
-		this.cluster.run(Duration.ofMillis(2200));
+		this.cluster.advance(Duration.ofMillis(2200));
 		assertThat(this.metrics.stalled()).isTrue();
 		assertThat(this.metrics.maxStallNanos() / 1e9).isBetween(4.8, 5.0);
 		assertThat(this.metrics.lastStallNanos() / 1e9).isBetween(1.8, 2.0);
 		assertThat(this.metrics.totalStallNanos() / 1e9).isBetween(6.6, 7.0);
 		assertThat((this.metrics.heartbeatNanoTime() - heartbeat) / 1e9).isBetween(8.1, 8.3);
-		this.cluster.run(Duration.ofMillis(200));
+		this.cluster.advance(Duration.ofMillis(200));
 		assertThat(this.metrics.stalled()).isFalse();
 	}
 
 	@Test
 	void bothSidesNoteTheTimeOfAPushPull() {
 		SimulatedMember b = this.cluster.start("b");
-		this.cluster.run(Duration.ofSeconds(10));
+		this.cluster.advance(Duration.ofSeconds(10));
 		b.join(this.a);
-		this.cluster.run(Duration.ofMillis(500));
-		assertThat(List.of(this.metrics, b.list.metrics()))
+		this.cluster.advance(Duration.ofMillis(500));
+		assertThat(List.of(this.metrics, b.memberlist().metrics()))
 			.allSatisfy((side) -> assertThat((side.heartbeatNanoTime() - side.lastPushPullNanoTime()) / 1e9)
 				.isBetween(0.3, 0.5));
 	}
@@ -80,9 +81,9 @@ class MemberlistMetricsTests {
 	void anObserverReceivesAllTimesEvenIfItThrows() {
 		List<Duration> roundTrips = new ArrayList<>();
 		Map<Boolean, Duration> exchanges = new HashMap<>();
-		this.cluster.simulation.network().latency(Duration.ofMillis(5), Duration.ofMillis(5));
-		SimulatedMember b = this.cluster.start("b", this.cluster.simulation.nextAddress(), (config) -> config,
-				Delegates.none().withObserver(new GossipObserver() {
+		this.cluster.simulation().network().latency(Duration.ofMillis(5), Duration.ofMillis(5));
+		SimulatedMember b = this.cluster.startMemberlist("b", this.cluster.simulation().nextAddress(),
+				(config) -> config, Delegates.none().withObserver(new GossipObserver() {
 
 					@Override
 					public void probeRoundTrip(Duration duration) {
@@ -96,11 +97,11 @@ class MemberlistMetricsTests {
 					}
 
 				}));
-		b.list.join(List.of("10.0.0.1:7946", "10.0.0.9:7946"));
-		this.cluster.run(Duration.ofSeconds(3));
+		b.memberlist().join(List.of("10.0.0.1:7946", "10.0.0.9:7946"));
+		this.cluster.advance(Duration.ofSeconds(3));
 		assertThat(roundTrips).hasSize(3).containsOnly(Duration.ofMillis(10));
 		assertThat(exchanges.values()).hasSize(2).allSatisfy((time) -> assertThat(time.toMillis()).isBetween(5L, 50L));
-		assertThat(b.list.metrics().count(Counter.PUSH_PULLS_FAILED)).isOne();
+		assertThat(b.memberlist().metrics().count(Counter.PUSH_PULLS_FAILED)).isOne();
 	}
 
 	@Test
@@ -111,7 +112,7 @@ class MemberlistMetricsTests {
 		for (Message message : ofPackets) {
 			assertThatThrownBy(() -> peer.requestBytes(this.a, MessageCodec.encode(message))).hasMessage("no reply");
 		}
-		assertThat(this.cluster.simulation.now()).isLessThan(Duration.ofSeconds(1));
+		assertThat(this.cluster.simulation().now()).isLessThan(Duration.ofSeconds(1));
 		assertThat(this.metrics.drops(WireDrop.UNKNOWN_TYPE)).isEqualTo(ofPackets.size());
 		assertThat(this.metrics.count(Counter.REFUTATIONS)).isZero();
 	}

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.gossip.MemberEvent.Type;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 
@@ -17,40 +18,40 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Members that come, change, talk and go, as the application sees them. */
 class MembershipTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(13);
+	private final SimulatedCluster cluster = Memberlists.cluster(13);
 
 	// M5
 	@Test
 	void theLengthsOfTheQueuesCanBeSeen() {
-		SimulatedMember a = this.cluster.start("a",
+		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withGossip((gossip) -> gossip.withInterval(Duration.ofHours(1))));
-		a.list.broadcast(Broadcast.unique(new byte[100]));
-		a.list.broadcast(Broadcast.unique(new byte[200]));
-		this.cluster.run(Duration.ofMillis(1));
-		MemberlistMetrics metrics = a.list.metrics();
+		a.memberlist().broadcast(Broadcast.unique(new byte[100]));
+		a.memberlist().broadcast(Broadcast.unique(new byte[200]));
+		this.cluster.advance(Duration.ofMillis(1));
+		MemberlistMetrics metrics = a.memberlist().metrics();
 		assertThat(metrics.userBroadcastQueueDepth()).isEqualTo(2);
 		assertThat(metrics.broadcastQueueDepth()).as("with the announcement of itself").isEqualTo(3);
 		assertThat(metrics.broadcastQueueBytes()).isGreaterThan(300);
-		this.cluster.simulation.node(a.address).stickBlocking(Duration.ofSeconds(10));
+		this.cluster.simulation().node(a.address()).stickBlocking(Duration.ofSeconds(10));
 		new ScriptedPeer(this.cluster, "peer").tell(a, new Message.User(new byte[3]));
 		assertThat(metrics.listeners().depth()).isPositive();
-		this.cluster.run(Duration.ofSeconds(11));
+		this.cluster.advance(Duration.ofSeconds(11));
 		assertThat(metrics.listeners().depth()).isZero();
-		assertThat(a.messages).hasSize(1);
+		assertThat(a.messages()).hasSize(1);
 	}
 
 	// M9
 	@Test
 	void aMemberThatStartsIsAliveAndAlone() {
 		SimulatedMember a = this.cluster.start("a");
-		assertThat(a.list.members()).singleElement().isEqualTo(a.list.localMember());
-		assertThat(a.list.localMember().status()).isEqualTo(MemberStatus.ALIVE);
-		assertThat(a.list.localMember().incarnation()).isEqualTo(1);
-		assertThat(a.list.localMember().address()).isEqualTo(a.address);
-		assertThat(a.list.isRunning()).isTrue();
-		this.cluster.run(Duration.ofMinutes(10));
-		assertThat(a.list.members()).hasSize(1);
-		assertThat(a.events).extracting(MemberEvent::type).containsExactly(Type.JOINED);
+		assertThat(a.memberlist().members()).singleElement().isEqualTo(a.memberlist().localMember());
+		assertThat(a.memberlist().localMember().status()).isEqualTo(MemberStatus.ALIVE);
+		assertThat(a.memberlist().localMember().incarnation()).isEqualTo(1);
+		assertThat(a.memberlist().localMember().address()).isEqualTo(a.address());
+		assertThat(a.memberlist().isRunning()).isTrue();
+		this.cluster.advance(Duration.ofMinutes(10));
+		assertThat(a.memberlist().members()).hasSize(1);
+		assertThat(a.memberEvents()).extracting(MemberEvent::type).containsExactly(Type.JOINED);
 	}
 
 	// M13
@@ -58,13 +59,15 @@ class MembershipTests {
 	void whoHasFailedOrLeftIsNoLongerAmongTheMembers() {
 		List<SimulatedMember> members = this.cluster.form(4);
 		members.get(2).crash();
-		members.get(3).leave();
-		this.cluster.expect(() -> members.get(0).list.members().size() == 2, Duration.ofSeconds(60), "two are left");
-		assertThat(members.get(0).list.members()).extracting(Member::name).containsExactlyInAnyOrder("m0", "m1");
-		assertThat(members.get(0).list.allMembers()).extracting(Member::name)
+		members.get(3).stop();
+		this.cluster.await("two are left", () -> members.get(0).memberlist().members().size() == 2,
+				Duration.ofSeconds(60));
+		assertThat(members.get(0).memberlist().members()).extracting(Member::name)
+			.containsExactlyInAnyOrder("m0", "m1");
+		assertThat(members.get(0).memberlist().allMembers()).extracting(Member::name)
 			.containsExactlyInAnyOrder("m0", "m1", "m2", "m3");
-		assertThat(members.get(0).list.count(MemberStatus.FAILED)).isEqualTo(1);
-		assertThat(members.get(0).list.count(MemberStatus.LEFT)).isEqualTo(1);
+		assertThat(members.get(0).memberlist().count(MemberStatus.FAILED)).isEqualTo(1);
+		assertThat(members.get(0).memberlist().count(MemberStatus.LEFT)).isEqualTo(1);
 	}
 
 	// M14
@@ -73,35 +76,34 @@ class MembershipTests {
 		SimulatedMember a = this.cluster.start("a");
 		SimulatedMember b = this.cluster.start("b");
 		assertThat(this.cluster.await(b.join(a))).isEqualTo(new JoinResult(1, Map.of()));
-		assertThat(a.alive()).containsExactly("a", "b");
-		assertThat(b.alive()).containsExactly("a", "b");
-		assertThat(a.eventsAbout("b")).containsExactly(Type.JOINED);
+		assertThat(Memberlists.unsuspected(a)).containsExactly("a", "b");
+		assertThat(Memberlists.unsuspected(b)).containsExactly("a", "b");
+		assertThat(a.memberEvents("b")).containsExactly(Type.JOINED);
 	}
 
 	// M22
 	@Test
 	void whoLeavesHasLeftForTheOthersAndIsNotSuspected() {
 		List<SimulatedMember> members = this.cluster.form(5);
-		members.get(4).leave();
-		this.cluster.expect(() -> this.cluster.everyoneSees("m4", MemberStatus.LEFT), Duration.ofSeconds(5),
-				"m4 has left");
-		this.cluster.run(Duration.ofMinutes(2));
+		members.get(4).stop();
+		this.cluster.await("m4 has left", () -> Memberlists.everyoneSees(this.cluster, "m4", MemberStatus.LEFT),
+				Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(members.subList(0, 4))
-			.allSatisfy((member) -> assertThat(member.eventsAbout("m4")).containsExactly(Type.JOINED, Type.LEFT));
+			.allSatisfy((member) -> assertThat(member.memberEvents("m4")).containsExactly(Type.JOINED, Type.LEFT));
 	}
 
 	// M23
 	@Test
 	void whoIsShutDownWithoutLeavingHasFailed() {
 		List<SimulatedMember> members = this.cluster.form(5);
-		members.get(4).running = false;
-		this.cluster.await(members.get(4).list.shutdown());
-		this.cluster.expect(() -> this.cluster.everyoneSees("m4", MemberStatus.FAILED), Duration.ofSeconds(60),
-				"m4 has failed");
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.await(members.get(4).memberlist().shutdown());
+		this.cluster.await("m4 has failed", () -> Memberlists.everyoneSees(this.cluster, "m4", MemberStatus.FAILED),
+				Duration.ofSeconds(60));
+		this.cluster.advance(Duration.ofSeconds(1));
 		List<Type> suspected = List.of(Type.JOINED, Type.SUSPECTED, Type.FAILED);
 		// the direct broadcast of the verdict can overtake the gossip of the suspicion
-		assertThat(members.subList(0, 4)).extracting((member) -> member.eventsAbout("m4"))
+		assertThat(members.subList(0, 4)).extracting((member) -> member.memberEvents("m4"))
 			.contains(suspected)
 			.isSubsetOf(List.of(suspected, List.of(Type.JOINED, Type.FAILED)));
 	}
@@ -109,24 +111,23 @@ class MembershipTests {
 	// M24
 	@Test
 	void theMetadataThatAMemberStartsWithIsKnownToTheOthers() {
-		SimulatedMember a = this.cluster.start("a", (config) -> config.withMetadata(utf8("web")));
-		SimulatedMember b = this.cluster.start("b", (config) -> config.withMetadata(new byte[512]));
+		SimulatedMember a = this.cluster.startMemberlist("a", (config) -> config.withMetadata(utf8("web")));
+		SimulatedMember b = this.cluster.startMemberlist("b", (config) -> config.withMetadata(new byte[512]));
 		this.cluster.await(b.join(a));
-		assertThat(b.list.member("a").orElseThrow().metadataAsText()).isEqualTo("web");
-		assertThat(a.list.member("b").orElseThrow().metadata()).hasSize(512);
+		assertThat(b.memberlist().member("a").orElseThrow().metadataAsText()).isEqualTo("web");
+		assertThat(a.memberlist().member("b").orElseThrow().metadata()).hasSize(512);
 	}
 
 	// M25
 	@Test
 	void changedMetadataReachesTheOthersAndIsAnUpdate() {
 		List<SimulatedMember> members = this.cluster.form(5);
-		this.cluster.await(members.get(1).list.updateMetadata(utf8("changed")));
-		this.cluster.expect(
-				() -> members.stream()
-					.allMatch((member) -> member.list.member("m1").orElseThrow().metadataAsText().equals("changed")),
-				Duration.ofSeconds(5), "all know the metadata");
-		this.cluster.run(Duration.ofSeconds(1));
-		assertThat(members.get(0).eventsAbout("m1")).containsExactly(Type.JOINED, Type.UPDATED);
+		this.cluster.await(members.get(1).memberlist().updateMetadata(utf8("changed")));
+		this.cluster.await("all know the metadata", () -> members.stream()
+			.allMatch((member) -> member.memberlist().member("m1").orElseThrow().metadataAsText().equals("changed")),
+				Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(members.get(0).memberEvents("m1")).containsExactly(Type.JOINED, Type.UPDATED);
 	}
 
 	// M26
@@ -134,26 +135,26 @@ class MembershipTests {
 	void aBroadcastReachesTheOthersAndNotItsSender() {
 		List<SimulatedMember> members = this.cluster.form(5);
 		CompletableFuture<Void> finished = new CompletableFuture<>();
-		members.get(0).list.broadcast(Broadcast.unique(utf8("hello"), () -> finished.complete(null)));
-		this.cluster.expect(finished::isDone, Duration.ofSeconds(10), "the broadcast has been gossiped");
-		this.cluster.run(Duration.ofSeconds(1));
-		assertThat(members.subList(1, 5)).filteredOn((member) -> !member.messages.isEmpty()).hasSizeGreaterThan(1);
-		assertThat(members.get(0).messages).isEmpty();
+		members.get(0).memberlist().broadcast(Broadcast.unique(utf8("hello"), () -> finished.complete(null)));
+		this.cluster.await("the broadcast has been gossiped", finished::isDone, Duration.ofSeconds(10));
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(members.subList(1, 5)).filteredOn((member) -> !member.messages().isEmpty()).hasSizeGreaterThan(1);
+		assertThat(members.get(0).messages()).isEmpty();
 	}
 
 	// M26
 	@Test
 	void theStateOfTheApplicationIsExchangedBothWays() {
 		List<String> merged = new ArrayList<>();
-		SimulatedMember a = this.cluster.start("a", this.cluster.simulation.nextAddress(), (config) -> config,
-				Delegates.none().withUser(state("a", merged)));
-		SimulatedMember b = this.cluster.start("b", this.cluster.simulation.nextAddress(), (config) -> config,
-				Delegates.none().withUser(state("b", merged)));
+		SimulatedMember a = this.cluster.startMemberlist("a", this.cluster.simulation().nextAddress(),
+				(config) -> config, Delegates.none().withUser(state("a", merged)));
+		SimulatedMember b = this.cluster.startMemberlist("b", this.cluster.simulation().nextAddress(),
+				(config) -> config, Delegates.none().withUser(state("b", merged)));
 		this.cluster.await(b.join(a));
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(merged).containsExactlyInAnyOrder("a gets b, join", "b gets a, join");
 		merged.clear();
-		this.cluster.run(Duration.ofSeconds(60));
+		this.cluster.advance(Duration.ofSeconds(60));
 		assertThat(merged).contains("a gets b", "b gets a");
 	}
 
@@ -161,29 +162,30 @@ class MembershipTests {
 	@Test
 	void aMessageIsSentToOneMemberByPacketOrByStream() {
 		List<SimulatedMember> members = this.cluster.form(3);
-		Member m1 = members.get(0).list.member("m1").orElseThrow();
-		this.cluster.await(members.get(0).list.sendBestEffort(m1, utf8("packet")));
-		this.cluster.await(members.get(0).list.sendReliable(m1, utf8("stream")));
+		Member m1 = members.get(0).memberlist().member("m1").orElseThrow();
+		this.cluster.await(members.get(0).memberlist().sendBestEffort(m1, utf8("packet")));
+		this.cluster.await(members.get(0).memberlist().sendReliable(m1, utf8("stream")));
 		byte[] large = new byte[1_000_000];
-		this.cluster.await(members.get(0).list.sendReliable(m1, large));
-		this.cluster.run(Duration.ofSeconds(5));
-		assertThat(members.get(1).messages).containsExactlyInAnyOrder(utf8("packet"), utf8("stream"), large);
-		assertThat(members.get(2).messages).isEmpty();
+		this.cluster.await(members.get(0).memberlist().sendReliable(m1, large));
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(members.get(1).messages()).containsExactlyInAnyOrder(utf8("packet"), utf8("stream"), large);
+		assertThat(members.get(2).messages()).isEmpty();
 	}
 
 	// M33
 	@Test
 	void theApplicationIsToldOfBothWhoClaimAName() {
 		List<Member> told = new ArrayList<>();
-		SimulatedMember a = this.cluster.start("a", this.cluster.simulation.nextAddress(), (config) -> config,
+		SimulatedMember a = this.cluster.startMemberlist("a", this.cluster.simulation().nextAddress(),
+				(config) -> config,
 				Delegates.none().withConflict((existing, other) -> told.addAll(List.of(existing, other))));
 		SimulatedMember first = this.cluster.start("twin");
 		SimulatedMember second = this.cluster.start("twin");
 		this.cluster.await(first.join(a));
 		this.cluster.await(second.join(a));
-		this.cluster.run(Duration.ofSeconds(1));
-		assertThat(told).extracting(Member::address).containsExactly(first.address, second.address);
-		assertThat(a.list.member("twin").orElseThrow().address()).isEqualTo(first.address);
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(told).extracting(Member::address).containsExactly(first.address(), second.address());
+		assertThat(a.memberlist().member("twin").orElseThrow().address()).isEqualTo(first.address());
 	}
 
 	// M34
@@ -191,16 +193,16 @@ class MembershipTests {
 	void theApplicationIsToldOfRoundTripsWithThePayloadOfTheAck() {
 		List<String> told = new ArrayList<>();
 		List<Duration> roundTrips = new ArrayList<>();
-		SimulatedMember a = this.cluster.start("a", this.cluster.simulation.nextAddress(), (config) -> config,
-				Delegates.none().withPing((member, roundTrip, payload) -> {
+		SimulatedMember a = this.cluster.startMemberlist("a", this.cluster.simulation().nextAddress(),
+				(config) -> config, Delegates.none().withPing((member, roundTrip, payload) -> {
 					told.add(member.name() + " " + new String(payload, StandardCharsets.UTF_8));
 					roundTrips.add(roundTrip);
 				}));
 		SimulatedMember b = this.cluster.start("b");
 		this.cluster.await(b.join(a));
-		this.cluster.run(Duration.ofSeconds(5));
-		b.list.setAckPayload(utf8("coordinates"));
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofSeconds(5));
+		b.memberlist().setAckPayload(utf8("coordinates"));
+		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(told).contains("b ", "b coordinates");
 		assertThat(roundTrips).allSatisfy(
 				(roundTrip) -> assertThat(roundTrip).isBetween(Duration.ofNanos(400_000), Duration.ofMillis(2)));

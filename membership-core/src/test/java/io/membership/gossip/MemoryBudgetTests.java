@@ -20,10 +20,11 @@ import io.membership.cluster.MemberState;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.MemoryBudget.Use;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Eventually;
 import io.membership.wire.Message;
 import io.membership.wire.Tags;
@@ -42,7 +43,7 @@ class MemoryBudgetTests {
 
 	private static final byte[] SERF = { 1, 5, 2, 2, 5, 5 };
 
-	private final SimulatedCluster cluster = new SimulatedCluster(43);
+	private final SimulatedCluster cluster = Memberlists.cluster(43);
 
 	/**
 	 * The budget protects the heap only if it does not underestimate a member.
@@ -52,9 +53,9 @@ class MemoryBudgetTests {
 	@CsvSource({ "12, 0", "200, 11" })
 	@Tag("slow")
 	void aMemberTakesNoMoreHeapThanEstimated(int nameBytes, int tags) throws IOException {
-		Cluster member = start(SimulatedCluster::quiet);
+		Cluster member = start(Memberlists::quiet);
 		ScriptedPeer peer = new ScriptedPeer(this.cluster, "peer");
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.advance(Duration.ofSeconds(1));
 		int members = 5000;
 		// most of what earlier tests have left is gone by then
 		join(member, peer, 0, members, nameBytes, tags);
@@ -72,22 +73,22 @@ class MemoryBudgetTests {
 	void aKnownMemberTakesLessThanOneKilobyte() throws IOException {
 		int members = 10_000;
 		Cluster first = clusterKnowing(members);
-		Cluster late = start(SimulatedCluster::quiet);
-		this.cluster.run(Duration.ofMinutes(1));
+		Cluster late = start(Memberlists::quiet);
+		this.cluster.advance(Duration.ofMinutes(1));
 		long before = usedHeap();
 		join(late, first);
 		// until it has gossiped them, too
-		this.cluster.run(Duration.ofMinutes(5));
+		this.cluster.advance(Duration.ofMinutes(5));
 		assertThat(late.metrics().members(MemberState.ALIVE)).isEqualTo(members + 2);
 		assertThat((usedHeap() - before) / members).as("bytes for a member").isLessThan(1000);
 	}
 
 	/** Returns a member with Serf's layer that knows many others, which do not exist. */
 	private Cluster clusterKnowing(int count) throws IOException {
-		Cluster member = start(SimulatedCluster::quiet);
+		Cluster member = start(Memberlists::quiet);
 		join(member, new ScriptedPeer(this.cluster, "peer"), 0, count, 10, 0);
 		// until the gossip of them has ended
-		this.cluster.run(Duration.ofMinutes(5));
+		this.cluster.advance(Duration.ofMinutes(5));
 		return member;
 	}
 
@@ -102,50 +103,51 @@ class MemoryBudgetTests {
 			String name = "m" + i + "x".repeat(nameBytes - 5);
 			peer.send(address, new Message.Alive(1, name, new byte[] { 10, 9, (byte) (i >> 8), (byte) i }, 7946,
 					metadata(tags), SERF));
-			this.cluster.run(Duration.ofMillis(5));
+			this.cluster.advance(Duration.ofMillis(5));
 		}
 	}
 
 	@Test
 	void membersThatNeverAnsweredMakeRoomForOthersAndThoseThatDidStay() {
-		SimulatedMember a = this.cluster.start("a",
-				(config) -> SimulatedCluster.trusting(config).withLimits((limits) -> limits.withMemory(4 << 20)));
-		SimulatedMember b = this.cluster.start("b", SimulatedCluster::trusting);
+		SimulatedMember a = this.cluster.startMemberlist("a",
+				(config) -> Memberlists.trusting(config).withLimits((limits) -> limits.withMemory(4 << 20)));
+		SimulatedMember b = this.cluster.startMemberlist("b", Memberlists::trusting);
 		this.cluster.await(b.join(a));
-		this.cluster.run(Duration.ofSeconds(10));
+		this.cluster.advance(Duration.ofSeconds(10));
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
 		byte[] metadata = new byte[500];
 		for (int i = 0; i < 3000; i++) {
 			evil.tell(a, new Message.Alive(1, "forged" + i, new byte[] { 10, 9, (byte) (i >> 8), (byte) i }, 7946,
 					metadata, ScriptedPeer.VSN));
 		}
-		MemoryBudget.Share memory = ((DefaultMemberlist) a.list).core().parts().context.memory().share(Use.MEMBERS);
+		MemoryBudget.Share memory = ((DefaultMemberlist) a.memberlist()).core().parts().context.memory()
+			.share(Use.MEMBERS);
 		assertThat(memory.used()).isBetween(memory.limit() * 9 / 10, memory.limit());
-		assertThat(a.list.metrics().drops(GossipDrop.MEMORY_LIMIT)).isGreaterThan(2000);
-		assertThat(a.status("b")).isEqualTo(MemberStatus.ALIVE);
-		SimulatedMember late = this.cluster.start("late", SimulatedCluster::trusting);
+		assertThat(a.memberlist().metrics().drops(GossipDrop.MEMORY_LIMIT)).isGreaterThan(2000);
+		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
+		SimulatedMember late = this.cluster.startMemberlist("late", Memberlists::trusting);
 		this.cluster.await(late.join(a));
-		assertThat(a.status("late")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(a.list.metrics().memoryUsed()).isLessThan(a.list.metrics().memoryLimit());
+		assertThat(a.statusOf("late")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(a.memberlist().metrics().memoryUsed()).isLessThan(a.memberlist().metrics().memoryLimit());
 	}
 
 	@Test
 	void whatIsForgottenGivesItsMemoryBack() {
-		SimulatedMember a = this.cluster.start("a", SimulatedCluster::trusting);
-		this.cluster.await(this.cluster.start("b", SimulatedCluster::trusting).join(a));
+		SimulatedMember a = this.cluster.startMemberlist("a", Memberlists::trusting);
+		this.cluster.await(this.cluster.startMemberlist("b", Memberlists::trusting).join(a));
 		ScriptedPeer peer = new ScriptedPeer(this.cluster, "peer");
 		// until no packet of the join is kept for a repeat
-		this.cluster.run(Duration.ofSeconds(15));
-		long before = a.list.metrics().memoryUsed();
+		this.cluster.advance(Duration.ofSeconds(15));
+		long before = a.memberlist().metrics().memoryUsed();
 		for (int i = 0; i < 100; i++) {
 			String name = "m" + i;
 			peer.tell(a, ScriptedPeer.alive(name, 1, peer.address, new byte[i], ScriptedPeer.VSN),
 					ScriptedPeer.alive(name, 2, peer.address, new byte[2 * i], ScriptedPeer.VSN),
 					new Message.Dead(2, name, name));
 		}
-		assertThat(a.list.metrics().memoryUsed()).isGreaterThan(before);
-		this.cluster.run(Duration.ofMinutes(15));
-		assertThat(a.list.metrics().memoryUsed()).isEqualTo(before);
+		assertThat(a.memberlist().metrics().memoryUsed()).isGreaterThan(before);
+		this.cluster.advance(Duration.ofMinutes(15));
+		assertThat(a.memberlist().metrics().memoryUsed()).isEqualTo(before);
 	}
 
 	/**
@@ -204,7 +206,7 @@ class MemoryBudgetTests {
 			busy.publish("minute", new byte[64], false);
 			PendingQuery query = busy.query(QueryRequest.of("present", new byte[0]).withAck(true), new QueryListener() {
 			});
-			this.cluster.run(Duration.ofMinutes(1));
+			this.cluster.advance(Duration.ofMinutes(1));
 			assertThat(this.cluster.await(query.result()).acks()).hasSameSizeAs(members);
 			assertThat(members).allMatch((member) -> member.metrics().members(MemberState.ALIVE) == members.size());
 		}
@@ -219,7 +221,7 @@ class MemoryBudgetTests {
 					.withMembers((former) -> former.withReconnectTimeout(kept).withTombstoneTimeout(kept)));
 		members.add(member);
 		member.join(List.of(Addresses.format(members.getFirst().memberlist().localMember().address())), false);
-		this.cluster.run(Duration.ofSeconds(3));
+		this.cluster.advance(Duration.ofSeconds(3));
 	}
 
 	private void comeAndGo(Cluster member, ScriptedPeer churn, int from, int to) {
@@ -230,10 +232,10 @@ class MemoryBudgetTests {
 					new Message.Dead(1, name, name));
 			churn.heard.clear();
 			if (i % 50 == 0) {
-				this.cluster.run(Duration.ofMillis(100));
+				this.cluster.advance(Duration.ofMillis(100));
 			}
 		}
-		this.cluster.run(Duration.ofMinutes(1));
+		this.cluster.advance(Duration.ofMinutes(1));
 	}
 
 	private Cluster start(UnaryOperator<MemberlistConfig> more) throws IOException {
@@ -241,11 +243,11 @@ class MemoryBudgetTests {
 	}
 
 	private Cluster start(UnaryOperator<MemberlistConfig> more, UnaryOperator<ClusterConfig> serf) throws IOException {
-		InetSocketAddress address = this.cluster.simulation.nextAddress();
-		MemberlistConfig config = more.apply(SimulatedCluster.trusting(MemberlistConfig.lan("n" + address.hashCode())))
+		InetSocketAddress address = this.cluster.simulation().nextAddress();
+		MemberlistConfig config = more.apply(Memberlists.trusting(MemberlistConfig.lan("n" + address.hashCode())))
 			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort()));
 		Cluster member = Cluster.create(serf.apply(ClusterConfig.of(config)),
-				this.cluster.simulation.transportFactory());
+				this.cluster.simulation().transportFactory());
 		member.start();
 		return member;
 	}

@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.List;
 
 import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** How a member that gossip has missed catches up before its next push/pull. */
 class MissedUpdateTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(17, SimulatedCluster::unassisted);
+	private final SimulatedCluster cluster = Memberlists.cluster(17, Memberlists::unassisted);
 
 	private final SimulatedMember a = this.cluster.start("a");
 
@@ -34,12 +35,12 @@ class MissedUpdateTests {
 		}
 		this.b.acks = false;
 		this.b.acksOnStreams = false;
-		this.cluster.expect(() -> this.a.status("b") == MemberStatus.SUSPECT, Duration.ofSeconds(10), "suspected");
-		this.cluster.run(Duration.ofMillis(3900));
-		assertThat(this.a.list.metrics().count(Counter.PUSH_PULLS)).isZero();
-		this.cluster.run(Duration.ofSeconds(3));
-		assertThat(this.a.status("b")).isEqualTo(expected);
-		assertThat(this.a.list.metrics().count(Counter.PUSH_PULLS)).isOne();
+		this.cluster.await("suspected", () -> this.a.statusOf("b") == MemberStatus.SUSPECT, Duration.ofSeconds(10));
+		this.cluster.advance(Duration.ofMillis(3900));
+		assertThat(this.a.memberlist().metrics().count(Counter.PUSH_PULLS)).isZero();
+		this.cluster.advance(Duration.ofSeconds(3));
+		assertThat(this.a.statusOf("b")).isEqualTo(expected);
+		assertThat(this.a.memberlist().metrics().count(Counter.PUSH_PULLS)).isOne();
 	}
 
 	@Test
@@ -56,8 +57,8 @@ class MissedUpdateTests {
 		ScriptedPeer missed = new ScriptedPeer(this.cluster, name);
 		missed.state = List.of(missed.entry(2, MemberStatus.ALIVE));
 		ping(missed);
-		this.cluster.run(Duration.ofSeconds(1));
-		assertThat(this.a.status(name)).isEqualTo(MemberStatus.ALIVE);
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(this.a.statusOf(name)).isEqualTo(MemberStatus.ALIVE);
 	}
 
 	@Test
@@ -66,18 +67,18 @@ class MissedUpdateTests {
 		ScriptedPeer guest = new ScriptedPeer(this.cluster, "b");
 		guest.acks = false;
 		guest.tell(this.a, guest.alive(2), guest.dead("b", 2), guest.alive(2));
-		this.cluster.run(Duration.ofSeconds(5));
-		assertThat(this.a.status("b")).isEqualTo(MemberStatus.LEFT);
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.LEFT);
 		ScriptedPeer next = new ScriptedPeer(this.cluster, "b");
 		next.tell(this.a, next.alive(2));
-		this.cluster.run(Duration.ofSeconds(2));
-		assertThat(this.a.status("b")).isEqualTo(MemberStatus.ALIVE);
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
 	}
 
 	private void lose(Message.Dead dead) {
 		this.b.acks = false;
 		this.c.tell(this.a, dead);
-		this.cluster.run(Duration.ofMinutes(1));
+		this.cluster.advance(Duration.ofMinutes(1));
 	}
 
 	private void ping(ScriptedPeer from) {

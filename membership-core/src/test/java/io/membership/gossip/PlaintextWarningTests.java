@@ -60,7 +60,7 @@ class PlaintextWarningTests {
 
 	@Test
 	void simulatedMembersAreNotWarnedOf() {
-		new SimulatedCluster(1).form(3);
+		Memberlists.cluster(1).form(3);
 		assertThat(this.log.list).noneMatch((event) -> event.getLevel() == Level.WARN);
 	}
 

@@ -7,7 +7,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -23,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class RestartTests {
 
-	private SimulatedCluster cluster = new SimulatedCluster(31);
+	private SimulatedCluster cluster = Memberlists.cluster(31);
 
 	/** memberlist issue 311. */
 	@ParameterizedTest
@@ -32,21 +33,23 @@ class RestartTests {
 		List<SimulatedMember> members = this.cluster.form(10);
 		raiseIncarnation(members, "m7", 100);
 		if (left) {
-			members.get(7).leave();
+			members.get(7).stop();
 		}
 		else {
 			members.get(7).crash();
 		}
-		this.cluster.expect(() -> this.cluster.everyoneSees("m7", left ? MemberStatus.LEFT : MemberStatus.FAILED),
-				Duration.ofMinutes(2), "m7 is gone");
+		this.cluster.await("m7 is gone",
+				() -> Memberlists.everyoneSees(this.cluster, "m7", left ? MemberStatus.LEFT : MemberStatus.FAILED),
+				Duration.ofMinutes(2));
 		// no member gossips to the dead one any more
-		this.cluster.run(Duration.ofMinutes(2));
-		this.cluster.expect(() -> !this.cluster.simulation.isBound(members.get(7).address), Duration.ofMinutes(1),
-				"the port is free");
-		SimulatedMember again = this.cluster.start("m7", members.get(7).address, (config) -> config);
+		this.cluster.advance(Duration.ofMinutes(2));
+		this.cluster.await("the port is free", () -> !this.cluster.simulation().isBound(members.get(7).address()),
+				Duration.ofMinutes(1));
+		SimulatedMember again = this.cluster.startMemberlist("m7", members.get(7).address(), (config) -> config,
+				Delegates.none());
 		this.cluster.await(again.join(members.get(2)));
-		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(10), "m7 is back");
-		assertThat(again.list.localMember().incarnation()).isGreaterThan(100);
+		this.cluster.await("m7 is back", this.cluster::agreed, Duration.ofSeconds(10));
+		assertThat(again.memberlist().localMember().incarnation()).isGreaterThan(100);
 	}
 
 	/**
@@ -55,13 +58,13 @@ class RestartTests {
 	 */
 	@Test
 	void whoIsHeldForDeadAndSaysThatItIsAliveIsTold() {
-		SimulatedCluster quiet = new SimulatedCluster(32, SimulatedCluster::quiet);
+		SimulatedCluster quiet = Memberlists.cluster(32, Memberlists::quiet);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
 		ScriptedPeer b = ScriptedPeer.joined(quiet, "b", a);
 		b.tell(a, b.alive(100));
 		witness.tell(a, witness.dead("b", 100));
-		quiet.run(Duration.ofMinutes(2));
+		quiet.advance(Duration.ofMinutes(2));
 		b.heard.clear();
 		witness.tell(a, b.alive(1));
 		assertThat(b.heard(Message.Dead.class)).containsExactly(new Message.Dead(100, "b", "a"));
@@ -74,22 +77,22 @@ class RestartTests {
 
 	@Test
 	void whoIsHeldForDeadAndPingsMeIsTold() {
-		SimulatedCluster quiet = new SimulatedCluster(33, SimulatedCluster::quiet);
+		SimulatedCluster quiet = Memberlists.cluster(33, Memberlists::quiet);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
 		ScriptedPeer b = ScriptedPeer.joined(quiet, "b", a);
 		witness.tell(a, witness.dead("b", 1));
-		quiet.run(Duration.ofMinutes(2));
+		quiet.advance(Duration.ofMinutes(2));
 		b.heard.clear();
 		b.tell(a, new Message.Ping(1, "a", b.address.getAddress().getAddress(), b.address.getPort(), "b"));
-		quiet.run(Duration.ofMillis(5));
+		quiet.advance(Duration.ofMillis(5));
 		assertThat(b.heard(Message.Ack.class)).hasSize(1);
 		assertThat(b.heard(Message.Suspect.class)).containsExactly(new Message.Suspect(1, "b", "a"));
 		// a stranger that names itself so is told nothing
 		witness.heard.clear();
 		witness.tell(a,
 				new Message.Ping(2, "a", witness.address.getAddress().getAddress(), witness.address.getPort(), "b"));
-		quiet.run(Duration.ofMillis(5));
+		quiet.advance(Duration.ofMillis(5));
 		assertThat(witness.heard(Message.Suspect.class)).isEmpty();
 		assertThat(b.heard(Message.Suspect.class)).hasSize(1);
 	}
@@ -97,18 +100,18 @@ class RestartTests {
 	/** memberlist issue 312. */
 	@RepeatedTest(5)
 	void exchangesOfStatesReviveNobodyWhoIsGone(RepetitionInfo repetition) {
-		this.cluster = new SimulatedCluster(40 + repetition.getCurrentRepetition(),
+		this.cluster = Memberlists.cluster(40 + repetition.getCurrentRepetition(),
 				(config) -> config.withPushPull((pushPull) -> pushPull.withInterval(Duration.ofSeconds(2))));
 		List<SimulatedMember> members = this.cluster.form(12);
 		SimulatedMember cutOff = members.get(11);
 		// one does not hear of the deaths until long after
 		members.get(3).crash();
-		members.get(4).leave();
+		members.get(4).stop();
 		cutOff.pause(Duration.ofSeconds(120));
-		this.cluster.run(Duration.ofSeconds(100));
+		this.cluster.advance(Duration.ofSeconds(100));
 		List<SimulatedMember> others = this.cluster.running().stream().filter((member) -> member != cutOff).toList();
 		int[] before = others.stream().mapToInt((member) -> joins(member)).toArray();
-		this.cluster.run(Duration.ofMinutes(5));
+		this.cluster.advance(Duration.ofMinutes(5));
 		for (int i = 0; i < before.length; i++) {
 			assertThat(joins(others.get(i))).isEqualTo(before[i]);
 		}
@@ -118,16 +121,16 @@ class RestartTests {
 	/** memberlist issue 312: the gone have been forgotten by all but one. */
 	@Test
 	void whoIsForgottenHereAndStillHeldForDeadThereStaysGone() {
-		SimulatedCluster quiet = new SimulatedCluster(34, SimulatedCluster::quiet);
+		SimulatedCluster quiet = Memberlists.cluster(34, Memberlists::quiet);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
 		ScriptedPeer b = ScriptedPeer.joined(quiet, "b", a);
 		witness.tell(a, witness.dead("b", 1));
-		assertThat(quiet.await(a.list.forget("b"))).isTrue();
+		assertThat(quiet.await(a.memberlist().forget("b"))).isTrue();
 		witness.exchange(a, false, b.entry(1, MemberStatus.FAILED));
 		witness.exchange(a, true, b.entry(1, MemberStatus.SUSPECT));
 		witness.exchange(a, true, b.entry(1, MemberStatus.LEFT));
-		assertThat(a.list.member("b")).isEmpty();
+		assertThat(a.memberlist().member("b")).isEmpty();
 	}
 
 	@Test
@@ -135,51 +138,52 @@ class RestartTests {
 		List<SimulatedMember> members = this.cluster.form(8);
 		raiseIncarnation(members, "m5", 50);
 		members.get(5).crash();
-		SimulatedMember again = this.cluster.start("m5", members.get(5).address,
-				(config) -> config.withMetadata(new byte[] { 9 }));
+		SimulatedMember again = this.cluster.startMemberlist("m5", members.get(5).address(),
+				(config) -> config.withMetadata(new byte[] { 9 }), Delegates.none());
 		again.join(members.get(0));
-		this.cluster.expect(
+		this.cluster.await("the new metadata is known to all",
 				() -> this.cluster.agreed() && this.cluster.running()
 					.stream()
-					.allMatch((member) -> member.list.member("m5").orElseThrow().metadata().length == 1),
-				Duration.ofSeconds(10), "the new metadata is known to all");
+					.allMatch((member) -> member.memberlist().member("m5").orElseThrow().metadata().length == 1),
+				Duration.ofSeconds(10));
 		assertThat(this.cluster.running().stream().filter((member) -> member != again))
-			.allSatisfy((member) -> assertThat(member.eventsAbout("m5")).doesNotContain(MemberEvent.Type.FAILED));
+			.allSatisfy((member) -> assertThat(member.memberEvents("m5")).doesNotContain(MemberEvent.Type.FAILED));
 	}
 
 	/** Only the members that have restarted, too, know the new metadata. */
 	@Test
 	void aMemberThatMissedARestartLearnsTheNewMetadataOfTheSameIncarnation() {
-		SimulatedCluster quiet = new SimulatedCluster(34, SimulatedCluster::quiet);
+		SimulatedCluster quiet = Memberlists.cluster(34, Memberlists::quiet);
 		SimulatedMember a = quiet.start("a");
-		SimulatedMember b = quiet.start("b", quiet.simulation.nextAddress(),
-				(config) -> SimulatedCluster.quiet(config).withMetadata(new byte[] { 1 }));
+		SimulatedMember b = quiet.startMemberlist("b", quiet.simulation().nextAddress(),
+				(config) -> Memberlists.quiet(config).withMetadata(new byte[] { 1 }), Delegates.none());
 		b.join(a);
 		b.crash();
-		SimulatedMember again = quiet.start("b", b.address,
-				(config) -> SimulatedCluster.quiet(config).withMetadata(new byte[] { 2 }));
+		SimulatedMember again = quiet.startMemberlist("b", b.address(),
+				(config) -> Memberlists.quiet(config).withMetadata(new byte[] { 2 }), Delegates.none());
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
-		witness.tell(a,
-				ScriptedPeer.alive("b", 1, b.address, new byte[] { 2 }, again.list.localMember().versions().toWire()));
-		quiet.expect(() -> a.list.member("b").orElseThrow().metadata()[0] == 2, Duration.ofSeconds(2),
-				"the member knows the new metadata");
+		witness.tell(a, ScriptedPeer.alive("b", 1, b.address(), new byte[] { 2 },
+				again.memberlist().localMember().versions().toWire()));
+		quiet.await("the member knows the new metadata",
+				() -> a.memberlist().member("b").orElseThrow().metadata()[0] == 2, Duration.ofSeconds(2));
 	}
 
 	private void raiseIncarnation(List<SimulatedMember> members, String name, long incarnation) {
 		ScriptedPeer liar = new ScriptedPeer(this.cluster, "liar");
 		SimulatedMember accused = members.stream()
-			.filter((member) -> member.name.equals(name))
+			.filter((member) -> member.name().equals(name))
 			.findFirst()
 			.orElseThrow();
 		liar.tell(accused, liar.suspect(name, incarnation - 1));
-		this.cluster.expect(
+		this.cluster.await("all know the high incarnation",
 				() -> members.stream()
-					.allMatch((member) -> member.list.member(name).orElseThrow().incarnation() == incarnation),
-				Duration.ofMinutes(1), "all know the high incarnation");
+					.allMatch((member) -> member.memberlist().member(name).orElseThrow().incarnation() == incarnation),
+				Duration.ofMinutes(1));
 	}
 
 	private static int joins(SimulatedMember member) {
-		return (int) member.events.stream()
+		return (int) member.memberEvents()
+			.stream()
 			.filter((event) -> event.type() == MemberEvent.Type.JOINED
 					&& List.of("m3", "m4").contains(event.member().name()))
 			.count();
@@ -191,10 +195,10 @@ class RestartTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2 })
 	void membersThatSwapTheirAddressesInARollingRestartAgreeSoon(int seed) {
-		SimulatedCluster cluster = new SimulatedCluster(9200 + seed);
+		SimulatedCluster cluster = Memberlists.cluster(9200 + seed);
 		List<SimulatedMember> old = cluster.form(20);
-		cluster.run(Duration.ofSeconds(30));
-		List<InetSocketAddress> addresses = new ArrayList<>(old.stream().map((member) -> member.address).toList());
+		cluster.advance(Duration.ofSeconds(30));
+		List<InetSocketAddress> addresses = new ArrayList<>(old.stream().map((member) -> member.address()).toList());
 		Collections.shuffle(addresses, new Random(seed));
 		List<String> seeds = addresses.subList(0, 3)
 			.stream()
@@ -204,15 +208,17 @@ class RestartTests {
 			String name = "m" + i;
 			InetSocketAddress address = addresses.get(i);
 			old.stream()
-				.filter((member) -> member.running && (member.address.equals(address) || member.name.equals(name)))
+				.filter((member) -> member.isRunning()
+						&& (member.address().equals(address) || member.name().equals(name)))
 				.forEach(SimulatedMember::crash);
-			cluster.start(name, address, (config) -> config.withSeeds((some) -> some.withAddresses(seeds)));
-			cluster.run(Duration.ofMillis(150));
+			cluster.startMemberlist(name, address, (config) -> config.withSeeds((some) -> some.withAddresses(seeds)),
+					Delegates.none());
+			cluster.advance(Duration.ofMillis(150));
 		}
-		cluster.expect(cluster::agreed, Duration.ofSeconds(10), "all agree");
+		cluster.await("all agree", cluster::agreed, Duration.ofSeconds(10));
 		for (SimulatedMember member : cluster.running()) {
 			for (SimulatedMember other : cluster.running()) {
-				assertThat(member.eventsAbout(other.name)).as("%s is told of %s", member.name, other.name)
+				assertThat(member.memberEvents(other.name())).as("%s is told of %s", member.name(), other.name())
 					.filteredOn((type) -> type == MemberEvent.Type.FAILED)
 					.hasSizeLessThanOrEqualTo(1);
 			}

@@ -9,12 +9,13 @@ import java.util.List;
 import java.util.function.Predicate;
 
 import io.membership.Keyring;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.runtime.DropReason;
 import io.membership.runtime.FrameScanner;
 import io.membership.runtime.Transport;
 import io.membership.runtime.TransportHandler;
 import io.membership.runtime.TransportOptions;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.CodecSettings;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
@@ -72,7 +73,7 @@ public final class ScriptedPeer implements TransportHandler {
 	private int packetCount;
 
 	public ScriptedPeer(SimulatedCluster cluster, String name) {
-		this(cluster, name, cluster.simulation.nextAddress(), "");
+		this(cluster, name, cluster.simulation().nextAddress(), "");
 	}
 
 	public ScriptedPeer(SimulatedCluster cluster, String name, InetSocketAddress address, String label) {
@@ -85,7 +86,8 @@ public final class ScriptedPeer implements TransportHandler {
 		this.packets = new PacketCodec(settings);
 		this.streams = new StreamCodec(settings);
 		try {
-			this.transport = cluster.simulation.transportFactory()
+			this.transport = cluster.simulation()
+				.transportFactory()
 				.bind(TransportOptions.of(address, Duration.ofSeconds(10)));
 		}
 		catch (IOException ex) {
@@ -132,8 +134,8 @@ public final class ScriptedPeer implements TransportHandler {
 
 	/** Sends messages in one packet and gives the receiver a moment to handle it. */
 	public void tell(SimulatedMember to, Message... messages) {
-		send(to.address, messages);
-		this.cluster.run(MOMENT);
+		send(to.address(), messages);
+		this.cluster.advance(MOMENT);
 	}
 
 	/** Sends messages in one packet. */
@@ -177,9 +179,9 @@ public final class ScriptedPeer implements TransportHandler {
 
 		};
 		this.transport.runtime()
-			.execute(() -> this.transport.exchange(to.address, frame, Duration.ofSeconds(10), callback));
-		this.cluster.expect(() -> !outcome.isEmpty(), Duration.ofSeconds(11), "the exchange ends");
-		this.cluster.run(MOMENT);
+			.execute(() -> this.transport.exchange(to.address(), frame, Duration.ofSeconds(10), callback));
+		this.cluster.await("the exchange ends", () -> !outcome.isEmpty(), Duration.ofSeconds(11));
+		this.cluster.advance(MOMENT);
 		if (outcome.get(0) instanceof byte[] reply) {
 			return reply;
 		}
@@ -211,7 +213,7 @@ public final class ScriptedPeer implements TransportHandler {
 			@Override
 			public void message(Message message) {
 				ScriptedPeer.this.heard
-					.add(new Heard(ScriptedPeer.this.cluster.simulation.now(), from, message, number));
+					.add(new Heard(ScriptedPeer.this.cluster.simulation().now(), from, message, number));
 				answer(from, message);
 			}
 
@@ -248,7 +250,7 @@ public final class ScriptedPeer implements TransportHandler {
 		catch (WireException ex) {
 			throw new AssertionError(ex);
 		}
-		this.heard.add(new Heard(this.cluster.simulation.now(), from, request, -1));
+		this.heard.add(new Heard(this.cluster.simulation().now(), from, request, -1));
 		if (request instanceof Message.PushPull pushPull) {
 			reply.send(this.streams
 				.encodeReply(new Message.PushPull(pushPull.join(), List.copyOf(this.state), new byte[0])));

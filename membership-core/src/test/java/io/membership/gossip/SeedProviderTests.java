@@ -15,9 +15,10 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.gossip.internal.sync.SeedSource;
 import io.membership.netty.NettyTransportFactory;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +37,7 @@ class SeedProviderTests {
 
 	private static final Duration A_ROUND = Duration.ofSeconds(100);
 
-	private final SimulatedCluster cluster = new SimulatedCluster(91);
+	private final SimulatedCluster cluster = Memberlists.cluster(91);
 
 	private final AtomicInteger calls = new AtomicInteger();
 
@@ -63,36 +64,36 @@ class SeedProviderTests {
 	void whatTheProviderKnowsIsJoinedTogetherWithTheSeedsOfTheSettings() {
 		this.cluster.start("fixed");
 		this.cluster.start("found");
-		this.cluster.start("member", (config) -> config.withSeeds(
+		this.cluster.startMemberlist("member", (config) -> config.withSeeds(
 				(join) -> join.withAddresses(List.of("10.0.0.1:7946")).withProvider(() -> List.of("10.0.0.2:7946"))));
-		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(15), "all three are one cluster");
+		this.cluster.await("all three are one cluster", this.cluster::agreed, Duration.ofSeconds(15));
 	}
 
 	@Test
 	void aProviderThatKnowsNobodyYetIsAskedAgainSoonAndThenLessOften() {
 		List<String> known = new ArrayList<>();
 		SimulatedMember member = start("member", () -> List.copyOf(known));
-		this.cluster.run(Duration.ofSeconds(30));
+		this.cluster.advance(Duration.ofSeconds(30));
 		assertThat(this.calls.get()).isBetween(15, 40);
-		this.cluster.run(Duration.ofHours(1));
+		this.cluster.advance(Duration.ofHours(1));
 		assertThat(this.calls.get()).isBetween(40, 200);
-		assertThat(member.list.members()).hasSize(1);
+		assertThat(member.memberlist().members()).hasSize(1);
 		SimulatedMember found = this.cluster.start("found");
 		known.add("10.0.0.2");
-		this.cluster.expect(this.cluster::agreed, A_ROUND, "it is asked again and the member joins");
-		assertThat(found.list.members()).hasSize(2);
+		this.cluster.await("it is asked again and the member joins", this.cluster::agreed, A_ROUND);
+		assertThat(found.memberlist().members()).hasSize(2);
 	}
 
 	@Test
 	void aMemberThatFindsOnlyItselfGoesOnAsking() {
 		List<String> known = new ArrayList<>(List.of("10.0.0.1:7946"));
 		start("first", () -> List.copyOf(known));
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofSeconds(5));
 		int early = this.calls.get();
 		assertThat(early).isGreaterThan(1);
 		this.cluster.start("second");
 		known.add("10.0.0.2:7946");
-		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(15), "soon, and not only a minute later");
+		this.cluster.await("soon, and not only a minute later", this.cluster::agreed, Duration.ofSeconds(15));
 	}
 
 	@Test
@@ -100,22 +101,22 @@ class SeedProviderTests {
 		List<String> known = new ArrayList<>(List.of("10.0.0.1:7946"));
 		this.cluster.start("seed");
 		start("member", () -> List.copyOf(known));
-		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(15), "joined");
-		this.cluster.run(Duration.ofMinutes(60));
+		this.cluster.await("joined", this.cluster::agreed, Duration.ofSeconds(15));
+		this.cluster.advance(Duration.ofMinutes(60));
 		assertThat(this.calls.get()).isBetween(40, 130);
 		this.cluster.start("island");
 		known.add("10.0.0.3:7946");
-		this.cluster.expect(this.cluster::agreed, A_ROUND, "what is new is joined too");
+		this.cluster.await("what is new is joined too", this.cluster::agreed, A_ROUND);
 	}
 
 	@Test
 	void aMemberThatHasLeftAsksNoMore() {
 		this.cluster.start("seed");
 		SimulatedMember member = start("member", () -> List.of("10.0.0.1:7946", "10.0.0.77:7946"));
-		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(15), "joined");
-		this.cluster.await(member.list.leave(Duration.ofSeconds(10)));
+		this.cluster.await("joined", this.cluster::agreed, Duration.ofSeconds(15));
+		this.cluster.await(member.memberlist().leave(Duration.ofSeconds(10)));
 		int before = this.calls.get();
-		this.cluster.run(Duration.ofMinutes(10));
+		this.cluster.advance(Duration.ofMinutes(10));
 		assertThat(this.calls.get()).isEqualTo(before);
 	}
 
@@ -130,12 +131,12 @@ class SeedProviderTests {
 		}, () -> {
 			throw new NoClassDefFoundError("javax/jmdns/JmDNS");
 		}, () -> null)) {
-			SimulatedCluster world = new SimulatedCluster(92);
+			SimulatedCluster world = Memberlists.cluster(92);
 			world.start("seed");
-			world.start("member", (config) -> config
+			world.startMemberlist("member", (config) -> config
 				.withSeeds((join) -> join.withAddresses(List.of("10.0.0.1:7946")).withProvider(failing)));
-			world.expect(world::agreed, Duration.ofSeconds(15), "the seed of the settings is joined");
-			world.run(Duration.ofMinutes(10));
+			world.await("the seed of the settings is joined", world::agreed, Duration.ofSeconds(15));
+			world.advance(Duration.ofMinutes(10));
 			assertThat(world.agreed()).isTrue();
 		}
 	}
@@ -149,12 +150,12 @@ class SeedProviderTests {
 			}
 			return List.of("10.0.0.1:7946");
 		});
-		this.cluster.run(Duration.ofMinutes(61));
+		this.cluster.advance(Duration.ofMinutes(61));
 		assertThat(this.calls.get()).isGreaterThan(40);
 		assertThat(warnings()).hasSizeBetween(5, 8)
 			.allSatisfy((line) -> assertThat(line).contains("bad\\nINFO forged").doesNotContain("\n"));
 		problem.set(null);
-		this.cluster.run(A_ROUND);
+		this.cluster.advance(A_ROUND);
 		assertThat(lines(Level.INFO)).containsExactly("The seed provider answers again");
 	}
 
@@ -163,7 +164,7 @@ class SeedProviderTests {
 		this.cluster.start("seed");
 		start("member", () -> Arrays.asList(null, "", " ", ":1", "[::", "a/b/c", "\u0000", "x".repeat(5000),
 				"10.0.0.9:99999", "no.such.host.invalid:1", "10.0.0.1:7946"));
-		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(15), "the good one is joined");
+		this.cluster.await("the good one is joined", this.cluster::agreed, Duration.ofSeconds(15));
 		assertThat(warnings()).isEmpty();
 	}
 
@@ -174,9 +175,9 @@ class SeedProviderTests {
 			many.add("10.9." + i / 250 + "." + (1 + i % 250) + ":7946");
 		}
 		SimulatedMember member = start("member", () -> many);
-		this.cluster.expect(() -> member.list.metrics().count(Counter.REJOIN_ATTEMPTS) == 1, Duration.ofMinutes(10),
-				"the first attempt ends");
-		assertThat(member.list.metrics().count(Counter.PUSH_PULLS_FAILED)).isEqualTo(SeedSource.MAX_PROVIDED);
+		this.cluster.await("the first attempt ends",
+				() -> member.memberlist().metrics().count(Counter.REJOIN_ATTEMPTS) == 1, Duration.ofMinutes(10));
+		assertThat(member.memberlist().metrics().count(Counter.PUSH_PULLS_FAILED)).isEqualTo(SeedSource.MAX_PROVIDED);
 		assertThat(many).as("what the provider returned is left as it was").hasSize(5000).startsWith("10.9.0.1:7946");
 	}
 
@@ -184,11 +185,11 @@ class SeedProviderTests {
 	void anAnswerThatIsLateCountsTheNextTime() {
 		this.cluster.start("seed");
 		SimulatedMember member = start("member", () -> List.of("10.0.0.1:7946"));
-		this.cluster.simulation.node(member.address).stickBlocking(Duration.ofMinutes(2));
-		this.cluster.run(Duration.ofMinutes(1));
+		this.cluster.simulation().node(member.address()).stickBlocking(Duration.ofMinutes(2));
+		this.cluster.advance(Duration.ofMinutes(1));
 		assertThat(this.calls.get()).isZero();
 		assertThat(warnings()).hasSize(1).first().asString().contains("no answer within 5 s");
-		this.cluster.expect(this.cluster::agreed, Duration.ofMinutes(3), "what it said in the end is joined");
+		this.cluster.await("what it said in the end is joined", this.cluster::agreed, Duration.ofMinutes(3));
 	}
 
 	@Test
@@ -218,7 +219,7 @@ class SeedProviderTests {
 	}
 
 	private SimulatedMember start(String name, SeedProvider provider) {
-		return this.cluster.start(name, (config) -> config.withSeeds((join) -> join.withProvider(() -> {
+		return this.cluster.startMemberlist(name, (config) -> config.withSeeds((join) -> join.withProvider(() -> {
 			this.calls.incrementAndGet();
 			return provider.seeds();
 		})));

@@ -7,7 +7,8 @@ import java.util.List;
 
 import io.membership.ConfigException;
 import io.membership.Keyring;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,13 +22,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /** What may be configured, and what a member makes of it. */
 class SettingsTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(11);
+	private final SimulatedCluster cluster = Memberlists.cluster(11);
 
 	// M1
 	@Test
 	void memberlistsProtocolVersionIsSpokenUnlessAnotherIsSet() {
 		assertThat(MemberlistConfig.lan("a").versions().gossip()).isEqualTo(2);
-		assertThat(this.cluster.start("a").list.localMember().versions().protocolCurrent()).isEqualTo(2);
+		assertThat(this.cluster.start("a").memberlist().localMember().versions().protocolCurrent()).isEqualTo(2);
 	}
 
 	// M2
@@ -44,9 +45,9 @@ class SettingsTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4, 5 })
 	void everyProtocolVersionInRangeIsSpoken(int version) {
-		SimulatedMember member = this.cluster.start("a",
+		SimulatedMember member = this.cluster.startMemberlist("a",
 				(config) -> config.withVersions((versions) -> versions.withGossip(version)));
-		assertThat(member.list.localMember().versions().protocolCurrent()).isEqualTo(version);
+		assertThat(member.memberlist().localMember().versions().protocolCurrent()).isEqualTo(version);
 	}
 
 	@Test
@@ -81,25 +82,26 @@ class SettingsTests {
 	// M4
 	@Test
 	void withoutAKeyThereIsNoEncryption() {
-		SimulatedMember a = this.cluster.start("a",
+		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withEncryption((encryption) -> encryption.withKeyring(Keyring.empty())));
 		SimulatedMember b = this.cluster.start("b");
 		assertThat(this.cluster.await(a.join(b)).reached()).isEqualTo(1);
-		assertThat(a.list.keyring().isEmpty()).isTrue();
+		assertThat(a.memberlist().keyring().isEmpty()).isTrue();
 	}
 
 	// M6
 	@Test
 	void aKeyringAloneIsEnoughForEncryption() {
-		SimulatedMember a = this.cluster.start("a",
+		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withEncryption((encryption) -> encryption.withKeyring(TrafficTests.key(1))));
-		SimulatedMember b = this.cluster.start("b",
+		SimulatedMember b = this.cluster.startMemberlist("b",
 				(config) -> config.withEncryption((encryption) -> encryption.withKeyring(TrafficTests.key(1))));
-		this.cluster.simulation.network()
+		this.cluster.simulation()
+			.network()
 			.observe((from, to, packet, outcome) -> assertThat(new String(packet, StandardCharsets.ISO_8859_1))
 				.doesNotContain("Node"));
 		assertThat(this.cluster.await(a.join(b)).reached()).isEqualTo(1);
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(this.cluster.agreed()).isTrue();
 	}
 
@@ -110,16 +112,16 @@ class SettingsTests {
 		byte[] secret = new byte[32];
 		Arrays.fill(secret, (byte) 9);
 		Keyring keyring = Keyring.of(List.of(old));
-		SimulatedMember a = this.cluster.start("a",
+		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withEncryption((encryption) -> encryption.withKeyring(keyring)));
-		a.list.keyring().add(secret);
-		a.list.keyring().use(secret);
-		assertThat(a.list.keyring().primary()).isEqualTo(secret);
-		assertThat(a.list.keyring().keys()).containsExactly(secret, old);
-		SimulatedMember b = this.cluster.start("b", (config) -> config
+		a.memberlist().keyring().add(secret);
+		a.memberlist().keyring().use(secret);
+		assertThat(a.memberlist().keyring().primary()).isEqualTo(secret);
+		assertThat(a.memberlist().keyring().keys()).containsExactly(secret, old);
+		SimulatedMember b = this.cluster.startMemberlist("b", (config) -> config
 			.withEncryption((encryption) -> encryption.withKeyring(Keyring.of(List.of(secret, old)))));
 		assertThat(this.cluster.await(b.join(a)).reached()).isEqualTo(1);
-		SimulatedMember stranger = this.cluster.start("c",
+		SimulatedMember stranger = this.cluster.startMemberlist("c",
 				(config) -> config.withEncryption((encryption) -> encryption.withKeyring(Keyring.of(List.of(old)))));
 		assertThat(this.cluster.await(stranger.join(a)).reached()).isZero();
 	}
@@ -137,16 +139,18 @@ class SettingsTests {
 	// M28
 	@Test
 	void everyMemberKnowsTheVersionsOfTheOthers() {
-		SimulatedMember a = this.cluster.start("a",
+		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withVersions((versions) -> versions.withGossip(3)));
-		SimulatedMember b = this.cluster.start("b", (config) -> config
+		SimulatedMember b = this.cluster.startMemberlist("b", (config) -> config
 			.withVersions((versions) -> versions.withDelegateMin(2).withDelegateMax(7).withDelegateCurrent(4)));
-		SimulatedMember c = this.cluster.start("c", (config) -> config
+		SimulatedMember c = this.cluster.startMemberlist("c", (config) -> config
 			.withVersions((versions) -> versions.withDelegateMin(1).withDelegateMax(7).withDelegateCurrent(4)));
 		assertThat(this.cluster.await(c.join(b)).reached()).isEqualTo(1);
-		assertThat(c.list.member("b").orElseThrow().versions()).isEqualTo(new ProtocolVersions(1, 5, 2, 2, 7, 4));
-		assertThat(b.list.member("c").orElseThrow().versions()).isEqualTo(new ProtocolVersions(1, 5, 2, 1, 7, 4));
-		assertThat(a.list.localMember().versions()).isEqualTo(new ProtocolVersions(1, 5, 3, 0, 0, 0));
+		assertThat(c.memberlist().member("b").orElseThrow().versions())
+			.isEqualTo(new ProtocolVersions(1, 5, 2, 2, 7, 4));
+		assertThat(b.memberlist().member("c").orElseThrow().versions())
+			.isEqualTo(new ProtocolVersions(1, 5, 2, 1, 7, 4));
+		assertThat(a.memberlist().localMember().versions()).isEqualTo(new ProtocolVersions(1, 5, 3, 0, 0, 0));
 	}
 
 	@ParameterizedTest

@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.List;
 
 import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,37 +20,37 @@ class SimultaneousCrashTests {
 	@CsvSource({ "3, 1, 7", "6, 1, 10", "6, 3, 8", "5, 4, 8", "8, 4, 10", "20, 10, 12" })
 	void everySurvivorLearnsOfEveryCrashSoon(int size, int crashes, int seconds) {
 		for (int seed = 1; seed <= 20; seed++) {
-			SimulatedCluster cluster = new SimulatedCluster(seed);
+			SimulatedCluster cluster = Memberlists.cluster(seed);
 			List<SimulatedMember> members = cluster.form(size);
-			cluster.run(Duration.ofMillis(5000 + 47 * seed));
+			cluster.advance(Duration.ofMillis(5000 + 47 * seed));
 			members.subList(size - crashes, size).forEach(SimulatedMember::crash);
-			cluster.expect(cluster::agreed, Duration.ofSeconds(seconds), "the survivors agree");
-			assertThat(cluster.running())
-				.allSatisfy((member) -> assertThat(member.list.metrics().count(Counter.ACCUSATION_BRAKES)).isZero());
+			cluster.await("the survivors agree", cluster::agreed, Duration.ofSeconds(seconds));
+			assertThat(cluster.running()).allSatisfy(
+					(member) -> assertThat(member.memberlist().metrics().count(Counter.ACCUSATION_BRAKES)).isZero());
 		}
 	}
 
 	@Test
 	void hostsThatVanishTogetherAreDetectedWithoutTheirAnswer() {
 		for (int seed = 1; seed <= 20; seed++) {
-			SimulatedCluster cluster = new SimulatedCluster(seed);
+			SimulatedCluster cluster = Memberlists.cluster(seed);
 			List<SimulatedMember> members = cluster.form(6);
-			cluster.simulation.network().refuseConnections(false);
+			cluster.simulation().network().refuseConnections(false);
 			members.subList(3, 6).forEach(SimulatedMember::crash);
-			cluster.expect(cluster::agreed, Duration.ofSeconds(40), "the survivors agree");
-			assertThat(cluster.running())
-				.allSatisfy((member) -> assertThat(member.list.metrics().count(Counter.ACCUSATION_BRAKES)).isZero());
+			cluster.await("the survivors agree", cluster::agreed, Duration.ofSeconds(40));
+			assertThat(cluster.running()).allSatisfy(
+					(member) -> assertThat(member.memberlist().metrics().count(Counter.ACCUSATION_BRAKES)).isZero());
 		}
 	}
 
 	@Test
 	void aProcessThatIsPausedIsNotTakenForOneThatHasEnded() {
-		SimulatedCluster cluster = new SimulatedCluster(7);
+		SimulatedCluster cluster = Memberlists.cluster(7);
 		List<SimulatedMember> members = cluster.form(6);
 		SimulatedMember paused = members.get(5);
 		paused.pause(Duration.ofSeconds(3));
-		cluster.run(Duration.ofSeconds(30));
-		assertThat(members.get(0).eventsAbout(paused.name)).doesNotContain(MemberEvent.Type.FAILED);
+		cluster.advance(Duration.ofSeconds(30));
+		assertThat(members.get(0).memberEvents(paused.name())).doesNotContain(MemberEvent.Type.FAILED);
 	}
 
 }

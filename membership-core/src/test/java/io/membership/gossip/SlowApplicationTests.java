@@ -10,8 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.membership.gossip.MemberEvent.Type;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.netty.NettyTransportFactory;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Eventually;
 import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
@@ -25,24 +26,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Code of the application that blocks or throws, and what becomes of the member. */
 class SlowApplicationTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(37);
+	private final SimulatedCluster cluster = Memberlists.cluster(37);
 
 	// H9
 	@Test
 	void anApplicationThatBlocksForAMinuteCostsNobodyTheMembership() {
 		List<SimulatedMember> members = this.cluster.form(8);
-		this.cluster.run(Duration.ofSeconds(1));
-		members.forEach((member) -> member.events.clear());
-		this.cluster.simulation.node(members.get(2).address).stickBlocking(Duration.ofMinutes(1));
-		this.cluster.run(Duration.ofSeconds(10));
+		this.cluster.advance(Duration.ofSeconds(1));
+		members.forEach(SimulatedMember::clearEvents);
+		this.cluster.simulation().node(members.get(2).address()).stickBlocking(Duration.ofMinutes(1));
+		this.cluster.advance(Duration.ofSeconds(10));
 		members.get(7).crash();
-		this.cluster.run(Duration.ofSeconds(45));
-		assertThat(members.get(2).status("m7")).as("readers see it at once").isEqualTo(MemberStatus.FAILED);
-		assertThat(members.get(2).events).isEmpty();
-		this.cluster.run(Duration.ofSeconds(30));
-		assertThat(members.get(2).eventsAbout("m7")).endsWith(Type.FAILED);
+		this.cluster.advance(Duration.ofSeconds(45));
+		assertThat(members.get(2).statusOf("m7")).as("readers see it at once").isEqualTo(MemberStatus.FAILED);
+		assertThat(members.get(2).memberEvents()).isEmpty();
+		this.cluster.advance(Duration.ofSeconds(30));
+		assertThat(members.get(2).memberEvents("m7")).endsWith(Type.FAILED);
 		for (SimulatedMember member : this.cluster.running()) {
-			assertThat(member.events).filteredOn((event) -> !event.member().name().equals("m7")).isEmpty();
+			assertThat(member.memberEvents()).filteredOn((event) -> !event.member().name().equals("m7")).isEmpty();
 		}
 	}
 
@@ -134,51 +135,51 @@ class SlowApplicationTests {
 				}
 
 			});
-		SimulatedMember a = this.cluster.start("a", this.cluster.simulation.nextAddress(), (config) -> config,
-				throwing);
+		SimulatedMember a = this.cluster.startMemberlist("a", this.cluster.simulation().nextAddress(),
+				(config) -> config, throwing);
 		SimulatedMember b = this.cluster.start("b");
-		Duration start = this.cluster.simulation.now();
+		Duration start = this.cluster.simulation().now();
 		assertThat(this.cluster.await(a.join(b)).reached()).isEqualTo(1);
-		assertThat(this.cluster.simulation.now().minus(start)).as("no time-out is waited for")
+		assertThat(this.cluster.simulation().now().minus(start)).as("no time-out is waited for")
 			.isLessThan(Duration.ofMillis(500));
-		this.cluster.await(b.list.sendReliable(b.list.member("a").orElseThrow(), new byte[] { 1 }));
-		this.cluster.run(Duration.ofMinutes(2));
+		this.cluster.await(b.memberlist().sendReliable(b.memberlist().member("a").orElseThrow(), new byte[] { 1 }));
+		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(this.cluster.agreed()).isTrue();
-		assertThat(a.list.metrics().listeners().errors()).isGreaterThan(5);
+		assertThat(a.memberlist().metrics().listeners().errors()).isGreaterThan(5);
 	}
 
 	// H9
 	@ParameterizedTest
 	@ValueSource(strings = { "exception", "assertion", "linkage", "stack" })
 	void aVetoThatThrowsIsAVeto(String kind) {
-		SimulatedMember a = this.cluster.start("a", this.cluster.simulation.nextAddress(), (config) -> config,
-				Delegates.none().withMerge((members) -> {
+		SimulatedMember a = this.cluster.startMemberlist("a", this.cluster.simulation().nextAddress(),
+				(config) -> config, Delegates.none().withMerge((members) -> {
 					fail(kind);
 					return null;
 				}));
-		SimulatedMember b = this.cluster.start("b", this.cluster.simulation.nextAddress(), (config) -> config,
-				Delegates.none().withAlive((member) -> {
+		SimulatedMember b = this.cluster.startMemberlist("b", this.cluster.simulation().nextAddress(),
+				(config) -> config, Delegates.none().withAlive((member) -> {
 					fail(kind);
 					return null;
 				}));
 		JoinResult result = this.cluster.await(a.join(b));
 		assertThat(result.reached()).isZero();
 		assertThat(result.failures().values()).singleElement().asString().contains("vetoed", "failed");
-		this.cluster.run(Duration.ofSeconds(5));
-		assertThat(a.alive()).containsExactly("a");
-		assertThat(b.alive()).containsExactly("b");
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(Memberlists.unsuspected(a)).containsExactly("a");
+		assertThat(Memberlists.unsuspected(b)).containsExactly("b");
 	}
 
 	// H9
 	@Test
 	void membersThatComeAndGoWhileTheApplicationIsStuckDoNotFillTheMemory() {
 		List<MemberEvent> told = new ArrayList<>();
-		SimulatedMember a = this.cluster.start("a", this.cluster.simulation.nextAddress(),
-				(config) -> SimulatedCluster.quiet(config).withEventQueueCapacity(100),
+		SimulatedMember a = this.cluster.startMemberlist("a", this.cluster.simulation().nextAddress(),
+				(config) -> Memberlists.quiet(config).withEventQueueCapacity(100),
 				Delegates.none().withEvents(told::add));
 		ScriptedPeer churn = ScriptedPeer.joined(this.cluster, "churn", a);
 		told.clear();
-		this.cluster.simulation.node(a.address).stickBlocking(Duration.ofMinutes(1));
+		this.cluster.simulation().node(a.address()).stickBlocking(Duration.ofMinutes(1));
 		for (int i = 0; i < 4_000; i += 20) {
 			Message[] messages = new Message[42];
 			for (int j = 0; j < 20; j++) {
@@ -190,34 +191,34 @@ class SlowApplicationTests {
 			messages[40] = ScriptedPeer.alive("flap", i + 2, churn.address, new byte[0], ScriptedPeer.VSN);
 			messages[41] = new Message.Dead(i + 2, "flap", "churn");
 			churn.tell(a, messages);
-			assertThat(a.list.metrics().listeners().depth()).isLessThanOrEqualTo(2 * 100 + 2);
+			assertThat(a.memberlist().metrics().listeners().depth()).isLessThanOrEqualTo(2 * 100 + 2);
 		}
-		assertThat(a.list.metrics().listeners().merged()).isPositive();
+		assertThat(a.memberlist().metrics().listeners().merged()).isPositive();
 		churn.tell(a, ScriptedPeer.alive("flap", 9_000, churn.address, new byte[0], ScriptedPeer.VSN));
-		this.cluster.run(Duration.ofMinutes(2));
+		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(told).filteredOn((event) -> event.member().name().equals("flap"))
 			.last()
 			.extracting(MemberEvent::type)
 			.isEqualTo(Type.JOINED);
 		assertThat(told.size()).isLessThan(300);
-		assertThat(a.list.metrics().listeners().depth()).isZero();
+		assertThat(a.memberlist().metrics().listeners().depth()).isZero();
 	}
 
 	// H9
 	@Test
 	void messagesThatFindTheQueueFullAreDroppedAndCounted() {
-		SimulatedMember a = this.cluster.start("a",
-				(config) -> SimulatedCluster.quiet(config).withEventQueueCapacity(16));
+		SimulatedMember a = this.cluster.startMemberlist("a",
+				(config) -> Memberlists.quiet(config).withEventQueueCapacity(16));
 		ScriptedPeer peer = new ScriptedPeer(this.cluster, "peer");
-		this.cluster.run(Duration.ofSeconds(1));
-		this.cluster.simulation.node(a.address).stickBlocking(Duration.ofMinutes(1));
+		this.cluster.advance(Duration.ofSeconds(1));
+		this.cluster.simulation().node(a.address()).stickBlocking(Duration.ofMinutes(1));
 		for (int i = 0; i < 50; i++) {
 			peer.tell(a, new Message.User(new byte[] { (byte) i }));
 		}
-		assertThat(a.list.metrics().drops(GossipDrop.APPLICATION_QUEUE_FULL)).isEqualTo(34);
-		this.cluster.run(Duration.ofMinutes(2));
-		assertThat(a.messages).hasSize(16);
-		assertThat(a.messages.get(15)).as("the oldest are kept, in order").containsExactly(15);
+		assertThat(a.memberlist().metrics().drops(GossipDrop.APPLICATION_QUEUE_FULL)).isEqualTo(34);
+		this.cluster.advance(Duration.ofMinutes(2));
+		assertThat(a.messages()).hasSize(16);
+		assertThat(a.messages().get(15)).as("the oldest are kept, in order").containsExactly(15);
 	}
 
 	private static void fail(String kind) {

@@ -14,6 +14,7 @@ import io.membership.runtime.FrameScanner;
 import io.membership.runtime.Transport;
 import io.membership.runtime.TransportHandler;
 import io.membership.runtime.TransportOptions;
+import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.wire.CodecSettings;
 import io.membership.wire.Message;
 import io.membership.wire.StreamCodec;
@@ -39,10 +40,11 @@ public final class StreamPeer implements TransportHandler {
 	private final Transport transport;
 
 	StreamPeer(SimulatedCluster cluster, BiConsumer<Message, FrameReply> treatment) {
-		this.address = cluster.simulation.nextAddress();
+		this.address = cluster.simulation().nextAddress();
 		this.treatment = treatment;
 		try {
-			this.transport = cluster.simulation.transportFactory()
+			this.transport = cluster.simulation()
+				.transportFactory()
 				.bind(TransportOptions.of(this.address, Duration.ofMinutes(5)));
 		}
 		catch (IOException ex) {

@@ -12,10 +12,11 @@ import java.util.zip.CRC32;
 
 import io.membership.Keyring;
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.runtime.DropReason;
 import io.membership.runtime.TransportDrop;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
 import io.membership.wire.MessageType;
@@ -31,8 +32,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /** What a member sends and answers, packet by packet and stream by stream. */
 public class TrafficTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(5,
-			(config) -> SimulatedCluster.quiet(config).withTransport((transport) -> transport.withCompression(false)));
+	private final SimulatedCluster cluster = Memberlists.cluster(5,
+			(config) -> Memberlists.quiet(config).withTransport((transport) -> transport.withCompression(false)));
 
 	private final SimulatedMember a = this.cluster.start("a");
 
@@ -65,9 +66,9 @@ public class TrafficTests {
 	@Test
 	void aPingForAnotherNodeGetsNoAck() {
 		this.peer.tell(this.a, ping(1, "b"));
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(this.peer.heard(Message.Ack.class)).isEmpty();
-		assertThat(this.a.list.metrics().drops(GossipDrop.WRONG_NODE)).isEqualTo(1);
+		assertThat(this.a.memberlist().metrics().drops(GossipDrop.WRONG_NODE)).isEqualTo(1);
 	}
 
 	// N4
@@ -78,7 +79,7 @@ public class TrafficTests {
 		assertThat(this.peer.heard(Message.Ack.class)).extracting(Message.Ack::seqNo).containsExactly(99L);
 		assertThat(target.heard(Message.Ping.class)).singleElement()
 			.satisfies((ping) -> assertThat(ping.sourceNode()).isEqualTo("a"));
-		this.cluster.run(Duration.ofSeconds(2));
+		this.cluster.advance(Duration.ofSeconds(2));
 		assertThat(this.peer.heard(Message.Nack.class)).isEmpty();
 	}
 
@@ -89,11 +90,11 @@ public class TrafficTests {
 		ScriptedPeer target = ScriptedPeer.joined(this.cluster, "target", this.a);
 		target.acks = false;
 		this.peer.tell(this.a, indirect(99, target, wanted));
-		this.cluster.run(Duration.ofSeconds(2));
+		this.cluster.advance(Duration.ofSeconds(2));
 		assertThat(this.peer.heard(Message.Ack.class)).isEmpty();
 		assertThat(this.peer.heard(Message.Nack.class)).hasSize(nacks)
 			.allSatisfy((nack) -> assertThat(nack.seqNo()).isEqualTo(99));
-		assertThat(((DefaultMemberlist) this.a.list).core().parts().acks.size()).isZero();
+		assertThat(((DefaultMemberlist) this.a.memberlist()).core().parts().acks.size()).isZero();
 	}
 
 	// N5
@@ -106,7 +107,7 @@ public class TrafficTests {
 	@Test
 	void aPingOnAStreamForAnotherNodeIsClosedWithoutAnAnswer() {
 		assertThatThrownBy(() -> this.peer.request(this.a, ping(23, "b"))).hasMessage("no reply");
-		assertThat(this.a.list.metrics().drops(GossipDrop.WRONG_NODE)).isEqualTo(1);
+		assertThat(this.a.memberlist().metrics().drops(GossipDrop.WRONG_NODE)).isEqualTo(1);
 	}
 
 	// N5
@@ -114,7 +115,7 @@ public class TrafficTests {
 	@CsvSource({ "right, TCP", "wrong-sequence, FAILED", "wrong-type, FAILED", "error, FAILED", "close, FAILED",
 			"mute, FAILED" })
 	void onlyTheRightAnswerToAPingOnAStreamCounts(String answer, ProbeOutcome outcome) {
-		SimulatedCluster cluster = new SimulatedCluster(5, SimulatedCluster::unassisted);
+		SimulatedCluster cluster = Memberlists.cluster(5, Memberlists::unassisted);
 		SimulatedMember prober = cluster.start("prober");
 		StreamPeer[] target = new StreamPeer[1];
 		target[0] = new StreamPeer(cluster, (request, reply) -> {
@@ -132,9 +133,9 @@ public class TrafficTests {
 		});
 		ScriptedPeer introducer = new ScriptedPeer(cluster, "introducer");
 		introducer.tell(prober, ScriptedPeer.alive("target", 1, target[0].address, new byte[0], ScriptedPeer.VSN));
-		cluster.expect(() -> prober.list.metrics().probes(outcome) > 0, Duration.ofSeconds(4), "the probe ends");
+		cluster.await("the probe ends", () -> prober.memberlist().metrics().probes(outcome) > 0, Duration.ofSeconds(4));
 		assertThat(target[0].requests).isNotEmpty();
-		assertThat(prober.status("target"))
+		assertThat(prober.statusOf("target"))
 			.isEqualTo((outcome == ProbeOutcome.TCP) ? MemberStatus.ALIVE : MemberStatus.SUSPECT);
 	}
 
@@ -143,7 +144,7 @@ public class TrafficTests {
 	void aPushPullCarriesTheStateBothWaysOnOneConnection() {
 		Message.PushPull answer = this.peer.exchange(this.a, false, this.peer.entry(1, MemberStatus.ALIVE));
 		assertThat(answer.nodes()).extracting(Message.NodeState::name).containsExactly("a");
-		assertThat(this.a.status("peer")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(this.a.statusOf("peer")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(this.peer.exchange(this.a, true).nodes()).extracting(Message.NodeState::name)
 			.containsExactlyInAnyOrder("a", "peer");
 	}
@@ -158,26 +159,27 @@ public class TrafficTests {
 	// N7
 	@Test
 	void gossipRidesOnPingsAndAcksWithinThePacketBudget() {
-		SimulatedCluster cluster = new SimulatedCluster(8,
-				(config) -> SimulatedCluster.unassisted(config)
+		SimulatedCluster cluster = Memberlists.cluster(8,
+				(config) -> Memberlists.unassisted(config)
 					.withTransport((transport) -> transport.withCompression(false))
 					.withGossip((gossip) -> gossip.withNodes(0).withInterval(Duration.ofHours(1))));
 		AtomicInteger largest = new AtomicInteger();
-		cluster.simulation.network()
+		cluster.simulation()
+			.network()
 			.observe((from, to, packet, outcome) -> largest.accumulateAndGet(packet.length, Math::max));
 		SimulatedMember sender = cluster.start("sender");
 		ScriptedPeer listener = ScriptedPeer.joined(cluster, "listener", sender);
 		for (int i = 0; i < 40; i++) {
-			sender.list.broadcast(Broadcast.unique(new byte[100 + i]));
+			sender.memberlist().broadcast(Broadcast.unique(new byte[100 + i]));
 		}
-		cluster.run(Duration.ofSeconds(10));
+		cluster.advance(Duration.ofSeconds(10));
 		// nothing but pings and acks is sent without gossip rounds
 		assertThat(listener.heard(Message.User.class)).hasSizeGreaterThan(40);
 		assertThat(listener.heard(Message.Ping.class)).isNotEmpty();
-		assertThat(largest.get()).isBetween(1300, sender.list.config().gossip().udpBufferSize());
+		assertThat(largest.get()).isBetween(1300, sender.memberlist().config().gossip().udpBufferSize());
 		int before = listener.heard(Message.User.class).size();
-		sender.list.broadcast(Broadcast.unique(new byte[10]));
-		cluster.run(Duration.ofMillis(1));
+		sender.memberlist().broadcast(Broadcast.unique(new byte[10]));
+		cluster.advance(Duration.ofMillis(1));
 		listener.tell(sender, ping(5, "sender"));
 		assertThat(listener.heard(Message.Ack.class)).isNotEmpty();
 		assertThat(listener.heard(Message.User.class)).hasSizeGreaterThan(before);
@@ -190,13 +192,13 @@ public class TrafficTests {
 		AtomicInteger gossiped = new AtomicInteger();
 		this.peer.vsn = new byte[] { 1, (byte) version, 2, 0, 0, 0 };
 		this.peer.tell(this.a, this.peer.alive(1));
-		this.cluster.run(Duration.ofSeconds(5));
-		this.cluster.simulation.network().observe((from, to, packet, outcome) -> {
+		this.cluster.advance(Duration.ofSeconds(5));
+		this.cluster.simulation().network().observe((from, to, packet, outcome) -> {
 			gossiped.incrementAndGet();
 			assertThat(packet[0] == MessageType.HAS_CRC.code()).isEqualTo(crc);
 		});
-		this.a.list.broadcast(Broadcast.unique(new byte[] { 1 }));
-		this.cluster.run(Duration.ofSeconds(5));
+		this.a.memberlist().broadcast(Broadcast.unique(new byte[] { 1 }));
+		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(gossiped).hasPositiveValue();
 		assertThat(this.peer.heard(Message.User.class)).isNotEmpty();
 	}
@@ -205,11 +207,11 @@ public class TrafficTests {
 	@Test
 	void aPacketWhoseCrcDoesNotMatchIsDropped() {
 		byte[] ping = MessageCodec.encode(ping(1, "a"));
-		this.peer.send(this.a.address, crc(ping, 0));
-		this.peer.send(this.a.address, crc(ping, 1));
-		this.cluster.run(Duration.ofSeconds(1));
+		this.peer.send(this.a.address(), crc(ping, 0));
+		this.peer.send(this.a.address(), crc(ping, 1));
+		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(this.peer.heard(Message.Ack.class)).hasSize(1);
-		assertThat(this.a.list.metrics().drops(WireDrop.CRC_MISMATCH)).isEqualTo(1);
+		assertThat(this.a.memberlist().metrics().drops(WireDrop.CRC_MISMATCH)).isEqualTo(1);
 	}
 
 	// N10, N11, N13
@@ -221,13 +223,13 @@ public class TrafficTests {
 				if (length > 0) {
 					packet[0] = (byte) type;
 				}
-				this.peer.send(this.a.address, packet);
+				this.peer.send(this.a.address(), packet);
 			}
 		}
-		this.peer.send(this.a.address, new byte[] { (byte) MessageType.COMPOUND.code(), 1, 0, 0 });
-		this.cluster.run(Duration.ofSeconds(1));
-		assertThat(this.a.list.metrics().drops(WireDrop.EMPTY)).isPositive();
-		assertThat(this.a.list.metrics().drops(TransportDrop.INTERNAL_ERROR)).isZero();
+		this.peer.send(this.a.address(), new byte[] { (byte) MessageType.COMPOUND.code(), 1, 0, 0 });
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(this.a.memberlist().metrics().drops(WireDrop.EMPTY)).isPositive();
+		assertThat(this.a.memberlist().metrics().drops(TransportDrop.INTERNAL_ERROR)).isZero();
 		this.peer.heard.clear();
 		this.peer.tell(this.a, ping(77, "a"));
 		assertThat(this.peer.heard(Message.Ack.class)).hasSize(1);
@@ -236,21 +238,21 @@ public class TrafficTests {
 	// N12
 	@Test
 	void whoJoinsWithAnotherKeyIsToldThatItFailed() {
-		SimulatedMember one = this.cluster.start("one",
+		SimulatedMember one = this.cluster.startMemberlist("one",
 				(config) -> config.withEncryption((encryption) -> encryption.withKeyring(key(1))));
-		SimulatedMember other = this.cluster.start("other",
+		SimulatedMember other = this.cluster.startMemberlist("other",
 				(config) -> config.withEncryption((encryption) -> encryption.withKeyring(key(2))));
 		JoinResult result = this.cluster.await(other.join(one));
 		assertThat(result.reached()).isZero();
 		assertThat(result.failures()).hasSize(1);
-		assertThat(one.list.members()).hasSize(1);
-		assertThat(one.list.metrics().drops(WireDrop.DECRYPTION_FAILED)).isPositive();
+		assertThat(one.memberlist().members()).hasSize(1);
+		assertThat(one.memberlist().metrics().drops(WireDrop.DECRYPTION_FAILED)).isPositive();
 	}
 
 	// N12
 	@Test
 	void whoJoinsInPlaintextIsToldThatThereIsEncryption() {
-		SimulatedMember one = this.cluster.start("one",
+		SimulatedMember one = this.cluster.startMemberlist("one",
 				(config) -> config.withEncryption((encryption) -> encryption.withKeyring(key(1))));
 		assertThat(this.cluster.await(this.a.join(one)).failures().values()).singleElement()
 			.asString()
@@ -288,7 +290,7 @@ public class TrafficTests {
 	private Map<DropReason, Long> drops() {
 		Map<DropReason, Long> drops = new HashMap<>();
 		for (DropReason reason : MemberlistMetrics.dropReasons()) {
-			long count = this.a.list.metrics().drops(reason);
+			long count = this.a.memberlist().metrics().drops(reason);
 			if (count > 0) {
 				drops.put(reason, count);
 			}

@@ -13,13 +13,14 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.ConfigException;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterMetrics;
-import io.membership.cluster.ListeningNode;
+import io.membership.cluster.ClusterScenario;
 import io.membership.cluster.MemberEventType;
 import io.membership.cluster.MemberState;
-import io.membership.cluster.SimulatedMembers;
 import io.membership.cluster.file.FileVectors;
 import io.membership.cluster.snapshot.Snapshot;
 import io.membership.cluster.snapshot.SnapshotFile;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.ProgramResult;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,7 +36,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 /** Clusters of which a member keeps a snapshot, in virtual time but with a real file. */
 class ClusterSnapshotTests {
 
-	private final SimulatedMembers members = new SimulatedMembers(21);
+	private final SimulatedCluster world = SimulatedCluster.of(0).seed(21).start();
 
 	@TempDir
 	private Path directory;
@@ -49,26 +50,28 @@ class ClusterSnapshotTests {
 
 	@Test
 	void whoCrashedFindsItsClusterAgainWithoutBeingToldWhere() {
-		List<ListeningNode> three = form();
-		ListeningNode again = three.get(2).crashAndRestart();
-		this.members.expect(() -> again.alive() == 3, 5);
-		this.members.run(60);
+		List<SimulatedMember> three = form();
+		three.get(2).crash();
+		SimulatedMember again = three.get(2).start();
+		this.world.await(() -> again.alive().size() == 3, Duration.ofSeconds(5));
+		this.world.advance(Duration.ofSeconds(60));
 		assertThat(three.get(0).cluster().member("n2").orElseThrow().state()).isEqualTo(MemberState.ALIVE);
 	}
 
 	@Test
 	void whoCrashedHearsNoEventTwiceAndMissesNone() {
-		List<ListeningNode> three = form();
+		List<SimulatedMember> three = form();
 		event(three.get(0), "before");
-		this.members.run(2);
+		this.world.advance(Duration.ofSeconds(2));
 		assertThat(three.get(2).userEvents()).containsExactly("deploy=before");
-		three.get(2).faults().crash();
+		three.get(2).crash();
+		three.get(2).clearEvents();
 		event(three.get(0), "meanwhile");
-		this.members.run(2);
-		ListeningNode again = three.get(2).restart();
-		this.members.expect(() -> again.alive() == 3, 5);
+		this.world.advance(Duration.ofSeconds(2));
+		SimulatedMember again = three.get(2).start();
+		this.world.await(() -> again.alive().size() == 3, Duration.ofSeconds(5));
 		event(three.get(1), "after");
-		this.members.run(60);
+		this.world.advance(Duration.ofSeconds(60));
 		assertThat(again.userEvents()).containsExactly("deploy=meanwhile", "deploy=after");
 	}
 
@@ -76,27 +79,27 @@ class ClusterSnapshotTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 120 })
 	void membersThatRestartWhileTheNetworkIsDownMeetAgain(int secondsBefore) {
-		List<ListeningNode> three = new ArrayList<>();
+		List<SimulatedMember> three = new ArrayList<>();
 		for (String name : List.of("n0", "n1", "n2")) {
-			three.add(this.members.start(name,
+			three.add(this.world.start(name,
 					(config) -> config.withSnapshot((snapshot) -> snapshot.withPath(this.directory.resolve(name)))));
 		}
-		this.members.join(three);
-		this.members.simulation()
-			.network()
-			.partition(three.stream().map((member) -> List.of(member.address())).toList());
-		this.members.run(secondsBefore);
-		List<ListeningNode> again = three.stream().map(ListeningNode::crashAndRestart).toList();
-		this.members.run(60);
-		this.members.simulation().network().heal();
-		this.members.expect(() -> again.stream().allMatch((member) -> member.alive() == 3), 300);
+		ClusterScenario.formAndSettle(this.world, three);
+		this.world.simulation().network().partition(three.stream().map((member) -> List.of(member.address())).toList());
+		this.world.advance(Duration.ofSeconds(secondsBefore));
+		three.forEach(SimulatedMember::crash);
+		three.forEach(SimulatedMember::start);
+		this.world.advance(Duration.ofSeconds(60));
+		this.world.simulation().network().heal();
+		this.world.await(() -> three.stream().allMatch((member) -> member.alive().size() == 3),
+				Duration.ofSeconds(300));
 	}
 
 	@Test
 	void theClocksGoOnWhereTheyWere() throws IOException {
 		Files.writeString(this.path, "clock: 70\nevent-clock: 80\nquery-clock: 90\n");
-		ListeningNode member = this.members.start("n0", this::snapshot);
-		this.members.run(1);
+		SimulatedMember member = this.world.start("n0", this::snapshot);
+		this.world.advance(Duration.ofSeconds(1));
 		assertThat(member.cluster().metrics().value(ClusterMetrics.Gauge.MEMBER_TIME)).isEqualTo(71);
 		assertThat(member.cluster().metrics().value(ClusterMetrics.Gauge.EVENT_TIME)).isEqualTo(81);
 		assertThat(member.cluster().metrics().value(ClusterMetrics.Gauge.QUERY_TIME)).isEqualTo(91);
@@ -106,11 +109,11 @@ class ClusterSnapshotTests {
 	@Test
 	void clocksThatAreFarAheadAreFollowedByAllSoThatNoMemberMissesLaterEvents() throws IOException {
 		Files.writeString(this.path, "clock: 2100000000000\nevent-clock: 2100000000000\nquery-clock: 2100000000000\n");
-		List<ListeningNode> three = form();
-		this.members.run(120);
-		for (ListeningNode from : three) {
+		List<SimulatedMember> three = form();
+		this.world.advance(Duration.ofSeconds(120));
+		for (SimulatedMember from : three) {
 			event(from, from.name());
-			this.members.run(2);
+			this.world.advance(Duration.ofSeconds(2));
 		}
 		assertThat(three)
 			.allSatisfy((node) -> assertThat(node.userEvents()).containsExactly("deploy=n0", "deploy=n1", "deploy=n2"));
@@ -118,25 +121,25 @@ class ClusterSnapshotTests {
 
 	@Test
 	void whoHasLeftStaysAlone() throws IOException {
-		List<ListeningNode> three = form();
-		this.members.await(three.get(2).cluster().leave());
-		this.members.await(three.get(2).cluster().shutdown());
+		List<SimulatedMember> three = form();
+		this.world.await(three.get(2).cluster().leave());
+		this.world.await(three.get(2).cluster().shutdown());
 		assertThat(Files.readString(this.path)).endsWith("leave\n");
-		ListeningNode again = three.get(2).restart();
-		this.members.run(60);
-		assertThat(again.alive()).isEqualTo(1);
+		SimulatedMember again = three.get(2).start();
+		this.world.advance(Duration.ofSeconds(60));
+		assertThat(again.alive()).hasSize(1);
 	}
 
 	@Test
 	void whoHasLeftAndIsToRejoinFindsItsClusterAgain() {
-		List<ListeningNode> three = List.of(this.members.start("n0", (config) -> config),
-				this.members.start("n1", (config) -> config), this.members.start("n2",
+		List<SimulatedMember> three = List.of(this.world.start("n0", (config) -> config),
+				this.world.start("n1", (config) -> config), this.world.start("n2",
 						(config) -> snapshot(config).withSnapshot((snapshot) -> snapshot.withRejoinAfterLeave(true))));
-		this.members.join(three);
-		this.members.await(three.get(2).cluster().leave());
-		this.members.await(three.get(2).cluster().shutdown());
-		ListeningNode again = three.get(2).restart();
-		this.members.expect(() -> again.alive() == 3 && three.get(0).alive() == 3, 60);
+		ClusterScenario.formAndSettle(this.world, three);
+		this.world.await(three.get(2).cluster().leave());
+		this.world.await(three.get(2).cluster().shutdown());
+		SimulatedMember again = three.get(2).start();
+		this.world.await(() -> again.alive().size() == 3 && three.get(0).alive().size() == 3, Duration.ofSeconds(60));
 	}
 
 	@Test
@@ -144,66 +147,65 @@ class ClusterSnapshotTests {
 		String agents = new String(FileVectors.bytes("snapshot_agent"), StandardCharsets.UTF_8);
 		// as after a crash; the agent of the vector left in the end
 		Files.writeString(this.path, agents.substring(0, agents.indexOf("leave\n")));
-		ListeningNode there = this.members.start("ag-b", new InetSocketAddress("127.0.0.1", 27942), (config) -> config,
-				(config) -> config);
-		ListeningNode here = this.members.start("ag-a", new InetSocketAddress("127.0.0.1", 27941), (config) -> config,
-				this::snapshot);
-		this.members.expect(() -> here.alive() == 2 && there.alive() == 2, 5);
+		SimulatedMember there = this.world.create("ag-b", new InetSocketAddress("127.0.0.1", 27942), (config) -> config)
+			.start();
+		SimulatedMember here = this.world.create("ag-a", new InetSocketAddress("127.0.0.1", 27941), this::snapshot)
+			.start();
+		this.world.await(() -> here.alive().size() == 2 && there.alive().size() == 2, Duration.ofSeconds(5));
 		assertThat(here.cluster().metrics().value(ClusterMetrics.Gauge.MEMBER_TIME)).isGreaterThan(4);
 	}
 
 	@Test
 	void thoseOfTheSnapshotAreTriedOneByOneUntilOneAnswers() throws IOException {
-		ListeningNode alive = this.members.start("alive", (config) -> config);
+		SimulatedMember alive = this.world.start("alive", (config) -> config);
 		StringBuilder text = new StringBuilder(
-				"alive: me 10.9.9.9:1\nalive: slash/ed " + alive.text() + "\ngarbage\n\0\0\nalive: torn 10.");
+				"alive: me 10.9.9.9:1\nalive: slash/ed " + alive.joinAddress() + "\ngarbage\n\0\0\nalive: torn 10.");
 		for (int i = 0; i < 5; i++) {
 			text.insert(0, "alive: gone" + i + " 10.200.0." + i + ":7946\n");
 		}
 		Files.writeString(this.path, text.toString());
-		ListeningNode me = this.members.start("me", this::snapshot);
-		this.members.expect(() -> me.alive() == 2, 120);
+		SimulatedMember me = this.world.start("me", this::snapshot);
+		this.world.await(() -> me.alive().size() == 2, Duration.ofSeconds(120));
 	}
 
 	@Test
 	void whenNobodyOfTheSnapshotIsThereTheMemberServesAloneAndForgetsThemInTheEnd() throws IOException {
 		Files.writeString(this.path, "alive: gone 10.200.0.1:7946\n");
-		ListeningNode me = this.members.start("me", (config) -> snapshot(config)
+		SimulatedMember me = this.world.start("me", (config) -> snapshot(config)
 			.withMembers((members) -> members.withReconnectTimeout(Duration.ofMinutes(10))));
-		this.members.run(120);
-		assertThat(me.alive()).isEqualTo(1);
+		this.world.advance(Duration.ofSeconds(120));
+		assertThat(me.alive()).hasSize(1);
 		assertThat(me.cluster().member("gone")).isEmpty();
 		assertThat(new SnapshotFile(this.path).read(false).alive()).containsOnlyKeys("gone", "me");
-		this.members.run(500);
+		this.world.advance(Duration.ofSeconds(500));
 		assertThat(new SnapshotFile(this.path).read(false).alive()).containsOnlyKeys("me");
 	}
 
 	@Test
 	void aSnapshotThatCannotBeReadKeepsTheMemberFromStartingAndSaysWhichFile() throws IOException {
 		Files.createDirectory(this.path);
-		ListeningNode me = this.members.create("me", this.members.simulation().nextAddress(), (config) -> config,
-				this::snapshot);
+		SimulatedMember me = this.world.create("me", this.world.simulation().nextAddress(), this::snapshot);
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(me.cluster()::start)
 			.withMessageContaining("snapshot.path")
 			.withMessageContaining(this.path.toString());
 		Files.delete(this.path);
 		me.cluster().start();
-		this.members.run(1);
-		assertThat(me.alive()).isEqualTo(1);
+		this.world.advance(Duration.ofSeconds(1));
+		assertThat(me.alive()).hasSize(1);
 	}
 
 	@Test
 	void aSnapshotThatCannotBeWrittenIsCountedAndNoOtherMemberHearsOfIt() throws IOException {
 		this.path = this.directory.resolve("missing/snapshot");
-		List<ListeningNode> three = form();
+		List<SimulatedMember> three = form();
 		event(three.get(0), "v1");
-		this.members.run(60);
-		ListeningNode victim = three.get(2);
+		this.world.advance(Duration.ofSeconds(60));
+		SimulatedMember victim = three.get(2);
 		assertThat(victim.cluster().metrics().count(ClusterMetrics.Counter.SNAPSHOT_ERRORS)).isBetween(2L, 5L);
 		assertThat(victim.userEvents()).containsExactly("deploy=v1");
-		assertThat(three.get(0).happened("n2")).containsExactly(MemberEventType.JOIN);
-		this.members.await(victim.cluster().leave());
-		this.members.await(victim.cluster().shutdown());
+		assertThat(three.get(0).changesOf("n2")).containsExactly(MemberEventType.JOIN);
+		this.world.await(victim.cluster().leave());
+		this.world.await(victim.cluster().shutdown());
 		assertThat(three.get(0).cluster().member("n2").orElseThrow().state()).isEqualTo(MemberState.LEFT);
 	}
 
@@ -215,18 +217,19 @@ class ClusterSnapshotTests {
 			.isTrue();
 		try {
 			this.path = disk.resolve("snapshot");
-			List<ListeningNode> three = form();
+			List<SimulatedMember> three = form();
 			Path other = disk.resolve("other");
 			assertThatIOException().isThrownBy(() -> Files.write(other, new byte[64 * 1024]));
-			long before = three.get(2).count(ClusterMetrics.Counter.SNAPSHOT_ERRORS);
+			long before = three.get(2).cluster().metrics().count(ClusterMetrics.Counter.SNAPSHOT_ERRORS);
 			for (int i = 0; i < 300; i++) {
 				event(three.get(0), "v" + i);
-				this.members.run(1);
+				this.world.advance(Duration.ofSeconds(1));
 			}
-			assertThat(three.get(2).count(ClusterMetrics.Counter.SNAPSHOT_ERRORS)).isGreaterThan(before);
+			assertThat(three.get(2).cluster().metrics().count(ClusterMetrics.Counter.SNAPSHOT_ERRORS))
+				.isGreaterThan(before);
 			assertThat(three.get(2).userEvents()).hasSize(300);
 			Files.delete(other);
-			this.members.run(60);
+			this.world.advance(Duration.ofSeconds(60));
 			Snapshot written = new SnapshotFile(this.path).read(false);
 			assertThat(written.eventClock()).isEqualTo(300);
 			assertThat(written.alive()).containsOnlyKeys("n0", "n1", "n2");
@@ -238,29 +241,29 @@ class ClusterSnapshotTests {
 
 	@Test
 	void aDiskThatDoesNotAnswerDelaysNoProbeAndTheEndByAQuarterOfASecondOnly() {
-		List<ListeningNode> three = form();
-		ListeningNode victim = three.get(2);
+		List<SimulatedMember> three = form();
+		SimulatedMember victim = three.get(2);
 		victim.faults().stickBlocking(Duration.ofMinutes(5));
 		event(three.get(0), "v1");
-		this.members.run(60);
-		assertThat(three.get(0).happened("n2")).containsExactly(MemberEventType.JOIN);
+		this.world.advance(Duration.ofSeconds(60));
+		assertThat(three.get(0).changesOf("n2")).containsExactly(MemberEventType.JOIN);
 		victim.cluster().leave();
-		this.members.run(1);
+		this.world.advance(Duration.ofSeconds(1));
 		CompletableFuture<Void> down = victim.cluster().shutdown();
 		assertThat(victim.cluster().shutdown()).isSameAs(down);
-		this.members.simulation().runFor(Duration.ofMillis(200));
-		assertThat(this.members.simulation().isBound(victim.address())).isTrue();
-		this.members.simulation().runFor(Duration.ofMillis(100));
-		assertThat(this.members.simulation().isBound(victim.address())).isFalse();
-		this.members.run(10);
+		this.world.simulation().runFor(Duration.ofMillis(200));
+		assertThat(this.world.simulation().isBound(victim.address())).isTrue();
+		this.world.simulation().runFor(Duration.ofMillis(100));
+		assertThat(this.world.simulation().isBound(victim.address())).isFalse();
+		this.world.advance(Duration.ofSeconds(10));
 		assertThat(three.get(0).cluster().member("n2").orElseThrow().state()).isEqualTo(MemberState.LEFT);
 	}
 
 	@Test
 	void whatHappenedLastIsWrittenAtTheEnd() throws IOException {
-		List<ListeningNode> three = form();
+		List<SimulatedMember> three = form();
 		event(three.get(2), "v1");
-		this.members.await(three.get(2).cluster().shutdown());
+		this.world.await(three.get(2).cluster().shutdown());
 		assertThat(Files.readString(this.path)).contains("event-clock: 1\n");
 		Snapshot last = new SnapshotFile(this.path).read(false);
 		assertThat(last.alive()).containsOnlyKeys("n0", "n1", "n2");
@@ -268,18 +271,18 @@ class ClusterSnapshotTests {
 
 	@Test
 	void queriesOfSerfItselfAreNotedAsWell() throws IOException {
-		List<ListeningNode> three = form();
-		this.members.await(three.get(0).cluster().keys().list());
-		this.members.run(2);
+		List<SimulatedMember> three = form();
+		this.world.await(three.get(0).cluster().keys().list());
+		this.world.advance(Duration.ofSeconds(2));
 		assertThat(new SnapshotFile(this.path).read(false).queryClock()).isPositive();
 	}
 
 	@Test
 	void whoHasFailedIsInTheSnapshotNoMore() throws IOException {
-		List<ListeningNode> three = form();
-		three.get(1).faults().crash();
-		this.members.expect(() -> three.get(2).alive() == 2, 60);
-		this.members.run(1);
+		List<SimulatedMember> three = form();
+		three.get(1).crash();
+		this.world.await(() -> three.get(2).alive().size() == 2, Duration.ofSeconds(60));
+		this.world.advance(Duration.ofSeconds(1));
 		assertThat(new SnapshotFile(this.path).read(false).alive()).containsOnlyKeys("n0", "n2");
 	}
 
@@ -288,14 +291,14 @@ class ClusterSnapshotTests {
 	}
 
 	/** The last of three keeps a snapshot. */
-	private List<ListeningNode> form() {
-		List<ListeningNode> three = List.of(this.members.start("n0", (config) -> config),
-				this.members.start("n1", (config) -> config), this.members.start("n2", this::snapshot));
-		this.members.join(three);
+	private List<SimulatedMember> form() {
+		List<SimulatedMember> three = List.of(this.world.start("n0", (config) -> config),
+				this.world.start("n1", (config) -> config), this.world.start("n2", this::snapshot));
+		ClusterScenario.formAndSettle(this.world, three);
 		return three;
 	}
 
-	private void event(ListeningNode from, String payload) {
+	private void event(SimulatedMember from, String payload) {
 		from.cluster().publish("deploy", payload.getBytes(StandardCharsets.UTF_8), false);
 	}
 

@@ -23,7 +23,7 @@ class EventHandoverTests extends ClusterScenario {
 		List<String> sent = burst(node(0), 700);
 		run(2);
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.userEvents()).isEqualTo(sent));
-		assertThat(node(0).count(Counter.EVENT_HANDOVERS_FAILED)).isZero();
+		assertThat(node(0).cluster().metrics().count(Counter.EVENT_HANDOVERS_FAILED)).isZero();
 	}
 
 	@Test
@@ -69,7 +69,7 @@ class EventHandoverTests extends ClusterScenario {
 		List<String> sent = burst(node(0), 500);
 		run(15);
 		assertThat(node(1).userEvents()).isEqualTo(sent);
-		assertThat(node(0).count(Counter.EVENT_HANDOVERS_FAILED)).isOne();
+		assertThat(node(0).cluster().metrics().count(Counter.EVENT_HANDOVERS_FAILED)).isOne();
 		this.simulation.network().inbound(node(2).address(), null);
 		run(30);
 		burst(node(0), 100);
@@ -102,7 +102,8 @@ class EventHandoverTests extends ClusterScenario {
 		burst(node(0), 200);
 		node(0).cluster().shutdown();
 		run(1);
-		assertThat(node(0).count(Counter.EVENTS_NOT_SENT)).isEqualTo(200 - LamportBuffer.DEFAULT_SIZE / 4);
+		assertThat(node(0).cluster().metrics().count(Counter.EVENTS_NOT_SENT))
+			.isEqualTo(200 - LamportBuffer.DEFAULT_SIZE / 4);
 	}
 
 	@Test

@@ -9,8 +9,8 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterMetrics.Counter;
 import io.membership.cluster.ClusterScenario;
-import io.membership.cluster.ListeningNode;
 import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,7 +21,7 @@ class EventOrderTests extends ClusterScenario {
 
 	private final AtomicInteger questions = new AtomicInteger();
 
-	private final ListeningNode node = start("a", (config) -> config);
+	private final SimulatedMember node = start("a", (config) -> config);
 
 	private final Cluster cluster = this.node.cluster();
 
@@ -53,7 +53,7 @@ class EventOrderTests extends ClusterScenario {
 		this.order.tooOldBefore(10);
 		this.order.tooOldBefore(10);
 		assertThat(this.delivered).containsExactly(1L, 5L, 3L, 8L);
-		assertThat(this.node.count(Counter.EVENTS_TOO_OLD)).as("2, 4, 6, 7 and 9").isEqualTo(5);
+		assertThat(this.node.cluster().metrics().count(Counter.EVENTS_TOO_OLD)).as("2, 4, 6, 7 and 9").isEqualTo(5);
 	}
 
 	@Test
@@ -62,7 +62,7 @@ class EventOrderTests extends ClusterScenario {
 		run(4);
 		this.order.startAt(10);
 		this.order.tooOldBefore(10);
-		assertThat(this.node.count(Counter.EVENTS_TOO_OLD)).isZero();
+		assertThat(this.node.cluster().metrics().count(Counter.EVENTS_TOO_OLD)).isZero();
 	}
 
 	@Test

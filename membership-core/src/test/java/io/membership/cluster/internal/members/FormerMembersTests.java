@@ -25,7 +25,7 @@ class FormerMembersTests extends ClusterScenario {
 		assertThat(memory.used()).isGreaterThan(800);
 		assertThat(finish(node(0).cluster().forget("n1"))).isTrue();
 		assertThat(memory.used()).isZero();
-		assertThat(node(0).state("n1")).isNull();
+		assertThat(node(0).stateOf("n1")).isNull();
 		assertThat(node(0).cluster().coordinate("n1")).isEmpty();
 	}
 
@@ -34,9 +34,9 @@ class FormerMembersTests extends ClusterScenario {
 		form(2, (config) -> config.withMembers((members) -> members.withReconnectTimeout(Duration.ofSeconds(40))));
 		crashSecond();
 		run(39);
-		assertThat(node(0).state("n1")).isEqualTo(MemberState.FAILED);
+		assertThat(node(0).stateOf("n1")).isEqualTo(MemberState.FAILED);
 		run(17);
-		assertThat(node(0).happened("n1")).endsWith(MemberEventType.REAP);
+		assertThat(node(0).changesOf("n1")).endsWith(MemberEventType.REAP);
 	}
 
 	@ParameterizedTest
@@ -46,15 +46,15 @@ class FormerMembersTests extends ClusterScenario {
 				(config) -> config.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withEnabled(false))));
 		crashSecond();
 		run(seconds);
-		node(1).restart();
-		expect(() -> node(0).state("n1") == MemberState.ALIVE, 35);
-		assertThat(node(0).count(ClusterMetrics.Counter.FLAPS)).isEqualTo(flaps);
+		node(1).start();
+		expect(() -> node(0).stateOf("n1") == MemberState.ALIVE, 35);
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.FLAPS)).isEqualTo(flaps);
 		assertThat(node(0).cluster().memory().share(MemoryBudget.Use.FORMER_MEMBERS).used()).isZero();
 	}
 
 	private void crashSecond() {
-		node(1).faults().crash();
-		expect(() -> node(0).state("n1") == MemberState.FAILED, 20);
+		node(1).crash();
+		expect(() -> node(0).stateOf("n1") == MemberState.FAILED, 20);
 	}
 
 }

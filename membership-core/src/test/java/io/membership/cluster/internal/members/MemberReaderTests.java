@@ -9,7 +9,7 @@ import java.util.Set;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterMember;
 import io.membership.cluster.ClusterScenario;
-import io.membership.cluster.ListeningNode;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,7 +29,7 @@ class MemberReaderTests extends ClusterScenario {
 		form(5);
 		node(1).cluster().updateTags(Map.of("role", "web"));
 		node(2).cluster().leave();
-		for (ListeningNode other : this.nodes) {
+		for (SimulatedMember other : this.nodes) {
 			this.simulation.network().cut(node(3).address(), other.address());
 		}
 		Cluster cluster = node(0).cluster();

@@ -68,16 +68,16 @@ class StateExchangeTests extends ClusterScenario {
 	void aStateThatIsNoneIsCounted() {
 		exchange(new SerfMessage.Join(1, "n1"));
 		exchange(new byte[] { 2, 0x7f });
-		assertThat(node(0).count(Counter.UNDECODABLE)).isEqualTo(2);
+		assertThat(node(0).cluster().metrics().count(Counter.UNDECODABLE)).isEqualTo(2);
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "-1, FAILED", "0, LEFT", "3, LEFT" })
 	void aFailedMemberHasLeftIfTheLeaveIsNotOlderThanItsJoin(int later, MemberState expected) throws WireException {
-		node(1).faults().crash();
-		expect(() -> node(0).state("n1") == MemberState.FAILED, 20);
+		node(1).crash();
+		expect(() -> node(0).stateOf("n1") == MemberState.FAILED, 20);
 		exchange(stateOf("n1", later, true));
-		assertThat(node(0).state("n1")).isEqualTo(expected);
+		assertThat(node(0).stateOf("n1")).isEqualTo(expected);
 		exchange(new byte[0]);
 		SerfMessage.PushPull own = (SerfMessage.PushPull) SerfCodec.decode(this.received);
 		assertThat(own.leftMembers().contains("n1")).isEqualTo(expected == MemberState.LEFT);
@@ -86,21 +86,21 @@ class StateExchangeTests extends ClusterScenario {
 
 	@Test
 	void aLeaveInAStateDoesNotRemoveAMemberThatIsPresent() {
-		ClusterMember before = node(0).member("n1");
+		ClusterMember before = node(0).view("n1").orElseThrow();
 		exchange(stateOf("n1", 3, true));
-		assertThat(node(0).member("n1")).isEqualTo(before);
+		assertThat(node(0).view("n1").orElseThrow()).isEqualTo(before);
 	}
 
 	@Test
 	void aLaterJoinEndsTheLeavingOfAMember() {
 		node(1).faults().pause(Duration.ofSeconds(2));
-		long time = node(0).member("n1").statusTime();
+		long time = node(0).view("n1").orElseThrow().statusTime();
 		finish(this.agent.sendReliable(node(0).address(),
 				SerfCodec.encode(new SerfMessage.Leave(time + 1, "n1", false))));
-		expect(() -> node(0).state("n1") == MemberState.LEAVING, 1);
+		expect(() -> node(0).stateOf("n1") == MemberState.LEAVING, 1);
 		exchange(stateOf("n1", 1, false));
-		assertThat(node(0).state("n1")).isEqualTo(MemberState.ALIVE);
-		assertThat(node(0).member("n1").statusTime()).isEqualTo(time + 2);
+		assertThat(node(0).stateOf("n1")).isEqualTo(MemberState.ALIVE);
+		assertThat(node(0).view("n1").orElseThrow().statusTime()).isEqualTo(time + 2);
 	}
 
 	@ParameterizedTest
@@ -108,7 +108,7 @@ class StateExchangeTests extends ClusterScenario {
 	void aMemberOutbidsAStateThatIsWrongAboutIt(int later, boolean left, boolean outbids) {
 		SerfMessage.PushPull wrong = stateOf("n0", later, left);
 		exchange(wrong);
-		assertThat(node(1).member("n0").statusTime() > wrong.statusLtimes().get("n0")).isEqualTo(outbids);
+		assertThat(node(1).view("n0").orElseThrow().statusTime() > wrong.statusLtimes().get("n0")).isEqualTo(outbids);
 	}
 
 	@Test
@@ -116,11 +116,11 @@ class StateExchangeTests extends ClusterScenario {
 		SerfMessage.EventSlot slot = new SerfMessage.EventSlot(1, List.of(new SerfMessage.Event("deploy", bytes("7"))));
 		exchange(new SerfMessage.PushPull(1, Map.of(), List.of(), 2, List.of(slot), 1));
 		assertThat(node(1).userEvents()).containsExactly("deploy=7");
-		assertThat(node(1).count(Counter.USER_EVENTS)).isOne();
+		assertThat(node(1).cluster().metrics().count(Counter.USER_EVENTS)).isOne();
 	}
 
 	private SerfMessage.PushPull stateOf(String name, int later, boolean left) {
-		return new SerfMessage.PushPull(1, Map.of(name, node(0).member(name).statusTime() + later),
+		return new SerfMessage.PushPull(1, Map.of(name, node(0).view(name).orElseThrow().statusTime() + later),
 				left ? List.of(name) : List.of(), 1, List.of(), 1);
 	}
 
@@ -130,7 +130,7 @@ class StateExchangeTests extends ClusterScenario {
 
 	private void exchange(byte[] bytes) {
 		this.state = bytes;
-		finish(this.agent.join(List.of(node(0).text())));
+		finish(this.agent.join(List.of(node(0).joinAddress())));
 		this.state = new byte[0];
 		this.simulation.runFor(Duration.ofMillis(300));
 	}

@@ -11,7 +11,6 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.ClusterScenario;
-import io.membership.cluster.ListeningNode;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
@@ -20,6 +19,7 @@ import io.membership.cluster.QueryResult;
 import io.membership.cluster.ReceivedQuery;
 import io.membership.runtime.MemoryBudget;
 import io.membership.simulation.LinkConditions;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.ByteWriter;
 import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class LargeAnswerTests extends ClusterScenario {
 	@Test
 	void everyMemberAnswersWithMoreThanAPacketHolds() {
 		form(12);
-		this.nodes.forEach((node) -> node.answer((query) -> query.respond(LARGE)));
+		this.nodes.forEach((node) -> node.onQuery((query) -> query.respond(LARGE)));
 		AtomicLong announced = new AtomicLong();
 		PendingQuery query = node(0).cluster().query(request(), new QueryListener() {
 
@@ -60,7 +60,7 @@ class LargeAnswerTests extends ClusterScenario {
 	void anAnswerCountsAsSentWhenItWasFetched() {
 		form(2);
 		AtomicReference<CompletableFuture<Void>> sent = new AtomicReference<>();
-		node(1).answer((query) -> sent.set(query.respond(LARGE)));
+		node(1).onQuery((query) -> sent.set(query.respond(LARGE)));
 		assertThat(ask().answers()).hasSize(1);
 		assertThat(sent.get()).isCompleted();
 	}
@@ -70,20 +70,23 @@ class LargeAnswerTests extends ClusterScenario {
 	void lossOfPacketsOnlyDelaysALargeAnswer(double loss) {
 		form(3);
 		List<ReceivedQuery> received = new ArrayList<>();
-		this.nodes.forEach((node) -> node.answer((query) -> {
+		this.nodes.forEach((node) -> node.onQuery((query) -> {
 			received.add(query);
 			if (received.size() == 3) {
 				this.simulation.network().loss(loss);
 				received.forEach((each) -> each.respond(LARGE));
 			}
 		}));
-		assertThat(ask().answers()).hasSize(3);
+		// A minute allows for 16 offers. Ten seconds allow for six, and one in 64 members
+		// would lose them all.
+		QueryRequest patient = request().withTimeout(Duration.ofMinutes(1));
+		assertThat(finish(node(0).cluster().query(patient, new Answers()).result()).answers()).hasSize(3);
 	}
 
 	@Test
 	void anAnswerWhoseConnectionFailsIsFetchedAgain() {
 		form(2);
-		node(1).answer((query) -> query.respond(LARGE));
+		node(1).onQuery((query) -> query.respond(LARGE));
 		this.simulation.network().link(node(0).address(), node(1).address(), LinkConditions.GOOD.withStreamsBlocked());
 		CompletableFuture<QueryResult> result = node(0).cluster()
 			.query(request().withTimeout(Duration.ofSeconds(60)), new Answers())
@@ -97,9 +100,9 @@ class LargeAnswerTests extends ClusterScenario {
 	@Test
 	void theSenderLearnsOfAnAnswerThatHadNotArrivedAtTheDeadline() {
 		form(3);
-		this.nodes.forEach((node) -> node.answer((query) -> query.respond(LARGE)));
+		this.nodes.forEach((node) -> node.onQuery((query) -> query.respond(LARGE)));
 		AtomicReference<CompletableFuture<Void>> late = new AtomicReference<>();
-		node(2).answer((query) -> late.set(query.respond(LARGE)));
+		node(2).onQuery((query) -> late.set(query.respond(LARGE)));
 		this.simulation.network().link(node(0).address(), node(2).address(), LinkConditions.GOOD.withStreamsBlocked());
 		QueryResult result = ask();
 		assertThat(result.answers()).extracting(QueryAnswer::from).containsExactlyInAnyOrder("n0", "n1");
@@ -112,7 +115,7 @@ class LargeAnswerTests extends ClusterScenario {
 	@Test
 	void anAnswerOverTheLimitOfTheAnsweringMemberIsRefused() {
 		form(2);
-		node(1).answer((query) -> query.respond(new byte[2_000_000]));
+		node(1).onQuery((query) -> query.respond(new byte[2_000_000]));
 		assertThat(ask().refusals())
 			.containsExactly(Map.entry("n1", "response exceeds limit of 1048576 bytes: it has 2000000"));
 	}
@@ -120,10 +123,10 @@ class LargeAnswerTests extends ClusterScenario {
 	@Test
 	void anAnswerOverTheLimitOfTheAskingMemberIsRefused() {
 		start("n0", (config) -> config.withQueries((queries) -> queries.withStreamResponseSizeLimit(100_000)));
-		ListeningNode other = start("n1", (config) -> config);
+		SimulatedMember other = start("n1", (config) -> config);
 		finish(other.join(node(0)));
 		run(5);
-		other.answer((query) -> query.respond(LARGE));
+		other.onQuery((query) -> query.respond(LARGE));
 		assertThat(ask().refusals())
 			.containsExactly(Map.entry("n1", "response exceeds limit of 100000 bytes: it has 300000"));
 	}
@@ -131,10 +134,10 @@ class LargeAnswerTests extends ClusterScenario {
 	@Test
 	void aMemberWithoutLargeAnswersIsToldTheLimitOfPackets() {
 		start("n0", (config) -> config.withQueries((queries) -> queries.withStreamResponseSizeLimit(0)));
-		ListeningNode other = start("n1", (config) -> config);
+		SimulatedMember other = start("n1", (config) -> config);
 		finish(other.join(node(0)));
 		run(5);
-		other.answer((query) -> query.respond(LARGE));
+		other.onQuery((query) -> query.respond(LARGE));
 		assertThat(ask().refusals()).hasEntrySatisfying("n1",
 				(reason) -> assertThat(reason).startsWith("response exceeds limit of 1024 bytes"));
 	}
@@ -146,7 +149,7 @@ class LargeAnswerTests extends ClusterScenario {
 			finish(start("n" + i, (config) -> config).join(node(0)));
 		}
 		run(5);
-		this.nodes.subList(1, 5).forEach((node) -> node.answer((query) -> query.respond(LARGE)));
+		this.nodes.subList(1, 5).forEach((node) -> node.onQuery((query) -> query.respond(LARGE)));
 		QueryResult result = ask();
 		// 5 percent of the memory
 		assertThat(result.answers()).hasSize(2);
@@ -160,7 +163,7 @@ class LargeAnswerTests extends ClusterScenario {
 	void nothingIsFetchedBecauseOfAForgedOffer() {
 		form(3);
 		AtomicReference<ReceivedQuery> asked = new AtomicReference<>();
-		node(1).answer(asked::set);
+		node(1).onQuery(asked::set);
 		CompletableFuture<QueryResult> result = node(0).cluster().query(request(), new Answers()).result();
 		expect(() -> asked.get() != null, 5);
 		long time = asked.get().time();
@@ -180,7 +183,7 @@ class LargeAnswerTests extends ClusterScenario {
 	void anOfferInTheNameOfAnotherMemberDoesNotReplaceItsAnswer() {
 		form(3);
 		AtomicReference<ReceivedQuery> asked = new AtomicReference<>();
-		node(1).answer(asked::set);
+		node(1).onQuery(asked::set);
 		CompletableFuture<QueryResult> result = node(0).cluster()
 			.query(request().withTimeout(Duration.ofSeconds(20)), new Answers())
 			.result();
@@ -196,7 +199,7 @@ class LargeAnswerTests extends ClusterScenario {
 	void anOfferOfAnotherSizeDoesNotReplaceTheAnswerEither() {
 		form(3);
 		AtomicReference<ReceivedQuery> asked = new AtomicReference<>();
-		node(1).answer((query) -> {
+		node(1).onQuery((query) -> {
 			asked.set(query);
 			query.respond(LARGE);
 		});
@@ -211,7 +214,7 @@ class LargeAnswerTests extends ClusterScenario {
 	@Test
 	void aFetchedAnswerIsKeptForASecondAttemptAndThenFreed() {
 		form(2);
-		node(1).answer((query) -> query.respond(LARGE));
+		node(1).onQuery((query) -> query.respond(LARGE));
 		MemoryBudget.Share memory = node(1).cluster().memory().share(MemoryBudget.Use.ANSWERS);
 		node(0).cluster().query(request().withTimeout(Duration.ofSeconds(60)), new Answers());
 		run(14);
@@ -226,7 +229,7 @@ class LargeAnswerTests extends ClusterScenario {
 		MemoryBudget.Share memory = node(1).cluster().memory().share(MemoryBudget.Use.ANSWERS);
 		memory.add(memory.limit());
 		AtomicReference<CompletableFuture<Void>> sent = new AtomicReference<>();
-		node(1).answer((query) -> sent.set(query.respond(LARGE)));
+		node(1).onQuery((query) -> sent.set(query.respond(LARGE)));
 		assertThat(ask().refusals()).containsEntry("n1", "no memory for an answer of 300000 bytes");
 		assertThat(failure(sent.get())).hasMessageContaining("membership.limits.memory");
 	}
@@ -236,16 +239,16 @@ class LargeAnswerTests extends ClusterScenario {
 	void anAnswerToAnOwnQueryCountsAsSent(int size) {
 		form(1);
 		AtomicReference<CompletableFuture<Void>> sent = new AtomicReference<>();
-		node(0).answer((query) -> sent.set(query.respond(new byte[size])));
+		node(0).onQuery((query) -> sent.set(query.respond(new byte[size])));
 		assertThat(ask().answers()).hasSize(1);
 		assertThat(sent.get()).isCompleted();
-		assertThat(node(0).count(ClusterMetrics.Counter.QUERY_RESPONSES)).isOne();
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.QUERY_RESPONSES)).isOne();
 	}
 
 	@Test
 	void theSenderLearnsWhyAMemberRefuses() {
 		form(2);
-		node(1).answer((query) -> query.refuse("not for " + query.source()));
+		node(1).onQuery((query) -> query.refuse("not for " + query.source()));
 		assertThat(ask().refusals()).containsEntry("n1", "not for n0");
 	}
 

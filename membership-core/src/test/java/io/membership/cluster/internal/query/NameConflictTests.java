@@ -10,13 +10,13 @@ import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.ClusterScenario;
 import io.membership.cluster.LifecycleState;
-import io.membership.cluster.ListeningNode;
 import io.membership.cluster.MemberEventType;
 import io.membership.cluster.MemberState;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
@@ -32,8 +32,8 @@ class NameConflictTests extends ClusterScenario {
 	@Test
 	void whoTheMajorityKnowsKeepsTheNameAndTheOtherStepsBack() {
 		form(4);
-		ListeningNode intruder = start("n2", (config) -> config);
-		finish(intruder.cluster().join(List.of(node(0).text(), node(1).text()), false));
+		SimulatedMember intruder = start("n2", (config) -> config);
+		finish(intruder.cluster().join(List.of(node(0).joinAddress(), node(1).joinAddress()), false));
 		expect(() -> intruder.cluster().state() == LifecycleState.NAME_LOST, 60);
 		run(1);
 		assertThat(conflicts(intruder)).singleElement().satisfies((conflict) -> {
@@ -46,10 +46,10 @@ class NameConflictTests extends ClusterScenario {
 		});
 		run(60);
 		assertThat(node(2).cluster().state()).isEqualTo(LifecycleState.ALIVE);
-		for (ListeningNode node : List.of(node(0), node(1), node(3))) {
-			assertThat(node.member("n2").address()).isEqualTo(node(2).address());
-			assertThat(node.state("n2")).isEqualTo(MemberState.ALIVE);
-			assertThat(node.happened("n2")).containsExactly(MemberEventType.JOIN);
+		for (SimulatedMember node : List.of(node(0), node(1), node(3))) {
+			assertThat(node.view("n2").orElseThrow().address()).isEqualTo(node(2).address());
+			assertThat(node.stateOf("n2")).isEqualTo(MemberState.ALIVE);
+			assertThat(node.changesOf("n2")).containsExactly(MemberEventType.JOIN);
 		}
 		assertThat(failure(intruder.cluster().publish("deploy", bytes(""), false)))
 			.isInstanceOf(IllegalStateException.class);
@@ -62,7 +62,7 @@ class NameConflictTests extends ClusterScenario {
 		try (RecordedLog gossip = new RecordedLog("io.membership.gossip");
 				RecordedLog cluster = new RecordedLog(NameConflicts.class.getName())) {
 			form(2, (config) -> config.withMembers((members) -> members.withNameConflictResolution(false)));
-			ListeningNode intruder = start("n1",
+			SimulatedMember intruder = start("n1",
 					(config) -> config.withMembers((members) -> members.withNameConflictResolution(false)));
 			for (int minute = 0; minute < 9; minute++) {
 				finish(intruder.join(node(0)));
@@ -78,16 +78,16 @@ class NameConflictTests extends ClusterScenario {
 	@Test
 	void aMemberThatLostItsNameReturnsWhenTheOtherNodeIsGone() {
 		form(4);
-		ListeningNode intruder = start("n2", (config) -> config);
-		finish(intruder.cluster().join(List.of(node(0).text(), node(1).text()), false));
+		SimulatedMember intruder = start("n2", (config) -> config);
+		finish(intruder.cluster().join(List.of(node(0).joinAddress(), node(1).joinAddress()), false));
 		expect(() -> intruder.cluster().state() == LifecycleState.NAME_LOST, 60);
 		run(1800);
 		assertThat(intruder.cluster().state()).isEqualTo(LifecycleState.NAME_LOST);
 		assertThat(conflicts(intruder)).hasSize(1);
-		node(2).faults().crash();
+		node(2).crash();
 		expect(() -> intruder.cluster().state() == LifecycleState.ALIVE, 1200);
 		expect(() -> sees(node(0), intruder) && sees(node(1), intruder) && sees(node(3), intruder), 60);
-		assertThat(intruder.alive()).isEqualTo(4);
+		assertThat(intruder.alive()).hasSize(4);
 		finish(intruder.cluster().publish("deploy", bytes("v1"), false));
 		run(5);
 		assertThat(node(0).userEvents()).hasSize(1);
@@ -96,14 +96,14 @@ class NameConflictTests extends ClusterScenario {
 	@Test
 	void aMemberThatLostItsNameDoesNotReturnOnceItHasLeft() {
 		form(3);
-		ListeningNode intruder = start("n2", (config) -> config);
+		SimulatedMember intruder = start("n2", (config) -> config);
 		finish(intruder.join(node(0)));
 		expect(() -> intruder.cluster().state() == LifecycleState.NAME_LOST, 60);
 		finish(intruder.cluster().leave());
-		node(2).faults().crash();
+		node(2).crash();
 		run(1800);
 		assertThat(intruder.cluster().state()).isEqualTo(LifecycleState.LEFT);
-		assertThat(node(0).state("n2")).isEqualTo(MemberState.FAILED);
+		assertThat(node(0).stateOf("n2")).isEqualTo(MemberState.FAILED);
 	}
 
 	@ParameterizedTest
@@ -112,10 +112,10 @@ class NameConflictTests extends ClusterScenario {
 		for (UnaryOperator<MemberlistConfig> profile : List.<UnaryOperator<MemberlistConfig>>of((lan) -> lan,
 				(lan) -> lan.withProbe((probe) -> MemberlistConfig.wan("any").probe()))) {
 			form(3, (config) -> config, profile);
-			ListeningNode old = this.nodes.remove(2);
-			old.faults().crash();
+			SimulatedMember old = this.nodes.remove(2);
+			old.crash();
 			this.simulation.runFor(Duration.ofMillis(millisDown));
-			ListeningNode again = start("n2", (config) -> config, profile);
+			SimulatedMember again = start("n2", (config) -> config, profile);
 			finish(again.join(node(0)));
 			expect(() -> sees(node(0), again) && sees(node(1), again), 180);
 			assertThat(again.cluster().state()).isEqualTo(LifecycleState.ALIVE);
@@ -125,15 +125,15 @@ class NameConflictTests extends ClusterScenario {
 		}
 	}
 
-	private static boolean sees(ListeningNode node, ListeningNode other) {
-		return node.state(other.name()) == MemberState.ALIVE
-				&& node.member(other.name()).address().equals(other.address());
+	private static boolean sees(SimulatedMember node, SimulatedMember other) {
+		return node.stateOf(other.name()) == MemberState.ALIVE
+				&& node.view(other.name()).orElseThrow().address().equals(other.address());
 	}
 
 	@Test
 	void theOwnerOfANameHearsOfTheConflictAndStays() {
 		form(4);
-		ListeningNode intruder = start("n2",
+		SimulatedMember intruder = start("n2",
 				(config) -> config.withMembers((members) -> members.withNameConflictResolution(false)));
 		finish(intruder.join(node(2)));
 		expect(() -> !conflicts(node(2)).isEmpty(), 60);
@@ -144,25 +144,25 @@ class NameConflictTests extends ClusterScenario {
 			assertThat(conflict.other()).isEqualTo(intruder.address());
 		});
 		assertThat(node(2).cluster().state()).isEqualTo(LifecycleState.ALIVE);
-		assertThat(node(2).count(ClusterMetrics.Counter.NAME_CONFLICTS)).isPositive();
+		assertThat(node(2).cluster().metrics().count(ClusterMetrics.Counter.NAME_CONFLICTS)).isPositive();
 	}
 
 	@Test
 	void withoutResolutionNobodyIsAskedAndNobodyStepsBack() {
 		form(3, (config) -> config.withMembers((members) -> members.withNameConflictResolution(false)));
-		ListeningNode intruder = start("n2",
+		SimulatedMember intruder = start("n2",
 				(config) -> config.withMembers((members) -> members.withNameConflictResolution(false)));
 		finish(intruder.join(node(0)));
 		run(60);
 		assertThat(intruder.cluster().state()).isEqualTo(LifecycleState.ALIVE);
 		assertThat(conflicts(intruder)).isEmpty();
-		assertThat(node(0).count(ClusterMetrics.Counter.QUERIES)).isZero();
+		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.QUERIES)).isZero();
 	}
 
 	@Test
 	void aVoteThatNobodyAnswersIsNotLost() {
-		ListeningNode first = start("n", (config) -> config);
-		ListeningNode second = start("n", (config) -> config);
+		SimulatedMember first = start("n", (config) -> config);
+		SimulatedMember second = start("n", (config) -> config);
 		finish(second.join(first));
 		run(60);
 		assertThat(conflicts(second)).isNotEmpty().allSatisfy((conflict) -> {
@@ -176,9 +176,10 @@ class NameConflictTests extends ClusterScenario {
 	@Test
 	void votesOfWhoIsNoMemberDoNotCount() {
 		form(2);
-		ListeningNode intruder = start("n1", (config) -> config);
+		SimulatedMember intruder = start("n1", (config) -> config);
 		finish(intruder.join(node(0)));
-		expect(() -> !conflicts(intruder).isEmpty() || intruder.count(ClusterMetrics.Counter.QUERIES) > 0, 30);
+		expect(() -> !conflicts(intruder).isEmpty()
+				|| intruder.cluster().metrics().count(ClusterMetrics.Counter.QUERIES) > 0, 30);
 		for (int i = 0; i < 10; i++) {
 			inject(intruder,
 					new SerfMessage.QueryResponse(
@@ -212,7 +213,7 @@ class NameConflictTests extends ClusterScenario {
 				.isEqualTo(new SerfMessage.ConflictResponse(null)));
 	}
 
-	private static List<ClusterEvent.NameConflict> conflicts(ListeningNode node) {
+	private static List<ClusterEvent.NameConflict> conflicts(SimulatedMember node) {
 		return node.events()
 			.stream()
 			.filter(ClusterEvent.NameConflict.class::isInstance)

@@ -13,9 +13,10 @@ import io.membership.gossip.Broadcast;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.MemberlistListener;
+import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.gossip.SimulatedCluster;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 
@@ -25,9 +26,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /** The outcomes of the calls of an application. */
 class CallsTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(12, SimulatedCluster::quiet);
+	private final SimulatedCluster cluster = Memberlists.cluster(12, Memberlists::quiet);
 
-	private final SimulatedMember a = this.cluster.start("a",
+	private final SimulatedMember a = this.cluster.startMemberlist("a",
 			(config) -> config.withGossip((gossip) -> gossip.withNodes(0)));
 
 	private final ScriptedPeer b = ScriptedPeer.joined(this.cluster, "b", this.a);
@@ -35,47 +36,47 @@ class CallsTests {
 	@Test
 	void aLeaveIsRepeatedToASilentMemberUntilTheTimeout() {
 		this.b.acks = false;
-		CompletableFuture<Void> leave = this.a.list.leave(Duration.ofMillis(480));
-		this.cluster.run(Duration.ofSeconds(2));
+		CompletableFuture<Void> leave = this.a.memberlist().leave(Duration.ofMillis(480));
+		this.cluster.advance(Duration.ofSeconds(2));
 		assertThatThrownBy(() -> leave.getNow(null)).hasCauseInstanceOf(TimeoutException.class);
 		assertThat(this.b.heard(Message.Dead.class)).hasSize(10);
 	}
 
 	@Test
 	void anAcknowledgedLeaveIsSentOnceEvenIfItIsCalledTwice() {
-		this.cluster.await(this.a.list.leave(Duration.ofSeconds(1)));
-		this.cluster.await(this.a.list.leave(Duration.ofSeconds(1)));
-		this.cluster.run(Duration.ofSeconds(2));
+		this.cluster.await(this.a.memberlist().leave(Duration.ofSeconds(1)));
+		this.cluster.await(this.a.memberlist().leave(Duration.ofSeconds(1)));
+		this.cluster.advance(Duration.ofSeconds(2));
 		assertThat(this.b.heard(Message.Dead.class)).hasSize(1);
 	}
 
 	@Test
 	void aMessageThatCannotBeSentFails() {
 		InetSocketAddress nowhere = new InetSocketAddress("10.0.0.9", 0);
-		assertThatThrownBy(() -> this.cluster.await(this.a.list.sendBestEffort(nowhere, new byte[1])))
+		assertThatThrownBy(() -> this.cluster.await(this.a.memberlist().sendBestEffort(nowhere, new byte[1])))
 			.hasCauseInstanceOf(IOException.class);
-		assertThatThrownBy(() -> this.cluster.await(this.a.list.sendReliable(nowhere, new byte[1])))
+		assertThatThrownBy(() -> this.cluster.await(this.a.memberlist().sendReliable(nowhere, new byte[1])))
 			.hasCauseInstanceOf(IOException.class);
 	}
 
 	@Test
 	void theLargestBroadcastFitsIntoAPacket() {
-		SimulatedMember sender = this.cluster.start("sender",
+		SimulatedMember sender = this.cluster.startMemberlist("sender",
 				(config) -> config.withLabel("l").withTransport((transport) -> transport.withCompression(false)));
-		SimulatedMember receiver = this.cluster.start("receiver", (config) -> config.withLabel("l"));
+		SimulatedMember receiver = this.cluster.startMemberlist("receiver", (config) -> config.withLabel("l"));
 		this.cluster.await(receiver.join(sender));
 		List<Integer> sizes = new ArrayList<>();
-		this.cluster.simulation.network().observe((from, to, packet, outcome) -> sizes.add(packet.length));
-		sender.list.broadcast(Broadcast.unique(new byte[sender.list.maxBroadcastBytes()]));
-		this.cluster.run(Duration.ofSeconds(3));
-		assertThat(receiver.messages).isNotEmpty();
+		this.cluster.simulation().network().observe((from, to, packet, outcome) -> sizes.add(packet.length));
+		sender.memberlist().broadcast(Broadcast.unique(new byte[sender.memberlist().maxBroadcastBytes()]));
+		this.cluster.advance(Duration.ofSeconds(3));
+		assertThat(receiver.messages()).isNotEmpty();
 		assertThat(Collections.max(sizes)).isBetween(1396, 1400);
 	}
 
 	@Test
 	void aSubscriberReceivesChangesAndMessages() {
 		List<Object> received = new ArrayList<>();
-		this.a.list.subscribe(new MemberlistListener() {
+		this.a.memberlist().subscribe(new MemberlistListener() {
 
 			@Override
 			public void memberEvent(MemberEvent event) {
@@ -95,12 +96,12 @@ class CallsTests {
 	@Test
 	void aPingReportsThePayloadOfTheAck() {
 		List<byte[]> payloads = new ArrayList<>();
-		SimulatedMember c = this.cluster.start("c", this.cluster.simulation.nextAddress(), (config) -> config,
-				Delegates.none().withPing((member, roundTrip, payload) -> payloads.add(payload)));
+		SimulatedMember c = this.cluster.startMemberlist("c", this.cluster.simulation().nextAddress(),
+				(config) -> config, Delegates.none().withPing((member, roundTrip, payload) -> payloads.add(payload)));
 		this.cluster.await(c.join(this.a));
-		this.a.list.setAckPayload(new byte[] { 4 });
-		c.list.ping(this.a.list.localMember());
-		this.cluster.run(Duration.ofSeconds(1));
+		this.a.memberlist().setAckPayload(new byte[] { 4 });
+		c.memberlist().ping(this.a.memberlist().localMember());
+		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(payloads).containsExactly(new byte[] { 4 });
 	}
 

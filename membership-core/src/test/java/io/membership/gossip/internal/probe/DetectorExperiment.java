@@ -1,8 +1,5 @@
 package io.membership.gossip.internal.probe;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,11 +10,11 @@ import java.util.function.UnaryOperator;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.HoldingTransports;
 import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberStatus;
-import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistMetrics.Direction;
-import io.membership.simulation.Simulation;
+import io.membership.gossip.Memberlists;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 
 /**
  * Lifeguard's interval experiment in virtual time: some members have anomalies again and
@@ -118,13 +115,9 @@ final class DetectorExperiment {
 
 	private final Setup setup;
 
-	private final Simulation simulation;
+	private final SimulatedCluster cluster;
 
-	private final HoldingTransports transports;
-
-	private final List<Memberlist> members = new ArrayList<>();
-
-	private final List<InetSocketAddress> addresses = new ArrayList<>();
+	private HoldingTransports transports;
 
 	private final Map<String, List<Double>> reports = new HashMap<>();
 
@@ -136,33 +129,21 @@ final class DetectorExperiment {
 
 	private DetectorExperiment(Setup setup, Detector detector) {
 		this.setup = setup;
-		this.simulation = new Simulation(setup.seed());
-		this.transports = new HoldingTransports(this.simulation.transportFactory());
+		// as in memberlist, members do not look for those that they have declared dead
+		this.cluster = Memberlists
+			.builder(setup.seed(),
+					(config) -> config.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withEnabled(false))))
+			.transports((simulated) -> this.transports = new HoldingTransports(simulated))
+			.start();
 		for (int i = 0; i < setup.members(); i++) {
-			start(i, detector);
+			int number = i;
+			this.cluster.startMemberlist("m" + number, this.cluster.simulation().nextAddress(), detector.settings,
+					Delegates.none().withEvents((event) -> event(number, event)));
 		}
 	}
 
 	static Result run(Setup setup, Detector detector) {
 		return new DetectorExperiment(setup, detector).run();
-	}
-
-	private void start(int number, Detector detector) {
-		InetSocketAddress address = this.simulation.nextAddress();
-		// as in memberlist, members do not look for those that they have declared dead
-		MemberlistConfig config = MemberlistConfig.lan("m" + number)
-			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort()))
-			.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withEnabled(false)));
-		Delegates delegates = Delegates.none().withEvents((event) -> event(number, event));
-		Memberlist member = Memberlist.create(detector.settings.apply(config), delegates, this.transports);
-		try {
-			member.start();
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-		this.addresses.add(address);
-		this.members.add(member);
 	}
 
 	private void event(int observer, MemberEvent event) {
@@ -177,32 +158,27 @@ final class DetectorExperiment {
 		}
 		else if (healthy) {
 			this.reports.computeIfAbsent(name, (key) -> new ArrayList<>())
-				.add(this.simulation.now().minus(this.start).toMillis() / 1000.0);
+				.add(this.cluster.now().minus(this.start).toMillis() / 1000.0);
 		}
 	}
 
 	private Result run() {
 		int size = this.setup.members();
-		String first = this.addresses.get(0).getAddress().getHostAddress() + ":" + this.addresses.get(0).getPort();
-		this.members.subList(1, size).forEach((member) -> member.join(List.of(first)));
-		boolean formed = this.simulation.runUntil(
-				() -> this.members.stream().allMatch((member) -> member.count(MemberStatus.ALIVE) == size),
-				Duration.ofMinutes(3));
-		if (!formed) {
-			throw new IllegalStateException("The cluster did not form: " + this.setup);
-		}
-		this.simulation.runFor(Duration.ofSeconds(15));
-		this.start = this.simulation.now();
+		List<SimulatedMember> members = this.cluster.members();
+		members.subList(1, size).forEach((member) -> member.join(members.get(0)));
+		this.cluster.await("the cluster forms: " + this.setup, this.cluster::agreed, Duration.ofMinutes(3));
+		this.cluster.advance(Duration.ofSeconds(15));
+		this.start = this.cluster.now();
 		long packets = packets();
 		long bytes = bytes();
 		Duration end = this.start.plus(LENGTH);
-		while (this.simulation.now().compareTo(end) < 0) {
+		while (this.cluster.now().compareTo(end) < 0) {
 			begin();
-			this.simulation.runFor(this.setup.duration());
+			this.cluster.advance(this.setup.duration());
 			end();
-			this.simulation.runFor(this.setup.interval());
+			this.cluster.advance(this.setup.interval());
 		}
-		this.simulation.runFor(Duration.ofSeconds(30));
+		this.cluster.advance(Duration.ofSeconds(30));
 		List<Double> firsts = new ArrayList<>();
 		List<Double> alls = new ArrayList<>();
 		int healthy = size - this.setup.unwell();
@@ -217,28 +193,36 @@ final class DetectorExperiment {
 	}
 
 	private void begin() {
-		for (InetSocketAddress address : this.addresses.subList(0, this.setup.unwell())) {
+		for (SimulatedMember member : this.cluster.members().subList(0, this.setup.unwell())) {
 			if (this.setup.anomaly() == Anomaly.HELD) {
-				this.transports.hold(address);
+				this.transports.hold(member.address());
 			}
 			else {
-				this.simulation.node(address).pause(this.setup.duration());
+				member.pause(this.setup.duration());
 			}
 		}
 	}
 
 	private void end() {
 		if (this.setup.anomaly() == Anomaly.HELD) {
-			this.addresses.subList(0, this.setup.unwell()).forEach(this.transports::release);
+			this.cluster.members()
+				.subList(0, this.setup.unwell())
+				.forEach((member) -> this.transports.release(member.address()));
 		}
 	}
 
 	private long packets() {
-		return this.members.stream().mapToLong((member) -> member.metrics().packets(Direction.OUT)).sum();
+		return this.cluster.members()
+			.stream()
+			.mapToLong((member) -> member.memberlist().metrics().packets(Direction.OUT))
+			.sum();
 	}
 
 	private long bytes() {
-		return this.members.stream().mapToLong((member) -> member.metrics().packetBytes(Direction.OUT)).sum();
+		return this.cluster.members()
+			.stream()
+			.mapToLong((member) -> member.memberlist().metrics().packetBytes(Direction.OUT))
+			.sum();
 	}
 
 }

@@ -8,8 +8,9 @@ import java.util.stream.IntStream;
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
-import io.membership.gossip.SimulatedCluster;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.gossip.Memberlists;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,20 +39,21 @@ class FalseSuspicionTests {
 	@Test
 	void anObserverThatIsPausedAgainAndAgainAccusesNoOtherMember() {
 		for (int done = 0; done < PAUSES; done += PAUSES_OF_ONE_CLUSTER) {
-			SimulatedCluster cluster = new SimulatedCluster(7000 + done);
+			SimulatedCluster cluster = Memberlists.cluster(7000 + done);
 			List<SimulatedMember> members = cluster.form(6);
 			SimulatedMember observer = members.get(done / PAUSES_OF_ONE_CLUSTER % 6);
-			RandomGenerator random = cluster.simulation.random("pauses");
+			RandomGenerator random = cluster.simulation().random("pauses");
 			for (int pause = 0; pause < Math.min(PAUSES_OF_ONE_CLUSTER, PAUSES - done); pause++) {
 				Duration length = Duration.ofMillis(random.nextLong(1000, 60_000));
 				observer.pause(length);
-				cluster.run(length.plusMillis(random.nextLong(100, 20_000)));
+				cluster.advance(length.plusMillis(random.nextLong(100, 20_000)));
 			}
-			cluster.expect(cluster::agreed, Duration.ofSeconds(30), "all agree after the pauses");
-			assertThat(observer.list.metrics().count(Counter.STALLS)).isPositive();
+			cluster.await("all agree after the pauses", cluster::agreed, Duration.ofSeconds(30));
+			assertThat(observer.memberlist().metrics().count(Counter.STALLS)).isPositive();
 			for (SimulatedMember member : members) {
-				assertThat(member.events).as("events of %s, seed %s", member.name, cluster.simulation.seed())
-					.filteredOn((event) -> !event.member().name().equals(observer.name))
+				assertThat(member.memberEvents())
+					.as("events of %s, seed %s", member.name(), cluster.simulation().seed())
+					.filteredOn((event) -> !event.member().name().equals(observer.name()))
 					.extracting(MemberEvent::type)
 					.doesNotContain(MemberEvent.Type.SUSPECTED, MemberEvent.Type.FAILED);
 			}
@@ -62,12 +64,12 @@ class FalseSuspicionTests {
 	void withoutAFaultNoMemberIsEverSuspected() {
 		int size = 20;
 		IntStream.range(0, HOURS).parallel().filter((done) -> done % HOURS_OF_ONE_CLUSTER == 0).forEach((done) -> {
-			SimulatedCluster cluster = new SimulatedCluster(8000 + done);
+			SimulatedCluster cluster = Memberlists.cluster(8000 + done);
 			List<SimulatedMember> members = cluster.form(size);
-			cluster.run(Duration.ofMinutes(60L * Math.min(HOURS_OF_ONE_CLUSTER, HOURS - done) / size));
-			assertThat(members).as("seed %s", cluster.simulation.seed())
-				.allSatisfy(
-						(member) -> assertThat(member.list.metrics().suspicions(SuspicionOutcome.STARTED)).isZero());
+			cluster.advance(Duration.ofMinutes(60L * Math.min(HOURS_OF_ONE_CLUSTER, HOURS - done) / size));
+			assertThat(members).as("seed %s", cluster.simulation().seed())
+				.allSatisfy((member) -> assertThat(member.memberlist().metrics().suspicions(SuspicionOutcome.STARTED))
+					.isZero());
 		});
 	}
 
@@ -76,17 +78,17 @@ class FalseSuspicionTests {
 	@CsvSource({ "6, 4, 4", "10, 4, 4", "6, 3, 2", "10, 2, 2" })
 	void halvesThatAreApartForLessThanASuspicionLoseNoMember(int size, int apart, int together) {
 		for (int seed = 1; seed <= 10; seed++) {
-			SimulatedCluster cluster = new SimulatedCluster(seed);
+			SimulatedCluster cluster = Memberlists.cluster(seed);
 			List<SimulatedMember> members = cluster.form(size);
 			for (int time = 0; time < 90; time += apart + together) {
-				cluster.partition(members.subList(0, size / 2), members.subList(size / 2, size));
-				cluster.run(Duration.ofSeconds(apart));
+				cluster.partition(List.of(members.subList(0, size / 2), members.subList(size / 2, size)));
+				cluster.advance(Duration.ofSeconds(apart));
 				cluster.heal();
-				cluster.run(Duration.ofSeconds(together));
+				cluster.advance(Duration.ofSeconds(together));
 			}
-			cluster.expect(cluster::agreed, Duration.ofSeconds(20), "all agree at the end");
+			cluster.await("all agree at the end", cluster::agreed, Duration.ofSeconds(20));
 			for (SimulatedMember member : members) {
-				assertThat(member.events).as("events of %s, seed %s", member.name, seed)
+				assertThat(member.memberEvents()).as("events of %s, seed %s", member.name(), seed)
 					.extracting(MemberEvent::type)
 					.doesNotContain(MemberEvent.Type.FAILED);
 			}
@@ -95,18 +97,18 @@ class FalseSuspicionTests {
 
 	@Test
 	void halfOfTheMembersPausedAtOnceAccuseNoneOfTheOthers() {
-		SimulatedCluster cluster = new SimulatedCluster(63);
+		SimulatedCluster cluster = Memberlists.cluster(63);
 		List<SimulatedMember> members = cluster.form(16);
 		for (int round = 0; round < 10; round++) {
 			members.subList(0, 8).forEach((member) -> member.pause(Duration.ofSeconds(10)));
-			cluster.run(Duration.ofSeconds(10));
-			cluster.expect(cluster::agreed, Duration.ofSeconds(20), "all agree again");
+			cluster.advance(Duration.ofSeconds(10));
+			cluster.await("all agree again", cluster::agreed, Duration.ofSeconds(20));
 		}
 		for (SimulatedMember member : members) {
-			assertThat(member.events)
+			assertThat(member.memberEvents())
 				.filteredOn((event) -> members.subList(8, 16)
 					.stream()
-					.anyMatch((other) -> other.name.equals(event.member().name())))
+					.anyMatch((other) -> other.name().equals(event.member().name())))
 				.extracting(MemberEvent::type)
 				.doesNotContain(MemberEvent.Type.FAILED);
 		}

@@ -10,15 +10,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.UnaryOperator;
 
+import io.membership.gossip.Delegates;
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
+import io.membership.gossip.Memberlists;
 import io.membership.gossip.PingTimeoutException;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.gossip.SimulatedCluster;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.simulation.LinkConditions;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +34,7 @@ class ProbeTests {
 
 	private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-	private final SimulatedCluster cluster = new SimulatedCluster(5, SimulatedCluster::unassisted);
+	private final SimulatedCluster cluster = Memberlists.cluster(5, Memberlists::unassisted);
 
 	private SimulatedMember a = start((config) -> config);
 
@@ -41,7 +43,7 @@ class ProbeTests {
 	private final ScriptedPeer target = new ScriptedPeer(this.cluster, "target");
 
 	private SimulatedMember start(UnaryOperator<MemberlistConfig> more) {
-		return this.cluster.start("a", this.cluster.simulation.nextAddress(), more);
+		return this.cluster.startMemberlist("a", this.cluster.simulation().nextAddress(), more, Delegates.none());
 	}
 
 	private void restart(UnaryOperator<MemberlistConfig> more) {
@@ -65,20 +67,20 @@ class ProbeTests {
 	}
 
 	private MemberStatus targetStatus() {
-		return this.a.status("target");
+		return this.a.statusOf("target");
 	}
 
 	private Duration untilSuspected() {
-		this.cluster.expect(() -> targetStatus() == MemberStatus.SUSPECT, Duration.ofMinutes(2), "target is suspected");
-		return this.cluster.simulation.now();
+		this.cluster.await("target is suspected", () -> targetStatus() == MemberStatus.SUSPECT, Duration.ofMinutes(2));
+		return this.cluster.simulation().now();
 	}
 
 	/** Waits for the next ping of the target; returns when it came. */
 	private Duration untilPinged() {
 		int before = this.target.heard(Message.Ping.class).size();
-		this.cluster.expect(() -> this.target.heard(Message.Ping.class).size() > before, Duration.ofMinutes(2),
-				"target is pinged");
-		return this.cluster.simulation.now();
+		this.cluster.await("target is pinged", () -> this.target.heard(Message.Ping.class).size() > before,
+				Duration.ofMinutes(2));
+		return this.cluster.simulation().now();
 	}
 
 	// S1 S13
@@ -86,22 +88,22 @@ class ProbeTests {
 	void aMemberThatAnswersStaysAliveAndTheSequenceAdvances() {
 		helpers(2);
 		targetJoins();
-		this.cluster.run(Duration.ofSeconds(30));
+		this.cluster.advance(Duration.ofSeconds(30));
 		assertThat(targetStatus()).isEqualTo(MemberStatus.ALIVE);
-		assertThat(this.a.eventsAbout("target")).containsExactly(MemberEvent.Type.JOINED);
+		assertThat(this.a.memberEvents("target")).containsExactly(MemberEvent.Type.JOINED);
 		List<Long> sequence = this.target.heard(Message.Ping.class).stream().map(Message.Ping::seqNo).toList();
 		assertThat(sequence).hasSizeBetween(9, 11).doesNotHaveDuplicates().isSorted();
-		assertThat(this.a.list.metrics().probes(ProbeOutcome.DIRECT)).isBetween(29L, 31L);
-		assertThat(this.a.list.metrics().probes(ProbeOutcome.FAILED)).isZero();
+		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.DIRECT)).isBetween(29L, 31L);
+		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.FAILED)).isZero();
 	}
 
 	// S1
 	@Test
 	void everybodyIsProbedOnceARound() {
 		helpers(10);
-		this.cluster.run(Duration.ofSeconds(2));
+		this.cluster.advance(Duration.ofSeconds(2));
 		this.helpers.forEach((helper) -> helper.heard.clear());
-		this.cluster.run(Duration.ofSeconds(100));
+		this.cluster.advance(Duration.ofSeconds(100));
 		assertThat(this.helpers)
 			.allSatisfy((helper) -> assertThat(helper.heard(Message.Ping.class)).hasSizeBetween(8, 12));
 	}
@@ -114,8 +116,8 @@ class ProbeTests {
 		assertThat(this.target.heard(Message.Ping.class)).allSatisfy((ping) -> {
 			assertThat(ping.node()).isEqualTo("target");
 			assertThat(ping.sourceNode()).isEqualTo("a");
-			assertThat(ping.sourceAddr()).isEqualTo(this.a.address.getAddress().getAddress());
-			assertThat(ping.sourcePort()).isEqualTo(this.a.address.getPort());
+			assertThat(ping.sourceAddr()).isEqualTo(this.a.address().getAddress().getAddress());
+			assertThat(ping.sourcePort()).isEqualTo(this.a.address().getPort());
 		});
 	}
 
@@ -138,9 +140,9 @@ class ProbeTests {
 				assertThat(request.nack()).isTrue();
 			});
 		});
-		this.cluster.run(Duration.ofMillis(1));
-		assertThat(this.a.eventsAbout("target")).containsExactly(MemberEvent.Type.JOINED, MemberEvent.Type.SUSPECTED);
-		assertThat(this.a.list.metrics().probes(ProbeOutcome.FAILED)).isEqualTo(1);
+		this.cluster.advance(Duration.ofMillis(1));
+		assertThat(this.a.memberEvents("target")).containsExactly(MemberEvent.Type.JOINED, MemberEvent.Type.SUSPECTED);
+		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.FAILED)).isEqualTo(1);
 	}
 
 	// S2
@@ -150,10 +152,10 @@ class ProbeTests {
 		this.helpers.get(1).reachesOthers = true;
 		targetIsSilent();
 		targetJoins();
-		this.cluster.run(Duration.ofSeconds(20));
-		assertThat(this.a.eventsAbout("target")).containsExactly(MemberEvent.Type.JOINED);
-		assertThat(this.a.list.metrics().probes(ProbeOutcome.INDIRECT)).isPositive();
-		assertThat(this.a.list.healthScore()).isZero();
+		this.cluster.advance(Duration.ofSeconds(20));
+		assertThat(this.a.memberEvents("target")).containsExactly(MemberEvent.Type.JOINED);
+		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.INDIRECT)).isPositive();
+		assertThat(this.a.memberlist().healthScore()).isZero();
 	}
 
 	// S2
@@ -173,11 +175,11 @@ class ProbeTests {
 		helpers(3);
 		this.target.acks = false;
 		targetJoins();
-		this.cluster.run(Duration.ofSeconds(30));
-		assertThat(this.a.eventsAbout("target")).containsExactly(MemberEvent.Type.JOINED);
-		assertThat(this.a.list.metrics().probes(ProbeOutcome.TCP)).isPositive();
-		assertThat(this.a.list.metrics().probes(ProbeOutcome.FAILED)).isZero();
-		assertThat(this.a.list.healthScore()).isZero();
+		this.cluster.advance(Duration.ofSeconds(30));
+		assertThat(this.a.memberEvents("target")).containsExactly(MemberEvent.Type.JOINED);
+		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.TCP)).isPositive();
+		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.FAILED)).isZero();
+		assertThat(this.a.memberlist().healthScore()).isZero();
 	}
 
 	// S5
@@ -203,10 +205,10 @@ class ProbeTests {
 		this.target.acks = false;
 		targetJoins();
 		untilSuspected();
-		this.cluster.run(Duration.ofSeconds(10));
+		this.cluster.advance(Duration.ofSeconds(10));
 		assertThat(this.target.heard).noneMatch((heard) -> heard.packet() < 0);
 		assertThat(other.heard).anyMatch((heard) -> heard.packet() < 0);
-		assertThat(this.a.status("other")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(this.a.statusOf("other")).isEqualTo(MemberStatus.ALIVE);
 	}
 
 	// S6
@@ -231,14 +233,14 @@ class ProbeTests {
 		for (int i = 0; i < 7; i++) {
 			this.helpers.get(0).tell(this.a, this.helpers.get(0).suspect("a", 100 + i));
 		}
-		assertThat(this.a.list.healthScore()).isPositive();
+		assertThat(this.a.memberlist().healthScore()).isPositive();
 		Duration pinged = untilPinged();
-		int score = this.a.list.healthScore();
+		int score = this.a.memberlist().healthScore();
 		assertThat(score).isPositive();
 		Duration suspected = untilSuspected();
 		assertThat(suspected.minus(pinged)).isBetween(INTERVAL.multipliedBy(score + 1).minusMillis(10),
 				INTERVAL.multipliedBy(score + 1));
-		assertThat(this.a.list.healthScore()).isEqualTo(score);
+		assertThat(this.a.memberlist().healthScore()).isEqualTo(score);
 		assertThat(this.helpers)
 			.allSatisfy((helper) -> assertThat(helper.heard(Message.IndirectPing.class)).isNotEmpty());
 	}
@@ -248,15 +250,15 @@ class ProbeTests {
 	void aProbeThatIsAnsweredImprovesTheScoreByOne() {
 		targetJoins();
 		this.target.tell(this.a, this.target.suspect("a", 1), this.target.suspect("a", 2), this.target.suspect("a", 3));
-		assertThat(this.a.list.healthScore()).isEqualTo(3);
+		assertThat(this.a.memberlist().healthScore()).isEqualTo(3);
 		for (int score = 2; score >= 0; score--) {
 			untilPinged();
-			this.cluster.run(Duration.ofMillis(5));
-			assertThat(this.a.list.healthScore()).isEqualTo(score);
+			this.cluster.advance(Duration.ofMillis(5));
+			assertThat(this.a.memberlist().healthScore()).isEqualTo(score);
 		}
 		untilPinged();
-		this.cluster.run(Duration.ofMillis(5));
-		assertThat(this.a.list.healthScore()).isZero();
+		this.cluster.advance(Duration.ofMillis(5));
+		assertThat(this.a.memberlist().healthScore()).isZero();
 	}
 
 	// S10
@@ -270,7 +272,7 @@ class ProbeTests {
 		Duration pinged = untilPinged();
 		Duration suspected = untilSuspected();
 		assertThat(suspected.minus(pinged)).isLessThanOrEqualTo(INTERVAL);
-		assertThat(this.a.list.healthScore()).isEqualTo(3 - nacks);
+		assertThat(this.a.memberlist().healthScore()).isEqualTo(3 - nacks);
 	}
 
 	// S11
@@ -285,7 +287,7 @@ class ProbeTests {
 		targetIsSilent();
 		targetJoins();
 		untilSuspected();
-		assertThat(this.a.list.healthScore()).isEqualTo(1);
+		assertThat(this.a.memberlist().healthScore()).isEqualTo(1);
 		assertThat(this.helpers).allSatisfy((helper) -> assertThat(helper.heard(Message.IndirectPing.class))
 			.allSatisfy((request) -> assertThat(request.nack()).isFalse()));
 	}
@@ -302,7 +304,7 @@ class ProbeTests {
 			.filter((heard) -> heard.message() instanceof Message.Ping)
 			.findFirst()
 			.orElseThrow();
-		this.cluster.run(Duration.ofMillis(1));
+		this.cluster.advance(Duration.ofMillis(1));
 		assertThat(this.target.heard.stream().filter((heard) -> heard.packet() == ping.packet()))
 			.extracting(ScriptedPeer.Heard::message)
 			.containsExactly(ping.message(), new Message.Suspect(1, "target", "a"));
@@ -311,23 +313,24 @@ class ProbeTests {
 	// S12
 	@Test
 	void aSuspectRefutesWithinOneRoundOfProbes() {
-		SimulatedCluster real = new SimulatedCluster(6, SimulatedCluster::unassisted);
+		SimulatedCluster real = Memberlists.cluster(6, Memberlists::unassisted);
 		List<SimulatedMember> members = real.form(5);
 		ScriptedPeer liar = new ScriptedPeer(real, "liar");
-		liar.send(members.get(0).address, liar.suspect("m3", 1));
-		real.expect(() -> members.get(0).status("m3") == MemberStatus.SUSPECT, Duration.ofSeconds(1), "m3 is suspect");
-		real.expect(real::agreed, Duration.ofSeconds(5), "m3 refutes");
+		liar.send(members.get(0).address(), liar.suspect("m3", 1));
+		real.await("m3 is suspect", () -> members.get(0).statusOf("m3") == MemberStatus.SUSPECT, Duration.ofSeconds(1));
+		real.await("m3 refutes", real::agreed, Duration.ofSeconds(5));
 		// until the listener is told
-		real.run(Duration.ofMillis(10));
-		assertThat(members.get(0).eventsAbout("m3")).endsWith(MemberEvent.Type.SUSPECTED, MemberEvent.Type.RECOVERED);
-		assertThat(members.get(3).list.localMember().incarnation()).isEqualTo(2);
+		real.advance(Duration.ofMillis(10));
+		assertThat(members.get(0).memberEvents("m3")).endsWith(MemberEvent.Type.SUSPECTED, MemberEvent.Type.RECOVERED);
+		assertThat(members.get(3).memberlist().localMember().incarnation()).isEqualTo(2);
 	}
 
 	// S14
 	@Test
 	void aPingOfTheApplicationMeasuresTheRoundTrip() {
 		targetJoins();
-		Duration roundTrip = this.cluster.await(this.a.list.ping(this.a.list.member("target").orElseThrow()));
+		Duration roundTrip = this.cluster
+			.await(this.a.memberlist().ping(this.a.memberlist().member("target").orElseThrow()));
 		assertThat(roundTrip).isBetween(Duration.ofMillis(0).plusNanos(400_000), Duration.ofMillis(2));
 	}
 
@@ -336,13 +339,13 @@ class ProbeTests {
 	void aPingOfTheApplicationThatNobodyAnswersFailsAfterTheProbeTimeout() {
 		targetIsSilent();
 		targetJoins();
-		Duration start = this.cluster.simulation.now();
-		CompletableFuture<Duration> ping = this.a.list.ping(this.a.list.member("target").orElseThrow());
-		this.cluster.expect(ping::isDone, Duration.ofSeconds(5), "the ping ends");
+		Duration start = this.cluster.simulation().now();
+		CompletableFuture<Duration> ping = this.a.memberlist().ping(this.a.memberlist().member("target").orElseThrow());
+		this.cluster.await("the ping ends", ping::isDone, Duration.ofSeconds(5));
 		assertThatThrownBy(ping::join).isInstanceOf(CompletionException.class)
 			.hasCauseInstanceOf(PingTimeoutException.class)
 			.hasMessageContaining("No response from node target");
-		assertThat(this.cluster.simulation.now().minus(start)).isBetween(Duration.ofMillis(500),
+		assertThat(this.cluster.simulation().now().minus(start)).isBetween(Duration.ofMillis(500),
 				Duration.ofMillis(501));
 		assertThat(targetStatus()).isEqualTo(MemberStatus.ALIVE);
 	}
@@ -353,18 +356,20 @@ class ProbeTests {
 		helpers(3);
 		this.helpers.forEach((helper) -> helper.reachesOthers = true);
 		targetJoins();
-		this.cluster.simulation.network().link(this.a.address, this.target.address, LinkConditions.GOOD.withoutRoute());
-		Duration start = this.cluster.simulation.now();
-		this.cluster.expect(() -> this.a.list.metrics().probes(ProbeOutcome.INDIRECT) > 0, Duration.ofSeconds(10),
-				"the helpers reach it");
-		assertThat(this.cluster.simulation.now().minus(start)).isLessThan(Duration.ofSeconds(5));
+		this.cluster.simulation()
+			.network()
+			.link(this.a.address(), this.target.address, LinkConditions.GOOD.withoutRoute());
+		Duration start = this.cluster.simulation().now();
+		this.cluster.await("the helpers reach it",
+				() -> this.a.memberlist().metrics().probes(ProbeOutcome.INDIRECT) > 0, Duration.ofSeconds(10));
+		assertThat(this.cluster.simulation().now().minus(start)).isLessThan(Duration.ofSeconds(5));
 		ScriptedPeer.Heard asked = this.helpers.stream()
 			.flatMap((helper) -> helper.heard.stream())
 			.filter((heard) -> heard.message() instanceof Message.IndirectPing)
 			.findFirst()
 			.orElseThrow();
-		assertThat(this.cluster.simulation.now().minus(asked.at())).isLessThan(Duration.ofMillis(5));
-		assertThat(this.a.eventsAbout("target")).containsExactly(MemberEvent.Type.JOINED);
+		assertThat(this.cluster.simulation().now().minus(asked.at())).isLessThan(Duration.ofMillis(5));
+		assertThat(this.a.memberEvents("target")).containsExactly(MemberEvent.Type.JOINED);
 	}
 
 	// S43
@@ -372,17 +377,21 @@ class ProbeTests {
 	void whoCannotBeWrittenToAtAllIsSuspectedInTime() {
 		helpers(3);
 		targetJoins();
-		this.cluster.simulation.network().link(this.a.address, this.target.address, LinkConditions.GOOD.withoutRoute());
-		this.cluster.expect(() -> targetStatus() == MemberStatus.SUSPECT, Duration.ofSeconds(6), "it is suspected");
+		this.cluster.simulation()
+			.network()
+			.link(this.a.address(), this.target.address, LinkConditions.GOOD.withoutRoute());
+		this.cluster.await("it is suspected", () -> targetStatus() == MemberStatus.SUSPECT, Duration.ofSeconds(6));
 	}
 
 	// S43
 	@Test
 	void aPingOfTheApplicationThatCannotBeWrittenFailsWithTheCauseAndNotWithATimeout() {
 		targetJoins();
-		this.cluster.simulation.network().link(this.a.address, this.target.address, LinkConditions.GOOD.withoutRoute());
-		CompletableFuture<Duration> ping = this.a.list.ping(this.a.list.member("target").orElseThrow());
-		this.cluster.expect(ping::isDone, Duration.ofMillis(10), "the ping ends at once");
+		this.cluster.simulation()
+			.network()
+			.link(this.a.address(), this.target.address, LinkConditions.GOOD.withoutRoute());
+		CompletableFuture<Duration> ping = this.a.memberlist().ping(this.a.memberlist().member("target").orElseThrow());
+		this.cluster.await("the ping ends at once", ping::isDone, Duration.ofMillis(10));
 		assertThatThrownBy(ping::join).hasCauseInstanceOf(IOException.class)
 			.hasMessageContaining("Cannot send a ping")
 			.cause()
@@ -401,10 +410,10 @@ class ProbeTests {
 			peer.tell(this.a, peer.alive(1));
 			silent.add(peer);
 		}
-		this.cluster.run(Duration.ofSeconds(20));
+		this.cluster.advance(Duration.ofSeconds(20));
 		long probes = 0;
 		for (ProbeOutcome outcome : ProbeOutcome.values()) {
-			probes += this.a.list.metrics().probes(outcome);
+			probes += this.a.memberlist().metrics().probes(outcome);
 		}
 		assertThat(probes).isBetween(18L, 21L);
 	}
@@ -420,15 +429,15 @@ class ProbeTests {
 		for (int i = 0; i < 3; i++) {
 			this.target.tell(this.a, new Message.Ack(sequence, null));
 		}
-		this.cluster.run(Duration.ofSeconds(60));
+		this.cluster.advance(Duration.ofSeconds(60));
 		assertThat(targetStatus()).isEqualTo(MemberStatus.FAILED);
 	}
 
 	@Test
 	void aMemberThatIsAloneProbesNobodyAndIsWell() {
-		this.cluster.run(Duration.ofMinutes(5));
-		assertThat(this.a.list.healthScore()).isZero();
-		assertThat(this.a.list.members()).hasSize(1);
+		this.cluster.advance(Duration.ofMinutes(5));
+		assertThat(this.a.memberlist().healthScore()).isZero();
+		assertThat(this.a.memberlist().members()).hasSize(1);
 	}
 
 }

@@ -6,11 +6,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.stream.Stream;
 
+import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.gossip.SimulatedCluster;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.runtime.TransportHandler.FrameReply;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Property;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -19,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Any bytes as the request for a connection that stays open. */
 class SocketFailureDetectorFuzzTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(3, SimulatedCluster::quiet);
+	private final SimulatedCluster cluster = Memberlists.cluster(3, Memberlists::quiet);
 
 	private final SimulatedMember member = this.cluster.start("a");
 
@@ -44,7 +45,7 @@ class SocketFailureDetectorFuzzTests {
 		if (!SocketFailureDetector.isRequest(request)) {
 			return;
 		}
-		SocketFailureDetector exits = ((DefaultMemberlist) this.member.list).core().parts().exits;
+		SocketFailureDetector exits = ((DefaultMemberlist) this.member.memberlist()).core().parts().exits;
 		String name = new String(request, 2, request.length - 2, StandardCharsets.UTF_8);
 		InetSocketAddress stranger = new InetSocketAddress("10.250.0.1", 7946);
 		assertThat(exits.hold(stranger, request, new Connection())).isFalse();

@@ -3,13 +3,15 @@ package io.membership.gossip.internal.probe;
 import java.time.Duration;
 import java.util.List;
 
+import io.membership.gossip.Delegates;
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MemberlistMetrics;
 import io.membership.gossip.MemberlistMetrics.Direction;
+import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.gossip.SimulatedCluster;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 
@@ -18,16 +20,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The connections with which members watch each other's processes. */
 class SocketFailureDetectorTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(6, (config) -> SimulatedCluster.unassisted(config)
-		.withTransport((transport) -> transport.withStrictSource(true)));
+	private final SimulatedCluster cluster = Memberlists.cluster(6,
+			(config) -> Memberlists.unassisted(config).withTransport((transport) -> transport.withStrictSource(true)));
 
 	@Test
 	void eachMemberKeepsTwoConnectionsAndRenewsThemEveryFiveMinutes() {
 		List<SimulatedMember> members = settled(5);
-		MemberlistMetrics metrics = members.get(0).list.metrics();
+		MemberlistMetrics metrics = members.get(0).memberlist().metrics();
 		long opened = metrics.streams(Direction.OUT);
 		long accepted = metrics.streams(Direction.IN);
-		this.cluster.run(Duration.ofSeconds(305));
+		this.cluster.advance(Duration.ofSeconds(305));
 		assertThat(metrics.streams(Direction.OUT) - opened).isEqualTo(SocketFailureDetector.WATCHERS);
 		assertThat(metrics.streams(Direction.IN) - accepted).isEqualTo(SocketFailureDetector.WATCHERS);
 	}
@@ -36,7 +38,7 @@ class SocketFailureDetectorTests {
 	void theRingClosesAfterEachCrash() {
 		for (SimulatedMember member : settled(7).subList(1, 7)) {
 			crashAndExpectTheVerdict(member);
-			this.cluster.run(Duration.ofSeconds(2));
+			this.cluster.advance(Duration.ofSeconds(2));
 		}
 	}
 
@@ -44,9 +46,10 @@ class SocketFailureDetectorTests {
 	void aMemberThatHasReturnedIsWatchedAgain() {
 		List<SimulatedMember> members = settled(4);
 		crashAndExpectTheVerdict(members.get(3));
-		SimulatedMember returned = this.cluster.start("m3", members.get(3).address, (config) -> config);
+		SimulatedMember returned = this.cluster.startMemberlist("m3", members.get(3).address(), (config) -> config,
+				Delegates.none());
 		returned.join(members.get(0));
-		this.cluster.run(Duration.ofSeconds(32));
+		this.cluster.advance(Duration.ofSeconds(32));
 		crashAndExpectTheVerdict(returned);
 	}
 
@@ -54,11 +57,11 @@ class SocketFailureDetectorTests {
 	void aMemberThatHasLeftStillWaitsForASecondAccuser() {
 		List<SimulatedMember> members = settled(3);
 		SimulatedMember left = members.get(0);
-		this.cluster.await(left.list.leave(Duration.ofSeconds(1)));
+		this.cluster.await(left.memberlist().leave(Duration.ofSeconds(1)));
 		members.get(1).pause(Duration.ofSeconds(2));
 		members.get(2).crash();
-		this.cluster.run(Duration.ofSeconds(1));
-		assertThat(left.status("m2")).isEqualTo(MemberStatus.SUSPECT);
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(left.statusOf("m2")).isEqualTo(MemberStatus.SUSPECT);
 	}
 
 	/** A NAT that has dropped a connection does not pass on its end either. */
@@ -67,10 +70,10 @@ class SocketFailureDetectorTests {
 		List<SimulatedMember> members = settled(2);
 		SimulatedMember late = this.cluster.start("late");
 		late.join(members.get(0));
-		this.cluster.run(Duration.ofMillis(20));
+		this.cluster.advance(Duration.ofMillis(20));
 		members.get(1).crash();
-		this.cluster.expect(() -> this.cluster.everyoneSees("m1", MemberStatus.FAILED), Duration.ofMillis(250),
-				"two looks, one after the other");
+		this.cluster.await("two looks, one after the other",
+				() -> Memberlists.everyoneSees(this.cluster, "m1", MemberStatus.FAILED), Duration.ofMillis(250));
 	}
 
 	@Test
@@ -80,25 +83,27 @@ class SocketFailureDetectorTests {
 		b.tell(a, new Message.Alive(1, "b", b.address.getAddress().getAddress(), b.address.getPort(), null,
 				ScriptedPeer.VSN, Message.Alive.EXIT_WATCH));
 		ScriptedPeer plain = ScriptedPeer.joined(this.cluster, "plain", a);
-		this.cluster.run(Duration.ofSeconds(70));
+		this.cluster.advance(Duration.ofSeconds(70));
 		assertThat(b.heard(Message.User.class)).hasSize(3)
 			.allMatch((user) -> SocketFailureDetector.isRequest(user.payload()));
 		assertThat(plain.heard(Message.User.class)).isEmpty();
-		assertThat(a.eventsAbout("b")).containsExactly(MemberEvent.Type.JOINED);
+		assertThat(a.memberEvents("b")).containsExactly(MemberEvent.Type.JOINED);
 	}
 
 	private List<SimulatedMember> settled(int size) {
 		List<SimulatedMember> members = this.cluster.form(size);
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofSeconds(5));
 		return members;
 	}
 
 	private void crashAndExpectTheVerdict(SimulatedMember member) {
 		member.crash();
-		this.cluster.run(Duration.ofMillis(90));
-		assertThat(this.cluster.everyoneSees(member.name, MemberStatus.ALIVE)).as("before the second look").isTrue();
-		this.cluster.run(Duration.ofMillis(30));
-		assertThat(this.cluster.everyoneSees(member.name, MemberStatus.FAILED)).as("after it").isTrue();
+		this.cluster.advance(Duration.ofMillis(90));
+		assertThat(Memberlists.everyoneSees(this.cluster, member.name(), MemberStatus.ALIVE))
+			.as("before the second look")
+			.isTrue();
+		this.cluster.advance(Duration.ofMillis(30));
+		assertThat(Memberlists.everyoneSees(this.cluster, member.name(), MemberStatus.FAILED)).as("after it").isTrue();
 	}
 
 }

@@ -6,9 +6,10 @@ import io.membership.gossip.MemberEvent;
 import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
+import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.gossip.SimulatedCluster;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** What a member makes of messages that suspect a node or say that it is dead. */
 class SuspicionPolicyTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(3, SimulatedCluster::unassisted);
+	private final SimulatedCluster cluster = Memberlists.cluster(3, Memberlists::unassisted);
 
 	private final SimulatedMember a = this.cluster.start("a");
 
@@ -39,7 +40,7 @@ class SuspicionPolicyTests {
 	@Test
 	void aSuspicionOfAnUnknownNodeIsIgnored() {
 		this.c.tell(this.a, this.c.suspect("nobody", 1));
-		assertThat(this.a.list.member("nobody")).isEmpty();
+		assertThat(this.a.memberlist().member("nobody")).isEmpty();
 		drain();
 		assertThat(this.witness.heard(Message.Suspect.class)).isEmpty();
 	}
@@ -48,45 +49,45 @@ class SuspicionPolicyTests {
 	@Test
 	void aSuspicionIsGossipedAndEndsWithTheDeathOfTheNode() {
 		this.c.tell(this.a, this.c.suspect("b", 5));
-		assertThat(this.a.status("b")).isEqualTo(MemberStatus.SUSPECT);
-		this.cluster.run(Duration.ofSeconds(2));
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.SUSPECT);
+		this.cluster.advance(Duration.ofSeconds(2));
 		assertThat(this.witness.heard(Message.Suspect.class)).isNotEmpty()
 			.allSatisfy((suspect) -> assertThat(suspect).isEqualTo(this.c.suspect("b", 5)));
-		this.cluster.expect(() -> this.a.status("b") == MemberStatus.FAILED, Duration.ofSeconds(30), "b fails");
-		this.cluster.run(Duration.ofSeconds(2));
-		assertThat(this.a.eventsAbout("b")).endsWith(MemberEvent.Type.SUSPECTED, MemberEvent.Type.FAILED);
+		this.cluster.await("b fails", () -> this.a.statusOf("b") == MemberStatus.FAILED, Duration.ofSeconds(30));
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertThat(this.a.memberEvents("b")).endsWith(MemberEvent.Type.SUSPECTED, MemberEvent.Type.FAILED);
 		assertThat(this.witness.heard(Message.Dead.class)).isNotEmpty()
 			.allSatisfy((dead) -> assertThat(dead).isEqualTo(new Message.Dead(5, "b", "a")));
-		assertThat(this.a.list.metrics().suspicions(SuspicionOutcome.STARTED)).isEqualTo(1);
-		assertThat(this.a.list.metrics().suspicions(SuspicionOutcome.EXPIRED)).isEqualTo(1);
+		assertThat(this.a.memberlist().metrics().suspicions(SuspicionOutcome.STARTED)).isEqualTo(1);
+		assertThat(this.a.memberlist().metrics().suspicions(SuspicionOutcome.EXPIRED)).isEqualTo(1);
 	}
 
 	// S29
 	@Test
 	void aSuspicionInAHigherIncarnationIsTakenOver() {
 		this.c.tell(this.a, this.c.suspect("b", 9));
-		assertThat(this.a.list.member("b").orElseThrow().incarnation()).isEqualTo(9);
+		assertThat(this.a.memberlist().member("b").orElseThrow().incarnation()).isEqualTo(9);
 		this.b.tell(this.a, this.b.alive(9));
-		assertThat(this.a.status("b")).isEqualTo(MemberStatus.SUSPECT);
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.SUSPECT);
 		this.b.tell(this.a, this.b.alive(10));
-		assertThat(this.a.status("b")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
 	}
 
 	// S30
 	@Test
 	void theSameAccuserAgainNeitherResetsTheTimerNorIsGossiped() {
 		this.c.tell(this.a, this.c.suspect("b", 5));
-		Duration start = this.cluster.simulation.now();
+		Duration start = this.cluster.simulation().now();
 		drain();
 		this.witness.heard.clear();
 		for (int second = 0; second < 20; second++) {
-			this.cluster.run(Duration.ofSeconds(1));
+			this.cluster.advance(Duration.ofSeconds(1));
 			this.c.tell(this.a, this.c.suspect("b", 5));
 		}
 		assertThat(this.witness.heard(Message.Suspect.class)).isEmpty();
-		this.cluster.expect(() -> this.a.status("b") == MemberStatus.FAILED, Duration.ofSeconds(30), "b fails");
+		this.cluster.await("b fails", () -> this.a.statusOf("b") == MemberStatus.FAILED, Duration.ofSeconds(30));
 		// four seconds, six times as long without confirmation
-		assertThat(this.cluster.simulation.now().minus(start)).isBetween(Duration.ofMillis(23_900),
+		assertThat(this.cluster.simulation().now().minus(start)).isBetween(Duration.ofMillis(23_900),
 				Duration.ofMillis(24_100));
 	}
 
@@ -94,7 +95,7 @@ class SuspicionPolicyTests {
 	@Test
 	void aSuspicionInALowerIncarnationIsIgnored() {
 		this.c.tell(this.a, this.c.suspect("b", 4));
-		assertThat(this.a.status("b")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
 		drain();
 		assertThat(this.witness.heard(Message.Suspect.class)).isEmpty();
 	}
@@ -103,14 +104,14 @@ class SuspicionPolicyTests {
 	@Test
 	void aSuspicionOfMyselfIsRefutedInAHigherIncarnation() {
 		this.c.tell(this.a, this.c.suspect("a", 1));
-		assertThat(this.a.list.localMember().incarnation()).isEqualTo(2);
-		assertThat(this.a.list.localMember().status()).isEqualTo(MemberStatus.ALIVE);
-		assertThat(this.a.list.healthScore()).isEqualTo(1);
+		assertThat(this.a.memberlist().localMember().incarnation()).isEqualTo(2);
+		assertThat(this.a.memberlist().localMember().status()).isEqualTo(MemberStatus.ALIVE);
+		assertThat(this.a.memberlist().healthScore()).isEqualTo(1);
 		this.c.tell(this.a, this.c.suspect("a", 100));
-		assertThat(this.a.list.localMember().incarnation()).isEqualTo(101);
+		assertThat(this.a.memberlist().localMember().incarnation()).isEqualTo(101);
 		this.c.tell(this.a, this.c.suspect("a", 50));
-		assertThat(this.a.list.localMember().incarnation()).isEqualTo(101);
-		assertThat(this.a.list.metrics().count(Counter.REFUTATIONS)).isEqualTo(2);
+		assertThat(this.a.memberlist().localMember().incarnation()).isEqualTo(101);
+		assertThat(this.a.memberlist().metrics().count(Counter.REFUTATIONS)).isEqualTo(2);
 		drain();
 		assertThat(this.witness.heard(Message.Alive.class, (alive) -> alive.node().equals("a"))).isNotEmpty();
 		assertThat(this.witness.heard(Message.Suspect.class)).isEmpty();
@@ -120,7 +121,7 @@ class SuspicionPolicyTests {
 	@Test
 	void theDeathOfAnUnknownNodeIsIgnored() {
 		this.c.tell(this.a, this.c.dead("nobody", 1), new Message.Dead(1, "nobody", "nobody"));
-		assertThat(this.a.list.member("nobody")).isEmpty();
+		assertThat(this.a.memberlist().member("nobody")).isEmpty();
 		drain();
 		assertThat(this.witness.heard(Message.Dead.class)).isEmpty();
 	}
@@ -129,8 +130,8 @@ class SuspicionPolicyTests {
 	@Test
 	void whoAnnouncesItsOwnDeathHasLeft() {
 		this.b.tell(this.a, this.b.dead("b", 5));
-		assertThat(this.a.status("b")).isEqualTo(MemberStatus.LEFT);
-		assertThat(this.a.eventsAbout("b")).endsWith(MemberEvent.Type.LEFT);
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.LEFT);
+		assertThat(this.a.memberEvents("b")).endsWith(MemberEvent.Type.LEFT);
 		drain();
 		assertThat(this.witness.heard(Message.Dead.class)).isNotEmpty()
 			.allSatisfy((dead) -> assertThat(dead.from()).isEqualTo("b"));
@@ -141,13 +142,13 @@ class SuspicionPolicyTests {
 	void whoHasLeftMayComeBackAtAnotherAddressAfterTheReclaimTime() {
 		this.b.tell(this.a, this.b.dead("b", 5));
 		this.b.acks = false;
-		this.cluster.run(Duration.ofSeconds(6));
+		this.cluster.advance(Duration.ofSeconds(6));
 		ScriptedPeer returned = new ScriptedPeer(this.cluster, "b");
 		returned.tell(this.a, returned.alive(1));
-		this.cluster.run(Duration.ofMillis(500));
-		assertThat(this.a.status("b")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(this.a.list.member("b").orElseThrow().address()).isEqualTo(returned.address);
-		assertThat(this.a.eventsAbout("b")).endsWith(MemberEvent.Type.LEFT, MemberEvent.Type.JOINED);
+		this.cluster.advance(Duration.ofMillis(500));
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(this.a.memberlist().member("b").orElseThrow().address()).isEqualTo(returned.address);
+		assertThat(this.a.memberEvents("b")).endsWith(MemberEvent.Type.LEFT, MemberEvent.Type.JOINED);
 	}
 
 	// S34
@@ -157,8 +158,8 @@ class SuspicionPolicyTests {
 		this.b.acks = false;
 		ScriptedPeer returned = new ScriptedPeer(this.cluster, "b");
 		returned.tell(this.a, returned.alive(1));
-		this.cluster.run(Duration.ofMillis(700));
-		assertThat(this.a.list.member("b").orElseThrow().address()).isEqualTo(returned.address);
+		this.cluster.advance(Duration.ofMillis(700));
+		assertThat(this.a.memberlist().member("b").orElseThrow().address()).isEqualTo(returned.address);
 	}
 
 	@Test
@@ -167,11 +168,11 @@ class SuspicionPolicyTests {
 		this.b.acks = false;
 		ScriptedPeer returned = new ScriptedPeer(this.cluster, "b");
 		returned.tell(this.a, returned.alive(1));
-		this.cluster.run(Duration.ofMillis(700));
+		this.cluster.advance(Duration.ofMillis(700));
 		this.c.tell(this.a, this.c.suspect("b", 5), this.c.dead("b", 5), this.b.dead("b", 5));
-		assertThat(this.a.status("b")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
 		this.c.tell(this.a, this.c.suspect("b", 6));
-		assertThat(this.a.status("b")).isEqualTo(MemberStatus.SUSPECT);
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.SUSPECT);
 	}
 
 	@Test
@@ -179,14 +180,14 @@ class SuspicionPolicyTests {
 		this.b.tell(this.a, this.b.dead("b", 5));
 		this.b.acks = false;
 		SimulatedMember moved = this.cluster.start("b");
-		this.c.tell(this.a, new Message.Alive(1, "b", moved.address.getAddress().getAddress(), moved.address.getPort(),
-				null, this.b.alive(1).vsn(), 0));
-		this.cluster.run(Duration.ofMillis(700));
-		long incarnation = moved.list.member("b").orElseThrow().incarnation();
+		this.c.tell(this.a, new Message.Alive(1, "b", moved.address().getAddress().getAddress(),
+				moved.address().getPort(), null, this.b.alive(1).vsn(), 0));
+		this.cluster.advance(Duration.ofMillis(700));
+		long incarnation = moved.memberlist().member("b").orElseThrow().incarnation();
 		moved.crash();
 		this.c.tell(this.a, this.c.dead("b", incarnation));
-		assertThat(this.a.list.member("b").orElseThrow().address()).isEqualTo(moved.address);
-		assertThat(this.a.status("b")).isEqualTo(MemberStatus.FAILED);
+		assertThat(this.a.memberlist().member("b").orElseThrow().address()).isEqualTo(moved.address());
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
 	}
 
 	@Test
@@ -195,7 +196,7 @@ class SuspicionPolicyTests {
 		this.b.acks = false;
 		ScriptedPeer moved = new ScriptedPeer(this.cluster, "b");
 		this.c.tell(this.a, moved.alive(1));
-		this.cluster.run(Duration.ofSeconds(3));
+		this.cluster.advance(Duration.ofSeconds(3));
 		Message.Ping ping = new Message.Ping(1, "a", null, 0, "b");
 
 		moved.heard.clear();
@@ -203,7 +204,7 @@ class SuspicionPolicyTests {
 		assertThat(moved.heard(Message.Suspect.class)).containsExactly(new Message.Suspect(5, "b", "a"));
 
 		moved.tell(this.a, moved.alive(6));
-		this.cluster.run(Duration.ofSeconds(3));
+		this.cluster.advance(Duration.ofSeconds(3));
 		moved.heard.clear();
 		moved.tell(this.a, ping);
 		assertThat(moved.heard(Message.Suspect.class)).isEmpty();
@@ -213,8 +214,8 @@ class SuspicionPolicyTests {
 	@Test
 	void whoIsSaidToBeDeadByAnotherHasFailed() {
 		this.c.tell(this.a, this.c.dead("b", 5));
-		assertThat(this.a.status("b")).isEqualTo(MemberStatus.FAILED);
-		assertThat(this.a.eventsAbout("b")).endsWith(MemberEvent.Type.FAILED);
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
+		assertThat(this.a.memberEvents("b")).endsWith(MemberEvent.Type.FAILED);
 		drain();
 		assertThat(this.witness.heard(Message.Dead.class)).isNotEmpty()
 			.allSatisfy((dead) -> assertThat(dead).isEqualTo(this.c.dead("b", 5)));
@@ -224,10 +225,10 @@ class SuspicionPolicyTests {
 	@Test
 	void theDeathOfASuspectEndsTheSuspicion() {
 		this.c.tell(this.a, this.c.suspect("b", 5), this.c.dead("b", 5));
-		this.cluster.run(Duration.ofSeconds(40));
-		assertThat(this.a.eventsAbout("b")).endsWith(MemberEvent.Type.SUSPECTED, MemberEvent.Type.FAILED);
-		assertThat(this.a.list.metrics().suspicions(SuspicionOutcome.EXPIRED)).isZero();
-		assertThat(this.a.list.metrics().suspicions(SuspicionOutcome.OVERTAKEN)).isEqualTo(1);
+		this.cluster.advance(Duration.ofSeconds(40));
+		assertThat(this.a.memberEvents("b")).endsWith(MemberEvent.Type.SUSPECTED, MemberEvent.Type.FAILED);
+		assertThat(this.a.memberlist().metrics().suspicions(SuspicionOutcome.EXPIRED)).isZero();
+		assertThat(this.a.memberlist().metrics().suspicions(SuspicionOutcome.OVERTAKEN)).isEqualTo(1);
 	}
 
 	// S36
@@ -239,15 +240,15 @@ class SuspicionPolicyTests {
 		this.c.tell(this.a, this.c.dead("b", 5), this.c.dead("b", 6), this.b.dead("b", 6));
 		drain();
 		assertThat(this.witness.heard(Message.Dead.class)).isEmpty();
-		assertThat(this.a.eventsAbout("b").stream().filter((type) -> type == MemberEvent.Type.FAILED)).hasSize(1);
-		assertThat(this.a.status("b")).isEqualTo(MemberStatus.FAILED);
+		assertThat(this.a.memberEvents("b").stream().filter((type) -> type == MemberEvent.Type.FAILED)).hasSize(1);
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
 	}
 
 	// S37
 	@Test
 	void aDeathInALowerIncarnationIsIgnored() {
 		this.c.tell(this.a, this.c.dead("b", 4), this.b.dead("b", 4));
-		assertThat(this.a.status("b")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
 		drain();
 		assertThat(this.witness.heard(Message.Dead.class)).isEmpty();
 	}
@@ -257,35 +258,35 @@ class SuspicionPolicyTests {
 	void anOldAliveMessageThatIsReplayedRevivesNobody() {
 		this.c.tell(this.a, this.c.dead("b", 5));
 		this.c.tell(this.a, this.b.alive(5), this.b.alive(4), this.b.alive(1));
-		assertThat(this.a.status("b")).isEqualTo(MemberStatus.FAILED);
-		assertThat(this.a.eventsAbout("b")).endsWith(MemberEvent.Type.FAILED);
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
+		assertThat(this.a.memberEvents("b")).endsWith(MemberEvent.Type.FAILED);
 	}
 
 	// S38
 	@Test
 	void anOldAliveMessageThatIsReplayedRevivesNobodyWhoHasLeft() {
 		this.b.tell(this.a, this.b.dead("b", 5));
-		this.cluster.run(Duration.ofSeconds(20));
+		this.cluster.advance(Duration.ofSeconds(20));
 		this.c.tell(this.a, this.b.alive(5), this.b.alive(4), this.b.alive(1));
-		assertThat(this.a.status("b")).isEqualTo(MemberStatus.LEFT);
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.LEFT);
 	}
 
 	// S39
 	@Test
 	void myOwnDeathIsRefutedUnlessIAmLeaving() {
 		this.c.tell(this.a, this.c.dead("a", 7));
-		assertThat(this.a.list.localMember().status()).isEqualTo(MemberStatus.ALIVE);
-		assertThat(this.a.list.localMember().incarnation()).isEqualTo(8);
-		assertThat(this.a.list.healthScore()).isEqualTo(1);
+		assertThat(this.a.memberlist().localMember().status()).isEqualTo(MemberStatus.ALIVE);
+		assertThat(this.a.memberlist().localMember().incarnation()).isEqualTo(8);
+		assertThat(this.a.memberlist().healthScore()).isEqualTo(1);
 		drain();
 		assertThat(this.witness.heard(Message.Alive.class, (alive) -> alive.incarnation() == 8)).isNotEmpty();
 
-		this.cluster.await(this.a.list.leave(Duration.ofSeconds(30)));
+		this.cluster.await(this.a.memberlist().leave(Duration.ofSeconds(30)));
 		this.witness.heard.clear();
 		this.c.tell(this.a, this.c.dead("a", 9), this.c.suspect("a", 9),
-				ScriptedPeer.alive("a", 11, this.a.address, new byte[0], ScriptedPeer.VSN));
-		this.cluster.run(Duration.ofSeconds(5));
-		assertThat(this.a.list.localMember().status()).isEqualTo(MemberStatus.LEFT);
+				ScriptedPeer.alive("a", 11, this.a.address(), new byte[0], ScriptedPeer.VSN));
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(this.a.memberlist().localMember().status()).isEqualTo(MemberStatus.LEFT);
 		assertThat(this.witness.heard(Message.Alive.class)).isEmpty();
 	}
 
@@ -293,13 +294,14 @@ class SuspicionPolicyTests {
 	@Test
 	void aForgedSelfLeaveOfMineIsRefutedToo() {
 		this.c.tell(this.a, new Message.Dead(1, "a", "a"));
-		assertThat(this.a.list.localMember().status()).isEqualTo(MemberStatus.ALIVE);
-		assertThat(this.a.list.localMember().incarnation()).isEqualTo(2);
+		assertThat(this.a.memberlist().localMember().status()).isEqualTo(MemberStatus.ALIVE);
+		assertThat(this.a.memberlist().localMember().incarnation()).isEqualTo(2);
 	}
 
 	private void drain() {
-		this.cluster.expect(() -> this.a.list.metrics().broadcastQueueDepth() == 0, Duration.ofMinutes(1), "drained");
-		this.cluster.run(Duration.ofMillis(5));
+		this.cluster.await("drained", () -> this.a.memberlist().metrics().broadcastQueueDepth() == 0,
+				Duration.ofMinutes(1));
+		this.cluster.advance(Duration.ofMillis(5));
 	}
 
 }

@@ -7,10 +7,11 @@ import java.util.stream.Stream;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.MemberlistMetrics;
 import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.gossip.SimulatedCluster;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.runtime.MemoryBudget;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.ByteWriter;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
@@ -23,64 +24,65 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Which way news takes, and what the queues report. */
 class BroadcastQueuesTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(8, SimulatedCluster::unassisted);
+	private final SimulatedCluster cluster = Memberlists.cluster(8, Memberlists::unassisted);
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void newsIsGossipedOnlyIfAMemberLacksDirectBroadcast(boolean lacks) {
 		List<SimulatedMember> members = this.cluster.form(3);
-		SimulatedMember last = this.cluster.start("last",
+		SimulatedMember last = this.cluster.startMemberlist("last",
 				(config) -> config.withGossip((gossip) -> gossip.withDirect(!lacks)));
 		last.join(members.get(0));
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofSeconds(5));
 		long before = transmits();
-		members.get(0).list.updateMetadata(new byte[] { 7 });
-		this.cluster.run(Duration.ofMillis(5));
-		assertThat(last.list.member("m0").orElseThrow().metadata()).containsExactly(7);
-		this.cluster.run(Duration.ofSeconds(2));
+		members.get(0).memberlist().updateMetadata(new byte[] { 7 });
+		this.cluster.advance(Duration.ofMillis(5));
+		assertThat(last.memberlist().member("m0").orElseThrow().metadata()).containsExactly(7);
+		this.cluster.advance(Duration.ofSeconds(2));
 		assertThat(transmits() - before).as("four transmissions by each member").isEqualTo(lacks ? 16 : 0);
 	}
 
 	@Test
 	void aMemberThatHasDirectBroadcastSwitchedOffGossipsItsOwnNews() {
 		List<SimulatedMember> members = this.cluster.form(3);
-		SimulatedMember last = this.cluster.start("last",
+		SimulatedMember last = this.cluster.startMemberlist("last",
 				(config) -> config.withGossip((gossip) -> gossip.withDirect(false)));
 		last.join(members.get(0));
-		this.cluster.run(Duration.ofSeconds(5));
-		long before = last.list.metrics().count(Counter.TRANSMITS);
-		last.list.updateMetadata(new byte[] { 7 });
-		this.cluster.run(Duration.ofSeconds(2));
-		assertThat(last.list.metrics().count(Counter.TRANSMITS) - before).isEqualTo(4);
+		this.cluster.advance(Duration.ofSeconds(5));
+		long before = last.memberlist().metrics().count(Counter.TRANSMITS);
+		last.memberlist().updateMetadata(new byte[] { 7 });
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertThat(last.memberlist().metrics().count(Counter.TRANSMITS) - before).isEqualTo(4);
 	}
 
 	@Test
 	void aStrangerCannotEndTheGossipOfARefutationByClaimingThatAllHaveIt() {
-		SimulatedCluster strict = new SimulatedCluster(8);
+		SimulatedCluster strict = Memberlists.cluster(8);
 		SimulatedMember accused = strict.form(12).get(3);
-		strict.run(Duration.ofSeconds(5));
+		strict.advance(Duration.ofSeconds(5));
 		ScriptedPeer stranger = new ScriptedPeer(strict, "stranger");
-		stranger.send(accused.address, new Message.Suspect(1, accused.name, "m0"));
-		strict.run(Duration.ofMillis(2));
-		assertThat(accused.list.localMember().incarnation()).isEqualTo(2);
-		byte[] refutation = MessageCodec.encode(new Message.Alive(2, accused.name,
-				accused.address.getAddress().getAddress(), accused.address.getPort(), null,
-				accused.list.localMember().versions().toWire(), Message.Alive.DIRECT | Message.Alive.EXIT_WATCH));
+		stranger.send(accused.address(), new Message.Suspect(1, accused.name(), "m0"));
+		strict.advance(Duration.ofMillis(2));
+		assertThat(accused.memberlist().localMember().incarnation()).isEqualTo(2);
+		byte[] refutation = MessageCodec
+			.encode(new Message.Alive(2, accused.name(), accused.address().getAddress().getAddress(),
+					accused.address().getPort(), null, accused.memberlist().localMember().versions().toWire(),
+					Message.Alive.DIRECT | Message.Alive.EXIT_WATCH));
 		Message copy = new Message.User(new ByteWriter().u8(0xc6).u8(1).u8(5).bytes(refutation).toByteArray());
 
-		stranger.send(accused.address, copy);
-		strict.run(Duration.ofMillis(2));
+		stranger.send(accused.address(), copy);
+		strict.advance(Duration.ofMillis(2));
 
-		assertThat(accused.list.metrics().broadcastQueueDepth()).isOne();
+		assertThat(accused.memberlist().metrics().broadcastQueueDepth()).isOne();
 	}
 
 	@Test
 	void aJoinNeedsNoGossip() {
 		List<SimulatedMember> members = this.cluster.form(4);
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofSeconds(5));
 		long before = transmits();
 		this.cluster.start("late").join(members.get(0));
-		this.cluster.run(Duration.ofSeconds(3));
+		this.cluster.advance(Duration.ofSeconds(3));
 		assertThat(this.cluster.agreed()).isTrue();
 		assertThat(transmits() - before).isZero();
 	}
@@ -88,51 +90,52 @@ class BroadcastQueuesTests {
 	@Test
 	void aMemberThatMissesADirectBroadcastLearnsOfItFromAProbe() {
 		List<SimulatedMember> members = this.cluster.form(2);
-		this.cluster.run(Duration.ofSeconds(5));
-		this.cluster.simulation.network().loss(1);
-		members.get(0).list.updateMetadata(new byte[] { 7 });
-		this.cluster.run(Duration.ofMillis(2));
-		this.cluster.simulation.network().loss(0);
-		this.cluster.run(Duration.ofMillis(1100));
-		assertThat(members.get(1).list.member("m0").orElseThrow().metadata()).containsExactly(7);
+		this.cluster.advance(Duration.ofSeconds(5));
+		this.cluster.simulation().network().loss(1);
+		members.get(0).memberlist().updateMetadata(new byte[] { 7 });
+		this.cluster.advance(Duration.ofMillis(2));
+		this.cluster.simulation().network().loss(0);
+		this.cluster.advance(Duration.ofMillis(1100));
+		assertThat(members.get(1).memberlist().member("m0").orElseThrow().metadata()).containsExactly(7);
 	}
 
 	@Test
 	void waitingAndDroppedBroadcastsAreReported() {
-		SimulatedMember a = this.cluster.start("a",
+		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withGossip((gossip) -> gossip.withMaxBroadcasts(3)));
-		MemberlistMetrics metrics = a.list.metrics();
+		MemberlistMetrics metrics = a.memberlist().metrics();
 		for (int i = 0; i < 5; i++) {
-			a.list.broadcast(Broadcast.unique(new byte[100]));
-			this.cluster.run(Duration.ofMillis(1));
+			a.memberlist().broadcast(Broadcast.unique(new byte[100]));
+			this.cluster.advance(Duration.ofMillis(1));
 		}
 		assertThat(metrics.count(Counter.BROADCASTS_DROPPED)).isEqualTo(2);
 		assertThat(metrics.broadcastQueueDepth()).as("with its own announcement").isEqualTo(4);
-		assertThat(a.list.memory().share(MemoryBudget.Use.BROADCASTS).used())
+		assertThat(a.memberlist().memory().share(MemoryBudget.Use.BROADCASTS).used())
 			.isGreaterThan(metrics.broadcastQueueBytes());
 		this.cluster.start("b").join(a);
-		this.cluster.run(Duration.ofSeconds(5));
-		assertThat(a.list.memory().share(MemoryBudget.Use.BROADCASTS).used()).isZero();
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(a.memberlist().memory().share(MemoryBudget.Use.BROADCASTS).used()).isZero();
 	}
 
 	@Test
 	void inASmallClusterEachMemberGetsOneTransmissionBeforeAnyGetsTwo() {
-		SimulatedMember a = this.cluster.start("a",
-				(config) -> SimulatedCluster.quiet(config).withGossip((gossip) -> gossip.withNodes(2)));
+		SimulatedMember a = this.cluster.startMemberlist("a",
+				(config) -> Memberlists.quiet(config).withGossip((gossip) -> gossip.withNodes(2)));
 		List<ScriptedPeer> peers = Stream.of("b", "c", "d", "e")
 			.map((name) -> ScriptedPeer.joined(this.cluster, name, a))
 			.toList();
 		for (int i = 0; i < 10; i++) {
-			this.cluster.run(Duration.ofSeconds(2));
-			a.list.broadcast(Broadcast.unique(new byte[] { (byte) i }));
+			this.cluster.advance(Duration.ofSeconds(2));
+			a.memberlist().broadcast(Broadcast.unique(new byte[] { (byte) i }));
 		}
-		this.cluster.run(Duration.ofMillis(210));
+		this.cluster.advance(Duration.ofMillis(210));
 		assertThat(peers).allSatisfy((peer) -> assertThat(peer.heard(Message.User.class)).hasSize(10));
 	}
 
 	private long transmits() {
-		return this.cluster.members.stream()
-			.mapToLong((member) -> member.list.metrics().count(Counter.TRANSMITS))
+		return this.cluster.members()
+			.stream()
+			.mapToLong((member) -> member.memberlist().metrics().count(Counter.TRANSMITS))
 			.sum();
 	}
 

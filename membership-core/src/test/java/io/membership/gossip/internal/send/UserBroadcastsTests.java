@@ -12,11 +12,12 @@ import io.membership.gossip.Broadcast;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistListener;
 import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.gossip.SimulatedCluster;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Traffic;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.ByteWriter;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
@@ -31,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 /** How an application on memberlist's protocol reaches all members. */
 class UserBroadcastsTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(11);
+	private final SimulatedCluster cluster = Memberlists.cluster(11);
 
 	private final List<String> finished = new ArrayList<>();
 
@@ -45,10 +46,10 @@ class UserBroadcastsTests {
 		long idle = packetsOf(() -> run(10));
 		long packets = packetsOf(() -> {
 			for (int i = 0; i < 10; i++) {
-				members.get(i).list.broadcastDirect(Broadcast.unique(message(i)));
-				this.cluster.run(Duration.ofMillis(5));
+				members.get(i).memberlist().broadcastDirect(Broadcast.unique(message(i)));
+				this.cluster.advance(Duration.ofMillis(5));
 				assertThat(numbers(members.get(49))).contains(i);
-				this.cluster.run(Duration.ofMillis(995));
+				this.cluster.advance(Duration.ofMillis(995));
 			}
 		});
 		assertThat((packets - idle) / (10.0 * 49)).isBetween(0.95, 1.05);
@@ -60,13 +61,14 @@ class UserBroadcastsTests {
 	@ValueSource(doubles = { 0.01, 0.05, 0.2 })
 	void eachMemberGetsEachMessageOnceAndInOrderDespiteLossAndDuplicates(double loss) {
 		List<SimulatedMember> members = form(20, 0, false);
-		this.cluster.simulation.network()
+		this.cluster.simulation()
+			.network()
 			.conditions(LinkConditions.GOOD.withLoss(loss)
 				.withDuplication(0.05)
 				.withLatency(Duration.ofMillis(1), Duration.ofMillis(40)));
 		for (int i = 0; i < 100; i++) {
-			members.get(0).list.broadcastDirect(Broadcast.unique(message(i)));
-			this.cluster.run(Duration.ofMillis(50));
+			members.get(0).memberlist().broadcastDirect(Broadcast.unique(message(i)));
+			this.cluster.advance(Duration.ofMillis(50));
 		}
 		run(15);
 		assertThat(members.subList(1, 20)).allSatisfy((member) -> assertThat(numbers(member)).isEqualTo(upTo(100)));
@@ -75,12 +77,12 @@ class UserBroadcastsTests {
 	@Test
 	void theRepairOfFivePercentLossCostsFewPackets() {
 		List<SimulatedMember> members = form(50, 0, true);
-		this.cluster.simulation.network().loss(0.05);
+		this.cluster.simulation().network().loss(0.05);
 		long idle = packetsOf(() -> run(10));
 		long packets = packetsOf(() -> {
 			for (int i = 0; i < 100; i++) {
-				members.get(0).list.broadcastDirect(Broadcast.unique(message(i)));
-				this.cluster.run(Duration.ofMillis(50));
+				members.get(0).memberlist().broadcastDirect(Broadcast.unique(message(i)));
+				this.cluster.advance(Duration.ofMillis(50));
 			}
 			run(5);
 		});
@@ -92,8 +94,8 @@ class UserBroadcastsTests {
 	void theSameBytesArriveAsOftenAsMembersSendThemDirectly() {
 		List<SimulatedMember> members = form(3, 0, false);
 		for (int sender : new int[] { 0, 0, 1 }) {
-			members.get(sender).list.broadcastDirect(Broadcast.unique(message(7)));
-			this.cluster.run(Duration.ofMillis(10));
+			members.get(sender).memberlist().broadcastDirect(Broadcast.unique(message(7)));
+			this.cluster.advance(Duration.ofMillis(10));
 		}
 		assertThat(numbers(members.get(2))).containsExactly(7, 7, 7);
 	}
@@ -101,8 +103,8 @@ class UserBroadcastsTests {
 	@Test
 	void inAMixedClusterOnlyTheMembersWithoutDirectBroadcastGetGossip() {
 		List<SimulatedMember> members = form(30, 3, false);
-		members.get(0).list.broadcastDirect(Broadcast.unique(message(1), () -> this.finished.add("sent")));
-		this.cluster.run(Duration.ofMillis(5));
+		members.get(0).memberlist().broadcastDirect(Broadcast.unique(message(1), () -> this.finished.add("sent")));
+		this.cluster.advance(Duration.ofMillis(5));
 		assertThat(members.subList(1, 33)).allSatisfy((member) -> assertThat(numbers(member)).containsExactly(1));
 		assertThat(this.finished).isEmpty();
 		run(5);
@@ -114,7 +116,7 @@ class UserBroadcastsTests {
 	void inAMixedClusterRelaysAreGossipedAndReachEveryMember() {
 		List<SimulatedMember> members = form(10, 30, true);
 		long before = transmits();
-		members.get(0).list.broadcastDirect(Broadcast.unique(message(1)));
+		members.get(0).memberlist().broadcastDirect(Broadcast.unique(message(1)));
 		run(5);
 		assertThat(members.subList(1, 40)).allSatisfy((member) -> assertThat(numbers(member)).contains(1));
 		assertThat(transmits() - before).as("eight by each member, as with gossip alone").isBetween(8L * 40, 8L * 41);
@@ -124,8 +126,8 @@ class UserBroadcastsTests {
 	@ValueSource(ints = { 1, 3 })
 	void aDirectBroadcastAfterALeaveReachesTheOnlyMemberWithoutDirectBroadcast(int with) {
 		List<SimulatedMember> members = form(with, 1, false);
-		this.cluster.await(members.get(0).list.leave(Duration.ofSeconds(5)));
-		members.get(0).list.broadcastDirect(Broadcast.unique(message(1)));
+		this.cluster.await(members.get(0).memberlist().leave(Duration.ofSeconds(5)));
+		members.get(0).memberlist().broadcastDirect(Broadcast.unique(message(1)));
 		run(2);
 		assertThat(members.subList(1, with + 1)).allSatisfy((member) -> assertThat(numbers(member)).contains(1));
 	}
@@ -133,12 +135,12 @@ class UserBroadcastsTests {
 	@Test
 	void aMemberThatHasLeftStillRelaysToTheOnlyMemberWithoutDirectBroadcast() {
 		List<SimulatedMember> members = form(2, 1, false);
-		members.get(0).list.broadcastDirect(Broadcast.unique(message(1)));
-		this.cluster.simulation.network().cut(members.get(0).address, members.get(2).address);
+		members.get(0).memberlist().broadcastDirect(Broadcast.unique(message(1)));
+		this.cluster.simulation().network().cut(members.get(0).address(), members.get(2).address());
 		// the message is under way while its receiver leaves
-		members.get(1).list.leave(Duration.ofSeconds(5));
-		this.cluster.run(Duration.ofMillis(10));
-		members.get(1).list.broadcast(Broadcast.unique(message(1)));
+		members.get(1).memberlist().leave(Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofMillis(10));
+		members.get(1).memberlist().broadcast(Broadcast.unique(message(1)));
 		run(2);
 		assertThat(numbers(members.get(2))).contains(1);
 	}
@@ -146,7 +148,7 @@ class UserBroadcastsTests {
 	@Test
 	void aMemberThatHasDirectBroadcastSwitchedOffGossipsToAll() {
 		List<SimulatedMember> members = form(2, 1, false);
-		members.get(2).list.broadcastDirect(Broadcast.unique(message(1)));
+		members.get(2).memberlist().broadcastDirect(Broadcast.unique(message(1)));
 		run(2);
 		assertThat(members.subList(0, 2)).allSatisfy((member) -> assertThat(numbers(member)).containsExactly(1, 1));
 	}
@@ -154,14 +156,14 @@ class UserBroadcastsTests {
 	@Test
 	void onlyTheFirstBroadcastSoonAfterAnArrivalCountsAsItsRelay() {
 		List<SimulatedMember> members = form(3, 0, false);
-		Memberlist relay = members.get(1).list;
-		members.get(0).list.broadcastDirect(Broadcast.unique(message(1)));
-		members.get(0).list.broadcastDirect(Broadcast.unique(message(2)));
+		Memberlist relay = members.get(1).memberlist();
+		members.get(0).memberlist().broadcastDirect(Broadcast.unique(message(1)));
+		members.get(0).memberlist().broadcastDirect(Broadcast.unique(message(2)));
 		run(3);
 		relay.broadcast(Broadcast.unique(message(1), () -> this.finished.add("relay")));
-		this.cluster.run(Duration.ofMillis(5));
+		this.cluster.advance(Duration.ofMillis(5));
 		assertThat(this.finished).containsExactly("relay");
-		assertThat(members.get(0).messages).isEmpty();
+		assertThat(members.get(0).messages()).isEmpty();
 
 		relay.broadcast(Broadcast.unique(message(1)));
 		run(4);
@@ -176,7 +178,7 @@ class UserBroadcastsTests {
 		List<SimulatedMember> members = form(3, 0, true);
 		byte[] user = MessageCodec.encode(new Message.User(message(1)));
 		Message copy = new Message.User(new ByteWriter().u8(0xc6).u8(1).u8(5).bytes(user).toByteArray());
-		new ScriptedPeer(this.cluster, "stranger").send(members.get(0).address, copy);
+		new ScriptedPeer(this.cluster, "stranger").send(members.get(0).address(), copy);
 		run(1);
 		assertThat(numbers(members.get(2))).contains(1);
 	}
@@ -184,12 +186,12 @@ class UserBroadcastsTests {
 	@Test
 	void aDirectBroadcastReplacesTheWaitingBroadcastOfItsNameAndFinishesWhenItIsSent() {
 		List<SimulatedMember> members = form(3, 0, false);
-		Memberlist sender = members.get(0).list;
+		Memberlist sender = members.get(0).memberlist();
 		sender.broadcast(named("price", 1));
 		sender.broadcast(named("stock", 2));
 		sender.broadcastDirect(named("price", 3));
 		sender.broadcastDirect(Broadcast.unique(message(4)));
-		this.cluster.run(Duration.ofMillis(5));
+		this.cluster.advance(Duration.ofMillis(5));
 		assertThat(this.finished).containsExactly("price 1", "price 3");
 		run(2);
 		assertThat(numbers(members.get(1))).containsOnly(2, 3, 4);
@@ -199,10 +201,10 @@ class UserBroadcastsTests {
 	@Test
 	void aSkippedRelayStillReplacesTheWaitingBroadcastOfItsName() {
 		List<SimulatedMember> members = form(3, 0, false);
-		members.get(0).list.broadcastDirect(named("price", 2));
+		members.get(0).memberlist().broadcastDirect(named("price", 2));
 		run(1);
-		members.get(1).list.broadcast(named("price", 1));
-		members.get(1).list.broadcast(named("price", 2));
+		members.get(1).memberlist().broadcast(named("price", 1));
+		members.get(1).memberlist().broadcast(named("price", 2));
 		run(2);
 		assertThat(numbers(members.get(2))).containsExactly(2);
 		assertThat(this.finished).containsExactly("price 2", "price 1", "price 2");
@@ -211,13 +213,13 @@ class UserBroadcastsTests {
 	@Test
 	void aLaterMessageOfTheSameNameEndsTheGossipOfADirectBroadcastButNotItsDelivery() {
 		List<SimulatedMember> members = form(2, 1, false);
-		Memberlist sender = members.get(0).list;
+		Memberlist sender = members.get(0).memberlist();
 		sender.broadcastDirect(named("price", 1));
 		sender.broadcastDirect(named("price", 2));
-		this.cluster.run(Duration.ofMillis(5));
+		this.cluster.advance(Duration.ofMillis(5));
 		assertThat(this.finished).containsExactly("price 1");
 		sender.broadcast(named("price", 3));
-		this.cluster.run(Duration.ofMillis(5));
+		this.cluster.advance(Duration.ofMillis(5));
 		assertThat(this.finished).containsExactly("price 1", "price 2");
 		run(2);
 		assertThat(numbers(members.get(1))).startsWith(1, 2, 3);
@@ -227,10 +229,10 @@ class UserBroadcastsTests {
 	@Test
 	void aBroadcastDoesNotReplaceADirectBroadcastThatHasNotReachedTheEventLoop() {
 		List<SimulatedMember> members = form(2, 1, false);
-		Memberlist sender = members.get(0).list;
+		Memberlist sender = members.get(0).memberlist();
 		sender.broadcastDirect(named("price", 1));
 		sender.broadcast(named("price", 2));
-		this.cluster.run(Duration.ofMillis(5));
+		this.cluster.advance(Duration.ofMillis(5));
 		assertThat(this.finished).isEmpty();
 		run(2);
 		assertThat(numbers(members.get(2))).contains(1, 2);
@@ -239,25 +241,25 @@ class UserBroadcastsTests {
 
 	@Test
 	void aBroadcastDecidesItselfWhichWaitingOnesItsDirectBroadcastReplaces() {
-		Memberlist sender = form(2, 1, false).get(0).list;
+		Memberlist sender = form(2, 1, false).get(0).memberlist();
 		sender.broadcastDirect(new Version(1, this.finished));
-		this.cluster.run(Duration.ofMillis(5));
+		this.cluster.advance(Duration.ofMillis(5));
 		sender.broadcast(new Version(0, this.finished));
 		sender.broadcast(Broadcast.unique(message(9)));
 		sender.broadcastDirect(new Version(0, this.finished));
-		this.cluster.run(Duration.ofMillis(5));
+		this.cluster.advance(Duration.ofMillis(5));
 		assertThat(this.finished).isEmpty();
 		sender.broadcastDirect(new Version(2, this.finished));
-		this.cluster.run(Duration.ofMillis(5));
+		this.cluster.advance(Duration.ofMillis(5));
 		assertThat(this.finished).containsExactlyInAnyOrder("0", "0", "1");
 	}
 
 	@Test
 	void theGossipOfADirectBroadcastEndsWhenTheLastMemberThatNeedsItIsGone() {
 		List<SimulatedMember> members = form(2, 1, false);
-		Memberlist sender = members.get(0).list;
+		Memberlist sender = members.get(0).memberlist();
 		sender.broadcastDirect(named("price", 1));
-		members.get(2).leave();
+		members.get(2).stop();
 		run(5);
 		assertThat(this.finished).containsExactly("price 1");
 		assertThat(sender.metrics().broadcastQueueDepth()).isZero();
@@ -268,9 +270,9 @@ class UserBroadcastsTests {
 	void aDeepQueueOfGossipStillReachesAMemberWithoutDirectBroadcastWhileAnotherHasFailed() {
 		List<SimulatedMember> members = form(3, 1, false);
 		members.get(2).crash();
-		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(30), "all know of the failure");
+		this.cluster.await("all know of the failure", this.cluster::agreed, Duration.ofSeconds(30));
 		for (int i = 0; i < 800; i++) {
-			members.get(0).list.broadcastDirect(Broadcast.unique(message(i)));
+			members.get(0).memberlist().broadcastDirect(Broadcast.unique(message(i)));
 		}
 		run(10);
 		assertThat(numbers(members.get(1))).isEqualTo(upTo(800));
@@ -279,15 +281,15 @@ class UserBroadcastsTests {
 
 	@Test
 	void theDirectBroadcastOfAMemberThatIsAloneFinishesAtOnce() {
-		this.cluster.start("alone").list.broadcastDirect(named("price", 1));
-		this.cluster.run(Duration.ofMillis(5));
+		this.cluster.start("alone").memberlist().broadcastDirect(named("price", 1));
+		this.cluster.advance(Duration.ofMillis(5));
 		assertThat(this.finished).containsExactly("price 1");
 	}
 
 	@Test
 	void aDirectBroadcastIsGossipedIfTooManyWait() {
 		List<SimulatedMember> members = form(2, 0, false);
-		Memberlist sender = members.get(0).list;
+		Memberlist sender = members.get(0).memberlist();
 		long before = transmits();
 		int count = 4 * 1024 * 1024 / sender.maxDirectBytes() + 5;
 		for (int i = 0; i < count; i++) {
@@ -306,12 +308,12 @@ class UserBroadcastsTests {
 		this.limit = 16 << 20;
 		List<SimulatedMember> members = form(2, 0, false);
 		for (int i = 0; i < 1000; i++) {
-			members.get(1).list.broadcastDirect(Broadcast.unique(new byte[1000]));
-			this.cluster.run(Duration.ofMillis(1));
+			members.get(1).memberlist().broadcastDirect(Broadcast.unique(new byte[1000]));
+			this.cluster.advance(Duration.ofMillis(1));
 		}
 		long before = transmits();
 		for (int i = 0; i < 20; i++) {
-			members.get(0).list.broadcastDirect(Broadcast.unique(ByteBuffer.allocate(1000).putInt(i).array()));
+			members.get(0).memberlist().broadcastDirect(Broadcast.unique(ByteBuffer.allocate(1000).putInt(i).array()));
 		}
 		run(2);
 		assertThat(transmits()).as("transmissions by gossip").isEqualTo(before);
@@ -321,7 +323,7 @@ class UserBroadcastsTests {
 	@Test
 	void aWaitingDirectBroadcastCountsWithMoreMemoryThanItsBytes() {
 		this.limit = 16 << 20;
-		Memberlist sender = form(2, 0, false).get(0).list;
+		Memberlist sender = form(2, 0, false).get(0).memberlist();
 		long before = transmits();
 		for (int i = 0; i < 10_000; i++) {
 			sender.broadcastDirect(Broadcast.unique(new byte[4]));
@@ -333,7 +335,7 @@ class UserBroadcastsTests {
 	@Test
 	void aReplacedDirectBroadcastFinishesOnlyAfterItsDirectDelivery() {
 		List<SimulatedMember> members = form(10, 1, false);
-		Memberlist sender = members.get(0).list;
+		Memberlist sender = members.get(0).memberlist();
 		// these take about 180 ms
 		for (int i = 0; i < 1000; i++) {
 			sender.broadcastDirect(Broadcast.named("filler", new byte[1000], () -> {
@@ -341,10 +343,10 @@ class UserBroadcastsTests {
 		}
 		sender.broadcastDirect(named("price", 1));
 		sender.broadcastDirect(named("price", 2));
-		this.cluster.run(Duration.ofMillis(50));
+		this.cluster.advance(Duration.ofMillis(50));
 		assertThat(this.finished).isEmpty();
-		this.cluster.expect(() -> this.finished.contains("price 1"), Duration.ofSeconds(1), "the first has finished");
-		this.cluster.run(Duration.ofMillis(5));
+		this.cluster.await("the first has finished", () -> this.finished.contains("price 1"), Duration.ofSeconds(1));
+		this.cluster.advance(Duration.ofMillis(5));
 		assertThat(numbers(members.get(1))).contains(1);
 	}
 
@@ -352,21 +354,21 @@ class UserBroadcastsTests {
 	void aFloodOfBroadcastsDoesNotDelayTheGossipOfADirectBroadcast() {
 		List<SimulatedMember> members = form(2, 1, false);
 		for (int i = 0; i < 2000; i++) {
-			members.get(0).list.broadcast(Broadcast.unique(message(0)));
+			members.get(0).memberlist().broadcast(Broadcast.unique(message(0)));
 		}
-		members.get(0).list.broadcastDirect(Broadcast.unique(message(1)));
-		this.cluster.run(Duration.ofMillis(250));
+		members.get(0).memberlist().broadcastDirect(Broadcast.unique(message(1)));
+		this.cluster.advance(Duration.ofMillis(250));
 		assertThat(numbers(members.get(2))).contains(1);
 	}
 
 	@Test
 	void theLargestDirectBroadcastNeedsNoGossipAndALargerOneIsRefused() {
 		List<SimulatedMember> members = form(2, 0, false);
-		Memberlist sender = members.get(0).list;
+		Memberlist sender = members.get(0).memberlist();
 		int max = sender.maxDirectBytes();
 		sender.broadcastDirect(Broadcast.unique(new byte[max]));
 		run(2);
-		assertThat(members.get(1).messages).containsExactly(new byte[max]);
+		assertThat(members.get(1).messages()).containsExactly(new byte[max]);
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> sender.broadcastDirect(Broadcast.unique(new byte[max + 1])))
 			.withMessageContaining("(" + max + " bytes)");
@@ -374,7 +376,7 @@ class UserBroadcastsTests {
 
 	@Test
 	void aMemberThatIsShutDownRefusesADirectBroadcast() {
-		Memberlist sender = this.cluster.start("a").list;
+		Memberlist sender = this.cluster.start("a").memberlist();
 		this.cluster.await(sender.shutdown());
 		assertThatIllegalStateException().isThrownBy(() -> sender.broadcastDirect(Broadcast.unique(message(1))));
 	}
@@ -383,22 +385,18 @@ class UserBroadcastsTests {
 	 * Forms a cluster whose last members lack direct broadcast, and lets it come to rest.
 	 */
 	private List<SimulatedMember> form(int with, int without, boolean relaying) {
-		List<SimulatedMember> members = this.cluster.members;
 		for (int i = 0; i < with + without; i++) {
 			boolean direct = i < with;
-			SimulatedMember member = this.cluster.start("m" + i,
+			SimulatedMember member = this.cluster.startMemberlist("m" + i,
 					(config) -> config.withGossip((gossip) -> gossip.withDirect(direct))
 						.withLimits((limits) -> limits.withMemory(this.limit)));
 			if (relaying) {
-				relay(member.list);
-			}
-			if (i > 0) {
-				member.join(members.get(0));
+				relay(member.memberlist());
 			}
 		}
-		this.cluster.expect(this.cluster::agreed, Duration.ofMinutes(3), "all agree after the start");
+		this.cluster.form(this.cluster.members());
 		run(15);
-		return members;
+		return this.cluster.members();
 	}
 
 	/** Passes each new message on, as applications of memberlist do. */
@@ -425,7 +423,7 @@ class UserBroadcastsTests {
 	}
 
 	private static List<Integer> numbers(SimulatedMember member) {
-		return member.messages.stream().map((message) -> ByteBuffer.wrap(message).getInt()).toList();
+		return member.messages().stream().map((message) -> ByteBuffer.wrap(message).getInt()).toList();
 	}
 
 	private static List<Integer> upTo(int end) {
@@ -433,18 +431,19 @@ class UserBroadcastsTests {
 	}
 
 	private void run(int seconds) {
-		this.cluster.run(Duration.ofSeconds(seconds));
+		this.cluster.advance(Duration.ofSeconds(seconds));
 	}
 
 	private long packetsOf(Runnable script) {
-		Traffic before = this.cluster.simulation.network().traffic();
+		Traffic before = this.cluster.simulation().network().traffic();
 		script.run();
-		return this.cluster.simulation.network().traffic().since(before).packetsSent();
+		return this.cluster.simulation().network().traffic().since(before).packetsSent();
 	}
 
 	private long transmits() {
-		return this.cluster.members.stream()
-			.mapToLong((member) -> member.list.metrics().count(Counter.TRANSMITS))
+		return this.cluster.members()
+			.stream()
+			.mapToLong((member) -> member.memberlist().metrics().count(Counter.TRANSMITS))
 			.sum();
 	}
 

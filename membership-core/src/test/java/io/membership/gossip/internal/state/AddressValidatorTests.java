@@ -9,9 +9,10 @@ import java.util.Map;
 import io.membership.Addresses;
 import io.membership.gossip.GossipDrop;
 import io.membership.gossip.MemberStatus;
+import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.gossip.SimulatedCluster;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.ByteWriter;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
@@ -30,7 +31,7 @@ class AddressValidatorTests {
 
 	private static final byte[] NONE = {};
 
-	private final SimulatedCluster cluster = new SimulatedCluster(41);
+	private final SimulatedCluster cluster = Memberlists.cluster(41);
 
 	@Test
 	void aForgedMemberCostsTheAddressThatItNamesThreePingsOfOneMember() {
@@ -38,11 +39,11 @@ class AddressValidatorTests {
 		ScriptedPeer victim = silent("victim");
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
 		evil.tell(members.get(0), ScriptedPeer.alive("x", 1, victim.address, NONE, ScriptedPeer.VSN));
-		this.cluster.run(Duration.ofMinutes(1));
+		this.cluster.advance(Duration.ofMinutes(1));
 		assertThat(victim.heard).hasSize(AddressValidator.MAX_PINGS)
 			.allSatisfy((heard) -> assertThat(heard.message()).isInstanceOf(Message.Ping.class));
-		assertThat(members).allSatisfy((member) -> assertThat(member.list.member("x")).isEmpty());
-		assertThat(members.get(0).list.metrics().drops(GossipDrop.NOT_CONFIRMED)).isEqualTo(1);
+		assertThat(members).allSatisfy((member) -> assertThat(member.memberlist().member("x")).isEmpty());
+		assertThat(members.get(0).memberlist().metrics().drops(GossipDrop.NOT_CONFIRMED)).isEqualTo(1);
 	}
 
 	@Test
@@ -53,10 +54,10 @@ class AddressValidatorTests {
 		for (int i = 0; i < 1000; i++) {
 			evil.tell(a, ScriptedPeer.alive("x" + i, 0xffff_fff0L, victim.address, NONE, ScriptedPeer.VSN));
 		}
-		this.cluster.run(Duration.ofMinutes(1));
+		this.cluster.advance(Duration.ofMinutes(1));
 		long windows = 2 + Duration.ofSeconds(5).dividedBy(AddressValidator.WINDOW);
 		assertThat(victim.heard).hasSizeLessThanOrEqualTo((int) windows * AddressValidator.MAX_PINGS);
-		assertThat(a.list.allMembers()).hasSize(1);
+		assertThat(a.memberlist().allMembers()).hasSize(1);
 	}
 
 	@Test
@@ -65,8 +66,8 @@ class AddressValidatorTests {
 		ScriptedPeer victim = silent("victim");
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
 		evil.exchange(a, true, evil.entry(1, MemberStatus.ALIVE), victim.entry(1, MemberStatus.ALIVE));
-		this.cluster.run(Duration.ofSeconds(4));
-		assertThat(a.alive()).containsExactlyInAnyOrder("a", "evil");
+		this.cluster.advance(Duration.ofSeconds(4));
+		assertThat(Memberlists.unsuspected(a)).containsExactlyInAnyOrder("a", "evil");
 		assertThat(victim.heard).hasSize(AddressValidator.MAX_PINGS);
 	}
 
@@ -74,14 +75,14 @@ class AddressValidatorTests {
 	void theNameOfAFailedMemberDoesNotMoveToAnAddressThatIsSilent() {
 		List<SimulatedMember> members = this.cluster.form(3);
 		members.get(2).crash();
-		this.cluster.expect(() -> this.cluster.everyoneSees("m2", MemberStatus.FAILED), Duration.ofMinutes(1),
-				"the crash is noticed");
-		this.cluster.run(Duration.ofSeconds(10));
+		this.cluster.await("the crash is noticed",
+				() -> Memberlists.everyoneSees(this.cluster, "m2", MemberStatus.FAILED), Duration.ofMinutes(1));
+		this.cluster.advance(Duration.ofSeconds(10));
 		ScriptedPeer victim = silent("victim");
 		new ScriptedPeer(this.cluster, "evil").tell(members.get(0),
 				ScriptedPeer.alive("m2", 99, victim.address, NONE, ScriptedPeer.VSN));
-		this.cluster.run(Duration.ofSeconds(30));
-		assertThat(members.get(0).status("m2")).isEqualTo(MemberStatus.FAILED);
+		this.cluster.advance(Duration.ofSeconds(30));
+		assertThat(members.get(0).statusOf("m2")).isEqualTo(MemberStatus.FAILED);
 		assertThat(victim.heard).hasSize(AddressValidator.MAX_PINGS);
 	}
 
@@ -90,9 +91,9 @@ class AddressValidatorTests {
 		List<SimulatedMember> members = this.cluster.form(5);
 		ScriptedPeer peer = new ScriptedPeer(this.cluster, "peer");
 		peer.tell(members.get(0), peer.alive(1));
-		assertThat(members.get(0).status("peer")).isEqualTo(MemberStatus.ALIVE);
-		this.cluster.expect(() -> this.cluster.everyoneSees("peer", MemberStatus.ALIVE), Duration.ofSeconds(5),
-				"the others believe a member");
+		assertThat(members.get(0).statusOf("peer")).isEqualTo(MemberStatus.ALIVE);
+		this.cluster.await("the others believe a member",
+				() -> Memberlists.everyoneSees(this.cluster, "peer", MemberStatus.ALIVE), Duration.ofSeconds(5));
 	}
 
 	@Test
@@ -100,18 +101,18 @@ class AddressValidatorTests {
 		SimulatedMember a = this.cluster.start("a");
 		ScriptedPeer peer = new ScriptedPeer(this.cluster, "peer");
 		peer.tell(a, peer.alive(1), peer.dead("peer", 1));
-		this.cluster.run(Duration.ofSeconds(5));
-		assertThat(a.list.allMembers()).hasSize(1);
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(a.memberlist().allMembers()).hasSize(1);
 	}
 
 	@Test
 	void clustersThatMeetForTheFirstTimeBecomeOne() {
-		List<SimulatedMember> left = this.cluster.startAll(12);
+		List<SimulatedMember> left = Memberlists.startAll(this.cluster, 12);
 		left.subList(1, 6).forEach((member) -> member.join(left.get(0)));
 		left.subList(7, 12).forEach((member) -> member.join(left.get(6)));
-		this.cluster.run(Duration.ofSeconds(10));
+		this.cluster.advance(Duration.ofSeconds(10));
 		this.cluster.await(left.get(3).join(left.get(9)));
-		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(10), "all know all");
+		this.cluster.await("all know all", this.cluster::agreed, Duration.ofSeconds(10));
 	}
 
 	@ParameterizedTest
@@ -136,9 +137,9 @@ class AddressValidatorTests {
 				late.join(members.get(1));
 			}
 		}
-		this.cluster.expect(() -> this.cluster.everyoneSees("late", MemberStatus.ALIVE), Duration.ofSeconds(10),
-				"the late one is known");
-		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(10), "the forged ones are not");
+		this.cluster.await("the late one is known",
+				() -> Memberlists.everyoneSees(this.cluster, "late", MemberStatus.ALIVE), Duration.ofSeconds(10));
+		this.cluster.await("the forged ones are not", this.cluster::agreed, Duration.ofSeconds(10));
 	}
 
 	@Test
@@ -148,8 +149,8 @@ class AddressValidatorTests {
 		peer.state = List.of(peer.entry(3, MemberStatus.ALIVE));
 		InetSocketAddress from = peer.address;
 		peer.tell(a, new Message.Ping(1, "a", from.getAddress().getAddress(), from.getPort(), "peer"));
-		this.cluster.run(Duration.ofSeconds(1));
-		assertThat(a.status("peer")).isEqualTo(MemberStatus.ALIVE);
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(a.statusOf("peer")).isEqualTo(MemberStatus.ALIVE);
 	}
 
 	@Test
@@ -176,23 +177,23 @@ class AddressValidatorTests {
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
 		evil.tell(members.get(0), new Message.User(relayed));
 		evil.tell(members.get(0), new Message.User(data));
-		this.cluster.run(Duration.ofMinutes(1));
+		this.cluster.advance(Duration.ofMinutes(1));
 		assertThat(victim.heard).hasSize(AddressValidator.MAX_PINGS);
-		assertThat(members).allSatisfy((member) -> assertThat(member.list.member("x")).isEmpty());
+		assertThat(members).allSatisfy((member) -> assertThat(member.memberlist().member("x")).isEmpty());
 	}
 
 	@Test
 	void membersScanNoPortsForAStranger() {
 		SimulatedMember a = this.cluster.start("a");
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
-		long before = this.cluster.simulation.network().traffic(a.address).packetsSent();
+		long before = this.cluster.simulation().network().traffic(a.address()).packetsSent();
 		for (int port = 1; port <= 3000; port++) {
 			evil.tell(a, ScriptedPeer.alive("x" + port, 1, new InetSocketAddress("10.99.0.1", port), NONE,
 					ScriptedPeer.VSN));
 		}
-		this.cluster.run(Duration.ofSeconds(20));
+		this.cluster.advance(Duration.ofSeconds(20));
 		long windows = 2 + Duration.ofSeconds(35).dividedBy(AddressValidator.WINDOW);
-		assertThat(this.cluster.simulation.network().traffic(a.address).packetsSent() - before)
+		assertThat(this.cluster.simulation().network().traffic(a.address()).packetsSent() - before)
 			.isBetween((long) AddressValidator.MAX_PINGS_OF_HOST, windows * AddressValidator.MAX_PINGS_OF_HOST);
 	}
 

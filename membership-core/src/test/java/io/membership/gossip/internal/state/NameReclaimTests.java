@@ -7,9 +7,10 @@ import java.util.List;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.MemberStatus;
+import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.gossip.SimulatedCluster;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -25,44 +26,44 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class NameReclaimTests {
 
-	private SimulatedCluster cluster = new SimulatedCluster(21);
+	private SimulatedCluster cluster = Memberlists.cluster(21);
 
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 1, 10, 40, 200 })
 	void aContainerThatRestartsWithAnotherAddressGetsItsNameBack(int secondsDown) {
 		List<SimulatedMember> members = this.cluster.form(6);
 		members.get(4).crash();
-		this.cluster.run(Duration.ofSeconds(secondsDown));
+		this.cluster.advance(Duration.ofSeconds(secondsDown));
 		SimulatedMember returned = this.cluster.start("m4");
 		returned.join(members.get(0));
-		this.cluster.expect(() -> this.cluster.agreed() && addressEverywhere("m4", returned.address),
-				Duration.ofSeconds(60), "the name has moved");
-		assertThat(returned.list.members()).hasSize(6);
+		this.cluster.await("the name has moved",
+				() -> this.cluster.agreed() && addressEverywhere("m4", returned.address()), Duration.ofSeconds(60));
+		assertThat(returned.memberlist().members()).hasSize(6);
 	}
 
 	@Test
 	void aClaimThatWasMadeOnlyOnceBeforeTheOldOneWasDeclaredDeadIsHonoured() {
-		SimulatedCluster quiet = new SimulatedCluster(22, SimulatedCluster::unassisted);
+		SimulatedCluster quiet = Memberlists.cluster(22, Memberlists::unassisted);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
 		ScriptedPeer old = ScriptedPeer.joined(quiet, "b", a);
 		ScriptedPeer returned = new ScriptedPeer(quiet, "b");
 		returned.tell(a, returned.alive(1));
-		assertThat(a.list.member("b").orElseThrow().address()).isEqualTo(old.address);
-		quiet.run(Duration.ofSeconds(20));
+		assertThat(a.memberlist().member("b").orElseThrow().address()).isEqualTo(old.address);
+		quiet.advance(Duration.ofSeconds(20));
 		witness.tell(a, witness.dead("b", 1));
-		quiet.run(Duration.ofMillis(4900));
-		assertThat(a.status("b")).isEqualTo(MemberStatus.FAILED);
+		quiet.advance(Duration.ofMillis(4900));
+		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
 		// the old address is asked first
 		old.acks = false;
-		quiet.run(Duration.ofMillis(700));
-		assertThat(a.status("b")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(a.list.member("b").orElseThrow().address()).isEqualTo(returned.address);
+		quiet.advance(Duration.ofMillis(700));
+		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(a.memberlist().member("b").orElseThrow().address()).isEqualTo(returned.address);
 	}
 
 	@Test
 	void aNameDoesNotMoveWhileItsOwnerAnswersWhateverIsSaidOfIt() {
-		SimulatedCluster quiet = new SimulatedCluster(25, SimulatedCluster::unassisted);
+		SimulatedCluster quiet = Memberlists.cluster(25, Memberlists::unassisted);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer.joined(quiet, "witness", a);
 		ScriptedPeer owner = ScriptedPeer.joined(quiet, "b", a);
@@ -70,8 +71,8 @@ class NameReclaimTests {
 		thief.tell(a, new Message.Dead(1, "b", "b"));
 		for (int second = 0; second < 60; second++) {
 			thief.tell(a, thief.alive(9));
-			quiet.run(Duration.ofSeconds(1));
-			assertThat(a.list.member("b").orElseThrow().address()).isEqualTo(owner.address);
+			quiet.advance(Duration.ofSeconds(1));
+			assertThat(a.memberlist().member("b").orElseThrow().address()).isEqualTo(owner.address);
 		}
 		// and it is told what is said of it
 		assertThat(owner.heard(Message.Dead.class)).contains(new Message.Dead(1, "b", "b"));
@@ -79,7 +80,7 @@ class NameReclaimTests {
 
 	@Test
 	void aClaimOfANodeThatDoesNotAnswerIsNotHonoured() {
-		SimulatedCluster quiet = new SimulatedCluster(26, SimulatedCluster::unassisted);
+		SimulatedCluster quiet = Memberlists.cluster(26, Memberlists::unassisted);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
 		ScriptedPeer owner = ScriptedPeer.joined(quiet, "b", a);
@@ -88,52 +89,52 @@ class NameReclaimTests {
 		former.tell(a, former.alive(1));
 		owner.acks = false;
 		witness.tell(a, witness.dead("b", 1));
-		quiet.run(Duration.ofMinutes(3));
-		assertThat(a.status("b")).isEqualTo(MemberStatus.FAILED);
+		quiet.advance(Duration.ofMinutes(3));
+		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
 	}
 
 	@Test
 	void aClaimFromLongAgoIsNotHonoured() {
-		SimulatedCluster quiet = new SimulatedCluster(23, SimulatedCluster::unassisted);
+		SimulatedCluster quiet = Memberlists.cluster(23, Memberlists::unassisted);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
 		ScriptedPeer.joined(quiet, "b", a);
 		ScriptedPeer returned = new ScriptedPeer(quiet, "b");
 		returned.tell(a, returned.alive(1));
-		quiet.run(Duration.ofMinutes(5));
+		quiet.advance(Duration.ofMinutes(5));
 		witness.tell(a, witness.dead("b", 1));
-		quiet.run(Duration.ofSeconds(10));
-		assertThat(a.status("b")).isEqualTo(MemberStatus.FAILED);
+		quiet.advance(Duration.ofSeconds(10));
+		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
 	}
 
 	@Test
 	void anOwnerWhoComesBackInTimeKeepsItsName() {
-		SimulatedCluster quiet = new SimulatedCluster(24, SimulatedCluster::unassisted);
+		SimulatedCluster quiet = Memberlists.cluster(24, Memberlists::unassisted);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
 		ScriptedPeer owner = ScriptedPeer.joined(quiet, "b", a);
 		ScriptedPeer thief = new ScriptedPeer(quiet, "b");
 		witness.tell(a, witness.dead("b", 1));
 		thief.tell(a, thief.alive(9));
-		quiet.run(Duration.ofSeconds(3));
+		quiet.advance(Duration.ofSeconds(3));
 		owner.tell(a, owner.alive(2));
-		quiet.run(Duration.ofMinutes(1));
-		assertThat(a.list.member("b").orElseThrow().address()).isEqualTo(owner.address);
+		quiet.advance(Duration.ofMinutes(1));
+		assertThat(a.memberlist().member("b").orElseThrow().address()).isEqualTo(owner.address);
 	}
 
 	@RepeatedTest(20)
 	void aForgedSelfLeaveDoesNotHandTheNameToAnotherAddress(RepetitionInfo repetition) {
-		this.cluster = new SimulatedCluster(100 + repetition.getCurrentRepetition());
+		this.cluster = Memberlists.cluster(100 + repetition.getCurrentRepetition());
 		List<SimulatedMember> members = this.cluster.form(8);
 		ScriptedPeer thief = new ScriptedPeer(this.cluster, "m5");
 		for (SimulatedMember member : members) {
-			if (!member.name.equals("m5")) {
+			if (!member.name().equals("m5")) {
 				thief.tell(member, new Message.Dead(1, "m5", "m5"), thief.alive(2));
 			}
 		}
 		for (int second = 0; second < 60; second++) {
-			this.cluster.run(Duration.ofSeconds(1));
-			assertThat(addressEverywhere("m5", members.get(5).address)).as("second " + second).isTrue();
+			this.cluster.advance(Duration.ofSeconds(1));
+			assertThat(addressEverywhere("m5", members.get(5).address())).as("second " + second).isTrue();
 		}
 		assertThat(this.cluster.agreed()).isTrue();
 	}
@@ -143,13 +144,13 @@ class NameReclaimTests {
 		List<SimulatedMember> members = this.cluster.form(8);
 		ScriptedPeer thief = new ScriptedPeer(this.cluster, "m5");
 		for (SimulatedMember member : members) {
-			if (!member.name.equals("m5")) {
+			if (!member.name().equals("m5")) {
 				thief.tell(member, new Message.Dead(1, "m5", "m1"), thief.alive(2));
 			}
 		}
 		for (int second = 0; second < 60; second++) {
-			this.cluster.run(Duration.ofSeconds(1));
-			assertThat(addressEverywhere("m5", members.get(5).address)).isTrue();
+			this.cluster.advance(Duration.ofSeconds(1));
+			assertThat(addressEverywhere("m5", members.get(5).address())).isTrue();
 		}
 		assertThat(this.cluster.agreed()).isTrue();
 	}
@@ -160,18 +161,22 @@ class NameReclaimTests {
 		ScriptedPeer thief = new ScriptedPeer(this.cluster, "m2");
 		for (int i = 0; i < 30; i++) {
 			members.forEach((member) -> thief.tell(member, thief.alive(1000)));
-			this.cluster.run(Duration.ofSeconds(1));
+			this.cluster.advance(Duration.ofSeconds(1));
 		}
 		assertThat(this.cluster.agreed()).isTrue();
-		assertThat(addressEverywhere("m2", members.get(2).address)).isTrue();
+		assertThat(addressEverywhere("m2", members.get(2).address())).isTrue();
 		assertThat(members)
-			.allSatisfy((member) -> assertThat(member.eventsAbout("m2")).containsExactly(MemberEvent.Type.JOINED));
+			.allSatisfy((member) -> assertThat(member.memberEvents("m2")).containsExactly(MemberEvent.Type.JOINED));
 	}
 
 	private boolean addressEverywhere(String name, InetSocketAddress address) {
 		return this.cluster.running()
 			.stream()
-			.allMatch((member) -> member.list.member(name).map(Member::address).filter(address::equals).isPresent());
+			.allMatch((member) -> member.memberlist()
+				.member(name)
+				.map(Member::address)
+				.filter(address::equals)
+				.isPresent());
 	}
 
 }

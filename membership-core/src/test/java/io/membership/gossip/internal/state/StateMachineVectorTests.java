@@ -24,9 +24,10 @@ import io.membership.gossip.Member;
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.gossip.SimulatedCluster;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Json;
 import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;
@@ -77,14 +78,14 @@ class StateMachineVectorTests {
 
 	private final List<String> conflicts = new ArrayList<>();
 
-	private final SimulatedCluster cluster = new SimulatedCluster(1);
+	private final SimulatedCluster cluster = Memberlists.cluster(1);
 
 	/**
 	 * Nothing happens by itself but gossip: without the stall guard, the member does not
 	 * ping suspects. The reclaim time of zero is memberlist's.
 	 */
-	private final SimulatedMember a = this.cluster.start("a", this.cluster.simulation.nextAddress(),
-			(config) -> SimulatedCluster.quiet(config)
+	private final SimulatedMember a = this.cluster.startMemberlist("a", this.cluster.simulation().nextAddress(),
+			(config) -> Memberlists.quiet(config)
 				.withProbe((probe) -> probe.withExitWatch(false))
 				.withSuspicion((suspicion) -> suspicion.withStallGuard(false))
 				.withMembers((members) -> members.withDeadNodeReclaimTime(Duration.ZERO)),
@@ -108,22 +109,22 @@ class StateMachineVectorTests {
 		Map<String, @Nullable Object> vector = Objects.requireNonNull(vectors().get(name));
 		Map<String, @Nullable Object> expected = Json.object(vector.get("expected"));
 		Deviation deviation = DEVIATIONS.getOrDefault(name, new Deviation("", Map.of(), null, null));
-		assertThat(this.a.address).isEqualTo(address("10.0.0.1"));
+		assertThat(this.a.address()).isEqualTo(address("10.0.0.1"));
 		for (Object packet : Json.array(vector.get("setup_packets"))) {
-			this.stranger.send(this.a.address, hex(packet));
+			this.stranger.send(this.a.address(), hex(packet));
 			drain();
 		}
-		int eventsBefore = this.a.events.size();
+		int eventsBefore = this.a.memberEvents().size();
 		this.conflicts.clear();
 		this.b.heard.clear();
 		this.c.heard.clear();
-		int healthBefore = this.a.list.healthScore();
+		int healthBefore = this.a.memberlist().healthScore();
 
 		if ("stream".equals(vector.get("transport"))) {
 			this.stranger.requestBytes(this.a, hex(vector.get("hex")));
 		}
 		else {
-			this.stranger.send(this.a.address, hex(vector.get("hex")));
+			this.stranger.send(this.a.address(), hex(vector.get("hex")));
 		}
 		drain();
 
@@ -132,8 +133,8 @@ class StateMachineVectorTests {
 			.isEqualTo((deviation.events() != null) ? deviation.events() : strings(expected.get("events")));
 		assertThat(broadcasts()).as(deviation.reason())
 			.isEqualTo((deviation.broadcasts() != null) ? deviation.broadcasts() : strings(expected.get("broadcasts")));
-		assertThat((long) this.a.list.healthScore() - healthBefore).isEqualTo(expected.get("health_delta"));
-		assertThat(this.a.list.metrics().count(Counter.REFUTATIONS)).isEqualTo(expected.get("health_delta"));
+		assertThat((long) this.a.memberlist().healthScore() - healthBefore).isEqualTo(expected.get("health_delta"));
+		assertThat(this.a.memberlist().metrics().count(Counter.REFUTATIONS)).isEqualTo(expected.get("health_delta"));
 	}
 
 	@Test
@@ -143,19 +144,20 @@ class StateMachineVectorTests {
 
 	/** Until everything that is queued has been gossiped often enough. */
 	private void drain() {
-		this.cluster.run(Duration.ofMillis(20));
-		this.cluster.expect(() -> this.a.list.metrics().broadcastQueueDepth() == 0 || hasNoAudience(),
-				Duration.ofMinutes(1), "the gossip is drained");
-		this.cluster.run(Duration.ofMillis(20));
+		this.cluster.advance(Duration.ofMillis(20));
+		this.cluster.await("the gossip is drained",
+				() -> this.a.memberlist().metrics().broadcastQueueDepth() == 0 || hasNoAudience(),
+				Duration.ofMinutes(1));
+		this.cluster.advance(Duration.ofMillis(20));
 	}
 
 	private boolean hasNoAudience() {
-		return this.a.list.members().size() == 1;
+		return this.a.memberlist().members().size() == 1;
 	}
 
 	private Map<String, String> nodes() {
 		Map<String, String> nodes = new TreeMap<>();
-		for (Member member : this.a.list.allMembers()) {
+		for (Member member : this.a.memberlist().allMembers()) {
 			nodes.put(member.name(),
 					stateOf(member.status()) + " " + member.incarnation() + " "
 							+ member.address().getAddress().getHostAddress() + " "
@@ -176,7 +178,7 @@ class StateMachineVectorTests {
 
 	private Set<String> events(int from) {
 		Set<String> seen = new TreeSet<>(this.conflicts);
-		for (MemberEvent event : this.a.events.subList(from, this.a.events.size())) {
+		for (MemberEvent event : this.a.memberEvents().subList(from, this.a.memberEvents().size())) {
 			String what = switch (event.type()) {
 				case JOINED -> "join";
 				case UPDATED -> "update";

@@ -5,9 +5,10 @@ import java.util.List;
 
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
-import io.membership.gossip.SimulatedCluster;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.gossip.Memberlists;
 import io.membership.simulation.LinkConditions;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -88,8 +89,8 @@ class SuspicionLimiterTests {
 	void aDeafMemberAccusesThreeOthersAndThenItself() {
 		Deaf braked = new Deaf(10);
 		assertThat(braked.suspicions()).isLessThanOrEqualTo(3);
-		assertThat(braked.member.list.metrics().count(Counter.ACCUSATION_BRAKES)).isPositive();
-		assertThat(braked.member.list.healthScore()).isEqualTo(7);
+		assertThat(braked.member.memberlist().metrics().count(Counter.ACCUSATION_BRAKES)).isPositive();
+		assertThat(braked.member.memberlist().healthScore()).isEqualTo(7);
 		assertThat(braked.refutations()).isLessThanOrEqualTo(3);
 		Deaf unbraked = new Deaf(100);
 		assertThat(unbraked.suspicions()).isGreaterThan(6);
@@ -99,24 +100,24 @@ class SuspicionLimiterTests {
 	@Test
 	void aMemberThatHearsAgainHoldsNoAccusationBack() {
 		Deaf deaf = new Deaf(10);
-		deaf.cluster.simulation.network().inbound(deaf.member.address, null);
-		deaf.cluster.expect(deaf.cluster::agreed, Duration.ofSeconds(60), "all agree again");
-		deaf.cluster.run(Duration.ofSeconds(60));
-		assertThat(deaf.member.list.healthScore()).isZero();
-		long before = deaf.member.list.metrics().count(Counter.ACCUSATIONS_SUPPRESSED);
-		deaf.cluster.members.get(7).crash();
-		deaf.cluster.expect(deaf.cluster::agreed, Duration.ofSeconds(10), "a crash is noticed");
-		assertThat(deaf.member.list.metrics().count(Counter.ACCUSATIONS_SUPPRESSED)).isEqualTo(before);
+		deaf.cluster.simulation().network().inbound(deaf.member.address(), null);
+		deaf.cluster.await("all agree again", deaf.cluster::agreed, Duration.ofSeconds(60));
+		deaf.cluster.advance(Duration.ofSeconds(60));
+		assertThat(deaf.member.memberlist().healthScore()).isZero();
+		long before = deaf.member.memberlist().metrics().count(Counter.ACCUSATIONS_SUPPRESSED);
+		deaf.cluster.members().get(7).crash();
+		deaf.cluster.await("a crash is noticed", deaf.cluster::agreed, Duration.ofSeconds(10));
+		assertThat(deaf.member.memberlist().metrics().count(Counter.ACCUSATIONS_SUPPRESSED)).isEqualTo(before);
 	}
 
 	@Test
 	void theLastMemberOfAllStillFindsOutThatItIsAlone() {
-		SimulatedCluster cluster = new SimulatedCluster(3);
+		SimulatedCluster cluster = Memberlists.cluster(3);
 		List<SimulatedMember> members = cluster.form(8);
-		cluster.simulation.network().refuseConnections(false);
+		cluster.simulation().network().refuseConnections(false);
 		members.subList(1, 8).forEach(SimulatedMember::crash);
-		cluster.expect(cluster::agreed, Duration.ofMinutes(3), "it knows that it is alone");
-		assertThat(members.get(0).list.metrics().count(Counter.ACCUSATION_BRAKES)).isEqualTo(1);
+		cluster.await("it knows that it is alone", cluster::agreed, Duration.ofMinutes(3));
+		assertThat(members.get(0).memberlist().metrics().count(Counter.ACCUSATION_BRAKES)).isEqualTo(1);
 	}
 
 	/** A member of a cluster of 20 that sends, but hears nothing for 45 seconds. */
@@ -129,25 +130,27 @@ class SuspicionLimiterTests {
 		private final long before;
 
 		Deaf(int share) {
-			this.cluster = new SimulatedCluster(9,
+			this.cluster = Memberlists.cluster(9,
 					(config) -> config.withSuspicion((suspicion) -> suspicion.withAccusationShare(share)));
 			this.cluster.form(20);
-			this.cluster.run(Duration.ofSeconds(30));
-			this.member = this.cluster.members.get(4);
-			this.before = this.member.list.metrics().suspicions(SuspicionOutcome.STARTED);
-			this.cluster.simulation.network()
-				.inbound(this.member.address, LinkConditions.GOOD.withPacketsBlocked().withStreamsBlocked());
-			this.cluster.run(Duration.ofSeconds(45));
+			this.cluster.advance(Duration.ofSeconds(30));
+			this.member = this.cluster.members().get(4);
+			this.before = this.member.memberlist().metrics().suspicions(SuspicionOutcome.STARTED);
+			this.cluster.simulation()
+				.network()
+				.inbound(this.member.address(), LinkConditions.GOOD.withPacketsBlocked().withStreamsBlocked());
+			this.cluster.advance(Duration.ofSeconds(45));
 		}
 
 		long suspicions() {
-			return this.member.list.metrics().suspicions(SuspicionOutcome.STARTED) - this.before;
+			return this.member.memberlist().metrics().suspicions(SuspicionOutcome.STARTED) - this.before;
 		}
 
 		long refutations() {
-			return this.cluster.members.stream()
+			return this.cluster.members()
+				.stream()
 				.filter((other) -> other != this.member)
-				.mapToLong((other) -> other.list.metrics().count(Counter.REFUTATIONS))
+				.mapToLong((other) -> other.memberlist().metrics().count(Counter.REFUTATIONS))
 				.sum();
 		}
 

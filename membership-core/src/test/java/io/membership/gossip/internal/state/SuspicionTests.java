@@ -6,10 +6,11 @@ import java.util.List;
 
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.MemberStatus;
+import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.gossip.SimulatedCluster;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.gossip.internal.table.Suspicion;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,8 +95,8 @@ class SuspicionTests {
 		accused.confirm(3);
 		assertThat(accused.status()).isEqualTo(MemberStatus.FAILED);
 		accused.runUntil(60_000);
-		assertThat(accused.a.eventsAbout("target")).containsExactly(MemberEvent.Type.JOINED, MemberEvent.Type.SUSPECTED,
-				MemberEvent.Type.FAILED);
+		assertThat(accused.a.memberEvents("target")).containsExactly(MemberEvent.Type.JOINED,
+				MemberEvent.Type.SUSPECTED, MemberEvent.Type.FAILED);
 	}
 
 	// P4
@@ -143,7 +144,7 @@ class SuspicionTests {
 	private static final class Accused {
 
 		/** Without the guard, which gives a suspect that answers pings more time. */
-		private final SimulatedCluster cluster = new SimulatedCluster(6, (config) -> SimulatedCluster.unassisted(config)
+		private final SimulatedCluster cluster = Memberlists.cluster(6, (config) -> Memberlists.unassisted(config)
 			.withSuspicion((suspicion) -> suspicion.withStallGuard(false)));
 
 		private final SimulatedMember a = this.cluster.start("a");
@@ -163,7 +164,7 @@ class SuspicionTests {
 
 		private void accuse(long incarnation) {
 			this.target.tell(this.a, new Message.Suspect(incarnation, "target", "unknown"));
-			this.start = this.cluster.simulation.now();
+			this.start = this.cluster.simulation().now();
 		}
 
 		private void confirm(int count) {
@@ -173,11 +174,11 @@ class SuspicionTests {
 		}
 
 		private void runUntil(long millis) {
-			this.cluster.run(this.start.plusMillis(millis).minus(this.cluster.simulation.now()));
+			this.cluster.advance(this.start.plusMillis(millis).minus(this.cluster.simulation().now()));
 		}
 
 		private MemberStatus status() {
-			return this.a.status("target");
+			return this.a.statusOf("target");
 		}
 
 	}

@@ -6,12 +6,14 @@ import java.util.Arrays;
 import java.util.List;
 
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
+import io.membership.gossip.Delegates;
 import io.membership.gossip.MemberStatus;
+import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.gossip.SimulatedCluster;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.gossip.internal.table.Incarnations;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
 import io.membership.wire.Message;
@@ -35,35 +37,35 @@ class MergeLawTests {
 	@Property(tries = 30)
 	void aMemberHasTheLastWordAboutItself(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
-		SimulatedCluster cluster = new SimulatedCluster(5);
+		SimulatedCluster cluster = Memberlists.cluster(5);
 		List<SimulatedMember> members = cluster.form(3);
 		ScriptedPeer liar = new ScriptedPeer(cluster, "liar");
-		InetSocketAddress free = cluster.simulation.nextAddress();
+		InetSocketAddress free = cluster.simulation().nextAddress();
 		for (int i = 0; i < 6; i++) {
 			SimulatedMember to = members.get(draw.between(0, 2));
-			Message.NodeState lie = draw.bool() ? lie(draw, "m1", members.get(1).address) : lie(draw, "late", free);
+			Message.NodeState lie = draw.bool() ? lie(draw, "m1", members.get(1).address()) : lie(draw, "late", free);
 			if (draw.bool()) {
 				liar.exchange(to, draw.bool(), lie);
 			}
 			else {
 				liar.tell(to, message(lie));
 			}
-			cluster.run(Duration.ofMillis(draw.between(0, 5000)));
+			cluster.advance(Duration.ofMillis(draw.between(0, 5000)));
 		}
-		SimulatedMember late = cluster.start("late", free, (config) -> config);
+		SimulatedMember late = cluster.startMemberlist("late", free, (config) -> config, Delegates.none());
 		late.join(members.get(0));
-		cluster.expect(cluster::agreed, Duration.ofMinutes(3), "all agree");
+		cluster.await("all agree", cluster::agreed, Duration.ofMinutes(3));
 		for (SimulatedMember spokenOf : List.of(members.get(1), late)) {
-			cluster.await(spokenOf.list.updateMetadata(new byte[] { 1, 2, 3 }));
-			cluster.expect(() -> isKnownToAll(cluster, spokenOf.name, new byte[] { 1, 2, 3 }), Duration.ofMinutes(2),
-					"the metadata of " + spokenOf.name + " is known to all");
+			cluster.await(spokenOf.memberlist().updateMetadata(new byte[] { 1, 2, 3 }));
+			cluster.await("the metadata of " + spokenOf.name() + " is known to all",
+					() -> isKnownToAll(cluster, spokenOf.name(), new byte[] { 1, 2, 3 }), Duration.ofMinutes(2));
 		}
 	}
 
 	@Property(tries = 200)
 	void aBadRecordOfAnExchangeTakesNoOtherWithIt(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
-		SimulatedCluster cluster = new SimulatedCluster(6, SimulatedCluster::quiet);
+		SimulatedCluster cluster = Memberlists.cluster(6, Memberlists::quiet);
 		SimulatedMember member = cluster.start("a");
 		ScriptedPeer good = new ScriptedPeer(cluster, "good");
 		List<Message.NodeState> nodes = draw.list(10,
@@ -72,55 +74,56 @@ class MergeLawTests {
 						draw.orNull(() -> draw.oneOf(VERSIONS))));
 		nodes.add(draw.between(0, nodes.size()), good.entry(1, MemberStatus.ALIVE));
 		good.exchange(member, draw.bool(), nodes.toArray(Message.NodeState[]::new));
-		assertThat(member.status("good")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(member.statusOf("good")).isEqualTo(MemberStatus.ALIVE);
 	}
 
 	/** The name is announced before its owner starts. */
 	@ParameterizedTest
 	@ValueSource(longs = { Incarnations.RESERVED - 1, Incarnations.RESERVED, Incarnations.MAX - 1, Incarnations.MAX })
 	void aMemberThatWasAnnouncedBeforeItStartedIsKnownAsItIs(long incarnation) {
-		SimulatedCluster cluster = new SimulatedCluster(7);
+		SimulatedCluster cluster = Memberlists.cluster(7);
 		List<SimulatedMember> members = cluster.form(4);
 		ScriptedPeer liar = new ScriptedPeer(cluster, "liar");
-		InetSocketAddress free = cluster.simulation.nextAddress();
-		SimulatedMember late = cluster.start("late", free, (config) -> config);
+		InetSocketAddress free = cluster.simulation().nextAddress();
+		SimulatedMember late = cluster.startMemberlist("late", free, (config) -> config, Delegates.none());
 		liar.tell(members.get(2), ScriptedPeer.alive("late", incarnation, free, new byte[] { 66 }, ScriptedPeer.VSN));
-		cluster.run(Duration.ofSeconds(1));
+		cluster.advance(Duration.ofSeconds(1));
 		late.join(members.get(0));
-		cluster.await(late.list.updateMetadata(new byte[] { 1, 2, 3 }));
-		cluster.expect(() -> cluster.agreed() && isKnownToAll(cluster, "late", new byte[] { 1, 2, 3 }),
-				Duration.ofSeconds(60), "the newcomer is known as it is");
+		cluster.await(late.memberlist().updateMetadata(new byte[] { 1, 2, 3 }));
+		cluster.await("the newcomer is known as it is",
+				() -> cluster.agreed() && isKnownToAll(cluster, "late", new byte[] { 1, 2, 3 }),
+				Duration.ofSeconds(60));
 	}
 
 	/** One member hears the accusation and gossips it; the refutation overtakes it. */
 	@Test
 	void aRefutationAmongTheReservedIncarnationsIsBelievedByThoseWhoMissedTheAccusation() {
-		SimulatedCluster cluster = new SimulatedCluster(8);
+		SimulatedCluster cluster = Memberlists.cluster(8);
 		List<SimulatedMember> members = cluster.form(4);
 		ScriptedPeer liar = new ScriptedPeer(cluster, "liar");
 		liar.tell(members.get(3), new Message.Suspect(Incarnations.RESERVED - 1, "m3", "liar"));
-		cluster.await(members.get(3).list.updateMetadata(new byte[] { 1, 2, 3 }));
-		cluster.expect(() -> cluster.agreed() && isKnownToAll(cluster, "m3", new byte[] { 1, 2, 3 }),
-				Duration.ofSeconds(90), "all know the accused as it is");
+		cluster.await(members.get(3).memberlist().updateMetadata(new byte[] { 1, 2, 3 }));
+		cluster.await("all know the accused as it is",
+				() -> cluster.agreed() && isKnownToAll(cluster, "m3", new byte[] { 1, 2, 3 }), Duration.ofSeconds(90));
 		SimulatedMember late = cluster.start("late");
 		late.join(members.get(0));
-		cluster.expect(() -> cluster.agreed() && isKnownToAll(cluster, "m3", new byte[] { 1, 2, 3 }),
-				Duration.ofSeconds(90), "a newcomer knows it, too");
+		cluster.await("a newcomer knows it, too",
+				() -> cluster.agreed() && isKnownToAll(cluster, "m3", new byte[] { 1, 2, 3 }), Duration.ofSeconds(90));
 	}
 
 	@Test
 	void aMemberThatWasPushedToTheLastIncarnationStartsAgainAndIsBelieved() {
-		SimulatedCluster cluster = new SimulatedCluster(9);
+		SimulatedCluster cluster = Memberlists.cluster(9);
 		List<SimulatedMember> members = cluster.form(4);
 		ScriptedPeer liar = new ScriptedPeer(cluster, "liar");
 		liar.tell(members.get(3), new Message.Suspect(Incarnations.RESERVED - 1, "m3", "liar"));
-		while (members.get(3).list.localMember().incarnation() >= Incarnations.RESERVED) {
-			long next = members.get(3).list.localMember().incarnation() + 1024;
+		while (members.get(3).memberlist().localMember().incarnation() >= Incarnations.RESERVED) {
+			long next = members.get(3).memberlist().localMember().incarnation() + 1024;
 			liar.tell(members.get(3), new Message.Suspect(Math.min(next, Incarnations.MAX), "m3", "liar"));
 		}
-		cluster.await(members.get(3).list.updateMetadata(new byte[] { 1, 2, 3 }));
-		cluster.expect(() -> cluster.agreed() && isKnownToAll(cluster, "m3", new byte[] { 1, 2, 3 }),
-				Duration.ofSeconds(90), "all know the accused as it is");
+		cluster.await(members.get(3).memberlist().updateMetadata(new byte[] { 1, 2, 3 }));
+		cluster.await("all know the accused as it is",
+				() -> cluster.agreed() && isKnownToAll(cluster, "m3", new byte[] { 1, 2, 3 }), Duration.ofSeconds(90));
 	}
 
 	private static Message.NodeState lie(Draw draw, String name, InetSocketAddress address) {
@@ -147,14 +150,15 @@ class MergeLawTests {
 	private static boolean isKnownToAll(SimulatedCluster cluster, String name, byte[] metadata) {
 		return cluster.running()
 			.stream()
-			.allMatch((member) -> member.list.member(name)
+			.allMatch((member) -> member.memberlist()
+				.member(name)
 				.filter((known) -> Arrays.equals(known.metadata(), metadata))
 				.isPresent())
 				&& cluster.running().stream().map((member) -> extensions(member, name)).distinct().count() == 1;
 	}
 
 	private static int extensions(SimulatedMember member, String name) {
-		return ((DefaultMemberlist) member.list).core().parts().table.get(name).state().extensions();
+		return ((DefaultMemberlist) member.memberlist()).core().parts().table.get(name).state().extensions();
 	}
 
 }

@@ -5,11 +5,12 @@ import java.util.List;
 
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.MemberStatus;
+import io.membership.gossip.Memberlists;
 import io.membership.gossip.ProtocolVersions;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.gossip.SimulatedCluster;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.gossip.internal.table.VersionRules;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
 import io.membership.wire.WireDrop;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** What a member makes of the state that another one sends in a push/pull. */
 class MergeTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(4, SimulatedCluster::quiet);
+	private final SimulatedCluster cluster = Memberlists.cluster(4, Memberlists::quiet);
 
 	private final SimulatedMember a = this.cluster.start("a");
 
@@ -62,8 +63,10 @@ class MergeTests {
 		}
 		String[] said = remote.split(" ");
 		this.witness.exchange(this.a, false, this.b.entry(Long.parseLong(said[1]), MemberStatus.valueOf(said[0])));
-		assertThat(this.a.list.member("b").map((member) -> member.status() + " " + member.incarnation()).orElse("none"))
-			.isEqualTo(result);
+		assertThat(this.a.memberlist()
+			.member("b")
+			.map((member) -> member.status() + " " + member.incarnation())
+			.orElse("none")).isEqualTo(result);
 	}
 
 	// S40
@@ -72,7 +75,7 @@ class MergeTests {
 		this.b.tell(this.a, this.b.alive(5));
 		this.witness.heard.clear();
 		this.witness.exchange(this.a, false, this.b.entry(5, MemberStatus.FAILED));
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(this.witness.heard(Message.Suspect.class)).isNotEmpty()
 			.allSatisfy((suspect) -> assertThat(suspect).isEqualTo(new Message.Suspect(5, "b", "a")));
 	}
@@ -99,8 +102,8 @@ class MergeTests {
 		this.b.vsn = new byte[] { 3, 5, 3, 0, 0, 0 };
 		this.witness.exchange(this.a, false, this.b.entry(1, MemberStatus.ALIVE));
 		// a speaks 2
-		assertThat(this.a.list.member("b")).isEmpty();
-		assertThat(this.a.list.metrics().drops(WireDrop.VERSION_INVALID)).isEqualTo(1);
+		assertThat(this.a.memberlist().member("b")).isEmpty();
+		assertThat(this.a.memberlist().metrics().drops(WireDrop.VERSION_INVALID)).isEqualTo(1);
 	}
 
 	// S45
@@ -108,7 +111,7 @@ class MergeTests {
 	void anIncompatibleDelegateVersionIsNotMergedEither() {
 		this.b.vsn = new byte[] { 1, 5, 2, 4, 6, 5 };
 		this.witness.exchange(this.a, true, this.b.entry(1, MemberStatus.ALIVE));
-		assertThat(this.a.list.member("b")).isEmpty();
+		assertThat(this.a.memberlist().member("b")).isEmpty();
 	}
 
 	/** Version vectors (min, max, current), and whether they go together. */
@@ -143,31 +146,31 @@ class MergeTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "159000", "155009", "555000", "111000", "015000" })
 	void aNodeWithNonsensicalOrForeignVersionsStopsNoJoin(String vsn) {
-		SimulatedCluster many = new SimulatedCluster(123);
+		SimulatedCluster many = Memberlists.cluster(123);
 		List<SimulatedMember> members = many.form(5);
 		ScriptedPeer evil = new ScriptedPeer(many, "evil");
 		evil.tell(members.get(2), ScriptedPeer.alive("evil", 1, evil.address, new byte[0], vsn(vsn)));
-		many.run(Duration.ofSeconds(5));
+		many.advance(Duration.ofSeconds(5));
 		SimulatedMember late = many.start("late");
 		many.await(late.join(members.get(2)));
-		many.expect(() -> late.alive().size() == 6, Duration.ofSeconds(20), "the newcomer knows all");
-		assertThat(members).allMatch((member) -> member.list.member("evil").isEmpty());
+		many.await("the newcomer knows all", () -> Memberlists.unsuspected(late).size() == 6, Duration.ofSeconds(20));
+		assertThat(members).allMatch((member) -> member.memberlist().member("evil").isEmpty());
 	}
 
 	// S45
 	@Test
 	void anApplicationOfAnotherVersionHearsWhyItCannotJoinAndKeepsNoOtherOut() {
-		SimulatedCluster many = new SimulatedCluster(124);
+		SimulatedCluster many = Memberlists.cluster(124);
 		List<SimulatedMember> members = many.form(3);
-		SimulatedMember odd = many.start("odd", (config) -> config
+		SimulatedMember odd = many.startMemberlist("odd", (config) -> config
 			.withVersions((versions) -> versions.withDelegateMin(5).withDelegateMax(5).withDelegateCurrent(5)));
 		JoinResult refused = many.await(odd.join(members.get(0)));
 		assertThat(refused.reached()).isZero();
 		assertThat(refused.failures().toString()).contains("delegate protocol version 0 is incompatible");
 		SimulatedMember late = many.start("late");
 		many.await(late.join(members.get(1)));
-		many.expect(() -> late.alive().size() == 4, Duration.ofSeconds(20), "the newcomer knows all");
-		assertThat(odd.alive()).containsExactly("odd");
+		many.await("the newcomer knows all", () -> Memberlists.unsuspected(late).size() == 4, Duration.ofSeconds(20));
+		assertThat(Memberlists.unsuspected(odd)).containsExactly("odd");
 	}
 
 	// S45
@@ -178,9 +181,9 @@ class MergeTests {
 		Message.NodeState short1 = node("short", new byte[] { 1 }, MemberStatus.ALIVE);
 		Message.NodeState insane = node("insane", new byte[] { 5, 1, 9, 0, 0, 0 }, MemberStatus.ALIVE);
 		this.witness.exchange(this.a, true, noVersions, tooNew, short1, insane, this.b.entry(1, MemberStatus.ALIVE));
-		assertThat(this.a.status("b")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(this.a.list.member("insane")).isEmpty();
-		assertThat(this.a.list.member("tombstone")).isEmpty();
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(this.a.memberlist().member("insane")).isEmpty();
+		assertThat(this.a.memberlist().member("tombstone")).isEmpty();
 	}
 
 	private static Message.NodeState node(String name, String digits) {

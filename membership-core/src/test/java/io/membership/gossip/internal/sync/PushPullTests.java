@@ -6,11 +6,12 @@ import java.util.stream.Stream;
 
 import io.membership.Addresses;
 import io.membership.gossip.MemberStatus;
+import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.gossip.SimulatedCluster;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.TransportDrop;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
 import io.membership.wire.MessageType;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** When a member exchanges its state, and what an exchange leaves behind. */
 class PushPullTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(9, SimulatedCluster::quiet);
+	private final SimulatedCluster cluster = Memberlists.cluster(9, Memberlists::quiet);
 
 	private final SimulatedMember a = this.cluster.start("a");
 
@@ -29,9 +30,9 @@ class PushPullTests {
 	@Test
 	void oneMoreExchangeFollowsAJoinAfterASecondOrTwo() {
 		join();
-		this.cluster.run(Duration.ofMillis(900));
+		this.cluster.advance(Duration.ofMillis(900));
 		assertThat(exchanges(false)).isZero();
-		this.cluster.run(Duration.ofSeconds(10));
+		this.cluster.advance(Duration.ofSeconds(10));
 		assertThat(exchanges(false)).isOne();
 		assertThat(exchanges(true)).isOne();
 	}
@@ -41,7 +42,7 @@ class PushPullTests {
 		join();
 		for (int i = 0; i < 28; i++) {
 			this.seed.tell(this.a, ScriptedPeer.alive("n" + i, 1, this.seed.address, new byte[0], ScriptedPeer.VSN));
-			this.cluster.run(Duration.ofMillis(90));
+			this.cluster.advance(Duration.ofMillis(90));
 		}
 		assertThat(exchanges(false)).isEqualTo(1 + 5);
 	}
@@ -49,16 +50,16 @@ class PushPullTests {
 	@Test
 	void aJoinIsRepeatedFourTimesIfTheSidesDisagreeAboutAMember() {
 		join(ScriptedPeer.joined(this.cluster, "disputed", this.a).entry(0, MemberStatus.FAILED));
-		this.cluster.run(Duration.ofSeconds(20));
+		this.cluster.advance(Duration.ofSeconds(20));
 		assertThat(exchanges(true)).isEqualTo(1 + 4);
 	}
 
 	@Test
 	void aMemberExchangesOnceInEachInterval() {
-		SimulatedMember b = this.cluster.start("b",
+		SimulatedMember b = this.cluster.startMemberlist("b",
 				(config) -> config.withPushPull((pushPull) -> pushPull.withInterval(Duration.ofSeconds(10))));
 		this.seed.tell(b, this.seed.alive(1));
-		this.cluster.run(Duration.ofSeconds(50));
+		this.cluster.advance(Duration.ofSeconds(50));
 		assertThat(exchanges(false)).isEqualTo(5);
 	}
 
@@ -69,24 +70,24 @@ class PushPullTests {
 		}
 		this.seed.vsn = new byte[] { 9, 9, 9, 0, 0, 0 };
 		this.seed.exchange(this.a, false, this.seed.entry(2, MemberStatus.ALIVE));
-		this.cluster.start("b").list.sendReliable(this.a.address, new byte[100]);
-		this.cluster.run(Duration.ofSeconds(1));
-		assertThat(this.a.list.metrics().messagesReceived(MessageType.PUSH_PULL)).isEqualTo(131);
-		assertThat(this.a.list.memory().share(MemoryBudget.Use.STREAMS).used()).isZero();
+		this.cluster.start("b").memberlist().sendReliable(this.a.address(), new byte[100]);
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(this.a.memberlist().metrics().messagesReceived(MessageType.PUSH_PULL)).isEqualTo(131);
+		assertThat(this.a.memberlist().memory().share(MemoryBudget.Use.STREAMS).used()).isZero();
 	}
 
 	@Test
 	void aStateForWhichThereIsNoMemoryIsRefusedAtOnce() {
-		MemoryBudget.Share memory = this.a.list.memory().share(MemoryBudget.Use.STREAMS);
+		MemoryBudget.Share memory = this.a.memberlist().memory().share(MemoryBudget.Use.STREAMS);
 		memory.add(memory.limit());
 		assertThat(this.cluster.await(this.cluster.start("b").join(this.a)).reached()).isZero();
-		assertThat(this.cluster.simulation.now()).isLessThan(Duration.ofSeconds(1));
-		assertThat(this.a.list.metrics().drops(TransportDrop.BYTE_BUDGET)).isOne();
+		assertThat(this.cluster.simulation().now()).isLessThan(Duration.ofSeconds(1));
+		assertThat(this.a.memberlist().metrics().drops(TransportDrop.BYTE_BUDGET)).isOne();
 	}
 
 	private void join(Message.NodeState... others) {
 		this.seed.state = Stream.concat(Stream.of(this.seed.entry(1, MemberStatus.ALIVE)), Stream.of(others)).toList();
-		this.cluster.await(this.a.list.join(List.of(Addresses.format(this.seed.address))));
+		this.cluster.await(this.a.memberlist().join(List.of(Addresses.format(this.seed.address))));
 	}
 
 	private int exchanges(boolean join) {

@@ -9,13 +9,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 import io.membership.ConfigException;
+import io.membership.gossip.Delegates;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MemberlistMetrics;
 import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.gossip.SimulatedCluster;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,30 +33,32 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Tag("slow")
 class ReconnectorTests {
 
-	private final SimulatedCluster cluster = new SimulatedCluster(71);
+	private final SimulatedCluster cluster = Memberlists.cluster(71);
 
 	@Test
 	void aMemberWhoseSeedsAreNotThereYetStartsAndJoinsLater() {
-		SimulatedMember early = this.cluster.start("early", this.cluster.simulation.nextAddress(), (config) -> config
-			.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.2:7946", "10.0.0.77", "10.0.0.78:1"))));
-		assertThat(early.list.isRunning()).isTrue();
-		this.cluster.run(Duration.ofMinutes(30));
-		assertThat(early.list.members()).hasSize(1);
-		assertThat(early.list.metrics().count(Counter.REJOIN_ATTEMPTS)).isBetween(20L, 120L);
+		SimulatedMember early = this.cluster.startMemberlist("early", this.cluster.simulation().nextAddress(),
+				(config) -> config
+					.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.2:7946", "10.0.0.77", "10.0.0.78:1"))),
+				Delegates.none());
+		assertThat(early.memberlist().isRunning()).isTrue();
+		this.cluster.advance(Duration.ofMinutes(30));
+		assertThat(early.memberlist().members()).hasSize(1);
+		assertThat(early.memberlist().metrics().count(Counter.REJOIN_ATTEMPTS)).isBetween(20L, 120L);
 		SimulatedMember seed = this.cluster.start("seed");
-		assertThat(seed.address.getAddress().getHostAddress()).isEqualTo("10.0.0.2");
-		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(70), "they find each other");
+		assertThat(seed.address().getAddress().getHostAddress()).isEqualTo("10.0.0.2");
+		this.cluster.await("they find each other", this.cluster::agreed, Duration.ofSeconds(70));
 	}
 
 	@Test
 	void aSeedThatComesUpTwelveSecondsLaterIsReachedWithinThree() {
 		for (int seed = 0; seed < 20; seed++) {
-			SimulatedCluster late = new SimulatedCluster(seed,
+			SimulatedCluster late = Memberlists.cluster(seed,
 					(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.3:7946"))));
-			late.startAll(2);
-			late.run(Duration.ofSeconds(12));
+			Memberlists.startAll(late, 2);
+			late.advance(Duration.ofSeconds(12));
 			late.start("seed");
-			late.expect(late::agreed, Duration.ofSeconds(3), "all agree");
+			late.await("all agree", late::agreed, Duration.ofSeconds(3));
 		}
 	}
 
@@ -63,13 +67,13 @@ class ReconnectorTests {
 			"name/", "[10.0.0.9]x", "\u0000" })
 	void aMalformedAddressIsAnErrorInTheSettingsAndAFailureOfAJoin(String malformed) {
 		assertThatExceptionOfType(ConfigException.class)
-			.isThrownBy(() -> this.cluster.start("member",
+			.isThrownBy(() -> this.cluster.startMemberlist("member",
 					(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1", malformed)))))
 			.withMessageContaining("'" + malformed + "'")
 			.satisfies((ex) -> assertThat(ex.setting()).isEqualTo("join"));
 		this.cluster.start("seed");
 		SimulatedMember member = this.cluster.start("other");
-		JoinResult result = this.cluster.await(member.list.join(List.of(malformed, "10.0.0.2:7946")));
+		JoinResult result = this.cluster.await(member.memberlist().join(List.of(malformed, "10.0.0.2:7946")));
 		assertThat(result.reached()).isEqualTo(1);
 		assertThat(result.failures()).containsOnlyKeys(malformed);
 	}
@@ -78,19 +82,19 @@ class ReconnectorTests {
 	@ValueSource(strings = { "10.0.0.99:7946", "fd00::77", "name/10.0.0.99:7946" })
 	void aJoinAddressThatCannotWorkNeverStopsTheStartNorTheOthers(String bad) {
 		SimulatedMember seed = this.cluster.start("seed");
-		SimulatedMember member = this.cluster.start("member",
+		SimulatedMember member = this.cluster.startMemberlist("member",
 				(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of(bad, "10.0.0.1:7946"))));
-		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(15), "the good seed is joined");
-		JoinResult result = this.cluster.await(member.list.join(List.of(bad, "10.0.0.1:7946")));
+		this.cluster.await("the good seed is joined", this.cluster::agreed, Duration.ofSeconds(15));
+		JoinResult result = this.cluster.await(member.memberlist().join(List.of(bad, "10.0.0.1:7946")));
 		assertThat(result.reached()).isEqualTo(1);
 		assertThat(result.failures()).hasSize(1);
-		assertThat(seed.list.members()).hasSize(2);
+		assertThat(seed.memberlist().members()).hasSize(2);
 	}
 
 	@Test
 	void aJoinThatReachesNobodySaysWhy() {
 		SimulatedMember member = this.cluster.start("member");
-		JoinResult result = this.cluster.await(member.list.join(List.of("10.0.0.99:7946", "10.0.0.9:x")));
+		JoinResult result = this.cluster.await(member.memberlist().join(List.of("10.0.0.99:7946", "10.0.0.9:x")));
 		assertThat(result.reached()).isZero();
 		assertThat(result.failures()).containsOnlyKeys("10.0.0.99:7946", "10.0.0.9:x");
 		assertThat(result.failures().values()).allSatisfy((reason) -> assertThat(reason).isNotBlank());
@@ -99,45 +103,45 @@ class ReconnectorTests {
 	@Test
 	void joiningOneselfOrNobodyIsNoFailure() {
 		SimulatedMember member = this.cluster.start("member");
-		assertThat(this.cluster.await(member.list.join(List.of("10.0.0.1:7946", "10.0.0.1"))))
+		assertThat(this.cluster.await(member.memberlist().join(List.of("10.0.0.1:7946", "10.0.0.1"))))
 			.isEqualTo(new JoinResult(0, Map.of()));
-		assertThat(this.cluster.await(member.list.join(List.of()))).isEqualTo(new JoinResult(0, Map.of()));
+		assertThat(this.cluster.await(member.memberlist().join(List.of()))).isEqualTo(new JoinResult(0, Map.of()));
 	}
 
 	@Test
 	void halvesThatHaveForgottenEachOtherMeetAgainThroughTheirSeeds() {
-		SimulatedCluster seeded = new SimulatedCluster(72,
+		SimulatedCluster seeded = Memberlists.cluster(72,
 				(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946", "10.0.0.6:7946")))
 					.withMembers((members) -> members.withDeadMemberRetention(Duration.ofMinutes(1))));
-		List<SimulatedMember> members = seeded.startAll(10);
-		seeded.expect(seeded::agreed, Duration.ofMinutes(1), "all agree");
-		seeded.partition(members.subList(0, 5), members.subList(5, 10));
-		seeded.run(Duration.ofMinutes(20));
-		assertThat(members).allSatisfy((member) -> assertThat(member.list.allMembers()).hasSize(5));
+		List<SimulatedMember> members = Memberlists.startAll(seeded, 10);
+		seeded.await("all agree", seeded::agreed, Duration.ofMinutes(1));
+		seeded.partition(List.of(members.subList(0, 5), members.subList(5, 10)));
+		seeded.advance(Duration.ofMinutes(20));
+		assertThat(members).allSatisfy((member) -> assertThat(member.memberlist().allMembers()).hasSize(5));
 		seeded.heal();
-		seeded.expect(seeded::agreed, Duration.ofMinutes(3), "the halves are one again");
+		seeded.await("the halves are one again", seeded::agreed, Duration.ofMinutes(3));
 	}
 
 	@Test
 	void halvesWithoutSeedsMeetAgainBecauseTheyRememberTheLost() {
 		List<SimulatedMember> members = this.cluster.form(10);
-		this.cluster.partition(members.subList(0, 5), members.subList(5, 10));
-		this.cluster.run(Duration.ofMinutes(30));
-		assertThat(members).allSatisfy((member) -> assertThat(member.list.allMembers()).hasSize(5));
+		this.cluster.partition(List.of(members.subList(0, 5), members.subList(5, 10)));
+		this.cluster.advance(Duration.ofMinutes(30));
+		assertThat(members).allSatisfy((member) -> assertThat(member.memberlist().allMembers()).hasSize(5));
 		this.cluster.heal();
-		this.cluster.expect(this.cluster::agreed, Duration.ofMinutes(3), "the halves are one again");
+		this.cluster.await("the halves are one again", this.cluster::agreed, Duration.ofMinutes(3));
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "2, 1", "5, 1", "5, 2", "20, 1", "20, 10" })
 	void aPartitionIsOverForTheMembersWithinFifteenSecondsAfterTheNetworkHeals(int size, int side) {
 		for (int seed = 0; seed < 10; seed++) {
-			SimulatedCluster quiet = new SimulatedCluster(seed);
+			SimulatedCluster quiet = Memberlists.cluster(seed);
 			List<SimulatedMember> members = quiet.form(size);
-			quiet.partition(members.subList(0, side), members.subList(side, size));
-			quiet.run(Duration.ofSeconds(300 + 3 * seed));
+			quiet.partition(List.of(members.subList(0, side), members.subList(side, size)));
+			quiet.advance(Duration.ofSeconds(300 + 3 * seed));
 			quiet.heal();
-			quiet.expect(quiet::agreed, Duration.ofSeconds(15), "all see each other again");
+			quiet.await("all see each other again", quiet::agreed, Duration.ofSeconds(15));
 		}
 	}
 
@@ -145,124 +149,128 @@ class ReconnectorTests {
 	void theMembersOfOnePartTogetherSendFewPingsToThoseThatTheyHaveLost() {
 		List<SimulatedMember> members = this.cluster.form(40);
 		List<SimulatedMember> left = members.subList(0, 20);
-		this.cluster.partition(left, members.subList(20, 40));
-		this.cluster.run(Duration.ofMinutes(5));
-		Set<InetSocketAddress> here = left.stream().map((member) -> member.address).collect(Collectors.toSet());
+		this.cluster.partition(List.of(left, members.subList(20, 40)));
+		this.cluster.advance(Duration.ofMinutes(5));
+		Set<InetSocketAddress> here = left.stream().map((member) -> member.address()).collect(Collectors.toSet());
 		AtomicInteger crossing = new AtomicInteger();
-		this.cluster.simulation.network().observe((from, to, packet, outcome) -> {
+		this.cluster.simulation().network().observe((from, to, packet, outcome) -> {
 			if (here.contains(from) && !here.contains(to)) {
 				crossing.incrementAndGet();
 			}
 		});
-		this.cluster.run(Duration.ofMinutes(10));
+		this.cluster.advance(Duration.ofMinutes(10));
 		// 3 in each round of 5 seconds
 		assertThat(crossing.get()).isBetween(180, 540);
-		this.cluster.run(Duration.ofMinutes(50));
+		this.cluster.advance(Duration.ofMinutes(50));
 		crossing.set(0);
-		this.cluster.run(Duration.ofMinutes(10));
+		this.cluster.advance(Duration.ofMinutes(10));
 		assertThat(crossing).as("pings to members that were lost an hour ago").hasValue(0);
 	}
 
 	@Test
 	void oneMemberThatWasCutOffForLongComesBack() {
 		List<SimulatedMember> members = this.cluster.form(20);
-		this.cluster.partition(members.subList(0, 1), members.subList(1, 20));
-		this.cluster.run(Duration.ofMinutes(40));
-		assertThat(members.get(0).list.members()).hasSize(1);
+		this.cluster.partition(List.of(members.subList(0, 1), members.subList(1, 20)));
+		this.cluster.advance(Duration.ofMinutes(40));
+		assertThat(members.get(0).memberlist().members()).hasSize(1);
 		this.cluster.heal();
-		this.cluster.expect(this.cluster::agreed, Duration.ofMinutes(3), "it is back");
+		this.cluster.await("it is back", this.cluster::agreed, Duration.ofMinutes(3));
 	}
 
 	@Test
 	void whoHasLeftIsNotTriedAgain() {
 		List<SimulatedMember> members = this.cluster.form(4);
-		members.get(3).leave();
-		this.cluster.run(Duration.ofHours(1));
-		assertThat(this.cluster.running()).allSatisfy(
-				(member) -> assertThat(member.list.metrics().count(Counter.REJOIN_ATTEMPTS)).isLessThanOrEqualTo(1));
+		members.get(3).stop();
+		this.cluster.advance(Duration.ofHours(1));
+		assertThat(this.cluster.running())
+			.allSatisfy((member) -> assertThat(member.memberlist().metrics().count(Counter.REJOIN_ATTEMPTS))
+				.isLessThanOrEqualTo(1));
 	}
 
 	@Test
 	void aMemberThatLeavesNoLongerTriesItsSeeds() {
 		SimulatedMember seed = this.cluster.start("seed");
-		SimulatedMember member = this.cluster.start("member", (config) -> config
+		SimulatedMember member = this.cluster.startMemberlist("member", (config) -> config
 			.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946", "10.0.0.99:7946"))));
-		this.cluster.expect(this.cluster::agreed, Duration.ofSeconds(15), "joined");
-		this.cluster.await(member.list.leave(Duration.ofSeconds(10)));
-		this.cluster.run(Duration.ofMinutes(9));
-		assertThat(seed.status("member")).isEqualTo(MemberStatus.LEFT);
-		assertThat(seed.list.members()).hasSize(1);
+		this.cluster.await("joined", this.cluster::agreed, Duration.ofSeconds(15));
+		this.cluster.await(member.memberlist().leave(Duration.ofSeconds(10)));
+		this.cluster.advance(Duration.ofMinutes(9));
+		assertThat(seed.statusOf("member")).isEqualTo(MemberStatus.LEFT);
+		assertThat(seed.memberlist().members()).hasSize(1);
 	}
 
 	@Test
 	void aFailedMemberWhoseAddressAnotherOneHasIsNotTriedAgain() {
 		List<SimulatedMember> members = this.cluster.form(3);
 		members.get(1).crash();
-		SimulatedMember renamed = this.cluster.start("renamed", members.get(1).address, (config) -> config);
+		SimulatedMember renamed = this.cluster.startMemberlist("renamed", members.get(1).address(), (config) -> config,
+				Delegates.none());
 		renamed.join(members.get(0));
-		this.cluster.expect(() -> members.get(0).status("m1") == MemberStatus.FAILED, Duration.ofMinutes(2),
-				"the old name has failed");
-		this.cluster.run(Duration.ofMinutes(5));
-		long before = members.get(0).list.metrics().count(MemberlistMetrics.Counter.REJOIN_ATTEMPTS);
-		this.cluster.run(Duration.ofHours(1));
-		assertThat(members.get(0).list.metrics().count(MemberlistMetrics.Counter.REJOIN_ATTEMPTS)).isEqualTo(before);
+		this.cluster.await("the old name has failed", () -> members.get(0).statusOf("m1") == MemberStatus.FAILED,
+				Duration.ofMinutes(2));
+		this.cluster.advance(Duration.ofMinutes(5));
+		long before = members.get(0).memberlist().metrics().count(MemberlistMetrics.Counter.REJOIN_ATTEMPTS);
+		this.cluster.advance(Duration.ofHours(1));
+		assertThat(members.get(0).memberlist().metrics().count(MemberlistMetrics.Counter.REJOIN_ATTEMPTS))
+			.isEqualTo(before);
 	}
 
 	@Test
 	void anOldMessageDoesNotBringAForgottenMemberBack() {
-		SimulatedCluster quiet = new SimulatedCluster(72, SimulatedCluster::unassisted);
+		SimulatedCluster quiet = Memberlists.cluster(72, Memberlists::unassisted);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer b = ScriptedPeer.joined(quiet, "b", a);
 		b.tell(a, b.dead("b", 1));
-		assertThat(quiet.await(a.list.forget("b"))).isTrue();
-		assertThat(quiet.await(a.list.forget("b"))).isFalse();
+		assertThat(quiet.await(a.memberlist().forget("b"))).isTrue();
+		assertThat(quiet.await(a.memberlist().forget("b"))).isFalse();
 		b.tell(a, b.alive(1));
-		assertThat(a.list.member("b")).isEmpty();
+		assertThat(a.memberlist().member("b")).isEmpty();
 		b.tell(a, b.alive(2));
-		assertThat(a.status("b")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
 	}
 
 	@Test
 	void aForgottenMemberIsNotTriedAgain() {
 		List<SimulatedMember> members = this.cluster.form(3);
 		members.get(2).crash();
-		this.cluster.expect(() -> this.cluster.everyoneSees("m2", MemberStatus.FAILED), Duration.ofMinutes(2), "gone");
-		assertThat(this.cluster.await(members.get(0).list.forget("m2"))).isTrue();
-		assertThat(this.cluster.await(members.get(0).list.forget("m1"))).isFalse();
-		assertThat(this.cluster.await(members.get(0).list.forget("m0"))).isFalse();
-		assertThat(members.get(0).list.member("m2")).isEmpty();
-		long attempts = members.get(0).list.metrics().count(Counter.REJOIN_ATTEMPTS);
-		this.cluster.run(Duration.ofMinutes(30));
-		assertThat(members.get(0).list.metrics().count(Counter.REJOIN_ATTEMPTS)).isEqualTo(attempts);
+		this.cluster.await("gone", () -> Memberlists.everyoneSees(this.cluster, "m2", MemberStatus.FAILED),
+				Duration.ofMinutes(2));
+		assertThat(this.cluster.await(members.get(0).memberlist().forget("m2"))).isTrue();
+		assertThat(this.cluster.await(members.get(0).memberlist().forget("m1"))).isFalse();
+		assertThat(this.cluster.await(members.get(0).memberlist().forget("m0"))).isFalse();
+		assertThat(members.get(0).memberlist().member("m2")).isEmpty();
+		long attempts = members.get(0).memberlist().metrics().count(Counter.REJOIN_ATTEMPTS);
+		this.cluster.advance(Duration.ofMinutes(30));
+		assertThat(members.get(0).memberlist().metrics().count(Counter.REJOIN_ATTEMPTS)).isEqualTo(attempts);
 	}
 
 	@Test
 	void membersSoonFindTheOnlySeedAfterItHasLeftAndStartedAgain() {
 		for (int seed = 0; seed < 10; seed++) {
 			SimulatedCluster seeded = clusterWithoutItsSeed(seed);
-			seeded.run(Duration.ofSeconds(20));
-			seeded.start("m0", seeded.members.get(0).address, (config) -> config);
-			seeded.expect(seeded::agreed, Duration.ofSeconds(10), "the others join the seed");
+			seeded.advance(Duration.ofSeconds(20));
+			seeded.startMemberlist("m0", seeded.members().get(0).address(), (config) -> config, Delegates.none());
+			seeded.await("the others join the seed", seeded::agreed, Duration.ofSeconds(10));
 		}
 	}
 
 	@Test
 	void aSeedThatStaysAwayIsTriedAtTheUsualIntervalAgain() {
 		SimulatedCluster seeded = clusterWithoutItsSeed(1);
-		seeded.run(Duration.ofMinutes(11));
-		MemberlistMetrics metrics = seeded.members.get(1).list.metrics();
+		seeded.advance(Duration.ofMinutes(11));
+		MemberlistMetrics metrics = seeded.members().get(1).memberlist().metrics();
 		long before = metrics.count(Counter.REJOIN_ATTEMPTS);
-		seeded.run(Duration.ofMinutes(30));
+		seeded.advance(Duration.ofMinutes(30));
 		assertThat(metrics.count(Counter.REJOIN_ATTEMPTS) - before).isBetween(20L, 40L);
 	}
 
 	private static SimulatedCluster clusterWithoutItsSeed(long seed) {
-		SimulatedCluster seeded = new SimulatedCluster(seed,
+		SimulatedCluster seeded = Memberlists.cluster(seed,
 				(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946"))));
-		seeded.startAll(3);
-		seeded.expect(seeded::agreed, Duration.ofSeconds(5), "all join the seed");
-		seeded.run(Duration.ofSeconds(5));
-		seeded.members.get(0).leave();
+		Memberlists.startAll(seeded, 3);
+		seeded.await("all join the seed", seeded::agreed, Duration.ofSeconds(5));
+		seeded.advance(Duration.ofSeconds(5));
+		seeded.members().get(0).stop();
 		return seeded;
 	}
 

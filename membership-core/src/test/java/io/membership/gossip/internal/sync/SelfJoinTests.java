@@ -22,10 +22,11 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.SimulatedCluster;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
+import io.membership.gossip.Memberlists;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.netty.NettyTransportFactory;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,20 +58,21 @@ class SelfJoinTests {
 
 	@Test
 	void aNameThatLeadsOnlyToOneselfIsTriedAgainSoon() throws IOException {
-		SimulatedCluster cluster = new SimulatedCluster(23);
-		InetSocketAddress mine = cluster.simulation.nextAddress();
+		SimulatedCluster cluster = Memberlists.cluster(23);
+		InetSocketAddress mine = cluster.simulation().nextAddress();
 		List<InetAddress> answer = new ArrayList<>(List.of(mine.getAddress()));
 		MemberlistConfig config = MemberlistConfig.lan("first")
 			.withNetwork((network) -> network.withBindAddress(mine.getAddress()).withBindPort(mine.getPort()))
 			.withSeeds((seeds) -> seeds.withAddresses(List.of("cluster.example")));
-		GossipCore core = new GossipCore(config, Delegates.none(), null, cluster.simulation.transportFactory(),
+		GossipCore core = new GossipCore(config, Delegates.none(), null, cluster.simulation().transportFactory(),
 				(host) -> answer.toArray(InetAddress[]::new));
 		core.start();
-		cluster.run(Duration.ofSeconds(12));
+		cluster.advance(Duration.ofSeconds(12));
 		SimulatedMember second = cluster.start("second");
-		answer.add(second.address.getAddress());
-		cluster.expect(() -> second.alive().contains("first"), Duration.ofSeconds(3), "the new address is joined");
-		cluster.run(Duration.ofSeconds(1));
+		answer.add(second.address().getAddress());
+		cluster.await("the new address is joined", () -> Memberlists.unsuspected(second).contains("first"),
+				Duration.ofSeconds(3));
+		cluster.advance(Duration.ofSeconds(1));
 		assertThat(messages()).containsExactly(
 				"The seeds lead to no other member so far, trying again in the background",
 				"Joined the cluster through 10.0.0.2:7946 (1 of 1 seeds reached)");
@@ -78,9 +80,10 @@ class SelfJoinTests {
 
 	@Test
 	void anAddressThatIsTheOwnOneMakesTheMemberTheFirst() {
-		SimulatedCluster cluster = new SimulatedCluster(24);
-		cluster.start("first", (config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946"))));
-		cluster.run(Duration.ofMinutes(5));
+		SimulatedCluster cluster = Memberlists.cluster(24);
+		cluster.startMemberlist("first",
+				(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946"))));
+		cluster.advance(Duration.ofMinutes(5));
 		assertThat(messages()).containsExactly("The seeds lead only to this member, so it is the first of its cluster");
 	}
 

@@ -10,13 +10,14 @@ import ch.qos.logback.classic.Level;
 import io.membership.gossip.CidrBlock;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.gossip.SimulatedCluster;
-import io.membership.gossip.SimulatedCluster.SimulatedMember;
 import io.membership.gossip.TrafficTests;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.gossip.internal.state.Transitions;
 import io.membership.runtime.TransportDrop;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
 import io.membership.wire.WireDrop;
 import org.junit.jupiter.api.AfterEach;
@@ -37,7 +38,7 @@ class RefusalTests {
 
 	private static final UnaryOperator<MemberlistConfig> PLAIN = UnaryOperator.identity();
 
-	private final SimulatedCluster cluster = new SimulatedCluster(9, SimulatedCluster::quiet);
+	private final SimulatedCluster cluster = Memberlists.cluster(9, Memberlists::quiet);
 
 	private final RecordedLog log = new RecordedLog(Refusals.class.getName());
 
@@ -71,8 +72,8 @@ class RefusalTests {
 	@MethodSource("mistakes")
 	void bothSidesOfAJoinNameThePropertyThatDiffers(UnaryOperator<MemberlistConfig> first,
 			UnaryOperator<MemberlistConfig> second, String warning, String property) {
-		SimulatedMember refusing = this.cluster.start("refusing", first);
-		SimulatedMember joining = this.cluster.start("joining", second);
+		SimulatedMember refusing = this.cluster.startMemberlist("refusing", first);
+		SimulatedMember joining = this.cluster.startMemberlist("joining", second);
 		JoinResult result = this.cluster.await(joining.join(refusing));
 		assertThat(this.log.at(Level.WARN)).containsExactly(warning);
 		assertThat(result.reached()).isZero();
@@ -81,8 +82,8 @@ class RefusalTests {
 
 	@Test
 	void aPacketOfAnotherClusterIsWarnedOfWithThePortOfItsSender() {
-		SimulatedMember a = this.cluster.start("a", label("red"));
-		ScriptedPeer blue = new ScriptedPeer(this.cluster, "blue", this.cluster.simulation.nextAddress(), "blue");
+		SimulatedMember a = this.cluster.startMemberlist("a", label("red"));
+		ScriptedPeer blue = new ScriptedPeer(this.cluster, "blue", this.cluster.simulation().nextAddress(), "blue");
 		blue.tell(a, blue.alive(1));
 		assertThat(this.log.at(Level.WARN)).singleElement()
 			.asString()
@@ -91,7 +92,7 @@ class RefusalTests {
 
 	@Test
 	void otherVersionsAreToldWithTheNodeThatSpeaksThem() {
-		SimulatedMember serf = this.cluster.start("serf", (config) -> config
+		SimulatedMember serf = this.cluster.startMemberlist("serf", (config) -> config
 			.withVersions((versions) -> versions.withDelegateMin(2).withDelegateMax(5).withDelegateCurrent(5)));
 		SimulatedMember plain = this.cluster.start("plain");
 		JoinResult result = this.cluster.await(plain.join(serf));
@@ -105,7 +106,7 @@ class RefusalTests {
 
 	@Test
 	void aMemberOutsideOfTheAllowedNetworksIsNamed() {
-		SimulatedMember a = this.cluster.start("a", (config) -> config
+		SimulatedMember a = this.cluster.startMemberlist("a", (config) -> config
 			.withTransport((transport) -> transport.withCidrsAllowed(List.of(CidrBlock.parse("10.0.0.1/32")))));
 		ScriptedPeer b = new ScriptedPeer(this.cluster, "b\nb");
 		b.tell(a, b.alive(1));
@@ -116,7 +117,8 @@ class RefusalTests {
 
 	@Test
 	void aMemberThatFindsNoRoomIsNamed() {
-		SimulatedMember a = this.cluster.start("a", (config) -> config.withMembers((members) -> members.withMax(2)));
+		SimulatedMember a = this.cluster.startMemberlist("a",
+				(config) -> config.withMembers((members) -> members.withMax(2)));
 		ScriptedPeer.joined(this.cluster, "b", a);
 		ScriptedPeer.joined(this.cluster, "c", a);
 		assertThat(this.log.at(Level.WARN)).singleElement()
@@ -127,9 +129,9 @@ class RefusalTests {
 
 	@Test
 	void thePeerWithTooManyConnectionsIsNamed() {
-		SimulatedMember a = this.cluster.start("a",
+		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withTransport((transport) -> transport.withMaxInboundStreams(1)));
-		((DefaultMemberlist) a.list).core().parts().inbound.dropped(TransportDrop.STREAM_LIMIT,
+		((DefaultMemberlist) a.memberlist()).core().parts().inbound.dropped(TransportDrop.STREAM_LIMIT,
 				new InetSocketAddress("10.0.0.9", 40000));
 		assertThat(this.log.at(Level.WARN)).singleElement()
 			.asString()
@@ -153,23 +155,23 @@ class RefusalTests {
 
 	@Test
 	void theSamePeerIsWarnedOfOnlyOnceInTenMinutes() {
-		SimulatedMember a = this.cluster.start("a", label("red"));
-		ScriptedPeer blue = new ScriptedPeer(this.cluster, "blue", this.cluster.simulation.nextAddress(), "blue");
+		SimulatedMember a = this.cluster.startMemberlist("a", label("red"));
+		ScriptedPeer blue = new ScriptedPeer(this.cluster, "blue", this.cluster.simulation().nextAddress(), "blue");
 		for (int minute = 0; minute < 15; minute++) {
 			blue.tell(a, blue.alive(1));
-			this.cluster.run(Duration.ofMinutes(1));
+			this.cluster.advance(Duration.ofMinutes(1));
 		}
 		assertThat(this.log.at(Level.WARN)).hasSize(2);
 	}
 
 	@Test
 	void aPeerThatIsRefusedByPacketAndByStreamIsWarnedOfOnce() {
-		SimulatedMember a = this.cluster.start("a", KEY_1);
-		Refusals refusals = ((DefaultMemberlist) a.list).core().parts().context.refusals();
+		SimulatedMember a = this.cluster.startMemberlist("a", KEY_1);
+		Refusals refusals = ((DefaultMemberlist) a.memberlist()).core().parts().context.refusals();
 		for (String peer : List.of("10.0.0.7:7946", "10.0.0.7", "10.0.0.7:7946", "10.0.0.8", "10.0.0.8:7946",
 				"fd00:0:0:0:0:0:0:9", "[fd00:0:0:0:0:0:0:9]:7946", "10.0.0.7:7947")) {
 			refusals.dropped(WireDrop.DECRYPTION_FAILED, peer);
-			this.cluster.run(Refusals.LOG_INTERVAL);
+			this.cluster.advance(Refusals.LOG_INTERVAL);
 		}
 		assertThat(this.log.at(Level.WARN)).extracting((line) -> line.substring(0, line.indexOf(' ')))
 			.as("and another member of the same host again")
@@ -178,8 +180,8 @@ class RefusalTests {
 
 	@Test
 	void forgedSendersFillNeitherTheLogNorTheMemory() {
-		SimulatedMember a = this.cluster.start("a", label("red"));
-		Refusals refusals = ((DefaultMemberlist) a.list).core().parts().context.refusals();
+		SimulatedMember a = this.cluster.startMemberlist("a", label("red"));
+		Refusals refusals = ((DefaultMemberlist) a.memberlist()).core().parts().context.refusals();
 		for (int i = 0; i < 10_000; i++) {
 			refusals.dropped(WireDrop.LABEL_MISMATCH, "10.1." + i / 256 + "." + i % 256 + ":7946");
 		}

@@ -190,7 +190,7 @@ final class CatalogCluster {
 
 		void crash() {
 			this.running = false;
-			this.member.faults().crash();
+			this.member.crash();
 		}
 
 		/** Everything in the catalog. */

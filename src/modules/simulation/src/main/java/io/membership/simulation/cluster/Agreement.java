@@ -3,26 +3,15 @@ package io.membership.simulation.cluster;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Decides whether the members of a simulated cluster agree: each running member must see
- * exactly the running members of its side of a partition.
+ * Decides whether simulated members agree: each responsive member must see exactly the
+ * responsive members on its side of a partition.
  */
 final class Agreement {
 
-	private final List<SimulatedMember> members;
-
 	private List<Set<SimulatedMember>> partition = List.of();
-
-	/**
-	 * Creates the check for a cluster without a partition.
-	 * @param members the live list of all members
-	 */
-	Agreement(List<SimulatedMember> members) {
-		this.members = members;
-	}
 
 	/** Sets the sides of the partition; none for a whole network. */
 	void partition(List<? extends Collection<SimulatedMember>> groups) {
@@ -30,25 +19,29 @@ final class Agreement {
 	}
 
 	/** Returns whether the views agree. Listeners may still be behind. */
-	boolean viewsAgree() {
-		List<SimulatedMember> running = running();
-		return running.stream().allMatch((member) -> member.sees(expectedBy(member, running)));
+	boolean viewsAgree(Collection<SimulatedMember> members) {
+		return members.stream()
+			.filter(SimulatedMember::isResponsive)
+			.collect(Collectors.groupingBy(this::sideOf))
+			.values()
+			.stream()
+			.allMatch(Agreement::seeEachOther);
 	}
 
-	/** Returns whether the listeners of all running members have their events. */
-	boolean listenersHaveCaughtUp() {
-		return running().stream().allMatch(SimulatedMember::listenersHaveCaughtUp);
+	/** Returns whether the listeners of all responsive members have their events. */
+	boolean listenersHaveCaughtUp(Collection<SimulatedMember> members) {
+		return members.stream()
+			.filter(SimulatedMember::isResponsive)
+			.allMatch((member) -> member.process().listenersHaveCaughtUp());
 	}
 
-	private List<SimulatedMember> running() {
-		return this.members.stream().filter(SimulatedMember::isResponsive).toList();
-	}
-
-	private Set<String> expectedBy(SimulatedMember member, List<SimulatedMember> running) {
-		return running.stream()
-			.filter((other) -> sideOf(other) == sideOf(member))
-			.map(SimulatedMember::name)
-			.collect(Collectors.toCollection(TreeSet::new));
+	private static boolean seeEachOther(List<SimulatedMember> side) {
+		Set<String> names = side.stream().map(SimulatedMember::name).collect(Collectors.toSet());
+		List<MemberProcess> processes = side.stream().map(SimulatedMember::process).toList();
+		// Cheap checks come first, because tests may ask after every event.
+		return processes.stream().allMatch((process) -> process.aliveCount() == names.size())
+				&& processes.stream().allMatch(MemberProcess::isStable)
+				&& processes.stream().allMatch((process) -> process.alive().equals(names));
 	}
 
 	/** The number of the group; the one of all others comes last. */

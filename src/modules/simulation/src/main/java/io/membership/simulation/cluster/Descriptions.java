@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterMember;
 import io.membership.cluster.MemberEventType;
+import io.membership.gossip.MemberEvent;
 
 /** Words of the timeline. */
 final class Descriptions {
@@ -15,7 +16,14 @@ final class Descriptions {
 	private Descriptions() {
 	}
 
-	static String of(ClusterEvent event) {
+	static String of(Object entry) {
+		if (entry instanceof MemberEvent event) {
+			return "sees " + event.member().name() + " " + event.type().name().toLowerCase(Locale.ROOT);
+		}
+		return (entry instanceof ClusterEvent event) ? of(event) : entry.toString();
+	}
+
+	private static String of(ClusterEvent event) {
 		if (event instanceof ClusterEvent.Membership change) {
 			return "sees " + change.members().stream().map(ClusterMember::name).collect(Collectors.joining(", ")) + " "
 					+ of(change.type());

@@ -8,7 +8,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.membership.Internal;
-import io.membership.cluster.ClusterEvent;
 
 /** Timeline of a simulated cluster: the latest lines, each with its virtual time. */
 @Internal
@@ -28,7 +27,7 @@ public final class EventTimeline {
 		@Override
 		public String toString() {
 			return String.format(Locale.ROOT, "%10.3f s  %-12s %s", this.at.toNanos() / 1e9, this.who,
-					(this.what instanceof ClusterEvent event) ? Descriptions.of(event) : this.what);
+					Descriptions.of(this.what));
 		}
 
 	}

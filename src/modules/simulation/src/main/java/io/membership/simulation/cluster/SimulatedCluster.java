@@ -8,19 +8,25 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.gossip.Delegates;
+import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.runtime.TransportFactory;
 import io.membership.simulation.Simulation;
 import io.membership.simulation.SimulationException;
 
 /**
  * A cluster in virtual time, for tests of what an application does when members join,
- * fail and lose each other. Each member is a whole {@link Cluster}; hours pass in
- * seconds, and the same seed gives the same run. <pre>{@code
+ * fail and lose each other. Each member is a whole {@link Cluster}, or a plain
+ * {@link Memberlist} after {@link Builder#memberlist()}; hours pass in seconds, and the
+ * same seed gives the same run. <pre>{@code
  * SimulatedCluster cluster = SimulatedCluster.of(5).seed(42).start();
  * cluster.member(3).crash();
  * cluster.awaitAgreement(Duration.ofSeconds(30));
@@ -46,7 +52,15 @@ public final class SimulatedCluster {
 
 	private static final int TIMELINE_LINES = 500;
 
+	private static final int DESCRIBED_MEMBERS = 20;
+
 	private final Simulation simulation;
+
+	private final TransportFactory transports;
+
+	private final boolean plain;
+
+	private final IntFunction<String> names;
 
 	private final UnaryOperator<ClusterConfig> settings;
 
@@ -54,11 +68,14 @@ public final class SimulatedCluster {
 
 	private final List<SimulatedMember> members = new ArrayList<>();
 
-	private final Agreement agreement = new Agreement(this.members);
+	private final Agreement agreement = new Agreement();
 
-	private SimulatedCluster(long seed, UnaryOperator<ClusterConfig> settings) {
-		this.simulation = new Simulation(seed);
-		this.settings = settings;
+	private SimulatedCluster(Builder builder) {
+		this.simulation = new Simulation(builder.seed);
+		this.transports = builder.transports.apply(this.simulation.transportFactory());
+		this.plain = builder.plain;
+		this.names = builder.names;
+		this.settings = builder.settings;
 		this.timeline = new EventTimeline(this.simulation::now, TIMELINE_LINES);
 	}
 
@@ -98,22 +115,78 @@ public final class SimulatedCluster {
 	 * @return the member
 	 */
 	public SimulatedMember create(String name, InetSocketAddress address, UnaryOperator<ClusterConfig> more) {
-		ClusterConfig preset = ClusterConfig.of(MemberlistConfig.lan(name)
-			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort())));
-		SimulatedMember member = new SimulatedMember(this, address, more.apply(this.settings.apply(preset)));
+		ClusterConfig config = more.apply(config(name, address));
+		return add(this.plain ? SimulatedMember.plain(this, address, config.memberlist(), Delegates.none())
+				: SimulatedMember.serf(this, address, config));
+	}
+
+	/**
+	 * Creates and starts a plain memberlist member, without joining it.
+	 * @param name its name
+	 * @param more changes the memberlist settings of the cluster
+	 * @return the member
+	 */
+	public SimulatedMember startMemberlist(String name, UnaryOperator<MemberlistConfig> more) {
+		return startMemberlist(name, this.simulation.nextAddress(), more, Delegates.none());
+	}
+
+	/**
+	 * Creates and starts a plain memberlist member with delegates, without joining it.
+	 * @param name its name
+	 * @param address its address in the simulated network
+	 * @param more changes the memberlist settings of the cluster
+	 * @param delegates its delegates; an event delegate replaces the recording of
+	 * {@link SimulatedMember#memberEvents()}, and a user delegate that of
+	 * {@link SimulatedMember#messages()}
+	 * @return the member
+	 */
+	public SimulatedMember startMemberlist(String name, InetSocketAddress address, UnaryOperator<MemberlistConfig> more,
+			Delegates delegates) {
+		MemberlistConfig config = more.apply(config(name, address).memberlist());
+		return add(SimulatedMember.plain(this, address, config, delegates)).start();
+	}
+
+	private ClusterConfig config(String name, InetSocketAddress address) {
+		return this.settings.apply(ClusterConfig.of(MemberlistConfig.lan(name)
+			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort()))));
+	}
+
+	private SimulatedMember add(SimulatedMember member) {
 		this.members.add(member);
 		return member;
 	}
 
-	/** Joins all through the first member and waits until all agree. */
-	private void form(int count) {
-		for (int number = 1; number <= count; number++) {
-			SimulatedMember member = start("member-" + number);
-			if (number > 1) {
-				await(member.join(this.members.get(0)));
+	TransportFactory transports() {
+		return this.transports;
+	}
+
+	/**
+	 * Creates members, numbered from 1, and {@link #form(List) forms} a cluster of them.
+	 * @param count number of members
+	 * @return the new members
+	 */
+	public List<SimulatedMember> form(int count) {
+		List<SimulatedMember> group = IntStream.rangeClosed(1, count)
+			.mapToObj((number) -> create(this.names.apply(number), this.simulation.nextAddress(), (config) -> config))
+			.toList();
+		form(group);
+		return group;
+	}
+
+	/**
+	 * Joins members through the first one, one after another, and waits until they agree.
+	 * @param group the members; those that are not running are started
+	 */
+	public void form(List<SimulatedMember> group) {
+		for (SimulatedMember member : group) {
+			if (!member.isRunning()) {
+				member.start();
+			}
+			if (member != group.get(0)) {
+				await(member.join(group.get(0)));
 			}
 		}
-		awaitAgreement(FORM_LIMIT);
+		awaitAgreement(group, FORM_LIMIT);
 	}
 
 	/**
@@ -122,6 +195,14 @@ public final class SimulatedCluster {
 	 */
 	public List<SimulatedMember> members() {
 		return List.copyOf(this.members);
+	}
+
+	/**
+	 * Returns the running members, in the order of their creation.
+	 * @return the members, including paused ones
+	 */
+	public List<SimulatedMember> running() {
+		return this.members.stream().filter(SimulatedMember::isRunning).toList();
 	}
 
 	/**
@@ -199,18 +280,22 @@ public final class SimulatedCluster {
 	 * of its side of a partition alive, and suspects none of them. A paused member counts
 	 * as not running.
 	 * <p>
-	 * On return, the listeners of each running member's {@link Cluster} have received the
-	 * events that led to its view, and the {@link #timeline()} shows them. So the method
-	 * also waits for events that coalescing or a paused subscription holds back.
+	 * On return, the listeners of each running member have received the events that led
+	 * to its view, and the {@link #timeline()} shows them. So the method also waits for
+	 * events that coalescing or a paused subscription holds back.
 	 * @param limit longest virtual time to wait
 	 * @throws AssertionError if they do not agree in time, or a listener is still behind
 	 */
 	public void awaitAgreement(Duration limit) {
+		awaitAgreement(this.members, limit);
+	}
+
+	private void awaitAgreement(List<SimulatedMember> group, Duration limit) {
 		Duration end = now().plus(limit);
 		// not after every event: to compare all views is slow
-		while (!agreed() || !this.agreement.listenersHaveCaughtUp()) {
+		while (!agreed(group) || !this.agreement.listenersHaveCaughtUp(group)) {
 			if (now().compareTo(end) >= 0) {
-				throw late(agreed() ? "the listeners of all running members have received their events"
+				throw late(agreed(group) ? "the listeners of all running members have received their events"
 						: "all running members see each other, and no other member, alive", limit);
 			}
 			this.simulation.runFor(LOOK);
@@ -229,6 +314,16 @@ public final class SimulatedCluster {
 		if (!this.simulation.runUntil(condition, limit)) {
 			throw late(what, limit);
 		}
+	}
+
+	/**
+	 * Lets virtual time pass until a condition holds, which is checked after every event.
+	 * @param condition the condition
+	 * @param limit longest virtual time to wait
+	 * @throws AssertionError if it does not hold in time
+	 */
+	public void await(BooleanSupplier condition, Duration limit) {
+		await("the condition holds", condition, limit);
 	}
 
 	private AssertionError late(String what, Duration limit) {
@@ -253,7 +348,16 @@ public final class SimulatedCluster {
 	 * @return whether they agree now
 	 */
 	public boolean agreed() {
-		return this.agreement.viewsAgree();
+		return agreed(this.members);
+	}
+
+	/**
+	 * Returns whether some members agree as if they were the whole cluster.
+	 * @param group the members
+	 * @return whether they agree now
+	 */
+	public boolean agreed(Collection<SimulatedMember> group) {
+		return this.agreement.viewsAgree(group);
 	}
 
 	/**
@@ -301,9 +405,9 @@ public final class SimulatedCluster {
 	}
 
 	private String views() {
-		return this.members.stream()
-			.filter(SimulatedMember::isRunning)
-			.map((member) -> member.name() + " sees " + member.cluster().members())
+		return running().stream()
+			.limit(DESCRIBED_MEMBERS)
+			.map((member) -> member.name() + " sees " + member.process().view())
 			.collect(Collectors.joining("\n"));
 	}
 
@@ -322,6 +426,12 @@ public final class SimulatedCluster {
 		private long seed = 1;
 
 		private UnaryOperator<ClusterConfig> settings = (config) -> config;
+
+		private boolean plain;
+
+		private IntFunction<String> names = (number) -> "member-" + number;
+
+		private UnaryOperator<TransportFactory> transports = (factory) -> factory;
 
 		private Builder(int members) {
 			this.members = members;
@@ -359,11 +469,42 @@ public final class SimulatedCluster {
 		}
 
 		/**
+		 * Makes the members use the plain memberlist protocol instead of Serf's, as
+		 * {@code membership.protocol=memberlist} does. Of the settings, only
+		 * {@link ClusterConfig#memberlist()} applies to them.
+		 * @return this description
+		 */
+		public Builder memberlist() {
+			this.plain = true;
+			return this;
+		}
+
+		/**
+		 * Sets the names of the members, by default {@code member-1} and so on.
+		 * @param naming returns the name for a number, which starts at 1
+		 * @return this description
+		 */
+		public Builder names(IntFunction<String> naming) {
+			this.names = naming;
+			return this;
+		}
+
+		/**
+		 * Decorates the simulated transports, for example to inject a custom fault.
+		 * @param decorator wraps the transport factory that all members use
+		 * @return this description
+		 */
+		public Builder transports(UnaryOperator<TransportFactory> decorator) {
+			this.transports = decorator;
+			return this;
+		}
+
+		/**
 		 * Starts the members, joins them and waits until they agree.
 		 * @return the cluster
 		 */
 		public SimulatedCluster start() {
-			SimulatedCluster cluster = new SimulatedCluster(this.seed, this.settings);
+			SimulatedCluster cluster = new SimulatedCluster(this);
 			this.started.add(cluster);
 			cluster.form(this.members);
 			return cluster;

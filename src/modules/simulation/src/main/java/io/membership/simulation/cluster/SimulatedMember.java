@@ -6,17 +6,18 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import io.membership.Addresses;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
@@ -27,13 +28,24 @@ import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.ReceivedQuery;
+import io.membership.gossip.Delegates;
 import io.membership.gossip.JoinResult;
+import io.membership.gossip.Member;
+import io.membership.gossip.MemberEvent;
+import io.membership.gossip.MemberStatus;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.UserDelegate;
 import io.membership.simulation.NodeFaults;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of a {@link SimulatedCluster}: a whole {@link Cluster} with a name and an
- * address that it keeps over restarts, and the events that its listener has received.
+ * A member of a {@link SimulatedCluster}. It keeps its name and address across restarts
+ * and records the events that it receives.
+ * <p>
+ * A member runs either a {@link Cluster} (the Serf protocol) or a plain
+ * {@link Memberlist}. A plain member has no tags, user events or queries: methods that
+ * involve Serf's types throw an {@link IllegalStateException}.
  * <p>
  * Not thread-safe, as everything in a simulation.
  *
@@ -41,62 +53,52 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimulatedMember {
 
-	private enum State {
-
-		NEW, RUNNING, LEFT, CRASHED
-
-	}
-
 	private final SimulatedCluster world;
+
+	private final String name;
 
 	private final InetSocketAddress address;
 
-	private final ClusterConfig config;
+	private final Function<SimulatedMember, MemberProcess> processFactory;
 
 	private final List<ClusterEvent> events = new ArrayList<>();
 
-	/** The members that are alive according to the events of the current process. */
-	private Set<String> reportedAlive = new HashSet<>();
+	private final List<MemberEvent> memberEvents = new ArrayList<>();
 
-	private Cluster cluster;
+	private final List<byte[]> messages = new ArrayList<>();
 
-	private State state = State.NEW;
+	private MemberProcess process;
+
+	private boolean started;
+
+	private boolean crashed;
 
 	private Duration pausedUntil = Duration.ZERO;
+
+	private Consumer<ClusterEvent> listener = (event) -> {
+	};
 
 	private Consumer<ReceivedQuery> answering = (query) -> {
 	};
 
-	SimulatedMember(SimulatedCluster world, InetSocketAddress address, ClusterConfig config) {
+	private SimulatedMember(SimulatedCluster world, String name, InetSocketAddress address,
+			Function<SimulatedMember, MemberProcess> processFactory) {
 		this.world = world;
+		this.name = name;
 		this.address = address;
-		this.config = config;
-		this.cluster = create();
+		this.processFactory = processFactory;
+		this.process = processFactory.apply(this);
 	}
 
-	private Cluster create() {
-		Cluster created = Cluster.create(this.config, this.world.simulation().transportFactory());
-		// a process that has ended may still deliver events
-		Set<String> reported = new HashSet<>();
-		this.reportedAlive = reported;
-		created.subscribe((event) -> {
-			track(event, reported);
-			received(event);
-		});
-		return created;
+	static SimulatedMember serf(SimulatedCluster world, InetSocketAddress address, ClusterConfig config) {
+		return new SimulatedMember(world, config.memberlist().name(), address,
+				(member) -> new SerfProcess(Cluster.create(config, world.transports()), member::received));
 	}
 
-	private static void track(ClusterEvent event, Set<String> alive) {
-		if (event instanceof ClusterEvent.Membership change) {
-			for (ClusterMember member : change.members()) {
-				if (change.type() == MemberEventType.JOIN || change.type() == MemberEventType.UPDATE) {
-					alive.add(member.name());
-				}
-				else {
-					alive.remove(member.name());
-				}
-			}
-		}
+	static SimulatedMember plain(SimulatedCluster world, InetSocketAddress address, MemberlistConfig config,
+			Delegates delegates) {
+		return new SimulatedMember(world, config.name(), address, (member) -> new MemberlistProcess(
+				Memberlist.create(config, member.withRecording(delegates), world.transports())));
 	}
 
 	private void received(ClusterEvent event) {
@@ -105,6 +107,28 @@ public final class SimulatedMember {
 		if (event instanceof ClusterEvent.Query asked) {
 			this.answering.accept(asked.query());
 		}
+		this.listener.accept(event);
+	}
+
+	private Delegates withRecording(Delegates delegates) {
+		Delegates recording = delegates;
+		if (delegates.events() == null) {
+			recording = recording.withEvents((event) -> {
+				this.memberEvents.add(event);
+				this.world.log(name(), event);
+			});
+		}
+		if (delegates.user() == null) {
+			recording = recording.withUser(new UserDelegate() {
+
+				@Override
+				public void message(byte[] message) {
+					SimulatedMember.this.messages.add(message);
+				}
+
+			});
+		}
+		return recording;
 	}
 
 	/**
@@ -113,20 +137,21 @@ public final class SimulatedMember {
 	 * @return this member
 	 */
 	public SimulatedMember start() {
-		if (this.state == State.RUNNING) {
+		if (isRunning()) {
 			throw new IllegalStateException(name() + " is running");
 		}
-		if (this.state != State.NEW) {
-			this.cluster = create();
+		if (this.started) {
+			this.process = this.processFactory.apply(this);
 		}
 		this.world.log(name(), "starts");
 		try {
-			this.cluster.start();
+			this.process.start();
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		this.state = State.RUNNING;
+		this.started = true;
+		this.crashed = false;
 		this.pausedUntil = Duration.ZERO;
 		return this;
 	}
@@ -140,18 +165,19 @@ public final class SimulatedMember {
 			.map(SimulatedMember::joinAddress)
 			.toList();
 		if (!others.isEmpty()) {
-			this.cluster.join(others, false);
+			this.process.join(others);
 		}
 	}
 
 	/**
-	 * Joins through another member.
-	 * @param other the other member
+	 * Joins through other members.
+	 * @param others the other members
 	 * @return the number of members reached; completes as virtual time passes
 	 */
-	public CompletableFuture<JoinResult> join(SimulatedMember other) {
-		this.world.log(name(), "joins " + other.name());
-		return this.cluster.join(List.of(other.joinAddress()), false);
+	public CompletableFuture<JoinResult> join(SimulatedMember... others) {
+		this.world.log(name(),
+				"joins " + Arrays.stream(others).map(SimulatedMember::name).collect(Collectors.joining(", ")));
+		return this.process.join(Arrays.stream(others).map(SimulatedMember::joinAddress).toList());
 	}
 
 	/**
@@ -161,9 +187,8 @@ public final class SimulatedMember {
 	public void stop() {
 		requireRunning();
 		this.world.log(name(), "leaves");
-		this.world.await(this.cluster.leave());
-		this.world.await(this.cluster.shutdown());
-		this.state = State.LEFT;
+		this.world.await(this.process.leave());
+		this.world.await(this.process.shutdown());
 	}
 
 	/** Kills the process of the member: the others get no word. */
@@ -171,7 +196,7 @@ public final class SimulatedMember {
 		requireRunning();
 		this.world.log(name(), "crashes");
 		faults().crash();
-		this.state = State.CRASHED;
+		this.crashed = true;
 	}
 
 	/**
@@ -192,7 +217,7 @@ public final class SimulatedMember {
 	public void setTags(Map<String, String> tags) {
 		requireRunning();
 		this.world.log(name(), "sets its tags to " + tags);
-		this.world.await(this.cluster.updateTags(tags));
+		this.world.await(cluster().updateTags(tags));
 	}
 
 	/**
@@ -203,7 +228,7 @@ public final class SimulatedMember {
 	public void sendEvent(String event, String payload) {
 		requireRunning();
 		this.world.log(name(), "sends the event '" + event + "'");
-		this.world.await(this.cluster.publish(event, payload.getBytes(StandardCharsets.UTF_8), false));
+		this.world.await(cluster().publish(event, payload.getBytes(StandardCharsets.UTF_8), false));
 	}
 
 	/**
@@ -218,8 +243,7 @@ public final class SimulatedMember {
 		QueryListener ignored = new QueryListener() {
 		};
 		return this.world
-			.await(this.cluster.query(QueryRequest.of(query, payload.getBytes(StandardCharsets.UTF_8)), ignored)
-				.result())
+			.await(cluster().query(QueryRequest.of(query, payload.getBytes(StandardCharsets.UTF_8)), ignored).result())
 			.answers()
 			.stream()
 			.collect(Collectors.toMap(QueryAnswer::from,
@@ -231,7 +255,18 @@ public final class SimulatedMember {
 	 * @param answer called for each query, which it may answer
 	 */
 	public void onQuery(Consumer<ReceivedQuery> answer) {
+		requireSerf();
 		this.answering = answer;
+	}
+
+	/**
+	 * Sets a listener that, unlike a subscription to {@link #cluster()}, survives
+	 * restarts.
+	 * @param listener called for each event, after the event has been recorded
+	 */
+	public void onEvent(Consumer<ClusterEvent> listener) {
+		requireSerf();
+		this.listener = listener;
 	}
 
 	/**
@@ -239,7 +274,7 @@ public final class SimulatedMember {
 	 * @return the name
 	 */
 	public String name() {
-		return this.config.memberlist().name();
+		return this.name;
 	}
 
 	/**
@@ -250,9 +285,12 @@ public final class SimulatedMember {
 		return this.address;
 	}
 
-	/** The address as a join takes it. */
-	String joinAddress() {
-		return this.address.getAddress().getHostAddress() + ":" + this.address.getPort();
+	/**
+	 * Returns the address in the format of joins and seed lists.
+	 * @return {@code host:port}
+	 */
+	public String joinAddress() {
+		return Addresses.format(this.address);
 	}
 
 	/**
@@ -261,7 +299,19 @@ public final class SimulatedMember {
 	 * @return the cluster as this member sees it
 	 */
 	public Cluster cluster() {
-		return this.cluster;
+		return requireSerf().cluster();
+	}
+
+	/**
+	 * Returns the gossip layer of the current process, with either protocol.
+	 * @return the memberlist, which a restart replaces
+	 */
+	public Memberlist memberlist() {
+		return this.process.memberlist();
+	}
+
+	MemberProcess process() {
+		return this.process;
 	}
 
 	/**
@@ -274,10 +324,10 @@ public final class SimulatedMember {
 
 	/**
 	 * Returns whether the member runs.
-	 * @return {@code true} from the start until it leaves or crashes
+	 * @return {@code true} from the start until it is shut down or crashes
 	 */
 	public boolean isRunning() {
-		return this.state == State.RUNNING;
+		return !this.crashed && memberlist().isRunning();
 	}
 
 	/** Whether the member runs and takes part, so that others should see it alive. */
@@ -290,12 +340,45 @@ public final class SimulatedMember {
 	 * @return the events in order, including those from before a restart
 	 */
 	public List<ClusterEvent> events() {
+		requireSerf();
 		return Collections.unmodifiableList(this.events);
+	}
+
+	/**
+	 * Returns the events that a plain memberlist member has received.
+	 * @return the events in order, including those from before a restart
+	 */
+	public List<MemberEvent> memberEvents() {
+		requirePlain();
+		return Collections.unmodifiableList(this.memberEvents);
+	}
+
+	/**
+	 * Returns the events about another member that a plain memberlist member has
+	 * received.
+	 * @param other name of the other member
+	 * @return the types of the events in order
+	 */
+	public List<MemberEvent.Type> memberEvents(String other) {
+		return memberEvents().stream()
+			.filter((event) -> event.member().name().equals(other))
+			.map(MemberEvent::type)
+			.toList();
+	}
+
+	/**
+	 * Returns the user messages that a plain memberlist member has received.
+	 * @return the messages in order
+	 */
+	public List<byte[]> messages() {
+		requirePlain();
+		return Collections.unmodifiableList(this.messages);
 	}
 
 	/** Forgets the events so far. */
 	public void clearEvents() {
 		this.events.clear();
+		this.memberEvents.clear();
 	}
 
 	/**
@@ -304,7 +387,7 @@ public final class SimulatedMember {
 	 * @return the kinds of the changes in order
 	 */
 	public List<MemberEventType> changesOf(String other) {
-		return this.events.stream()
+		return events().stream()
 			.filter(ClusterEvent.Membership.class::isInstance)
 			.map(ClusterEvent.Membership.class::cast)
 			.filter((event) -> event.members().stream().anyMatch((member) -> member.name().equals(other)))
@@ -317,7 +400,7 @@ public final class SimulatedMember {
 	 * @return each as {@code name=payload}, in order
 	 */
 	public List<String> userEvents() {
-		return this.events.stream()
+		return events().stream()
 			.filter(ClusterEvent.User.class::isInstance)
 			.map(ClusterEvent.User.class::cast)
 			.map((event) -> event.name() + "=" + new String(event.payload(), StandardCharsets.UTF_8))
@@ -330,7 +413,7 @@ public final class SimulatedMember {
 	 * @return the member, or empty if this one does not know it
 	 */
 	public Optional<ClusterMember> view(String other) {
-		return this.cluster.member(other);
+		return cluster().member(other);
 	}
 
 	/**
@@ -343,30 +426,33 @@ public final class SimulatedMember {
 	}
 
 	/**
+	 * Returns the status of a member in the gossip layer of this one.
+	 * @param other name of the member
+	 * @return the status, or {@code null} if this one does not know the member
+	 */
+	public @Nullable MemberStatus statusOf(String other) {
+		return memberlist().member(other).map(Member::status).orElse(null);
+	}
+
+	/**
 	 * Returns the members that this one sees alive, including those that it suspects.
 	 * @return the names, sorted, with its own
 	 */
 	public Set<String> alive() {
-		return this.cluster.members()
-			.stream()
-			.filter((member) -> member.state() == MemberState.ALIVE)
-			.map(ClusterMember::name)
-			.collect(Collectors.toCollection(TreeSet::new));
+		return this.process.alive();
 	}
 
-	/** Whether this member sees exactly these alive, and suspects none. */
-	boolean sees(Set<String> names) {
-		return alive().equals(names) && this.cluster.members()
-			.stream()
-			.noneMatch((member) -> member.suspect() || member.state() == MemberState.LEAVING);
+	private SerfProcess requireSerf() {
+		if (this.process instanceof SerfProcess serf) {
+			return serf;
+		}
+		throw new IllegalStateException(name() + " uses the memberlist protocol, but this method requires Serf");
 	}
 
-	/**
-	 * Whether no event waits for a listener. Events that coalescing holds back are in no
-	 * mailbox yet, so this also compares the events with the view.
-	 */
-	boolean listenersHaveCaughtUp() {
-		return this.cluster.metrics().listeners().depth() == 0 && this.reportedAlive.equals(alive());
+	private void requirePlain() {
+		if (this.process instanceof SerfProcess) {
+			throw new IllegalStateException(name() + " uses the Serf protocol, but this method requires memberlist");
+		}
 	}
 
 	private void requireRunning() {

@@ -1,6 +1,6 @@
 /**
- * Whole clusters in the simulated world: members that speak Serf's protocol, in virtual
- * time, with the faults that a test wants and a timeline of what happened.
+ * Clusters of Serf or plain memberlist members in virtual time, with fault injection and
+ * a timeline of events.
  */
 @NullMarked
 package io.membership.simulation.cluster;

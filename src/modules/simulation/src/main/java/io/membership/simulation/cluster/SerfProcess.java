@@ -1,0 +1,110 @@
+package io.membership.simulation.cluster;
+
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+import io.membership.cluster.Cluster;
+import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.ClusterMember;
+import io.membership.cluster.MemberEventType;
+import io.membership.cluster.MemberState;
+import io.membership.gossip.JoinResult;
+import io.membership.gossip.Memberlist;
+
+/** A process that uses the Serf protocol. */
+final class SerfProcess implements MemberProcess {
+
+	private final Cluster cluster;
+
+	/** The members that are alive according to the delivered events. */
+	private final Set<String> reportedAlive = new HashSet<>();
+
+	SerfProcess(Cluster cluster, Consumer<ClusterEvent> listener) {
+		this.cluster = cluster;
+		cluster.subscribe((event) -> {
+			track(event);
+			listener.accept(event);
+		});
+	}
+
+	private void track(ClusterEvent event) {
+		if (event instanceof ClusterEvent.Membership change) {
+			for (ClusterMember member : change.members()) {
+				if (change.type() == MemberEventType.JOIN || change.type() == MemberEventType.UPDATE) {
+					this.reportedAlive.add(member.name());
+				}
+				else {
+					this.reportedAlive.remove(member.name());
+				}
+			}
+		}
+	}
+
+	Cluster cluster() {
+		return this.cluster;
+	}
+
+	@Override
+	public Memberlist memberlist() {
+		return this.cluster.memberlist();
+	}
+
+	@Override
+	public void start() throws IOException {
+		this.cluster.start();
+	}
+
+	@Override
+	public CompletableFuture<JoinResult> join(List<String> addresses) {
+		return this.cluster.join(addresses, false);
+	}
+
+	@Override
+	public CompletableFuture<?> leave() {
+		return this.cluster.leave();
+	}
+
+	@Override
+	public CompletableFuture<?> shutdown() {
+		return this.cluster.shutdown();
+	}
+
+	@Override
+	public Set<String> alive() {
+		return this.cluster.members()
+			.stream()
+			.filter((member) -> member.state() == MemberState.ALIVE)
+			.map(ClusterMember::name)
+			.collect(Collectors.toCollection(TreeSet::new));
+	}
+
+	@Override
+	public int aliveCount() {
+		return this.cluster.metrics().members(MemberState.ALIVE);
+	}
+
+	@Override
+	public boolean isStable() {
+		return this.cluster.members()
+			.stream()
+			.noneMatch((member) -> member.suspect() || member.state() == MemberState.LEAVING);
+	}
+
+	@Override
+	public boolean listenersHaveCaughtUp() {
+		// Events that coalescing holds back are in no mailbox yet.
+		return this.cluster.metrics().listeners().depth() == 0 && this.reportedAlive.equals(alive());
+	}
+
+	@Override
+	public List<?> view() {
+		return this.cluster.members();
+	}
+
+}
