@@ -5,10 +5,11 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
+import io.membership.MemberChange;
 import io.membership.SafeText;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.MemberEventType;
 
 /**
  * Selects events in the notation of Serf's event handlers and of the stream command: a
@@ -28,12 +29,16 @@ public final class EventFilter {
 
 	private static final String EVERYTHING = "*";
 
+	private static final List<MemberChange> SERF_CHANGES = Stream.of(MemberChange.values())
+		.filter((change) -> !change.isSuspicion())
+		.toList();
+
 	/** Matches all events. */
 	public static final EventFilter ALL = parse(EVERYTHING);
 
 	private final Set<String> terms = new LinkedHashSet<>();
 
-	private final Set<MemberEventType> memberEvents = EnumSet.noneOf(MemberEventType.class);
+	private final Set<MemberChange> memberEvents = EnumSet.noneOf(MemberChange.class);
 
 	private final Set<String> users = new HashSet<>();
 
@@ -63,7 +68,7 @@ public final class EventFilter {
 	 * @return {@code true} if it matches; {@code false} for kinds without a name in Serf
 	 */
 	public boolean matches(ClusterEvent event) {
-		if (event instanceof ClusterEvent.Membership membership) {
+		if (event instanceof ClusterEvent.MembersChanged membership) {
 			return matches(membership.type());
 		}
 		if (event instanceof ClusterEvent.User user) {
@@ -77,7 +82,7 @@ public final class EventFilter {
 	 * @param type the type of the event
 	 * @return {@code true} if it matches
 	 */
-	public boolean matches(MemberEventType type) {
+	public boolean matches(MemberChange type) {
 		return this.memberEvents.contains(type);
 	}
 
@@ -121,7 +126,7 @@ public final class EventFilter {
 		else if (term.equals(EVERYTHING)) {
 			this.users.add("");
 			this.queries.add("");
-			this.memberEvents.addAll(EnumSet.allOf(MemberEventType.class));
+			this.memberEvents.addAll(SERF_CHANGES);
 		}
 		else {
 			this.memberEvents.add(memberEvent(term));
@@ -134,8 +139,8 @@ public final class EventFilter {
 		return names.contains("") || names.contains(name);
 	}
 
-	private static MemberEventType memberEvent(String term) {
-		for (MemberEventType type : MemberEventType.values()) {
+	private static MemberChange memberEvent(String term) {
+		for (MemberChange type : SERF_CHANGES) {
 			if (type.serfName().equals(term)) {
 				return type;
 			}

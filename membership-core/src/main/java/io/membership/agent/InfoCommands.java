@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
 import com.google.re2j.PatternSyntaxException;
+import io.membership.ClusterMember;
 import io.membership.SafeText;
-import io.membership.cluster.ClusterMember;
 import io.membership.cluster.coordinate.Coordinate;
 import io.membership.wire.WireDrop;
 import io.membership.wire.WireException;

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 import io.membership.cluster.internal.query.RegexCost;
 
 /**
@@ -73,7 +73,7 @@ final class MemberFilter {
 		return this.tags.entrySet()
 			.stream()
 			.allMatch((tag) -> tag.getValue().matcher(member.tags().getOrDefault(tag.getKey(), "")).find())
-				&& this.status.test(member.state().text()) && this.name.test(member.name());
+				&& this.status.test(member.status().serfName()) && this.name.test(member.name());
 	}
 
 	private static Predicate<String> matcher(String expression) {

@@ -2,7 +2,7 @@ package io.membership.agent;
 
 import java.util.List;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 
 /** Writes members in the format of the RPC protocol. */
 final class MemberWriter {
@@ -28,7 +28,7 @@ final class MemberWriter {
 		out.key("ProtocolCur").unsigned(member.versions().protocolCurrent());
 		out.key("ProtocolMax").unsigned(member.versions().protocolMax());
 		out.key("ProtocolMin").unsigned(member.versions().protocolMin());
-		out.key("Status").text(member.state().text());
+		out.key("Status").text(member.status().serfName());
 		out.key("Tags").texts(member.tags());
 	}
 

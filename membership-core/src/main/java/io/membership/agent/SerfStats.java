@@ -4,10 +4,10 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
+import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.ClusterMetrics.Gauge;
-import io.membership.cluster.MemberState;
 
 /** The figures that {@code serf info} shows of Serf: names and texts as Serf has them. */
 final class SerfStats {
@@ -19,8 +19,8 @@ final class SerfStats {
 		ClusterMetrics metrics = cluster.metrics();
 		Map<String, String> stats = new LinkedHashMap<>();
 		stats.put("members", Integer.toString(cluster.members().size()));
-		stats.put("failed", Integer.toString(metrics.members(MemberState.FAILED)));
-		stats.put("left", Integer.toString(metrics.members(MemberState.LEFT)));
+		stats.put("failed", Integer.toString(metrics.members(MemberStatus.FAILED)));
+		stats.put("left", Integer.toString(metrics.members(MemberStatus.LEFT)));
 		stats.put("health_score", Integer.toString(cluster.memberlist().healthScore()));
 		stats.put("member_time", Long.toUnsignedString(metrics.value(Gauge.MEMBER_TIME)));
 		stats.put("event_time", Long.toUnsignedString(metrics.value(Gauge.EVENT_TIME)));

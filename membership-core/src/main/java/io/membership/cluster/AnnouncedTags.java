@@ -65,7 +65,7 @@ public record AnnouncedTags(Map<String, String> own, boolean channels, long chan
 	}
 
 	/** Returns an immutable copy, sorted by name. */
-	static Map<String, String> sorted(Map<String, String> tags) {
+	public static Map<String, String> sorted(Map<String, String> tags) {
 		return tags.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(tags)));
 	}
 

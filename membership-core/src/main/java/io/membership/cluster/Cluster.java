@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 
+import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.Subscription;
 import io.membership.channel.ReplicatedState;

@@ -3,6 +3,8 @@ package io.membership.cluster;
 import java.net.InetSocketAddress;
 import java.util.List;
 
+import io.membership.ClusterMember;
+import io.membership.MemberChange;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,22 +15,14 @@ import org.jspecify.annotations.Nullable;
 public sealed interface ClusterEvent {
 
 	/**
-	 * The membership changed.
+	 * One or more members changed. The event has several members only if events are
+	 * coalesced; a {@linkplain MemberChange#isSuspicion() suspicion} is never coalesced
+	 * or delayed.
 	 *
 	 * @param type the kind of change
 	 * @param members the members that changed, in their state after the change
 	 */
-	record Membership(MemberEventType type, List<ClusterMember> members) implements ClusterEvent {
-	}
-
-	/**
-	 * The failure detector suspects a member, or no longer does. Serf has no such event.
-	 * Coalescing of membership changes does not delay it.
-	 *
-	 * @param member the member after the change; {@link ClusterMember#suspect()} says
-	 * which of the two happened
-	 */
-	record Suspicion(ClusterMember member) implements ClusterEvent {
+	record MembersChanged(MemberChange type, List<ClusterMember> members) implements ClusterEvent {
 	}
 
 	/**

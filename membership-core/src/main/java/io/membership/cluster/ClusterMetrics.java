@@ -7,6 +7,7 @@ import java.util.function.IntSupplier;
 import java.util.function.ToIntFunction;
 
 import io.membership.Internal;
+import io.membership.MemberStatus;
 import io.membership.runtime.MailboxMetrics;
 
 /**
@@ -90,13 +91,13 @@ public final class ClusterMetrics {
 
 	private final AtomicLongArray gauges = new AtomicLongArray(Gauge.values().length);
 
-	private final Map<MemberState, IntSupplier> members = new EnumMap<>(MemberState.class);
+	private final Map<MemberStatus, IntSupplier> members = new EnumMap<>(MemberStatus.class);
 
 	private final MailboxMetrics listeners = new MailboxMetrics();
 
 	@Internal
-	public ClusterMetrics(ToIntFunction<MemberState> count) {
-		for (MemberState state : MemberState.values()) {
+	public ClusterMetrics(ToIntFunction<MemberStatus> count) {
+		for (MemberStatus state : MemberStatus.values()) {
 			this.members.put(state, () -> count.applyAsInt(state));
 		}
 	}
@@ -120,11 +121,12 @@ public final class ClusterMetrics {
 	}
 
 	/**
-	 * Returns the number of known members in a state.
+	 * Returns the number of known members in a state. As in Serf, suspected members count
+	 * as alive.
 	 * @param state the state
 	 * @return the number of members
 	 */
-	public int members(MemberState state) {
+	public int members(MemberStatus state) {
 		IntSupplier count = this.members.get(state);
 		return (count != null) ? count.getAsInt() : 0;
 	}

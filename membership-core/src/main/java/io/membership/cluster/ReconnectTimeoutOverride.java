@@ -2,6 +2,8 @@ package io.membership.cluster;
 
 import java.time.Duration;
 
+import io.membership.ClusterMember;
+
 /**
  * Overrides, for individual failed members, the time after which they are reaped, for
  * example based on a tag. Called on the event loop, so it must be fast and must not

@@ -8,10 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
+import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterMember;
 import io.membership.gossip.Memberlist;
 import io.membership.runtime.Mailbox;
 import io.membership.runtime.MailboxMetrics;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 
 /**
  * A change that {@link Coordination} has detected. Delivered off the event loop, in

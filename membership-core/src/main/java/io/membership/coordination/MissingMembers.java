@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 
 /**
  * Counts members that are no longer listed but may still be running on the other side of

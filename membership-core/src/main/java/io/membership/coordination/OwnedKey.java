@@ -4,8 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberState;
+import io.membership.ClusterMember;
 import io.membership.runtime.StableHash;
 
 /**
@@ -33,7 +32,7 @@ record OwnedKey(String key, Map<String, String> tags) {
 		record Candidate(ClusterMember member, long score) {
 		}
 		return members.stream()
-			.filter((member) -> member.state() == MemberState.ALIVE
+			.filter((member) -> member.status().isAliveOrSuspect()
 					&& member.tags().entrySet().containsAll(this.tags.entrySet()))
 			.map((member) -> new Candidate(member, StableHash.of(this.key, member.name())))
 			.sorted(Comparator.comparing(Candidate::score, Long::compareUnsigned)

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 
 /** Detects changes of the oldest member and of key owners by polling. */
 final class OwnerTracker {

@@ -5,9 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import io.membership.ClusterMember;
 import io.membership.Subscription;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberState;
 
 /**
  * Assigns keys to members, for work that only one or a few of them should do. Members
@@ -104,7 +103,7 @@ public final class Owners {
 
 	static Optional<ClusterMember> oldest(List<ClusterMember> members, Map<String, String> tags) {
 		return members.stream()
-			.filter((member) -> member.state() == MemberState.ALIVE
+			.filter((member) -> member.status().isAliveOrSuspect()
 					&& member.tags().entrySet().containsAll(tags.entrySet()))
 			.min(Comparator.comparingLong(Owners::start).thenComparing(ClusterMember::name));
 	}

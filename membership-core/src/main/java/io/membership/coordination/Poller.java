@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
+import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.channel.StateChannelConfig;
-import io.membership.cluster.ClusterMember;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.runtime.NodeRuntime;

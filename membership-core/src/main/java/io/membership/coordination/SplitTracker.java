@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 
 /**
  * Detects that many members fail together, and that they return. Gossip cannot

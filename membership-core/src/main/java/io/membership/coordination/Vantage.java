@@ -5,11 +5,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
+import io.membership.ClusterMember;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterMember;
 import io.membership.cluster.LifecycleState;
 import io.membership.gossip.Memberlist;
 import io.membership.runtime.NodeRuntime;

@@ -10,8 +10,11 @@ import java.util.Objects;
 
 import io.membership.Addresses;
 import io.membership.Internal;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.SafeText;
 import io.membership.wire.Message;
+import io.membership.wire.StatusCodes;
 import io.membership.wire.WireBytes;
 
 /**
@@ -22,8 +25,6 @@ import io.membership.wire.WireBytes;
  * @since 0.1.0
  */
 public final class Member {
-
-	private static final MemberStatus[] STATUSES = MemberStatus.values();
 
 	/**
 	 * The member as an entry of a push/pull. An exchange sends and compares it as it is,
@@ -50,8 +51,8 @@ public final class Member {
 	 */
 	public Member(String name, InetSocketAddress address, MemberStatus status, byte[] metadata, long incarnation,
 			ProtocolVersions versions, Instant since) {
-		this(new Message.NodeState(name, hostOf(address), address.getPort(), metadata, incarnation, status.ordinal(),
-				null), versions, since);
+		this(new Message.NodeState(name, hostOf(address), address.getPort(), metadata, incarnation,
+				StatusCodes.memberlist(status), null), versions, since);
 	}
 
 	@Internal
@@ -95,7 +96,7 @@ public final class Member {
 	 * @return the status
 	 */
 	public MemberStatus status() {
-		return STATUSES[this.state.state()];
+		return StatusCodes.ofMemberlist(this.state.state());
 	}
 
 	/**

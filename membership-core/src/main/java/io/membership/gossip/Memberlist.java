@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 
 import io.membership.ConfigException;
 import io.membership.Keyring;
+import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.channel.MemberChannelMetrics;
 import io.membership.channel.ReplicatedState;

@@ -1,6 +1,7 @@
 package io.membership.gossip;
 
 import io.membership.ConfigException;
+import io.membership.ProtocolVersions;
 import io.membership.SettingRules;
 
 /**

@@ -3,7 +3,7 @@ package io.membership.agent;
 import java.util.Arrays;
 import java.util.List;
 
-import io.membership.cluster.MemberEventType;
+import io.membership.MemberChange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,17 +18,17 @@ class EventFilterTests {
 	@ValueSource(strings = { "", "*", "member-join,*", "*,user:deploy" })
 	void nothingAndAnAsteriskMeanEverything(String text) {
 		EventFilter filter = EventFilter.parse(text);
-		assertThat(MemberEventType.values()).allMatch(filter::matches);
+		assertThat(MemberChange.values()).allMatch((type) -> filter.matches(type) != type.isSuspicion());
 		assertThat(filter.matchesUser("any")).isTrue();
 		assertThat(filter.matchesUser("")).isTrue();
 		assertThat(filter.matchesQuery("any")).isTrue();
 	}
 
 	@ParameterizedTest
-	@EnumSource(MemberEventType.class)
-	void aKindOfMemberEventMatchesOnlyItself(MemberEventType type) {
+	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = { "SUSPECTED", "RECOVERED" })
+	void aKindOfMemberEventMatchesOnlyItself(MemberChange type) {
 		EventFilter filter = EventFilter.parse(type.serfName());
-		assertThat(Arrays.stream(MemberEventType.values()).filter(filter::matches)).containsExactly(type);
+		assertThat(Arrays.stream(MemberChange.values()).filter(filter::matches)).containsExactly(type);
 		assertThat(filter.matchesUser(type.serfName())).isFalse();
 		assertThat(filter.matchesQuery(type.serfName())).isFalse();
 	}
@@ -36,8 +36,8 @@ class EventFilterTests {
 	@Test
 	void aListMatchesWhatAnyOfItMatches() {
 		EventFilter filter = EventFilter.parse("member-join,user:deploy,query:load,user:ping");
-		assertThat(filter.matches(MemberEventType.JOIN)).isTrue();
-		assertThat(filter.matches(MemberEventType.LEAVE)).isFalse();
+		assertThat(filter.matches(MemberChange.JOINED)).isTrue();
+		assertThat(filter.matches(MemberChange.LEFT)).isFalse();
 		assertThat(List.of("deploy", "ping")).allMatch(filter::matchesUser);
 		assertThat(List.of("load", "Deploy", "deploy ", "")).noneMatch(filter::matchesUser);
 		assertThat(filter.matchesQuery("load")).isTrue();

@@ -2,7 +2,6 @@ package io.membership.agent;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,10 +9,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
+import io.membership.ClusterMember;
 import io.membership.Subscription;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterListener;
-import io.membership.cluster.ClusterMember;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;

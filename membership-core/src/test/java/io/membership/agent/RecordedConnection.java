@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberState;
-import io.membership.gossip.ProtocolVersions;
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.testing.Json;
 import org.jspecify.annotations.Nullable;
 
@@ -120,8 +120,8 @@ final class RecordedConnection {
 			return new ClusterMember((String) member.get("Name"),
 					new InetSocketAddress(InetAddress.getByAddress(bytes(member.get("Addr"))), number(member, "Port")),
 					texts(member.get("Tags")),
-					MemberState.valueOf(((String) member.get("Status")).toUpperCase(Locale.ROOT)), false, Instant.EPOCH,
-					0,
+					MemberStatus.valueOf(((String) member.get("Status")).toUpperCase(Locale.ROOT)), false,
+					Instant.EPOCH, 0,
 					new ProtocolVersions(number(member, "ProtocolMin"), number(member, "ProtocolMax"),
 							number(member, "ProtocolCur"), number(member, "DelegateMin"), number(member, "DelegateMax"),
 							number(member, "DelegateCur")),

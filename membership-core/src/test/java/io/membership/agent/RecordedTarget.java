@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.MemberChange;
 import io.membership.Subscription;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterListener;
-import io.membership.cluster.MemberEventType;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
@@ -111,12 +111,12 @@ final class RecordedTarget extends FakeTarget {
 	private static ClusterEvent event(Map<String, @Nullable Object> body) {
 		String kind = (String) body.get("Event");
 		if (kind.startsWith("member-")) {
-			MemberEventType type = List.of(MemberEventType.values())
+			MemberChange type = List.of(MemberChange.values())
 				.stream()
 				.filter((candidate) -> candidate.serfName().equals(kind))
 				.findFirst()
 				.orElseThrow();
-			return new ClusterEvent.Membership(type,
+			return new ClusterEvent.MembersChanged(type,
 					Json.array(body.get("Members")).stream().map(RecordedConnection::member).toList());
 		}
 		long time = (Long) body.get("LTime");

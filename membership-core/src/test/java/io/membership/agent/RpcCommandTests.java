@@ -12,16 +12,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.ClusterMember;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberEventType;
-import io.membership.cluster.MemberState;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.keys.KeyResult;
 import io.membership.gossip.JoinResult;
-import io.membership.gossip.ProtocolVersions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,9 +38,9 @@ class RpcCommandTests {
 
 	@BeforeEach
 	void open() throws Exception {
-		this.target.members = List.of(member("web-1", MemberState.ALIVE, "web"),
-				member("web-2", MemberState.FAILED, "web"), member("db-1", MemberState.ALIVE, "db"),
-				member("plain", MemberState.LEFT, null));
+		this.target.members = List.of(member("web-1", MemberStatus.ALIVE, "web"),
+				member("web-2", MemberStatus.FAILED, "web"), member("db-1", MemberStatus.ALIVE, "db"),
+				member("plain", MemberStatus.LEFT, null));
 		this.session.handshake();
 	}
 
@@ -66,7 +66,7 @@ class RpcCommandTests {
 
 	@Test
 	void anExpressionThatWouldTakeForEverElsewhereTakesNoTimeHere() throws Exception {
-		this.target.members = List.of(member("a".repeat(120) + "b", MemberState.ALIVE, null));
+		this.target.members = List.of(member("a".repeat(120) + "b", MemberStatus.ALIVE, null));
 		assertThat(filtered("(a*)*(a|aa)*c", "", Map.of())).isEmpty();
 	}
 
@@ -210,8 +210,8 @@ class RpcCommandTests {
 		this.session.send("stream", 2, Map.of("Type", "member-failed,user:deploy"));
 		happens("deploy", 1);
 		happens("other", 2);
-		this.target.happens(new ClusterEvent.Membership(MemberEventType.FAILED, this.target.members));
-		this.target.happens(new ClusterEvent.Membership(MemberEventType.JOIN, this.target.members));
+		this.target.happens(new ClusterEvent.MembersChanged(MemberChange.FAILED, this.target.members));
+		this.target.happens(new ClusterEvent.MembersChanged(MemberChange.JOINED, this.target.members));
 		List<Value> records = this.session.bodies(2);
 		assertThat(records).extracting((record) -> Ipc.text(record, "Event")).containsExactly("user", "member-failed");
 		assertThat(Ipc.field(records.get(1), "Members").asArrayValue().size()).isEqualTo(4);
@@ -360,7 +360,7 @@ class RpcCommandTests {
 			.toList();
 	}
 
-	private static ClusterMember member(String name, MemberState state, String role) throws Exception {
+	private static ClusterMember member(String name, MemberStatus state, String role) throws Exception {
 		return new ClusterMember(name, new InetSocketAddress(InetAddress.getByName("10.0.0.1"), 7946),
 				(role != null) ? Map.of("role", role) : Map.of(), state, false, Instant.EPOCH, 1,
 				new ProtocolVersions(1, 5, 2, 2, 5, 5), null);

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
+import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.ClusterScenario;
-import io.membership.cluster.MemberState;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -30,9 +30,9 @@ class SerfStatsTests {
 		Cluster watched = four.get(0).cluster();
 		Cluster leaving = four.get(3).cluster();
 		leaving.leave().whenComplete((ok, failure) -> leaving.shutdown());
-		this.world.await(() -> watched.metrics().members(MemberState.LEFT) == 1, Duration.ofSeconds(60));
+		this.world.await(() -> watched.metrics().members(MemberStatus.LEFT) == 1, Duration.ofSeconds(60));
 		four.get(2).crash();
-		this.world.await(() -> watched.metrics().members(MemberState.FAILED) == 1, Duration.ofSeconds(60));
+		this.world.await(() -> watched.metrics().members(MemberStatus.FAILED) == 1, Duration.ofSeconds(60));
 		watched.publish("deploy", "".getBytes(StandardCharsets.UTF_8), false);
 		this.world.advance(Duration.ofSeconds(30));
 		Map<String, String> stats = SerfStats.of(watched);

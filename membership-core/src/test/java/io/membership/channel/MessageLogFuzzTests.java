@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.channel.MessageLogFormat.Head;
 import io.membership.channel.MessageLogFormat.Message;
 import io.membership.channel.MessageLogFormat.Source;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberState;
-import io.membership.gossip.ProtocolVersions;
 import io.membership.runtime.ManualRuntime;
 import io.membership.runtime.MemoryBudget;
 import io.membership.testing.Allocations;
@@ -101,7 +101,7 @@ class MessageLogFuzzTests {
 				});
 		for (String name : List.of("sick", "other")) {
 			log.memberChanged(new ClusterMember(name, new InetSocketAddress("10.0.0.1", 7946), Map.of(),
-					MemberState.ALIVE, false, Instant.EPOCH, 1, new ProtocolVersions(1, 5, 2, 2, 5, 5), null), true);
+					MemberStatus.ALIVE, false, Instant.EPOCH, 1, new ProtocolVersions(1, 5, 2, 2, 5, 5), null), true);
 		}
 		return log;
 	}

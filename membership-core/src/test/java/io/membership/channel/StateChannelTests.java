@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
+import io.membership.MemberChange;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.MemberEventType;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.runtime.NodeRuntime;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -137,15 +137,15 @@ class StateChannelTests {
 		Node late = new Node("late", false);
 		late.join(this.nodes.get(0));
 		SimulatedMember observer = this.nodes.get(1).member;
-		expect(() -> observer.changesOf("late").equals(List.of(MemberEventType.JOIN)), 5);
+		expect(() -> observer.changesOf("late").equals(List.of(MemberChange.JOINED)), 5);
 		late.open();
 		expect(() -> observer.cluster().member("late").orElseThrow().channels(), 5);
 		late.channel.close();
 		expect(() -> !observer.cluster().member("late").orElseThrow().channels(), 5);
-		assertThat(observer.changesOf("late")).containsExactly(MemberEventType.JOIN);
-		assertThat(late.member.changesOf("late")).containsExactly(MemberEventType.JOIN);
+		assertThat(observer.changesOf("late")).containsExactly(MemberChange.JOINED);
+		assertThat(late.member.changesOf("late")).containsExactly(MemberChange.JOINED);
 		late.cluster.updateTags(Map.of("zone", "b"));
-		expect(() -> observer.changesOf("late").contains(MemberEventType.UPDATE), 5);
+		expect(() -> observer.changesOf("late").contains(MemberChange.UPDATED), 5);
 	}
 
 	@Test

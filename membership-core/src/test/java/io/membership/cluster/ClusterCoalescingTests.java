@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.membership.MemberChange;
 import io.membership.cluster.EventsConfig.Coalescing;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -30,7 +31,7 @@ class ClusterCoalescingTests {
 		this.world.advance(Duration.ofSeconds(60));
 		assertThat(this.patient.events()).hasSizeLessThan(4);
 		for (SimulatedMember one : all) {
-			assertThat(this.patient.changesOf(one.name())).containsExactly(MemberEventType.JOIN);
+			assertThat(this.patient.changesOf(one.name())).containsExactly(MemberChange.JOINED);
 		}
 	}
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.Keyring;
+import io.membership.MemberChange;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.cluster.keys.KeyResult;
 import io.membership.cluster.keys.KeyRotation;
@@ -52,7 +53,7 @@ class ClusterKeysTests {
 		assertThat(three).allMatch((one) -> texts(one).equals(List.of(NEW)));
 		this.world.advance(Duration.ofSeconds(30));
 		three.forEach((one) -> three
-			.forEach((other) -> assertThat(one.changesOf(other.name())).containsExactly(MemberEventType.JOIN)));
+			.forEach((other) -> assertThat(one.changesOf(other.name())).containsExactly(MemberChange.JOINED)));
 	}
 
 	@Test

@@ -6,9 +6,10 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberStatus;
-import io.membership.gossip.ProtocolVersions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,7 +29,7 @@ class ClusterMemberTests {
 	@Test
 	void tagsAreAnImmutableSortedCopy() {
 		Map<String, String> source = new HashMap<>(Map.of("zone", "a", "role", "web", "", "b"));
-		ClusterMember member = new ClusterMember("a", ADDRESS, source, MemberState.ALIVE, false, LATER, 0, VERSIONS,
+		ClusterMember member = new ClusterMember("a", ADDRESS, source, MemberStatus.ALIVE, false, LATER, 0, VERSIONS,
 				null, false, 0);
 		source.clear();
 		assertThat(member.tags()).isUnmodifiable().hasToString("{=b, role=web, zone=a}");
@@ -36,24 +37,26 @@ class ClusterMemberTests {
 
 	@ParameterizedTest
 	@CsvSource({ "ALIVE, ALIVE, false", "SUSPECT, ALIVE, true", "FAILED, FAILED, false", "LEFT, LEFT, false" })
-	void aMemberOfMemberlistsProtocolIsDescribedWithoutTags(MemberStatus status, MemberState state, boolean suspect) {
+	void aMemberOfMemberlistsProtocolIsDescribedWithoutTags(MemberStatus status, MemberStatus state, boolean suspect) {
 		assertThat(ClusterMember.of(gossip(status)))
 			.isEqualTo(new ClusterMember("a", ADDRESS, Map.of(), state, suspect, LATER, 0, VERSIONS, null));
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "ALIVE, ALIVE, false", "ALIVE, SUSPECT, true", "LEAVING, SUSPECT, true" })
-	void aPresentMemberIsSuspectedIfGossipSaysSo(MemberState state, MemberStatus status, boolean suspect) {
+	@CsvSource({ "ALIVE, ALIVE, false, ALIVE", "ALIVE, SUSPECT, true, SUSPECT", "SUSPECT, ALIVE, false, ALIVE",
+			"LEAVING, SUSPECT, true, LEAVING" })
+	void aPresentMemberIsSuspectedIfGossipSaysSo(MemberStatus state, MemberStatus status, boolean suspect,
+			MemberStatus expected) {
 		ClusterMember member = member(state).seenAs(gossip(status));
 		assertThat(member.suspect()).isEqualTo(suspect);
-		assertThat(member.state()).isEqualTo(state);
+		assertThat(member.status()).isEqualTo(expected);
 		assertThat(member.tags()).containsEntry("role", "web");
 		assertThat(member.since()).isEqualTo(LATER);
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "FAILED, SUSPECT", "LEFT, ALIVE", "ALIVE, FAILED" })
-	void whereGossipAndSerfDisagreeForAMomentSerfIsRight(MemberState state, MemberStatus status) {
+	void whereGossipAndSerfDisagreeForAMomentSerfIsRight(MemberStatus state, MemberStatus status) {
 		assertThat(member(state).seenAs(gossip(status))).isEqualTo(member(state));
 	}
 
@@ -61,7 +64,7 @@ class ClusterMemberTests {
 		return new Member("a", ADDRESS, status, new byte[0], 1, VERSIONS, LATER);
 	}
 
-	private static ClusterMember member(MemberState state) {
+	private static ClusterMember member(MemberStatus state) {
 		return new ClusterMember("a", ADDRESS, Map.of("role", "web"), state, false, EARLIER, 7, VERSIONS, null);
 	}
 

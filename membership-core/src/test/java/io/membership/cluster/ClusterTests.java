@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +21,7 @@ class ClusterTests extends ClusterScenario {
 		expect(() -> this.nodes.stream()
 			.allMatch((node) -> node.view("n1").orElseThrow().tags().equals(Map.of("role", "web", "zone", "b"))), 5);
 		run(1);
-		assertThat(this.nodes.get(0).changesOf("n1")).containsExactly(MemberEventType.JOIN, MemberEventType.UPDATE);
+		assertThat(this.nodes.get(0).changesOf("n1")).containsExactly(MemberChange.JOINED, MemberChange.UPDATED);
 	}
 
 	@Test
@@ -37,9 +39,9 @@ class ClusterTests extends ClusterScenario {
 		leaver.cluster().shutdown();
 		run(30);
 		for (SimulatedMember node : List.of(this.nodes.get(0), this.nodes.get(1), this.nodes.get(3))) {
-			assertThat(node.view("n2").orElseThrow().state()).isEqualTo(MemberState.LEFT);
+			assertThat(node.view("n2").orElseThrow().status()).isEqualTo(MemberStatus.LEFT);
 			assertThat(node.view("n2").orElseThrow().reapAt()).isNotNull();
-			assertThat(node.changesOf("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.LEAVE);
+			assertThat(node.changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.LEFT);
 		}
 	}
 
@@ -47,24 +49,24 @@ class ClusterTests extends ClusterScenario {
 	void aCrashedMemberFailsAndIsReapedAfterTheReconnectTimeout() {
 		form(3, (config) -> config.withMembers((members) -> members.withReconnectTimeout(Duration.ofMinutes(10))));
 		this.simulation.node(this.nodes.get(2).address()).crash();
-		expect(() -> this.nodes.get(0).stateOf("n2") == MemberState.FAILED, 60);
+		expect(() -> this.nodes.get(0).stateOf("n2") == MemberStatus.FAILED, 60);
 		run(9 * 60);
 		assertThat(this.nodes.get(0).cluster().member("n2")).isPresent();
 		run(3 * 60);
 		assertThat(this.nodes.get(0).cluster().member("n2")).isEmpty();
-		assertThat(this.nodes.get(0).changesOf("n2")).containsExactly(MemberEventType.JOIN, MemberEventType.FAILED,
-				MemberEventType.REAP);
+		assertThat(this.nodes.get(0).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.FAILED,
+				MemberChange.REAPED);
 	}
 
 	@Test
 	void aForcedLeaveTurnsAFailedMemberIntoALeftOneEverywhere() {
 		form(3);
 		this.simulation.node(this.nodes.get(2).address()).crash();
-		expect(() -> this.nodes.get(0).stateOf("n2") == MemberState.FAILED
-				&& this.nodes.get(1).stateOf("n2") == MemberState.FAILED, 60);
+		expect(() -> this.nodes.get(0).stateOf("n2") == MemberStatus.FAILED
+				&& this.nodes.get(1).stateOf("n2") == MemberStatus.FAILED, 60);
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
-		expect(() -> this.nodes.get(1).stateOf("n2") == MemberState.LEFT, 5);
-		assertThat(this.nodes.get(0).stateOf("n2")).isEqualTo(MemberState.LEFT);
+		expect(() -> this.nodes.get(1).stateOf("n2") == MemberStatus.LEFT, 5);
+		assertThat(this.nodes.get(0).stateOf("n2")).isEqualTo(MemberStatus.LEFT);
 	}
 
 	/**
@@ -74,10 +76,10 @@ class ClusterTests extends ClusterScenario {
 	void aRepeatedForcedLeaveIsAlsoNewsForAgentsThatAreOneAhead() {
 		form(3);
 		this.simulation.node(this.nodes.get(2).address()).crash();
-		expect(() -> this.nodes.get(0).stateOf("n2") == MemberState.FAILED
-				&& this.nodes.get(1).stateOf("n2") == MemberState.FAILED, 60);
+		expect(() -> this.nodes.get(0).stateOf("n2") == MemberStatus.FAILED
+				&& this.nodes.get(1).stateOf("n2") == MemberStatus.FAILED, 60);
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
-		expect(() -> this.nodes.get(1).stateOf("n2") == MemberState.LEFT, 5);
+		expect(() -> this.nodes.get(1).stateOf("n2") == MemberStatus.LEFT, 5);
 		long first = this.nodes.get(1).view("n2").orElseThrow().statusTime();
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
 		expect(() -> this.nodes.get(1).view("n2").orElseThrow().statusTime() > first + 1, 5);
@@ -87,8 +89,8 @@ class ClusterTests extends ClusterScenario {
 	void aForcedLeaveWithPruneForgetsAFailedMemberEverywhere() {
 		form(3);
 		this.simulation.node(this.nodes.get(2).address()).crash();
-		expect(() -> this.nodes.get(0).stateOf("n2") == MemberState.FAILED
-				&& this.nodes.get(1).stateOf("n2") == MemberState.FAILED, 60);
+		expect(() -> this.nodes.get(0).stateOf("n2") == MemberStatus.FAILED
+				&& this.nodes.get(1).stateOf("n2") == MemberStatus.FAILED, 60);
 		finish(this.nodes.get(0).cluster().forceLeave("n2", true));
 		expect(() -> this.nodes.get(0).cluster().member("n2").isEmpty()
 				&& this.nodes.get(1).cluster().member("n2").isEmpty(), 10);
@@ -100,7 +102,7 @@ class ClusterTests extends ClusterScenario {
 		this.nodes.get(0).cluster().forceLeave("n2", false);
 		run(10);
 		for (SimulatedMember node : this.nodes) {
-			assertThat(node.view("n2").orElseThrow().state()).isEqualTo(MemberState.ALIVE);
+			assertThat(node.view("n2").orElseThrow().status()).isEqualTo(MemberStatus.ALIVE);
 		}
 	}
 
@@ -156,11 +158,11 @@ class ClusterTests extends ClusterScenario {
 		List<String> seeds = List.of(this.nodes.get(0).joinAddress());
 		SimulatedMember again = start("n2", (config) -> config,
 				(config) -> config.withSeeds((join) -> join.withAddresses(seeds)));
-		expect(() -> this.nodes.get(1).stateOf("n2") == MemberState.ALIVE
+		expect(() -> this.nodes.get(1).stateOf("n2") == MemberStatus.ALIVE
 				&& this.nodes.get(1).view("n2").orElseThrow().statusTime() > left, 20);
 		run(120);
-		assertThat(this.nodes.get(0).stateOf("n2")).isEqualTo(MemberState.ALIVE);
-		assertThat(again.stateOf("n2")).isEqualTo(MemberState.ALIVE);
+		assertThat(this.nodes.get(0).stateOf("n2")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(again.stateOf("n2")).isEqualTo(MemberStatus.ALIVE);
 	}
 
 	@Test
@@ -189,7 +191,7 @@ class ClusterTests extends ClusterScenario {
 		form(3);
 		this.simulation.node(this.nodes.get(0).address()).stickBlocking(Duration.ofMinutes(1));
 		run(60);
-		assertThat(this.nodes.get(1).changesOf("n0")).containsExactly(MemberEventType.JOIN);
+		assertThat(this.nodes.get(1).changesOf("n0")).containsExactly(MemberChange.JOINED);
 	}
 
 }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.gossip.MemberStatus;
+import io.membership.MemberStatus;
 import io.membership.simulation.Traffic;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -68,10 +68,10 @@ class DirectBroadcastTests extends ClusterScenario {
 		node(7).crash();
 		expect(() -> this.nodes.stream()
 			.filter((node) -> node != node(7))
-			.anyMatch((node) -> node.stateOf("n7") == MemberState.FAILED), 60);
+			.anyMatch((node) -> node.stateOf("n7") == MemberStatus.FAILED), 60);
 		this.simulation.runFor(Duration.ofMillis(20));
 		assertThat(this.nodes).filteredOn((node) -> node != node(7))
-			.allSatisfy((node) -> assertThat(node.stateOf("n7")).isEqualTo(MemberState.FAILED));
+			.allSatisfy((node) -> assertThat(node.stateOf("n7")).isEqualTo(MemberStatus.FAILED));
 		assertThat(node(0).cluster().memberlist().member("n7").orElseThrow().status()).isEqualTo(MemberStatus.FAILED);
 	}
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.Keyring;
+import io.membership.MemberChange;
 import io.membership.cluster.keys.KeyRotation;
 import io.membership.cluster.keys.KeyRotation.Phase;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -125,7 +126,7 @@ class KeyRotationTests {
 		this.world.await(() -> five.stream().allMatch((one) -> one.alive().size() == 5), Duration.ofSeconds(60));
 		for (SimulatedMember one : five.subList(0, 4)) {
 			for (SimulatedMember other : five.subList(0, 4)) {
-				assertThat(one.changesOf(other.name())).containsExactly(MemberEventType.JOIN);
+				assertThat(one.changesOf(other.name())).containsExactly(MemberChange.JOINED);
 			}
 		}
 		assertThat(this.world.await(five.get(0).cluster().keys().rotate(NEW)).complete()).isTrue();
@@ -213,7 +214,7 @@ class KeyRotationTests {
 	private void quiet(List<SimulatedMember> all) {
 		for (SimulatedMember one : all) {
 			for (SimulatedMember other : all) {
-				assertThat(one.changesOf(other.name())).containsExactly(MemberEventType.JOIN);
+				assertThat(one.changesOf(other.name())).containsExactly(MemberChange.JOINED);
 			}
 		}
 	}

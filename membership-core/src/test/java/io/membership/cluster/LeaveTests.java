@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.Keyring;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.runtime.DropReason;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -55,7 +57,7 @@ class LeaveTests extends ClusterScenario {
 		form(members);
 		assertThat(timeToLeave(node(1))).isLessThan(TWO_ROUND_TRIPS);
 		node(1).cluster().shutdown();
-		assertThat(others(node(1))).allSatisfy((other) -> assertThat(other.stateOf("n1")).isEqualTo(MemberState.LEFT));
+		assertThat(others(node(1))).allSatisfy((other) -> assertThat(other.stateOf("n1")).isEqualTo(MemberStatus.LEFT));
 		run(60);
 		assertAllSawItLeave(node(1));
 	}
@@ -106,8 +108,8 @@ class LeaveTests extends ClusterScenario {
 		expect(() -> ends.size() == leaving.size(), 10);
 		assertThat(ends).allSatisfy((end) -> assertThat(end).isLessThan(Duration.ofMillis(200)));
 		run(60);
-		leaving.forEach((gone) -> assertThat(node(0).changesOf(gone.name())).containsExactly(MemberEventType.JOIN,
-				MemberEventType.LEAVE));
+		leaving.forEach((gone) -> assertThat(node(0).changesOf(gone.name())).containsExactly(MemberChange.JOINED,
+				MemberChange.LEFT));
 	}
 
 	/** A start that fails soon after the member's, at any moment of its join. */
@@ -135,8 +137,8 @@ class LeaveTests extends ClusterScenario {
 			finish(guest.cluster().shutdown());
 			run(60);
 			for (SimulatedMember node : this.nodes) {
-				assertThat(node.changesOf("guest")).as(this.world::timeline).doesNotContain(MemberEventType.FAILED);
-				assertThat(node.stateOf("guest")).as(this.world::timeline).isIn(null, MemberState.LEFT);
+				assertThat(node.changesOf("guest")).as(this.world::timeline).doesNotContain(MemberChange.FAILED);
+				assertThat(node.stateOf("guest")).as(this.world::timeline).isIn(null, MemberStatus.LEFT);
 			}
 		}
 	}
@@ -184,9 +186,9 @@ class LeaveTests extends ClusterScenario {
 
 	private void assertAllSawItLeave(SimulatedMember gone) {
 		assertThat(others(gone)).allSatisfy((other) -> {
-			assertThat(other.stateOf(gone.name())).isEqualTo(MemberState.LEFT);
-			assertThat(other.changesOf(gone.name())).containsOnlyOnce(MemberEventType.LEAVE)
-				.doesNotContain(MemberEventType.FAILED);
+			assertThat(other.stateOf(gone.name())).isEqualTo(MemberStatus.LEFT);
+			assertThat(other.changesOf(gone.name())).containsOnlyOnce(MemberChange.LEFT)
+				.doesNotContain(MemberChange.FAILED);
 		});
 	}
 

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 
@@ -59,7 +61,7 @@ class ManyAtOnceTests extends ClusterScenario {
 				assertThat(names).doesNotHaveDuplicates().isSorted().hasSizeLessThanOrEqualTo(MEMBERS + 6);
 				String own = node.cluster().config().memberlist().name();
 				assertThat(names).contains(own);
-				assertThat(node.stateOf(own)).isEqualTo(MemberState.ALIVE);
+				assertThat(node.stateOf(own)).isEqualTo(MemberStatus.ALIVE);
 				assertThat(counts(node).stream().mapToInt(Integer::intValue).sum()).isLessThanOrEqualTo(names.size());
 			}
 		}
@@ -67,12 +69,12 @@ class ManyAtOnceTests extends ClusterScenario {
 
 	private List<Integer> counts(SimulatedMember node) {
 		List<ClusterMember> members = node.cluster().members();
-		return List.of(count(members, MemberState.ALIVE), count(members, MemberState.LEFT),
-				count(members, MemberState.FAILED));
+		return List.of(count(members, MemberStatus.ALIVE), count(members, MemberStatus.LEFT),
+				count(members, MemberStatus.FAILED));
 	}
 
-	private static int count(List<ClusterMember> members, MemberState state) {
-		return (int) members.stream().filter((member) -> member.state() == state).count();
+	private static int count(List<ClusterMember> members, MemberStatus state) {
+		return (int) members.stream().filter((member) -> member.status() == state).count();
 	}
 
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
+import io.membership.MemberStatus;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 
@@ -19,7 +20,7 @@ final class ReturnScenario {
 
 	private enum Departure {
 
-		LEAVE, CRASH, CRASH_AND_FORCED_LEAVE, FORCED_LEAVE_IN_PARTITION
+		LEFT, CRASH, CRASH_AND_FORCED_LEAVE, FORCED_LEAVE_IN_PARTITION
 
 	}
 
@@ -75,13 +76,13 @@ final class ReturnScenario {
 		cluster.await("all see the member at its address",
 				() -> others.stream()
 					.allMatch((other) -> other.view(NAME)
-						.filter((seen) -> seen.state() == MemberState.ALIVE && seen.address().equals(address))
+						.filter((seen) -> seen.status() == MemberStatus.ALIVE && seen.address().equals(address))
 						.isPresent()),
 				Duration.ofSeconds(60));
 		cluster.advance(Duration.ofSeconds(90));
 		for (SimulatedMember other : others) {
-			assertThat(other.stateOf(NAME)).as("%s\n%s", other, cluster.timeline()).isEqualTo(MemberState.ALIVE);
-			assertThat(told(other)).as("%s\n%s", other, cluster.timeline()).matches("((FAILED )?(LEAVE )?JOIN )?");
+			assertThat(other.stateOf(NAME)).as("%s\n%s", other, cluster.timeline()).isEqualTo(MemberStatus.ALIVE);
+			assertThat(told(other)).as("%s\n%s", other, cluster.timeline()).matches("((FAILED )?(LEFT )?JOINED )?");
 			other.clearEvents();
 		}
 		present.crash();
@@ -92,7 +93,7 @@ final class ReturnScenario {
 	}
 
 	private void depart(SimulatedCluster cluster, SimulatedMember member, SimulatedMember other) {
-		if (this.departure == Departure.LEAVE) {
+		if (this.departure == Departure.LEFT) {
 			member.stop();
 		}
 		else {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
+import io.membership.MemberStatus;
 import io.membership.cluster.internal.base.LamportClock;
 import io.membership.cluster.internal.members.IntentBuffer;
 import io.membership.gossip.Delegates;
@@ -38,7 +39,7 @@ class SerfLawTests {
 			world.lie(draw.between(0, 2), lie(draw));
 			world.simulation.runFor(Duration.ofMillis(draw.between(0, 3000)));
 		}
-		world.expect(() -> world.isEverywhere("n1", MemberState.ALIVE), 120);
+		world.expect(() -> world.isEverywhere("n1", MemberStatus.ALIVE), 120);
 		// until the members have compared their clocks
 		world.run(180);
 		world.nodes.forEach(SimulatedMember::clearEvents);
@@ -53,7 +54,7 @@ class SerfLawTests {
 		world.finish(world.node(1).cluster().leave());
 		world.finish(world.node(1).cluster().shutdown());
 		world.nodes.remove(1);
-		world.expect(() -> world.isEverywhere("n1", MemberState.LEFT), 60);
+		world.expect(() -> world.isEverywhere("n1", MemberStatus.LEFT), 60);
 	}
 
 	@Property(tries = 40)
@@ -70,7 +71,7 @@ class SerfLawTests {
 		world.lie(0,
 				new SerfMessage.PushPull(draw.u64(), times, draw.list(5, () -> draw.text(400)), 0, events, draw.u64()));
 		world.expect(() -> world.node(0).userEvents().contains("good="), 30);
-		assertThat(world.node(0).view("n1").orElseThrow().state()).isEqualTo(MemberState.ALIVE);
+		assertThat(world.node(0).view("n1").orElseThrow().status()).isEqualTo(MemberStatus.ALIVE);
 	}
 
 	@Property
@@ -167,7 +168,7 @@ class SerfLawTests {
 			}
 		}
 
-		boolean isEverywhere(String name, MemberState state) {
+		boolean isEverywhere(String name, MemberStatus state) {
 			return this.nodes.stream().allMatch((node) -> node.stateOf(name) == state);
 		}
 

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -22,7 +24,7 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		run(10);
 		node(1).crash();
 		this.simulation.runFor(Duration.ofMillis(400));
-		assertThat(others(1)).allSatisfy((node) -> assertThat(node.stateOf("n1")).isEqualTo(MemberState.FAILED));
+		assertThat(others(1)).allSatisfy((node) -> assertThat(node.stateOf("n1")).isEqualTo(MemberStatus.FAILED));
 	}
 
 	@Test
@@ -42,7 +44,7 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		finish(node(1).start().join(node(0)));
 		run(30);
 		assertThat(List.of(node(0), node(2), node(3), node(4)))
-			.allSatisfy((node) -> assertThat(node.changesOf("n1")).doesNotContain(MemberEventType.FAILED));
+			.allSatisfy((node) -> assertThat(node.changesOf("n1")).doesNotContain(MemberChange.FAILED));
 	}
 
 	@Test
@@ -52,7 +54,7 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		node(1).faults().pause(Duration.ofSeconds(3));
 		run(30);
 		assertThat(others(1))
-			.allSatisfy((node) -> assertThat(node.changesOf("n1")).containsExactly(MemberEventType.JOIN));
+			.allSatisfy((node) -> assertThat(node.changesOf("n1")).containsExactly(MemberChange.JOINED));
 	}
 
 	@Test
@@ -62,8 +64,8 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		this.simulation.network().silent(node(1).address(), true);
 		node(1).crash();
 		run(2);
-		assertThat(others(1)).allSatisfy((node) -> assertThat(node.stateOf("n1")).isEqualTo(MemberState.ALIVE));
-		expect(() -> others(1).stream().allMatch((node) -> node.stateOf("n1") == MemberState.FAILED), 15);
+		assertThat(others(1)).allSatisfy((node) -> assertThat(node.stateOf("n1")).isEqualTo(MemberStatus.ALIVE));
+		expect(() -> others(1).stream().allMatch((node) -> node.stateOf("n1") == MemberStatus.FAILED), 15);
 	}
 
 	@Test
@@ -82,7 +84,7 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		List<SimulatedMember> others = others(1);
 		node(1).crash();
 		startAt("stranger", node(1).address(), (config) -> config);
-		expect(() -> others.stream().allMatch((node) -> node.stateOf("n1") == MemberState.FAILED), 15);
+		expect(() -> others.stream().allMatch((node) -> node.stateOf("n1") == MemberStatus.FAILED), 15);
 	}
 
 	@Test
@@ -93,8 +95,8 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		node(1).crash();
 		this.simulation.runFor(Duration.ofMillis(400));
 		this.simulation.network().silent(node(1).address(), false);
-		assertThat(others(1)).allMatch((node) -> node.stateOf("n1") == MemberState.ALIVE);
-		expect(() -> others(1).stream().allMatch((node) -> node.stateOf("n1") == MemberState.FAILED), 3);
+		assertThat(others(1)).allMatch((node) -> node.stateOf("n1") == MemberStatus.ALIVE);
+		expect(() -> others(1).stream().allMatch((node) -> node.stateOf("n1") == MemberStatus.FAILED), 3);
 	}
 
 	private List<SimulatedMember> others(int index) {

@@ -3,6 +3,8 @@ package io.membership.cluster;
 import java.io.IOException;
 import java.util.Map;
 
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.runtime.MemoryBudget;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -26,7 +28,7 @@ class StartAgainTests extends ClusterScenario {
 		expect(() -> this.nodes.stream().allMatch((node) -> node.alive().size() == 4), 2);
 		run(60);
 		assertThat(this.nodes).allSatisfy((node) -> {
-			assertThat(node.stateOf("n1")).isEqualTo(MemberState.ALIVE);
+			assertThat(node.stateOf("n1")).isEqualTo(MemberStatus.ALIVE);
 			assertThat(node.view("n1").orElseThrow().tags()).containsEntry("role", "web");
 		});
 	}
@@ -45,10 +47,10 @@ class StartAgainTests extends ClusterScenario {
 		run(60);
 		assertThat(node(1).changesOf("n0")).isEmpty();
 		assertThat(node(1).changesOf("n4")).isEmpty();
-		assertThat(node(1).changesOf("n1")).containsExactly(MemberEventType.JOIN);
-		assertThat(node(1).changesOf("n2")).containsExactly(MemberEventType.LEAVE);
-		assertThat(node(1).changesOf("n3")).containsExactly(MemberEventType.FAILED);
-		assertThat(node(1).changesOf("n5")).containsExactly(MemberEventType.JOIN);
+		assertThat(node(1).changesOf("n1")).containsExactly(MemberChange.JOINED);
+		assertThat(node(1).changesOf("n2")).containsExactly(MemberChange.LEFT);
+		assertThat(node(1).changesOf("n3")).containsExactly(MemberChange.FAILED);
+		assertThat(node(1).changesOf("n5")).containsExactly(MemberChange.JOINED);
 	}
 
 	@Test
@@ -75,9 +77,9 @@ class StartAgainTests extends ClusterScenario {
 		form(3);
 		for (int i = 0; i < 5; i++) {
 			stop(node(1));
-			expect(() -> node(0).stateOf("n1") == MemberState.LEFT, 1);
+			expect(() -> node(0).stateOf("n1") == MemberStatus.LEFT, 1);
 			node(1).cluster().start();
-			expect(() -> node(0).stateOf("n1") == MemberState.ALIVE && node(2).stateOf("n1") == MemberState.ALIVE, 2);
+			expect(() -> node(0).stateOf("n1") == MemberStatus.ALIVE && node(2).stateOf("n1") == MemberStatus.ALIVE, 2);
 		}
 		run(30);
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.alive()).hasSize(3));
@@ -88,16 +90,16 @@ class StartAgainTests extends ClusterScenario {
 		SimulatedMember node = start("n0", (config) -> config);
 		run(5);
 		stop(node);
-		assertThat(node.stateOf("n0")).isEqualTo(MemberState.LEFT);
+		assertThat(node.stateOf("n0")).isEqualTo(MemberStatus.LEFT);
 		node.cluster().start();
-		assertThat(node.stateOf("n0")).isEqualTo(MemberState.ALIVE);
+		assertThat(node.stateOf("n0")).isEqualTo(MemberStatus.ALIVE);
 	}
 
 	@Test
 	void aMemberKeepsTheTimeOfItsLeaveAndChargesItsFormerMembersAgain() throws IOException {
 		form(2);
 		stop(node(1));
-		expect(() -> node(0).stateOf("n1") == MemberState.LEFT, 1);
+		expect(() -> node(0).stateOf("n1") == MemberStatus.LEFT, 1);
 		stop(node(0));
 		long time = node(0).view("n0").orElseThrow().statusTime();
 		node(0).cluster().start();

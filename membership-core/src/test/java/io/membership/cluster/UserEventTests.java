@@ -9,14 +9,15 @@ import java.util.Map;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import org.junit.jupiter.api.Tag;
 import io.membership.ConfigException;
+import io.membership.MemberChange;
 import io.membership.Subscription;
 import io.membership.cluster.internal.base.SerfBroadcastQueue;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.SerfMessage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -213,8 +214,8 @@ class UserEventTests extends ClusterScenario {
 		run(5 * 60);
 		assertThat(node(0).cluster().metrics().listeners().dropped()).isPositive();
 		assertThat(node(0).userEvents()).hasSizeLessThanOrEqualTo(17);
-		assertThat(node(0).changesOf("n1")).containsExactly(MemberEventType.UPDATE);
-		assertThat(node(0).changesOf("n2")).containsExactly(MemberEventType.FAILED);
+		assertThat(node(0).changesOf("n1")).containsExactly(MemberChange.UPDATED);
+		assertThat(node(0).changesOf("n2")).containsExactly(MemberChange.FAILED);
 	}
 
 	@Test

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberState;
-import io.membership.gossip.ProtocolVersions;
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,21 +29,21 @@ class MissingMembersTests {
 
 	@Test
 	void aMemberOfThePreviousRunThatHasLeftSinceDoesNotCountAgain() {
-		look(1, member("former", MemberState.ALIVE));
-		look(2, member("former", MemberState.LEFT));
+		look(1, member("former", MemberStatus.ALIVE));
+		look(2, member("former", MemberStatus.LEFT));
 		assertThat(look(3)).isZero();
 	}
 
 	@Test
 	void aFailedMemberCountsOnceItIsNoLongerListed() {
-		assertThat(look(1, member("former", MemberState.FAILED))).isZero();
+		assertThat(look(1, member("former", MemberStatus.FAILED))).isZero();
 		assertThat(look(11)).isEqualTo(1);
 		assertThat(look(60)).isZero();
 	}
 
 	@Test
 	void aFailedMemberThatIsNotListedForItsTimeWasRemoved() {
-		look(1, member("former", MemberState.FAILED));
+		look(1, member("former", MemberStatus.FAILED));
 		assertThat(look(5)).isZero();
 		assertThat(look(20)).isZero();
 	}
@@ -52,7 +52,7 @@ class MissingMembersTests {
 		return this.missing.look(List.of(members), BEGIN.plus(minutes(minute)));
 	}
 
-	private static ClusterMember member(String name, MemberState state) {
+	private static ClusterMember member(String name, MemberStatus state) {
 		return new ClusterMember(name, new InetSocketAddress("10.0.0.1", 1), Map.of(), state, false, BEGIN, 0,
 				new ProtocolVersions(1, 5, 2, 2, 5, 4), null);
 	}

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberState;
-import io.membership.gossip.ProtocolVersions;
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,10 +66,10 @@ class OwnedKeyTests {
 
 	@Test
 	void onlyMembersThatAreAliveAndHaveTheTagsCanBeOwners() {
-		List<ClusterMember> members = List.of(member("leaving", MemberState.LEAVING, Map.of("role", "worker")),
-				member("failed", MemberState.FAILED, Map.of("role", "worker")),
-				member("web", MemberState.ALIVE, Map.of("role", "web")),
-				member("worker", MemberState.ALIVE, Map.of("role", "worker", "zone", "a")));
+		List<ClusterMember> members = List.of(member("leaving", MemberStatus.LEAVING, Map.of("role", "worker")),
+				member("failed", MemberStatus.FAILED, Map.of("role", "worker")),
+				member("web", MemberStatus.ALIVE, Map.of("role", "web")),
+				member("worker", MemberStatus.ALIVE, Map.of("role", "worker", "zone", "a")));
 		assertThat(new OwnedKey("billing", Map.of("role", "worker")).owners(members, 9)).extracting(ClusterMember::name)
 			.containsExactly("worker");
 		assertThat(new OwnedKey("billing", Map.of("role", "cleaner")).owners(members, 9)).isEmpty();
@@ -81,11 +81,11 @@ class OwnedKeyTests {
 
 	private static List<ClusterMember> members(int count) {
 		return IntStream.rangeClosed(1, count)
-			.mapToObj((number) -> member("node-" + number, MemberState.ALIVE, Map.of()))
+			.mapToObj((number) -> member("node-" + number, MemberStatus.ALIVE, Map.of()))
 			.toList();
 	}
 
-	private static ClusterMember member(String name, MemberState state, Map<String, String> tags) {
+	private static ClusterMember member(String name, MemberStatus state, Map<String, String> tags) {
 		return new ClusterMember(name, new InetSocketAddress(7946), tags, state, false, Instant.EPOCH, 0,
 				new ProtocolVersions(1, 5, 2, 2, 5, 5), null);
 	}

@@ -9,8 +9,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.membership.ClusterMember;
 import io.membership.Subscription;
-import io.membership.cluster.ClusterMember;
 import io.membership.coordination.CoordinationEvent.OldestChanged;
 import io.membership.coordination.CoordinationEvent.OwnerChanged;
 import io.membership.simulation.cluster.SimulatedCluster;

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 
 import ch.qos.logback.classic.Level;
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 import io.membership.coordination.CoordinationEvent.Merged;
 import io.membership.coordination.CoordinationEvent.QuorumChanged;
 import io.membership.coordination.CoordinationEvent.Split;

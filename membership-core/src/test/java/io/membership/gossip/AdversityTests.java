@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-import io.membership.gossip.MemberEvent.Type;
+import io.membership.MemberStatus;
 import io.membership.runtime.TransportDrop;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Network;

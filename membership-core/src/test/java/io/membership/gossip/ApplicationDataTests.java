@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.ConfigException;
+import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.netty.NettyTransportFactory;
 import io.membership.simulation.cluster.SimulatedCluster;

@@ -3,6 +3,8 @@ package io.membership.gossip;
 import java.time.Duration;
 import java.util.List;
 
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +37,7 @@ class ClusterScenarioTests {
 				() -> Memberlists.everyoneSees(cluster, victim.name(), MemberStatus.FAILED), Duration.ofSeconds(60));
 		cluster.advance(Duration.ofSeconds(1));
 		assertThat(cluster.running())
-			.allSatisfy((member) -> assertThat(member.memberEvents(victim.name())).endsWith(MemberEvent.Type.FAILED));
+			.allSatisfy((member) -> assertThat(member.memberEvents(victim.name())).endsWith(MemberChange.FAILED));
 		assertThat(cluster.agreed()).isTrue();
 	}
 
@@ -48,7 +50,7 @@ class ClusterScenarioTests {
 				Duration.ofSeconds(10));
 		cluster.advance(Duration.ofSeconds(60));
 		assertThat(cluster.running())
-			.allSatisfy((member) -> assertThat(member.memberEvents("m3")).doesNotContain(MemberEvent.Type.FAILED));
+			.allSatisfy((member) -> assertThat(member.memberEvents("m3")).doesNotContain(MemberChange.FAILED));
 	}
 
 	@Test

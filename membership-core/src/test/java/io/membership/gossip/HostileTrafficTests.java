@@ -18,7 +18,7 @@ import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.membership.Keyring;
-import io.membership.gossip.MemberEvent.Type;
+import io.membership.MemberStatus;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.runtime.Transport;
 import io.membership.runtime.TransportDrop;

@@ -4,6 +4,8 @@ import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.List;
 
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.wire.Message.NodeState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

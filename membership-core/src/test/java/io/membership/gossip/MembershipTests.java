@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.gossip.MemberEvent.Type;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
@@ -105,7 +106,7 @@ class MembershipTests {
 		// the direct broadcast of the verdict can overtake the gossip of the suspicion
 		assertThat(members.subList(0, 4)).extracting((member) -> member.memberEvents("m4"))
 			.contains(suspected)
-			.isSubsetOf(List.of(suspected, List.of(Type.JOINED, Type.FAILED)));
+			.isSubsetOf(List.of(suspected, List.of(MemberChange.JOINED, MemberChange.FAILED)));
 	}
 
 	// M24

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 import io.membership.Addresses;
+import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.MemberState;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
@@ -79,7 +79,7 @@ class MemoryBudgetTests {
 		join(late, first);
 		// until it has gossiped them, too
 		this.cluster.advance(Duration.ofMinutes(5));
-		assertThat(late.metrics().members(MemberState.ALIVE)).isEqualTo(members + 2);
+		assertThat(late.metrics().members(MemberStatus.ALIVE)).isEqualTo(members + 2);
 		assertThat((usedHeap() - before) / members).as("bytes for a member").isLessThan(1000);
 	}
 
@@ -208,7 +208,7 @@ class MemoryBudgetTests {
 			});
 			this.cluster.advance(Duration.ofMinutes(1));
 			assertThat(this.cluster.await(query.result()).acks()).hasSameSizeAs(members);
-			assertThat(members).allMatch((member) -> member.metrics().members(MemberState.ALIVE) == members.size());
+			assertThat(members).allMatch((member) -> member.metrics().members(MemberStatus.ALIVE) == members.size());
 		}
 	}
 

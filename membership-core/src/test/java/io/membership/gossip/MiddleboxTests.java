@@ -6,6 +6,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -109,8 +111,8 @@ class MiddleboxTests {
 	}
 
 	private void assertNeverAccused(SimulatedMember member) {
-		assertThat(this.others).allSatisfy(
-				(other) -> assertThat(other.memberEvents(member.name())).containsExactly(MemberEvent.Type.JOINED));
+		assertThat(this.others)
+			.allSatisfy((other) -> assertThat(other.memberEvents(member.name())).containsExactly(MemberChange.JOINED));
 	}
 
 	private void expectVerdict(SimulatedMember member, Duration within) {

@@ -3,6 +3,7 @@ package io.membership.gossip;
 import java.time.Duration;
 import java.util.List;
 
+import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;

@@ -7,6 +7,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
@@ -147,7 +149,7 @@ class RestartTests {
 					.allMatch((member) -> member.memberlist().member("m5").orElseThrow().metadata().length == 1),
 				Duration.ofSeconds(10));
 		assertThat(this.cluster.running().stream().filter((member) -> member != again))
-			.allSatisfy((member) -> assertThat(member.memberEvents("m5")).doesNotContain(MemberEvent.Type.FAILED));
+			.allSatisfy((member) -> assertThat(member.memberEvents("m5")).doesNotContain(MemberChange.FAILED));
 	}
 
 	/** Only the members that have restarted, too, know the new metadata. */
@@ -184,7 +186,7 @@ class RestartTests {
 	private static int joins(SimulatedMember member) {
 		return (int) member.memberEvents()
 			.stream()
-			.filter((event) -> event.type() == MemberEvent.Type.JOINED
+			.filter((event) -> event.type() == MemberChange.JOINED
 					&& List.of("m3", "m4").contains(event.member().name()))
 			.count();
 	}
@@ -219,7 +221,7 @@ class RestartTests {
 		for (SimulatedMember member : cluster.running()) {
 			for (SimulatedMember other : cluster.running()) {
 				assertThat(member.memberEvents(other.name())).as("%s is told of %s", member.name(), other.name())
-					.filteredOn((type) -> type == MemberEvent.Type.FAILED)
+					.filteredOn((type) -> type == MemberChange.FAILED)
 					.hasSizeLessThanOrEqualTo(1);
 			}
 		}

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 import io.membership.Keyring;
+import io.membership.MemberStatus;
 import io.membership.runtime.DropReason;
 import io.membership.runtime.FrameScanner;
 import io.membership.runtime.Transport;
@@ -20,6 +21,7 @@ import io.membership.wire.CodecSettings;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
 import io.membership.wire.PacketCodec;
+import io.membership.wire.StatusCodes;
 import io.membership.wire.StreamCodec;
 import io.membership.wire.WireException;
 import org.jspecify.annotations.Nullable;
@@ -129,7 +131,7 @@ public final class ScriptedPeer implements TransportHandler {
 	/** The entry of this peer in a push/pull. */
 	public Message.NodeState entry(long incarnation, MemberStatus status) {
 		return new Message.NodeState(this.name, this.address.getAddress().getAddress(), this.address.getPort(), null,
-				incarnation, status.ordinal(), this.vsn);
+				incarnation, StatusCodes.memberlist(status), this.vsn);
 	}
 
 	/** Sends messages in one packet and gives the receiver a moment to handle it. */

@@ -7,6 +7,7 @@ import java.util.List;
 
 import io.membership.ConfigException;
 import io.membership.Keyring;
+import io.membership.ProtocolVersions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package io.membership.gossip;
 import java.time.Duration;
 import java.util.List;
 
+import io.membership.MemberChange;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -50,7 +51,7 @@ class SimultaneousCrashTests {
 		SimulatedMember paused = members.get(5);
 		paused.pause(Duration.ofSeconds(3));
 		cluster.advance(Duration.ofSeconds(30));
-		assertThat(members.get(0).memberEvents(paused.name())).doesNotContain(MemberEvent.Type.FAILED);
+		assertThat(members.get(0).memberEvents(paused.name())).doesNotContain(MemberChange.FAILED);
 	}
 
 }

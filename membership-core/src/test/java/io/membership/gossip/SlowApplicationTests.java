@@ -9,7 +9,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-import io.membership.gossip.MemberEvent.Type;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.netty.NettyTransportFactory;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -199,7 +201,7 @@ class SlowApplicationTests {
 		assertThat(told).filteredOn((event) -> event.member().name().equals("flap"))
 			.last()
 			.extracting(MemberEvent::type)
-			.isEqualTo(Type.JOINED);
+			.isEqualTo(MemberChange.JOINED);
 		assertThat(told.size()).isLessThan(300);
 		assertThat(a.memberlist().metrics().listeners().depth()).isZero();
 	}

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.CRC32;
 
 import io.membership.Keyring;
+import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.runtime.DropReason;

@@ -9,17 +9,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.ConflictDelegate;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.EventDelegate;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.PingDelegate;
-import io.membership.gossip.ProtocolVersions;
 import io.membership.gossip.UserDelegate;
 import io.membership.runtime.TransportFactory;
 import io.membership.testing.Eventually;
@@ -86,7 +86,7 @@ final class JavaPeer implements Peer, EventDelegate, UserDelegate, ConflictDeleg
 	@Override
 	public String stateOf(String name) {
 		return this.memberlist.member(name).map((member) -> switch (member.status()) {
-			case ALIVE -> "alive";
+			case ALIVE, LEAVING -> "alive";
 			case SUSPECT -> "suspect";
 			case FAILED -> "dead";
 			case LEFT -> "left";
@@ -117,7 +117,7 @@ final class JavaPeer implements Peer, EventDelegate, UserDelegate, ConflictDeleg
 			.map((event) -> switch (event.type()) {
 				case JOINED -> "join";
 				case UPDATED -> "update";
-				case LEFT -> "left";
+				case LEFT, REAPED -> "left";
 				case FAILED -> "dead";
 				case SUSPECTED -> "suspect";
 				case RECOVERED -> "recovered";

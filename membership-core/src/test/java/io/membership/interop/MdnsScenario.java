@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
+import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterMember;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.netty.NettyTransportFactory;
 import io.membership.seeds.MdnsDiscovery;

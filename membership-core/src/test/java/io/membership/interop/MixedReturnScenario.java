@@ -14,10 +14,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.membership.Addresses;
+import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMember;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.runtime.TransportFactory;
 import io.membership.testing.SeenMember;
@@ -154,11 +154,11 @@ final class MixedReturnScenario implements AutoCloseable {
 	}
 
 	private void received(ClusterEvent event) {
-		if (event instanceof ClusterEvent.Membership change) {
+		if (event instanceof ClusterEvent.MembersChanged change && !change.type().isSuspicion()) {
 			change.members()
 				.stream()
 				.filter((member) -> member.name().equals(GUEST))
-				.forEach((member) -> this.told.add(change.type().name().toLowerCase(Locale.ROOT)));
+				.forEach((member) -> this.told.add(change.type().serfName().replace("member-", "")));
 		}
 	}
 
@@ -166,7 +166,7 @@ final class MixedReturnScenario implements AutoCloseable {
 		eventually(() -> {
 			ClusterMember seen = java.member(GUEST).orElse(null);
 			assertThat(seen).as("%s: java sees", this).isNotNull();
-			assertThat(seen.state().text() + " " + Addresses.format(seen.address())).as("%s: java sees", this)
+			assertThat(seen.status().serfName() + " " + Addresses.format(seen.address())).as("%s: java sees", this)
 				.isEqualTo(status + " " + address);
 			for (SerfAgent agent : List.of(one, two)) {
 				SeenMember other = agent.members().get(GUEST);

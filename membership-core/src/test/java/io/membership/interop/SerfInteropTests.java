@@ -12,12 +12,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
 import io.membership.channel.MessageChannel;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberState;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
@@ -103,7 +103,7 @@ class SerfInteropTests {
 
 		assertThat(two.serf().run("leave")).contains("Graceful leave complete");
 		two.process().awaitEnd();
-		eventually(() -> assertThat(this.cluster.member("two").orElseThrow().state()).isEqualTo(MemberState.LEFT));
+		eventually(() -> assertThat(this.cluster.member("two").orElseThrow().status()).isEqualTo(MemberStatus.LEFT));
 		result(this.cluster.leave(), "the leave");
 		eventually(() -> assertThat(one.serf().run("members")).containsPattern("java.*left"));
 		assertThat(one.log()).doesNotContain("[ERR]");
@@ -137,10 +137,10 @@ class SerfInteropTests {
 		result(this.cluster.join(List.of(one.address(), two.address()), false), "the join");
 		eventually(() -> assertThat(one.serf().run("members")).contains("java", "two"));
 		two.kill();
-		eventually(() -> assertThat(this.cluster.member("two").orElseThrow().state()).isEqualTo(MemberState.FAILED));
+		eventually(() -> assertThat(this.cluster.member("two").orElseThrow().status()).isEqualTo(MemberStatus.FAILED));
 		eventually(() -> assertThat(one.serf().run("members")).containsPattern("two.*failed"));
 		one.serf().run("force-leave", "two");
-		eventually(() -> assertThat(this.cluster.member("two").orElseThrow().state()).isEqualTo(MemberState.LEFT));
+		eventually(() -> assertThat(this.cluster.member("two").orElseThrow().status()).isEqualTo(MemberStatus.LEFT));
 	}
 
 	@Test

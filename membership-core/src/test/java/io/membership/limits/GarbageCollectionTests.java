@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.membership.Addresses;
+import io.membership.MemberChange;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.MemberEventType;
 import io.membership.netty.NettyTransportFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,7 +49,7 @@ class GarbageCollectionTests {
 		Cluster started = Cluster.create(ClusterConfig.of(SmallMember.config(name, "")),
 				NettyTransportFactory.shared());
 		started.subscribe((event) -> {
-			if (event instanceof ClusterEvent.Membership change && change.type() == MemberEventType.FAILED) {
+			if (event instanceof ClusterEvent.MembersChanged change && change.type() == MemberChange.FAILED) {
 				change.members().forEach((member) -> this.failures.add(member.name()));
 			}
 		});

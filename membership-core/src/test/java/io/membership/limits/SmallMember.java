@@ -13,11 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import io.membership.ClusterMember;
 import io.membership.Keyring;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberState;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
 import io.membership.netty.NettyTransportFactory;
@@ -69,7 +68,7 @@ public final class SmallMember {
 	static String alive(Cluster cluster) {
 		return cluster.members()
 			.stream()
-			.filter((member) -> member.state() == MemberState.ALIVE)
+			.filter((member) -> member.status().isAliveOrSuspect())
 			.map(ClusterMember::name)
 			.sorted()
 			.collect(Collectors.joining(" "));

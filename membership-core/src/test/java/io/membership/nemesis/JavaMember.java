@@ -8,10 +8,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.membership.MemberChange;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.MemberEventType;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.netty.NettyTransportFactory;
 
@@ -49,21 +49,20 @@ public final class JavaMember {
 		if (event instanceof ClusterEvent.User user) {
 			System.out.println("Received event: user-event: " + user.name());
 		}
-		else if (event instanceof ClusterEvent.Suspicion suspicion) {
-			System.out.println("suspect=" + suspicion.member().suspect() + " " + suspicion.member().name());
-		}
-		else if (event instanceof ClusterEvent.Membership change) {
-			change.members().forEach((member) -> System.out.println(word(change.type()) + ": " + member.name()));
+		else if (event instanceof ClusterEvent.MembersChanged change) {
+			change.members().forEach((member) -> System.out.println(word(change.type()) + " " + member.name()));
 		}
 	}
 
-	private static String word(MemberEventType type) {
+	private static String word(MemberChange type) {
 		return switch (type) {
-			case JOIN -> "EventMemberJoin";
-			case FAILED -> "EventMemberFailed";
-			case LEAVE -> "EventMemberLeave";
-			case UPDATE -> "EventMemberUpdate";
-			case REAP -> "EventMemberReap";
+			case JOINED -> "EventMemberJoin:";
+			case FAILED -> "EventMemberFailed:";
+			case LEFT -> "EventMemberLeave:";
+			case UPDATED -> "EventMemberUpdate:";
+			case SUSPECTED -> "suspect=true";
+			case RECOVERED -> "suspect=false";
+			case REAPED -> "EventMemberReap:";
 		};
 	}
 

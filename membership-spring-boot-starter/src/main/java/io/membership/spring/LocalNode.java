@@ -7,13 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberState;
 import io.membership.cluster.coordinate.Coordinate;
 import io.membership.coordination.Coordination;
 import io.membership.coordination.QuorumConfig;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.Memberlist;
 import org.jspecify.annotations.Nullable;
 
@@ -269,11 +268,11 @@ public sealed interface LocalNode {
 
 		@Override
 		public Counts counts() {
-			return new Counts(count(MemberState.ALIVE), memberlist().count(MemberStatus.SUSPECT),
-					count(MemberState.LEAVING), count(MemberState.LEFT), count(MemberState.FAILED));
+			return new Counts(count(MemberStatus.ALIVE), memberlist().count(MemberStatus.SUSPECT),
+					count(MemberStatus.LEAVING), count(MemberStatus.LEFT), count(MemberStatus.FAILED));
 		}
 
-		private int count(MemberState state) {
+		private int count(MemberStatus state) {
 			return this.serf.metrics().members(state);
 		}
 

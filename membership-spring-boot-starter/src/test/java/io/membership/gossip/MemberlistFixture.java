@@ -12,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.Subscription;
 import io.membership.channel.MemberChannelMetrics;
 import io.membership.gossip.MemberlistMetrics.Counter;

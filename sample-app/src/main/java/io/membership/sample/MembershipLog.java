@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import io.membership.ClusterMember;
 import io.membership.SafeText;
-import io.membership.cluster.ClusterMember;
 import io.membership.spring.LocalNode;
 import io.membership.spring.LocalNodes;
 import io.membership.spring.event.MemberFailedEvent;
@@ -108,7 +108,7 @@ class MembershipLog {
 	}
 
 	private static String status(ClusterMember member) {
-		return member.suspect() ? "suspect" : member.state().text();
+		return member.suspect() ? "suspect" : member.status().serfName();
 	}
 
 	private static String shortened(List<String> names) {

@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 import io.membership.Addresses;
+import io.membership.ClusterMember;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMember;
 import io.membership.cluster.ReceivedQuery;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,7 @@ record Invocation(String label, Map<String, String> environment, byte[] input, @
 		environment.put("SERF_SELF_NAME", clean(selfName));
 		environment.put("SERF_SELF_ROLE", clean(selfTags.getOrDefault(ROLE, "")));
 		selfTags.forEach((tag, value) -> environment.putIfAbsent(tagVariable(tag), clean(value)));
-		if (event instanceof ClusterEvent.Membership membership) {
+		if (event instanceof ClusterEvent.MembersChanged membership) {
 			String type = membership.type().serfName();
 			environment.put("SERF_EVENT", type);
 			String lines = membership.members().stream().map(Invocation::line).collect(Collectors.joining());

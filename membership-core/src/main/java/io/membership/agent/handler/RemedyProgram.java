@@ -3,8 +3,8 @@ package io.membership.agent.handler;
 import java.io.IOException;
 import java.util.List;
 
+import io.membership.ClusterMember;
 import io.membership.Internal;
-import io.membership.cluster.ClusterMember;
 
 /**
  * Runs an external program for a remediation step, with the same command syntax,

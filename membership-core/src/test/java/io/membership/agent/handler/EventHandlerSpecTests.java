@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.cluster.MemberEventType;
+import io.membership.MemberChange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,8 +25,8 @@ class EventHandlerSpecTests {
 	void whatIsBeforeTheFirstEqualsSignIsTheFilter() {
 		EventHandlerSpec spec = EventHandlerSpec.parse("member-join,member-leave=./run --level=3");
 		assertThat(spec.script()).isEqualTo("./run --level=3");
-		assertThat(spec.filter().matches(MemberEventType.LEAVE)).isTrue();
-		assertThat(spec.filter().matches(MemberEventType.FAILED)).isFalse();
+		assertThat(spec.filter().matches(MemberChange.LEFT)).isTrue();
+		assertThat(spec.filter().matches(MemberChange.FAILED)).isFalse();
 		assertThat(EventHandlerSpec.parse("user:deploy=d").filter().matchesUser("deploy")).isTrue();
 		assertThat(EventHandlerSpec.parse("query:load=uptime").filter().matchesQuery("load")).isTrue();
 		assertThat(EventHandlerSpec.parse("=any").filter().terms()).containsExactly("*:");

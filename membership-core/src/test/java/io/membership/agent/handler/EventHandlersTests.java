@@ -22,12 +22,12 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.membership.ClusterMember;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberEventType;
-import io.membership.cluster.MemberState;
 import io.membership.cluster.ReceivedQuery;
-import io.membership.gossip.ProtocolVersions;
 import io.membership.testing.Json;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -91,14 +91,14 @@ class EventHandlersTests {
 		handlers.clusterEvent(joined(member("ag-a", Map.of())));
 		handlers.clusterEvent(joined(member("ag-b", Map.of("role", "db", "dc", "x")), web));
 		this.selfTags = new TreeMap<>(tags);
-		handlers.clusterEvent(members(MemberEventType.UPDATE, self));
+		handlers.clusterEvent(members(MemberChange.UPDATED, self));
 		handlers.clusterEvent(user(1, "deploy", bytes("v1")));
 		handlers.clusterEvent(user(3, "nocoal", new byte[] { 0, (byte) 255, 1 }));
 		handlers.clusterEvent(user(2, "deploy", bytes("payload-1")));
-		handlers.clusterEvent(members(MemberEventType.UPDATE, self));
-		handlers.clusterEvent(members(MemberEventType.FAILED, web));
-		handlers.clusterEvent(members(MemberEventType.REAP, web));
-		handlers.clusterEvent(members(MemberEventType.LEAVE, self));
+		handlers.clusterEvent(members(MemberChange.UPDATED, self));
+		handlers.clusterEvent(members(MemberChange.FAILED, web));
+		handlers.clusterEvent(members(MemberChange.REAPED, web));
+		handlers.clusterEvent(members(MemberChange.LEFT, self));
 		eventually().untilAsserted(() -> assertThat(Files.readString(out)).isEqualTo(serfsOwn()));
 	}
 
@@ -356,7 +356,7 @@ class EventHandlersTests {
 			.mapToObj((i) -> member("member-with-a-long-name-" + i, Map.of("tag", "x".repeat(100))))
 			.toList();
 		EventHandlers handlers = handlers(SHELL, "*=sleep 600 & echo $! > " + pid + "; echo $SERF_EVENT >> " + out);
-		handlers.clusterEvent(new ClusterEvent.Membership(MemberEventType.JOIN, many));
+		handlers.clusterEvent(new ClusterEvent.MembersChanged(MemberChange.JOINED, many));
 		handlers.clusterEvent(user(1, "x", bytes("")));
 		try {
 			expect(out, "member-join\nuser\n");
@@ -387,7 +387,7 @@ class EventHandlersTests {
 		EventHandlers handlers = handlers(SHELL, "member-leave,user:deploy=echo a >> " + out, "query=echo b >> " + out,
 				"member-join=echo c >> " + out);
 		handlers.clusterEvent(user(1, "other", bytes("")));
-		handlers.clusterEvent(members(MemberEventType.UPDATE, member("m", Map.of())));
+		handlers.clusterEvent(members(MemberChange.UPDATED, member("m", Map.of())));
 		handlers.clusterEvent(new ClusterEvent.NameConflict("m", new InetSocketAddress("127.0.0.1", 1), 1, 1, false));
 		handlers.clusterEvent(user(1, "deploy", bytes("")));
 		expect(out, "a\n");
@@ -460,11 +460,11 @@ class EventHandlersTests {
 	}
 
 	private static ClusterEvent joined(ClusterMember... members) {
-		return members(MemberEventType.JOIN, members);
+		return members(MemberChange.JOINED, members);
 	}
 
-	private static ClusterEvent members(MemberEventType type, ClusterMember... members) {
-		return new ClusterEvent.Membership(type, List.of(members));
+	private static ClusterEvent members(MemberChange type, ClusterMember... members) {
+		return new ClusterEvent.MembersChanged(type, List.of(members));
 	}
 
 	private static ClusterEvent user(long time, String name, byte[] payload) {
@@ -473,7 +473,7 @@ class EventHandlersTests {
 
 	private static ClusterMember member(String name, Map<String, String> tags) {
 		return new ClusterMember(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), 7946), tags,
-				MemberState.ALIVE, false, Instant.EPOCH, 1, new ProtocolVersions(1, 5, 2, 2, 5, 5), null);
+				MemberStatus.ALIVE, false, Instant.EPOCH, 1, new ProtocolVersions(1, 5, 2, 2, 5, 5), null);
 	}
 
 	private static byte[] bytes(String text) {

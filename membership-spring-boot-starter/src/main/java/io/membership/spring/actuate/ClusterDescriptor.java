@@ -3,8 +3,8 @@ package io.membership.spring.actuate;
 import java.util.List;
 
 import io.membership.Addresses;
+import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterMember;
 import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.ClusterMetrics.Gauge;
 import io.membership.coordination.QuorumStatus;
@@ -53,7 +53,7 @@ public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int t
 
 		static Self of(Memberlist memberlist) {
 			Member self = memberlist.localMember();
-			return new Self(self.name(), Addresses.format(self.address()), ClusterMember.of(self).state().text(),
+			return new Self(self.name(), Addresses.format(self.address()), ClusterMember.of(self).status().serfName(),
 					self.incarnation(), memberlist.healthScore());
 		}
 

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberState;
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
 import io.membership.spring.LocalNode;
 import io.membership.spring.LocalNodes;
 import io.membership.spring.actuate.ClusterEndpoint.ForgetDescriptor.Outcome;
@@ -34,8 +34,8 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 
 	private static final String SUSPECT = "suspect";
 
-	private static final List<String> STATUSES = List.of(MemberState.ALIVE.text(), SUSPECT, MemberState.LEAVING.text(),
-			MemberState.LEFT.text(), MemberState.FAILED.text());
+	private static final List<String> STATUSES = List.of(MemberStatus.ALIVE.serfName(), SUSPECT,
+			MemberStatus.LEAVING.serfName(), MemberStatus.LEFT.serfName(), MemberStatus.FAILED.serfName());
 
 	private final LocalNodes nodes;
 
@@ -74,7 +74,7 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 		return ClusterDescriptor.of(node,
 				node.members()
 					.stream()
-					.filter((member) -> statuses.contains(member.state().text())
+					.filter((member) -> statuses.contains(member.status().serfName())
 							|| (member.suspect() && statuses.contains(SUSPECT)))
 					.filter((member) -> TagFilter.matches(tags, member.tags()))
 					.map((member) -> MemberDescriptor.of(node, member, this.sanitizer))
@@ -112,14 +112,14 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 		if (member.isEmpty()) {
 			return new ForgetDescriptor(Outcome.UNKNOWN, "There is no member with this name.");
 		}
-		if (!member.get().state().isPresent()
+		if (!member.get().status().isPresent()
 				&& Waiting.of(node.forget(member.get().name()), "The member could not be forgotten")) {
 			return new ForgetDescriptor(Outcome.FORGOTTEN, "The member was forgotten.");
 		}
 		// looked up again, because it may have come back or gone meanwhile
 		return node.member(member.get().name())
 			.map((now) -> new ForgetDescriptor(Outcome.REFUSED,
-					"The member is " + now.state().text()
+					"The member is " + now.status().serfName()
 							+ "; only a failed or left one other than this member itself can be forgotten."))
 			.orElseGet(() -> new ForgetDescriptor(Outcome.UNKNOWN, "There is no member with this name any more."));
 	}

@@ -3,10 +3,10 @@ package io.membership.spring.actuate;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
+import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterMetrics.Counter;
 import io.membership.cluster.LifecycleState;
-import io.membership.cluster.MemberState;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistMetrics;
@@ -75,7 +75,7 @@ public final class ClusterHealthIndicator extends AbstractHealthIndicator implem
 			builder.down();
 		}
 		builder.withDetail("memberState", cluster.state().text())
-			.withDetail("left", cluster.metrics().members(MemberState.LEFT))
+			.withDetail("left", cluster.metrics().members(MemberStatus.LEFT))
 			.withDetail("nameConflicts", cluster.metrics().count(Counter.NAME_CONFLICTS))
 			.withDetail("snapshotErrors", cluster.metrics().count(Counter.SNAPSHOT_ERRORS));
 	}

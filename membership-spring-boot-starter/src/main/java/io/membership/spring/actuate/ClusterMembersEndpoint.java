@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
 
+import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterMember;
 import io.membership.gossip.JoinResult;
 import io.membership.spring.Clusters;
 import org.jspecify.annotations.Nullable;
@@ -86,9 +86,10 @@ public final class ClusterMembersEndpoint implements AopInfrastructureBean {
 		if (member == null) {
 			return new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND);
 		}
-		if (member.state().isPresent()) {
+		if (member.status().isPresent()) {
 			return new WebEndpointResponse<>(new ErrorDescriptor(
-					"The member is " + member.state().text() + " and would refute its removal.", List.of()), CONFLICT);
+					"The member is " + member.status().serfName() + " and would refute its removal.", List.of()),
+					CONFLICT);
 		}
 		try {
 			Waiting.of(chosen.forceLeave(member.name(), Boolean.TRUE.equals(prune)), "The member was not removed");

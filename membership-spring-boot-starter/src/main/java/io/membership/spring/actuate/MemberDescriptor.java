@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.stream.DoubleStream;
 
 import io.membership.Addresses;
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 import io.membership.gossip.Member;
 import io.membership.spring.LocalNode;
 import org.jspecify.annotations.Nullable;
@@ -58,12 +58,12 @@ public record MemberDescriptor(String name, String address, String status, boole
 		int protocol = member.versions().protocolCurrent();
 		if (node.cluster().isEmpty()) {
 			PayloadText metadata = (gossip != null) ? PayloadText.of(gossip.metadata()) : null;
-			return new MemberDescriptor(member.name(), Addresses.format(member.address()), member.state().text(),
+			return new MemberDescriptor(member.name(), Addresses.format(member.address()), member.status().serfName(),
 					member.suspect(), member.since(), incarnation, protocol,
 					(metadata != null) ? metadata.text() : null, (metadata != null) ? metadata.encoding() : null, null,
 					null, null, null, null, null);
 		}
-		return new MemberDescriptor(member.name(), Addresses.format(member.address()), member.state().text(),
+		return new MemberDescriptor(member.name(), Addresses.format(member.address()), member.status().serfName(),
 				member.suspect(), member.since(), incarnation, protocol, null, null, sanitizer.sanitize(member.tags()),
 				member.statusTime(), member.versions().delegateCurrent(), member.reapAt(),
 				node.roundTrip(member.name()).map((time) -> time.toNanos() / NANOS_PER_MILLI).orElse(null), null);

@@ -2,7 +2,7 @@ package io.membership.spring.event;
 
 import java.util.List;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 import io.membership.spring.LocalNode;
 
 /**

@@ -1,6 +1,6 @@
 package io.membership.spring.event;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 import io.membership.spring.LocalNode;
 
 /**

@@ -2,10 +2,9 @@ package io.membership.spring.event;
 
 import java.util.Optional;
 
+import io.membership.ClusterMember;
+import io.membership.MemberChange;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberEventType;
-import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
 import io.membership.spring.LocalNode;
 
@@ -67,7 +66,7 @@ public abstract sealed class MembershipEvent extends ApplicationEvent permits Me
 		return (LocalNode) getSource();
 	}
 
-	static MembershipEvent of(MemberEvent.Type type, LocalNode source, ClusterMember member) {
+	static MembershipEvent of(MemberChange type, LocalNode source, ClusterMember member) {
 		return switch (type) {
 			case JOINED -> new MemberJoinedEvent(source, member);
 			case UPDATED -> new MemberUpdatedEvent(source, member);
@@ -75,24 +74,7 @@ public abstract sealed class MembershipEvent extends ApplicationEvent permits Me
 			case FAILED -> new MemberFailedEvent(source, member);
 			case SUSPECTED -> new MemberSuspectedEvent(source, member);
 			case RECOVERED -> new MemberRecoveredEvent(source, member);
-		};
-	}
-
-	/**
-	 * Creates the event for a change of suspicion, for which Serf has no member event of
-	 * its own.
-	 */
-	static MembershipEvent ofSuspicion(LocalNode source, ClusterMember member) {
-		return member.suspect() ? new MemberSuspectedEvent(source, member) : new MemberRecoveredEvent(source, member);
-	}
-
-	static MembershipEvent of(MemberEventType type, LocalNode source, ClusterMember member) {
-		return switch (type) {
-			case JOIN -> new MemberJoinedEvent(source, member);
-			case UPDATE -> new MemberUpdatedEvent(source, member);
-			case LEAVE -> new MemberLeftEvent(source, member);
-			case FAILED -> new MemberFailedEvent(source, member);
-			case REAP -> new MemberReapedEvent(source, member);
+			case REAPED -> new MemberReapedEvent(source, member);
 		};
 	}
 

@@ -3,11 +3,11 @@ package io.membership.spring.event;
 import java.util.Set;
 import java.util.function.Supplier;
 
+import io.membership.ClusterMember;
 import io.membership.Internal;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterListener;
-import io.membership.cluster.ClusterMember;
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.MemberlistListener;
 import io.membership.spring.LocalNode;
@@ -71,20 +71,17 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 	private void subscribe(LocalNode node, Cluster cluster) {
 		ClusterListener listener = (event) -> publish(node, cluster, event);
 		add(cluster.subscribePaused(listener,
-				Set.of(ClusterEvent.Membership.class, ClusterEvent.Suspicion.class, ClusterEvent.NameConflict.class)));
+				Set.of(ClusterEvent.MembersChanged.class, ClusterEvent.NameConflict.class)));
 		add(cluster.subscribePaused(listener, Set.of(ClusterEvent.User.class)));
 		add(cluster.subscribePaused((event) -> onQueryThread(() -> publish(node, cluster, event)),
 				Set.of(ClusterEvent.Query.class)));
 	}
 
 	private void publish(LocalNode node, Cluster cluster, ClusterEvent event) {
-		if (event instanceof ClusterEvent.Membership change) {
+		if (event instanceof ClusterEvent.MembersChanged change) {
 			for (ClusterMember member : change.members()) {
 				publish(node, MembershipEvent.of(change.type(), node, member));
 			}
-		}
-		else if (event instanceof ClusterEvent.Suspicion suspicion) {
-			publish(node, MembershipEvent.ofSuspicion(node, suspicion.member()));
 		}
 		else if (event instanceof ClusterEvent.User user) {
 			publish(node, new UserEvent(cluster, node.clusterName(), user));

@@ -2,7 +2,7 @@ package io.membership.spring.event;
 
 import java.util.Optional;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 import io.membership.coordination.CoordinationEvent;
 import io.membership.spring.LocalNode;
 

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.MemberStatus;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistFixture;
 import io.membership.spring.LocalNodes;

@@ -14,8 +14,8 @@ import java.util.Map;
 
 import com.jayway.jsonpath.JsonPath;
 import io.membership.Keyring;
+import io.membership.MemberStatus;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistFixture;

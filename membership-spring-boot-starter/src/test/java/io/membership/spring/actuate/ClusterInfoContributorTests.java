@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.Keyring;
-import io.membership.gossip.MemberStatus;
+import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistFixture;
 import io.membership.spring.LocalNodes;

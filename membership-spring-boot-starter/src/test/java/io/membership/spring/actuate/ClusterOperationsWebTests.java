@@ -173,7 +173,7 @@ class ClusterOperationsWebTests {
 			assertThat(delete("/actuator/cluster" + query).statusCode()).as("a present member").isEqualTo(409);
 			result(other.leave(), "the leave");
 		}
-		await("the leave").until(() -> !this.cluster.member(name).orElseThrow().state().isPresent());
+		await("the leave").until(() -> !this.cluster.member(name).orElseThrow().status().isPresent());
 		assertThat(delete("/actuator/clustermembers" + query + "&prune=true").statusCode()).isEqualTo(204);
 		await("the end of the member").until(() -> {
 			delete("/actuator/cluster" + query);

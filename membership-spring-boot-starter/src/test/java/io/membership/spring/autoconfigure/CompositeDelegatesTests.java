@@ -5,12 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.gossip.BroadcastDelegate;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.GossipObserver;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MemberlistFixture;
 import io.membership.gossip.MetadataDelegate;
 import io.membership.gossip.UserDelegate;
@@ -82,7 +83,7 @@ class CompositeDelegatesTests {
 			throw new IllegalArgumentException("broken");
 		}, (event) -> this.told.add("3")));
 		assertThatIllegalArgumentException()
-			.isThrownBy(() -> delegate.memberEvent(new MemberEvent(MemberEvent.Type.JOINED, this.member)))
+			.isThrownBy(() -> delegate.memberEvent(new MemberEvent(MemberChange.JOINED, this.member)))
 			.withMessage("broken");
 		assertThat(this.told).containsExactly("1", "3");
 	}

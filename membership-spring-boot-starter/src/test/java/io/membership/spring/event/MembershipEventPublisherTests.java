@@ -12,15 +12,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
+import io.membership.ClusterMember;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterListener;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberEventType;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistFixture;
 import io.membership.gossip.MemberlistListener;
@@ -85,10 +85,10 @@ class MembershipEventPublisherTests {
 	@Test
 	void everyKindOfEventHasItsOwnClass() {
 		this.context.refresh();
-		for (MemberEvent.Type type : MemberEvent.Type.values()) {
+		for (MemberChange type : MemberChange.values()) {
 			happens(type);
 		}
-		delivered(MemberEvent.Type.values().length);
+		delivered(MemberChange.values().length);
 		assertThat(this.received).hasExactlyElementsOfTypes(MemberJoinedEvent.class, MemberUpdatedEvent.class,
 				MemberLeftEvent.class, MemberFailedEvent.class, MemberSuspectedEvent.class, MemberRecoveredEvent.class);
 		assertThat(this.received).allSatisfy((event) -> {
@@ -122,9 +122,9 @@ class MembershipEventPublisherTests {
 
 	@Test
 	void whatHappensBeforeTheContextIsReadyArrivesAfterwardsInOrder() {
-		happens(MemberEvent.Type.JOINED);
+		happens(MemberChange.JOINED);
 		arrives(new byte[1]);
-		happens(MemberEvent.Type.FAILED);
+		happens(MemberChange.FAILED);
 		assertThat(this.received).isEmpty();
 		this.context.refresh();
 		await("the events").until(() -> this.received.size() == 3);
@@ -140,7 +140,7 @@ class MembershipEventPublisherTests {
 			blocked.countDown();
 			awaitUninterruptibly(unblock);
 		});
-		happens(MemberEvent.Type.JOINED);
+		happens(MemberChange.JOINED);
 		this.context.refresh();
 		open(blocked, "the listener to be called");
 		unblock.countDown();
@@ -150,7 +150,7 @@ class MembershipEventPublisherTests {
 	void nothingArrivesAfterTheContextHasBegunToClose() {
 		this.context.refresh();
 		this.context.close();
-		happens(MemberEvent.Type.LEFT);
+		happens(MemberChange.LEFT);
 		arrives(new byte[1]);
 		assertThat(this.memberlist.metrics().listeners().depth()).isZero();
 		assertThat(this.received).isEmpty();
@@ -158,9 +158,9 @@ class MembershipEventPublisherTests {
 
 	@Test
 	void nothingArrivesWhenTheContextNeverBecomesReady() {
-		happens(MemberEvent.Type.JOINED);
+		happens(MemberChange.JOINED);
 		this.publisher.destroy();
-		happens(MemberEvent.Type.FAILED);
+		happens(MemberChange.FAILED);
 		assertThat(this.received).isEmpty();
 	}
 
@@ -170,14 +170,14 @@ class MembershipEventPublisherTests {
 		GenericApplicationContext child = new GenericApplicationContext(this.context);
 		child.refresh();
 		child.close();
-		happens(MemberEvent.Type.JOINED);
+		happens(MemberChange.JOINED);
 		delivered(1);
 		assertThat(this.received).hasSize(1);
 	}
 
 	@Test
 	void aListenerThatThrowsIsCountedAndKeepsNoEventFromTheOthers() {
-		List<MemberEvent.Type> order = List.of(MemberEvent.Type.SUSPECTED, MemberEvent.Type.RECOVERED);
+		List<MemberChange> order = List.of(MemberChange.SUSPECTED, MemberChange.RECOVERED);
 		this.context.addApplicationListener((ApplicationListener<MemberSuspectedEvent>) (event) -> {
 			throw new IllegalStateException("of the application");
 		});
@@ -196,7 +196,7 @@ class MembershipEventPublisherTests {
 		AtomicReference<ClusterListener> listener = new AtomicReference<>();
 		given(cluster.subscribePaused(any(), any())).willAnswer((call) -> {
 			Set<?> kinds = call.getArgument(1);
-			if (kinds.contains(ClusterEvent.Membership.class)) {
+			if (kinds.contains(ClusterEvent.MembersChanged.class)) {
 				listener.set(call.getArgument(0));
 			}
 			return mock(Subscription.class);
@@ -210,13 +210,13 @@ class MembershipEventPublisherTests {
 		this.context.refresh();
 		ClusterMember first = ClusterMember.of(MemberlistFixture.member("first", MemberStatus.ALIVE));
 		ClusterMember second = ClusterMember.of(MemberlistFixture.member("second", MemberStatus.ALIVE));
-		listener.get().clusterEvent(new ClusterEvent.Membership(MemberEventType.JOIN, List.of(first, second)));
+		listener.get().clusterEvent(new ClusterEvent.MembersChanged(MemberChange.JOINED, List.of(first, second)));
 		assertThat(this.received).extracting((event) -> ((MembershipEvent) event).getMember())
 			.containsExactly(first, second);
 		assertThat(this.memberlist.metrics().listeners().errors()).isEqualTo(2);
 	}
 
-	private void happens(MemberEvent.Type type) {
+	private void happens(MemberChange type) {
 		this.subscribers.tell((listener) -> listener.memberEvent(new MemberEvent(type, this.member)));
 	}
 

@@ -10,9 +10,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
+import io.membership.MemberStatus;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;

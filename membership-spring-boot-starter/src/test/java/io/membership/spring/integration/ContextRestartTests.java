@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import io.membership.MemberStatus;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.MemberState;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.Clusters;
 import io.membership.spring.OnUserEvent;
@@ -58,11 +58,11 @@ class ContextRestartTests {
 		restarts.stop();
 		assertThat(cluster.memberlist().isRunning()).isFalse();
 		assertThat(wan.memberlist().isRunning()).isFalse();
-		await("the leave").until(() -> stateSeenBy(stays) == MemberState.LEFT);
+		await("the leave").until(() -> stateSeenBy(stays) == MemberStatus.LEFT);
 		assertThat(seenByOther.instances("restarts")).isEmpty();
 
 		restarts.start();
-		await("the return").until(() -> stateSeenBy(stays) == MemberState.ALIVE);
+		await("the return").until(() -> stateSeenBy(stays) == MemberStatus.ALIVE);
 		await("the service").until(() -> seenByOther.passing("restarts").size() == 1);
 		assertThat(seenByOther.passing("restarts").get(0).service().port()).isEqualTo(port(restarts));
 		assertThat(health(restarts).statusCode()).isEqualTo(200);
@@ -75,8 +75,8 @@ class ContextRestartTests {
 		assertThat(application.joined).containsOnlyOnce("stays").endsWith("restarts");
 	}
 
-	private static MemberState stateSeenBy(ConfigurableApplicationContext context) {
-		return context.getBean(Cluster.class).member("restarts").orElseThrow().state();
+	private static MemberStatus stateSeenBy(ConfigurableApplicationContext context) {
+		return context.getBean(Cluster.class).member("restarts").orElseThrow().status();
 	}
 
 	private static String address(ConfigurableApplicationContext context) {

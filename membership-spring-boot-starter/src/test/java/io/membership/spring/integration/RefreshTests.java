@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import io.membership.ClusterMember;
 import io.membership.Keyring;
 import io.membership.channel.StateChannel;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterMember;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

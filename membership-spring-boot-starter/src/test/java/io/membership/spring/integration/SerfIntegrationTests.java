@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberState;
 import io.membership.cluster.QueryAnswer;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.Clusters;
@@ -72,7 +72,7 @@ class SerfIntegrationTests {
 				assertThat(event.getMember().tags()).containsEntry("role", "web");
 				assertThat(event.getClusterName()).isEqualTo("primary");
 				assertThat(event.getCluster()).contains(cluster(second));
-				assertThat(event.getMember().state().isPresent()).isTrue();
+				assertThat(event.getMember().status().isPresent()).isTrue();
 			}));
 
 		cluster(first).updateTags(Map.of("role", "batch")).join();
@@ -94,7 +94,9 @@ class SerfIntegrationTests {
 		second.close();
 		eventually(() -> assertThat(events(first, MemberLeftEvent.class)).filteredOn(named("second")).hasSize(1));
 		assertThat(events(first, MemberFailedEvent.class)).isEmpty();
-		assertThat(cluster(first).member("second")).get().extracting(ClusterMember::state).isEqualTo(MemberState.LEFT);
+		assertThat(cluster(first).member("second")).get()
+			.extracting(ClusterMember::status)
+			.isEqualTo(MemberStatus.LEFT);
 
 		assertThat(cluster(first).forget("second").join()).isTrue();
 		eventually(() -> assertThat(events(first, MemberReapedEvent.class)).filteredOn(named("second")).hasSize(1));
@@ -111,8 +113,8 @@ class SerfIntegrationTests {
 				() -> assertThat(events(first, MemberSuspectedEvent.class)).filteredOn(named("second"))
 					.hasSize(1)
 					.allSatisfy((event) -> assertThat(event.getMember())
-						.extracting(ClusterMember::state, ClusterMember::suspect)
-						.containsExactly(MemberState.ALIVE, true)));
+						.extracting(ClusterMember::status, ClusterMember::suspect)
+						.containsExactly(MemberStatus.SUSPECT, true)));
 		eventually(() -> assertThat(events(first, MemberFailedEvent.class)).filteredOn(named("second")).hasSize(1));
 		assertThat(events(first, MemberRecoveredEvent.class)).isEmpty();
 		assertThat(events(first, MemberLeftEvent.class)).isEmpty();

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.membership.Addresses;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.MemberEventType;
-import io.membership.cluster.MemberState;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.netty.NettyTransportFactory;
 import io.membership.testing.ApplicationProcess;
@@ -38,7 +38,7 @@ class TerminationTests {
 	@TempDir
 	private Path folder;
 
-	private final List<MemberEventType> seen = new CopyOnWriteArrayList<>();
+	private final List<MemberChange> seen = new CopyOnWriteArrayList<>();
 
 	private final List<ApplicationProcess> processes = new ArrayList<>();
 
@@ -50,7 +50,7 @@ class TerminationTests {
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
 		this.observer = Cluster.create(ClusterConfig.of(gossip), NettyTransportFactory.shared());
 		this.observer.subscribe((event) -> {
-			if (event instanceof ClusterEvent.Membership change
+			if (event instanceof ClusterEvent.MembersChanged change && !change.type().isSuspicion()
 					&& change.members().stream().anyMatch((member) -> member.name().equals(APPLICATION))) {
 				this.seen.add(change.type());
 			}
@@ -134,9 +134,9 @@ class TerminationTests {
 	}
 
 	private void assertLeft() {
-		await("the leave").until(() -> this.observer.member(APPLICATION).orElseThrow().state() != MemberState.ALIVE
-				&& !this.seen.isEmpty() && this.seen.get(this.seen.size() - 1) != MemberEventType.JOIN);
-		assertThat(this.seen).contains(MemberEventType.LEAVE).doesNotContain(MemberEventType.FAILED);
+		await("the leave").until(() -> this.observer.member(APPLICATION).orElseThrow().status() != MemberStatus.ALIVE
+				&& !this.seen.isEmpty() && this.seen.get(this.seen.size() - 1) != MemberChange.JOINED);
+		assertThat(this.seen).contains(MemberChange.LEFT).doesNotContain(MemberChange.FAILED);
 	}
 
 }

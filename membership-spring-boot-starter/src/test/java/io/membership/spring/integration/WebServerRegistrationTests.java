@@ -12,14 +12,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
 import io.membership.catalog.LocalService;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceRegistration;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberState;
 import io.membership.spring.Clusters;
 import io.membership.spring.OnServiceChange;
 import io.membership.spring.OnUserEvent;
@@ -116,8 +116,8 @@ class WebServerRegistrationTests {
 			child.close();
 			eventually(() -> assertThat(services(parent)).isEmpty());
 			assertThat(parent.getBean(Clusters.class).all().values())
-				.allSatisfy((cluster) -> assertThat(cluster.members()).extracting(ClusterMember::state)
-					.containsExactly(MemberState.ALIVE));
+				.allSatisfy((cluster) -> assertThat(cluster.members()).extracting(ClusterMember::status)
+					.containsExactly(MemberStatus.ALIVE));
 		}
 	}
 
@@ -173,8 +173,8 @@ class WebServerRegistrationTests {
 				.isEqualTo("UP");
 		});
 		eventually(() -> assertThat(catalog.instances("orders")).isEmpty());
-		eventually(() -> assertThat(cluster.members()).extracting(ClusterMember::state)
-			.containsExactlyInAnyOrder(MemberState.ALIVE, MemberState.LEFT));
+		eventually(() -> assertThat(cluster.members()).extracting(ClusterMember::status)
+			.containsExactlyInAnyOrder(MemberStatus.ALIVE, MemberStatus.LEFT));
 		assertThat(output).doesNotContain("servlet container");
 	}
 

@@ -6,12 +6,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
+import io.membership.MemberStatus;
 import io.membership.catalog.CatalogMetrics;
 import io.membership.catalog.ServiceDiscovery;
 import io.membership.channel.ChannelFixture;
 import io.membership.channel.MemberChannelMetrics;
 import io.membership.cluster.ClusterFixture;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistFixture;
 import io.membership.spring.LocalNode;

@@ -15,8 +15,8 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.Addresses;
+import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterMember;
 import io.membership.gossip.Member;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -10,11 +10,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
+import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.FileProblem;
+import io.membership.MemberChange;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberEventType;
 import io.membership.cluster.snapshot.Snapshot;
 import io.membership.cluster.snapshot.SnapshotFile;
 import io.membership.cluster.snapshot.SnapshotWriter;
@@ -123,12 +123,12 @@ public final class ClusterSnapshot {
 		if (event instanceof ClusterEvent.User user) {
 			to.userEvent(user.time());
 		}
-		else if (event instanceof ClusterEvent.Membership change) {
+		else if (event instanceof ClusterEvent.MembersChanged change && !change.type().isSuspicion()) {
 			for (ClusterMember member : change.members()) {
-				if (member.state().isPresent() && change.type() != MemberEventType.REAP) {
+				if (member.status().isPresent() && change.type() != MemberChange.REAPED) {
 					to.memberAlive(member.name(), member.address());
 				}
-				else if (change.type() == MemberEventType.FAILED) {
+				else if (change.type() == MemberChange.FAILED) {
 					to.memberFailed(member.name());
 				}
 				else {

@@ -6,8 +6,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 
+import io.membership.ClusterMember;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMember;
 import io.membership.cluster.EventsConfig;
 import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +73,8 @@ public final class EventCoalescing {
 	 * @param event the event
 	 */
 	void put(ClusterEvent event) {
-		if (!this.closed && this.members != null && event instanceof ClusterEvent.Membership change) {
+		if (!this.closed && this.members != null && event instanceof ClusterEvent.MembersChanged change
+				&& !change.type().isSuspicion()) {
 			long now = this.runtime.nanoTime();
 			for (ClusterMember member : change.members()) {
 				this.members.add(change.type(), member.name(), new Seen(member), now);
@@ -98,7 +99,7 @@ public final class EventCoalescing {
 
 	private void pass(MemberEventCoalescer.Group<Seen> group) {
 		List<ClusterMember> changed = group.members().stream().map(Seen::member).toList();
-		this.next.accept(new ClusterEvent.Membership(group.type(), changed));
+		this.next.accept(new ClusterEvent.MembersChanged(group.type(), changed));
 	}
 
 	/** Schedules the flush of a coalescer, with one timer at most. */

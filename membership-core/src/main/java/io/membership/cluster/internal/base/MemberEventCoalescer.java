@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-import io.membership.cluster.MemberEventType;
+import io.membership.MemberChange;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,16 +35,16 @@ final class MemberEventCoalescer<M> {
 	 * @param members the members in their current state, in the order of their last
 	 * events
 	 */
-	record Group<M>(MemberEventType type, List<M> members) {
+	record Group<M>(MemberChange type, List<M> members) {
 	}
 
-	private record Told<M>(MemberEventType type, M member) {
+	private record Told<M>(MemberChange type, M member) {
 	}
 
 	/** The changes of one member since the last flush. */
 	private static final class Pending<M> {
 
-		private MemberEventType last;
+		private MemberChange last;
 
 		private M member;
 
@@ -54,31 +54,28 @@ final class MemberEventCoalescer<M> {
 
 		private boolean updated;
 
-		private Pending(MemberEventType type, M member) {
+		private Pending(MemberChange type, M member) {
 			this.last = type;
 			this.member = member;
 		}
 
-		private void add(MemberEventType type, M member) {
+		private void add(MemberChange type, M member) {
 			this.last = type;
 			this.member = member;
 			switch (type) {
-				case JOIN -> this.joined = member;
-				case UPDATE -> {
+				case JOINED -> this.joined = member;
+				case UPDATED -> {
 					this.updated = true;
 					this.joined = (this.joined != null) ? member : null;
 				}
-				case LEAVE, FAILED -> this.departed = new Told<>(type, member);
-				case REAP -> {
+				case LEFT, FAILED -> this.departed = new Told<>(type, member);
+				case SUSPECTED, RECOVERED, REAPED -> {
 					// the last event is sufficient
 				}
 			}
 		}
 
 	}
-
-	private static final List<MemberEventType> ORDER = List.of(MemberEventType.JOIN, MemberEventType.UPDATE,
-			MemberEventType.LEAVE, MemberEventType.FAILED, MemberEventType.REAP);
 
 	private final CoalesceWindow window;
 
@@ -103,7 +100,7 @@ final class MemberEventCoalescer<M> {
 	 * @param member the member as it is now
 	 * @param now the time in nanoseconds
 	 */
-	void add(MemberEventType type, String name, M member, long now) {
+	void add(MemberChange type, String name, M member, long now) {
 		Pending<M> changes = this.pending.remove(name);
 		if (changes == null) {
 			changes = new Pending<>(type, member);
@@ -135,48 +132,43 @@ final class MemberEventCoalescer<M> {
 	 * @return the events to deliver, in groups
 	 */
 	List<Group<M>> flush() {
-		Map<MemberEventType, List<M>> groups = new EnumMap<>(MemberEventType.class);
+		Map<MemberChange, List<M>> groups = new EnumMap<>(MemberChange.class);
 		this.pending.forEach((name, changes) -> tell(name, changes, groups));
 		this.pending.clear();
 		this.window.close();
 		List<Group<M>> flushed = new ArrayList<>();
-		for (MemberEventType type : ORDER) {
-			List<M> members = groups.get(type);
-			if (members != null) {
-				flushed.add(new Group<>(type, List.copyOf(members)));
-			}
-		}
+		groups.forEach((type, members) -> flushed.add(new Group<>(type, List.copyOf(members))));
 		return flushed;
 	}
 
-	private void tell(String name, Pending<M> changes, Map<MemberEventType, List<M>> groups) {
+	private void tell(String name, Pending<M> changes, Map<MemberChange, List<M>> groups) {
 		Told<M> before = this.told.get(name);
 		switch (changes.last) {
-			case JOIN, UPDATE -> tellPresent(name, changes, before, groups);
-			case LEAVE, FAILED -> tellDeparted(name, changes, before, groups);
-			case REAP -> {
+			case JOINED, UPDATED, SUSPECTED, RECOVERED -> tellPresent(name, changes, before, groups);
+			case LEFT, FAILED -> tellDeparted(name, changes, before, groups);
+			case REAPED -> {
 				tellDeparted(name, changes, before, groups);
-				add(groups, MemberEventType.REAP, changes.member);
+				add(groups, MemberChange.REAPED, changes.member);
 				this.told.remove(name);
 			}
 		}
 	}
 
 	private void tellPresent(String name, Pending<M> changes, @Nullable Told<M> before,
-			Map<MemberEventType, List<M>> groups) {
-		MemberEventType net = NetEffect.of(changes.joined == null || isPresent(before), changes.last);
-		if (net == MemberEventType.JOIN || changes.updated || before == null
+			Map<MemberChange, List<M>> groups) {
+		MemberChange net = (changes.joined == null || isPresent(before)) ? MemberChange.UPDATED : MemberChange.JOINED;
+		if (net == MemberChange.JOINED || changes.updated || before == null
 				|| !Objects.equals(before.member(), changes.member)) {
 			add(groups, net, changes.member);
 		}
-		this.told.put(name, new Told<>(MemberEventType.JOIN, changes.member));
+		this.told.put(name, new Told<>(MemberChange.JOINED, changes.member));
 	}
 
 	private void tellDeparted(String name, Pending<M> changes, @Nullable Told<M> before,
-			Map<MemberEventType, List<M>> groups) {
+			Map<MemberChange, List<M>> groups) {
 		Told<M> departed = changes.departed;
 		if (before == null && changes.joined != null) {
-			add(groups, MemberEventType.JOIN, changes.joined);
+			add(groups, MemberChange.JOINED, changes.joined);
 		}
 		if (departed != null) {
 			if (before == null || before.type() != departed.type()) {
@@ -187,10 +179,10 @@ final class MemberEventCoalescer<M> {
 	}
 
 	private static boolean isPresent(@Nullable Told<?> told) {
-		return told != null && told.type() == MemberEventType.JOIN;
+		return told != null && told.type() == MemberChange.JOINED;
 	}
 
-	private static <M> void add(Map<MemberEventType, List<M>> groups, MemberEventType type, M member) {
+	private static <M> void add(Map<MemberChange, List<M>> groups, MemberChange type, M member) {
 		groups.computeIfAbsent(type, (key) -> new ArrayList<>()).add(member);
 	}
 

@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 
+import io.membership.MemberStatus;
 import io.membership.SafeText;
 import io.membership.cluster.ClusterMetrics;
-import io.membership.cluster.MemberState;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.Members;
@@ -72,7 +72,7 @@ public final class EventHandover {
 		long now = this.context.now();
 		this.unreached.values().removeIf((since) -> now - since > LEFT_OUT.toNanos());
 		Queue<Member> targets = new ArrayDeque<>();
-		for (MemberEntry entry : this.members.in(MemberState.ALIVE)) {
+		for (MemberEntry entry : this.members.in(MemberStatus.ALIVE)) {
 			String name = entry.name();
 			if (!name.equals(this.context.name()) && !this.unreached.containsKey(name)) {
 				targets.add(entry.member());

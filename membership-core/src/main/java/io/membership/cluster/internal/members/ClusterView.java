@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.membership.cluster.MemberState;
+import io.membership.MemberStatus;
 import io.membership.gossip.Member;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +66,7 @@ public final class ClusterView {
 		return all().stream().sorted(Comparator.comparing(MemberEntry::name)).toList();
 	}
 
-	public int count(MemberState state) {
+	public int count(MemberStatus state) {
 		return (int) all().stream().filter((member) -> member.state() == state).count();
 	}
 

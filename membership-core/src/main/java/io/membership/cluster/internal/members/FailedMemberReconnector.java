@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.membership.Addresses;
-import io.membership.cluster.MemberState;
+import io.membership.MemberStatus;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.gossip.Memberlist;
@@ -43,7 +43,7 @@ public final class FailedMemberReconnector {
 
 	private void run() {
 		start();
-		List<MemberEntry> allFailed = this.members.in(MemberState.FAILED);
+		List<MemberEntry> allFailed = this.members.in(MemberStatus.FAILED);
 		if (allFailed.isEmpty()) {
 			return;
 		}

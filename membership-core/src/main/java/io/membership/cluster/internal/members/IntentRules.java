@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 
-import io.membership.cluster.MemberEventType;
-import io.membership.cluster.MemberState;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.LamportClock;
 import io.membership.cluster.internal.base.Lifecycle;
@@ -72,7 +72,7 @@ public final class IntentRules {
 			}
 			case FAILED -> {
 				// the retention period runs from the failure
-				this.members.changed(timed.withState(MemberState.LEFT), MemberEventType.LEAVE);
+				this.members.changed(timed.withState(MemberStatus.LEFT), MemberChange.LEFT);
 				pruneIfWanted(leave, Duration.ZERO);
 			}
 			case LEFT -> {
@@ -99,7 +99,7 @@ public final class IntentRules {
 			return false;
 		}
 		MemberEntry timed = entry.withStatusTime(join.ltime(), false);
-		this.members.show((entry.state() == MemberState.LEAVING) ? timed.withState(MemberState.ALIVE) : timed);
+		this.members.show((entry.state() == MemberStatus.LEAVING) ? timed.withState(MemberStatus.ALIVE) : timed);
 		return true;
 	}
 
@@ -159,9 +159,9 @@ public final class IntentRules {
 			this.intents.store(IntentBuffer.Type.JOIN, name, time, this.context.now());
 		}
 		else if (!entry.isPresent() && Long.compareUnsigned(time, entry.statusTime()) >= 0) {
-			MemberEntry left = entry.withStatusTime(time, true).withState(MemberState.LEFT);
+			MemberEntry left = entry.withStatusTime(time, true).withState(MemberStatus.LEFT);
 			if (entry.hasFailed()) {
-				this.members.changed(left, MemberEventType.LEAVE);
+				this.members.changed(left, MemberChange.LEFT);
 			}
 			else if (time != entry.statusTime() || !entry.status().leaveTime()) {
 				this.members.show(left);

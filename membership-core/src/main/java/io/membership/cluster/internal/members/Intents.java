@@ -3,9 +3,9 @@ package io.membership.cluster.internal.members;
 import java.time.Duration;
 import java.util.Arrays;
 
+import io.membership.MemberStatus;
 import io.membership.Timings;
 import io.membership.cluster.ClusterMetrics;
-import io.membership.cluster.MemberState;
 import io.membership.cluster.internal.base.Broadcasts;
 import io.membership.cluster.internal.base.Clocks;
 import io.membership.cluster.internal.base.ClusterContext;
@@ -106,7 +106,7 @@ public final class Intents {
 		this.clocks.member().increment();
 		this.rules.leave(leave);
 		this.clocks.show(this.context.metrics());
-		boolean alone = this.members.in(MemberState.ALIVE)
+		boolean alone = this.members.in(MemberStatus.ALIVE)
 			.stream()
 			.allMatch((entry) -> entry.name().equals(this.context.name()));
 		byte[] encoded = SerfCodec.encode(leave);

@@ -3,7 +3,7 @@ package io.membership.cluster.internal.members;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-import io.membership.cluster.MemberState;
+import io.membership.MemberStatus;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.gossip.Memberlist;
 
@@ -51,7 +51,7 @@ public final class LeaveTimeout {
 
 	private void ifLeaving(String name, Consumer<MemberEntry> action) {
 		MemberEntry entry = this.view.get(name);
-		if (entry != null && entry.state() == MemberState.LEAVING) {
+		if (entry != null && entry.state() == MemberStatus.LEAVING) {
 			action.accept(entry);
 		}
 	}

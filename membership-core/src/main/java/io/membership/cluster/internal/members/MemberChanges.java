@@ -2,10 +2,10 @@ package io.membership.cluster.internal.members;
 
 import java.util.List;
 
+import io.membership.ClusterMember;
+import io.membership.MemberChange;
 import io.membership.channel.Channels;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberEventType;
 import io.membership.cluster.internal.base.EventDispatcher;
 import org.jspecify.annotations.Nullable;
 
@@ -38,14 +38,14 @@ public final class MemberChanges {
 	}
 
 	/** Publishes the current state of a member and notifies the listeners. */
-	void changed(MemberEntry member, MemberEventType type) {
+	void changed(MemberEntry member, MemberChange type) {
 		show(member);
-		this.eventDispatcher.tell(new ClusterEvent.Membership(type, List.of(member.toMember())));
+		this.eventDispatcher.tell(new ClusterEvent.MembersChanged(type, List.of(member.toMember())));
 	}
 
 	/** Notifies the listeners that gossip suspects a member, or no longer does. */
-	void suspicion(ClusterMember member) {
-		this.eventDispatcher.tell(new ClusterEvent.Suspicion(member));
+	void suspicion(MemberChange type, ClusterMember member) {
+		this.eventDispatcher.tell(new ClusterEvent.MembersChanged(type, List.of(member)));
 	}
 
 	/** Removes a member and notifies the listeners. */
@@ -55,7 +55,7 @@ public final class MemberChanges {
 			this.coordinates.forget(last.name());
 		}
 		this.channels.forgotten(last);
-		this.eventDispatcher.tell(new ClusterEvent.Membership(MemberEventType.REAP, List.of(last.toMember())));
+		this.eventDispatcher.tell(new ClusterEvent.MembersChanged(MemberChange.REAPED, List.of(last.toMember())));
 	}
 
 }

@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
 import io.membership.channel.ChannelMember;
 import io.membership.cluster.AnnouncedTags;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberState;
 import io.membership.gossip.Member;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,7 @@ public record MemberEntry(Member member, AnnouncedTags announced, Status status,
 		return new MemberEntry(member, AnnouncedTags.of(tags), Status.ALIVE, statusTime);
 	}
 
-	public MemberState state() {
+	public MemberStatus state() {
 		return this.status.state();
 	}
 
@@ -37,7 +37,7 @@ public record MemberEntry(Member member, AnnouncedTags announced, Status status,
 		return new MemberEntry(updated, AnnouncedTags.of(tags), this.status, this.statusTime);
 	}
 
-	MemberEntry withState(MemberState state) {
+	MemberEntry withState(MemberStatus state) {
 		return with(this.status.with(state, this.status.leaveTime()), this.statusTime);
 	}
 
@@ -45,7 +45,7 @@ public record MemberEntry(Member member, AnnouncedTags announced, Status status,
 		return with(this.status.with(state(), leave), time);
 	}
 
-	MemberEntry gone(MemberState state, long now, Instant wallClock) {
+	MemberEntry gone(MemberStatus state, long now, Instant wallClock) {
 		return with(new Status(state, this.status.leaveTime(), now, wallClock, null), this.statusTime);
 	}
 
@@ -100,12 +100,12 @@ public record MemberEntry(Member member, AnnouncedTags announced, Status status,
 
 	@Override
 	public boolean hasLeft() {
-		return state() == MemberState.LEFT;
+		return state() == MemberStatus.LEFT;
 	}
 
 	@Override
 	public boolean hasFailed() {
-		return state() == MemberState.FAILED;
+		return state() == MemberStatus.FAILED;
 	}
 
 	@Override
@@ -122,13 +122,13 @@ public record MemberEntry(Member member, AnnouncedTags announced, Status status,
 	 * @param gone the same by the wall clock; {@code null} while it is present
 	 * @param reapAt when it will be forgotten; {@code null} while it is present
 	 */
-	public record Status(MemberState state, boolean leaveTime, long goneNanos, @Nullable Instant gone,
+	public record Status(MemberStatus state, boolean leaveTime, long goneNanos, @Nullable Instant gone,
 			@Nullable Instant reapAt) {
 
-		private static final Status ALIVE = new Status(MemberState.ALIVE, false, 0, null, null);
+		private static final Status ALIVE = new Status(MemberStatus.ALIVE, false, 0, null, null);
 
-		private Status with(MemberState newState, boolean leave) {
-			return (newState == MemberState.ALIVE && !leave) ? ALIVE
+		private Status with(MemberStatus newState, boolean leave) {
+			return (newState == MemberStatus.ALIVE && !leave) ? ALIVE
 					: new Status(newState, leave, this.goneNanos, this.gone, this.reapAt);
 		}
 

@@ -4,7 +4,7 @@ import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Optional;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 

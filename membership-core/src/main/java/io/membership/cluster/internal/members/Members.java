@@ -7,15 +7,14 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.Addresses;
+import io.membership.ClusterMember;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.SafeText;
 import io.membership.cluster.AnnouncedTags;
-import io.membership.cluster.ClusterMember;
 import io.membership.cluster.ClusterMetrics;
-import io.membership.cluster.MemberEventType;
-import io.membership.cluster.MemberState;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberStatus;
 import io.membership.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -65,7 +64,7 @@ public final class Members {
 		return this.entries.all();
 	}
 
-	public List<MemberEntry> in(MemberState state) {
+	public List<MemberEntry> in(MemberStatus state) {
 		return this.entries.all().stream().filter((entry) -> entry.state() == state).toList();
 	}
 
@@ -107,7 +106,7 @@ public final class Members {
 			}
 			this.former.remove(member.name());
 		}
-		changed(entry, MemberEventType.JOIN);
+		changed(entry, MemberChange.JOINED);
 	}
 
 	private MemberEntry withEarlyIntent(MemberEntry entry) {
@@ -129,9 +128,9 @@ public final class Members {
 		}
 		// a member that announced its own departure has not failed, even if that message
 		// overtakes its leave intent
-		boolean left = entry.state() == MemberState.LEAVING || member.status() == MemberStatus.LEFT;
-		changed(entry.gone(left ? MemberState.LEFT : MemberState.FAILED, this.context.now(),
-				this.context.runtime().wallClock()), left ? MemberEventType.LEAVE : MemberEventType.FAILED);
+		boolean left = entry.state() == MemberStatus.LEAVING || member.status() == MemberStatus.LEFT;
+		changed(entry.gone(left ? MemberStatus.LEFT : MemberStatus.FAILED, this.context.now(),
+				this.context.runtime().wallClock()), left ? MemberChange.LEFT : MemberChange.FAILED);
 		remember(entry);
 	}
 
@@ -144,10 +143,10 @@ public final class Members {
 	}
 
 	/** Reports that gossip suspects a node, or no longer does. */
-	public void suspicion(Member member) {
+	public void suspicion(MemberChange type, Member member) {
 		MemberEntry entry = this.entries.get(member.name());
 		ClusterMember known = (entry != null) ? entry.toMember() : ClusterMember.of(member);
-		this.changes.suspicion(known.seenAs(member));
+		this.changes.suspicion(type, known.seenAs(member));
 	}
 
 	/**
@@ -164,7 +163,7 @@ public final class Members {
 			show(entry);
 		}
 		else {
-			changed(entry, MemberEventType.UPDATE);
+			changed(entry, MemberChange.UPDATED);
 		}
 	}
 
@@ -176,10 +175,10 @@ public final class Members {
 
 	/** Marks a live member as leaving and starts its leave timeout. */
 	MemberEntry leaving(MemberEntry entry) {
-		if (entry.state() != MemberState.LEAVING && !entry.name().equals(this.context.name())) {
-			this.leavings.begin(entry.name(), (staying) -> show(staying.withState(MemberState.ALIVE)));
+		if (entry.state() != MemberStatus.LEAVING && !entry.name().equals(this.context.name())) {
+			this.leavings.begin(entry.name(), (staying) -> show(staying.withState(MemberStatus.ALIVE)));
 		}
-		return entry.withState(MemberState.LEAVING);
+		return entry.withState(MemberStatus.LEAVING);
 	}
 
 	/** Returns the Lamport time of each member's status for a push/pull. */
@@ -215,11 +214,11 @@ public final class Members {
 	private void forget(MemberEntry entry) {
 		this.former.remove(entry.name());
 		this.changes.forgotten(this.retention.withReapTime(entry));
-		log(entry, MemberEventType.REAP);
+		log(entry, MemberChange.REAPED);
 	}
 
 	/** Stores a changed entry, and publishes it as an event. */
-	void changed(MemberEntry entry, MemberEventType type) {
+	void changed(MemberEntry entry, MemberChange type) {
 		this.changes.changed(this.retention.withReapTime(entry), type);
 		log(entry, type);
 	}
@@ -229,7 +228,7 @@ public final class Members {
 		this.changes.show(this.retention.withReapTime(entry));
 	}
 
-	private static void log(MemberEntry entry, MemberEventType type) {
+	private static void log(MemberEntry entry, MemberChange type) {
 		if (!logger.isInfoEnabled()) {
 			return;
 		}
@@ -243,13 +242,15 @@ public final class Members {
 					words(type), tags);
 	}
 
-	private static String words(MemberEventType type) {
+	private static String words(MemberChange type) {
 		return switch (type) {
-			case JOIN -> "has joined";
-			case LEAVE -> "has left";
+			case JOINED -> "has joined";
+			case LEFT -> "has left";
 			case FAILED -> "has failed";
-			case UPDATE -> "has changed";
-			case REAP -> "is forgotten";
+			case UPDATED -> "has changed";
+			case SUSPECTED -> "is suspected";
+			case RECOVERED -> "has recovered";
+			case REAPED -> "is forgotten";
 		};
 	}
 

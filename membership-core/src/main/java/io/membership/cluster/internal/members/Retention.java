@@ -2,8 +2,8 @@ package io.membership.cluster.internal.members;
 
 import java.time.Duration;
 
+import io.membership.MemberStatus;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.MemberState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +20,7 @@ public final class Retention {
 
 	/** Returns how long a member is remembered after it is gone. */
 	Duration timeout(MemberEntry entry) {
-		if (entry.state() != MemberState.FAILED) {
+		if (entry.state() != MemberStatus.FAILED) {
 			return this.config.members().tombstoneTimeout();
 		}
 		Duration usual = this.config.members().reconnectTimeout();

@@ -185,7 +185,8 @@ final class ClusterCore implements ProtocolLayer {
 			case JOINED -> running().members().joined(member);
 			case UPDATED -> running().members().updated(member);
 			case LEFT, FAILED -> running().members().gone(member);
-			case SUSPECTED, RECOVERED -> running().members().suspicion(member);
+			case SUSPECTED, RECOVERED -> running().members().suspicion(event.type(), member);
+			case REAPED -> throw new IllegalStateException("The gossip layer does not report reaped members");
 		}
 	}
 

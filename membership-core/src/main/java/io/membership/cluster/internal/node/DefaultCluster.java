@@ -14,6 +14,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
@@ -22,11 +24,9 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterListener;
-import io.membership.cluster.ClusterMember;
 import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.GossipHooks;
 import io.membership.cluster.LifecycleState;
-import io.membership.cluster.MemberState;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
@@ -325,7 +325,7 @@ public final class DefaultCluster implements Cluster {
 
 	private boolean isGoneForGood(String name) {
 		MemberEntry member = this.core.persistent().view().get(name);
-		return member == null || member.state() == MemberState.LEFT;
+		return member == null || member.state() == MemberStatus.LEFT;
 	}
 
 	private Set<String> failedNames() {
@@ -333,7 +333,7 @@ public final class DefaultCluster implements Cluster {
 			.view()
 			.sorted()
 			.stream()
-			.filter((member) -> member.state() == MemberState.FAILED)
+			.filter((member) -> member.state() == MemberStatus.FAILED)
 			.map(MemberEntry::name)
 			.collect(Collectors.toCollection(LinkedHashSet::new));
 	}

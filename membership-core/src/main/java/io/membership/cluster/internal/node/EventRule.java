@@ -4,9 +4,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
+import io.membership.MemberChange;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.MemberEventType;
-import io.membership.cluster.internal.base.NetEffect;
 import io.membership.cluster.internal.query.IncomingQuery;
 import io.membership.runtime.Mailbox;
 import org.jspecify.annotations.Nullable;
@@ -20,11 +19,8 @@ final class EventRule implements Mailbox.Rule<ClusterEvent> {
 
 	@Override
 	public @Nullable Object key(ClusterEvent event) {
-		if (event instanceof ClusterEvent.Membership change && change.members().size() == 1) {
+		if (event instanceof ClusterEvent.MembersChanged change && change.members().size() == 1) {
 			return change.members().get(0).name();
-		}
-		if (event instanceof ClusterEvent.Suspicion suspicion) {
-			return suspicion.member().name();
 		}
 		return (event instanceof ClusterEvent.NameConflict) ? ClusterEvent.NameConflict.class : null;
 	}
@@ -43,32 +39,21 @@ final class EventRule implements Mailbox.Rule<ClusterEvent> {
 	/** Splits an event about several members into one for each member. */
 	@Override
 	public Collection<ClusterEvent> parts(ClusterEvent event) {
-		if (!(event instanceof ClusterEvent.Membership change) || change.members().size() == 1) {
+		if (!(event instanceof ClusterEvent.MembersChanged change) || change.members().size() == 1) {
 			return List.of(event);
 		}
 		List<ClusterEvent> parts = new ArrayList<>();
-		change.members().forEach((member) -> parts.add(new ClusterEvent.Membership(change.type(), List.of(member))));
+		change.members()
+			.forEach((member) -> parts.add(new ClusterEvent.MembersChanged(change.type(), List.of(member))));
 		return parts;
 	}
 
 	@Override
-	public @Nullable ClusterEvent merge(ClusterEvent first, ClusterEvent last) {
-		if (last instanceof ClusterEvent.Membership after) {
-			return new ClusterEvent.Membership(NetEffect.of(wasPresent(first), after.type()), after.members());
-		}
-		if (last instanceof ClusterEvent.Suspicion after) {
-			if (first instanceof ClusterEvent.Suspicion before) {
-				return (before.member().suspect() == after.member().suspect()) ? after : null;
-			}
-			MemberEventType net = NetEffect.of(wasPresent(first), MemberEventType.UPDATE);
-			return new ClusterEvent.Membership(net, List.of(after.member()));
+	public ClusterEvent merge(ClusterEvent first, ClusterEvent last) {
+		if (first instanceof ClusterEvent.MembersChanged before && last instanceof ClusterEvent.MembersChanged after) {
+			return new ClusterEvent.MembersChanged(before.type().netEffect(after.type()), after.members());
 		}
 		return last;
-	}
-
-	/** A suspicion implies that the member was present. */
-	private static boolean wasPresent(ClusterEvent first) {
-		return !(first instanceof ClusterEvent.Membership before) || NetEffect.wasPresent(before.type());
 	}
 
 	/**
@@ -77,7 +62,7 @@ final class EventRule implements Mailbox.Rule<ClusterEvent> {
 	 */
 	@Override
 	public boolean isFinal(ClusterEvent merged) {
-		return merged instanceof ClusterEvent.Membership change && change.type() == MemberEventType.REAP;
+		return merged instanceof ClusterEvent.MembersChanged change && change.type() == MemberChange.REAPED;
 	}
 
 }

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
+import io.membership.MemberStatus;
 import io.membership.cluster.ClusterMetrics;
-import io.membership.cluster.MemberState;
 import io.membership.cluster.internal.base.Clocks;
 import io.membership.cluster.internal.base.LamportClock;
 import io.membership.cluster.internal.events.OutgoingEvents;
@@ -83,7 +83,7 @@ final class StateExchange {
 
 	byte[] local() {
 		List<String> left = new ArrayList<>();
-		this.members.in(MemberState.LEFT).forEach((entry) -> {
+		this.members.in(MemberStatus.LEFT).forEach((entry) -> {
 			// a Serf agent would apply the leave to the member's next run
 			if (entry.status().leaveTime() && !this.isClaimed.test(entry.name())) {
 				left.add(entry.name());

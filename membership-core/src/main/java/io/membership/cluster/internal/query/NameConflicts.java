@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import io.membership.Addresses;
+import io.membership.ProtocolVersions;
 import io.membership.SafeText;
 import io.membership.cluster.AnnouncedTags;
 import io.membership.cluster.ClusterEvent;
@@ -21,11 +22,11 @@ import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.Members;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
-import io.membership.gossip.ProtocolVersions;
 import io.membership.gossip.internal.node.ProtocolLayer;
 import io.membership.runtime.RateLimit;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
+import io.membership.wire.StatusCodes;
 import io.membership.wire.WireException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -196,7 +197,7 @@ public final class NameConflicts {
 		Member member = entry.member();
 		ProtocolVersions versions = member.versions();
 		return new SerfMessage.MemberRecord(member.name(), member.address().getAddress().getAddress(),
-				member.address().getPort(), AnnouncedTags.decode(member), entry.state().ordinal() + 1,
+				member.address().getPort(), AnnouncedTags.decode(member), StatusCodes.serf(entry.state()),
 				versions.protocolMin(), versions.protocolMax(), versions.protocolCurrent(), versions.delegateMin(),
 				versions.delegateMax(), versions.delegateCurrent());
 	}

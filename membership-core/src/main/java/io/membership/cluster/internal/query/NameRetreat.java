@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import io.membership.Addresses;
+import io.membership.MemberStatus;
 import io.membership.cluster.LifecycleState;
-import io.membership.cluster.MemberState;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.cluster.internal.members.MemberEntry;
@@ -99,7 +99,7 @@ public final class NameRetreat {
 	private List<String> others() {
 		List<String> addresses = new ArrayList<>();
 		for (MemberEntry entry : this.members.all()) {
-			if (entry.state() != MemberState.LEFT && !entry.name().equals(this.context.name())) {
+			if (entry.state() != MemberStatus.LEFT && !entry.name().equals(this.context.name())) {
 				addresses.add(Addresses.format(entry.address()));
 			}
 		}

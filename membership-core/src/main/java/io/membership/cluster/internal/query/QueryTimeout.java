@@ -2,8 +2,8 @@ package io.membership.cluster.internal.query;
 
 import java.time.Duration;
 
+import io.membership.MemberStatus;
 import io.membership.cluster.ClusterConfig;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.Memberlist;
 
 /** Computes the default query timeout, as Serf does. */

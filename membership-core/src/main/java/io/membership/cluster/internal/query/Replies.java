@@ -10,9 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
+import io.membership.MemberStatus;
 import io.membership.SafeText;
 import io.membership.cluster.ClusterMetrics;
-import io.membership.cluster.MemberState;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.Members;
@@ -160,7 +160,7 @@ public final class Replies {
 
 	private List<Member> helpers(int count, String asker) {
 		List<Member> possible = new ArrayList<>();
-		for (MemberEntry entry : this.members.in(MemberState.ALIVE)) {
+		for (MemberEntry entry : this.members.in(MemberStatus.ALIVE)) {
 			String name = entry.name();
 			if (entry.member().versions().protocolMax() >= RELAY_SINCE && !name.equals(this.context.name())
 					&& !name.equals(asker)) {

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 
 import io.membership.ConfigException;
 import io.membership.Keyring;
+import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.channel.MemberChannelMetrics;
 import io.membership.channel.ReplicatedState;
@@ -22,7 +23,6 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistListener;

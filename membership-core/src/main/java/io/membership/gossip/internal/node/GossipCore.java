@@ -12,18 +12,17 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 import io.membership.Addresses;
+import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.channel.Channels;
 import io.membership.channel.MemberChannelMetrics;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.JoinAddress;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistListener;
 import io.membership.gossip.MemberlistMetrics;
 import io.membership.gossip.MetadataDelegate;
-import io.membership.gossip.ProtocolVersions;
 import io.membership.gossip.SeedProvider;
 import io.membership.gossip.internal.sync.EarlySeeds;
 import io.membership.gossip.internal.sync.Reconnector;
@@ -31,6 +30,7 @@ import io.membership.gossip.internal.sync.SeedAddresses;
 import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.Notice;
+import io.membership.gossip.internal.table.VersionRules;
 import io.membership.runtime.HostNetwork;
 import io.membership.runtime.LimitedExecutor;
 import io.membership.runtime.LoopCalls;
@@ -228,7 +228,7 @@ public final class GossipCore {
 		}
 		// makes the local member visible to readers; the event loop repeats this
 		this.view.put(new Member(this.config.name(), local.advertised(), MemberStatus.ALIVE,
-				(provided != null) ? provided : this.config.metadata(), 1, ProtocolVersions.of(this.config),
+				(provided != null) ? provided : this.config.metadata(), 1, VersionRules.announced(this.config),
 				transport.runtime().wallClock()));
 		transport.runtime().execute(() -> begin(started, provided));
 		transport.start(started.inbound);

@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 
-import io.membership.gossip.MemberStatus;
+import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.send.PacketSender;
 import io.membership.gossip.internal.send.Pinger;

@@ -2,7 +2,7 @@ package io.membership.gossip.internal.probe;
 
 import java.util.function.Consumer;
 
-import io.membership.gossip.MemberStatus;
+import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import io.membership.gossip.MemberStatus;
+import io.membership.MemberStatus;
 import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.PacketSender;
 import io.membership.gossip.internal.send.Pinger;

@@ -4,8 +4,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
+import io.membership.MemberStatus;
 import io.membership.gossip.GossipConfig;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.NodeContext;
@@ -171,7 +171,7 @@ public final class Gossiper {
 
 	private boolean mayListen(NodeRecord node) {
 		return switch (node.status()) {
-			case ALIVE, SUSPECT -> true;
+			case ALIVE, SUSPECT, LEAVING -> true;
 			case FAILED -> this.context.now()
 					- node.statusChangedNanos <= this.context.config().gossip().toTheDeadTime().toNanos();
 			case LEFT -> false;

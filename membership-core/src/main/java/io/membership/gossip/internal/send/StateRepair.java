@@ -1,6 +1,6 @@
 package io.membership.gossip.internal.send;
 
-import io.membership.gossip.MemberStatus;
+import io.membership.MemberStatus;
 import io.membership.gossip.internal.table.Incarnations;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;

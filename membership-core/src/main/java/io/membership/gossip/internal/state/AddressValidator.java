@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.gossip.GossipDrop;
-import io.membership.gossip.MemberStatus;
-import io.membership.gossip.ProtocolVersions;
 import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.PacketSender;
 import io.membership.gossip.internal.send.Pinger;
@@ -22,8 +22,10 @@ import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.MessageChecks;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.gossip.internal.table.VersionRules;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
+import io.membership.wire.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,7 +126,7 @@ public final class AddressValidator {
 		this.gate = gate;
 		this.sponsor = sponsor;
 		this.asking = asking;
-		this.versions = ProtocolVersions.of(context.config());
+		this.versions = VersionRules.announced(context.config());
 		this.windowStart = context.now();
 	}
 
@@ -163,7 +165,8 @@ public final class AddressValidator {
 	@SuppressWarnings("ReferenceEquality")
 	public // the speaker is an entry of the same list
 	void merge(Message.@Nullable NodeState speaker, Message.NodeState node) {
-		if (node.state() != MemberStatus.ALIVE.ordinal() || !this.addressRules.isStrict() || node == speaker) {
+		if (node.state() != StatusCodes.memberlist(MemberStatus.ALIVE) || !this.addressRules.isStrict()
+				|| node == speaker) {
 			this.gate.merge(node);
 		}
 		else {

@@ -7,12 +7,12 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.SafeText;
 import io.membership.gossip.AliveDelegate;
 import io.membership.gossip.GossipDrop;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberStatus;
-import io.membership.gossip.ProtocolVersions;
 import io.membership.gossip.internal.table.AddressRules;
 import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.MemberTable;
@@ -21,6 +21,7 @@ import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.gossip.internal.table.VersionRules;
 import io.membership.gossip.internal.table.Vetoes;
 import io.membership.wire.Message;
+import io.membership.wire.StatusCodes;
 import io.membership.wire.WireBytes;
 import io.membership.wire.WireDrop;
 import org.jspecify.annotations.Nullable;
@@ -102,7 +103,7 @@ public final class AliveGate {
 
 	/** Applies one push/pull entry. */
 	public void merge(Message.NodeState node) {
-		if (node.state() == MemberStatus.FAILED.ordinal()) {
+		if (node.state() == StatusCodes.memberlist(MemberStatus.FAILED)) {
 			inOrder(node.name(), () -> this.state.failedElsewhere(node));
 		}
 		switch (node.state()) {

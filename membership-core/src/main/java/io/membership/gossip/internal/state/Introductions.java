@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.membership.MemberStatus;
 import io.membership.Timings;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.internal.direct.DirectBroadcast;
 import io.membership.gossip.internal.send.BroadcastRouter;
 import io.membership.gossip.internal.send.StateRepair;

@@ -2,9 +2,9 @@ package io.membership.gossip.internal.state;
 
 import java.util.List;
 
-import io.membership.gossip.MemberStatus;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.gossip.ProtocolVersions;
 import io.membership.gossip.internal.send.BroadcastRouter;
 import io.membership.gossip.internal.send.StateRepair;
 import io.membership.gossip.internal.table.Incarnations;
@@ -13,6 +13,7 @@ import io.membership.gossip.internal.table.LostMembers;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.gossip.internal.table.VersionRules;
 import io.membership.wire.Message;
 import io.membership.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,7 @@ public final class LocalMember {
 		this.suspicions = suspicions;
 		this.lost = lost;
 		this.transitions = transitions;
-		this.versions = ProtocolVersions.of(context.config());
+		this.versions = VersionRules.announced(context.config());
 	}
 
 	/** Whether this member has announced that it leaves. */

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 
 import io.membership.Addresses;
+import io.membership.MemberStatus;
 import io.membership.SafeText;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.probe.IndirectPinger;
 import io.membership.gossip.internal.send.Pinger;

@@ -3,10 +3,10 @@ package io.membership.gossip.internal.state;
 import java.net.InetSocketAddress;
 
 import io.membership.Addresses;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.SafeText;
 import io.membership.gossip.GossipDrop;
-import io.membership.gossip.MemberStatus;
-import io.membership.gossip.ProtocolVersions;
 import io.membership.gossip.internal.send.BroadcastRouter;
 import io.membership.gossip.internal.send.StateRepair;
 import io.membership.gossip.internal.table.AddressRules;
@@ -18,6 +18,7 @@ import io.membership.gossip.internal.table.MessageChecks;
 import io.membership.gossip.internal.table.NameDispute;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.gossip.internal.table.VersionRules;
 import io.membership.runtime.DropReason;
 import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +75,7 @@ public final class StateMachine {
 		this.transitions = transitions;
 		this.self = self;
 		this.introductions = introductions;
-		this.versions = ProtocolVersions.of(context.config());
+		this.versions = VersionRules.announced(context.config());
 	}
 
 	/** Applies an alive message. */

@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.Arrays;
 
 import io.membership.Addresses;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.SafeText;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
 import io.membership.gossip.internal.table.DelegateDispatcher;
 import io.membership.gossip.internal.table.LocalAddress;
@@ -19,6 +19,7 @@ import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.gossip.internal.table.VersionRules;
 import io.membership.wire.Message;
+import io.membership.wire.StatusCodes;
 import io.membership.wire.WireBytes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -92,7 +93,7 @@ public final class Transitions {
 		}
 		change(node, next);
 		if (!before.isPresent()) {
-			publish(node, before, MemberEvent.Type.JOINED);
+			publish(node, before, MemberChange.JOINED);
 			this.lost.returned(node.name);
 			if (logger.isEnabledForLevel(this.delegateDispatcher.changeLevel())) {
 				logger.atLevel(this.delegateDispatcher.changeLevel())
@@ -109,13 +110,13 @@ public final class Transitions {
 			return;
 		}
 		if (before == MemberStatus.SUSPECT) {
-			publish(node, before, MemberEvent.Type.RECOVERED);
+			publish(node, before, MemberChange.RECOVERED);
 		}
 		else if (!changed) {
 			this.table.publish(node, before);
 		}
 		if (changed) {
-			publish(node, node.status(), MemberEvent.Type.UPDATED);
+			publish(node, node.status(), MemberChange.UPDATED);
 		}
 	}
 
@@ -125,7 +126,7 @@ public final class Transitions {
 			vsn = node.state().vsn();
 		}
 		return new Message.NodeState(node.name, address.getAddress().getAddress(), address.getPort(), alive.meta(),
-				alive.incarnation(), MemberStatus.ALIVE.ordinal(), vsn, alive.extensions());
+				alive.incarnation(), StatusCodes.memberlist(MemberStatus.ALIVE), vsn, alive.extensions());
 	}
 
 	/** Records the extensions of a present node whose first message lacked them. */
@@ -140,7 +141,7 @@ public final class Transitions {
 	void suspect(NodeRecord node, Message.Suspect suspect) {
 		change(node, MemberStatus.SUSPECT, suspect.incarnation());
 		this.suspicions.start(node, suspect.from());
-		publish(node, MemberStatus.ALIVE, MemberEvent.Type.SUSPECTED);
+		publish(node, MemberStatus.ALIVE, MemberChange.SUSPECTED);
 		logger.atDebug()
 			.addKeyValue("member", SafeText.of(node.name))
 			.addKeyValue("from", SafeText.of(suspect.from()))
@@ -156,7 +157,7 @@ public final class Transitions {
 		}
 		boolean left = dead.node().equals(dead.from());
 		change(node, left ? MemberStatus.LEFT : MemberStatus.FAILED, dead.incarnation());
-		publish(node, before, left ? MemberEvent.Type.LEFT : MemberEvent.Type.FAILED);
+		publish(node, before, left ? MemberChange.LEFT : MemberChange.FAILED);
 		this.lost.gone(node);
 		this.table.trimGone();
 		this.claims.gone(node);
@@ -172,12 +173,12 @@ public final class Transitions {
 		MemberStatus before = node.status();
 		this.suspicions.end(node);
 		change(node, MemberStatus.FAILED, node.incarnation());
-		publish(node, before, MemberEvent.Type.FAILED);
+		publish(node, before, MemberChange.FAILED);
 		this.table.remove(node);
 	}
 
 	private void change(NodeRecord node, MemberStatus status, long incarnation) {
-		change(node, node.state().with(status.ordinal(), incarnation));
+		change(node, node.state().with(StatusCodes.memberlist(status), incarnation));
 	}
 
 	private void change(NodeRecord node, Message.NodeState state) {
@@ -192,7 +193,7 @@ public final class Transitions {
 		return this.latestTime;
 	}
 
-	private void publish(NodeRecord node, MemberStatus before, MemberEvent.Type type) {
+	private void publish(NodeRecord node, MemberStatus before, MemberChange type) {
 		Member member = this.table.publish(node, before);
 		this.delegateDispatcher.event(type, member);
 	}

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 import io.membership.Addresses;
-import io.membership.gossip.MemberStatus;
+import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.state.Sponsor;

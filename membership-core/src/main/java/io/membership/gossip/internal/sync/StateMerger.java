@@ -5,10 +5,9 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.membership.MemberStatus;
 import io.membership.SafeText;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberStatus;
-import io.membership.gossip.ProtocolVersions;
 import io.membership.gossip.internal.state.AddressValidator;
 import io.membership.gossip.internal.state.AliveGate;
 import io.membership.gossip.internal.state.AliveValidator;
@@ -20,6 +19,7 @@ import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.gossip.internal.table.VersionRules;
 import io.membership.wire.Message;
+import io.membership.wire.StatusCodes;
 import io.membership.wire.WireBytes;
 import io.membership.wire.WireDrop;
 import io.membership.wire.WireException;
@@ -75,7 +75,7 @@ public final class StateMerger {
 	 */
 	void merge(Message.PushPull remote, Source source, boolean join, PushPull.Outcome outcome, Runnable done) {
 		String problem = VersionRules.incompatibility(remote.nodes(), this.context.name(),
-				ProtocolVersions.of(this.context.config()));
+				VersionRules.announced(this.context.config()));
 		if (problem != null) {
 			this.context.metrics().increment(WireDrop.VERSION_INVALID);
 			outcome.failed(new WireException(WireDrop.VERSION_INVALID, problem));
@@ -161,7 +161,7 @@ public final class StateMerger {
 	}
 
 	private static boolean isPresent(Message.NodeState node) {
-		return node.state() < MemberStatus.FAILED.ordinal();
+		return node.state() < StatusCodes.memberlist(MemberStatus.FAILED);
 	}
 
 	private boolean isSelf(Message.NodeState node, @Nullable NodeRecord self) {
@@ -173,8 +173,8 @@ public final class StateMerger {
 		List<Member> members = new ArrayList<>(nodes.size());
 		for (Message.NodeState node : nodes) {
 			InetSocketAddress address = AddressRules.ofWire(node.addr(), (node.port() == 0) ? 1 : node.port());
-			if (address != null && node.state() >= 0 && node.state() < MemberStatus.values().length) {
-				members.add(new Member(node.name(), address, MemberStatus.values()[node.state()],
+			if (address != null && StatusCodes.isMemberlist(node.state())) {
+				members.add(new Member(node.name(), address, StatusCodes.ofMemberlist(node.state()),
 						WireBytes.orEmpty(node.meta()), node.incarnation(), VersionRules.versions(node.vsn()),
 						this.context.runtime().wallClock()));
 			}

@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.channel.Channels;
 import io.membership.gossip.ConflictDelegate;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MergeDelegate;
 import io.membership.gossip.PingDelegate;
 import io.membership.gossip.UserDelegate;
@@ -73,7 +74,7 @@ public final class DelegateDispatcher {
 	}
 
 	/** Reports a change of a member. */
-	public void event(MemberEvent.Type type, Member member) {
+	public void event(MemberChange type, Member member) {
 		if (this.channels != null) {
 			this.channels.changed(new MemberOfChannel(member));
 		}

@@ -3,9 +3,9 @@ package io.membership.gossip.internal.table;
 import java.net.InetSocketAddress;
 import java.util.Map;
 
+import io.membership.MemberStatus;
 import io.membership.channel.ChannelMember;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberStatus;
 
 /**
  * A member as the channels of memberlist's protocol see it.

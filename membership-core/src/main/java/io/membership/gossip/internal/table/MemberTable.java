@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
+import io.membership.MemberStatus;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.internal.direct.DirectBroadcast;
 import io.membership.runtime.MemoryBudget;
 import io.membership.wire.Message;

@@ -2,9 +2,9 @@ package io.membership.gossip.internal.table;
 
 import java.nio.charset.StandardCharsets;
 
+import io.membership.ProtocolVersions;
 import io.membership.gossip.GossipDrop;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.ProtocolVersions;
 import io.membership.runtime.DropReason;
 import io.membership.wire.Message;
 import io.membership.wire.WireDrop;

@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.Arrays;
 
 import io.membership.Addresses;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.SafeText;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberStatus;
-import io.membership.gossip.ProtocolVersions;
 import io.membership.gossip.internal.direct.Receiver;
 import io.membership.runtime.RateLimit;
 import io.membership.wire.Message;

@@ -1,7 +1,8 @@
 package io.membership.gossip.internal.table;
 
+import io.membership.MemberChange;
+import io.membership.gossip.Member;
 import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberStatus;
 import io.membership.runtime.Mailbox;
 import org.jspecify.annotations.Nullable;
 
@@ -57,37 +58,12 @@ public sealed interface Notice {
 			if (!(first instanceof Change before) || !(last instanceof Change after)) {
 				return last;
 			}
-			MemberEvent.Type net = net(known(before.event()), after.event().member().status());
-			return (net != null) ? new Change(new MemberEvent(net, after.event().member())) : null;
-		}
-
-		/**
-		 * Returns the status of a member, as known to the listener, before an event;
-		 * {@code null} if the member was absent. Assumes that a failed member was
-		 * suspected before.
-		 */
-		private static @Nullable MemberStatus known(MemberEvent first) {
-			return switch (first.type()) {
-				case JOINED -> null;
-				case SUSPECTED, LEFT -> MemberStatus.ALIVE;
-				case RECOVERED, FAILED -> MemberStatus.SUSPECT;
-				case UPDATED -> first.member().status();
-			};
-		}
-
-		/**
-		 * Returns the type of the change from one status to another, or {@code null} if
-		 * nothing changed.
-		 */
-		private static MemberEvent.@Nullable Type net(@Nullable MemberStatus known, MemberStatus now) {
-			return switch (now) {
-				case LEFT -> (known != null) ? MemberEvent.Type.LEFT : null;
-				case FAILED -> (known != null) ? MemberEvent.Type.FAILED : null;
-				case SUSPECT -> (known == null) ? MemberEvent.Type.JOINED
-						: (known == MemberStatus.SUSPECT) ? MemberEvent.Type.UPDATED : MemberEvent.Type.SUSPECTED;
-				case ALIVE -> (known == null) ? MemberEvent.Type.JOINED
-						: (known == MemberStatus.SUSPECT) ? MemberEvent.Type.RECOVERED : MemberEvent.Type.UPDATED;
-			};
+			MemberChange net = before.event().type().netEffect(after.event().type());
+			Member member = after.event().member();
+			// No event reports that gossip forgets a member, so members that came and
+			// went would pile up.
+			boolean cameAndWent = before.event().type() == MemberChange.JOINED && !member.status().isPresent();
+			return cameAndWent ? null : new Change(new MemberEvent(net, member));
 		}
 
 	}

@@ -2,10 +2,12 @@ package io.membership.gossip.internal.table;
 
 import java.util.List;
 
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.SafeText;
-import io.membership.gossip.MemberStatus;
-import io.membership.gossip.ProtocolVersions;
+import io.membership.gossip.MemberlistConfig;
 import io.membership.wire.Message;
+import io.membership.wire.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,7 +79,7 @@ public final class VersionRules {
 	public static @Nullable String incompatibility(List<Message.NodeState> nodes, String self, ProtocolVersions own) {
 		String first = null;
 		for (Message.NodeState node : nodes) {
-			if (node.state() == MemberStatus.ALIVE.ordinal() && !node.name().equals(self)) {
+			if (node.state() == StatusCodes.memberlist(MemberStatus.ALIVE) && !node.name().equals(self)) {
 				String problem = problemOf(node.vsn(), own);
 				if (problem == null) {
 					return null;
@@ -86,6 +88,12 @@ public final class VersionRules {
 			}
 		}
 		return first;
+	}
+
+	/** Returns the versions that a member with these settings announces. */
+	public static ProtocolVersions announced(MemberlistConfig config) {
+		return new ProtocolVersions(ProtocolVersions.MIN, ProtocolVersions.MAX, config.versions().gossip(),
+				config.versions().delegateMin(), config.versions().delegateMax(), config.versions().delegateCurrent());
 	}
 
 }

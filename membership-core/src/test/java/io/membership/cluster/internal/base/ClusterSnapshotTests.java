@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.ConfigException;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.ClusterScenario;
-import io.membership.cluster.MemberEventType;
-import io.membership.cluster.MemberState;
 import io.membership.cluster.file.FileVectors;
 import io.membership.cluster.snapshot.Snapshot;
 import io.membership.cluster.snapshot.SnapshotFile;
@@ -55,7 +55,7 @@ class ClusterSnapshotTests {
 		SimulatedMember again = three.get(2).start();
 		this.world.await(() -> again.alive().size() == 3, Duration.ofSeconds(5));
 		this.world.advance(Duration.ofSeconds(60));
-		assertThat(three.get(0).cluster().member("n2").orElseThrow().state()).isEqualTo(MemberState.ALIVE);
+		assertThat(three.get(0).cluster().member("n2").orElseThrow().status()).isEqualTo(MemberStatus.ALIVE);
 	}
 
 	@Test
@@ -203,10 +203,10 @@ class ClusterSnapshotTests {
 		SimulatedMember victim = three.get(2);
 		assertThat(victim.cluster().metrics().count(ClusterMetrics.Counter.SNAPSHOT_ERRORS)).isBetween(2L, 5L);
 		assertThat(victim.userEvents()).containsExactly("deploy=v1");
-		assertThat(three.get(0).changesOf("n2")).containsExactly(MemberEventType.JOIN);
+		assertThat(three.get(0).changesOf("n2")).containsExactly(MemberChange.JOINED);
 		this.world.await(victim.cluster().leave());
 		this.world.await(victim.cluster().shutdown());
-		assertThat(three.get(0).cluster().member("n2").orElseThrow().state()).isEqualTo(MemberState.LEFT);
+		assertThat(three.get(0).cluster().member("n2").orElseThrow().status()).isEqualTo(MemberStatus.LEFT);
 	}
 
 	@Test
@@ -246,7 +246,7 @@ class ClusterSnapshotTests {
 		victim.faults().stickBlocking(Duration.ofMinutes(5));
 		event(three.get(0), "v1");
 		this.world.advance(Duration.ofSeconds(60));
-		assertThat(three.get(0).changesOf("n2")).containsExactly(MemberEventType.JOIN);
+		assertThat(three.get(0).changesOf("n2")).containsExactly(MemberChange.JOINED);
 		victim.cluster().leave();
 		this.world.advance(Duration.ofSeconds(1));
 		CompletableFuture<Void> down = victim.cluster().shutdown();
@@ -256,7 +256,7 @@ class ClusterSnapshotTests {
 		this.world.simulation().runFor(Duration.ofMillis(100));
 		assertThat(this.world.simulation().isBound(victim.address())).isFalse();
 		this.world.advance(Duration.ofSeconds(10));
-		assertThat(three.get(0).cluster().member("n2").orElseThrow().state()).isEqualTo(MemberState.LEFT);
+		assertThat(three.get(0).cluster().member("n2").orElseThrow().status()).isEqualTo(MemberStatus.LEFT);
 	}
 
 	@Test

@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
+import io.membership.ClusterMember;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMember;
 import io.membership.cluster.EventsConfig.Coalescing;
-import io.membership.cluster.MemberEventType;
-import io.membership.cluster.MemberState;
-import io.membership.gossip.ProtocolVersions;
 import io.membership.runtime.ManualRuntime;
 import org.junit.jupiter.api.Test;
 
@@ -31,63 +31,63 @@ class EventCoalescingTests {
 	@Test
 	void withoutAPeriodEverythingPassesAtOnce() {
 		this.stage = stage(Coalescing.OFF);
-		member(MemberEventType.JOIN, "a", 1);
+		member(MemberChange.JOINED, "a", 1);
 		user("deploy", 1, true);
-		assertThat(this.passed).containsExactly("JOIN a", "deploy@1");
+		assertThat(this.passed).containsExactly("JOINED a", "deploy@1");
 	}
 
 	@Test
 	void eachKindHasAPeriodOfItsOwn() {
 		this.stage = stage(new Coalescing(Duration.ZERO, Duration.ZERO, Duration.ofSeconds(3), Duration.ofSeconds(1)));
-		member(MemberEventType.JOIN, "a", 1);
+		member(MemberChange.JOINED, "a", 1);
 		user("deploy", 1, true);
-		assertThat(this.passed).containsExactly("JOIN a");
+		assertThat(this.passed).containsExactly("JOINED a");
 		run(1);
-		assertThat(this.passed).containsExactly("JOIN a", "deploy@1");
+		assertThat(this.passed).containsExactly("JOINED a", "deploy@1");
 	}
 
 	@Test
 	void eventsOfMembersPassTogetherAfterAQuietSecond() {
-		member(MemberEventType.JOIN, "a", 1);
+		member(MemberChange.JOINED, "a", 1);
 		this.runtime.run(Duration.ofMillis(900));
-		member(MemberEventType.JOIN, "b", 1);
+		member(MemberChange.JOINED, "b", 1);
 		this.runtime.run(Duration.ofMillis(999));
 		assertThat(this.passed).isEmpty();
 		this.runtime.run(Duration.ofMillis(1));
-		assertThat(this.passed).containsExactly("JOIN a,b");
+		assertThat(this.passed).containsExactly("JOINED a,b");
 	}
 
 	@Test
 	void noEventWaitsLongerThanThePeriod() {
 		for (int i = 0; i < 6; i++) {
-			member(MemberEventType.JOIN, "m" + i, 1);
+			member(MemberChange.JOINED, "m" + i, 1);
 			this.runtime.run(Duration.ofMillis(500));
 		}
-		assertThat(this.passed).containsExactly("JOIN m0,m1,m2,m3,m4,m5");
+		assertThat(this.passed).containsExactly("JOINED m0,m1,m2,m3,m4,m5");
 	}
 
 	@Test
 	void whoFlapsWithoutAnyDifferenceIsNotMentionedAndAnUpdateNotRepeated() {
-		member(MemberEventType.JOIN, "a", 1);
+		member(MemberChange.JOINED, "a", 1);
 		run(2);
-		member(MemberEventType.FAILED, "a", 1);
-		member(MemberEventType.JOIN, "a", 2);
+		member(MemberChange.FAILED, "a", 1);
+		member(MemberChange.JOINED, "a", 2);
 		run(2);
-		member(MemberEventType.UPDATE, "a", 3);
+		member(MemberChange.UPDATED, "a", 3);
 		run(2);
-		member(MemberEventType.JOIN, "b", 3);
+		member(MemberChange.JOINED, "b", 3);
 		run(10);
-		assertThat(this.passed).containsExactly("JOIN a", "UPDATE a", "JOIN b");
+		assertThat(this.passed).containsExactly("JOINED a", "UPDATED a", "JOINED b");
 	}
 
 	@Test
 	void whoLeftAndWasForgottenInOneWindowHasDoneBoth() {
-		member(MemberEventType.JOIN, "a", 1);
+		member(MemberChange.JOINED, "a", 1);
 		run(2);
-		member(MemberEventType.LEAVE, "a", 2);
-		member(MemberEventType.REAP, "a", 2);
+		member(MemberChange.LEFT, "a", 2);
+		member(MemberChange.REAPED, "a", 2);
 		run(2);
-		assertThat(this.passed).containsExactly("JOIN a", "LEAVE a", "REAP a");
+		assertThat(this.passed).containsExactly("JOINED a", "LEFT a", "REAPED a");
 	}
 
 	@Test
@@ -125,20 +125,27 @@ class EventCoalescingTests {
 	}
 
 	@Test
+	void aSuspicionIsNotHeldBack() {
+		member(MemberChange.JOINED, "a", 1);
+		member(MemberChange.SUSPECTED, "b", 1);
+		assertThat(this.passed).containsExactly("SUSPECTED b");
+	}
+
+	@Test
 	void atTheEndWhatIsHeldPassesAndNothingIsHeldAnyMore() {
-		member(MemberEventType.JOIN, "a", 1);
+		member(MemberChange.JOINED, "a", 1);
 		user("deploy", 1, true);
 		this.stage.close();
-		assertThat(this.passed).containsExactly("JOIN a", "deploy@1");
-		member(MemberEventType.FAILED, "a", 1);
+		assertThat(this.passed).containsExactly("JOINED a", "deploy@1");
+		member(MemberChange.FAILED, "a", 1);
 		user("deploy", 2, true);
 		run(10);
-		assertThat(this.passed).containsExactly("JOIN a", "deploy@1", "FAILED a", "deploy@2");
+		assertThat(this.passed).containsExactly("JOINED a", "deploy@1", "FAILED a", "deploy@2");
 	}
 
 	private EventCoalescing stage(Coalescing settings) {
 		return new EventCoalescing(this.runtime, settings, (event) -> {
-			if (event instanceof ClusterEvent.Membership change) {
+			if (event instanceof ClusterEvent.MembersChanged change) {
 				this.passed.add(change.type() + " "
 						+ String.join(",", change.members().stream().map(ClusterMember::name).toList()));
 			}
@@ -148,13 +155,14 @@ class EventCoalescingTests {
 		});
 	}
 
-	private void member(MemberEventType type, String name, long time) {
-		MemberState state = switch (type) {
-			case JOIN, UPDATE -> MemberState.ALIVE;
-			case FAILED -> MemberState.FAILED;
-			case LEAVE, REAP -> MemberState.LEFT;
+	private void member(MemberChange type, String name, long time) {
+		MemberStatus state = switch (type) {
+			case SUSPECTED -> MemberStatus.SUSPECT;
+			case JOINED, UPDATED, RECOVERED -> MemberStatus.ALIVE;
+			case FAILED -> MemberStatus.FAILED;
+			case LEFT, REAPED -> MemberStatus.LEFT;
 		};
-		this.stage.put(new ClusterEvent.Membership(type,
+		this.stage.put(new ClusterEvent.MembersChanged(type,
 				List.of(new ClusterMember(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), 7946), Map.of(),
 						state, false, Instant.EPOCH, time, new ProtocolVersions(1, 5, 2, 2, 5, 4), null))));
 	}

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.membership.cluster.MemberEventType;
+import io.membership.MemberChange;
 import io.membership.cluster.internal.base.MemberEventCoalescer.Group;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,19 +21,19 @@ class MemberEventCoalescerTests {
 
 	@Test
 	void eventsOfOneTypeAreDeliveredTogether() {
-		add(MemberEventType.JOIN, "a");
-		add(MemberEventType.JOIN, "c");
-		add(MemberEventType.JOIN, "b");
-		assertThat(this.coalescer.flush()).containsExactly(new Group<>(MemberEventType.JOIN, List.of("a", "c", "b")));
+		add(MemberChange.JOINED, "a");
+		add(MemberChange.JOINED, "c");
+		add(MemberChange.JOINED, "b");
+		assertThat(this.coalescer.flush()).containsExactly(new Group<>(MemberChange.JOINED, List.of("a", "c", "b")));
 	}
 
 	@Test
 	void aWindowEndsWhenNothingHasComeForTheQuiescentTime() {
 		assertThat(this.coalescer.isWaiting()).isFalse();
-		this.coalescer.add(MemberEventType.JOIN, "a", "a", 10 * SECOND);
+		this.coalescer.add(MemberChange.JOINED, "a", "a", 10 * SECOND);
 		assertThat(this.coalescer.isWaiting()).isTrue();
 		assertThat(this.coalescer.remaining(10 * SECOND)).isEqualTo(SECOND);
-		this.coalescer.add(MemberEventType.JOIN, "b", "b", 10 * SECOND + SECOND / 2);
+		this.coalescer.add(MemberChange.JOINED, "b", "b", 10 * SECOND + SECOND / 2);
 		assertThat(this.coalescer.remaining(11 * SECOND)).isEqualTo(SECOND / 2);
 		assertThat(this.coalescer.remaining(12 * SECOND)).isNegative();
 	}
@@ -41,34 +41,37 @@ class MemberEventCoalescerTests {
 	@Test
 	void aWindowEndsAfterThePeriodEvenIfEventsKeepComing() {
 		for (int i = 0; i < 6; i++) {
-			this.coalescer.add(MemberEventType.JOIN, "a" + i, "a" + i, i * SECOND / 2);
+			this.coalescer.add(MemberChange.JOINED, "a" + i, "a" + i, i * SECOND / 2);
 		}
 		assertThat(this.coalescer.remaining(5 * SECOND / 2)).isEqualTo(SECOND / 2);
 	}
 
 	@Test
 	void aFlushBeginsANewWindow() {
-		this.coalescer.add(MemberEventType.JOIN, "a", "a", 0);
+		this.coalescer.add(MemberChange.JOINED, "a", "a", 0);
 		this.coalescer.flush();
 		assertThat(this.coalescer.isWaiting()).isFalse();
 		assertThat(this.coalescer.flush()).isEmpty();
-		this.coalescer.add(MemberEventType.JOIN, "b", "b", 100 * SECOND);
+		this.coalescer.add(MemberChange.JOINED, "b", "b", 100 * SECOND);
 		assertThat(this.coalescer.remaining(100 * SECOND)).isEqualTo(SECOND);
 	}
 
 	/** What was delivered before, what comes within the window, and what is delivered. */
 	@ParameterizedTest
-	@CsvSource(nullValues = "-", value = { "-, JOIN, JOIN", "-, JOIN UPDATE, JOIN", "-, JOIN FAILED, JOIN FAILED",
-			"-, JOIN LEAVE, JOIN LEAVE", "-, JOIN LEAVE REAP, JOIN LEAVE REAP", "-, JOIN FAILED JOIN, JOIN",
-			"-, JOIN FAILED JOIN LEAVE, JOIN LEAVE", "-, FAILED, FAILED", "-, FAILED JOIN, JOIN", "-, REAP, REAP",
-			"-, UPDATE, UPDATE", "-, UPDATE FAILED, FAILED", "JOIN, JOIN, -", "JOIN, UPDATE, UPDATE",
-			"JOIN, UPDATE UPDATE, UPDATE", "JOIN, FAILED, FAILED", "JOIN, FAILED JOIN, -",
-			"JOIN, FAILED JOIN UPDATE, UPDATE", "JOIN, UPDATE FAILED JOIN, UPDATE", "JOIN, UPDATE LEAVE, LEAVE",
-			"JOIN, FAILED LEAVE, LEAVE", "JOIN, LEAVE REAP, LEAVE REAP", "JOIN, FAILED REAP, FAILED REAP",
-			"JOIN, REAP, REAP", "JOIN, LEAVE REAP JOIN, -", "JOIN FAILED, JOIN, JOIN", "JOIN FAILED, JOIN FAILED, -",
-			"JOIN FAILED, LEAVE, LEAVE", "JOIN FAILED, LEAVE REAP, LEAVE REAP", "JOIN FAILED, REAP, REAP",
-			"JOIN FAILED, JOIN LEAVE, LEAVE", "JOIN LEAVE, JOIN, JOIN", "JOIN LEAVE, LEAVE, -",
-			"JOIN LEAVE REAP, JOIN, JOIN", "JOIN LEAVE REAP, JOIN FAILED, JOIN FAILED" })
+	@CsvSource(nullValues = "-",
+			value = { "-, JOINED, JOINED", "-, JOINED UPDATED, JOINED", "-, JOINED FAILED, JOINED FAILED",
+					"-, JOINED LEFT, JOINED LEFT", "-, JOINED LEFT REAPED, JOINED LEFT REAPED",
+					"-, JOINED FAILED JOINED, JOINED", "-, JOINED FAILED JOINED LEFT, JOINED LEFT", "-, FAILED, FAILED",
+					"-, FAILED JOINED, JOINED", "-, REAPED, REAPED", "-, UPDATED, UPDATED", "-, UPDATED FAILED, FAILED",
+					"JOINED, JOINED, -", "JOINED, UPDATED, UPDATED", "JOINED, UPDATED UPDATED, UPDATED",
+					"JOINED, FAILED, FAILED", "JOINED, FAILED JOINED, -", "JOINED, FAILED JOINED UPDATED, UPDATED",
+					"JOINED, UPDATED FAILED JOINED, UPDATED", "JOINED, UPDATED LEFT, LEFT", "JOINED, FAILED LEFT, LEFT",
+					"JOINED, LEFT REAPED, LEFT REAPED", "JOINED, FAILED REAPED, FAILED REAPED",
+					"JOINED, REAPED, REAPED", "JOINED, LEFT REAPED JOINED, -", "JOINED FAILED, JOINED, JOINED",
+					"JOINED FAILED, JOINED FAILED, -", "JOINED FAILED, LEFT, LEFT",
+					"JOINED FAILED, LEFT REAPED, LEFT REAPED", "JOINED FAILED, REAPED, REAPED",
+					"JOINED FAILED, JOINED LEFT, LEFT", "JOINED LEFT, JOINED, JOINED", "JOINED LEFT, LEFT, -",
+					"JOINED LEFT REAPED, JOINED, JOINED", "JOINED LEFT REAPED, JOINED FAILED, JOINED FAILED" })
 	void whatIsToldOfAMemberIsTheShortestLegalWayToTheTruth(String before, String within, String delivered) {
 		types(before).forEach((type) -> {
 			add(type, "a");
@@ -80,56 +83,57 @@ class MemberEventCoalescerTests {
 
 	@Test
 	void anUpdateIsNotRepeatedAtLaterFlushes() {
-		add(MemberEventType.JOIN, "a");
+		add(MemberChange.JOINED, "a");
 		this.coalescer.flush();
-		add(MemberEventType.UPDATE, "a");
+		add(MemberChange.UPDATED, "a");
 		assertThat(this.coalescer.flush()).hasSize(1);
-		add(MemberEventType.JOIN, "b");
-		assertThat(this.coalescer.flush()).containsExactly(new Group<>(MemberEventType.JOIN, List.of("b")));
+		add(MemberChange.JOINED, "b");
+		assertThat(this.coalescer.flush()).containsExactly(new Group<>(MemberChange.JOINED, List.of("b")));
 	}
 
 	@Test
 	void aMemberThatFlapsAndComesBackDifferentIsToldAsUpdated() {
-		this.coalescer.add(MemberEventType.JOIN, "a", "a v1", 0);
+		this.coalescer.add(MemberChange.JOINED, "a", "a v1", 0);
 		this.coalescer.flush();
-		this.coalescer.add(MemberEventType.FAILED, "a", "a v1", 0);
-		this.coalescer.add(MemberEventType.JOIN, "a", "a v2", 0);
-		assertThat(this.coalescer.flush()).containsExactly(new Group<>(MemberEventType.UPDATE, List.of("a v2")));
+		this.coalescer.add(MemberChange.FAILED, "a", "a v1", 0);
+		this.coalescer.add(MemberChange.JOINED, "a", "a v2", 0);
+		assertThat(this.coalescer.flush()).containsExactly(new Group<>(MemberChange.UPDATED, List.of("a v2")));
 	}
 
 	@Test
 	void eachEventShowsTheMemberAsItWasThen() {
-		this.coalescer.add(MemberEventType.JOIN, "a", "a v1", 0);
-		this.coalescer.add(MemberEventType.UPDATE, "a", "a v2", 0);
-		this.coalescer.add(MemberEventType.FAILED, "a", "a failed", 0);
-		this.coalescer.add(MemberEventType.REAP, "a", "a gone", 0);
-		assertThat(this.coalescer.flush()).containsExactly(new Group<>(MemberEventType.JOIN, List.of("a v2")),
-				new Group<>(MemberEventType.FAILED, List.of("a failed")),
-				new Group<>(MemberEventType.REAP, List.of("a gone")));
+		this.coalescer.add(MemberChange.JOINED, "a", "a v1", 0);
+		this.coalescer.add(MemberChange.UPDATED, "a", "a v2", 0);
+		this.coalescer.add(MemberChange.FAILED, "a", "a failed", 0);
+		this.coalescer.add(MemberChange.REAPED, "a", "a gone", 0);
+		assertThat(this.coalescer.flush()).containsExactly(new Group<>(MemberChange.JOINED, List.of("a v2")),
+				new Group<>(MemberChange.FAILED, List.of("a failed")),
+				new Group<>(MemberChange.REAPED, List.of("a gone")));
 	}
 
 	@Test
 	void theGroupsKeepEveryMembersOwnOrder() {
-		add(MemberEventType.JOIN, "b");
-		add(MemberEventType.LEAVE, "b");
-		add(MemberEventType.JOIN, "a");
-		add(MemberEventType.REAP, "b");
-		assertThat(this.coalescer.flush()).containsExactly(new Group<>(MemberEventType.JOIN, List.of("a", "b")),
-				new Group<>(MemberEventType.LEAVE, List.of("b")), new Group<>(MemberEventType.REAP, List.of("b")));
+		add(MemberChange.JOINED, "b");
+		add(MemberChange.LEFT, "b");
+		add(MemberChange.JOINED, "a");
+		add(MemberChange.REAPED, "b");
+		assertThat(this.coalescer.flush()).containsExactly(new Group<>(MemberChange.JOINED, List.of("a", "b")),
+				new Group<>(MemberChange.LEFT, List.of("b")), new Group<>(MemberChange.REAPED, List.of("b")));
 	}
 
 	@Test
-	void theTypesHaveSerfsNamesAndNumbers() {
-		assertThat(MemberEventType.values()).extracting(MemberEventType::serfName)
-			.containsExactly("member-join", "member-leave", "member-failed", "member-update", "member-reap");
+	void theTypesHaveSerfsNames() {
+		assertThat(MemberChange.values()).filteredOn((type) -> !type.isSuspicion())
+			.extracting(MemberChange::serfName)
+			.containsExactlyInAnyOrder("member-join", "member-leave", "member-failed", "member-update", "member-reap");
 	}
 
-	private void add(MemberEventType type, String name) {
+	private void add(MemberChange type, String name) {
 		this.coalescer.add(type, name, name, 0);
 	}
 
-	private static Stream<MemberEventType> types(String names) {
-		return (names == null) ? Stream.empty() : Arrays.stream(names.split(" ")).map(MemberEventType::valueOf);
+	private static Stream<MemberChange> types(String names) {
+		return (names == null) ? Stream.empty() : Arrays.stream(names.split(" ")).map(MemberChange::valueOf);
 	}
 
 }

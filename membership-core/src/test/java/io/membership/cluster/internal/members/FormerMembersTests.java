@@ -2,10 +2,10 @@ package io.membership.cluster.internal.members;
 
 import java.time.Duration;
 
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.ClusterScenario;
-import io.membership.cluster.MemberEventType;
-import io.membership.cluster.MemberState;
 import io.membership.runtime.MemoryBudget;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,9 +34,9 @@ class FormerMembersTests extends ClusterScenario {
 		form(2, (config) -> config.withMembers((members) -> members.withReconnectTimeout(Duration.ofSeconds(40))));
 		crashSecond();
 		run(39);
-		assertThat(node(0).stateOf("n1")).isEqualTo(MemberState.FAILED);
+		assertThat(node(0).stateOf("n1")).isEqualTo(MemberStatus.FAILED);
 		run(17);
-		assertThat(node(0).changesOf("n1")).endsWith(MemberEventType.REAP);
+		assertThat(node(0).changesOf("n1")).endsWith(MemberChange.REAPED);
 	}
 
 	@ParameterizedTest
@@ -47,14 +47,14 @@ class FormerMembersTests extends ClusterScenario {
 		crashSecond();
 		run(seconds);
 		node(1).start();
-		expect(() -> node(0).stateOf("n1") == MemberState.ALIVE, 35);
+		expect(() -> node(0).stateOf("n1") == MemberStatus.ALIVE, 35);
 		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.FLAPS)).isEqualTo(flaps);
 		assertThat(node(0).cluster().memory().share(MemoryBudget.Use.FORMER_MEMBERS).used()).isZero();
 	}
 
 	private void crashSecond() {
 		node(1).crash();
-		expect(() -> node(0).stateOf("n1") == MemberState.FAILED, 20);
+		expect(() -> node(0).stateOf("n1") == MemberStatus.FAILED, 20);
 	}
 
 }

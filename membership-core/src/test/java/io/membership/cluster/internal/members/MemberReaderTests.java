@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterMember;
 import io.membership.cluster.ClusterScenario;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ class MemberReaderTests extends ClusterScenario {
 			List<ClusterMember> members = cluster.members();
 			for (ClusterMember member : members) {
 				assertThat(cluster.member(member.name())).contains(member);
-				seen.add(member.suspect() ? "suspect" : member.state().text());
+				seen.add(member.suspect() ? "suspect" : member.status().serfName());
 				seen.addAll(member.tags().values());
 			}
 			this.simulation.runFor(Duration.ofMillis(50));

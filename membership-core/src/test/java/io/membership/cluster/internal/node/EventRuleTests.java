@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import io.membership.ClusterMember;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberEventType;
-import io.membership.cluster.MemberState;
-import io.membership.gossip.ProtocolVersions;
 import io.membership.runtime.Mailbox;
 import io.membership.runtime.MailboxMetrics;
 import org.junit.jupiter.api.Test;
@@ -37,13 +37,14 @@ class EventRuleTests {
 			new Mailbox.Limits(3, 100), new EventRule(), this.figures, () -> 0L);
 
 	@ParameterizedTest
-	@CsvSource({ "JOIN, JOIN, JOIN", "JOIN, UPDATE, JOIN", "JOIN, LEAVE, LEAVE", "JOIN, FAILED, FAILED",
-			"JOIN, REAP, REAP", "UPDATE, JOIN, UPDATE", "UPDATE, UPDATE, UPDATE", "UPDATE, FAILED, FAILED",
-			"LEAVE, JOIN, UPDATE", "LEAVE, REAP, REAP", "FAILED, JOIN, UPDATE", "FAILED, LEAVE, LEAVE",
-			"FAILED, FAILED, FAILED", "FAILED, REAP, REAP", "REAP, JOIN, JOIN", "REAP, FAILED, FAILED" })
-	void severalEventsOfAMemberBecomeTheirNetEffect(MemberEventType first, MemberEventType last, MemberEventType net) {
+	@CsvSource({ "JOINED, JOINED, JOINED", "JOINED, UPDATED, JOINED", "JOINED, LEFT, LEFT", "JOINED, FAILED, FAILED",
+			"JOINED, REAPED, REAPED", "UPDATED, JOINED, UPDATED", "UPDATED, UPDATED, UPDATED",
+			"UPDATED, FAILED, FAILED", "LEFT, JOINED, UPDATED", "LEFT, REAPED, REAPED", "FAILED, JOINED, UPDATED",
+			"FAILED, LEFT, LEFT", "FAILED, FAILED, FAILED", "FAILED, REAPED, REAPED", "REAPED, JOINED, JOINED",
+			"REAPED, FAILED, FAILED" })
+	void severalEventsOfAMemberBecomeTheirNetEffect(MemberChange first, MemberChange last, MemberChange net) {
 		ClusterEvent merged = new EventRule().merge(change(first, "a"), change(last, "a"));
-		assertThat(merged).isInstanceOfSatisfying(ClusterEvent.Membership.class,
+		assertThat(merged).isInstanceOfSatisfying(ClusterEvent.MembersChanged.class,
 				(event) -> assertThat(event.type()).isEqualTo(net));
 	}
 
@@ -51,43 +52,43 @@ class EventRuleTests {
 	void theLastStateOfAMemberIsNeverLost() {
 		user("e0");
 		user("e1");
-		put(MemberEventType.JOIN, "a");
+		put(MemberChange.JOINED, "a");
 		for (int i = 0; i < 100; i++) {
-			put(MemberEventType.FAILED, "a");
-			put(MemberEventType.JOIN, "a");
-			put(MemberEventType.JOIN, "b");
-			put(MemberEventType.UPDATE, "b");
-			put(MemberEventType.FAILED, "c");
+			put(MemberChange.FAILED, "a");
+			put(MemberChange.JOINED, "a");
+			put(MemberChange.JOINED, "b");
+			put(MemberChange.UPDATED, "b");
+			put(MemberChange.FAILED, "c");
 		}
 		assertThat(this.figures.depth()).isLessThan(10);
 		catchUp();
-		assertThat(this.heard).containsExactly("e0", "e1", "JOIN a", "JOIN b", "FAILED c");
+		assertThat(this.heard).containsExactly("e0", "e1", "JOINED a", "JOINED b", "FAILED c");
 	}
 
 	@Test
 	void whatIsLeftOfAMemberIsHowItWasLast() {
-		ClusterEvent last = new ClusterEvent.Membership(MemberEventType.UPDATE, List.of(member("a", "now")));
-		ClusterEvent merged = new EventRule().merge(change(MemberEventType.UPDATE, "a"), last);
+		ClusterEvent last = new ClusterEvent.MembersChanged(MemberChange.UPDATED, List.of(member("a", "now")));
+		ClusterEvent merged = new EventRule().merge(change(MemberChange.UPDATED, "a"), last);
 		assertThat(merged).isEqualTo(last);
 	}
 
 	@Test
 	void membersThatAreForgottenDoNotFillTheMemory() {
 		for (int i = 0; i < 10_000; i++) {
-			put(MemberEventType.JOIN, "m" + i);
-			put(MemberEventType.FAILED, "m" + i);
-			put(MemberEventType.REAP, "m" + i);
+			put(MemberChange.JOINED, "m" + i);
+			put(MemberChange.FAILED, "m" + i);
+			put(MemberChange.REAPED, "m" + i);
 		}
 		assertThat(this.figures.depth()).isLessThan(10);
 	}
 
 	@Test
 	void coalescedEventsAreTakenApartWhenThereIsNoRoom() {
-		put(MemberEventType.JOIN, "a");
+		put(MemberChange.JOINED, "a");
 		user("x");
 		user("y");
 		this.mailbox
-			.put(new ClusterEvent.Membership(MemberEventType.FAILED, List.of(member("a", ""), member("b", ""))));
+			.put(new ClusterEvent.MembersChanged(MemberChange.FAILED, List.of(member("a", ""), member("b", ""))));
 		catchUp();
 		assertThat(this.heard).containsExactly("FAILED a", "x", "y", "FAILED b");
 	}
@@ -102,31 +103,33 @@ class EventRuleTests {
 	}
 
 	@Test
-	void suspicionsOfAMemberThatCancelEachOtherAreNotDelivered() {
+	void anUpdateDuringASuspicionIsNotLost() {
 		Stream.of("x", "y", "z").forEach(this::user);
-		suspicion("a", true);
-		suspicion("a", false);
-		suspicion("b", true);
-		suspicion("b", false);
-		suspicion("b", true);
+		put(MemberChange.SUSPECTED, "a");
+		put(MemberChange.UPDATED, "a");
+		put(MemberChange.RECOVERED, "a");
+		put(MemberChange.SUSPECTED, "b");
+		put(MemberChange.RECOVERED, "b");
+		put(MemberChange.SUSPECTED, "b");
 		catchUp();
-		assertThat(this.heard).containsExactly("x", "y", "z", "suspect b");
+		assertThat(this.heard).containsExactly("x", "y", "z", "UPDATED a", "SUSPECTED b");
 	}
 
 	@Test
 	void aSuspicionAndAChangeOfAMemberBecomeTheirNetEffect() {
 		Stream.of("x", "y", "z").forEach(this::user);
-		put(MemberEventType.JOIN, "new");
-		suspicion("new", true);
-		put(MemberEventType.UPDATE, "known");
-		suspicion("known", true);
-		suspicion("lost", true);
-		put(MemberEventType.FAILED, "lost");
-		suspicion("back", true);
-		put(MemberEventType.FAILED, "back");
-		put(MemberEventType.JOIN, "back");
+		put(MemberChange.JOINED, "new");
+		put(MemberChange.SUSPECTED, "new");
+		put(MemberChange.UPDATED, "known");
+		put(MemberChange.SUSPECTED, "known");
+		put(MemberChange.SUSPECTED, "lost");
+		put(MemberChange.FAILED, "lost");
+		put(MemberChange.SUSPECTED, "back");
+		put(MemberChange.FAILED, "back");
+		put(MemberChange.JOINED, "back");
 		catchUp();
-		assertThat(this.heard).containsExactly("x", "y", "z", "JOIN new", "UPDATE known", "FAILED lost", "UPDATE back");
+		assertThat(this.heard).containsExactly("x", "y", "z", "JOINED new", "UPDATED known", "FAILED lost",
+				"UPDATED back");
 	}
 
 	@Test
@@ -142,14 +145,11 @@ class EventRuleTests {
 	}
 
 	private void hear(ClusterEvent event) {
-		if (event instanceof ClusterEvent.Membership change) {
+		if (event instanceof ClusterEvent.MembersChanged change) {
 			this.heard.add(change.type() + " " + change.members().get(0).name());
 		}
 		else if (event instanceof ClusterEvent.User user) {
 			this.heard.add(user.name());
-		}
-		else if (event instanceof ClusterEvent.Suspicion suspicion) {
-			this.heard.add((suspicion.member().suspect() ? "suspect " : "cleared ") + suspicion.member().name());
 		}
 		else if (event instanceof ClusterEvent.NameConflict conflict) {
 			this.heard.add("lost " + conflict.lost());
@@ -160,22 +160,16 @@ class EventRuleTests {
 		this.mailbox.put(new ClusterEvent.User(1, name, new byte[0], false));
 	}
 
-	private void put(MemberEventType type, String name) {
+	private void put(MemberChange type, String name) {
 		this.mailbox.put(change(type, name));
 	}
 
-	private void suspicion(String name, boolean suspect) {
-		ClusterMember member = member(name, "");
-		this.mailbox.put(new ClusterEvent.Suspicion(new ClusterMember(name, member.address(), member.tags(),
-				member.state(), suspect, member.since(), 1, member.versions(), null)));
-	}
-
-	private static ClusterEvent change(MemberEventType type, String name) {
-		return new ClusterEvent.Membership(type, List.of(member(name, "")));
+	private static ClusterEvent change(MemberChange type, String name) {
+		return new ClusterEvent.MembersChanged(type, List.of(member(name, "")));
 	}
 
 	private static ClusterMember member(String name, String tag) {
-		return new ClusterMember(name, ADDRESS, Map.of("tag", tag), MemberState.ALIVE, false, Instant.EPOCH, 1,
+		return new ClusterMember(name, ADDRESS, Map.of("tag", tag), MemberStatus.ALIVE, false, Instant.EPOCH, 1,
 				new ProtocolVersions(1, 5, 2, 2, 5, 5), null);
 	}
 

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
 import io.membership.cluster.ClusterMetrics.Counter;
 import io.membership.cluster.ClusterMetrics.Gauge;
 import io.membership.cluster.ClusterScenario;
-import io.membership.cluster.MemberState;
 import io.membership.cluster.internal.base.LamportBuffer;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
@@ -73,14 +73,14 @@ class StateExchangeTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@CsvSource({ "-1, FAILED", "0, LEFT", "3, LEFT" })
-	void aFailedMemberHasLeftIfTheLeaveIsNotOlderThanItsJoin(int later, MemberState expected) throws WireException {
+	void aFailedMemberHasLeftIfTheLeaveIsNotOlderThanItsJoin(int later, MemberStatus expected) throws WireException {
 		node(1).crash();
-		expect(() -> node(0).stateOf("n1") == MemberState.FAILED, 20);
+		expect(() -> node(0).stateOf("n1") == MemberStatus.FAILED, 20);
 		exchange(stateOf("n1", later, true));
 		assertThat(node(0).stateOf("n1")).isEqualTo(expected);
 		exchange(new byte[0]);
 		SerfMessage.PushPull own = (SerfMessage.PushPull) SerfCodec.decode(this.received);
-		assertThat(own.leftMembers().contains("n1")).isEqualTo(expected == MemberState.LEFT);
+		assertThat(own.leftMembers().contains("n1")).isEqualTo(expected == MemberStatus.LEFT);
 		assertThat(own.events()).hasSize(LamportBuffer.DEFAULT_SIZE);
 	}
 
@@ -97,9 +97,9 @@ class StateExchangeTests extends ClusterScenario {
 		long time = node(0).view("n1").orElseThrow().statusTime();
 		finish(this.agent.sendReliable(node(0).address(),
 				SerfCodec.encode(new SerfMessage.Leave(time + 1, "n1", false))));
-		expect(() -> node(0).stateOf("n1") == MemberState.LEAVING, 1);
+		expect(() -> node(0).stateOf("n1") == MemberStatus.LEAVING, 1);
 		exchange(stateOf("n1", 1, false));
-		assertThat(node(0).stateOf("n1")).isEqualTo(MemberState.ALIVE);
+		assertThat(node(0).stateOf("n1")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(node(0).view("n1").orElseThrow().statusTime()).isEqualTo(time + 2);
 	}
 

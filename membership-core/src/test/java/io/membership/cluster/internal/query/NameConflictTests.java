@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 import ch.qos.logback.classic.Level;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.ClusterScenario;
 import io.membership.cluster.LifecycleState;
-import io.membership.cluster.MemberEventType;
-import io.membership.cluster.MemberState;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
@@ -48,8 +48,8 @@ class NameConflictTests extends ClusterScenario {
 		assertThat(node(2).cluster().state()).isEqualTo(LifecycleState.ALIVE);
 		for (SimulatedMember node : List.of(node(0), node(1), node(3))) {
 			assertThat(node.view("n2").orElseThrow().address()).isEqualTo(node(2).address());
-			assertThat(node.stateOf("n2")).isEqualTo(MemberState.ALIVE);
-			assertThat(node.changesOf("n2")).containsExactly(MemberEventType.JOIN);
+			assertThat(node.stateOf("n2")).isEqualTo(MemberStatus.ALIVE);
+			assertThat(node.changesOf("n2")).containsExactly(MemberChange.JOINED);
 		}
 		assertThat(failure(intruder.cluster().publish("deploy", bytes(""), false)))
 			.isInstanceOf(IllegalStateException.class);
@@ -103,7 +103,7 @@ class NameConflictTests extends ClusterScenario {
 		node(2).crash();
 		run(1800);
 		assertThat(intruder.cluster().state()).isEqualTo(LifecycleState.LEFT);
-		assertThat(node(0).stateOf("n2")).isEqualTo(MemberState.FAILED);
+		assertThat(node(0).stateOf("n2")).isEqualTo(MemberStatus.FAILED);
 	}
 
 	@ParameterizedTest
@@ -126,7 +126,7 @@ class NameConflictTests extends ClusterScenario {
 	}
 
 	private static boolean sees(SimulatedMember node, SimulatedMember other) {
-		return node.stateOf(other.name()) == MemberState.ALIVE
+		return node.stateOf(other.name()) == MemberStatus.ALIVE
 				&& node.view(other.name()).orElseThrow().address().equals(other.address());
 	}
 

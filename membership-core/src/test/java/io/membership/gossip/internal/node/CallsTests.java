@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 
+import io.membership.MemberChange;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.MemberEvent;
@@ -90,7 +91,7 @@ class CallsTests {
 
 		});
 		this.b.tell(this.a, new Message.User(new byte[3]), this.b.dead("b", 1));
-		assertThat(received).containsExactly(3, MemberEvent.Type.LEFT);
+		assertThat(received).containsExactly(3, MemberChange.LEFT);
 	}
 
 	@Test

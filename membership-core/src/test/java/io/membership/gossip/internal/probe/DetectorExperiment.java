@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.HoldingTransports;
 import io.membership.gossip.MemberEvent;
@@ -147,7 +149,7 @@ final class DetectorExperiment {
 	}
 
 	private void event(int observer, MemberEvent event) {
-		if (event.type() != MemberEvent.Type.FAILED || this.start.isZero()) {
+		if (event.type() != MemberChange.FAILED || this.start.isZero()) {
 			return;
 		}
 		String name = event.member().name();

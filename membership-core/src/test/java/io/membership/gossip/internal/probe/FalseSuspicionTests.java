@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
+import io.membership.MemberChange;
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
@@ -55,7 +56,7 @@ class FalseSuspicionTests {
 					.as("events of %s, seed %s", member.name(), cluster.simulation().seed())
 					.filteredOn((event) -> !event.member().name().equals(observer.name()))
 					.extracting(MemberEvent::type)
-					.doesNotContain(MemberEvent.Type.SUSPECTED, MemberEvent.Type.FAILED);
+					.doesNotContain(MemberChange.SUSPECTED, MemberChange.FAILED);
 			}
 		}
 	}
@@ -90,7 +91,7 @@ class FalseSuspicionTests {
 			for (SimulatedMember member : members) {
 				assertThat(member.memberEvents()).as("events of %s, seed %s", member.name(), seed)
 					.extracting(MemberEvent::type)
-					.doesNotContain(MemberEvent.Type.FAILED);
+					.doesNotContain(MemberChange.FAILED);
 			}
 		}
 	}
@@ -110,7 +111,7 @@ class FalseSuspicionTests {
 					.stream()
 					.anyMatch((other) -> other.name().equals(event.member().name())))
 				.extracting(MemberEvent::type)
-				.doesNotContain(MemberEvent.Type.FAILED);
+				.doesNotContain(MemberChange.FAILED);
 		}
 	}
 

@@ -10,9 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.UnaryOperator;
 
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
-import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
 import io.membership.gossip.Memberlists;
@@ -90,7 +90,7 @@ class ProbeTests {
 		targetJoins();
 		this.cluster.advance(Duration.ofSeconds(30));
 		assertThat(targetStatus()).isEqualTo(MemberStatus.ALIVE);
-		assertThat(this.a.memberEvents("target")).containsExactly(MemberEvent.Type.JOINED);
+		assertThat(this.a.memberEvents("target")).containsExactly(MemberChange.JOINED);
 		List<Long> sequence = this.target.heard(Message.Ping.class).stream().map(Message.Ping::seqNo).toList();
 		assertThat(sequence).hasSizeBetween(9, 11).doesNotHaveDuplicates().isSorted();
 		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.DIRECT)).isBetween(29L, 31L);
@@ -141,7 +141,7 @@ class ProbeTests {
 			});
 		});
 		this.cluster.advance(Duration.ofMillis(1));
-		assertThat(this.a.memberEvents("target")).containsExactly(MemberEvent.Type.JOINED, MemberEvent.Type.SUSPECTED);
+		assertThat(this.a.memberEvents("target")).containsExactly(MemberChange.JOINED, MemberChange.SUSPECTED);
 		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.FAILED)).isEqualTo(1);
 	}
 
@@ -153,7 +153,7 @@ class ProbeTests {
 		targetIsSilent();
 		targetJoins();
 		this.cluster.advance(Duration.ofSeconds(20));
-		assertThat(this.a.memberEvents("target")).containsExactly(MemberEvent.Type.JOINED);
+		assertThat(this.a.memberEvents("target")).containsExactly(MemberChange.JOINED);
 		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.INDIRECT)).isPositive();
 		assertThat(this.a.memberlist().healthScore()).isZero();
 	}
@@ -176,7 +176,7 @@ class ProbeTests {
 		this.target.acks = false;
 		targetJoins();
 		this.cluster.advance(Duration.ofSeconds(30));
-		assertThat(this.a.memberEvents("target")).containsExactly(MemberEvent.Type.JOINED);
+		assertThat(this.a.memberEvents("target")).containsExactly(MemberChange.JOINED);
 		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.TCP)).isPositive();
 		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.FAILED)).isZero();
 		assertThat(this.a.memberlist().healthScore()).isZero();
@@ -321,7 +321,7 @@ class ProbeTests {
 		real.await("m3 refutes", real::agreed, Duration.ofSeconds(5));
 		// until the listener is told
 		real.advance(Duration.ofMillis(10));
-		assertThat(members.get(0).memberEvents("m3")).endsWith(MemberEvent.Type.SUSPECTED, MemberEvent.Type.RECOVERED);
+		assertThat(members.get(0).memberEvents("m3")).endsWith(MemberChange.SUSPECTED, MemberChange.RECOVERED);
 		assertThat(members.get(3).memberlist().localMember().incarnation()).isEqualTo(2);
 	}
 
@@ -369,7 +369,7 @@ class ProbeTests {
 			.findFirst()
 			.orElseThrow();
 		assertThat(this.cluster.simulation().now().minus(asked.at())).isLessThan(Duration.ofMillis(5));
-		assertThat(this.a.memberEvents("target")).containsExactly(MemberEvent.Type.JOINED);
+		assertThat(this.a.memberEvents("target")).containsExactly(MemberChange.JOINED);
 	}
 
 	// S43

@@ -3,9 +3,9 @@ package io.membership.gossip.internal.probe;
 import java.time.Duration;
 import java.util.List;
 
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
-import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MemberlistMetrics;
 import io.membership.gossip.MemberlistMetrics.Direction;
 import io.membership.gossip.Memberlists;
@@ -87,7 +87,7 @@ class SocketFailureDetectorTests {
 		assertThat(b.heard(Message.User.class)).hasSize(3)
 			.allMatch((user) -> SocketFailureDetector.isRequest(user.payload()));
 		assertThat(plain.heard(Message.User.class)).isEmpty();
-		assertThat(a.memberEvents("b")).containsExactly(MemberEvent.Type.JOINED);
+		assertThat(a.memberEvents("b")).containsExactly(MemberChange.JOINED);
 	}
 
 	private List<SimulatedMember> settled(int size) {

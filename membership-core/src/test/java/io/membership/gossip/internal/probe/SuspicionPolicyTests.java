@@ -2,8 +2,8 @@ package io.membership.gossip.internal.probe;
 
 import java.time.Duration;
 
-import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberStatus;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
 import io.membership.gossip.Memberlists;
@@ -55,7 +55,7 @@ class SuspicionPolicyTests {
 			.allSatisfy((suspect) -> assertThat(suspect).isEqualTo(this.c.suspect("b", 5)));
 		this.cluster.await("b fails", () -> this.a.statusOf("b") == MemberStatus.FAILED, Duration.ofSeconds(30));
 		this.cluster.advance(Duration.ofSeconds(2));
-		assertThat(this.a.memberEvents("b")).endsWith(MemberEvent.Type.SUSPECTED, MemberEvent.Type.FAILED);
+		assertThat(this.a.memberEvents("b")).endsWith(MemberChange.SUSPECTED, MemberChange.FAILED);
 		assertThat(this.witness.heard(Message.Dead.class)).isNotEmpty()
 			.allSatisfy((dead) -> assertThat(dead).isEqualTo(new Message.Dead(5, "b", "a")));
 		assertThat(this.a.memberlist().metrics().suspicions(SuspicionOutcome.STARTED)).isEqualTo(1);
@@ -131,7 +131,7 @@ class SuspicionPolicyTests {
 	void whoAnnouncesItsOwnDeathHasLeft() {
 		this.b.tell(this.a, this.b.dead("b", 5));
 		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.LEFT);
-		assertThat(this.a.memberEvents("b")).endsWith(MemberEvent.Type.LEFT);
+		assertThat(this.a.memberEvents("b")).endsWith(MemberChange.LEFT);
 		drain();
 		assertThat(this.witness.heard(Message.Dead.class)).isNotEmpty()
 			.allSatisfy((dead) -> assertThat(dead.from()).isEqualTo("b"));
@@ -148,7 +148,7 @@ class SuspicionPolicyTests {
 		this.cluster.advance(Duration.ofMillis(500));
 		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(this.a.memberlist().member("b").orElseThrow().address()).isEqualTo(returned.address);
-		assertThat(this.a.memberEvents("b")).endsWith(MemberEvent.Type.LEFT, MemberEvent.Type.JOINED);
+		assertThat(this.a.memberEvents("b")).endsWith(MemberChange.LEFT, MemberChange.JOINED);
 	}
 
 	// S34
@@ -215,7 +215,7 @@ class SuspicionPolicyTests {
 	void whoIsSaidToBeDeadByAnotherHasFailed() {
 		this.c.tell(this.a, this.c.dead("b", 5));
 		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
-		assertThat(this.a.memberEvents("b")).endsWith(MemberEvent.Type.FAILED);
+		assertThat(this.a.memberEvents("b")).endsWith(MemberChange.FAILED);
 		drain();
 		assertThat(this.witness.heard(Message.Dead.class)).isNotEmpty()
 			.allSatisfy((dead) -> assertThat(dead).isEqualTo(this.c.dead("b", 5)));
@@ -226,7 +226,7 @@ class SuspicionPolicyTests {
 	void theDeathOfASuspectEndsTheSuspicion() {
 		this.c.tell(this.a, this.c.suspect("b", 5), this.c.dead("b", 5));
 		this.cluster.advance(Duration.ofSeconds(40));
-		assertThat(this.a.memberEvents("b")).endsWith(MemberEvent.Type.SUSPECTED, MemberEvent.Type.FAILED);
+		assertThat(this.a.memberEvents("b")).endsWith(MemberChange.SUSPECTED, MemberChange.FAILED);
 		assertThat(this.a.memberlist().metrics().suspicions(SuspicionOutcome.EXPIRED)).isZero();
 		assertThat(this.a.memberlist().metrics().suspicions(SuspicionOutcome.OVERTAKEN)).isEqualTo(1);
 	}
@@ -240,7 +240,7 @@ class SuspicionPolicyTests {
 		this.c.tell(this.a, this.c.dead("b", 5), this.c.dead("b", 6), this.b.dead("b", 6));
 		drain();
 		assertThat(this.witness.heard(Message.Dead.class)).isEmpty();
-		assertThat(this.a.memberEvents("b").stream().filter((type) -> type == MemberEvent.Type.FAILED)).hasSize(1);
+		assertThat(this.a.memberEvents("b").stream().filter((type) -> type == MemberChange.FAILED)).hasSize(1);
 		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
 	}
 
@@ -259,7 +259,7 @@ class SuspicionPolicyTests {
 		this.c.tell(this.a, this.c.dead("b", 5));
 		this.c.tell(this.a, this.b.alive(5), this.b.alive(4), this.b.alive(1));
 		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
-		assertThat(this.a.memberEvents("b")).endsWith(MemberEvent.Type.FAILED);
+		assertThat(this.a.memberEvents("b")).endsWith(MemberChange.FAILED);
 	}
 
 	// S38

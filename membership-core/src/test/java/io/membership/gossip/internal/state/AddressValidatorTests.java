@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.Addresses;
+import io.membership.MemberStatus;
 import io.membership.gossip.GossipDrop;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
 import io.membership.simulation.cluster.SimulatedCluster;

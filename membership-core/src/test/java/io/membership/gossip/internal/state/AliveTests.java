@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.GossipDrop;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
@@ -57,7 +57,7 @@ class AliveTests {
 		assertThat(member.address()).isEqualTo(this.b.address);
 		assertThat(member.metadata()).containsExactly(9);
 		assertThat(Duration.between(member.since(), wallClock())).isBetween(Duration.ZERO, Duration.ofMillis(5));
-		assertThat(this.a.memberEvents("b")).containsExactly(MemberEvent.Type.JOINED);
+		assertThat(this.a.memberEvents("b")).containsExactly(MemberChange.JOINED);
 		drain();
 		assertThat(this.witness.heard(Message.Alive.class)).isNotEmpty().allSatisfy((alive) -> {
 			assertThat(alive.node()).isEqualTo("b");
@@ -92,11 +92,11 @@ class AliveTests {
 		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.SUSPECT);
 		this.b.tell(this.a, this.b.alive(2));
 		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(this.a.memberEvents("b")).containsExactly(MemberEvent.Type.JOINED, MemberEvent.Type.SUSPECTED,
-				MemberEvent.Type.RECOVERED);
+		assertThat(this.a.memberEvents("b")).containsExactly(MemberChange.JOINED, MemberChange.SUSPECTED,
+				MemberChange.RECOVERED);
 		// and nothing comes of the suspicion later
 		this.cluster.advance(Duration.ofDays(2));
-		assertThat(this.a.memberEvents("b")).doesNotContain(MemberEvent.Type.FAILED);
+		assertThat(this.a.memberEvents("b")).doesNotContain(MemberChange.FAILED);
 	}
 
 	// S24
@@ -108,7 +108,7 @@ class AliveTests {
 		this.b.tell(this.a, this.b.alive(1));
 		this.b.tell(this.a, this.b.alive(1), this.b.alive(1), this.b.alive(0));
 		drain();
-		assertThat(this.a.memberEvents("b")).containsExactly(MemberEvent.Type.JOINED);
+		assertThat(this.a.memberEvents("b")).containsExactly(MemberChange.JOINED);
 		assertThat(this.witness.heard(Message.Alive.class)).isEmpty();
 	}
 
@@ -116,7 +116,7 @@ class AliveTests {
 	@Test
 	void newMetadataInAHigherIncarnationIsAnUpdate() {
 		this.b.tell(this.a, this.b.alive(1), this.b.alive(2, new byte[] { 5 }));
-		assertThat(this.a.memberEvents("b")).containsExactly(MemberEvent.Type.JOINED, MemberEvent.Type.UPDATED);
+		assertThat(this.a.memberEvents("b")).containsExactly(MemberChange.JOINED, MemberChange.UPDATED);
 		assertThat(this.a.memberlist().member("b").orElseThrow().metadata()).containsExactly(5);
 		this.b.tell(this.a, this.b.alive(3, new byte[] { 5 }));
 		assertThat(this.a.memberEvents("b")).hasSize(2);
@@ -128,7 +128,7 @@ class AliveTests {
 		this.b.tell(this.a, this.b.alive(1));
 		this.b.vsn = new byte[] { 1, 5, 2, 0, 7, 0 };
 		this.b.tell(this.a, this.b.alive(2));
-		assertThat(this.a.memberEvents("b")).containsExactly(MemberEvent.Type.JOINED, MemberEvent.Type.UPDATED);
+		assertThat(this.a.memberEvents("b")).containsExactly(MemberChange.JOINED, MemberChange.UPDATED);
 		assertThat(this.a.memberlist().member("b").orElseThrow().versions().delegateMax()).isEqualTo(7);
 	}
 
@@ -192,8 +192,8 @@ class AliveTests {
 		assertThat(member.status()).isEqualTo(MemberStatus.ALIVE);
 		assertThat(member.address()).isEqualTo(elsewhere());
 		assertThat(member.incarnation()).isEqualTo(1);
-		assertThat(this.a.memberEvents("b")).containsExactly(MemberEvent.Type.JOINED, MemberEvent.Type.FAILED,
-				MemberEvent.Type.JOINED);
+		assertThat(this.a.memberEvents("b")).containsExactly(MemberChange.JOINED, MemberChange.FAILED,
+				MemberChange.JOINED);
 	}
 
 	// S27
@@ -249,7 +249,7 @@ class AliveTests {
 		assertThat(slow.memberlist().member("b")).isEmpty();
 		this.cluster.advance(Duration.ofSeconds(3));
 		assertThat(slow.statusOf("b")).isEqualTo(MemberStatus.LEFT);
-		assertThat(slow.memberEvents("b")).containsExactly(MemberEvent.Type.JOINED, MemberEvent.Type.LEFT);
+		assertThat(slow.memberEvents("b")).containsExactly(MemberChange.JOINED, MemberChange.LEFT);
 	}
 
 	@Test

@@ -3,9 +3,9 @@ package io.membership.gossip.internal.state;
 import java.time.Duration;
 import java.util.List;
 
+import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.GossipDrop;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;

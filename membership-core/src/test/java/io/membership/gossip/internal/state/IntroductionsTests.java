@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
-import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
@@ -208,7 +208,7 @@ class IntroductionsTests {
 		late.join(members.get(0));
 		this.cluster.advance(Duration.ofMillis(40));
 
-		assertThat(late.memberEvents("m9")).startsWith(MemberEvent.Type.JOINED).endsWith(MemberEvent.Type.FAILED);
+		assertThat(late.memberEvents("m9")).startsWith(MemberChange.JOINED).endsWith(MemberChange.FAILED);
 	}
 
 	@Test

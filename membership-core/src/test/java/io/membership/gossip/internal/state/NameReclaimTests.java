@@ -4,9 +4,9 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -166,7 +166,7 @@ class NameReclaimTests {
 		assertThat(this.cluster.agreed()).isTrue();
 		assertThat(addressEverywhere("m2", members.get(2).address())).isTrue();
 		assertThat(members)
-			.allSatisfy((member) -> assertThat(member.memberEvents("m2")).containsExactly(MemberEvent.Type.JOINED));
+			.allSatisfy((member) -> assertThat(member.memberEvents("m2")).containsExactly(MemberChange.JOINED));
 	}
 
 	private boolean addressEverywhere(String name, InetSocketAddress address) {

@@ -19,10 +19,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
+import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
@@ -182,7 +182,7 @@ class StateMachineVectorTests {
 			String what = switch (event.type()) {
 				case JOINED -> "join";
 				case UPDATED -> "update";
-				case LEFT, FAILED -> "leave";
+				case LEFT, FAILED, REAPED -> "leave";
 				case SUSPECTED -> "suspected";
 				case RECOVERED -> "recovered";
 			};
@@ -211,7 +211,7 @@ class StateMachineVectorTests {
 
 	private static String stateOf(MemberStatus status) {
 		return switch (status) {
-			case ALIVE -> "alive";
+			case ALIVE, LEAVING -> "alive";
 			case SUSPECT -> "suspect";
 			case FAILED -> "dead";
 			case LEFT -> "left";

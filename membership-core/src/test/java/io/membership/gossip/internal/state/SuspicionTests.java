@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberStatus;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
 import io.membership.gossip.internal.table.Suspicion;
@@ -95,8 +95,8 @@ class SuspicionTests {
 		accused.confirm(3);
 		assertThat(accused.status()).isEqualTo(MemberStatus.FAILED);
 		accused.runUntil(60_000);
-		assertThat(accused.a.memberEvents("target")).containsExactly(MemberEvent.Type.JOINED,
-				MemberEvent.Type.SUSPECTED, MemberEvent.Type.FAILED);
+		assertThat(accused.a.memberEvents("target")).containsExactly(MemberChange.JOINED, MemberChange.SUSPECTED,
+				MemberChange.FAILED);
 	}
 
 	// P4

@@ -12,13 +12,13 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.Keyring;
+import io.membership.MemberStatus;
 import io.membership.gossip.CidrBlock;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.GossipDrop;
 import io.membership.gossip.JoinAddress;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.NetworkConfig;

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
+import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
 import io.membership.gossip.internal.node.DefaultMemberlist;

@@ -3,15 +3,16 @@ package io.membership.gossip.internal.sync;
 import java.time.Duration;
 import java.util.List;
 
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.gossip.JoinResult;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.Memberlists;
-import io.membership.gossip.ProtocolVersions;
 import io.membership.gossip.ScriptedPeer;
 import io.membership.gossip.internal.table.VersionRules;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
+import io.membership.wire.StatusCodes;
 import io.membership.wire.WireDrop;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -89,7 +90,7 @@ class MergeTests {
 		this.witness.tell(this.a, this.witness.dead("gone", 1), left.dead("left", 1),
 				this.witness.suspect("suspect", 1));
 		Message.PushPull answer = this.witness.exchange(this.a, false);
-		assertThat(answer.nodes()).extracting((node) -> node.name() + " " + MemberStatus.values()[node.state()])
+		assertThat(answer.nodes()).extracting((node) -> node.name() + " " + StatusCodes.ofMemberlist(node.state()))
 			.containsExactlyInAnyOrder("a ALIVE", "witness ALIVE", "gone FAILED", "left LEFT", "suspect SUSPECT");
 		assertThat(answer.join()).isFalse();
 		assertThat(this.witness.exchange(this.a, true).join()).isTrue();
@@ -204,7 +205,7 @@ class MergeTests {
 
 	private static Message.NodeState node(String name, byte @Nullable [] vsn, MemberStatus status) {
 		return new Message.NodeState(name, new byte[] { 10, 1, 1, (byte) name.hashCode() }, 7946, null, 1,
-				status.ordinal(), vsn);
+				StatusCodes.memberlist(status), vsn);
 	}
 
 }

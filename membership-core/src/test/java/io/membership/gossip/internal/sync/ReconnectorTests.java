@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 import io.membership.ConfigException;
+import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.JoinResult;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MemberlistMetrics;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.Memberlists;

@@ -13,8 +13,8 @@ import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
+import io.membership.MemberStatus;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistMetrics;
 import io.membership.gossip.internal.direct.DirectBroadcast;
@@ -22,6 +22,7 @@ import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
 import io.membership.wire.Message;
+import io.membership.wire.StatusCodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -274,13 +275,13 @@ class MemberTableTests {
 
 	private void change(NodeRecord node, MemberStatus status, long when) {
 		MemberStatus before = node.status();
-		node.change(node.state().with(status.ordinal(), 1), when, Instant.EPOCH);
+		node.change(node.state().with(StatusCodes.memberlist(status), 1), when, Instant.EPOCH);
 		this.table.publish(node, before);
 	}
 
 	private void move(NodeRecord node, InetSocketAddress address) {
 		this.table.change(node, new Message.NodeState(node.name, address.getAddress().getAddress(), address.getPort(),
-				null, 1, node.status().ordinal(), null), Instant.EPOCH);
+				null, 1, StatusCodes.memberlist(node.status()), null), Instant.EPOCH);
 	}
 
 	private NodeRecord node(String name) {

@@ -3,10 +3,11 @@ package io.membership.gossip.internal.table;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberStatus;
-import io.membership.gossip.ProtocolVersions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,13 +20,13 @@ class NoticeTests {
 	private final Notice.Rule rule = new Notice.Rule();
 
 	@ParameterizedTest
-	@CsvSource({ "JOINED, ALIVE, JOINED", "JOINED, SUSPECT, JOINED", "JOINED, FAILED,", "JOINED, LEFT,",
-			"UPDATED, ALIVE, UPDATED", "UPDATED, SUSPECT, SUSPECTED", "UPDATED, LEFT, LEFT",
-			"SUSPECTED, FAILED, FAILED", "SUSPECTED, ALIVE, UPDATED", "RECOVERED, SUSPECT, UPDATED",
-			"FAILED, ALIVE, RECOVERED" })
-	void twoChangesBecomeOneOrNone(MemberEvent.Type first, MemberStatus last, MemberEvent.Type net) {
-		assertThat(this.rule.merge(change(first, MemberStatus.ALIVE), change(MemberEvent.Type.UPDATED, last)))
-			.isEqualTo((net != null) ? change(net, last) : null);
+	@CsvSource({ "JOINED, UPDATED, ALIVE, JOINED", "JOINED, SUSPECTED, SUSPECT, JOINED", "JOINED, FAILED, FAILED,",
+			"JOINED, LEFT, LEFT,", "UPDATED, UPDATED, ALIVE, UPDATED", "UPDATED, SUSPECTED, SUSPECT, UPDATED",
+			"UPDATED, LEFT, LEFT, LEFT", "SUSPECTED, FAILED, FAILED, FAILED", "SUSPECTED, RECOVERED, ALIVE, UPDATED",
+			"RECOVERED, SUSPECTED, SUSPECT, UPDATED", "FAILED, JOINED, ALIVE, UPDATED" })
+	void twoChangesBecomeOneOrNone(MemberChange first, MemberChange last, MemberStatus status, MemberChange net) {
+		assertThat(this.rule.merge(change(first, MemberStatus.ALIVE), change(last, status)))
+			.isEqualTo((net != null) ? change(net, status) : null);
 	}
 
 	@Test
@@ -38,13 +39,13 @@ class NoticeTests {
 
 	@Test
 	void changesOfOneMemberShareAKey() {
-		Notice alive = change(MemberEvent.Type.UPDATED, MemberStatus.ALIVE);
-		Notice suspect = change(MemberEvent.Type.UPDATED, MemberStatus.SUSPECT);
+		Notice alive = change(MemberChange.UPDATED, MemberStatus.ALIVE);
+		Notice suspect = change(MemberChange.UPDATED, MemberStatus.SUSPECT);
 		assertThat(alive).isNotEqualTo(suspect);
 		assertThat(this.rule.key(alive)).isEqualTo(this.rule.key(suspect)).isEqualTo("a");
 	}
 
-	private static Notice change(MemberEvent.Type type, MemberStatus status) {
+	private static Notice change(MemberChange type, MemberStatus status) {
 		return new Notice.Change(new MemberEvent(type, new Member("a", new InetSocketAddress("10.0.0.1", 1), status,
 				new byte[0], 1, ProtocolVersions.UNKNOWN, Instant.EPOCH)));
 	}

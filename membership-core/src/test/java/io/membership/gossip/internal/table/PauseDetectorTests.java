@@ -3,8 +3,8 @@ package io.membership.gossip.internal.table;
 import java.time.Duration;
 import java.util.List;
 
-import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberStatus;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
 import io.membership.gossip.Memberlists;
@@ -120,7 +120,7 @@ class PauseDetectorTests {
 		assertThat(b.heard(Message.Ping.class)).isNotEmpty();
 		b.tell(a, b.alive(2));
 		cluster.advance(Duration.ofSeconds(40));
-		assertThat(a.memberEvents("b")).endsWith(MemberEvent.Type.SUSPECTED, MemberEvent.Type.RECOVERED);
+		assertThat(a.memberEvents("b")).endsWith(MemberChange.SUSPECTED, MemberChange.RECOVERED);
 	}
 
 	@Test
@@ -196,7 +196,7 @@ class PauseDetectorTests {
 		for (SimulatedMember member : members) {
 			assertThat(member.memberEvents()
 				.stream()
-				.filter((event) -> event.type() == MemberEvent.Type.FAILED)
+				.filter((event) -> event.type() == MemberChange.FAILED)
 				.filter((event) -> !names.contains(event.member().name()))).as("events of " + member.name()).isEmpty();
 		}
 	}

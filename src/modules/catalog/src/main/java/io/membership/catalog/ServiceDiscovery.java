@@ -8,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
+import io.membership.MemberStatus;
 import io.membership.catalog.internal.local.BackendSync;
 import io.membership.catalog.internal.local.CheckProbe;
 import io.membership.catalog.internal.local.Checks;
@@ -22,7 +23,6 @@ import io.membership.catalog.internal.replica.GossipCatalogBackend;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.Cluster;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.MemberlistMetrics;
 import io.membership.runtime.LimitedExecutor;
 import io.membership.runtime.LoopCalls;

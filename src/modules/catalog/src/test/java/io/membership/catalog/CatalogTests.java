@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.ClusterMember;
 import io.membership.Subscription;
 import io.membership.catalog.CatalogCluster.Node;
 import io.membership.channel.StateChannel;
-import io.membership.cluster.ClusterMember;
 import io.membership.cluster.ClusterMetrics;
 import io.membership.simulation.LinkConditions;
 import org.junit.jupiter.api.Test;

@@ -3,9 +3,9 @@ package io.membership.remedies;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.ClusterMember;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
-import io.membership.cluster.ClusterMember;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -9,11 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
+import io.membership.ClusterMember;
 import io.membership.SafeText;
 import io.membership.agent.handler.EventHandlerSettings;
-import io.membership.agent.handler.EventHandlers;
 import io.membership.agent.handler.RemedyProgram;
-import io.membership.cluster.ClusterMember;
 
 /**
  * A remedy that runs an external program for each step, on the acting member. Requires

@@ -6,9 +6,9 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 
+import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.SafeText;
-import io.membership.cluster.ClusterMember;
 
 /**
  * A remedy with its name and steps cached, so that the event loop never calls application

@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 
 /**
  * An action that isolates or recovers an unhealthy member. {@link Remedies} calls each

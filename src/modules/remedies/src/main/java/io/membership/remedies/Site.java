@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
+import io.membership.ClusterMember;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterMember;
 import io.membership.gossip.Memberlist;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;

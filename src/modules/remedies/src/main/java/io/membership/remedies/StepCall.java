@@ -4,8 +4,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
+import io.membership.ClusterMember;
 import io.membership.SafeText;
-import io.membership.cluster.ClusterMember;
 import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.membership.remedies;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 
 /**
  * A member that is unhealthy, or that has recovered and is still being remediated.

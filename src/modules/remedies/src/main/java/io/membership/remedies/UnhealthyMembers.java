@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 
 /**
  * Tracks which members are unhealthy and since when. Time is passed in by the caller.

@@ -13,9 +13,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import com.sun.net.httpserver.HttpServer;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberState;
-import io.membership.gossip.ProtocolVersions;
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class HttpRemedyTests {
 
 	private static final ClusterMember UNHEALTHY = new ClusterMember("target", new InetSocketAddress("10.0.0.3", 7946),
-			Map.of("role", "\"web\""), MemberState.FAILED, false, Instant.EPOCH, 1,
+			Map.of("role", "\"web\""), MemberStatus.FAILED, false, Instant.EPOCH, 1,
 			new ProtocolVersions(1, 5, 2, 2, 5, 5), null);
 
 	private final List<String> requests = new CopyOnWriteArrayList<>();

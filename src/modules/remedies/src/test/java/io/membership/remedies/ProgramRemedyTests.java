@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.agent.handler.EventHandlerSettings;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberState;
-import io.membership.gossip.ProtocolVersions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -30,8 +30,8 @@ class ProgramRemedyTests {
 			List.of());
 
 	private static final ClusterMember UNHEALTHY = new ClusterMember("target\nnode",
-			new InetSocketAddress("10.0.0.3", 7946), Map.of("role", "web"), MemberState.FAILED, false, Instant.EPOCH, 1,
-			new ProtocolVersions(1, 5, 2, 2, 5, 5), null);
+			new InetSocketAddress("10.0.0.3", 7946), Map.of("role", "web"), MemberStatus.FAILED, false, Instant.EPOCH,
+			1, new ProtocolVersions(1, 5, 2, 2, 5, 5), null);
 
 	@TempDir
 	private Path folder;

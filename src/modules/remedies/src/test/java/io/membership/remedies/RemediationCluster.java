@@ -13,8 +13,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
+import io.membership.ClusterMember;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterMember;
 import io.membership.coordination.Coordination;
 import io.membership.coordination.QuorumConfig;
 import io.membership.remedies.RemedyEvent.Kind;

@@ -13,9 +13,9 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberState;
-import io.membership.gossip.ProtocolVersions;
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.remedies.RemediationState.Phase;
 import io.membership.remedies.RemedyEvent.Kind;
 import io.membership.runtime.MemoryBudget;
@@ -201,7 +201,7 @@ class RemediationLogTests {
 	}
 
 	private static ClusterMember member(String name) {
-		return new ClusterMember(name, new InetSocketAddress("10.0.0.1", 7946), Map.of(), MemberState.ALIVE, false,
+		return new ClusterMember(name, new InetSocketAddress("10.0.0.1", 7946), Map.of(), MemberStatus.ALIVE, false,
 				Instant.EPOCH, 1, new ProtocolVersions(1, 5, 2, 2, 5, 5), null);
 	}
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.cluster.MemberEventType;
+import io.membership.MemberChange;
 import io.membership.remedies.RemedyEvent.Kind;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -39,8 +39,8 @@ class RestartStormTests {
 			for (SimulatedMember member : cluster.members()) {
 				boolean accused = cluster.members()
 					.stream()
-					.anyMatch((other) -> other != member
-							&& other.changesOf(member.name()).contains(MemberEventType.FAILED));
+					.anyMatch(
+							(other) -> other != member && other.changesOf(member.name()).contains(MemberChange.FAILED));
 				if (accused && restarted.add(member)) {
 					member.crash();
 					member.restart();

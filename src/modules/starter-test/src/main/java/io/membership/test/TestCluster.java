@@ -13,11 +13,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.membership.ClusterMember;
 import io.membership.Keyring;
+import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberState;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberLeftEvent;
@@ -221,7 +221,7 @@ public final class TestCluster implements SmartLifecycle {
 			.map(ClusterMember::name)
 			.collect(Collectors.toCollection(TreeSet::new));
 		if (!present.equals(expected)
-				|| seen.stream().anyMatch((member) -> member.suspect() || member.state() == MemberState.LEAVING)) {
+				|| seen.stream().anyMatch((member) -> member.suspect() || member.status() == MemberStatus.LEAVING)) {
 			problems.add(who + " should see " + expected + " alive, but sees " + seen);
 		}
 	}

@@ -3,7 +3,7 @@ package com.example.orders;
 import java.time.Duration;
 import java.util.Map;
 
-import io.membership.cluster.MemberState;
+import io.membership.MemberStatus;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.test.ClusterSimulation;
 
@@ -16,7 +16,7 @@ class FailoverTests {
 		cluster.loss(0.05);
 		cluster.member(3).crash();
 		cluster.awaitAgreement(Duration.ofMinutes(1));
-		assertThat(cluster.member(1).stateOf("member-3")).isEqualTo(MemberState.FAILED);
+		assertThat(cluster.member(1).stateOf("member-3")).isEqualTo(MemberStatus.FAILED);
 	}
 
 	@ClusterSimulation(seeds = 5)

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 import io.membership.coordination.Coordination;
 import io.membership.coordination.QuorumConfig;
 import io.membership.remedies.Remedies;

@@ -2,7 +2,7 @@ package com.example.orders;
 
 import java.time.Duration;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 import io.membership.coordination.Coordination;
 import io.membership.coordination.Owners;
 import io.membership.coordination.QuorumConfig;

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.cluster.MemberState;
+import io.membership.MemberStatus;
 import io.membership.simulation.cluster.SimulatedCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
@@ -93,7 +93,7 @@ class ClusterSimulationTests {
 			ran.add(cluster.seed());
 			cluster.member(1).crash();
 			cluster.awaitAgreement(Duration.ofMinutes(1));
-			assertThat(cluster.member(2).stateOf("member-1")).isEqualTo(MemberState.FAILED);
+			assertThat(cluster.member(2).stateOf("member-1")).isEqualTo(MemberStatus.FAILED);
 			assertThat(cluster.seed()).isNotEqualTo(2);
 		}
 

@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.EventsConfig.Coalescing;
-import io.membership.cluster.MemberEventType;
-import io.membership.cluster.MemberState;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -34,9 +34,8 @@ class SimulatedClusterTests {
 		SimulatedCluster cluster = SimulatedCluster.of(3).start();
 		cluster.member(3).stop();
 		cluster.awaitAgreement(MINUTE);
-		assertThat(cluster.member(1).stateOf("member-3")).isEqualTo(MemberState.LEFT);
-		assertThat(cluster.member(1).changesOf("member-3")).containsExactly(MemberEventType.JOIN,
-				MemberEventType.LEAVE);
+		assertThat(cluster.member(1).stateOf("member-3")).isEqualTo(MemberStatus.LEFT);
+		assertThat(cluster.member(1).changesOf("member-3")).containsExactly(MemberChange.JOINED, MemberChange.LEFT);
 	}
 
 	@Test
@@ -44,11 +43,11 @@ class SimulatedClusterTests {
 		SimulatedCluster cluster = SimulatedCluster.of(3).start();
 		cluster.member(3).crash();
 		cluster.awaitAgreement(MINUTE);
-		assertThat(cluster.member(1).stateOf("member-3")).isEqualTo(MemberState.FAILED);
+		assertThat(cluster.member(1).stateOf("member-3")).isEqualTo(MemberStatus.FAILED);
 		cluster.member(3).restart();
 		cluster.awaitAgreement(MINUTE);
-		assertThat(cluster.member(1).changesOf("member-3")).containsExactly(MemberEventType.JOIN,
-				MemberEventType.FAILED, MemberEventType.JOIN);
+		assertThat(cluster.member(1).changesOf("member-3")).containsExactly(MemberChange.JOINED, MemberChange.FAILED,
+				MemberChange.JOINED);
 	}
 
 	@Test
@@ -59,9 +58,9 @@ class SimulatedClusterTests {
 		cluster.member(1).faults().stickBlocking(Duration.ofSeconds(30));
 		cluster.member(2).crash();
 		cluster.awaitAgreement(MINUTE);
-		assertThat(events).filteredOn(ClusterEvent.Membership.class::isInstance)
-			.extracting((event) -> ((ClusterEvent.Membership) event).type())
-			.endsWith(MemberEventType.FAILED);
+		assertThat(events).filteredOn(ClusterEvent.MembersChanged.class::isInstance)
+			.extracting((event) -> ((ClusterEvent.MembersChanged) event).type())
+			.endsWith(MemberChange.FAILED);
 		assertThat(cluster.timeline()).contains("sees member-2 fail");
 	}
 
@@ -72,8 +71,7 @@ class SimulatedClusterTests {
 			.start();
 		cluster.member(3).crash();
 		cluster.awaitAgreement(MINUTE);
-		assertThat(cluster.member(1).changesOf("member-3")).containsExactly(MemberEventType.JOIN,
-				MemberEventType.FAILED);
+		assertThat(cluster.member(1).changesOf("member-3")).containsExactly(MemberChange.JOINED, MemberChange.FAILED);
 	}
 
 	@Test
@@ -102,10 +100,10 @@ class SimulatedClusterTests {
 		SimulatedCluster cluster = SimulatedCluster.of(3).start();
 		cluster.member(3).pause(Duration.ofSeconds(1));
 		cluster.advance(MINUTE);
-		assertThat(cluster.member(1).changesOf("member-3")).containsExactly(MemberEventType.JOIN);
+		assertThat(cluster.member(1).changesOf("member-3")).containsExactly(MemberChange.JOINED);
 		cluster.member(3).pause(Duration.ofMinutes(2));
 		cluster.awaitAgreement(MINUTE);
-		assertThat(cluster.member(1).stateOf("member-3")).isEqualTo(MemberState.FAILED);
+		assertThat(cluster.member(1).stateOf("member-3")).isEqualTo(MemberStatus.FAILED);
 	}
 
 	@Test

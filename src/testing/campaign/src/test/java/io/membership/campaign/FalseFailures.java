@@ -3,9 +3,9 @@ package io.membership.campaign;
 import java.util.HashMap;
 import java.util.Map;
 
+import io.membership.ClusterMember;
+import io.membership.MemberChange;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberEventType;
 
 /**
  * Counts the reports that a member has failed although its first process still runs.
@@ -31,7 +31,7 @@ final class FalseFailures implements Checker {
 
 	@Override
 	public void told(Life at, ClusterEvent event) {
-		if (event instanceof ClusterEvent.Membership change && change.type() == MemberEventType.FAILED) {
+		if (event instanceof ClusterEvent.MembersChanged change && change.type() == MemberChange.FAILED) {
 			for (ClusterMember member : change.members()) {
 				if (this.swarm.up().contains(this.firstLives.get(member.name()))) {
 					this.report.falseFailure();

@@ -8,6 +8,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 import io.membership.Addresses;
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.ServiceDiscovery;
@@ -17,8 +19,6 @@ import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberState;
 
 /** One process of a member, from its start to its end. */
 final class Life {
@@ -95,7 +95,7 @@ final class Life {
 	/** Whether this one knows a member that has not left, and may return. */
 	boolean expects(Node other) {
 		return this.cluster.member(other.name)
-			.filter((member) -> member.isPresent() || member.state() == MemberState.FAILED)
+			.filter((member) -> member.isPresent() || member.status() == MemberStatus.FAILED)
 			.isPresent();
 	}
 

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import io.membership.Addresses;
+import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterMember;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.simulation.NodeFaults;
 

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 
 /** What operators do to a cluster, at bad times. */
 final class Operations {

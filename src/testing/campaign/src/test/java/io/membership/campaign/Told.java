@@ -2,7 +2,7 @@ package io.membership.campaign;
 
 import java.time.Duration;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 import org.jspecify.annotations.Nullable;
 
 /** All members know that one is gone. */

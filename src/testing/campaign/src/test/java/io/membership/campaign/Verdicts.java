@@ -3,9 +3,9 @@ package io.membership.campaign;
 import java.util.HashMap;
 import java.util.Map;
 
+import io.membership.ClusterMember;
+import io.membership.MemberChange;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberEventType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,36 +38,38 @@ final class Verdicts implements Checker {
 
 	@Override
 	public void told(Life at, ClusterEvent event) {
-		if (event instanceof ClusterEvent.Suspicion suspicion && suspicion.member().suspect()) {
-			judge(at, suspicion.member(), "suspects");
-		}
-		if (event instanceof ClusterEvent.Membership change) {
+		if (event instanceof ClusterEvent.MembersChanged change) {
 			for (ClusterMember member : change.members()) {
-				changed(at, change.type(), member);
+				if (change.type() == MemberChange.SUSPECTED) {
+					judge(at, member, "suspects");
+				}
+				else if (change.type() != MemberChange.RECOVERED) {
+					changed(at, change.type(), member);
+				}
 			}
 		}
 	}
 
-	private void changed(Life at, MemberEventType type, ClusterMember member) {
+	private void changed(Life at, MemberChange type, ClusterMember member) {
 		Map<String, Boolean> before = this.present.computeIfAbsent(at, (life) -> new HashMap<>());
 		@Nullable Boolean was = before.get(member.name());
 		boolean legal = switch (type) {
-			case JOIN -> was == null || !was;
-			case UPDATE -> was != null;
+			case JOINED -> was == null || !was;
+			case UPDATED, SUSPECTED, RECOVERED -> was != null;
 			case FAILED -> was != null && was;
-			case LEAVE, REAP -> was != null;
+			case LEFT, REAPED -> was != null;
 		};
 		if (!legal) {
 			this.swarm.broken(at + " is told " + type + " of " + member + ", which was "
 					+ ((was == null) ? "unknown" : was ? "present" : "gone"));
 		}
-		if (type == MemberEventType.REAP) {
+		if (type == MemberChange.REAPED) {
 			before.remove(member.name());
 		}
-		else if (type != MemberEventType.UPDATE) {
-			before.put(member.name(), type == MemberEventType.JOIN);
+		else if (type != MemberChange.UPDATED) {
+			before.put(member.name(), type == MemberChange.JOINED);
 		}
-		if (type == MemberEventType.FAILED) {
+		if (type == MemberChange.FAILED) {
 			judge(at, member, "sees the failure of");
 		}
 	}

@@ -29,10 +29,10 @@ final class ClusterBenchmarkMember extends MembershipMember {
 		if (event instanceof ClusterEvent.User user) {
 			arrived(user.payload());
 		}
-		else if (event instanceof ClusterEvent.Membership change) {
+		else if (event instanceof ClusterEvent.MembersChanged change) {
 			switch (change.type()) {
-				case JOIN -> change.members().forEach((joined) -> joined());
-				case LEAVE, FAILED -> change.members().forEach((gone) -> gone(gone.name()));
+				case JOINED -> change.members().forEach((joined) -> joined());
+				case LEFT, FAILED -> change.members().forEach((gone) -> gone(gone.name()));
 				default -> {
 					// neither here nor there
 				}

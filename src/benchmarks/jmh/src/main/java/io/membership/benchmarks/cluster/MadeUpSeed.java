@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.gossip.MemberStatus;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.gossip.Memberlist;
-import io.membership.gossip.ProtocolVersions;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
+import io.membership.wire.StatusCodes;
 
 /** A seed that tells one member of many others, which do not exist. */
 final class MadeUpSeed {
@@ -32,7 +33,7 @@ final class MadeUpSeed {
 		for (int i = 0; i < count; i++) {
 			nodes.add(new Message.NodeState(String.format(Locale.ROOT, "node-%05d", i),
 					new byte[] { 127, 1, (byte) (i >> 8), (byte) i }, PORT, null, 1 + i % 7,
-					MemberStatus.ALIVE.ordinal(), versions, Message.Alive.DIRECT));
+					StatusCodes.memberlist(MemberStatus.ALIVE), versions, Message.Alive.DIRECT));
 		}
 		try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			CompletableFuture<?> joined = member.join(List.of("127.0.0.1:" + server.getLocalPort()));

@@ -11,9 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.membership.MemberStatus;
 import io.membership.benchmarks.Measurement;
 import io.membership.gossip.JoinResult;
-import io.membership.gossip.MemberStatus;
 import io.membership.simulation.Simulation;
 import io.membership.simulation.Traffic;
 

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import io.membership.Addresses;
+import io.membership.ClusterMember;
 import io.membership.Keyring;
+import io.membership.MemberChange;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberEventType;
 import io.membership.coordination.CoordinationEvent;
 import io.membership.coordination.QuorumState;
 import io.membership.coordination.QuorumStatus;
@@ -71,11 +71,8 @@ final class HistoryRecorder {
 	}
 
 	private void record(ClusterEvent event) {
-		if (event instanceof ClusterEvent.Membership change) {
+		if (event instanceof ClusterEvent.MembersChanged change) {
 			change.members().forEach((member) -> add(kind(change.type()), member));
-		}
-		else if (event instanceof ClusterEvent.Suspicion suspicion) {
-			add(suspicion.member().suspect() ? "suspected" : "recovered", suspicion.member());
 		}
 		else if (event instanceof ClusterEvent.User user) {
 			this.history.add("event", null, user.name(), text(user.payload()));
@@ -111,13 +108,15 @@ final class HistoryRecorder {
 		this.history.add(kind, member.name(), null, Addresses.format(member.address()));
 	}
 
-	private static String kind(MemberEventType type) {
+	private static String kind(MemberChange type) {
 		return switch (type) {
-			case JOIN -> "joined";
-			case UPDATE -> "updated";
-			case LEAVE -> "left";
+			case JOINED -> "joined";
+			case UPDATED -> "updated";
+			case SUSPECTED -> "suspected";
+			case RECOVERED -> "recovered";
+			case LEFT -> "left";
 			case FAILED -> "failed";
-			case REAP -> "forgotten";
+			case REAPED -> "forgotten";
 		};
 	}
 

@@ -3,10 +3,10 @@ package io.membership.leadership.spring;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.MemberChange;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.MemberEventType;
 import io.membership.leadership.session.SessionKeeper;
 import io.membership.leadership.session.VoterConnection;
 import io.membership.leadership.voter.VoterRunner;
@@ -59,7 +59,7 @@ public final class SessionLifecycle extends MembershipLifecycle {
 	}
 
 	private static void notice(VoterRunner runner, ClusterEvent event) {
-		if (event instanceof ClusterEvent.Membership change && change.type() == MemberEventType.REAP) {
+		if (event instanceof ClusterEvent.MembersChanged change && change.type() == MemberChange.REAPED) {
 			change.members().forEach((member) -> runner.forgotten(member.name()));
 		}
 	}

@@ -10,8 +10,8 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
+import io.membership.ClusterMember;
 import io.membership.SafeText;
-import io.membership.cluster.ClusterMember;
 import io.membership.leadership.consensus.ConsensusVoter;
 import io.membership.leadership.session.VoterConnection;
 import io.membership.leadership.table.Command;

@@ -11,10 +11,10 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
+import io.membership.ClusterMember;
 import io.membership.SafeText;
-import io.membership.cluster.ClusterMember;
-import io.membership.leadership.consensus.VoterGroup;
 import io.membership.leadership.consensus.AddressBook;
+import io.membership.leadership.consensus.VoterGroup;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import io.membership.cluster.MemberState;
+import io.membership.MemberStatus;
 import io.membership.leadership.session.VoterConnection;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ class CustodianTests {
 
 	@Test
 	void aFailedVoterStays() {
-		this.gossip.put(C, MemberState.FAILED);
+		this.gossip.put(C, MemberStatus.FAILED);
 		this.gossip.put(D);
 		assertThat(this.custodian.next(ABC)).isEmpty();
 	}

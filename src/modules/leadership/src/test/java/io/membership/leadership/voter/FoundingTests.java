@@ -7,7 +7,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 
-import io.membership.cluster.MemberState;
+import io.membership.MemberStatus;
 import io.membership.leadership.voter.Founding.Decision;
 import org.junit.jupiter.api.Test;
 
@@ -56,8 +56,8 @@ class FoundingTests {
 	@Test
 	void anEmptyVoterNeitherFoundsNorJoinsAGroupBesideOneWhoseVotersHaveFailed() {
 		UUID group = UUID.randomUUID();
-		this.gossip.put(GossipView.voter("x", 7, group), MemberState.FAILED);
-		this.gossip.put(GossipView.voter("y", 8, group), MemberState.FAILED);
+		this.gossip.put(GossipView.voter("x", 7, group), MemberStatus.FAILED);
+		this.gossip.put(GossipView.voter("y", 8, group), MemberStatus.FAILED);
 		add("a", "b", "c");
 		assertThat(decide(0)).isEqualTo(new Decision.Wait("there is a group, but most of its voters are absent"));
 	}

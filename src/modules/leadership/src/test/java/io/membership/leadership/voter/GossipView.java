@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberState;
-import io.membership.gossip.ProtocolVersions;
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import org.jspecify.annotations.Nullable;
 
 /** What gossip shows in a test. */
@@ -24,14 +24,14 @@ final class GossipView {
 	}
 
 	void put(VoterFile voter) {
-		put(voter, MemberState.ALIVE);
+		put(voter, MemberStatus.ALIVE);
 	}
 
-	void put(VoterFile voter, MemberState state) {
+	void put(VoterFile voter, MemberStatus state) {
 		put(voter.member(), state, new VoterTag("", 7947, voter.storage(), voter.group(), voter.started()).text());
 	}
 
-	void put(String name, MemberState state, String tag) {
+	void put(String name, MemberStatus state, String tag) {
 		InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 7946);
 		this.members.put(name, new ClusterMember(name, address, Map.of(VoterTag.NAME, tag), state, false, Instant.EPOCH,
 				1, new ProtocolVersions(1, 5, 2, 2, 5, 5), null));

@@ -3,7 +3,7 @@ package io.membership.leadership.voter;
 import java.util.List;
 import java.util.UUID;
 
-import io.membership.cluster.MemberState;
+import io.membership.MemberStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -29,8 +29,8 @@ class GossipedVotersTests {
 		put(ONE, "a", "b", "c");
 		assertThat(group()).isEqualTo(ONE);
 		put(TWO, "d", "e", "f", "g");
-		this.gossip.put(GossipView.voter("a", 0, ONE), MemberState.LEFT);
-		this.gossip.put(GossipView.voter("b", 0, ONE), MemberState.FAILED);
+		this.gossip.put(GossipView.voter("a", 0, ONE), MemberStatus.LEFT);
+		this.gossip.put(GossipView.voter("b", 0, ONE), MemberStatus.FAILED);
 		assertThat(group()).isEqualTo(ONE);
 	}
 

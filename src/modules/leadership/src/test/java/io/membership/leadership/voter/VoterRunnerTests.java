@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import io.membership.cluster.MemberState;
+import io.membership.MemberStatus;
 import io.membership.leadership.consensus.ConsensusClient;
 import io.membership.leadership.consensus.ConsensusEngine;
 import io.membership.leadership.consensus.ConsensusVoter;
@@ -83,7 +83,7 @@ class VoterRunnerTests {
 		Engine engine = new Engine();
 		this.runner = new VoterRunner(engine, view, new VoterConnection(engine, Optional::empty),
 				new VoterSettings(3, "127.0.0.1", "", 1, this.storage), "c",
-				(tag) -> this.gossip.put("c", MemberState.ALIVE, tag));
+				(tag) -> this.gossip.put("c", MemberStatus.ALIVE, tag));
 		this.runner.start();
 	}
 

@@ -3,7 +3,7 @@ package io.membership.leadership.voter;
 import java.net.InetAddress;
 import java.util.UUID;
 
-import io.membership.cluster.MemberState;
+import io.membership.MemberStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,10 +18,10 @@ class VoterTagTests {
 
 	@Test
 	void theAddressIsThatOfTheMemberUnlessTheTagHasAnother() throws Exception {
-		this.gossip.put("one", MemberState.ALIVE, new VoterTag("", 7, "0123456789abcdef", null, false).text());
+		this.gossip.put("one", MemberStatus.ALIVE, new VoterTag("", 7, "0123456789abcdef", null, false).text());
 		assertThat(this.gossip.voters().find(ID).getAddress()).isEqualTo(InetAddress.getLoopbackAddress());
 		assertThat(this.gossip.voters().find(ID).getPort()).isEqualTo(7);
-		this.gossip.put("one", MemberState.ALIVE,
+		this.gossip.put("one", MemberStatus.ALIVE,
 				new VoterTag("::1", 7, "0123456789abcdef", new UUID(1, 2), true).text());
 		assertThat(this.gossip.voters().find(ID).getAddress()).isEqualTo(InetAddress.getByName("::1"));
 		assertThat(this.gossip.voters().group().orElseThrow().id()).isEqualTo(new UUID(1, 2));
@@ -31,13 +31,13 @@ class VoterTagTests {
 	@ValueSource(strings = { "", "x", ":99999/0123456789abcdef/", "evil.example:1/0123456789abcdef/",
 			":1/0123456789ABCDEF/", ":1/0123456789abcdef/no-uuid", ":1/../../etc/", ":1/0123456789abcdef/+" })
 	void anInvalidTagIsNoVoter(String tag) {
-		this.gossip.put("one", MemberState.ALIVE, tag);
+		this.gossip.put("one", MemberStatus.ALIVE, tag);
 		assertThat(this.gossip.voters().all()).isEmpty();
 	}
 
 	@Test
 	void anAddressThatIsNoneIsThatOfTheMember() {
-		this.gossip.put("one", MemberState.ALIVE, ":::::::::::1:7/0123456789abcdef/");
+		this.gossip.put("one", MemberStatus.ALIVE, ":::::::::::1:7/0123456789abcdef/");
 		assertThat(this.gossip.voters().find(ID).getAddress()).isEqualTo(InetAddress.getLoopbackAddress());
 	}
 

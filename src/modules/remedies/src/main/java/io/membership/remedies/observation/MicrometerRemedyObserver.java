@@ -4,8 +4,8 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
+import io.membership.ClusterMember;
 import io.membership.Internal;
-import io.membership.cluster.ClusterMember;
 import io.membership.remedies.Remedy;
 import io.membership.remedies.RemedyStep;
 import io.membership.spring.observation.ObservedTask;

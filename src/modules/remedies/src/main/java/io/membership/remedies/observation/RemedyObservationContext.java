@@ -1,6 +1,6 @@
 package io.membership.remedies.observation;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 import io.membership.remedies.RemedyStep;
 import io.micrometer.observation.Observation;
 import org.jspecify.annotations.Nullable;

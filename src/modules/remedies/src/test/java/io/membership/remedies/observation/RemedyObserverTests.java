@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-import io.membership.cluster.ClusterMember;
+import io.membership.ClusterMember;
 import io.membership.remedies.Remedy;
 import io.micrometer.common.KeyValue;
 import io.micrometer.observation.Observation;

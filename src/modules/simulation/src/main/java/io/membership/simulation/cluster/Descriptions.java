@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
+import io.membership.ClusterMember;
+import io.membership.MemberChange;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberEventType;
 import io.membership.gossip.MemberEvent;
 
 /** Words of the timeline. */
@@ -24,7 +24,7 @@ final class Descriptions {
 	}
 
 	private static String of(ClusterEvent event) {
-		if (event instanceof ClusterEvent.Membership change) {
+		if (event instanceof ClusterEvent.MembersChanged change) {
 			return "sees " + change.members().stream().map(ClusterMember::name).collect(Collectors.joining(", ")) + " "
 					+ of(change.type());
 		}
@@ -44,13 +44,15 @@ final class Descriptions {
 		return event.toString();
 	}
 
-	private static String of(MemberEventType type) {
+	private static String of(MemberChange type, String names) {
 		return switch (type) {
-			case JOIN -> "join";
-			case LEAVE -> "leave";
-			case FAILED -> "fail";
-			case UPDATE -> "update its tags";
-			case REAP -> "be forgotten";
+			case JOINED -> "sees " + names + " join";
+			case UPDATED -> "sees " + names + " update its tags";
+			case SUSPECTED -> "suspects " + names;
+			case RECOVERED -> "no longer suspects " + names;
+			case LEFT -> "sees " + names + " leave";
+			case FAILED -> "sees " + names + " fail";
+			case REAPED -> "sees " + names + " be forgotten";
 		};
 	}
 

@@ -8,9 +8,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
+import io.membership.MemberStatus;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.Memberlist;
 
 /**

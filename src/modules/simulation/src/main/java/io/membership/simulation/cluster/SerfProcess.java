@@ -9,11 +9,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
+import io.membership.ClusterMember;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberEventType;
-import io.membership.cluster.MemberState;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
 
@@ -34,9 +34,9 @@ final class SerfProcess implements MemberProcess {
 	}
 
 	private void track(ClusterEvent event) {
-		if (event instanceof ClusterEvent.Membership change) {
+		if (event instanceof ClusterEvent.MembersChanged change) {
 			for (ClusterMember member : change.members()) {
-				if (change.type() == MemberEventType.JOIN || change.type() == MemberEventType.UPDATE) {
+				if (change.type() == MemberChange.JOINED || change.type() == MemberChange.UPDATED) {
 					this.reportedAlive.add(member.name());
 				}
 				else {
@@ -79,21 +79,21 @@ final class SerfProcess implements MemberProcess {
 	public Set<String> alive() {
 		return this.cluster.members()
 			.stream()
-			.filter((member) -> member.state() == MemberState.ALIVE)
+			.filter((member) -> member.status() == MemberStatus.ALIVE)
 			.map(ClusterMember::name)
 			.collect(Collectors.toCollection(TreeSet::new));
 	}
 
 	@Override
 	public int aliveCount() {
-		return this.cluster.metrics().members(MemberState.ALIVE);
+		return this.cluster.metrics().members(MemberStatus.ALIVE);
 	}
 
 	@Override
 	public boolean isStable() {
 		return this.cluster.members()
 			.stream()
-			.noneMatch((member) -> member.suspect() || member.state() == MemberState.LEAVING);
+			.noneMatch((member) -> member.suspect() || member.status() == MemberStatus.LEAVING);
 	}
 
 	@Override

@@ -18,12 +18,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import io.membership.Addresses;
+import io.membership.ClusterMember;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMember;
-import io.membership.cluster.MemberEventType;
-import io.membership.cluster.MemberState;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
@@ -32,7 +32,6 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberStatus;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.UserDelegate;
@@ -359,7 +358,7 @@ public final class SimulatedMember {
 	 * @param other name of the other member
 	 * @return the types of the events in order
 	 */
-	public List<MemberEvent.Type> memberEvents(String other) {
+	public List<MemberChange> memberEvents(String other) {
 		return memberEvents().stream()
 			.filter((event) -> event.member().name().equals(other))
 			.map(MemberEvent::type)
@@ -386,12 +385,13 @@ public final class SimulatedMember {
 	 * @param other name of the other member
 	 * @return the kinds of the changes in order
 	 */
-	public List<MemberEventType> changesOf(String other) {
+	public List<MemberChange> changesOf(String other) {
 		return events().stream()
-			.filter(ClusterEvent.Membership.class::isInstance)
-			.map(ClusterEvent.Membership.class::cast)
+			.filter(ClusterEvent.MembersChanged.class::isInstance)
+			.map(ClusterEvent.MembersChanged.class::cast)
 			.filter((event) -> event.members().stream().anyMatch((member) -> member.name().equals(other)))
-			.map(ClusterEvent.Membership::type)
+			.map(ClusterEvent.MembersChanged::type)
+			.filter((type) -> !type.isSuspicion())
 			.toList();
 	}
 
@@ -421,8 +421,8 @@ public final class SimulatedMember {
 	 * @param other name of the member
 	 * @return the status, or {@code null} if this one does not know the member
 	 */
-	public @Nullable MemberState stateOf(String other) {
-		return view(other).map(ClusterMember::state).orElse(null);
+	public @Nullable MemberStatus stateOf(String other) {
+		return view(other).map(ClusterMember::status).orElse(null);
 	}
 
 	/**

@@ -1,16 +1,13 @@
-package io.membership.cluster;
+package io.membership;
 
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.Map;
 
-import io.membership.Addresses;
-import io.membership.SafeText;
 import io.membership.channel.ChannelMember;
 import io.membership.channel.StateChannel;
+import io.membership.cluster.AnnouncedTags;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberStatus;
-import io.membership.gossip.ProtocolVersions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param address where it can be reached
  * @param tags its tags, sorted by name, without the one that announces channel support;
  * empty with memberlist's protocol, which has none
- * @param state its status
- * @param suspect whether it did not answer a probe and has not refuted yet; a suspected
- * member still counts as alive or leaving
+ * @param status its status
+ * @param suspect whether it is suspected: its status is {@link MemberStatus#SUSPECT}, or
+ * it is {@link MemberStatus#LEAVING} and missed a probe
  * @param since when its status last changed, by this machine's wall clock
  * @param statusTime Lamport time of the latest change of its status, unsigned; 0 with
  * memberlist's protocol
@@ -36,13 +33,15 @@ import org.jspecify.annotations.Nullable;
  * opened a channel in it; otherwise 0
  * @since 0.1.0
  */
-public record ClusterMember(String name, InetSocketAddress address, Map<String, String> tags, MemberState state,
+public record ClusterMember(String name, InetSocketAddress address, Map<String, String> tags, MemberStatus status,
 		boolean suspect, Instant since, long statusTime, ProtocolVersions versions, @Nullable Instant reapAt,
 		boolean channels, long channelsSince) implements ChannelMember {
 
-	/** Copies the tags. */
+	/** Copies the tags, and makes the status and the suspicion agree. */
 	public ClusterMember {
 		tags = AnnouncedTags.sorted(tags);
+		suspect |= status == MemberStatus.SUSPECT;
+		status = (suspect && status == MemberStatus.ALIVE) ? MemberStatus.SUSPECT : status;
 	}
 
 	/**
@@ -50,21 +49,21 @@ public record ClusterMember(String name, InetSocketAddress address, Map<String, 
 	 * @param name the name
 	 * @param address where it can be reached
 	 * @param announced all its tags
-	 * @param state its status
+	 * @param status its status
 	 * @param suspect whether it did not answer a probe and has not refuted yet
 	 * @param since when its status last changed
 	 * @param statusTime Lamport time of the latest change of its status
 	 * @param versions its protocol versions
 	 * @param reapAt when it will be forgotten, or {@code null}
 	 */
-	public ClusterMember(String name, InetSocketAddress address, Map<String, String> announced, MemberState state,
+	public ClusterMember(String name, InetSocketAddress address, Map<String, String> announced, MemberStatus status,
 			boolean suspect, Instant since, long statusTime, ProtocolVersions versions, @Nullable Instant reapAt) {
-		this(name, address, state, suspect, since, statusTime, versions, reapAt, AnnouncedTags.of(announced));
+		this(name, address, status, suspect, since, statusTime, versions, reapAt, AnnouncedTags.of(announced));
 	}
 
-	private ClusterMember(String name, InetSocketAddress address, MemberState state, boolean suspect, Instant since,
+	private ClusterMember(String name, InetSocketAddress address, MemberStatus status, boolean suspect, Instant since,
 			long statusTime, ProtocolVersions versions, @Nullable Instant reapAt, AnnouncedTags tags) {
-		this(name, address, tags.own(), state, suspect, since, statusTime, versions, reapAt, tags.channels(),
+		this(name, address, tags.own(), status, suspect, since, statusTime, versions, reapAt, tags.channels(),
 				tags.channelsSince());
 	}
 
@@ -75,12 +74,7 @@ public record ClusterMember(String name, InetSocketAddress address, Map<String, 
 	 * @return the same member, without tags
 	 */
 	public static ClusterMember of(Member member) {
-		MemberState state = switch (member.status()) {
-			case ALIVE, SUSPECT -> MemberState.ALIVE;
-			case FAILED -> MemberState.FAILED;
-			case LEFT -> MemberState.LEFT;
-		};
-		return new ClusterMember(member.name(), member.address(), Map.of(), state,
+		return new ClusterMember(member.name(), member.address(), Map.of(), member.status(),
 				member.status() == MemberStatus.SUSPECT, member.since(), 0, member.versions(), null);
 	}
 
@@ -91,32 +85,33 @@ public record ClusterMember(String name, InetSocketAddress address, Map<String, 
 	 * @return this member, suspected or not; unchanged if either has left or failed
 	 */
 	public ClusterMember seenAs(Member member) {
-		if (!this.state.isPresent() || !member.status().isPresent()) {
+		if (!this.status.isPresent() || !member.status().isPresent()) {
 			return this;
 		}
-		return new ClusterMember(this.name, this.address, this.tags, this.state,
+		return new ClusterMember(this.name, this.address, this.tags,
+				(this.status == MemberStatus.SUSPECT) ? MemberStatus.ALIVE : this.status,
 				member.status() == MemberStatus.SUSPECT, member.since(), this.statusTime, this.versions, this.reapAt,
 				this.channels, this.channelsSince);
 	}
 
 	@Override
 	public boolean isPresent() {
-		return this.state.isPresent();
+		return this.status.isPresent();
 	}
 
 	@Override
 	public boolean hasLeft() {
-		return this.state == MemberState.LEFT;
+		return this.status == MemberStatus.LEFT;
 	}
 
 	@Override
 	public boolean hasFailed() {
-		return this.state == MemberState.FAILED;
+		return this.status == MemberStatus.FAILED;
 	}
 
 	@Override
 	public String toString() {
-		return SafeText.of(this.name) + "@" + Addresses.format(this.address) + "[" + this.state.text()
+		return SafeText.of(this.name) + "@" + Addresses.format(this.address) + "[" + this.status.serfName()
 				+ (this.suspect ? ", suspect" : "") + "]";
 	}
 

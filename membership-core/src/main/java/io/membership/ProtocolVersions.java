@@ -1,6 +1,4 @@
-package io.membership.gossip;
-
-import io.membership.Internal;
+package io.membership;
 
 /**
  * The protocol versions that a member understands and speaks, and those of the
@@ -29,13 +27,6 @@ public record ProtocolVersions(int protocolMin, int protocolMax, int protocolCur
 	/** Placeholder for a member that has not sent its versions. */
 	@Internal
 	public static final ProtocolVersions UNKNOWN = new ProtocolVersions(0, 0, 0, 0, 0, 0);
-
-	/** Returns the versions that a member with these settings announces. */
-	@Internal
-	public static ProtocolVersions of(MemberlistConfig config) {
-		return new ProtocolVersions(MIN, MAX, config.versions().gossip(), config.versions().delegateMin(),
-				config.versions().delegateMax(), config.versions().delegateCurrent());
-	}
 
 	@Internal
 	public static ProtocolVersions ofWire(byte[] vsn) {

@@ -1,0 +1,52 @@
+package io.membership;
+
+/**
+ * The status of a member, as the local member sees it.
+ *
+ * @since 0.1.0
+ */
+public enum MemberStatus {
+
+	/** Answers probes. */
+	ALIVE("alive"),
+	/** Missed a probe and has not refuted the suspicion yet. Still a member. */
+	SUSPECT("alive"),
+	/** Was suspected and did not refute in time; memberlist calls this dead. */
+	FAILED("failed"),
+	/** Left gracefully, or was removed by an operator. */
+	LEFT("left"),
+	/** Announced its intent to leave and is still a member. Only with Serf's protocol. */
+	LEAVING("leaving");
+
+	private final String serfName;
+
+	MemberStatus(String serfName) {
+		this.serfName = serfName;
+	}
+
+	/**
+	 * Returns whether a member with this status belongs to the cluster.
+	 * @return {@code true} unless it has failed or left
+	 */
+	public boolean isPresent() {
+		return this != FAILED && this != LEFT;
+	}
+
+	/**
+	 * Returns whether a member with this status belongs to the cluster and is not
+	 * leaving.
+	 * @return {@code true} for {@link #ALIVE} and {@link #SUSPECT}
+	 */
+	public boolean isAliveOrSuspect() {
+		return this == ALIVE || this == SUSPECT;
+	}
+
+	/**
+	 * Returns the name that Serf's tools use. They show a suspected member as alive.
+	 * @return {@code alive}, {@code leaving}, {@code left} or {@code failed}
+	 */
+	public String serfName() {
+		return this.serfName;
+	}
+
+}
