@@ -39,9 +39,11 @@
 			<groupId>io.netty</groupId>
 			<artifactId>netty-transport</artifactId>
 		</dependency>
+		<!-- Optional: native epoll instead of NIO, if the application adds netty-transport-native-epoll. -->
 		<dependency>
 			<groupId>io.netty</groupId>
 			<artifactId>netty-transport-classes-epoll</artifactId>
+			<optional>true</optional>
 		</dependency>
 		<!-- Optional: TLS of the streams, and the frames of packets over TCP. -->
 		<dependency>
@@ -55,18 +57,18 @@
 			<artifactId>jmdns</artifactId>
 			<optional>true</optional>
 		</dependency>
-		<!-- Native epoll where the platform has it; without these two the transport falls back to NIO. -->
+		<!-- The tests of the transport run on both epoll and NIO. -->
 		<dependency>
 			<groupId>io.netty</groupId>
 			<artifactId>netty-transport-native-epoll</artifactId>
 			<classifier>linux-x86_64</classifier>
-			<scope>runtime</scope>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>io.netty</groupId>
 			<artifactId>netty-transport-native-epoll</artifactId>
 			<classifier>linux-aarch_64</classifier>
-			<scope>runtime</scope>
+			<scope>test</scope>
 		</dependency>
 
 		<dependency>

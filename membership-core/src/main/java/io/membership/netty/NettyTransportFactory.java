@@ -38,9 +38,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Binds members to real sockets. All members of a factory share its event-loop threads
  * and its threads for blocking work: a member needs no separate thread, and stays on one
- * event loop. Uses native epoll on Linux if it can be loaded, otherwise the JDK's NIO.
- * All threads are daemon threads named {@code membership-...}, and start on demand.
- * Thread-safe.
+ * event loop. Uses the JDK's NIO, or native epoll on Linux if
+ * {@code io.netty:netty-transport-native-epoll} is on the class path. All threads are
+ * daemon threads named {@code membership-...}, and start on demand. Thread-safe.
  *
  * @since 0.1.0
  */

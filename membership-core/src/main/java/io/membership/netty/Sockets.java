@@ -87,11 +87,17 @@ enum Sockets {
 	}
 
 	/**
-	 * Returns epoll where its native library can be loaded without a JVM warning,
-	 * otherwise the JDK's sockets.
+	 * Returns epoll if the application has added its native library and the JVM can load
+	 * it without a warning, otherwise NIO.
 	 */
 	static Sockets best() {
-		return nativeCodeIsWelcome() && Epoll.isAvailable() ? EPOLL : NIO;
+		try {
+			return nativeCodeIsWelcome() && Epoll.isAvailable() ? EPOLL : NIO;
+		}
+		catch (NoClassDefFoundError ex) {
+			// the optional dependency is absent
+			return NIO;
+		}
 	}
 
 	/**
