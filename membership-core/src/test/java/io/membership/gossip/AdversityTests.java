@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
+import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.runtime.TransportDrop;
 import io.membership.simulation.LinkConditions;
@@ -60,7 +61,7 @@ class AdversityTests {
 		for (SimulatedMember member : members) {
 			for (SimulatedMember other : members.subList(0, size - 1)) {
 				assertThat(member.memberEvents(other.name())).as("%s about %s", member.name(), other.name())
-					.doesNotContain(Type.FAILED);
+					.doesNotContain(MemberChange.FAILED);
 			}
 		}
 	}
@@ -75,7 +76,7 @@ class AdversityTests {
 		for (SimulatedMember member : members) {
 			for (SimulatedMember other : members) {
 				if (member != deaf && other != deaf) {
-					assertThat(member.memberEvents(other.name())).doesNotContain(Type.FAILED);
+					assertThat(member.memberEvents(other.name())).doesNotContain(MemberChange.FAILED);
 				}
 			}
 		}
@@ -103,7 +104,7 @@ class AdversityTests {
 		this.cluster.advance(Duration.ofMinutes(5));
 		assertThat(this.cluster.agreed()).isTrue();
 		assertThat(members).allSatisfy((member) -> assertThat(member.memberEvents()).extracting(MemberEvent::type)
-			.doesNotContain(Type.FAILED));
+			.doesNotContain(MemberChange.FAILED));
 	}
 
 	// X8
@@ -113,7 +114,8 @@ class AdversityTests {
 		List<InetSocketAddress> addresses = members.stream().map((member) -> member.address()).toList();
 		this.network.partition(addresses.subList(0, 5), addresses.subList(4, 9));
 		this.cluster.advance(Duration.ofMinutes(5));
-		assertThat(members).allSatisfy((member) -> assertThat(member.memberEvents("m4")).doesNotContain(Type.FAILED));
+		assertThat(members)
+			.allSatisfy((member) -> assertThat(member.memberEvents("m4")).doesNotContain(MemberChange.FAILED));
 		this.cluster.heal();
 		this.cluster.await("all agree after the heal", this.cluster::agreed, Duration.ofMinutes(4));
 	}
@@ -132,7 +134,7 @@ class AdversityTests {
 		}
 		this.cluster.await("all agree", this.cluster::agreed, Duration.ofSeconds(60));
 		assertThat(members).allSatisfy((member) -> assertThat(member.memberEvents()).extracting(MemberEvent::type)
-			.doesNotContain(Type.FAILED));
+			.doesNotContain(MemberChange.FAILED));
 	}
 
 	// X10
@@ -148,7 +150,7 @@ class AdversityTests {
 		this.cluster.advance(Duration.ofSeconds(40));
 		assertThat(this.cluster.agreed()).isTrue();
 		for (SimulatedMember member : members) {
-			assertThat(member.memberEvents()).extracting(MemberEvent::type).doesNotContain(Type.FAILED);
+			assertThat(member.memberEvents()).extracting(MemberEvent::type).doesNotContain(MemberChange.FAILED);
 			for (SimulatedMember other : members) {
 				assertThat(member.memberlist().member(other.name()).orElseThrow().metadata())
 					.isEqualTo(other.memberlist().localMember().metadata());
@@ -267,7 +269,7 @@ class AdversityTests {
 		this.cluster.await("all agree after the storm", this.cluster::agreed, Duration.ofMinutes(2));
 		for (SimulatedMember member : members.subList(0, 9)) {
 			for (SimulatedMember other : members.subList(0, 9)) {
-				assertThat(member.memberEvents(other.name())).doesNotContain(Type.FAILED);
+				assertThat(member.memberEvents(other.name())).doesNotContain(MemberChange.FAILED);
 			}
 		}
 	}

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 import io.membership.Keyring;
+import io.membership.MemberChange;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -58,7 +59,7 @@ class EncryptionTransitionTests {
 		for (SimulatedMember member : members) {
 			if (member != before) {
 				assertThat(Memberlists.unsuspected(member)).as("who has not been restarted stays").hasSize(4);
-				assertThat(member.memberEvents()).extracting(MemberEvent::type).doesNotContain(Type.FAILED);
+				assertThat(member.memberEvents()).extracting(MemberEvent::type).doesNotContain(MemberChange.FAILED);
 			}
 		}
 		SimulatedMember other = members.get((index + 1) % 5);
@@ -101,7 +102,7 @@ class EncryptionTransitionTests {
 		for (SimulatedMember member : members) {
 			assertThat(member.memberlist().keyring().keys()).containsExactly(NEW);
 			assertThat(member.memberEvents()).extracting(MemberEvent::type)
-				.doesNotContain(Type.FAILED, Type.LEFT, Type.JOINED);
+				.doesNotContain(MemberChange.FAILED, MemberChange.LEFT, MemberChange.JOINED);
 		}
 	}
 

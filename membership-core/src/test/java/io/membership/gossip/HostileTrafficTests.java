@@ -18,6 +18,7 @@ import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.membership.Keyring;
+import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.runtime.Transport;
@@ -249,8 +250,10 @@ class HostileTrafficTests {
 			assertThat(member.statusOf("m4")).isIn(MemberStatus.FAILED, null);
 			assertThat(member.statusOf("m5")).isIn(MemberStatus.LEFT, null);
 			for (SimulatedMember other : this.cluster.running()) {
-				assertThat(member.memberEvents(other.name()).stream().filter((type) -> type == Type.FAILED).count())
-					.as("%s about %s", member.name(), other.name())
+				assertThat(member.memberEvents(other.name())
+					.stream()
+					.filter((type) -> type == MemberChange.FAILED)
+					.count()).as("%s about %s", member.name(), other.name())
 					.isLessThanOrEqualTo(other.name().equals("m3") ? 1 : 0);
 			}
 		}

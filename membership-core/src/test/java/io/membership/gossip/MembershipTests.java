@@ -52,7 +52,7 @@ class MembershipTests {
 		assertThat(a.memberlist().isRunning()).isTrue();
 		this.cluster.advance(Duration.ofMinutes(10));
 		assertThat(a.memberlist().members()).hasSize(1);
-		assertThat(a.memberEvents()).extracting(MemberEvent::type).containsExactly(Type.JOINED);
+		assertThat(a.memberEvents()).extracting(MemberEvent::type).containsExactly(MemberChange.JOINED);
 	}
 
 	// M13
@@ -79,7 +79,7 @@ class MembershipTests {
 		assertThat(this.cluster.await(b.join(a))).isEqualTo(new JoinResult(1, Map.of()));
 		assertThat(Memberlists.unsuspected(a)).containsExactly("a", "b");
 		assertThat(Memberlists.unsuspected(b)).containsExactly("a", "b");
-		assertThat(a.memberEvents("b")).containsExactly(Type.JOINED);
+		assertThat(a.memberEvents("b")).containsExactly(MemberChange.JOINED);
 	}
 
 	// M22
@@ -90,8 +90,8 @@ class MembershipTests {
 		this.cluster.await("m4 has left", () -> Memberlists.everyoneSees(this.cluster, "m4", MemberStatus.LEFT),
 				Duration.ofSeconds(5));
 		this.cluster.advance(Duration.ofMinutes(2));
-		assertThat(members.subList(0, 4))
-			.allSatisfy((member) -> assertThat(member.memberEvents("m4")).containsExactly(Type.JOINED, Type.LEFT));
+		assertThat(members.subList(0, 4)).allSatisfy((member) -> assertThat(member.memberEvents("m4"))
+			.containsExactly(MemberChange.JOINED, MemberChange.LEFT));
 	}
 
 	// M23
@@ -102,7 +102,7 @@ class MembershipTests {
 		this.cluster.await("m4 has failed", () -> Memberlists.everyoneSees(this.cluster, "m4", MemberStatus.FAILED),
 				Duration.ofSeconds(60));
 		this.cluster.advance(Duration.ofSeconds(1));
-		List<Type> suspected = List.of(Type.JOINED, Type.SUSPECTED, Type.FAILED);
+		List<MemberChange> suspected = List.of(MemberChange.JOINED, MemberChange.SUSPECTED, MemberChange.FAILED);
 		// the direct broadcast of the verdict can overtake the gossip of the suspicion
 		assertThat(members.subList(0, 4)).extracting((member) -> member.memberEvents("m4"))
 			.contains(suspected)
@@ -128,7 +128,7 @@ class MembershipTests {
 			.allMatch((member) -> member.memberlist().member("m1").orElseThrow().metadataAsText().equals("changed")),
 				Duration.ofSeconds(5));
 		this.cluster.advance(Duration.ofSeconds(1));
-		assertThat(members.get(0).memberEvents("m1")).containsExactly(Type.JOINED, Type.UPDATED);
+		assertThat(members.get(0).memberEvents("m1")).containsExactly(MemberChange.JOINED, MemberChange.UPDATED);
 	}
 
 	// M26

@@ -43,7 +43,7 @@ class SlowApplicationTests {
 		assertThat(members.get(2).statusOf("m7")).as("readers see it at once").isEqualTo(MemberStatus.FAILED);
 		assertThat(members.get(2).memberEvents()).isEmpty();
 		this.cluster.advance(Duration.ofSeconds(30));
-		assertThat(members.get(2).memberEvents("m7")).endsWith(Type.FAILED);
+		assertThat(members.get(2).memberEvents("m7")).endsWith(MemberChange.FAILED);
 		for (SimulatedMember member : this.cluster.running()) {
 			assertThat(member.memberEvents()).filteredOn((event) -> !event.member().name().equals("m7")).isEmpty();
 		}

@@ -25,12 +25,8 @@ final class Descriptions {
 
 	private static String of(ClusterEvent event) {
 		if (event instanceof ClusterEvent.MembersChanged change) {
-			return "sees " + change.members().stream().map(ClusterMember::name).collect(Collectors.joining(", ")) + " "
-					+ of(change.type());
-		}
-		if (event instanceof ClusterEvent.Suspicion suspicion) {
-			ClusterMember member = suspicion.member();
-			return (member.suspect() ? "suspects " : "no longer suspects ") + member.name();
+			return of(change.type(),
+					change.members().stream().map(ClusterMember::name).collect(Collectors.joining(", ")));
 		}
 		if (event instanceof ClusterEvent.User user) {
 			return "receives the event '" + user.name() + "' " + new String(user.payload(), StandardCharsets.UTF_8);

@@ -79,7 +79,7 @@ final class SerfProcess implements MemberProcess {
 	public Set<String> alive() {
 		return this.cluster.members()
 			.stream()
-			.filter((member) -> member.status() == MemberStatus.ALIVE)
+			.filter((member) -> member.status().isAliveOrSuspect())
 			.map(ClusterMember::name)
 			.collect(Collectors.toCollection(TreeSet::new));
 	}
