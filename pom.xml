@@ -35,6 +35,7 @@
 		<module>src/modules/remedies</module>
 		<module>src/modules/starter-test</module>
 		<module>src/modules/leadership</module>
+		<module>src/modules/agent</module>
 		<module>src/modules/bus</module>
 		<module>src/modules/console</module>
 		<module>sample-app</module>
@@ -135,6 +136,11 @@
 			<dependency>
 				<groupId>io.membership</groupId>
 				<artifactId>membership-leadership</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.membership</groupId>
+				<artifactId>membership-agent</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>
@@ -777,7 +783,6 @@
 											<exclude>io.membership.*.internal</exclude>
 											<exclude>io.membership.cluster.file</exclude>
 											<exclude>io.membership.cluster.snapshot</exclude>
-											<exclude>io.membership.spring.agent</exclude>
 											<exclude>io.membership.console.web</exclude>
 											<exclude>io.membership.spring.discovery</exclude>
 											<exclude>io.membership.spring.lifecycle</exclude>

@@ -51,12 +51,6 @@
 			<artifactId>netty-handler</artifactId>
 			<optional>true</optional>
 		</dependency>
-		<!-- Optional: announces this member by multicast DNS. -->
-		<dependency>
-			<groupId>org.jmdns</groupId>
-			<artifactId>jmdns</artifactId>
-			<optional>true</optional>
-		</dependency>
 		<!-- The tests of the transport run on both epoll and NIO. -->
 		<dependency>
 			<groupId>io.netty</groupId>

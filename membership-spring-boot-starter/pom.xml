@@ -171,17 +171,6 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<groupId>org.jmdns</groupId>
-			<artifactId>jmdns</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<!-- A client of the RPC server. -->
-		<dependency>
-			<groupId>org.msgpack</groupId>
-			<artifactId>msgpack-core</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
 			<groupId>org.springframework</groupId>
 			<artifactId>spring-tx</artifactId>
 			<scope>test</scope>

@@ -53,6 +53,11 @@
 			</dependency>
 			<dependency>
 				<groupId>io.membership</groupId>
+				<artifactId>membership-agent</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.membership</groupId>
 				<artifactId>membership-bus</artifactId>
 				<version>${project.version}</version>
 			</dependency>

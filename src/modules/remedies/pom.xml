@@ -23,6 +23,12 @@
 			<groupId>org.jspecify</groupId>
 			<artifactId>jspecify</artifactId>
 		</dependency>
+		<!-- Runs the programs of ProgramRemedy. -->
+		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-agent</artifactId>
+			<optional>true</optional>
+		</dependency>
 		<!-- For the compiler only: Boot's endpoint types carry these annotations. -->
 		<dependency>
 			<groupId>com.fasterxml.jackson.core</groupId>

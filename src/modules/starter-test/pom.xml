@@ -64,5 +64,10 @@
 			<artifactId>spring-boot-starter-webmvc</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-agent</artifactId>
+			<scope>test</scope>
+		</dependency>
 	</dependencies>
 </project>

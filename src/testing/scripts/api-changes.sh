@@ -12,7 +12,7 @@ release=$(mktemp -d)
 trap 'rm -rf "$release"' EXIT
 git archive "$tag" | tar -x -C "$release"
 modules=()
-for module in membership-core src/modules/catalog membership-spring-boot-starter src/modules/starter-test src/modules/leadership src/modules/bus src/modules/console src/modules/remedies; do
+for module in membership-core src/modules/catalog membership-spring-boot-starter src/modules/starter-test src/modules/leadership src/modules/agent src/modules/bus src/modules/console src/modules/remedies; do
   if [ -d "$release/$module" ]; then
     modules+=("$module")
   fi

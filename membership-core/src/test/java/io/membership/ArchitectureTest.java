@@ -75,8 +75,6 @@ class ArchitectureTest {
 			.definedBy("io.membership.cluster..")
 			.layer("seeds")
 			.definedBy("io.membership.seeds..")
-			.layer("agent")
-			.definedBy("io.membership.agent..")
 			.layer("coordination")
 			.definedBy("io.membership.coordination..")
 			.whereLayer("runtime")
@@ -94,10 +92,7 @@ class ArchitectureTest {
 			.whereLayer("coordination")
 			.mayOnlyAccessLayers("cluster", "gossip", "channel", "wire", "runtime")
 			.whereLayer("seeds")
-			.mayOnlyAccessLayers("gossip", "runtime")
-			// The agent is the outermost: what it serves, it may also start.
-			.whereLayer("agent")
-			.mayOnlyAccessLayers("cluster", "gossip", "wire", "runtime", "netty");
+			.mayOnlyAccessLayers("gossip", "runtime");
 		rule.check(classes);
 	}
 
@@ -166,7 +161,7 @@ class ArchitectureTest {
 	@Test
 	void onlyWhatTalksToSocketsKnowsNetty() {
 		noClasses().that()
-			.resideOutsideOfPackages("io.membership.netty..", "io.membership.agent..", "io.membership.seeds..")
+			.resideOutsideOfPackages("io.membership.netty..", "io.membership.seeds..")
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("io.netty..")

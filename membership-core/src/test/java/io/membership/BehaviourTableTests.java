@@ -34,7 +34,8 @@ class BehaviourTableTests {
 			Matcher test = TEST.matcher(line);
 			while (test.find()) {
 				found++;
-				Path module = Path.of(test.group(1).startsWith("campaign.") ? "../src/testing/campaign" : "");
+				Path module = Path.of(test.group(1).startsWith("campaign.") ? "../src/testing/campaign"
+						: test.group(1).startsWith("agent.") ? "../src/modules/agent" : "");
 				Path source = module.resolve(SOURCES).resolve(test.group(1).replace('.', '/') + ".java");
 				if (!Files.exists(source) || !isTest(Files.readString(source), test.group(2))) {
 					missing.add(test.group());

@@ -79,16 +79,6 @@ final class ClusterConfigMapper {
 		if (properties.snapshot().path() != null) {
 			throw new ConfigException("snapshot.path", "memberlist's protocol has no snapshot.", action);
 		}
-		if (StringUtils.hasLength(properties.seeds().mdns())) {
-			throw new ConfigException("seeds.mdns", "memberlist's protocol has no such announcements.", action);
-		}
-		if (properties.rpc().enabled()) {
-			throw new ConfigException("rpc.enabled", "memberlist's protocol has no RPC.", action);
-		}
-		if (!properties.eventHandlers().isEmpty()) {
-			throw new ConfigException("event-handlers", "memberlist's protocol does not run programs on events.",
-					action);
-		}
 		if (!properties.clusters().isEmpty()) {
 			throw new ConfigException("clusters", "additional clusters need Serf's protocol.", action);
 		}

@@ -3,6 +3,7 @@ package io.membership.spring.autoconfigure;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.membership.ConfigException;
 import io.membership.cluster.Cluster;
@@ -146,7 +147,7 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 			}
 			MemberlistConfig gossip = new MembershipConfigMapper(from).map(NodeName.of(from, this.environment));
 			ClusterConfig config = customize(name,
-					new ClusterConfigMapper(from).map(customize(name, withSeedsAndTls(gossip, from, List.of()))));
+					new ClusterConfigMapper(from).map(customize(name, withSeedsAndTls(name, gossip, from, List.of()))));
 			Cluster cluster = createCluster(name, config,
 					ClusterBeans.ofAdditional(this.beans, GossipObserver.class, name));
 			return runtime(new LocalNode.OfCluster(name, cluster, Coordination.of(cluster, quorum(from))), from);
@@ -186,8 +187,9 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 		String name = NodeName.of(this.properties, this.environment);
 		NodeName.tellDefaults(name, this.properties.nodeName(), this.environment);
 		MembershipConnectionDetails connection = this.beans.getBean(MembershipConnectionDetails.class);
-		MemberlistConfig config = withSeedsAndTls(new MembershipConfigMapper(this.properties, connection).map(name),
-				this.properties, all(SeedProvider.class));
+		MemberlistConfig config = withSeedsAndTls(Clusters.PRIMARY,
+				new MembershipConfigMapper(this.properties, connection).map(name), this.properties,
+				all(SeedProvider.class));
 		return customize(Clusters.PRIMARY, config);
 	}
 
@@ -211,9 +213,12 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 		return result;
 	}
 
-	private MemberlistConfig withSeedsAndTls(MemberlistConfig config, MembershipProperties from,
+	private MemberlistConfig withSeedsAndTls(String cluster, MemberlistConfig config, MembershipProperties from,
 			List<SeedProvider> seeds) {
-		SeedProvider provider = AgentConfigMapper.discovery(from, seeds);
+		SeedProvider provider = SeedsMapper.discovery(from, seeds,
+				all(SeedProviderFactory.class).stream()
+					.flatMap((factory) -> Stream.ofNullable(factory.create(cluster)))
+					.toList());
 		TlsEngines tls = BundleEngines.of(from.ssl(), this.beans.getBeanProvider(SslBundles.class));
 		return config.withSeeds((join) -> join.withProvider(provider))
 			.withTransport((transport) -> transport.withTls(tls));

@@ -2,6 +2,7 @@ package io.membership.spring.autoconfigure;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 import io.membership.ConfigException;
 import io.membership.SettingRules;
@@ -44,7 +45,15 @@ final class MemberBeans implements ImportBeanDefinitionRegistrar {
 					Binder.get(this.environment).bind("membership.leave.on-shutdown", Boolean.class).orElse(true));
 		}
 		if (registry.containsBeanDefinition("membershipClusters")) {
-			ClusterBeans.properties(this.environment, MembershipProperties.class).forEach((name, properties) -> {
+			Map<String, MembershipProperties> clusters = ClusterBeans.properties(this.environment,
+					MembershipProperties.class);
+			for (String name : ClusterBeans.properties(this.environment, Object.class).keySet()) {
+				if (!clusters.containsKey(name)) {
+					throw new ConfigException("clusters." + name, "none of its properties configures a member.",
+							"Set at least its bind-port or bind-address.");
+				}
+			}
+			clusters.forEach((name, properties) -> {
 				if (properties.enabled()) {
 					defineAdditional(new ClusterBeans(beans, name), properties);
 				}

@@ -23,8 +23,7 @@ import org.springframework.core.env.Environment;
 @ConditionalOnBooleanProperty(name = "membership.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(MembershipProperties.class)
 // each of these depends on the beans that earlier ones define
-@Import({ MemberConfiguration.class, LocalNodeConfiguration.class, MessagingConfiguration.class,
-		AgentConfiguration.class })
+@Import({ MemberConfiguration.class, LocalNodeConfiguration.class, MessagingConfiguration.class })
 public final class MembershipAutoConfiguration {
 
 	@Bean

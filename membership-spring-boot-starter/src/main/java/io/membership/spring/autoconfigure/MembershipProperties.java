@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.spring.autoconfigure.properties.EncryptionProperties;
-import io.membership.spring.autoconfigure.properties.EventHandlerProperties;
 import io.membership.spring.autoconfigure.properties.EventsProperties;
 import io.membership.spring.autoconfigure.properties.GossipProperties;
 import io.membership.spring.autoconfigure.properties.LeaveProperties;
@@ -17,7 +16,6 @@ import io.membership.spring.autoconfigure.properties.PropertyGroups;
 import io.membership.spring.autoconfigure.properties.PushPullProperties;
 import io.membership.spring.autoconfigure.properties.QueriesProperties;
 import io.membership.spring.autoconfigure.properties.QuorumProperties;
-import io.membership.spring.autoconfigure.properties.RpcProperties;
 import io.membership.spring.autoconfigure.properties.SeedsProperties;
 import io.membership.spring.autoconfigure.properties.SnapshotProperties;
 import io.membership.spring.autoconfigure.properties.SslProperties;
@@ -103,11 +101,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param snapshot Snapshot file for rejoining after a restart.
  * @param quorum Conditions under which this member sees enough of its cluster to act for
  * it.
- * @param rpc Server for the serf command-line tool and Serf's client libraries.
- * @param eventHandlers Comma-separated list of programs to run on events, each as
- * [FILTER=]SCRIPT in Serf's notation, such as user:deploy=./deploy.sh. Use a YAML or
- * indexed list if a filter contains commas. Requires Serf's protocol.
- * @param eventHandler Limits and environment of the programs in event-handlers.
  * @param metrics Meters of the member.
  * @param clusters Map of additional clusters that this application is a member of, by
  * name. Each has all the properties of membership itself, and needs an address or port of
@@ -132,8 +125,7 @@ public record MembershipProperties(@DefaultValue("true") boolean enabled, @Defau
 		@NestedConfigurationProperty EventsProperties events, @NestedConfigurationProperty QueriesProperties queries,
 		@NestedConfigurationProperty LeaveProperties leave, @NestedConfigurationProperty VersionsProperties versions,
 		@NestedConfigurationProperty SnapshotProperties snapshot, @NestedConfigurationProperty QuorumProperties quorum,
-		@NestedConfigurationProperty RpcProperties rpc, @DefaultValue List<String> eventHandlers,
-		@NestedConfigurationProperty EventHandlerProperties eventHandler,
+
 		@NestedConfigurationProperty MetricsProperties metrics,
 		@DefaultValue Map<String, MembershipProperties> clusters) {
 
@@ -156,8 +148,6 @@ public record MembershipProperties(@DefaultValue("true") boolean enabled, @Defau
 		versions = PropertyGroups.orDefaults(versions, VersionsProperties.class);
 		snapshot = PropertyGroups.orDefaults(snapshot, SnapshotProperties.class);
 		quorum = PropertyGroups.orDefaults(quorum, QuorumProperties.class);
-		rpc = PropertyGroups.orDefaults(rpc, RpcProperties.class);
-		eventHandler = PropertyGroups.orDefaults(eventHandler, EventHandlerProperties.class);
 		metrics = PropertyGroups.orDefaults(metrics, MetricsProperties.class);
 	}
 

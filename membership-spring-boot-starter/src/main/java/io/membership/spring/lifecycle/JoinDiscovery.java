@@ -6,32 +6,28 @@ import java.util.List;
 
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.SeedProvider;
+import io.membership.seeds.AnnouncingSeedProvider;
 import io.membership.seeds.CompositeSeedProvider;
-import io.membership.seeds.MdnsDiscovery;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Combines all providers of members to join. Multicast DNS also needs this member's
- * address, once the member has started.
+ * Combines the seed providers of a member, and announces it through those that need it.
  */
 public final class JoinDiscovery implements SeedProvider, AutoCloseable {
 
 	private final SeedProvider all;
 
-	private final @Nullable MdnsDiscovery mdns;
+	private final List<AnnouncingSeedProvider> announcing;
 
 	/**
 	 * Creates the discovery.
-	 * @param providers all providers except multicast DNS
-	 * @param mdns multicast DNS, if enabled
+	 * @param providers the providers that only look for members
+	 * @param announcing the providers that also announce the local member
 	 */
-	public JoinDiscovery(List<? extends SeedProvider> providers, @Nullable MdnsDiscovery mdns) {
+	public JoinDiscovery(List<? extends SeedProvider> providers, List<AnnouncingSeedProvider> announcing) {
 		List<SeedProvider> parts = new ArrayList<>(providers);
-		if (mdns != null) {
-			parts.add(mdns);
-		}
+		parts.addAll(announcing);
 		this.all = (parts.size() == 1) ? parts.get(0) : new CompositeSeedProvider(parts);
-		this.mdns = mdns;
+		this.announcing = List.copyOf(announcing);
 	}
 
 	@Override
@@ -50,16 +46,12 @@ public final class JoinDiscovery implements SeedProvider, AutoCloseable {
 	}
 
 	void announce(String name, InetSocketAddress advertised) {
-		if (this.mdns != null) {
-			this.mdns.announce(name, advertised);
-		}
+		this.announcing.forEach((provider) -> provider.announce(name, advertised));
 	}
 
 	@Override
 	public void close() {
-		if (this.mdns != null) {
-			this.mdns.close();
-		}
+		this.announcing.forEach(AnnouncingSeedProvider::close);
 	}
 
 }

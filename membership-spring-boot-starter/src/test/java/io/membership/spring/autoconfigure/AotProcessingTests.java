@@ -17,7 +17,6 @@ import io.membership.spring.actuate.ErrorDescriptor;
 import io.membership.spring.actuate.MemberDescriptor;
 import io.membership.spring.autoconfigure.discovery.MembershipServicesProperties;
 import io.membership.spring.autoconfigure.properties.EncryptionProperties;
-import io.membership.spring.autoconfigure.properties.EventHandlerProperties;
 import io.membership.spring.autoconfigure.properties.EventsProperties;
 import io.membership.spring.autoconfigure.properties.GossipProperties;
 import io.membership.spring.autoconfigure.properties.LeaveProperties;
@@ -26,7 +25,6 @@ import io.membership.spring.autoconfigure.properties.MetricsProperties;
 import io.membership.spring.autoconfigure.properties.ProbeProperties;
 import io.membership.spring.autoconfigure.properties.PushPullProperties;
 import io.membership.spring.autoconfigure.properties.QueriesProperties;
-import io.membership.spring.autoconfigure.properties.RpcProperties;
 import io.membership.spring.autoconfigure.properties.SeedsProperties;
 import io.membership.spring.autoconfigure.properties.SnapshotProperties;
 import io.membership.spring.autoconfigure.properties.SuspicionProperties;
@@ -90,10 +88,9 @@ class AotProcessingTests {
 			assertThat(RuntimeHintsPredicates.reflection().onType(type)).as(type.getName()).accepts(hints);
 		}
 		for (Class<?> type : new Class<?>[] { MembersProperties.class, EventsProperties.class,
-				EventsProperties.Coalesce.class, QueriesProperties.class, SnapshotProperties.class, RpcProperties.class,
-				EventHandlerProperties.class, Deployment.class, Load.class, Stock.class, ClusterDescriptor.Serf.class,
-				ClusterDescriptor.LamportTimes.class, ClusterKeysEndpoint.Keys.class,
-				ClusterKeysEndpoint.Rotation.class, ClusterKeysEndpoint.Key.class,
+				EventsProperties.Coalesce.class, QueriesProperties.class, SnapshotProperties.class, Deployment.class,
+				Load.class, Stock.class, ClusterDescriptor.Serf.class, ClusterDescriptor.LamportTimes.class,
+				ClusterKeysEndpoint.Keys.class, ClusterKeysEndpoint.Rotation.class, ClusterKeysEndpoint.Key.class,
 				ClusterQueriesEndpoint.Answered.class, ClusterQueriesEndpoint.Answer.class,
 				ClusterEventsEndpoint.PublishedEvent.class, ClusterMembersEndpoint.Joined.class }) {
 			assertThat(RuntimeHintsPredicates.reflection().onType(type)).as(type.getName()).accepts(hints);

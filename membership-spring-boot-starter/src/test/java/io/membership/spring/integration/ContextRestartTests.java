@@ -45,7 +45,7 @@ class ContextRestartTests {
 	void everythingWorksAgainAfterAStopAndAStart() throws Exception {
 		ConfigurableApplicationContext stays = start("stays");
 		ConfigurableApplicationContext restarts = start("restarts", "--membership.join=" + address(stays),
-				"--membership.rpc.enabled=true", "--membership.rpc.address=127.0.0.1:0",
+
 				"--membership.clusters.wan.node-name=wan", "--membership.clusters.wan.bind-address=127.0.0.1",
 				"--membership.clusters.wan.bind-port=0");
 		Cluster cluster = restarts.getBean(Cluster.class);

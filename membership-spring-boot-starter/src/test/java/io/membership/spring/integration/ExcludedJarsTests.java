@@ -23,7 +23,7 @@ class ExcludedJarsTests {
 	private static final String MICROMETER = "(micrometer-(core|registry)|spring-boot-(starter-)?micrometer-metrics|prometheus).*";
 
 	/** What only applications have that add it. */
-	private static final String OPTIONAL = "(netty-handler|netty-codec|jmdns).*";
+	private static final String OPTIONAL = "(netty-handler|netty-codec).*";
 
 	/**
 	 * Always excluded: Tomcat can be had only once in a JVM, and nothing needs Spring
@@ -91,8 +91,7 @@ class ExcludedJarsTests {
 	void aPropertyThatNeedsAnOptionalJarNamesIt() throws Exception {
 		assertThat(callWithout(OPTIONAL, "refusals")).containsExactly(
 				"ssl.bundle: Add the dependency io.netty:netty-handler.",
-				"transport.packets: Add the dependency io.netty:netty-handler.",
-				"seeds.mdns: Add the dependency org.jmdns:jmdns.");
+				"transport.packets: Add the dependency io.netty:netty-handler.");
 	}
 
 	private static List<String> beansWithout(String jars) throws Exception {

@@ -89,7 +89,7 @@ public class ReducedApplication {
 				refusal("--membership.ssl.bundle=members", bundle + "keystore.certificate" + files + "member.pem",
 						bundle + "keystore.private-key" + files + "member-key.pem",
 						bundle + "truststore.certificate" + files + "ca.pem"),
-				refusal("--membership.transport.packets=tcp"), refusal("--membership.seeds.mdns=test") };
+				refusal("--membership.transport.packets=tcp") };
 	}
 
 	private static String refusal(String... properties) {

@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistFixture;
-import io.membership.seeds.MdnsDiscovery;
+import io.membership.seeds.AnnouncingSeedProvider;
 import io.membership.spring.LocalNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,8 +28,11 @@ import static io.membership.testing.Eventually.open;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.BDDMockito.willThrow;
+import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 
 @ExtendWith(OutputCaptureExtension.class)
@@ -148,18 +152,21 @@ class MembershipLifecycleTests {
 	}
 
 	@Test
-	void whileTheStartWaitsTheMemberIsAnnouncedToOthersThatWait(CapturedOutput output) {
-		JoinDiscovery discovery = new JoinDiscovery(List.of(), new MdnsDiscovery("orders", "no-such-0"));
+	void whileTheStartWaitsTheMemberIsAnnouncedToOthersThatWait() {
+		AnnouncingSeedProvider provider = mock(AnnouncingSeedProvider.class);
+		AtomicBoolean announced = new AtomicBoolean();
+		willAnswer((call) -> announced.getAndSet(true)).given(provider).announce(eq("self"), any());
+		JoinDiscovery discovery = new JoinDiscovery(List.of(), List.of(provider));
 		Memberlist joining = memberlist(
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withProvider(discovery)));
-		given(joining.count(MemberStatus.ALIVE))
-			.willAnswer((call) -> output.getOut().contains("could not be announced by multicast DNS") ? 2 : 1);
+		given(joining.count(MemberStatus.ALIVE)).willAnswer((call) -> announced.get() ? 2 : 1);
 		given(joining.shutdown()).willReturn(CompletableFuture.completedFuture(null));
 		MembershipTransportLifecycle lifecycle = new MembershipTransportLifecycle(new LocalNode.OfMemberlist(joining),
 				Duration.ofDays(1), 2, true);
 		lifecycle.start();
 		assertThat(joining.count(MemberStatus.ALIVE)).isEqualTo(2);
 		lifecycle.stop();
+		verify(provider).close();
 	}
 
 	@Test

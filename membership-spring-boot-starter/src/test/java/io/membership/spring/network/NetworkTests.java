@@ -192,16 +192,6 @@ class NetworkTests {
 		awaitAgreement("a@10.20.30.1", "b@10.20.30.2", "seed@10.20.30.9");
 	}
 
-	@Test
-	void applicationsThatWaitForEachOtherFindEachOtherByMulticast() {
-		this.furtherAttempts = true;
-		List<String> waiting = List.of("--membership.seeds.mdns=demo", "--membership.wait-for-join=2m",
-				"--membership.fail-fast=true");
-		start("a", host("a", "10.20.30.1/24"), waiting);
-		start("b", host("b", "10.20.30.2/24"), waiting);
-		awaitAgreement("a@10.20.30.1", "b@10.20.30.2");
-	}
-
 	private VirtualHost host(String name, String... addresses) {
 		return this.network.host(name).connect("eth0", "lan", addresses);
 	}

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.membership.RegexCost;
 import io.membership.SafeText;
 import io.membership.cluster.QueryRequest;
 import io.membership.wire.SerfCodec;

@@ -20,12 +20,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * host:port. Those of the system unless set.
  * @param file File with one address per line. The member reads it again at each attempt,
  * so another process can keep it up to date.
- * @param mdns Name under which members of one network find each other by multicast DNS,
- * as with the discover option of the serf agent. Only for networks that forward
- * multicast, which clouds and containers often do not. Requires Serf's protocol and the
- * dependency org.jmdns:jmdns.
- * @param mdnsInterface Network interface for multicast DNS. All interfaces unless set.
- * Set it on a machine with several networks.
  * @param beans Whether the member also joins the members that SeedProvider beans of the
  * application find. Set it to false where the application must stay alone, as the test
  * starter does in tests.
@@ -33,8 +27,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @since 0.1.0
  */
 public record SeedsProperties(@DefaultValue List<String> dns, @DefaultValue List<String> srv,
-		@DefaultValue List<String> nameServers, @Nullable Path file, @Nullable String mdns,
-		@Nullable String mdnsInterface, @DefaultValue("true") boolean beans, @DefaultValue Retry retry) {
+		@DefaultValue List<String> nameServers, @Nullable Path file, @DefaultValue("true") boolean beans,
+		@DefaultValue Retry retry) {
 
 	/**
 	 * Attempts to reach seeds and lost members.

@@ -52,8 +52,6 @@ class FailureAnalysisTests {
 			"events.size-limit=10KB|The property membership.events.size-limit is invalid|Send larger data reliably",
 			"members.reconnect-timeout=0s|The property membership.members.reconnect-timeout is invalid|Use a positive duration",
 			"queries.buffer=0|The property membership.queries.buffer is invalid: 0 is out of range|Use a number from 1",
-			"event-handlers=nonsense:x=./a.sh|The property membership.event-handlers is invalid|[FILTER=]SCRIPT",
-			"event-handler.timeout=0s|The property membership.event-handler is invalid|Change its settings",
 			"seeds.dns=a:b|The property membership.seeds.dns is invalid: 'a:b' has no valid port|after the colon",
 			"join=127.0.0.1:abc|The property membership.join is invalid: '127.0.0.1:abc' has an invalid port 'abc'|Correct or remove",
 			"join=:7946|The property membership.join is invalid: ':7946' names no host|Correct or remove",
@@ -64,7 +62,6 @@ class FailureAnalysisTests {
 			"encryption.keys=${GOSSIP_KEY}|keys is invalid: nothing resolves its placeholder ${GOSSIP_KEY}|Set GOSSIP_KEY",
 			"join=seed,${SEED_HOST}:7946|join is invalid: nothing resolves its placeholder ${SEED_HOST}|Set SEED_HOST",
 			"tags.zone=${ZONE}|The property membership.tags.zone is invalid: nothing resolves|${ZONE:default}",
-			"seeds.mdns=a b|The property membership.seeds.mdns is invalid|all members share",
 			"protocol=zab|It is not a known protocol|Set membership.protocol to serf" })
 	void aBadPropertyIsNamedWithItsValueAndWhatToDo(String property, String description, String action,
 			CapturedOutput output) {
@@ -113,8 +110,7 @@ class FailureAnalysisTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "tags.role=web", "snapshot.path=snapshot", "encryption.keyring-file=keyring",
-			"rpc.enabled=true", "event-handlers=./any.sh" })
+	@ValueSource(strings = { "tags.role=web", "snapshot.path=snapshot", "encryption.keyring-file=keyring" })
 	void whatOnlySerfHasIsAnErrorWithMemberlistsProtocol(String property, CapturedOutput output) {
 		assertThatThrownBy(() -> run("--membership.protocol=memberlist", "--membership." + property));
 		assertThat(output).contains("APPLICATION FAILED TO START")
@@ -188,25 +184,6 @@ class FailureAnalysisTests {
 				.contains("Stop the process that uses port " + tcp.getLocalPort())
 				.contains("membership.bind-port");
 			assertThat(udp.isBound()).isTrue();
-		}
-	}
-
-	@Test
-	void anRpcServerThatOthersReachNeedsAKey(CapturedOutput output) {
-		assertThatThrownBy(() -> run("--membership.rpc.enabled=true", "--membership.rpc.address=0.0.0.0:0"));
-		assertThat(output).contains("APPLICATION FAILED TO START")
-			.contains("The property membership.rpc.address is invalid")
-			.contains("Set rpc.auth-key");
-	}
-
-	@Test
-	void anRpcPortThatIsInUseIsNamedWithItsProperty(CapturedOutput output) throws Exception {
-		try (ServerSocket taken = new ServerSocket(Ports.reserve(), 1, InetAddress.getLoopbackAddress())) {
-			assertThatThrownBy(() -> run("--membership.rpc.enabled=true",
-					"--membership.rpc.address=127.0.0.1:" + taken.getLocalPort()));
-			assertThat(output).contains("APPLICATION FAILED TO START")
-				.contains("cannot listen on 127.0.0.1 port " + taken.getLocalPort() + ": Address already in use")
-				.contains("membership.rpc.address");
 		}
 	}
 

@@ -52,9 +52,10 @@ import static org.mockito.Mockito.verify;
 class MockedBeansTests {
 
 	/** Packages of beans that applications do not inject. */
-	private static final Set<String> INTERNAL = Set.of("io.membership.spring.agent", "io.membership.spring.discovery",
-			"io.membership.spring.discovery.cloud", "io.membership.spring.event", "io.membership.spring.lifecycle",
-			"io.membership.spring.metrics", "io.membership.spring.observation", "io.membership.spring.web");
+	private static final Set<String> INTERNAL = Set.of("io.membership.agent.autoconfigure",
+			"io.membership.spring.discovery", "io.membership.spring.discovery.cloud", "io.membership.spring.event",
+			"io.membership.spring.lifecycle", "io.membership.spring.metrics", "io.membership.spring.observation",
+			"io.membership.spring.web");
 
 	@Nested
 	@SpringBootTest

@@ -2,11 +2,11 @@ package io.membership.test;
 
 import java.time.Duration;
 
+import io.membership.agent.autoconfigure.AgentLifecycle;
 import io.membership.cluster.Cluster;
 import io.membership.coordination.Quorum;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.spring.Clusters;
-import io.membership.spring.agent.AgentLifecycle;
 import io.membership.spring.autoconfigure.MembershipProperties;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

@@ -6,6 +6,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 import io.membership.ConfigException;
+import io.membership.agent.autoconfigure.EventHandlerProperties;
+import io.membership.agent.autoconfigure.MembershipAgentProperties;
 import io.membership.agent.handler.EventHandlerSettings;
 import io.membership.catalog.ServiceDiscovery;
 import io.membership.coordination.Quorum;
@@ -20,10 +22,8 @@ import io.membership.spring.LocalNode;
 import io.membership.spring.LocalNodes;
 import io.membership.spring.autoconfigure.ClusterBeans;
 import io.membership.spring.autoconfigure.ClusterRuntime;
-import io.membership.spring.autoconfigure.MembershipProperties;
 import io.membership.spring.autoconfigure.discovery.CatalogRuntime;
 import io.membership.spring.autoconfigure.discovery.MembershipServicesAutoConfiguration;
-import io.membership.spring.autoconfigure.properties.EventHandlerProperties;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -124,13 +124,14 @@ public final class MembershipRemediesAutoConfiguration {
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(EventHandlerSettings.class)
 	@Conditional(ProgramProperties.class)
+	@EnableConfigurationProperties(MembershipAgentProperties.class)
 	static class ProgramConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		ProgramRemedy membershipProgramRemedy(MembershipRemediesProperties properties, MembershipProperties member,
+		ProgramRemedy membershipProgramRemedy(MembershipRemediesProperties properties, MembershipAgentProperties agent,
 				ClusterRuntime runtime) {
-			EventHandlerProperties handler = member.eventHandler();
+			EventHandlerProperties handler = agent.eventHandler();
 			EventHandlerSettings settings = new EventHandlerSettings(handler.shell(), properties.stepTimeout(), 1, 1,
 					handler.environment().stream().map(String::strip).toList());
 			String self = runtime.node().memberlist().config().name();

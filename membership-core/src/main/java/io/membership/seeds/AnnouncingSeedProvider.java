@@ -1,0 +1,27 @@
+package io.membership.seeds;
+
+import java.net.InetSocketAddress;
+
+import io.membership.gossip.SeedProvider;
+
+/**
+ * A {@link SeedProvider} whose members find each other only if each announces itself, as
+ * with multicast DNS.
+ *
+ * @since 0.1.0
+ */
+public interface AnnouncingSeedProvider extends SeedProvider, AutoCloseable {
+
+	/**
+	 * Announces the local member until {@link #close()}. Must not block, and may be
+	 * called again after {@code close()}.
+	 * @param name name of the local member
+	 * @param advertised the address at which others reach it
+	 */
+	void announce(String name, InetSocketAddress advertised);
+
+	/** Withdraws the announcement. Idempotent. */
+	@Override
+	void close();
+
+}

@@ -1,0 +1,51 @@
+package io.membership.spring.autoconfigure;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.membership.gossip.SeedProvider;
+import io.membership.seeds.AnnouncingSeedProvider;
+import io.membership.seeds.DnsSeeds;
+import io.membership.seeds.FileSeeds;
+import io.membership.spring.autoconfigure.properties.SeedsProperties;
+import io.membership.spring.lifecycle.JoinDiscovery;
+import org.jspecify.annotations.Nullable;
+
+/** Maps the properties under {@code seeds} to seed providers. */
+final class SeedsMapper {
+
+	private SeedsMapper() {
+	}
+
+	/**
+	 * Creates the seed providers of a member.
+	 * @param from the properties
+	 * @param beans the application's providers
+	 * @param announcing the providers that modules contribute
+	 * @return all of them combined, or {@code null} if there are none
+	 */
+	static @Nullable JoinDiscovery discovery(MembershipProperties from, List<SeedProvider> beans,
+			List<AnnouncingSeedProvider> announcing) {
+		SeedsProperties seeds = from.seeds();
+		List<SeedProvider> providers = new ArrayList<>(seeds.beans() ? beans : List.of());
+		List<String> servers = PropertyValues.withText(seeds.nameServers());
+		for (String name : PropertyValues.withText(seeds.dns())) {
+			int colon = name.lastIndexOf(':');
+			String host = (colon < 0) ? name : name.substring(0, colon);
+			int port = (colon < 0) ? 0 : PropertyValues.port("seeds.dns", name, name.substring(colon + 1));
+			providers.add(PropertyValues.valid("seeds.dns", "Write it as host or host:port.",
+					() -> DnsSeeds.ofAddresses(host, port, servers)));
+		}
+		for (String name : PropertyValues.withText(seeds.srv())) {
+			providers.add(PropertyValues.valid("seeds.srv", "Use a name with SRV records.",
+					() -> DnsSeeds.ofServices(name, servers)));
+		}
+		Path file = seeds.file();
+		if (file != null) {
+			providers.add(new FileSeeds(file));
+		}
+		return (providers.isEmpty() && announcing.isEmpty()) ? null : new JoinDiscovery(providers, announcing);
+	}
+
+}

@@ -1,0 +1,68 @@
+package io.membership.agent.autoconfigure;
+
+import java.util.List;
+
+import io.membership.ConfigException;
+import io.membership.agent.RpcServerConfig;
+import io.membership.agent.handler.EventHandlerSettings;
+import io.membership.agent.handler.EventHandlerSpec;
+import io.membership.agent.mdns.MdnsDiscovery;
+import io.membership.spring.autoconfigure.PropertyValues;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.StringUtils;
+
+/** Maps the properties of one cluster to the settings of the agent features. */
+final class AgentPropertiesMapper {
+
+	private AgentPropertiesMapper() {
+	}
+
+	static AgentSettings map(MembershipAgentProperties from) {
+		EventHandlerProperties handler = from.eventHandler();
+		EventHandlerSettings handling = PropertyValues.valid("event-handler", "Change its settings.",
+				() -> new EventHandlerSettings(handler.shell(), handler.timeout(), handler.concurrency(),
+						handler.queueCapacity(), PropertyValues.withText(handler.environment())));
+		List<EventHandlerSpec> specs = PropertyValues.withText(from.eventHandlers())
+			.stream()
+			.map((text) -> PropertyValues.valid("event-handlers",
+					"Write it as [FILTER=]SCRIPT, for example user:deploy=./deploy.sh.",
+					() -> EventHandlerSpec.parse(text)))
+			.toList();
+		return new AgentSettings(from.rpc().enabled() ? rpc(from.rpc()) : null, specs, handling);
+	}
+
+	private static RpcServerConfig rpc(RpcProperties from) {
+		return RpcServerConfig.at(
+				PropertyValues.hostAndPort("rpc.address", from.address(), RpcServerConfig.DEFAULT_PORT),
+				StringUtils.hasText(from.authKey()) ? from.authKey() : null);
+	}
+
+	static @Nullable MdnsDiscovery mdns(MembershipAgentProperties from) {
+		String name = from.seeds().mdns();
+		String networkInterface = from.seeds().mdnsInterface();
+		if (!StringUtils.hasText(name)) {
+			return null;
+		}
+		String stripped = name.strip();
+		return PropertyValues.valid("seeds.mdns", "Use a name that all members share.",
+				() -> new MdnsDiscovery(stripped,
+						StringUtils.hasText(networkInterface) ? networkInterface.strip() : null));
+	}
+
+	/** Rejects the properties with memberlist's protocol, rather than ignoring them. */
+	static void refuseWithoutSerf(MembershipAgentProperties from) {
+		String action = "Remove it, or set membership.protocol=serf.";
+		if (StringUtils.hasLength(from.seeds().mdns())) {
+			throw new ConfigException("seeds.mdns", "memberlist's protocol has no such announcements.", action);
+		}
+		if (from.rpc().enabled()) {
+			throw new ConfigException("rpc.enabled", "memberlist's protocol has no RPC.", action);
+		}
+		if (!from.eventHandlers().isEmpty()) {
+			throw new ConfigException("event-handlers", "memberlist's protocol does not run programs on events.",
+					action);
+		}
+	}
+
+}

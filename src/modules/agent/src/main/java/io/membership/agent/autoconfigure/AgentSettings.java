@@ -1,0 +1,24 @@
+package io.membership.agent.autoconfigure;
+
+import java.util.List;
+
+import io.membership.agent.RpcServerConfig;
+import io.membership.agent.handler.EventHandlerSettings;
+import io.membership.agent.handler.EventHandlerSpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Settings of the agent features.
+ *
+ * @param rpc settings of the RPC server; {@code null} for none
+ * @param handlers programs to run on events
+ * @param handling how to run them
+ */
+record AgentSettings(@Nullable RpcServerConfig rpc, List<EventHandlerSpec> handlers, EventHandlerSettings handling) {
+
+	/** Copies the list. */
+	AgentSettings {
+		handlers = List.copyOf(handlers);
+	}
+
+}

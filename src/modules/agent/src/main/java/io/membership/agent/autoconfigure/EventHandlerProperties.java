@@ -1,0 +1,30 @@
+package io.membership.agent.autoconfigure;
+
+import java.time.Duration;
+import java.util.List;
+
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Limits and environment of the programs in event-handlers.
+ *
+ * @param shell Whether a script is a command line for a shell, as in Serf, rather than a
+ * program and its arguments. A script that does not quote its variables then lets text
+ * from the network run commands.
+ * @param timeout Time after which a program and its child processes are killed. Raise it
+ * for slow programs; until then they hold one of the concurrent places.
+ * @param concurrency Number of programs that run at the same time; of each handler only
+ * one. Raise it if handlers wait for each other; each is a process of its own.
+ * @param queueCapacity Number of events that may wait for one handler. Further ones are
+ * dropped and logged. Raise it if events come in bursts; the last ones of a burst are
+ * then handled later, and each takes memory.
+ * @param environment Comma-separated list of environment variables that programs get, in
+ * addition to PATH, HOME, LANG and those that begin with SERF_. Name only what a program
+ * needs: the environment may hold secrets.
+ * @since 0.1.0
+ */
+public record EventHandlerProperties(@DefaultValue("false") boolean shell, @DefaultValue("30s") Duration timeout,
+		@DefaultValue("4") int concurrency, @DefaultValue("512") int queueCapacity,
+		@DefaultValue List<String> environment) {
+
+}

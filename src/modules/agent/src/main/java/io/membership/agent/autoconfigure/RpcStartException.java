@@ -1,0 +1,26 @@
+package io.membership.agent.autoconfigure;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+
+/**
+ * Thrown if the RPC server cannot be started because its address or port cannot be bound.
+ */
+final class RpcStartException extends RuntimeException {
+
+	/**
+	 * Creates the exception.
+	 * @param address the address to bind
+	 * @param cause the error of the operating system
+	 */
+	RpcStartException(InetSocketAddress address, IOException cause) {
+		super("The RPC server for the serf tool cannot listen on " + address.getAddress().getHostAddress() + " port "
+				+ address.getPort() + ": " + reason(cause), cause);
+	}
+
+	private static String reason(IOException failure) {
+		Throwable cause = failure.getCause();
+		return String.valueOf(((cause != null) ? cause : failure).getMessage());
+	}
+
+}

@@ -1,0 +1,7 @@
+/**
+ * Auto-configuration of the Serf agent features.
+ */
+@NullMarked
+package io.membership.agent.autoconfigure;
+
+import org.jspecify.annotations.NullMarked;
