@@ -1,24 +1,25 @@
 package io.membership.leadership;
 
 /**
- * How current the answer to a read must be.
+ * The consistency level of a read.
  *
  * @since 0.1.0
  */
 public enum Consistency {
 
 	/**
-	 * Contains every change that was confirmed before the read began. Needs a majority.
+	 * Reflects every change that was committed before the read started. Requires a
+	 * majority.
 	 */
 	CONSISTENT,
 
 	/**
-	 * The state of the voter that believes to be the leader. After a split it can miss
-	 * the changes of a few seconds.
+	 * The state of the voter that believes it is the leader. After a partition, it can be
+	 * a few seconds out of date.
 	 */
 	LEASED,
 
-	/** The state of any voter, however old. Needs no leader. */
+	/** The state of any voter, which may be arbitrarily stale. Requires no leader. */
 	STALE
 
 }

@@ -7,24 +7,18 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Binds work to a role that one member of the cluster has at a time.
+ * Binds work to a role that only one member of the cluster holds at a time.
  * <p>
- * A method runs only on the leader; on the other members a call does nothing. For
- * scheduled methods:
- *
- * <pre class="code">
- * &#64;LeaderElected("reports")
- * &#64;Scheduled(cron = "0 0 * * * *")
- * void write()
- * </pre>
- *
- * The method returns {@code void}. A run that takes long can outlast the leadership; let
- * it ask {@link Leadership#isLeader} between its steps.
+ * An annotated method runs only on the leader; on other members, calls do nothing. For
+ * example, with a scheduled method: <pre class="code">
+ * &#64;LeaderElected("reports") &#64;Scheduled(cron = "0 0 * * * *") void write()
+ * </pre> The method must return {@code void}. A long run can outlast the leadership, so
+ * it should check {@link Leadership#isLeader} between steps.
  * <p>
- * On a class, which is a {@link org.springframework.context.SmartLifecycle}, the bean
- * starts when this member becomes the leader, and stops when it is not any more.
+ * On a class that implements {@link org.springframework.context.SmartLifecycle}, the bean
+ * is started when this member becomes the leader and stopped when it loses the role.
  * <p>
- * As a meta-annotation it creates annotations of the application's own.
+ * Can also be used as a meta-annotation.
  *
  * @since 0.1.0
  */

@@ -4,12 +4,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The roles that one member of the cluster has at a time, such as the one that writes the
- * reports. A member loses a role by its own clock before any other member can get it.
+ * Manages roles that only one member of the cluster holds at a time, such as writing the
+ * reports. A member's lease expires by its own clock before any other member can acquire
+ * the role.
  * <p>
- * Work that began in time may still reach a database late, after a long pause of the
- * process. Where that does harm, send the {@linkplain #token fencing token} along, and
- * let the database refuse one that is lower than the highest it has seen.
+ * After a long process pause, work that started in time can still reach a database late.
+ * Where that would be harmful, include the {@linkplain #token fencing token} and have the
+ * database reject any token lower than the highest it has seen.
  * <p>
  * Thread-safe.
  *
@@ -18,40 +19,39 @@ import java.util.OptionalLong;
 public interface Leadership {
 
 	/**
-	 * Lets this member stand for a role, from now on and as long as the application runs.
-	 * Roles of {@link LeaderElected} need no call.
+	 * Makes this member a candidate for a role for as long as the application runs. Not
+	 * required for roles declared with {@link LeaderElected}.
 	 * @param role name of the role, the same on all members
 	 */
 	void stand(String role);
 
 	/**
-	 * Returns whether this member has a role. Answers from memory, at any time.
+	 * Returns whether this member holds a role. Never blocks.
 	 * @param role name of the role
-	 * @return {@code true} if no other member can have the role at this moment
+	 * @return {@code true} if no other member can hold the role at this moment
 	 */
 	boolean isLeader(String role);
 
 	/**
-	 * Returns the fencing token of this member. Each leader has a higher one than those
-	 * before.
+	 * Returns the fencing token of this member. Tokens increase with each new leader.
 	 * @param role name of the role
-	 * @return the token; empty if this member does not have the role
+	 * @return the token; empty if this member does not hold the role
 	 */
 	OptionalLong token(String role);
 
 	/**
-	 * Gives up a role, and lets the others try for the time of a lease. Does nothing if
-	 * this member does not have the role.
+	 * Relinquishes a role and stays out of the election for one lease period. Does
+	 * nothing if this member does not hold the role.
 	 * @param role name of the role
 	 */
 	@SuppressWarnings("NamedLikeContextualKeyword") // as Spring Integration calls it
 	void yield(String role);
 
 	/**
-	 * Asks the voters which member has a role. Blocks for some seconds at most.
+	 * Asks the voters which member holds a role. Blocks for at most a few seconds.
 	 * @param role name of the role
-	 * @param consistency how current the answer must be
-	 * @return name of the member, which is untrusted text; empty if no member has the
+	 * @param consistency the required consistency
+	 * @return name of the member, which is untrusted text; empty if no member holds the
 	 * role
 	 * @throws VotersUnavailableException if no voter can answer with this consistency
 	 */

@@ -3,9 +3,9 @@ package io.membership.leadership;
 import org.springframework.context.ApplicationEvent;
 
 /**
- * Base class of the events that this member publishes when it gets or loses a role. The
- * events of a role are published in order, by one thread, which the listeners may use for
- * as long as they need.
+ * Base class of the events that this member publishes when it acquires or loses a role.
+ * Each role's events are published in order on a dedicated thread, which listeners may
+ * block.
  *
  * @since 0.1.0
  */
@@ -32,7 +32,7 @@ public abstract sealed class LeadershipEvent extends ApplicationEvent
 
 	/**
 	 * Returns the fencing token of this leadership.
-	 * @return the token, higher than that of each leader before
+	 * @return the token, higher than that of any previous leader
 	 */
 	public final long getToken() {
 		return this.token;

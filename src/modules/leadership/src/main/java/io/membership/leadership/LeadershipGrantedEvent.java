@@ -1,7 +1,7 @@
 package io.membership.leadership;
 
 /**
- * Published when this member has got a role.
+ * Published when this member has acquired a role.
  *
  * @since 0.1.0
  */

@@ -1,9 +1,9 @@
 package io.membership.leadership;
 
 /**
- * Published when this member does not have a role any more. If its lease is over, another
- * member can get the role after {@code membership.leadership.lock-delay}; otherwise not
- * before all listeners have returned.
+ * Published when this member no longer holds a role. If its lease has expired, another
+ * member can acquire the role after {@code membership.leadership.lock-delay}; otherwise
+ * not before all listeners have returned.
  *
  * @since 0.1.0
  */

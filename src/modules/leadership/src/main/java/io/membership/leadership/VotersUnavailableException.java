@@ -1,8 +1,8 @@
 package io.membership.leadership;
 
 /**
- * Thrown if the voters do not answer: there is no leader among them, for example because
- * this member is in the smaller part of a split network.
+ * Thrown when the voters do not respond because they have no reachable leader, for
+ * example when this member is on the minority side of a partition.
  *
  * @since 0.1.0
  */

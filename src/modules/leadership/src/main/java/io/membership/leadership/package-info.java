@@ -1,6 +1,6 @@
 /**
  * Leaders and locks among the members of a cluster, by consensus of a few voters. Start
- * reading at {@link io.membership.leadership.Leadership} and
+ * with {@link io.membership.leadership.Leadership} and
  * {@link io.membership.leadership.LeaderElected}.
  */
 @NullMarked

@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 
-/** Gives out addresses in private networks, in order. */
+/** Allocates sequential addresses in private networks. */
 final class AddressPool {
 
 	private static final int PORT = 7946;

@@ -6,9 +6,9 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /*
- * A 4-ary heap ordered by (time, order). The keys lie in arrays of their own, so sifting
- * compares primitives that are next to each other in memory instead of following a
- * pointer per comparison; with four children a level, a queue of some ten thousand
+ * A 4-ary heap ordered by (time, order). The keys are stored in separate arrays, so
+ * sifting compares primitives that are next to each other in memory instead of following
+ * a pointer per comparison; with four children a level, a queue of some ten thousand
  * timers is only seven levels deep.
  */
 /** The events that have not happened yet, earliest first. */

@@ -67,7 +67,7 @@ final class FrameAssembler {
 		this.length = needed;
 	}
 
-	/** Gives the bytes back; the assembler is not used any more. */
+	/** Releases the bytes; the assembler must not be used afterward. */
 	void release() {
 		this.budget.release(this.length);
 		this.length = 0;

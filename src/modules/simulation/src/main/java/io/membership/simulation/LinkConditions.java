@@ -6,7 +6,7 @@ import java.time.Duration;
  * How one direction of a link behaves. Immutable; start from {@link #GOOD} and change
  * what matters.
  * <p>
- * Packets suffer everything here. Streams are reliable, as TCP is: loss delays them by
+ * All faults apply to packets. Streams are reliable, as TCP is: loss delays them by
  * retransmissions, blocking stalls them until it ends or they time out, and they are
  * neither duplicated nor corrupted.
  *
@@ -15,12 +15,12 @@ import java.time.Duration;
  * @param corruption probability that a packet arrives with some bytes changed
  * @param minLatency shortest latency
  * @param maxLatency longest latency; a wide range reorders packets
- * @param maxDatagramBytes bigger packets vanish
+ * @param maxDatagramBytes larger packets are dropped
  * @param packetsPerSecond how many packets an address may send in each second, to all
- * others together; further ones vanish. 0 for no limit
- * @param packetsBlocked whether all packets vanish
+ * others together; any more are dropped. 0 for no limit
+ * @param packetsBlocked whether all packets are dropped
  * @param streamsBlocked whether nothing of a stream gets through
- * @param unreachable whether writing a packet and connecting fail at once
+ * @param unreachable whether writing a packet and connecting fail immediately
  * @since 0.1.0
  */
 public record LinkConditions(double loss, double duplication, double corruption, Duration minLatency,
@@ -60,7 +60,7 @@ public record LinkConditions(double loss, double duplication, double corruption,
 	}
 
 	/**
-	 * The same with another loss.
+	 * Returns a copy with the given packet loss.
 	 * @param probability that a packet or a segment of a stream is lost
 	 * @return the changed conditions
 	 */
@@ -71,7 +71,7 @@ public record LinkConditions(double loss, double duplication, double corruption,
 	}
 
 	/**
-	 * The same with another duplication.
+	 * Returns a copy with the given duplication rate.
 	 * @param probability that a packet arrives twice
 	 * @return the changed conditions
 	 */
@@ -82,7 +82,7 @@ public record LinkConditions(double loss, double duplication, double corruption,
 	}
 
 	/**
-	 * The same with another corruption.
+	 * Returns a copy with the given corruption rate.
 	 * @param probability that a packet arrives with some bytes changed
 	 * @return the changed conditions
 	 */
@@ -93,7 +93,7 @@ public record LinkConditions(double loss, double duplication, double corruption,
 	}
 
 	/**
-	 * The same with another latency.
+	 * Returns a copy with the given latency range.
 	 * @param min shortest latency
 	 * @param max longest latency
 	 * @return the changed conditions
@@ -104,7 +104,7 @@ public record LinkConditions(double loss, double duplication, double corruption,
 	}
 
 	/**
-	 * The same with another largest datagram.
+	 * Returns a copy with the given maximum datagram size.
 	 * @param bytes largest packet that gets through
 	 * @return the changed conditions
 	 */
@@ -114,7 +114,7 @@ public record LinkConditions(double loss, double duplication, double corruption,
 	}
 
 	/**
-	 * The same with a limit of the rate.
+	 * Returns a copy with the given rate limit.
 	 * @param packets how many packets an address may send in each second; 0 for no limit
 	 * @return the changed conditions
 	 */
@@ -124,7 +124,7 @@ public record LinkConditions(double loss, double duplication, double corruption,
 	}
 
 	/**
-	 * The same, but all packets vanish; streams work.
+	 * Returns a copy that drops all packets but allows streams.
 	 * @return the changed conditions
 	 */
 	public LinkConditions withPacketsBlocked() {
@@ -133,7 +133,7 @@ public record LinkConditions(double loss, double duplication, double corruption,
 	}
 
 	/**
-	 * The same, but no stream gets through; packets do.
+	 * Returns a copy that blocks streams but allows packets.
 	 * @return the changed conditions
 	 */
 	public LinkConditions withStreamsBlocked() {
@@ -142,7 +142,8 @@ public record LinkConditions(double loss, double duplication, double corruption,
 	}
 
 	/**
-	 * The same, but writing a packet and connecting fail at once, as without a route.
+	 * Returns a copy in which sending and connecting fail immediately, as if there were
+	 * no route.
 	 * @return the changed conditions
 	 */
 	public LinkConditions withoutRoute() {

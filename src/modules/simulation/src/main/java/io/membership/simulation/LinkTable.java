@@ -6,7 +6,7 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
-/** Conditions of links: the most specific ones that are set hold. */
+/** The conditions of all links; the most specific setting applies. */
 final class LinkTable {
 
 	private final Map<InetSocketAddress, Map<InetSocketAddress, LinkConditions>> links = new HashMap<>();

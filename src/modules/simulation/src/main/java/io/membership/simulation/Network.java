@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The network of a {@link Simulation}, with its faults. Settings may change while the
- * simulation runs, also from within it; packets already on their way are not affected.
- * Traffic of a node with itself suffers no faults.
+ * simulation runs, also from within it; packets already in flight are not affected.
+ * Traffic of a node with itself is never affected by faults.
  *
  * @since 0.1.0
  */
@@ -49,7 +49,7 @@ public final class Network {
 	}
 
 	/**
-	 * Sets the conditions of every link that has none of its own.
+	 * Sets the conditions of all links without specific conditions.
 	 * @param conditions the conditions; {@link LinkConditions#GOOD} to begin with
 	 */
 	public void conditions(LinkConditions conditions) {
@@ -57,7 +57,7 @@ public final class Network {
 	}
 
 	/**
-	 * Sets the latency of every link that has no conditions of its own.
+	 * Sets the latency of all links without specific conditions.
 	 * @param min shortest latency
 	 * @param max longest latency
 	 */
@@ -66,7 +66,7 @@ public final class Network {
 	}
 
 	/**
-	 * Sets the loss of every link that has no conditions of its own.
+	 * Sets the loss of all links without specific conditions.
 	 * @param probability that a packet is lost
 	 */
 	public void loss(double probability) {
@@ -74,12 +74,12 @@ public final class Network {
 	}
 
 	/**
-	 * Sets the conditions of one direction of one link. They come before those of
-	 * {@link #outbound}, {@link #inbound} and {@link #conditions(LinkConditions)}, in
+	 * Sets the conditions of one direction of one link. They take precedence over those
+	 * of {@link #outbound}, {@link #inbound} and {@link #conditions(LinkConditions)}, in
 	 * this order.
 	 * @param from the sender
 	 * @param to the receiver
-	 * @param conditions the conditions, or {@code null} for none of its own
+	 * @param conditions the conditions, or {@code null} to remove them
 	 */
 	public void link(InetSocketAddress from, InetSocketAddress to, @Nullable LinkConditions conditions) {
 		this.links.link(from, to, conditions);
@@ -88,7 +88,7 @@ public final class Network {
 	/**
 	 * Sets the conditions of everything that leaves an address.
 	 * @param from the sender
-	 * @param conditions the conditions, or {@code null} for none of its own
+	 * @param conditions the conditions, or {@code null} to remove them
 	 */
 	public void outbound(InetSocketAddress from, @Nullable LinkConditions conditions) {
 		this.links.outbound(from, conditions);
@@ -97,7 +97,7 @@ public final class Network {
 	/**
 	 * Sets the conditions of everything that goes to an address.
 	 * @param to the receiver
-	 * @param conditions the conditions, or {@code null} for none of its own
+	 * @param conditions the conditions, or {@code null} to remove them
 	 */
 	public void inbound(InetSocketAddress to, @Nullable LinkConditions conditions) {
 		this.links.inbound(to, conditions);
@@ -134,7 +134,7 @@ public final class Network {
 	}
 
 	/**
-	 * The same for any number of groups up to 63.
+	 * Splits the network into up to 63 groups.
 	 * @param groups the groups
 	 */
 	public void partition(List<? extends Collection<InetSocketAddress>> groups) {

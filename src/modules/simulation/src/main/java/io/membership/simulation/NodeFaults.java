@@ -27,8 +27,8 @@ public final class NodeFaults {
 
 	/**
 	 * Stops the process as SIGSTOP does: none of its code runs, blocking tasks included,
-	 * while its clock goes on and its sockets fill up. When the process continues, it
-	 * handles pending input before its tasks, and tasks before timers.
+	 * while its clock keeps running and its sockets fill up. When the process continues,
+	 * it handles pending input before its tasks, and tasks before timers.
 	 * @param duration from now; a pause that ends later stays as it is
 	 */
 	public void pause(Duration duration) {
@@ -65,8 +65,8 @@ public final class NodeFaults {
 	}
 
 	/**
-	 * Occupies the executor for blocking work, as a listener that does not return. The
-	 * event loop goes on.
+	 * Occupies the executor for blocking work, like a listener that does not return. The
+	 * event loop keeps running.
 	 * @param duration from now
 	 */
 	public void stickBlocking(Duration duration) {

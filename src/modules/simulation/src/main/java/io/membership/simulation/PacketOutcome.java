@@ -15,7 +15,7 @@ public enum PacketOutcome {
 	BLOCKED,
 	/** Bigger than the link's largest datagram. */
 	TOO_BIG,
-	/** Could not be written: the sender was told that there is no route. */
+	/** Could not be sent because there is no route. */
 	UNREACHABLE,
 	/** No node is bound to the destination, or it closed before it read the packet. */
 	NO_LISTENER,

@@ -206,7 +206,7 @@ final class SimulatedNode implements NodeRuntime {
 		held.forEach(this::executeBlocking);
 	}
 
-	/** Says what to do after code on the event loop threw an exception. */
+	/** Sets the action to run after code on the event loop has thrown an exception. */
 	void whenUncaught(Runnable action) {
 		this.whenUncaught = action;
 	}
@@ -225,7 +225,7 @@ final class SimulatedNode implements NodeRuntime {
 		return this.packets;
 	}
 
-	/** An event is due: it happens now, or waits until the node gets round to it. */
+	/** Handles a due event now, or adds it to the backlog if the node is busy. */
 	void arrive(NodeEvent event) {
 		if (this.dead) {
 			event.discarded(PacketOutcome.NO_LISTENER);
@@ -316,7 +316,7 @@ final class SimulatedNode implements NodeRuntime {
 		}
 	}
 
-	/** Whether the loop is behind, so that it does not accept connections at once. */
+	/** Whether the loop is behind, so that it does not accept connections immediately. */
 	boolean isBehind() {
 		return this.behind || !this.readsSockets;
 	}

@@ -140,7 +140,7 @@ final class SimulatedStream {
 		return (distinct.length > 1) ? distinct : new int[] { 0, length };
 	}
 
-	/** The host of one end is gone without a word. */
+	/** The host of one end disappears silently. */
 	void vanish(boolean client) {
 		if (client) {
 			this.clientVanished = true;

@@ -122,8 +122,8 @@ final class SimulatedTransport implements Transport {
 
 	/**
 	 * Runs a part of the handler as production does: an exception is counted, drops the
-	 * current input, and the node goes on. Here it also fails the simulation.
-	 * @return whether it went well
+	 * current input, and the node keeps running. Here it also fails the simulation.
+	 * @return whether it succeeded
 	 */
 	boolean guard(Runnable work) {
 		try {
@@ -137,7 +137,7 @@ final class SimulatedTransport implements Transport {
 		}
 	}
 
-	/** Tells the handler that something was dropped, if there is one yet. */
+	/** Reports a drop to the handler, if there is one yet. */
 	void dropped(DropReason reason, @Nullable InetSocketAddress from) {
 		if (this.handler == null) {
 			return;

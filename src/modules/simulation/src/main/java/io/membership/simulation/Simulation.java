@@ -186,8 +186,7 @@ public final class Simulation {
 	private Transport bind(TransportOptions options) throws IOException {
 		InetSocketAddress wanted = options.bind();
 		if (wanted.isUnresolved() || wanted.getAddress().isAnyLocalAddress()) {
-			throw new BindException(
-					"cannot bind " + wanted + " in a simulation: every node needs an IP address of its own");
+			throw new BindException("cannot bind " + wanted + " in a simulation: every node needs a unique IP address");
 		}
 		InetSocketAddress address = wanted;
 		for (int port = FIRST_PICKED_PORT; address.getPort() == 0
@@ -242,8 +241,7 @@ public final class Simulation {
 	}
 
 	/**
-	 * Lets virtual time pass until something is true; this is looked at after every
-	 * event.
+	 * Lets virtual time pass until a condition holds, which is checked after every event.
 	 * @param condition what should become true
 	 * @param limit how long to wait
 	 * @return whether it became true within the limit
@@ -282,9 +280,9 @@ public final class Simulation {
 	}
 
 	/**
-	 * Goes on when code under simulation throws an exception, as production does, instead
-	 * of failing the simulation.
-	 * @param keep whether to go on
+	 * Continues when code under simulation throws an exception, as production does,
+	 * instead of failing the simulation.
+	 * @param keep whether to continue
 	 */
 	public void keepFailures(boolean keep) {
 		this.timeline.keepFailures(keep);

@@ -177,7 +177,7 @@ final class StreamClient implements StreamEnd, SimulatedStream.SynAnswer {
 		this.callback.failed(cause);
 	}
 
-	/** Tells the server, unless the end follows the data that is still on its way. */
+	/** Notifies the server, unless the close follows data that is still in flight. */
 	private void endData() {
 		StreamServer peer = this.server;
 		if (peer != null && this.written) {

@@ -24,7 +24,7 @@ final class Timeline {
 
 	private static final int PHASE_SHIFT = 60;
 
-	/** So many events at one instant mean that something runs in a circle. */
+	/** This many events at one instant indicate an infinite loop. */
 	private static final int MAX_EVENTS_AT_AN_INSTANT = 10_000_000;
 
 	private final EventQueue queue = new EventQueue();
@@ -136,7 +136,7 @@ final class Timeline {
 		}
 	}
 
-	/** Notes an event that is not one of an event loop. */
+	/** Records an event that does not run on an event loop. */
 	void note(int node, int kind) {
 		this.trace.add(this.now, node, kind, TraceHash.NO_BYTES);
 	}

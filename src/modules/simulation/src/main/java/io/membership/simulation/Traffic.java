@@ -20,8 +20,8 @@ public record Traffic(long packetsSent, long packetBytesSent, long packetsReceiv
 	static final Traffic NONE = new Traffic(0, 0, 0, 0, 0, 0, 0, 0);
 
 	/**
-	 * Adds two figures.
-	 * @param other the figures to add
+	 * Adds two traffic totals.
+	 * @param other the traffic to add
 	 * @return the sum
 	 */
 	public Traffic plus(Traffic other) {
@@ -32,8 +32,8 @@ public record Traffic(long packetsSent, long packetBytesSent, long packetsReceiv
 	}
 
 	/**
-	 * Returns the traffic since an earlier figure.
-	 * @param earlier the earlier figure
+	 * Returns the traffic since an earlier reading.
+	 * @param earlier the earlier reading
 	 * @return the difference
 	 */
 	public Traffic since(Traffic earlier) {

@@ -8,10 +8,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Runs real members in the JVM of a test, in one cluster with the application. They are
- * the bean {@link TestCluster}; what the application is told of them is recorded in the
- * bean {@link ClusterEvents}. Each test method begins with all members running, in
- * agreement, and with an empty record.
+ * Runs real members in the JVM of a test, in one cluster with the application. Control
+ * them through the {@link TestCluster} bean; the events that the application receives are
+ * recorded in the {@link ClusterEvents} bean. Each test method begins with all members
+ * running, in agreement, and with an empty record.
  * <p>
  * Requires Serf's protocol, which is the default.
  *
@@ -25,7 +25,7 @@ import java.lang.annotation.Target;
 public @interface AutoConfigureMembership {
 
 	/**
-	 * Returns the number of members beside the application.
+	 * Returns the number of members in addition to the application.
 	 * @return the number, called {@code member-1}, {@code member-2} and so on
 	 */
 	int members() default 2;

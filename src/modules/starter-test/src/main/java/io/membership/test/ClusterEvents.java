@@ -69,9 +69,9 @@ public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> 
 	}
 
 	/**
-	 * Returns the events in words.
-	 * @return for example {@code member-1 joined}, {@code event deploy},
-	 * {@code query load} or {@code service stock registered}, in order
+	 * Returns a description of each event.
+	 * @return for example {@code member-1 joined}, {@code event deploy}, {@code query
+	 * load} or {@code service stock registered}, in order
 	 */
 	public List<String> texts() {
 		return all().stream().map(ClusterEvents::text).toList();
@@ -110,7 +110,7 @@ public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> 
 	}
 
 	/**
-	 * Waits until the texts contain others in this order, possibly with further ones in
+	 * Waits until the texts contain others in this order, possibly with other events in
 	 * between.
 	 */
 	synchronized boolean await(List<String> wanted, Duration limit) throws InterruptedException {

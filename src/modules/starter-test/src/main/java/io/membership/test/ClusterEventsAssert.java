@@ -109,7 +109,7 @@ public final class ClusterEventsAssert extends AbstractAssert<ClusterEventsAsser
 
 	/**
 	 * Verifies that events happened in this order, possibly with others in between.
-	 * @param texts the events as {@link ClusterEvents#texts} words them, for example
+	 * @param texts the events as {@link ClusterEvents#texts} describes them, for example
 	 * {@code member-1 failed}
 	 * @return this assertion
 	 */
@@ -131,7 +131,7 @@ public final class ClusterEventsAssert extends AbstractAssert<ClusterEventsAsser
 
 	/**
 	 * Verifies that an event has not happened so far, without waiting.
-	 * @param text the event as {@link ClusterEvents#texts} words it
+	 * @param text the event as {@link ClusterEvents#texts} describes it
 	 * @return this assertion
 	 */
 	public ClusterEventsAssert doesNotContain(String text) {

@@ -12,13 +12,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Runs a test method in a simulated cluster once for each seed. The method has a
- * parameter of type {@link SimulatedCluster} for a cluster that runs and agrees, or of
- * type {@link SimulatedCluster.Builder} to change the settings before the start.
+ * parameter of type {@link SimulatedCluster} for a cluster that is running and has
+ * converged, or of type {@link SimulatedCluster.Builder} to change the settings before
+ * the start.
  * <p>
  * When the method fails, the error names the seed and shows the timeline of the cluster;
- * the remaining seeds are left out. The system property
- * {@code membership.simulation.seed} replays one seed:
- * {@code ./mvnw test -Dmembership.simulation.seed=42}.
+ * the remaining seeds are skipped. The system property {@code membership.simulation.seed}
+ * replays one seed: {@code ./mvnw test -Dmembership.simulation.seed=42}.
  *
  * @since 0.1.0
  */

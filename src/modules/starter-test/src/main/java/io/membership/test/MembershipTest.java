@@ -25,7 +25,7 @@ import org.springframework.core.annotation.AliasFor;
 public @interface MembershipTest {
 
 	/**
-	 * Returns the number of members beside the application.
+	 * Returns the number of members in addition to the application.
 	 * @return the number, called {@code member-1}, {@code member-2} and so on
 	 */
 	@AliasFor(annotation = AutoConfigureMembership.class)

@@ -19,8 +19,8 @@ import io.membership.runtime.TransportOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Real sockets between which a test can put a partition: a member sends nothing to
- * another side, and neither connects to it.
+ * Real sockets with a switchable partition: a member neither sends nor connects to the
+ * other side.
  */
 final class SeparableTransports implements TransportFactory, AutoCloseable {
 

@@ -34,7 +34,7 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * The cluster of a test with {@link AutoConfigureMembership}: the application's own
- * member, and further real members on the loopback address. <pre>{@code
+ * member, and additional real members on the loopback address. <pre>{@code
  * cluster.member("member-1").crash();
  * cluster.awaitAgreement();
  * }</pre>
@@ -89,7 +89,7 @@ public final class TestCluster implements SmartLifecycle {
 		this.running = true;
 	}
 
-	/** The settings of the application's member, but for what belongs to it alone. */
+	/** Copies the application's settings, except those that identify its member. */
 	private static ClusterConfig settings(String name, ClusterConfig config) {
 		Keyring keys = config.memberlist().encryption().keyring();
 		Keyring copy = keys.isEmpty() ? Keyring.empty() : Keyring.of(keys.keys());
@@ -118,7 +118,7 @@ public final class TestCluster implements SmartLifecycle {
 		awaitAgreement();
 	}
 
-	/** Ends the members without a word. */
+	/** Stops the members without notifying the cluster. */
 	@Override
 	public void stop() {
 		this.running = false;
@@ -130,14 +130,14 @@ public final class TestCluster implements SmartLifecycle {
 		return this.running;
 	}
 
-	/** After the application's member, and ends before it. */
+	/** Starts after the application's member and stops before it. */
 	@Override
 	public int getPhase() {
 		return MembershipTransportLifecycle.PHASE + 2;
 	}
 
 	/**
-	 * Returns the members beside the application's.
+	 * Returns the members other than the application's.
 	 * @return all members, including those that do not run
 	 */
 	public List<TestMember> members() {

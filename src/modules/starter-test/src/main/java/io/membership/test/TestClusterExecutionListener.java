@@ -5,7 +5,7 @@ import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 
 /**
- * Lets each test method begin with all members running and an empty record of events.
+ * Resets the cluster and clears the recorded events before each test method.
  */
 final class TestClusterExecutionListener implements TestExecutionListener {
 

@@ -17,10 +17,9 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.util.ClassUtils;
 
 /**
- * Keeps an application in a test away from real clusters, and applications of one JVM out
- * of each other's way. The properties of the test itself, command line arguments and
- * system properties take precedence; environment variables and configuration files do
- * not.
+ * Isolates an application under test from real clusters and from other applications in
+ * the same JVM. Test properties, command line arguments and system properties take
+ * precedence; environment variables and configuration files do not.
  */
 final class TestDefaultsEnvironmentPostProcessor implements EnvironmentPostProcessor, Ordered {
 

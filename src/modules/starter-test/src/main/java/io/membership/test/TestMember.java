@@ -19,8 +19,8 @@ import io.membership.runtime.TransportFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A real member in the JVM of a test. It keeps its name and its port over restarts. The
- * verbs return when they are done.
+ * A real member in the JVM of a test. It keeps its name and its port across restarts. Its
+ * methods block until the operation is complete.
  *
  * @since 0.1.0
  */
@@ -67,18 +67,18 @@ public final class TestMember {
 		await(created.join(others, false));
 	}
 
-	/** Joins all others again, so that a healed partition is noticed at once. */
+	/** Joins all others again, so that a healed partition is detected immediately. */
 	void rejoin() {
 		await(cluster().join(this.seeds.get(), false));
 	}
 
-	/** Lets the member leave the cluster and end, as a graceful shutdown does. */
+	/** Leaves the cluster and shuts down gracefully. */
 	public void stop() {
 		await(cluster().leave());
 		crash();
 	}
 
-	/** Ends the member without a word to the others. */
+	/** Stops the member without notifying the others. */
 	public void crash() {
 		await(cluster().shutdown());
 		this.cluster = null;
@@ -118,8 +118,8 @@ public final class TestMember {
 	}
 
 	/**
-	 * Returns the member itself, for everything that has no verb here. After a restart it
-	 * is another one.
+	 * Returns the underlying member, for operations that this class does not offer. A
+	 * restart creates a new instance.
 	 * @return the cluster as this member sees it
 	 * @throws IllegalStateException if the member does not run
 	 */

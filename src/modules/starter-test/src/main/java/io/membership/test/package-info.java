@@ -1,5 +1,5 @@
 /**
- * Tests of applications that are members of a cluster: safe defaults for every
+ * Support for testing applications that are cluster members: safe defaults for every
  * application in a test, and real members in one JVM.
  */
 @NullMarked

@@ -31,8 +31,8 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 
 /**
- * Shows the voters, the sessions and the locks, and hands the leadership over. Read-only
- * unless {@code management.endpoint.clusterleadership.access} is {@code unrestricted}.
+ * Exposes voters, sessions and locks, and transfers leadership. Read-only unless {@code
+ * management.endpoint.clusterleadership.access} is {@code unrestricted}.
  */
 @WebEndpoint(id = "clusterleadership", defaultAccess = Access.READ_ONLY)
 public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
@@ -57,7 +57,7 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 	}
 
 	/**
-	 * Shows what the voters know.
+	 * Returns the voters' state.
 	 * @param consistency name of a {@link Consistency}; by default the one that needs no
 	 * leader
 	 * @return 200 with the state; 400 if there is no such consistency; 503 with the
@@ -80,10 +80,11 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 	}
 
 	/**
-	 * Changes who leads. All but {@code yield} work on the member whose voter leads.
-	 * @param operation {@code yield} gives up a role of this member, {@code transfer}
-	 * lets another voter lead the voters, and {@code remove} removes a voter that does
-	 * not come back
+	 * Changes the leadership. All operations except {@code yield} must be sent to the
+	 * member whose voter leads.
+	 * @param operation {@code yield} relinquishes a role of this member, {@code transfer}
+	 * lets another voter lead the voters, and {@code remove} removes a voter that is
+	 * permanently gone
 	 * @param name name of the role, or id of the voter
 	 * @return 200 with the new state; 400 with the reason if that is not possible; 503 if
 	 * the voters did not confirm it
@@ -171,10 +172,9 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 
 	/**
 	 * A lock.
-	 *
+	 * 
 	 * @param name its name; that of a role begins with {@code leader/}
-	 * @param member name of the member that has it; {@code null} while only a delay keeps
-	 * it
+	 * @param member name of the member that holds it; {@code null} during the lock delay
 	 * @param token fencing token of the latest holder
 	 */
 	public record Held(String name, @Nullable String member, long token) {

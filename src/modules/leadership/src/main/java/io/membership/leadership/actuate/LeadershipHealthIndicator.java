@@ -11,9 +11,9 @@ import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
 /**
- * Shows the roles of this member and the state of its voter. Always up: neither a member
- * without a role nor a voter without a majority gets well by a restart. Answers from
- * memory.
+ * Reports this member's roles and the state of its voter. Always {@code UP}, because a
+ * restart helps neither a member without a role nor a voter without a majority. Never
+ * blocks.
  */
 public final class LeadershipHealthIndicator extends AbstractHealthIndicator implements AopInfrastructureBean {
 

@@ -9,7 +9,7 @@ import java.time.Duration;
 import io.membership.ConfigException;
 import io.membership.leadership.voter.VoterSettings;
 
-/** Checks the properties, and makes the settings of the voter from them. */
+/** Validates the properties and derives the voter's settings from them. */
 final class LeadershipSettings {
 
 	private static final Duration MIN_LEASE = Duration.ofSeconds(2);
@@ -78,7 +78,7 @@ final class LeadershipSettings {
 		catch (IOException | IllegalArgumentException ex) {
 			throw new ConfigException("leadership.port", this.properties.port() + " cannot be bound on "
 					+ address.getHostAddress() + ": " + ex.getMessage() + ".",
-					"Use a free port; each voter on a host needs one of its own.");
+					"Use a free port; each voter on a host needs a separate port.");
 		}
 	}
 

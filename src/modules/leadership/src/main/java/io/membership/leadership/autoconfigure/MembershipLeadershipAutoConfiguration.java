@@ -54,8 +54,8 @@ import org.springframework.core.env.Environment;
 public final class MembershipLeadershipAutoConfiguration {
 
 	/**
-	 * So that an election takes less than half of a lease, and a member can ask several
-	 * voters before its lease is over.
+	 * Lets an election finish within half a lease, and a member try several voters before
+	 * its lease expires.
 	 */
 	private static final int TIMEOUTS_PER_LEASE = 5;
 
@@ -117,8 +117,8 @@ public final class MembershipLeadershipAutoConfiguration {
 	}
 
 	/**
-	 * Repeated until the cluster shows the tag: a change while the member starts can get
-	 * lost, and the application may replace its tags.
+	 * Repeated until the cluster shows the tag, because a change during startup can be
+	 * lost and the application may replace its tags.
 	 */
 	private void announce(String tag) {
 		boolean shown = this.cluster.member(name())
@@ -140,8 +140,8 @@ public final class MembershipLeadershipAutoConfiguration {
 	}
 
 	/**
-	 * Belongs to one context, as the roles do: a child context stands for those of its
-	 * own beans, for as long as it runs.
+	 * Scoped to one context, like the roles: a child context is a candidate for the roles
+	 * of its own beans while it runs.
 	 */
 	@Bean
 	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)

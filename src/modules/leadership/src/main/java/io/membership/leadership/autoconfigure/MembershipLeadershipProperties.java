@@ -13,8 +13,8 @@ import org.springframework.util.StringUtils;
  * The {@code membership.leadership.*} properties: leaders and locks by consensus of a few
  * members.
  *
- * @param voter Whether this member is one of the voters. Let three or five members vote;
- * all others ask them.
+ * @param voter Whether this member is one of the voters. Use three or five voters; all
+ * other members are their clients.
  * @param expect Number of voters that form the first group, the same on all of them: 3 or
  * 5, or 1 for development.
  * @param port TCP port of the voter; 0 for any free one.
@@ -23,13 +23,13 @@ import org.springframework.util.StringUtils;
  * addresses.
  * @param storage Directory in which the voter keeps its log. Required for voters; must
  * survive restarts.
- * @param lease How long a member keeps its roles and locks when it reaches no voter. A
- * shorter lease replaces a failed leader sooner, and a longer one survives longer
+ * @param lease How long a member keeps its roles and locks when it cannot reach a voter.
+ * A shorter lease replaces a failed leader sooner, and a longer one survives longer
  * interruptions.
- * @param lockDelay How long a role or lock stays free after its holder has failed, so
- * that the holder can stop its work. Raise it if the work takes longer to stop; a failed
- * holder is then replaced that much later.
- * @param ssl Certificates of the voters and of the members that ask them.
+ * @param lockDelay How long a role or lock remains unavailable after its holder has
+ * failed, so that the holder can stop its work. Raise it if the work takes longer to
+ * stop; a failed holder is then replaced that much later.
+ * @param ssl Certificates of the voters and their clients.
  * @since 0.1.0
  */
 @ConfigurationProperties("membership.leadership")
@@ -38,15 +38,15 @@ public record MembershipLeadershipProperties(@DefaultValue("false") boolean vote
 		@DefaultValue("5s") Duration lease, @DefaultValue("1s") Duration lockDelay, @DefaultValue Ssl ssl) {
 
 	/**
-	 * Certificates of the voters and of the members that ask them.
-	 *
+	 * Certificates of the voters and their clients.
+	 * 
 	 * @param bundle Name of the SSL bundle with a key and a trust store. Its authorities
 	 * must issue certificates to members of this cluster only: they prove that a peer
 	 * belongs to it.
 	 */
 	public record Ssl(@Nullable String bundle) {
 
-		/** An empty name is none, so that one file can override another. */
+		/** An empty name disables SSL, so that one file can override another. */
 		public Ssl {
 			bundle = StringUtils.hasText(bundle) ? bundle.strip() : null;
 		}

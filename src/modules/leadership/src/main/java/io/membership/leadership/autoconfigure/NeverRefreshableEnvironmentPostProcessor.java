@@ -7,8 +7,8 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * Lets a refresh by Spring Cloud leave the properties of this artifact alone, like those
- * of the starter.
+ * Excludes this module's properties from Spring Cloud's refresh, like those of the
+ * starter.
  */
 final class NeverRefreshableEnvironmentPostProcessor implements EnvironmentPostProcessor {
 

@@ -3,9 +3,9 @@ package io.membership.leadership.autoconfigure;
 import org.apache.ratis.conf.RaftProperties;
 
 /**
- * Changes the properties of Apache Ratis, for what the {@code membership.leadership.*}
- * properties do not cover. Beans of this type are called in their order, for voters and
- * for clients.
+ * Callback for customizing Apache Ratis settings that the {@code membership.leadership.*}
+ * properties do not cover. Beans of this type are applied in order, for voters and for
+ * clients.
  *
  * @since 0.1.0
  */

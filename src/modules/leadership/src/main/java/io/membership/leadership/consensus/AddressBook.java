@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows where voters can be reached. Thread-safe.
+ * Resolves the addresses of voters. Thread-safe.
  *
  * @since 0.1.0
  */

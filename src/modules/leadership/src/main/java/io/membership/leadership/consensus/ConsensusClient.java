@@ -12,20 +12,20 @@ import io.membership.leadership.Consistency;
 public interface ConsensusClient extends AutoCloseable {
 
 	/**
-	 * Sends a command and waits for its answer, for some seconds at most.
+	 * Sends a command and waits for its answer, for at most a few seconds.
 	 * @param command the command
 	 * @return the answer
-	 * @throws IOException if no leader has answered in time. The command may be applied
-	 * nevertheless, now or later
+	 * @throws IOException if no leader has answered in time. The command may still be
+	 * applied, now or later
 	 */
 	byte[] submit(byte[] command) throws IOException;
 
 	/**
-	 * Asks a question that changes nothing, and waits some seconds at most.
+	 * Performs a read-only query and waits at most a few seconds.
 	 * @param question the question
-	 * @param consistency how current the answer must be
+	 * @param consistency the required consistency
 	 * @return the answer
-	 * @throws IOException if no voter has answered in time that can promise this
+	 * @throws IOException if no voter that can provide this consistency responded in time
 	 */
 	byte[] read(byte[] question, Consistency consistency) throws IOException;
 

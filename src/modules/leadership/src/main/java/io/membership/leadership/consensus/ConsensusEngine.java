@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * An engine for consensus: a few voters elect a leader and keep the same log. Replaceable
- * by a bean of this type. Thread-safe.
+ * A consensus engine, in which a few voters elect a leader and replicate a log. Define a
+ * bean of this type to replace the default. Thread-safe.
  *
  * @since 0.1.0
  */
@@ -27,7 +27,7 @@ public interface ConsensusEngine extends AutoCloseable {
 	 */
 	ConsensusClient connect(VoterGroup group);
 
-	/** Ends the engine, after its voters and clients. */
+	/** Closes the engine. Its voters and clients must be closed first. */
 	@Override
 	void close();
 

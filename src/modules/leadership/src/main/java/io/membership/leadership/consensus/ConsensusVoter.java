@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 public interface ConsensusVoter extends AutoCloseable {
 
 	/**
-	 * Returns what the voter knows.
-	 * @return the status, from memory
+	 * Returns the voter's status without blocking.
+	 * @return the status
 	 */
 	Status status();
 
@@ -35,23 +35,23 @@ public interface ConsensusVoter extends AutoCloseable {
 	void transfer(String id, Duration timeout) throws IOException;
 
 	/**
-	 * Connects to the other voters again. After a failure the engine may wait for minutes
-	 * before it does so by itself. Can take some seconds.
+	 * Reconnects to the other voters, which the engine's backoff can otherwise delay for
+	 * minutes. Can take a few seconds.
 	 */
 	void reconnect();
 
-	/** Stops the voter. Its log stays. */
+	/** Stops the voter and keeps its log. */
 	@Override
 	void close();
 
 	/**
 	 * Status of a voter.
-	 *
-	 * @param running whether it takes part; {@code false} after a fault, such as a full
+	 * 
+	 * @param running whether it is running; {@code false} after a fault, such as a full
 	 * disk
 	 * @param leading whether it leads and accepts commands
 	 * @param leader id of the leader, or {@code null} if it knows none
-	 * @param term number of the election
+	 * @param term the election term
 	 * @param applied index of the latest entry that it has applied
 	 * @param voters ids of the voters of the group
 	 */

@@ -5,9 +5,9 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 
 /**
- * The state that a log changes, one copy on each voter. The engine calls {@link #apply},
- * {@link #save} and {@link #load} one after another, and the other methods from any
- * thread.
+ * The replicated state machine, with one copy on each voter. The engine calls
+ * {@link #apply}, {@link #save} and {@link #load} sequentially, and the other methods
+ * from any thread.
  *
  * @since 0.1.0
  */
@@ -16,11 +16,11 @@ public interface ReplicatedMachine {
 	/** Called when this voter has become the leader and knows the whole log. */
 	void leading();
 
-	/** Called when this voter does not lead any more. */
+	/** Called when this voter is no longer the leader. */
 	void following();
 
 	/**
-	 * Makes the entry for the log from a command. Called on the leader only.
+	 * Converts a command to a log entry. Called on the leader only.
 	 * @param command the command, which may come from any peer
 	 * @return the entry
 	 * @throws IOException if the command is invalid, or this voter is not
@@ -30,14 +30,14 @@ public interface ReplicatedMachine {
 
 	/**
 	 * Applies an entry. The result depends on the state and the entry alone.
-	 * @param term number of the election that the leader of this entry had won
+	 * @param term the term of the entry
 	 * @param entry the entry
 	 * @return the answer to the command
 	 */
 	byte[] apply(long term, byte[] entry);
 
 	/**
-	 * Answers a question, without a change.
+	 * Answers a read-only query.
 	 * @param question the question, which may come from any peer
 	 * @return the answer
 	 */

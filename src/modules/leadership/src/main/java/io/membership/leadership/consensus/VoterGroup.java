@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Voters that keep one log.
+ * The voters that replicate one log.
  *
  * @param id identifies the log
  * @param voters ids of the voters, as far as they are known

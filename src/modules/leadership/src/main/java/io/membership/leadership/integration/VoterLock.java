@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A lock of this process, and then of the cluster. */
+/** A lock that is acquired first within this process and then in the cluster. */
 final class VoterLock implements Lock {
 
 	private static final long RETRY_NANOS = 200_000_000;
@@ -102,7 +102,7 @@ final class VoterLock implements Lock {
 		}
 	}
 
-	/** A thread that has the lock already may enter again, even without the voters. */
+	/** The lock is reentrant, even when the voters are unreachable. */
 	private boolean take() {
 		if (this.local.getHoldCount() > 1) {
 			return true;
@@ -121,10 +121,10 @@ final class VoterLock implements Lock {
 	}
 
 	/**
-	 * Gives the lock back.
-	 * @throws IllegalMonitorStateException if this thread does not have it
-	 * @throws ConcurrentModificationException if the lease was over, so that another
-	 * member may have had the lock meanwhile
+	 * Releases the lock.
+	 * @throws IllegalMonitorStateException if this thread does not hold it
+	 * @throws ConcurrentModificationException if the lease expired, so that another
+	 * member may have held the lock in the meantime
 	 */
 	@Override
 	public void unlock() {

@@ -13,8 +13,8 @@ import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.util.ConcurrentReferenceHashMap;
 
 /**
- * Locks that one thread in the whole cluster has at a time. Thread-safe. Keys with the
- * same text are the same lock.
+ * A registry of locks that only one thread in the whole cluster can hold at a time.
+ * Thread-safe. Keys with the same text are the same lock.
  */
 public final class VoterLockRegistry implements LockRegistry<Lock>, AopInfrastructureBean {
 
@@ -24,7 +24,7 @@ public final class VoterLockRegistry implements LockRegistry<Lock>, AopInfrastru
 
 	private final SessionKeeper sessions;
 
-	/** Until no caller refers to them any more. */
+	/** Retained for as long as a caller refers to them. */
 	private final Map<String, VoterLock> known = new ConcurrentReferenceHashMap<>(16,
 			ConcurrentReferenceHashMap.ReferenceType.WEAK);
 

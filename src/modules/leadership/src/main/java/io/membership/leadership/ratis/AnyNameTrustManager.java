@@ -9,8 +9,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Trusts each certificate that the bundle's authorities have issued, whatever host it
- * names: members find each other by gossip, at addresses that change.
+ * Trusts each certificate that the bundle's authorities have issued, regardless of its
+ * host name, because members discover each other by gossip at changing addresses.
  */
 final class AnyNameTrustManager extends X509ExtendedTrustManager {
 

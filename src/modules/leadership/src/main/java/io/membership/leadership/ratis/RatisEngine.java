@@ -48,8 +48,8 @@ public final class RatisEngine implements ConsensusEngine {
 	}
 
 	/**
-	 * Ratis installs a handler that ends the process when any thread fails, and ends it
-	 * after some faults of a server. An application decides that itself.
+	 * Ratis installs a handler that exits the process when any thread fails, and also
+	 * exits on some server faults. That decision belongs to the application.
 	 */
 	private static void keepTheProcess() {
 		Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();

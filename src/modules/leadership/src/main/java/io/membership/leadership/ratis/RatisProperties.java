@@ -12,7 +12,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** The properties of Ratis for a small log whose leader should stay. */
+/** Ratis settings tuned for a small log and a stable leader. */
 final class RatisProperties {
 
 	/** Entries between two snapshots. Each has about a hundred bytes. */
@@ -24,7 +24,10 @@ final class RatisProperties {
 
 	private static final SizeInBytes PREALLOCATED = SizeInBytes.valueOf("64KB");
 
-	/** Ratis would end a voter that was stopped for a minute; it can simply go on. */
+	/**
+	 * Ratis would shut down a voter that was paused for a minute, although it can simply
+	 * continue.
+	 */
 	private static final TimeDuration NEVER = TimeDuration.valueOf(36500, TimeUnit.DAYS);
 
 	private RatisProperties() {
@@ -51,8 +54,9 @@ final class RatisProperties {
 	}
 
 	/**
-	 * A voter asks the others before it stands for election, and they refuse while they
-	 * hear the leader. So one that was starved cannot unseat a healthy leader.
+	 * With pre-vote, a voter polls the others before starting an election, and they
+	 * refuse while they hear from the leader. A starved voter therefore cannot unseat a
+	 * healthy leader.
 	 */
 	private static void elections(RaftProperties properties, Duration timeout) {
 		RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);

@@ -14,7 +14,7 @@ import org.springframework.boot.ssl.SslBundle;
  *
  * @param addresses the current address of each voter
  * @param electionTimeout a voter that hears no leader for this time, and up to twice as
- * long, stands for election
+ * long, starts an election
  * @param requestTimeout longest time to wait for the answer of one voter
  * @param ssl the certificates for mutual TLS, or {@code null} for plain text
  * @param customizer changes the properties of Ratis last

@@ -74,7 +74,7 @@ final class RatisVoter implements ConsensusVoter {
 				CallId.getAndIncrement(), RaftPeerId.valueOf(id), timeout.toMillis())));
 	}
 
-	/** Requests on their way are answered before their connection is closed. */
+	/** In-flight requests are answered before their connection is closed. */
 	@Override
 	public void reconnect() {
 		IOException cause = new IOException("There is no leader");

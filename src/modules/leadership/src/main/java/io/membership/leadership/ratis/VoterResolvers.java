@@ -27,7 +27,7 @@ final class VoterResolvers extends NameResolverProvider {
 
 	private static final int PRIORITY = 5;
 
-	/** The books of all engines in this process. Ids are unique. */
+	/** The address books of all engines in this process. IDs are unique. */
 	private static final List<AddressBook> books = new CopyOnWriteArrayList<>();
 
 	static {

@@ -15,7 +15,7 @@ import io.membership.leadership.table.CommandCodec;
 import io.membership.leadership.table.Session;
 import org.jspecify.annotations.Nullable;
 
-/** The roles for which this member stands. Each is a lock. */
+/** The roles for which this member is a candidate. Each role is a lock. */
 public final class Candidacies implements Leadership {
 
 	private static final String PREFIX = "leader/";
@@ -37,7 +37,7 @@ public final class Candidacies implements Leadership {
 	 * @param sessions takes the locks
 	 * @param voters answers questions
 	 * @param listener is called when this member gets or loses a role
-	 * @param lease time for which this member does not stand after it has yielded
+	 * @param lease time for which this member stays out of the election after yielding
 	 */
 	public Candidacies(SessionKeeper sessions, VoterConnection voters, RoleListener listener, Duration lease) {
 		this.sessions = sessions;
@@ -60,13 +60,13 @@ public final class Candidacies implements Leadership {
 		}
 	}
 
-	/** Begins to stand for the roles. */
+	/** Starts competing for the roles. */
 	public synchronized void start() {
 		this.running = true;
 		this.roles.values().forEach(Candidate::start);
 	}
 
-	/** Gives up all roles, and returns when the listener has. */
+	/** Relinquishes all roles and waits for the listener to return. */
 	public void stop() {
 		List<Runnable> ends;
 		synchronized (this) {
@@ -77,7 +77,7 @@ public final class Candidacies implements Leadership {
 	}
 
 	/**
-	 * Counts the roles that this member has lost because its lease was over.
+	 * Counts the roles that this member has lost because its lease expired.
 	 * @return the number since the start of the process
 	 */
 	public synchronized long lost() {
@@ -85,7 +85,7 @@ public final class Candidacies implements Leadership {
 	}
 
 	/**
-	 * Returns the roles for which this member stands.
+	 * Returns the roles for which this member is a candidate.
 	 * @return for each role the token of this member, or empty if it does not lead
 	 */
 	public synchronized Map<String, OptionalLong> roles() {

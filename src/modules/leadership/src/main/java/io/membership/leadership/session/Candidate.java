@@ -10,7 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Stands for one role: tries to get its lock, and leads while it has it. Thread-safe. */
+/**
+ * Competes for one role: tries to acquire its lock and leads while holding it.
+ * Thread-safe.
+ */
 final class Candidate {
 
 	private static final Duration RETRY = Duration.ofMillis(500);
@@ -53,21 +56,21 @@ final class Candidate {
 	}
 
 	/**
-	 * Gives up the role, if this member has it.
+	 * Relinquishes the role if this member holds it.
 	 * @return waits until the listener has returned
 	 */
 	Runnable stop() {
 		return this.worker.end();
 	}
 
-	/** Lets another member lead, as soon as the listener has heard of the role. */
+	/** Lets another member lead once the listener has been notified of the grant. */
 	void giveUp() {
 		if (this.held != null) {
 			this.yielding = true;
 		}
 	}
 
-	/** Returns how often the lease was over. */
+	/** Returns how often the lease has expired. */
 	long lost() {
 		return this.lost.get();
 	}

@@ -2,7 +2,7 @@ package io.membership.leadership.session;
 
 import java.time.Duration;
 
-/** A lock that this member has got. Thread-safe. */
+/** A lock that this member has acquired. Thread-safe. */
 public final class HeldLock implements AutoCloseable {
 
 	private final SessionKeeper keeper;
@@ -29,8 +29,8 @@ public final class HeldLock implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the fencing token. Each grant of a lock has a higher one than those before,
-	 * so a store that remembers the highest can refuse a holder that is late.
+	 * Returns the fencing token. Tokens increase with each grant, so a store that
+	 * remembers the highest can reject a stale holder.
 	 * @return the token
 	 */
 	public long token() {
@@ -38,34 +38,36 @@ public final class HeldLock implements AutoCloseable {
 	}
 
 	/**
-	 * Returns whether no other member can have the lock now.
-	 * @return {@code false} once the lease is over, for ever
+	 * Returns whether no other member can hold the lock now.
+	 * @return {@code false} permanently, once the lease has expired
 	 */
 	public boolean isValid() {
 		return this.session.isValid();
 	}
 
-	/** Gives the lock back, in the background if no voter answers. Call it once. */
+	/**
+	 * Releases the lock, retrying in the background if no voter responds. Call it once.
+	 */
 	@Override
 	public void close() {
 		release(Duration.ZERO);
 	}
 
 	/**
-	 * Gives the lock back, in the background if no voter answers. Call it once.
-	 * @param keep how long the lock stays taken nevertheless
+	 * Releases the lock, retrying in the background if no voter responds. Call it once.
+	 * @param keep how long the lock remains unavailable after the release
 	 */
 	public void release(Duration keep) {
 		this.keeper.release(new Release(this.session, this.name, this.token, keep));
 	}
 
 	/**
-	 * A lock to be given back.
-	 *
+	 * A lock to be released.
+	 * 
 	 * @param session the session that has or may have it
 	 * @param lock its name
 	 * @param token its token; 0 if the answer to the request for the lock was lost
-	 * @param keep how long it stays taken nevertheless
+	 * @param keep how long it remains unavailable after the release
 	 */
 	record Release(MemberSession session, String lock, long token, Duration keep) {
 	}

@@ -3,14 +3,14 @@ package io.membership.leadership.session;
 import java.util.function.LongSupplier;
 
 /**
- * The clock by which a member counts its lease. It never runs slower than real time, and
- * runs faster while the member is in trouble: the time of stalls counts twice, because a
- * member that was held up needs longer to stop its work. The monotonic clock stands still
- * while a virtual machine is suspended; the wall clock reveals that. Thread-safe.
+ * The clock that a member uses to time its lease. It never runs slower than real time,
+ * and pauses count twice, because a member that was paused needs longer to stop its work.
+ * The monotonic clock stops while a virtual machine is suspended, which is detected
+ * through the wall clock. Thread-safe.
  */
 public final class LeaseClock {
 
-	/** The wall clock may be set by less without an effect. */
+	/** Smaller wall clock adjustments are ignored. */
 	static final long SUSPENSION_NANOS = 1_000_000_000L;
 
 	private static final long NANOS = 1_000_000L;

@@ -3,12 +3,12 @@ package io.membership.leadership.session;
 import java.time.Duration;
 
 /**
- * A session of this member, as far as the member may rely on it. Once it is over, it
- * stays so. Thread-safe.
+ * This member's local view of its session. Once it has expired, it stays expired.
+ * Thread-safe.
  */
 final class MemberSession {
 
-	/** Part of the lease that is given up, for clocks that differ. */
+	/** Fraction of the lease that is reserved for clock drift. */
 	private static final long MARGIN = 100;
 
 	private final long id;
@@ -40,7 +40,7 @@ final class MemberSession {
 	}
 
 	/**
-	 * Notes a renewal.
+	 * Records a renewal.
 	 * @param sent time of the clock before the request that renewed the session
 	 */
 	void renewed(long sent) {

@@ -4,15 +4,16 @@ package io.membership.leadership.session;
 public interface RoleListener {
 
 	/**
-	 * This member leads.
+	 * Called when this member becomes the leader.
 	 * @param role the role
 	 * @param token fencing token
 	 */
 	void granted(String role, long token);
 
 	/**
-	 * This member does not lead any more. No other member leads before this method was
-	 * called, and if the member gave up the role itself, before it has returned.
+	 * Called when this member is no longer the leader. No other member leads before this
+	 * method was called, and if the member relinquished the role itself, before it has
+	 * returned.
 	 * @param role the role
 	 * @param token fencing token
 	 */

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a session of this member alive, and takes and releases locks with it. Opens the
- * session for the first lock, and another one after it has ended. Thread-safe.
+ * Keeps a session of this member alive, and acquires and releases locks with it. Opens
+ * the session for the first lock, and a new one after it has expired. Thread-safe.
  */
 public final class SessionKeeper implements AutoCloseable {
 
@@ -41,10 +41,10 @@ public final class SessionKeeper implements AutoCloseable {
 
 	private final Duration lockDelay;
 
-	/** Locks that this process has, asks for or still gives back. */
+	/** Locks that this process holds, is acquiring or is releasing. */
 	private final Set<String> busy = ConcurrentHashMap.newKeySet();
 
-	/** Locks to give back that no voter has confirmed yet. */
+	/** Releases that no voter has confirmed yet. */
 	private final Queue<Release> unconfirmed = new ConcurrentLinkedQueue<>();
 
 	private final Worker worker = new Worker("membership-session", this::keepAlive);
@@ -70,13 +70,13 @@ public final class SessionKeeper implements AutoCloseable {
 		this.lockDelay = lockDelay;
 	}
 
-	/** Begins to renew the session. */
+	/** Starts renewing the session. */
 	public void start() {
 		this.worker.start();
 	}
 
 	/**
-	 * Takes a lock if it is free. Blocks for some seconds at most.
+	 * Acquires a lock if it is free. Blocks for at most a few seconds.
 	 * @param name name of the lock
 	 * @return the lock; empty if another member or another caller in this process has it
 	 * @throws IOException if no leader has answered in time
@@ -156,9 +156,9 @@ public final class SessionKeeper implements AutoCloseable {
 	}
 
 	/**
-	 * Also when the session is over for this member, which does not use its locks any
-	 * more: for the voters it may live for some seconds, in which another member could
-	 * have the lock.
+	 * Releases a lock even if the session has expired locally: the voters may consider it
+	 * alive for a few more seconds, during which another member could already use the
+	 * lock.
 	 */
 	private void finish(Release release) throws IOException {
 		long id = release.session().id();
@@ -191,7 +191,7 @@ public final class SessionKeeper implements AutoCloseable {
 		}
 	}
 
-	/** Lets a session end that had no lock for the time of a lease. */
+	/** Lets a session expire if it has held no lock for a whole lease. */
 	private void renew(MemberSession current) throws IOException {
 		this.idle = this.busy.isEmpty() ? this.idle + 1 : 0;
 		if (this.idle > RENEWALS) {
@@ -231,9 +231,9 @@ public final class SessionKeeper implements AutoCloseable {
 	}
 
 	/**
-	 * Ends the session. Its locks are not valid any more, but a task that has not noticed
-	 * may still use one. Then the voters keep the locks until the lease and the delay are
-	 * over. Blocks for two seconds at most.
+	 * Closes the session, which invalidates its locks. If a task may still be using one,
+	 * the voters keep the locks until the lease and the lock delay have expired. Blocks
+	 * for at most two seconds.
 	 */
 	@Override
 	public void close() {

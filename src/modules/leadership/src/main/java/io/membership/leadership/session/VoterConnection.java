@@ -19,8 +19,8 @@ import io.membership.leadership.table.TableCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Talks to the voters that gossip shows at the moment. Thread-safe; each call blocks for
- * some seconds at most.
+ * Connects to the voters that are currently known through gossip. Thread-safe; each call
+ * blocks for at most a few seconds.
  */
 public final class VoterConnection implements AutoCloseable {
 
@@ -46,8 +46,8 @@ public final class VoterConnection implements AutoCloseable {
 	 * Sends a command to the leader.
 	 * @param command the command
 	 * @return its answer
-	 * @throws IOException if no leader has answered in time; the command may be applied
-	 * nevertheless
+	 * @throws IOException if no leader has answered in time; the command may still be
+	 * applied
 	 */
 	public Answer send(Command command) throws IOException {
 		return CommandCodec.decodeAnswer(client().submit(CommandCodec.encode(command)));
@@ -55,9 +55,9 @@ public final class VoterConnection implements AutoCloseable {
 
 	/**
 	 * Reads the sessions and locks.
-	 * @param consistency how current they must be
+	 * @param consistency the required consistency
 	 * @return the table
-	 * @throws IOException if no voter has answered in time that can promise this
+	 * @throws IOException if no voter that can provide this consistency responded in time
 	 */
 	public LockTable read(Consistency consistency) throws IOException {
 		return read("", consistency);
@@ -66,9 +66,9 @@ public final class VoterConnection implements AutoCloseable {
 	/**
 	 * Reads one lock.
 	 * @param lock name of the lock
-	 * @param consistency how current the answer must be
+	 * @param consistency the required consistency
 	 * @return a table with this lock, unless it is free
-	 * @throws IOException if no voter has answered in time that can promise this
+	 * @throws IOException if no voter that can provide this consistency responded in time
 	 */
 	public LockTable read(String lock, Consistency consistency) throws IOException {
 		byte[] answer = client().read(lock.getBytes(StandardCharsets.UTF_8), consistency);

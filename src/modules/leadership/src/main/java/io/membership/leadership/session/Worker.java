@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A thread that does one thing again and again. Can be started again after its end. */
+/** A thread that repeats one task. Can be restarted after it has stopped. */
 public final class Worker {
 
 	private static final Duration AFTER_ERROR = Duration.ofSeconds(1);
@@ -42,13 +42,13 @@ public final class Worker {
 		}
 	}
 
-	/** Whether the thread should go on. */
+	/** Whether the thread should keep running. */
 	public synchronized boolean isRunning() {
 		return this.thread != null;
 	}
 
 	/**
-	 * Ends the thread after the step that it is in.
+	 * Stops the thread after the current step.
 	 * @return waits for the end, ten seconds at most
 	 */
 	public synchronized Runnable end() {
@@ -58,7 +58,7 @@ public final class Worker {
 		return () -> join(stopped);
 	}
 
-	/** Ends the thread after the step that it is in, and waits ten seconds at most. */
+	/** Stops the thread after the current step, and waits at most ten seconds. */
 	public void stop() {
 		end().run();
 	}

@@ -1,6 +1,6 @@
 /**
- * The holder's side: the session of this member, the locks that it has, and the roles for
- * which it stands.
+ * The client side: this member's session, the locks that it holds, and the roles for
+ * which it is a candidate.
  */
 @Internal
 @NullMarked

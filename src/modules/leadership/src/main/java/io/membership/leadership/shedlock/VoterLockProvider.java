@@ -19,9 +19,9 @@ import net.javacrumbs.shedlock.support.LockException;
 import org.springframework.aop.framework.AopInfrastructureBean;
 
 /**
- * Lets ShedLock use the locks of the cluster. A lock ends with the process that has it,
- * some seconds after a crash and not after {@code lockAtMostFor}. That time ends the lock
- * of a task that hangs. Thread-safe.
+ * A ShedLock provider backed by the cluster's locks. A lock is released a few seconds
+ * after its process crashes, rather than after {@code lockAtMostFor}, which only limits a
+ * task that hangs. Thread-safe.
  */
 public final class VoterLockProvider implements LockProvider, AutoCloseable, AopInfrastructureBean {
 

@@ -6,8 +6,8 @@ import io.membership.leadership.session.Candidacies;
 import io.membership.spring.lifecycle.MembershipLifecycle;
 
 /**
- * Lets this member stand for its roles when the application has started, and give them up
- * before anything else stops.
+ * Starts competing for this member's roles once the application has started, and
+ * relinquishes them before anything else stops.
  */
 public final class CandidacyLifecycle extends MembershipLifecycle {
 

@@ -11,7 +11,7 @@ public final class InvalidLeaderElectedException extends RuntimeException {
 	}
 
 	/**
-	 * Returns the remedy.
+	 * Returns how to fix the problem.
 	 * @return a sentence
 	 */
 	public String action() {

@@ -3,7 +3,7 @@ package io.membership.leadership.spring;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Reports a class or method that cannot be annotated, and the remedy. */
+/** Analyzes failures caused by an invalid use of the annotation. */
 final class InvalidLeaderElectedFailureAnalyzer extends AbstractFailureAnalyzer<InvalidLeaderElectedException> {
 
 	@Override

@@ -23,9 +23,9 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 
 /**
- * Guards methods that are annotated with {@link LeaderElected}, by a proxy of their bean,
- * and keeps Spring from starting annotated beans itself. Collects the roles, for which
- * this member then stands.
+ * Proxies beans to guard methods annotated with {@link LeaderElected}, and prevents
+ * Spring from starting annotated lifecycle beans. Collects the roles for which this
+ * member becomes a candidate.
  */
 public final class LeaderElectedPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor {
 
@@ -135,7 +135,7 @@ public final class LeaderElectedPostProcessor extends AbstractBeanFactoryAwareAd
 				return NO_ROLE;
 			}
 			String role = this.placeholders.apply(annotation.value());
-			// the bean may be younger than the application
+			// the bean may have been created after startup
 			this.leadership.get().stand(role);
 			return role;
 		}

@@ -44,7 +44,7 @@ public final class LeaderNotifier implements RoleListener {
 		this.context.publishEvent(new LeadershipGrantedEvent(this.leadership.get(), role, token));
 	}
 
-	/** Stops all beans, whichever of them and of the listeners fail. */
+	/** Stops all beans, even if some of them or some listeners fail. */
 	@Override
 	public void revoked(String role, long token) {
 		List<SmartLifecycle> stopping = new ArrayList<>(beans(role));

@@ -9,8 +9,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Logs only errors of Apache Ratis, which otherwise writes dozens of lines for each
- * restart of a voter. What an operator needs to know, this library logs itself. Any
- * {@code logging.level} of the application has precedence.
+ * restart of a voter. This module logs what operators need to know. The application's
+ * {@code logging.level} settings take precedence.
  */
 final class QuietRatisEnvironmentPostProcessor implements EnvironmentPostProcessor {
 

@@ -3,16 +3,16 @@ package io.membership.leadership.table;
 import java.util.function.LongSupplier;
 
 /**
- * The least that the clock of the latest leader shows, as far as another voter can know.
- * A voter applies each entry after the leader has stamped it, sometimes much later: the
- * last entries of a leader that crashes are applied after the next election. So the entry
- * counts that arrived with the shortest delay. Not thread-safe.
+ * A lower bound for the latest leader's clock, as known to another voter. A voter applies
+ * each entry after the leader has timestamped it, sometimes much later: a crashed
+ * leader's last entries are applied after the next election. The entry that arrived with
+ * the shortest delay therefore determines the bound. Not thread-safe.
  */
 public final class ClockFloor {
 
 	private static final long NANOS = 1_000_000L;
 
-	/** One in so many milliseconds is left out, for clocks that differ in speed. */
+	/** One millisecond in this many is discounted to allow for clock drift. */
 	private static final long DRIFT = 1000;
 
 	private final LongSupplier nanoTime;
@@ -34,9 +34,9 @@ public final class ClockFloor {
 	}
 
 	/**
-	 * Notes the time of an entry. The clock of a new leader can be behind the one before,
-	 * so its first entry replaces all that is known.
-	 * @param leaderTerm number of the election that the leader had won
+	 * Records the time of an entry. The clock of a new leader can be behind the previous
+	 * leader's, so its first entry replaces all that is known.
+	 * @param leaderTerm the leader's term
 	 * @param millis time that the leader's clock had shown before now
 	 */
 	public void see(long leaderTerm, long millis) {

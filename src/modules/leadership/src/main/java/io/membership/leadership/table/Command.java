@@ -16,8 +16,8 @@ public sealed interface Command {
 	}
 
 	/**
-	 * Lets a session live on for its lease.
-	 *
+	 * Renews a session for another lease period.
+	 * 
 	 * @param session id of the session
 	 */
 	record Renew(long session) implements Command {
@@ -47,10 +47,10 @@ public sealed interface Command {
 	}
 
 	/**
-	 * Takes a lock if it is free. The answer's value is the fencing token. A session that
-	 * has the lock already gets a new token, so that a late {@link Release} with the old
-	 * one does nothing.
-	 *
+	 * Acquires a lock if it is free. The answer's value is the fencing token. A session
+	 * that has the lock already gets a new token, so that a late {@link Release} with the
+	 * old one does nothing.
+	 * 
 	 * @param session id of the session
 	 * @param lock name of the lock
 	 */
@@ -58,12 +58,12 @@ public sealed interface Command {
 	}
 
 	/**
-	 * Gives a lock back.
-	 *
+	 * Releases a lock.
+	 * 
 	 * @param session id of the session
 	 * @param lock name of the lock
 	 * @param token the token of the session's latest grant
-	 * @param keep how long the lock stays taken nevertheless
+	 * @param keep how long the lock remains unavailable after the release
 	 */
 	record Release(long session, String lock, long token, long keep) implements Command {
 	}

@@ -3,9 +3,8 @@ package io.membership.leadership.table;
 import java.util.function.LongSupplier;
 
 /**
- * The time that one leader writes into commands, from its beginning to its end: the time
- * at which it began, and what has passed since then by its monotonic clock. A wrong wall
- * clock does not matter. Thread-safe.
+ * The clock with which one leader timestamps commands during its term: its starting time
+ * plus the elapsed monotonic time. Independent of the wall clock. Thread-safe.
  */
 public final class LeaderClock {
 

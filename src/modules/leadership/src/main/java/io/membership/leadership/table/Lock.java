@@ -4,7 +4,7 @@ package io.membership.leadership.table;
  * A lock that is taken, or was until recently.
  *
  * @param name name of the lock, untrusted text
- * @param session id of the session that has it; 0 while only a delay keeps it
+ * @param session id of the session that has it; 0 during the lock delay
  * @param token fencing token of the latest grant
  * @param freeAt when a delay ends, by the table's clock in milliseconds; 0 while a
  * session has the lock
@@ -13,7 +13,7 @@ public record Lock(String name, long session, long token, long freeAt) {
 
 	/**
 	 * Returns whether a session has the lock.
-	 * @return {@code false} if only a delay keeps others from it
+	 * @return {@code false} during the lock delay
 	 */
 	public boolean held() {
 		return this.session != 0;

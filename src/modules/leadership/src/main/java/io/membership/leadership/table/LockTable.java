@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Sessions and the locks that they hold. A function of its commands: all voters apply the
- * same ones in the same order and have the same table. Not thread-safe.
+ * Sessions and the locks that they hold. A deterministic state machine: all voters apply
+ * the same commands in the same order and have the same table. Not thread-safe.
  * <p>
  * The clock of the table advances only by the times that commands carry, and never faster
  * than real time. A member counts its lease from <em>before</em> it sent the request that
- * renewed the session, so its lease is over before the session's deadline. No lock passes
+ * renewed the session, so its lease expires before the session's deadline. No lock passes
  * to another session before that deadline, unless its holder has released it. This is why
  * two members never hold one lock at the same time.
  * <p>
@@ -200,7 +200,7 @@ public final class LockTable {
 		return Answer.DONE;
 	}
 
-	/** Its member may believe in its lease until the deadline of the session. */
+	/** Its member may rely on the lease until the session's deadline. */
 	private void end(long id, long time) {
 		Session session = this.sessions.remove(id);
 		if (session != null) {
@@ -223,8 +223,8 @@ public final class LockTable {
 	}
 
 	/**
-	 * Numbers begin with the time, so that they go on rising even if all voters lose
-	 * their storage and begin with an empty table.
+	 * IDs are derived from the time, so that they keep increasing even if all voters lose
+	 * their storage and start with an empty table.
 	 */
 	private long nextNumber() {
 		this.lastNumber = Math.max(this.lastNumber + 1, this.clock);

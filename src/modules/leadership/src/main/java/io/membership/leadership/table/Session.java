@@ -4,7 +4,7 @@ package io.membership.leadership.table;
  * A session: while it lives, its member may hold locks. Times are those of the table's
  * clock, in milliseconds.
  *
- * @param id number of the session, unique for ever
+ * @param id number of the session, never reused
  * @param member name of the member, untrusted text
  * @param lease how long the session lives after each renewal
  * @param lockDelay how long its locks stay taken after it has ended without a release

@@ -22,11 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The duties of the leader beside the log: it lets time pass, ends the sessions of
- * members that gossip declares failed, and replaces voters one at a time. It never
- * replaces a voter because of a suspicion or a failure, only when the cluster has
- * forgotten the member, an operator asks for it, or the member has come back with an
- * empty directory.
+ * The leader's housekeeping: advances the clock, ends the sessions of members that gossip
+ * declares failed, and replaces voters one at a time. A voter is never replaced merely
+ * because it is suspected or has failed, only when the cluster has reaped the member, an
+ * operator requests it, or the member returns with an empty directory.
  */
 final class Custodian {
 
@@ -53,14 +52,14 @@ final class Custodian {
 		this.expect = expect;
 	}
 
-	/** Notes that the cluster has forgotten a member. */
+	/** Records that the cluster has reaped a member. */
 	void forgotten(String member) {
 		this.forgotten.add(member);
 	}
 
 	/**
-	 * Ends what is over. Called several times a second on the leader.
-	 * @throws IOException if the voters do not confirm it; it is repeated
+	 * Expires sessions and lock delays. Called several times a second on the leader.
+	 * @throws IOException if the voters do not confirm it; it is retried
 	 */
 	void endSessions() throws IOException {
 		if (this.table.isDue()) {
@@ -70,10 +69,10 @@ final class Custodian {
 	}
 
 	/**
-	 * Replaces a voter if one has failed. Called from time to time on the leader; can
-	 * take long, because a new voter reads the log first.
+	 * Replaces a voter if one has failed. Called periodically on the leader; can take
+	 * long, because a new voter reads the log first.
 	 * @param voter the voter of this member
-	 * @throws IOException if the voters do not confirm the change; it is repeated
+	 * @throws IOException if the voters do not confirm the change; it is retried
 	 */
 	void replaceVoter(ConsensusVoter voter) throws IOException {
 		List<String> voters = voter.status().voters();

@@ -15,14 +15,15 @@ import io.membership.leadership.voter.GossipedVoters.Seen;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides how the first group of voters forms, without a leader. The voter with the
- * lowest id proposes a group when it sees enough voters; the others agree when they see
- * its proposal. Each voter agrees to one group only, and remembers it on disk. The group
- * begins when all its voters have agreed, so no voter can begin in two groups. A voter
+ * Bootstraps the first group of voters without a leader. The voter with the lowest id
+ * proposes a group when it sees enough voters; the others agree when they see its
+ * proposal. Each voter agrees to one group only, and persists that choice. The group
+ * starts when all its voters have agreed, so no voter can start in two groups. A voter
  * that finds a group which formed without it waits until the leader adds it.
  * <p>
- * Two groups need twice as many voters as one. So a voter founds none while it sees as
- * many; those that it cannot see are up to the operator.
+ * Two groups could form from twice the expected number of voters, so a voter does not
+ * bootstrap while it sees that many. Avoiding voters that cannot see each other is up to
+ * the operator.
  */
 final class Founding {
 
@@ -40,8 +41,8 @@ final class Founding {
 	sealed interface Decision {
 
 		/**
-		 * Look again later.
-		 *
+		 * Check again later.
+		 * 
 		 * @param reason why, for the log
 		 */
 		record Wait(String reason) implements Decision {

@@ -19,17 +19,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The voters as gossip shows them, by their tags. Thread-safe. */
+/** Discovers the voters from the tags of gossip members. Thread-safe. */
 public final class GossipedVoters implements AddressBook {
 
 	private static final Logger logger = LoggerFactory.getLogger(GossipedVoters.class);
 
 	private final Supplier<List<ClusterMember>> members;
 
-	/** The group that this member asks; {@code null} before it has seen one. */
+	/** The group that this member uses; {@code null} until it has seen one. */
 	private @Nullable UUID followed;
 
-	/** The groups when this member last looked. */
+	/** The groups that were visible at the last check. */
 	private Set<UUID> visible = Set.of();
 
 	/**
@@ -65,11 +65,11 @@ public final class GossipedVoters implements AddressBook {
 	}
 
 	/**
-	 * Returns the group that this member asks. There is one, unless voters have founded
-	 * groups in networks that could not reach each other. A member stays with its group
-	 * as long as any voter of it is there, because the other one does not know its locks.
-	 * Failed voters count as well: the failure may be one between this member and the
-	 * others.
+	 * Returns the group that this member uses. There is only one, unless voters have
+	 * founded groups in networks that could not reach each other. A member stays with its
+	 * group as long as any voter of it remains, because the other one does not know its
+	 * locks. Failed voters count as well: the failure may be one between this member and
+	 * the others.
 	 * @return the group with the voters that have not left; empty if no group has begun
 	 */
 	public synchronized Optional<VoterGroup> group() {

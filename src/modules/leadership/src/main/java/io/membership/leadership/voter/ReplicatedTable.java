@@ -34,7 +34,7 @@ public final class ReplicatedTable implements ReplicatedMachine {
 	/** Only while this voter leads. */
 	private volatile @Nullable LeaderClock clock;
 
-	/** What a leader that takes over knows of the clock before. */
+	/** The lower bound of the previous leader's clock. */
 	private ClockFloor floor;
 
 	private LockTable table = new LockTable();
@@ -51,8 +51,8 @@ public final class ReplicatedTable implements ReplicatedMachine {
 	}
 
 	/**
-	 * Begins with a time that is never ahead of the leader before, so no session ends
-	 * early.
+	 * Starts at a time that is never ahead of the previous leader's, so that no session
+	 * expires early.
 	 */
 	@Override
 	public synchronized void leading() {

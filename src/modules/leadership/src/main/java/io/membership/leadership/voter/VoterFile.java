@@ -109,7 +109,7 @@ record VoterFile(String member, String storage, @Nullable UUID group, List<Strin
 			throw new ConfigException("leadership.storage",
 					"the directory " + file.getParent() + " belongs to the member '" + owner + "', and this one is '"
 							+ member + "'.",
-					"Give each member a directory and a name of its own that survive restarts.");
+					"Give each member a separate directory and a unique name that survive restarts.");
 		}
 		String group = properties.getProperty("group", "");
 		String founders = properties.getProperty("founders", "");
@@ -118,7 +118,7 @@ record VoterFile(String member, String storage, @Nullable UUID group, List<Strin
 				Boolean.parseBoolean(properties.getProperty("started")));
 	}
 
-	/** Writes the file so that it is whole, before and after a loss of power. */
+	/** Writes the file atomically and durably. */
 	void write(Path directory) throws IOException {
 		Properties properties = new Properties();
 		properties.setProperty("member", this.member);
@@ -146,7 +146,10 @@ record VoterFile(String member, String storage, @Nullable UUID group, List<Strin
 		return new VoterFile(this.member, this.storage, value, voters, false);
 	}
 
-	/** Another voter, which can agree to another group. Only before the log exists. */
+	/**
+	 * Creates a new identity that can agree to another group. Valid only before the log
+	 * exists.
+	 */
 	VoterFile again() {
 		return create(this.member);
 	}

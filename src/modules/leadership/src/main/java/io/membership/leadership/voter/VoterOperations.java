@@ -44,8 +44,8 @@ public final class VoterOperations {
 	}
 
 	/**
-	 * Removes a voter that does not come back. One that is present is refused, because
-	 * the leader would add it again.
+	 * Removes a voter that is permanently gone. Removing a live voter is rejected,
+	 * because the leader would add it again.
 	 * @param voter id of the voter
 	 * @throws IOException if a majority does not confirm it
 	 * @throws IllegalArgumentException if this voter does not lead, or the other one is

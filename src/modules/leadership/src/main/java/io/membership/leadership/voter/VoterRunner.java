@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the voter of this member: waits for the first group, starts the engine, and starts
- * it again after a fault. A voter that cannot start is reported, and the member goes on
- * without it. Thread-safe.
+ * Runs the voter of this member: waits for the first group, starts the engine, and
+ * restarts it after a fault. If the voter cannot start, that is reported and the member
+ * keeps running without it. Thread-safe.
  */
 public final class VoterRunner implements AutoCloseable {
 
@@ -32,7 +32,7 @@ public final class VoterRunner implements AutoCloseable {
 
 	private static final Duration CARE = Duration.ofSeconds(2);
 
-	/** Between two attempts, for example while the disk is full. */
+	/** Delay between attempts, for example while the disk is full. */
 	private static final Duration AFTER_FAULT = Duration.ofSeconds(10);
 
 	private static final Duration TRANSFER = Duration.ofSeconds(3);
@@ -61,7 +61,7 @@ public final class VoterRunner implements AutoCloseable {
 
 	private volatile @Nullable Custodian custodian;
 
-	/** The leader when this voter last looked; confined to the worker. */
+	/** The leader at the last check; confined to the worker. */
 	private String leader = "";
 
 	private volatile String problem = "it has not started yet";
@@ -73,8 +73,7 @@ public final class VoterRunner implements AutoCloseable {
 	 * @param connection to the leader
 	 * @param settings the settings
 	 * @param member name of this member
-	 * @param announce receives the value of this member's tag {@link #TAG}, again and
-	 * again
+	 * @param announce receives the value of this member's tag {@link #TAG}, repeatedly
 	 * @throws io.membership.ConfigException if the storage directory cannot be used
 	 */
 	public VoterRunner(ConsensusEngine engine, GossipedVoters gossip, VoterConnection connection,
@@ -88,7 +87,7 @@ public final class VoterRunner implements AutoCloseable {
 		this.file = VoterFile.open(settings.storage(), member);
 	}
 
-	/** Begins to look for the other voters. */
+	/** Starts looking for the other voters. */
 	public void start() {
 		this.worker.start();
 		this.care.start();
@@ -127,7 +126,7 @@ public final class VoterRunner implements AutoCloseable {
 	}
 
 	/**
-	 * Notes that the cluster has forgotten a member, so that the leader may replace it.
+	 * Records that the cluster has reaped a member, so that the leader may replace it.
 	 * @param member name of the member
 	 */
 	public void forgotten(String member) {
@@ -223,7 +222,10 @@ public final class VoterRunner implements AutoCloseable {
 		return LOOK;
 	}
 
-	/** What can take long: finds the others when there is no leader, or replaces one. */
+	/**
+	 * Performs the slow tasks: reconnecting when there is no leader, and replacing a
+	 * voter.
+	 */
 	private Duration careForOthers() {
 		ConsensusVoter running = this.voter;
 		Custodian current = this.custodian;

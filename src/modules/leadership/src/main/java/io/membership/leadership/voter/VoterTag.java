@@ -49,7 +49,7 @@ record VoterTag(String host, int port, String storage, @Nullable UUID group, boo
 				(group != null) ? UUID.fromString(group) : null, matcher.group(5) != null));
 	}
 
-	/** Returns where the voter listens, without a question to a name server. */
+	/** Returns the voter's address without a DNS lookup. */
 	InetSocketAddress address(ClusterMember member) {
 		if (!this.host.isEmpty()) {
 			try {

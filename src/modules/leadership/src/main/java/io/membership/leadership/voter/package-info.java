@@ -1,4 +1,4 @@
-/** A member that votes: it keeps the table, and looks after its group. */
+/** The voter side: replicates the lock table and maintains the group of voters. */
 @Internal
 @NullMarked
 package io.membership.leadership.voter;
