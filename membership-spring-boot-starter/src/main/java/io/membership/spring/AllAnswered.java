@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends a query as soon as all members have answered that were alive when it began. One
- * member may reply several times: it can refuse an answer first, and send it later.
+ * Completes a query as soon as all members that were alive at its start have answered. A
+ * member may reply more than once, first with a refusal and later with an answer.
  */
 final class AllAnswered implements QueryListener {
 

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopInfrastructureBean;
 
 /**
- * Sends user events and queries to a cluster, each in one call. A payload is a byte
- * array, a string, which is sent in UTF-8, or any other object, which is sent as JSON if
- * a Jackson mapper is available. Thread-safe.
+ * Helper class for sending user events and queries to a cluster. A payload can be a byte
+ * array, a string (sent as UTF-8), or any other object (sent as JSON if a Jackson mapper
+ * is available). Thread-safe.
  *
  * @since 0.1.0
  */
@@ -68,12 +68,12 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	}
 
 	/**
-	 * Sends a user event to the whole cluster, this member included. Receivers deliver
+	 * Sends a user event to the whole cluster, including this member. Receivers deliver
 	 * every event, without coalescing.
 	 * @param name its name
 	 * @param payload its payload, {@code null} for none
-	 * @return completes when its turn to be sent has come; fails if too many events wait,
-	 * as {@link Cluster#publish} does
+	 * @return completes when the event leaves the send queue; fails if that queue is
+	 * full, as {@link Cluster#publish} does
 	 * @throws IllegalArgumentException if it is too large
 	 */
 	public CompletableFuture<@Nullable Void> publish(String name, @Nullable Object payload) {
@@ -81,12 +81,12 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	}
 
 	/**
-	 * Sends a user event to the whole cluster, this member included.
+	 * Sends a user event to the whole cluster, including this member.
 	 * @param name its name
 	 * @param payload its payload, {@code null} for none
 	 * @param coalesce whether receivers may deliver only the latest event of that name
-	 * @return completes when its turn to be sent has come; fails if too many events wait,
-	 * as {@link Cluster#publish} does
+	 * @return completes when the event leaves the send queue; fails if that queue is
+	 * full, as {@link Cluster#publish} does
 	 * @throws IllegalArgumentException if it is too large
 	 */
 	public CompletableFuture<@Nullable Void> publish(String name, @Nullable Object payload, boolean coalesce) {
@@ -117,7 +117,7 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	}
 
 	/**
-	 * Sends a query to the whole cluster, this member included, and waits until every
+	 * Sends a query to the whole cluster, including this member, and waits until every
 	 * alive member has answered or the deadline has passed. A member whose answer is too
 	 * large is logged.
 	 * @param name name of the query
@@ -149,7 +149,7 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	 * Sends a query to the members that the request selects.
 	 * @param request the query and its filters
 	 * @param listener receives the replies, off the calling thread, one call at a time
-	 * @return the query, which can be cancelled
+	 * @return the query, which can be canceled
 	 */
 	public PendingQuery query(QueryRequest request, QueryListener listener) {
 		return this.observer.query(this.clusterName, request.name(),
@@ -163,7 +163,7 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	 * @param payload its payload, {@code null} for none
 	 * @param timeout how long answers are accepted
 	 * @param answers receives each answer, off the calling thread, one at a time
-	 * @return the query, which can be cancelled
+	 * @return the query, which can be canceled
 	 */
 	public PendingQuery query(String name, @Nullable Object payload, Duration timeout, Consumer<QueryAnswer> answers) {
 		return query(request(name, payload, timeout), new QueryListener() {
@@ -224,7 +224,7 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 		return QueryRequest.of(name, this.payloads.encode(payload)).withTimeout(timeout);
 	}
 
-	/** Returns the names of the alive members, this one included. */
+	/** Returns the names of the alive members, including this one. */
 	private Set<String> aliveMembers() {
 		Set<String> names = new HashSet<>();
 		names.add(this.cluster.memberlist().config().name());

@@ -43,7 +43,7 @@ public sealed interface LocalNode {
 	Optional<Cluster> cluster();
 
 	/**
-	 * Returns what the member concludes from its view of the cluster.
+	 * Returns the member's quorum and key ownership.
 	 * @return the coordination, which starts with the member
 	 */
 	Coordination coordination();
@@ -77,9 +77,9 @@ public sealed interface LocalNode {
 	Optional<Duration> roundTrip(String name);
 
 	/**
-	 * Forgets a failed or left member at once, on the local member only.
+	 * Removes a failed or left member immediately, on the local member only.
 	 * @param name its name
-	 * @return whether a member was forgotten
+	 * @return whether a member was removed
 	 */
 	CompletableFuture<Boolean> forget(String name);
 
@@ -93,14 +93,14 @@ public sealed interface LocalNode {
 	/**
 	 * Announces that this member leaves.
 	 * @param timeout maximum time to gossip the leave
-	 * @return completes when the leave has been gossiped, or fails after the time-out
+	 * @return completes when the leave has been gossiped, or fails after the timeout
 	 */
 	CompletableFuture<? extends @Nullable Object> leave(Duration timeout);
 
 	/**
 	 * Returns the maximum duration of {@link #leave}.
-	 * @param timeout the time-out of the leave
-	 * @return the time-out plus the time for which the member keeps answering afterwards
+	 * @param timeout the leave timeout
+	 * @return the timeout plus the time for which the member keeps answering afterward
 	 */
 	Duration leaveLimit(Duration timeout);
 

@@ -7,24 +7,18 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Lets a method run only on the member that owns a key. On the other members a call does
- * nothing. The owner is one of the members that have a method with this key, so other
- * applications in the cluster do not matter. For scheduled methods that one instance of
- * an application should run:
- *
- * <pre class="code">
- * &#64;OnOwner("billing")
- * &#64;Scheduled(cron = "0 0 2 * * *")
- * void bill()
- * </pre>
- *
- * The method returns {@code void} and is neither final, private nor static. While the
- * members agree about the cluster, one of them runs it. After a member has failed or the
- * cluster was split, it can run twice or not at all for some seconds, so it must bear
- * that; use a lock in a database where it must never run twice. Without a quorum it does
- * not run. With {@code membership.enabled=false} the annotation has no effect.
+ * Restricts a method to the member that owns a key; on other members, calls do nothing.
+ * The owner is chosen among the members that have a method with this key, so other
+ * applications in the cluster are never selected. Use it for scheduled methods that only
+ * one instance of an application should run: <pre class="code">
+ * &#64;OnOwner("billing") &#64;Scheduled(cron = "0 0 2 * * *") void bill()
+ * </pre> The method must return {@code void} and must not be final, private or static.
+ * While all members have the same view of the cluster, exactly one runs it. For a few
+ * seconds after a failure or a partition it can run twice or not at all, so use a lock if
+ * it must never run twice. It does not run without a quorum. With
+ * {@code membership.enabled=false}, the annotation has no effect.
  * <p>
- * As a meta-annotation it creates annotations of the application's own.
+ * Can also be used as a meta-annotation.
  *
  * @since 0.1.0
  */
@@ -34,7 +28,7 @@ import java.lang.annotation.Target;
 public @interface OnOwner {
 
 	/**
-	 * The key, such as the name of the work; may contain placeholders. Methods with
+	 * The key, such as the name of the job; may contain placeholders. Methods with
 	 * different keys can run on different members.
 	 * @return the key, the same on all members
 	 */

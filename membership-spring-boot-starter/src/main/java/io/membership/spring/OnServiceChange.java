@@ -9,22 +9,22 @@ import java.lang.annotation.Target;
 import org.springframework.aot.hint.annotation.Reflective;
 
 /**
- * Marks a bean method that is called when the instances of a service have changed: one
- * has come, gone, or has another health or other attributes.
+ * Marks a bean method that is called when the instances of a service change: an instance
+ * is registered or deregistered, or its health or attributes change.
  * <p>
- * The method may have two parameters in any order: the
- * {@link io.membership.catalog.CatalogService} as it is at the call, with all its
- * instances, and the {@link io.membership.spring.event.ServiceEvent} with the change. It
- * returns {@code void}. Names, tags and metadata of services come from the network and
- * are untrusted text.
+ * The method may have two parameters in any order: the {@link
+ * io.membership.catalog.CatalogService} in its current state, with all its instances, and
+ * the {@link io.membership.spring.event.ServiceEvent} with the change. It returns {@code
+ * void}. Names, tags and metadata of services come from the network and are untrusted
+ * text.
  * <p>
- * Methods are called one at a time, on the thread of the {@code ServiceEvent}s, not
- * before the application context is refreshed nor after it began to close. After the
- * refresh they are called for each instance that is known by then. A slow method delays
- * other listeners of {@code ServiceEvent}s; changes that an instance has meanwhile become
- * one. Exceptions that a method throws are logged.
+ * Methods are called sequentially on the thread that publishes {@code ServiceEvent}s, and
+ * only between the refresh of the application context and the start of its shutdown.
+ * After the refresh, they are called for each instance that is already known. A slow
+ * method delays other {@code ServiceEvent} listeners, and an instance's pending changes
+ * are coalesced. Exceptions are logged.
  * <p>
- * As a meta-annotation it creates annotations of the application's own.
+ * Can also be used as a meta-annotation.
  *
  * @since 0.1.0
  */

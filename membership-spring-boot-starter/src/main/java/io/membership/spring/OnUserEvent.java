@@ -9,20 +9,20 @@ import java.lang.annotation.Target;
 import org.springframework.aot.hint.annotation.Reflective;
 
 /**
- * Marks a bean method that receives user events of Serf's protocol.
+ * Marks a bean method as a handler of Serf user events.
  * <p>
- * The method may have two parameters in any order: a
- * {@link io.membership.spring.event.UserEvent}, and the payload as {@code byte[]}, as
- * {@link String} or, if a Jackson mapper is available, as any type that JSON can be
- * converted to. It returns {@code void}. Payloads come from the network: one that cannot
- * be converted is logged and dropped.
+ * The method may have two parameters in any order: a {@link
+ * io.membership.spring.event.UserEvent}, and the payload as {@code byte[]}, as {@link
+ * String} or, if a Jackson mapper is available, as any type that JSON can be converted
+ * to. It returns {@code void}. Payloads come from the network: one that cannot be
+ * converted is logged and dropped.
  * <p>
- * Methods are called one at a time and in the order of the events, on a separate thread,
- * not before the application context is refreshed nor after it began to close. A slow
- * method delays later user events for annotated methods, and nothing else; a method may
- * ask queries and wait for the answers. Exceptions that a method throws are logged.
+ * Methods are called sequentially and in event order on a separate thread, and only
+ * between the refresh of the application context and the start of its shutdown. A slow
+ * method delays only later user events for annotated methods, so it may send a query and
+ * wait for the answers. Exceptions are logged.
  * <p>
- * As a meta-annotation it creates annotations of the application's own.
+ * Can also be used as a meta-annotation.
  *
  * @since 0.1.0
  */

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopInfrastructureBean;
 
 /**
- * Converts byte arrays, strings, and with a codec any objects, to payloads and back.
- * Thread-safe.
+ * Converts payloads to and from byte arrays, strings and, if a codec is available,
+ * arbitrary objects. Thread-safe.
  *
  * @since 0.1.0
  */

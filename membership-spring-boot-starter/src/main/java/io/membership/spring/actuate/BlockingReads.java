@@ -14,8 +14,8 @@ import io.membership.catalog.ServiceCatalog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets requests wait until the catalog has changed, as Consul's blocking queries do. Each
- * holds a thread for requests, so only a few may wait.
+ * Implements long polling of the catalog, like Consul's blocking queries. Each waiting
+ * request holds a request thread, so their number is limited.
  */
 final class BlockingReads {
 
@@ -36,8 +36,8 @@ final class BlockingReads {
 	 * @param catalog the catalog
 	 * @param current returns the current index of what the request reads
 	 * @param index the index that the client knows
-	 * @param wait how long to wait; {@code null} for the usual time
-	 * @return {@code false} if too many requests wait already
+	 * @param wait how long to wait; {@code null} for the default
+	 * @return {@code false} if too many requests are already waiting
 	 * @throws BadRequestException if the time is invalid
 	 */
 	boolean await(ServiceCatalog catalog, LongSupplier current, long index, @Nullable Duration wait) {
@@ -82,7 +82,9 @@ final class BlockingReads {
 		}
 	}
 
-	/** Ends all waits, so that they do not delay the stop of the web server. */
+	/**
+	 * Releases all waiting requests, so that they do not delay the web server's shutdown.
+	 */
 	void close() {
 		this.closed = true;
 		this.waiting.forEach(CountDownLatch::countDown);

@@ -13,9 +13,9 @@ public enum ClusterCondition {
 	DEGRADED,
 	/** No other member is present although some are expected. */
 	ISOLATED,
-	/** The local member has left the cluster, and the application continues. */
+	/** The local member has left the cluster, but the application is still running. */
 	LEFT,
-	/** The event loop of the local member is late. */
+	/** The local member's event loop is stalled. */
 	STALLED,
 	/** The local member is not running. */
 	STOPPED

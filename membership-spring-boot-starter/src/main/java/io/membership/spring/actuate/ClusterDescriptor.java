@@ -21,8 +21,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * The cluster as the local member knows it.
  *
  * @param self the local member
- * @param members the members by name, including failed and left ones that are not
- * forgotten yet; only those of the requested statuses
+ * @param members the members by name, including failed and left ones that have not been
+ * reaped; only those of the requested statuses
  * @param total number of members in this answer
  * @param counts number of known members by status, regardless of the requested statuses
  * @param quorum whether the local member sees enough of the cluster to act for it

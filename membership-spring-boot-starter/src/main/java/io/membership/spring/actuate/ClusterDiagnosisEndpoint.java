@@ -16,9 +16,9 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 
 /**
- * Shows why the local member does or does not see others. Each request pings the seeds
- * and takes up to five seconds. Not exposed over HTTP unless {@code
- * management.endpoints.web.exposure.include} names it. Never shows a key.
+ * Endpoint that explains why the local member does or does not see its peers. Each
+ * request pings the seeds and takes up to five seconds. Not exposed over HTTP unless
+ * {@code management.endpoints.web.exposure.include} includes it. Never reveals a key.
  *
  * @since 0.1.0
  */
@@ -36,7 +36,7 @@ public final class ClusterDiagnosisEndpoint implements AopInfrastructureBean {
 	}
 
 	/**
-	 * Tries the seeds of the local member, and adds what it knows.
+	 * Contacts the seeds and reports the local member's state.
 	 * @param cluster name of the cluster within the application; {@code null} for the
 	 * primary one
 	 * @return 200 with the result, or 400 with the names of the clusters
@@ -51,13 +51,12 @@ public final class ClusterDiagnosisEndpoint implements AopInfrastructureBean {
 
 	/**
 	 * A {@link Diagnosis} as a response, with the findings first.
-	 *
-	 * @param findings problems and remedies
+	 * @param findings problems and recommended actions
 	 * @param self the member
-	 * @param seeds the addresses to join, each tried just now
+	 * @param seeds the addresses to join, each of which has just been contacted
 	 * @param providers the latest answers of the seed providers
 	 * @param refusals inbound traffic that was dropped
-	 * @param condition clock, stalls and health of the member
+	 * @param condition clock, pauses and health of the member
 	 * @param fingerprints to compare the keys and the cluster name of two members
 	 */
 	public record DiagnosisDescriptor(List<Diagnosis.Finding> findings, Diagnosis.Self self, List<Diagnosis.Seed> seeds,

@@ -22,10 +22,10 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.Selector.Match;
 
 /**
- * Shows a cluster as the local member knows it, and forgets failed and left members, on
- * the local member only. Read-only unless {@code management.endpoint.cluster.access} says
- * otherwise; not exposed over HTTP unless {@code
- * management.endpoints.web.exposure.include} names it. Never shows a key.
+ * Endpoint that exposes the local member's view of a cluster and removes failed and left
+ * members from that view. Read-only unless {@code management.endpoint.cluster.access}
+ * says otherwise; not exposed over HTTP unless {@code
+ * management.endpoints.web.exposure.include} includes it. Never reveals a key.
  *
  * @since 0.1.0
  */
@@ -56,8 +56,7 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 	 * @param status statuses of the members to list; {@code null} for all
 	 * @param tag tags of the members to list, each as {@code name=value}; {@code null}
 	 * for all
-	 * @param coordinates whether to add where each member is in the network; {@code null}
-	 * for no
+	 * @param coordinates whether to include network coordinates; {@code null} means false
 	 * @param cluster name of the cluster within the application; {@code null} for the
 	 * primary one
 	 * @return the local member, the members, counts and the broadcast queue
@@ -99,7 +98,7 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 	}
 
 	/**
-	 * Forgets a failed or left member at once, on the local member only.
+	 * Removes a failed or left member immediately, on the local member only.
 	 * @param cluster name of the cluster within the application; {@code null} for the
 	 * primary one
 	 * @param name its name, in parts if it contains slashes
@@ -116,7 +115,7 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 				&& Waiting.of(node.forget(member.get().name()), "The member could not be forgotten")) {
 			return new ForgetDescriptor(Outcome.FORGOTTEN, "The member was forgotten.");
 		}
-		// looked up again, because it may have come back or gone meanwhile
+		// looked up again, because it may have returned or been removed in the meantime
 		return node.member(member.get().name())
 			.map((now) -> new ForgetDescriptor(Outcome.REFUSED,
 					"The member is " + now.status().serfName()
@@ -126,9 +125,8 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 
 	/**
 	 * Outcome of a request to forget a member.
-	 *
 	 * @param outcome the outcome
-	 * @param reason the same in words
+	 * @param reason a description of the outcome
 	 */
 	public record ForgetDescriptor(Outcome outcome, String reason) implements OperationResponseBody {
 

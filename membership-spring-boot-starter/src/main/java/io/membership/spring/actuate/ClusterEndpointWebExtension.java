@@ -38,12 +38,12 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	 * @param status statuses of the members to list; {@code null} for all
 	 * @param tag tags of the members to list, each as {@code name=value}; {@code null}
 	 * for all
-	 * @param coordinates whether to add where each member is in the network; {@code null}
-	 * for no
+	 * @param coordinates whether to include network coordinates; {@code null} means false
 	 * @param cluster name of the cluster within the application; {@code null} for the
 	 * primary one
-	 * @param name name of the only member to return, as the path does; it may have
-	 * characters that a path cannot have, such as slashes; {@code null} for the cluster
+	 * @param name name of the only member to return, as an alternative to the path
+	 * variable for names with special characters, such as slashes; {@code null} for the
+	 * cluster
 	 * @return 200 with the cluster or the member, 400 with the valid values, or 404 if
 	 * the member is not known
 	 */
@@ -56,7 +56,7 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	}
 
 	/**
-	 * Forgets a failed or left member at once, whatever characters its name has.
+	 * Removes a failed or left member whose name may contain any characters.
 	 * @param name its name
 	 * @param cluster name of the cluster within the application; {@code null} for the
 	 * primary one
@@ -68,7 +68,7 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	}
 
 	/**
-	 * Forgets a failed or left member at once.
+	 * Removes a failed or left member immediately.
 	 * @param cluster name of the cluster within the application; {@code null} for the
 	 * primary one
 	 * @param name its name, in parts if it contains slashes

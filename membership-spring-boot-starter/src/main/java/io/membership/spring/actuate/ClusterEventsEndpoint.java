@@ -36,13 +36,13 @@ public final class ClusterEventsEndpoint implements AopInfrastructureBean {
 	}
 
 	/**
-	 * Sends a user event to the whole cluster, the local member included.
+	 * Sends a user event to the whole cluster, including the local member.
 	 * @param name its name
 	 * @param payload its payload as text
 	 * @param coalesce whether receivers may deliver only the latest event of that name
 	 * @param cluster name of the cluster within the application; {@code null} for the
 	 * primary one
-	 * @return 200 when its turn to be sent has come, 400 if it is too large
+	 * @return 200 once the event has left the send queue, 400 if it is too large
 	 */
 	@WriteOperation
 	@RegisterReflectionForBinding({ PublishedEvent.class, ErrorDescriptor.class })

@@ -18,21 +18,21 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 
 /**
- * Health of the local member: of its own event loop, not of the cluster. Failed or
+ * Reports the health of the local member's event loop, not that of the cluster. Failed or
  * unreachable members are reported but do not change the status: restarting an
  * application, or taking it out of service, because of them would make a network fault
  * worse. The status is down only if the member is not running, its event loop is dead, or
  * another node has its name, until that node is gone. It is out of service after a leave
- * on request of an operator or the application.
+ * requested by an operator or the application.
  * <p>
- * Part of neither liveness nor readiness unless configured. Reads counters and takes no
+ * Not included in the liveness or readiness group by default. Reads counters and takes no
  * lock.
  *
  * @since 0.1.0
  */
 public final class ClusterHealthIndicator extends AbstractHealthIndicator implements AopInfrastructureBean {
 
-	/** Shortest silence of the event loop after which it counts as dead. */
+	/** Minimum time without a heartbeat after which the event loop counts as dead. */
 	private static final Duration DEAD_AFTER = Duration.ofSeconds(10);
 
 	/** The same limit in probe intervals. */

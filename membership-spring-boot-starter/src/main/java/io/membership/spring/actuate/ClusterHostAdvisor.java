@@ -19,9 +19,9 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
- * Refuses requests that change a cluster if they are not authenticated and their
- * {@code Host} header is not allowed: a web site may have sent them through the browser
- * of an operator. In a reactive application {@link ClusterHostWebFilter} does the same.
+ * Rejects requests that change a cluster if they are not authenticated and their {@code
+ * Host} header is not allowed: a website may have sent them through an operator's browser
+ * (DNS rebinding). In a reactive application {@link ClusterHostWebFilter} does the same.
  */
 @Internal
 public final class ClusterHostAdvisor implements OperationInvokerAdvisor, AopInfrastructureBean {

@@ -19,9 +19,10 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 
 /**
- * Refuses requests that change a cluster if they are not authenticated and their
- * {@code Host} header is not allowed, as {@link ClusterHostAdvisor} does in a servlet
- * application. An operation of an endpoint does not know its request in a reactive one.
+ * Rejects requests that change a cluster if they are not authenticated and their {@code
+ * Host} header is not allowed, as {@link ClusterHostAdvisor} does in a servlet
+ * application. A filter is needed because reactive endpoint operations cannot access the
+ * request.
  */
 @Internal
 public final class ClusterHostWebFilter implements WebFilter, Ordered, AopInfrastructureBean {

@@ -24,9 +24,9 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 
 /**
- * Shows and changes the keys of the whole cluster. No response contains a key, only its
- * {@linkplain Keyring#fingerprint fingerprint}. Read-only unless {@code
- * management.endpoint.clusterkeys.access} is {@code unrestricted}.
+ * Endpoint that lists and changes the encryption keys of the whole cluster. No response
+ * contains a key, only its {@linkplain Keyring#fingerprint fingerprint}. Read-only unless
+ * {@code management.endpoint.clusterkeys.access} is {@code unrestricted}.
  *
  * @since 0.1.0
  */
@@ -150,12 +150,11 @@ public final class ClusterKeysEndpoint implements AopInfrastructureBean {
 
 	/**
 	 * The outcome of a rotation.
-	 *
 	 * @param complete whether it is complete
-	 * @param phase the last phase that was begun
+	 * @param phase the last phase that was started
 	 * @param problem the reason why it stopped, if it did
 	 * @param because names of the members that stopped it
-	 * @param steps the steps carried out
+	 * @param steps the steps executed
 	 */
 	public record Rotation(boolean complete, String phase, @Nullable String problem, List<String> because,
 			List<KeyRotation.Step> steps) implements OperationResponseBody {

@@ -22,8 +22,8 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 
 /**
- * Joins a cluster, and declares failed members left. Not accessible unless {@code
- * management.endpoint.clustermembers.access} is {@code unrestricted}.
+ * Endpoint that joins a cluster and forces failed members to leave. Not accessible unless
+ * {@code management.endpoint.clustermembers.access} is {@code unrestricted}.
  *
  * @since 0.1.0
  */
@@ -69,9 +69,9 @@ public final class ClusterMembersEndpoint implements AopInfrastructureBean {
 	}
 
 	/**
-	 * Declares a failed member left in the whole cluster, so that no member tries to
+	 * Marks a failed member as left in the whole cluster, so that no member tries to
 	 * reconnect to it.
-	 * @param prune whether all members also forget it at once
+	 * @param prune whether all members also remove it immediately
 	 * @param cluster name of the cluster within the application; {@code null} for the
 	 * primary one
 	 * @param name its name, in parts if it contains slashes
@@ -106,10 +106,10 @@ public final class ClusterMembersEndpoint implements AopInfrastructureBean {
 	}
 
 	/**
-	 * Declares a failed member left in the whole cluster, whatever characters its name
-	 * has.
+	 * Marks a failed member, whose name may contain any characters, as left in the whole
+	 * cluster.
 	 * @param name its name
-	 * @param prune whether all members also forget it at once
+	 * @param prune whether all members also remove it immediately
 	 * @param cluster name of the cluster within the application; {@code null} for the
 	 * primary one
 	 * @return the same as for a name in the path

@@ -25,15 +25,15 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 
 /**
- * Sends queries. Not accessible unless {@code management.endpoint.clusterqueries.access}
- * is {@code unrestricted}.
+ * Endpoint that sends queries. Not accessible unless {@code
+ * management.endpoint.clusterqueries.access} is {@code unrestricted}.
  *
  * @since 0.1.0
  */
 @WebEndpoint(id = "clusterqueries", defaultAccess = Access.NONE)
 public final class ClusterQueriesEndpoint implements AopInfrastructureBean {
 
-	/** A request must not hold a thread for longer. */
+	/** Maximum time for which a request may hold a thread. */
 	private static final Duration LONGEST = Duration.ofSeconds(60);
 
 	private static final Payloads BYTES = new Payloads(null);
@@ -59,11 +59,11 @@ public final class ClusterQueriesEndpoint implements AopInfrastructureBean {
 	 * @param tags tags that a member must have to answer, each as {@code
 	 * name=expression}, comma-separated in a body
 	 * @param ack whether each matching member acknowledges
-	 * @param relayFactor number of other members over which each answer is also sent
+	 * @param relayFactor number of other members that also relay each answer
 	 * @param timeout how long answers are accepted, up to a minute; {@code null} for a
 	 * time that grows with the cluster
-	 * @param wait whether to answer at the deadline, with all answers; {@code null} for
-	 * yes. Otherwise, {@link #answers} has the answers as they come
+	 * @param wait whether to wait for the deadline and return all answers; {@code null}
+	 * means true. Otherwise, poll {@link #answers}
 	 * @param cluster name of the cluster within the application; {@code null} for the
 	 * primary one
 	 * @return 200 with the answers, 400 if the query cannot be sent

@@ -25,9 +25,9 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.WebServerNamespace;
 
 /**
- * Answers a request to one of the starter's endpoints that lacks a field, or has one of
- * the wrong type, with 400, the name of the field and an example. Boot's own answer has
- * no reason unless the application shows the messages of its errors.
+ * Responds to a request with a missing or mistyped field with status 400, the field name
+ * and an example. Spring Boot's default response has no reason unless the application
+ * exposes error messages.
  */
 @Internal
 public final class ClusterRequestAdvisor implements OperationInvokerAdvisor, AopInfrastructureBean {
@@ -92,7 +92,7 @@ public final class ClusterRequestAdvisor implements OperationInvokerAdvisor, Aop
 	}
 
 	/**
-	 * Explains a body that is no JSON object with texts.
+	 * Explains a body that is not a JSON object of simple values.
 	 * @param path path of the request, or its pattern
 	 * @return the answer, or {@code null} if the path leads to none of the starter's
 	 * endpoints

@@ -60,13 +60,12 @@ public record ClusterServicesDescriptor(Local local, Catalog catalog) implements
 
 	/**
 	 * A service of this member.
-	 *
 	 * @param id identifies it among the services of this member
 	 * @param name name of the service
 	 * @param address host name or IP address; empty for that of the member
 	 * @param port its port
 	 * @param tags labels of the instance
-	 * @param metadata further attributes by name
+	 * @param metadata additional attributes by name
 	 * @param status passing, warning or critical: the worst of the application's setting
 	 * and all checks
 	 * @param inSync whether every catalog holds the current version
@@ -119,8 +118,7 @@ public record ClusterServicesDescriptor(Local local, Catalog catalog) implements
 
 	/**
 	 * The services of all members, in this member's catalog.
-	 *
-	 * @param index another number after each change, to wait for the next one
+	 * @param index changes with every update; used for long polling
 	 * @param stale whether this member's view may be outdated
 	 * @param services the services, by name
 	 */
@@ -136,9 +134,8 @@ public record ClusterServicesDescriptor(Local local, Catalog catalog) implements
 
 	/**
 	 * A service in the catalog.
-	 *
 	 * @param name its name
-	 * @param index another number after each change, to wait for the next one
+	 * @param index changes with every update; used for long polling
 	 * @param stale whether this is the last known list, at least in part
 	 * @param instances its instances
 	 */
@@ -156,13 +153,12 @@ public record ClusterServicesDescriptor(Local local, Catalog catalog) implements
 
 	/**
 	 * An instance of a service in the catalog.
-	 *
 	 * @param member name of the member that runs it
 	 * @param id identifies it among the services of its member
 	 * @param address host name or IP address
 	 * @param port its port
 	 * @param tags labels of the instance
-	 * @param metadata further attributes by name
+	 * @param metadata additional attributes by name
 	 * @param status passing, warning or critical
 	 * @param stale whether its member has failed, but this member may be wrong about it
 	 */

@@ -31,11 +31,11 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.util.StringUtils;
 
 /**
- * Shows the services of this member, {@code local}, and those of all members,
- * {@code catalog}; registers and deregisters services of this member, and takes them out
- * of rotation for maintenance. Read-only unless
- * {@code management.endpoint.clusterservices.access} says otherwise; not exposed over
- * HTTP unless {@code management.endpoints.web.exposure.include} names it.
+ * Endpoint that exposes the services of this member ({@code local}) and of all members
+ * ({@code catalog}). It also registers and deregisters local services, and puts them into
+ * maintenance mode. Read-only unless {@code management.endpoint.clusterservices.access}
+ * says otherwise; not exposed over HTTP unless {@code
+ * management.endpoints.web.exposure.include} includes it.
  *
  * @since 0.1.0
  */
@@ -116,13 +116,14 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 	}
 
 	/**
-	 * Takes services of this member out of rotation, or ends that.
+	 * Enables or disables maintenance mode for local services.
 	 * @param maintenance {@code true} to begin the maintenance, {@code false} to end it
 	 * @param id id of the service; {@code null} for all services of this member
-	 * @param reason why, for other members and operators; needed to begin
+	 * @param reason the reason shown to other members and operators; required when
+	 * enabling
 	 * @param timeToLive time after which the maintenance ends by itself; {@code null} for
 	 * none
-	 * @param persistent whether it continues when the application has started again
+	 * @param persistent whether it survives a restart
 	 * @param cluster name of the cluster within the application; {@code null} for the
 	 * primary one
 	 * @return whether there is such a service

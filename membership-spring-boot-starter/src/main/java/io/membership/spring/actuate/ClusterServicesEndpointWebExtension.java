@@ -61,11 +61,11 @@ public final class ClusterServicesEndpointWebExtension
 	 * Returns one view, or one service in it.
 	 * @param view {@code local} or {@code catalog}
 	 * @param name name of the only service of the catalog to return, or id of the only
-	 * local one, as the path does; it may have characters that a path cannot have, such
-	 * as slashes; {@code null} for all
+	 * local one, as an alternative to the path variable for names with special
+	 * characters, such as slashes; {@code null} for all
 	 * @param passing whether to list only passing instances; {@code null} for all
 	 * @param index index of the catalog, or of the service, that the client knows: the
-	 * answer waits for the next change; {@code null} to answer at once
+	 * answer waits for the next change; {@code null} to respond immediately
 	 * @param wait how long to wait for a change, up to a minute; {@code null} for 30
 	 * seconds
 	 * @param cluster name of the cluster within the application; {@code null} for the
@@ -91,7 +91,7 @@ public final class ClusterServicesEndpointWebExtension
 	 * @param name name of a service in the catalog, or id of a local one
 	 * @param passing whether to list only passing instances; {@code null} for all
 	 * @param index index of the service that the client knows: the answer waits for the
-	 * next change; {@code null} to answer at once
+	 * next change; {@code null} to respond immediately
 	 * @param wait how long to wait for a change, up to a minute; {@code null} for 30
 	 * seconds
 	 * @param cluster name of the cluster within the application; {@code null} for the
@@ -106,8 +106,8 @@ public final class ClusterServicesEndpointWebExtension
 	}
 
 	/**
-	 * Waits for a change. A client that watches a service learns its index although it
-	 * has no instance, to wait for the next one.
+	 * Waits for a change. The index is returned even for a service without instances, so
+	 * that a client can wait for the first one.
 	 */
 	private WebEndpointResponse<OperationResponseBody> whenChanged(@Nullable String name, long index,
 			@Nullable Duration wait, @Nullable String cluster, Function<ServiceCatalog, OperationResponseBody> read) {
@@ -137,13 +137,14 @@ public final class ClusterServicesEndpointWebExtension
 	}
 
 	/**
-	 * Takes services of this member out of rotation, or ends that.
+	 * Enables or disables maintenance mode for local services.
 	 * @param maintenance {@code true} to begin the maintenance, {@code false} to end it
 	 * @param id id of the service; {@code null} for all services of this member
-	 * @param reason why, for other members and operators; needed to begin
+	 * @param reason the reason shown to other members and operators; required when
+	 * enabling
 	 * @param timeToLive time after which the maintenance ends by itself; {@code null} for
 	 * none
-	 * @param persistent whether it continues when the application has started again
+	 * @param persistent whether it survives a restart
 	 * @param cluster name of the cluster within the application; {@code null} for the
 	 * primary one
 	 * @return 204 if it has begun or ended, 400 with the reason if it cannot begin, 404
@@ -158,7 +159,7 @@ public final class ClusterServicesEndpointWebExtension
 	}
 
 	/**
-	 * Registers a service of this member, whatever characters its id has.
+	 * Registers a service of this member whose ID may contain any characters.
 	 * @param view {@code local}
 	 * @param id id of the service
 	 * @param name name of the service; the id if {@code null}
@@ -178,7 +179,7 @@ public final class ClusterServicesEndpointWebExtension
 	}
 
 	/**
-	 * Deregisters a service of this member, whatever characters its id has.
+	 * Deregisters a service of this member whose ID may contain any characters.
 	 * @param view {@code local}
 	 * @param id id of the service
 	 * @param cluster name of the cluster within the application; {@code null} for the

@@ -31,11 +31,11 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param tags its tags, with values that look like secrets hidden; with Serf's protocol
  * @param lamportTime Lamport time of the latest change of its status
  * @param serfProtocol version of Serf's protocol that it speaks
- * @param reapAt when it will be forgotten, if it has failed or left
+ * @param reapAt when it will be reaped, if it has failed or left
  * @param rttMillis estimate of the round-trip time from the local member, in
  * milliseconds, if it is another member and the network coordinates of both are known
- * @param coordinate where it is in the network, if a request asks for that: distances
- * between members are round-trip times in seconds
+ * @param coordinate its network coordinate, if requested: distances between members are
+ * round-trip times in seconds
  * @since 0.1.0
  */
 public record MemberDescriptor(String name, String address, String status, boolean suspect, Instant since,

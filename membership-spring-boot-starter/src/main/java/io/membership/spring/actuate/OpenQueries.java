@@ -14,7 +14,7 @@ import io.membership.spring.actuate.ClusterQueriesEndpoint.Answer;
 import io.membership.spring.actuate.ClusterQueriesEndpoint.AnsweredSoFar;
 import org.jspecify.annotations.Nullable;
 
-/** The latest queries that no request waits for, with their answers. Thread-safe. */
+/** Recent asynchronous queries and their answers. Thread-safe. */
 final class OpenQueries {
 
 	private static final int KEPT = 20;

@@ -10,7 +10,7 @@ import org.springframework.boot.health.contributor.Health;
 
 /**
  * Takes the application out of service while the local member has no quorum. For the
- * readiness group only: a restart brings no other member back.
+ * readiness group only: a restart does not bring other members back.
  *
  * @since 0.1.0
  */

@@ -17,9 +17,8 @@ import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.ModelAndView;
 
 /**
- * Answers a request to one of the starter's endpoints whose body is a JSON array, or no
- * JSON, with an example. Boot's own answer is a bare 400, and comes before the operation
- * and its advisors are called.
+ * Responds with an example if a request body is a JSON array or not JSON at all. Spring
+ * Boot would return a bare 400 before the operation and its advisors are called.
  */
 @Internal
 public final class UnreadableBodyResolver implements HandlerExceptionResolver, Ordered, AopInfrastructureBean {
@@ -39,7 +38,7 @@ public final class UnreadableBodyResolver implements HandlerExceptionResolver, O
 			response.getOutputStream().write(JsonMapper.shared().writeValueAsBytes(error));
 		}
 		catch (IOException gone) {
-			// the client does not want to know
+			// the client has disconnected
 		}
 		return new ModelAndView();
 	}

@@ -18,7 +18,7 @@ public final class Waiting {
 	private Waiting() {
 	}
 
-	/** Limit for operations without a time-out in the request. */
+	/** Limit for operations without a timeout in the request. */
 	public static <T extends @Nullable Object> T of(CompletableFuture<T> future, String problem) {
 		return of(future, LIMIT, problem);
 	}
@@ -27,7 +27,7 @@ public final class Waiting {
 	 * Waits for a future.
 	 * @param future the future
 	 * @param limit longest time to wait
-	 * @param problem message of the exception after a failure or time-out
+	 * @param problem message of the exception after a failure or timeout
 	 * @throws IllegalArgumentException if an argument was invalid
 	 * @throws IllegalStateException if the operation failed for another reason or timed
 	 * out

@@ -4,10 +4,10 @@ import io.membership.cluster.ClusterConfig;
 import io.membership.spring.Clusters;
 
 /**
- * Changes the settings of a member that speaks Serf's protocol after the
- * {@code membership.*} properties have been applied. Beans of this type are called in
- * their order, once, when the member is created. Settings of the gossip layer are changed
- * by a {@link MemberlistConfigCustomizer}.
+ * Callback for customizing the settings of Serf's layer after the {@code membership.*}
+ * properties have been applied. Beans of this type are applied once, in order, when the
+ * member is created. Settings of the gossip layer are changed by a {@link
+ * MemberlistConfigCustomizer}.
  *
  * @since 0.1.0
  */

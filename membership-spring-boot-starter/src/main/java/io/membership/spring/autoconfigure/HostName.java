@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * The name of this host. On Linux it comes from the kernel, without a name server, so a
- * host whose name cannot be resolved has a name too, and waits for no time-out.
+ * Determines the name of this host. On Linux it is read from the kernel without DNS, so
+ * an unresolvable host name causes neither a failure nor a timeout.
  */
 final class HostName {
 

@@ -16,9 +16,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Applies changed encryption keys to a running member. The member never encrypts with a
- * key that another one lacks, and keeps a key with which another one still encrypts.
- * Memberlist's protocol cannot ask the others: there the configured order counts, as it
- * does after a restart, and removed keys stay until then.
+ * key that a peer lacks, and keeps any key that a peer still uses. The memberlist
+ * protocol cannot query peers, so there the configured order applies, as it does after a
+ * restart, and removed keys stay until then.
  */
 final class LiveKeys {
 
@@ -34,7 +34,8 @@ final class LiveKeys {
 	}
 
 	/**
-	 * Adds the new keys at once, then makes the first one primary and removes old ones.
+	 * Adds the new keys immediately, then makes the first one primary and removes old
+	 * ones.
 	 * @throws io.membership.ConfigException if a key is unusable
 	 */
 	void change(EncryptionProperties before, EncryptionProperties after) {

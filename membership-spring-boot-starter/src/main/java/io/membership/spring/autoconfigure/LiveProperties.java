@@ -23,8 +23,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
- * Applies properties that change while the members run: tags and encryption keys. The log
- * names the others, which need a restart.
+ * Applies properties that change while the members run: tags and encryption keys. Other
+ * changes are logged as requiring a restart.
  */
 @Internal
 public final class LiveProperties {

@@ -61,7 +61,10 @@ class LocalNodeConfiguration {
 		return MemberBeans.owners(runtime);
 	}
 
-	/** In every context, whose beans that of its parent does not process. */
+	/**
+	 * Defined in every context, because a parent's post-processors do not apply to a
+	 * child's beans.
+	 */
 	@Bean
 	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
 	static OwnerMethodPostProcessor membershipOwnerMethodPostProcessor(Environment environment,
@@ -78,7 +81,7 @@ class LocalNodeConfiguration {
 		return new MembershipEventPublisher(context, () -> runtimes.getObject().nodes());
 	}
 
-	/** In every context: a child context does not hear the events of its parent. */
+	/** Defined in every context, because a child does not receive its parent's events. */
 	@Bean
 	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
 	ParentEvents membershipParentEvents(ConfigurableApplicationContext context) {

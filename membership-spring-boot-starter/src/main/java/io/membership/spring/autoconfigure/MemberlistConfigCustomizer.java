@@ -4,9 +4,9 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.spring.Clusters;
 
 /**
- * Changes the settings of the member after the {@code membership.*} properties have been
- * applied. Beans of this type are called in their order, once, when the member is
- * created.
+ * Callback for customizing the settings of the gossip layer after the {@code
+ * membership.*} properties have been applied. Beans of this type are applied once, in
+ * order, when the member is created.
  *
  * @since 0.1.0
  */

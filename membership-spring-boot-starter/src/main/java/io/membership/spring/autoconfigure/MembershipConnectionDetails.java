@@ -5,9 +5,9 @@ import java.util.List;
 import org.springframework.boot.autoconfigure.service.connection.ConnectionDetails;
 
 /**
- * Where the member finds its cluster. A bean of this type, such as one that Spring Boot
- * creates for a container, replaces {@code membership.join} and
- * {@code membership.encryption.keys}. It does not apply to additional clusters.
+ * Details required to connect to a cluster. A bean of this type, such as one that Spring
+ * Boot creates for a container, replaces {@code membership.join} and {@code
+ * membership.encryption.keys}. It does not apply to additional clusters.
  *
  * @since 0.1.0
  */
@@ -21,8 +21,8 @@ public interface MembershipConnectionDetails extends ConnectionDetails {
 
 	/**
 	 * Returns the encryption keys of the cluster.
-	 * @return the keys in Base64, the primary one first; empty for a cluster that talks
-	 * in plaintext
+	 * @return the keys in Base64, the primary one first; empty for a cluster without
+	 * encryption
 	 */
 	default List<String> getEncryptionKeys() {
 		return List.of();

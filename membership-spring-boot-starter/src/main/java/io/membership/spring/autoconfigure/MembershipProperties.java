@@ -35,53 +35,52 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param enabled Whether this application becomes a member of a cluster. Set it to false
  * where the application runs alone; beans must then not require the cluster.
- * @param protocol Protocol to speak, the same in the whole cluster. Serf's has tags, user
- * events, queries and key management, and understands serf agents. Choose memberlist for
- * a cluster with Go programs that use memberlist without Serf, or for delegates of your
- * own.
+ * @param protocol Protocol to speak, the same in the whole cluster. Serf adds tags, user
+ * events, queries and key management, and interoperates with serf agents. Choose
+ * memberlist for a cluster with Go programs that use memberlist without Serf, or to use
+ * custom delegates.
  * @param profile Preset for all properties that you do not set. Choose wan if members are
  * far from each other: it sends less and tolerates delays, but takes longer to detect
  * failures. Choose local if all members are on one machine.
  * @param nodeName Name of this member, unique in the cluster and the same after a
- * restart. Derived from the name of the application, the name of the host and the port
- * unless set. Set it where host names change but the identity should not.
+ * restart. Defaults to a name derived from the application name, host name and port. Set
+ * it where host names change but the identity should not.
  * @param clusterName Label of the cluster; members refuse traffic with another label. Set
  * it wherever several clusters could reach each other, so that reused addresses never
  * merge two of them. It is not a secret.
- * @param bindAddress Address or host name to bind UDP and TCP to. All addresses of this
- * machine, of both families, unless set. Set it to keep the port away from other
- * networks.
+ * @param bindAddress Address or host name to bind UDP and TCP to. Defaults to all IPv4
+ * and IPv6 addresses. Set it to keep the port away from other networks.
  * @param bindInterface Network interface to bind UDP and TCP to, such as eth0: its first
  * IPv4 address, or else its first IPv6 address. Set it where the interface is known but
- * its address is not. If bind-address is set too, and is no wildcard, it must be an
+ * its address is not. If bind-address is set too, and is not a wildcard, it must be an
  * address of the interface.
  * @param bindPort Port to bind UDP and TCP to. 0 picks a free port, for tests and for
  * several members on one machine; such a member cannot be a fixed seed.
  * @param advertiseAddress Address or host name that other members use to reach this one.
- * The bind address unless set. If that is a wildcard, the environment variable POD_IP, or
- * the address of the interface that leads to a seed, or else of the default route. Set it
- * behind NAT.
+ * Defaults to the bind address or, if that is a wildcard, to the POD_IP environment
+ * variable, the address of the interface that routes to a seed, or that of the default
+ * route. Set it behind NAT.
  * @param advertisePort Port that other members use to reach this one. 0 means the bound
  * port. Set it where NAT or a container maps the port.
  * @param join Comma-separated list of addresses to join, as host, host:port, [v6]:port or
- * name/host:port. Without a port it is that of bind-port, or 7946 if that is 0. Two or
- * three members that are usually up are enough. The member resolves host names to all
- * their addresses, again at each attempt.
- * @param waitForJoin Longest time that the startup waits for another member before the
- * application goes on alone. Raise it if the application must not serve without knowing
+ * name/host:port. The port defaults to bind-port, or to 7946 if that is 0. Two or three
+ * members that are usually up are enough. The member resolves host names to all their
+ * addresses on every attempt.
+ * @param waitForJoin Maximum time that startup waits for another member before the
+ * application continues alone. Raise it if the application must not serve without knowing
  * the others; the first member of a cluster then starts that much later. Zero does not
  * wait.
- * @param failFast Whether the start fails if no other member was reached within
- * wait-for-join, instead of going on alone. Set it to true where the platform restarts a
- * failed application, and not on the first member of a cluster.
- * @param start Conditions for the start of the application.
+ * @param failFast Whether startup fails if no other member was reached within
+ * wait-for-join, instead of continuing alone. Set it to true where the platform restarts
+ * a failed application, and not on the first member of a cluster.
+ * @param start Conditions for application startup.
  * @param tags Map of tags that other members see, such as a role or a version, up to 512
  * bytes when encoded. Requires Serf's protocol.
  * @param metadata Text that other members see, up to 512 bytes in UTF-8. Requires
  * memberlist's protocol; Serf's has tags.
  * @param coordinates Whether the member keeps network coordinates, from which it
- * estimates the round-trip time between any two members. They make acks some bytes
- * larger. Requires Serf's protocol.
+ * estimates the round-trip time between any two members. They add a few bytes to each
+ * ack. Requires Serf's protocol.
  * @param seeds Ways to find members to join, besides the list of addresses.
  * @param encryption Encryption of everything that the member sends.
  * @param ssl TLS between members.
@@ -90,12 +89,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param suspicion Time that a suspected member has to refute before it counts as failed.
  * @param pushPull Exchange of the full state with a random member, which repairs what
  * gossip missed.
- * @param transport Packets and streams: time-outs, accepted addresses and limits.
+ * @param transport Packets and streams: timeouts, accepted addresses and limits.
  * @param members Retention and reconnection of members that failed or left.
  * @param limits Limits for data from other nodes.
  * @param events User events, and how events reach the listeners.
- * @param queries Limits and time-outs of queries.
- * @param leave Departure from the cluster.
+ * @param queries Limits and timeouts of queries.
+ * @param leave Leaving the cluster.
  * @param versions Protocol versions that the member speaks. Change them only for a
  * cluster with old members.
  * @param snapshot Snapshot file for rejoining after a restart.
@@ -103,8 +102,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * it.
  * @param metrics Meters of the member.
  * @param clusters Map of additional clusters that this application is a member of, by
- * name. Each has all the properties of membership itself, and needs an address or port of
- * its own. Requires Serf's protocol.
+ * name. Each has all the properties of membership itself, and needs a separate address or
+ * port. Requires Serf's protocol.
  * @since 0.1.0
  */
 @ConfigurationProperties("membership")
@@ -166,9 +165,9 @@ public record MembershipProperties(@DefaultValue("true") boolean enabled, @Defau
 
 		/** For a local network. */
 		LAN,
-		/** For the internet: slower and more patient. */
+		/** For the internet: less traffic and longer timeouts. */
 		WAN,
-		/** For members on one machine: quicker. */
+		/** For members on one machine: faster failure detection. */
 		LOCAL
 
 	}

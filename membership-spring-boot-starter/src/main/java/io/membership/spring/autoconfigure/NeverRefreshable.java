@@ -10,7 +10,7 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.util.ClassUtils;
 
 /**
- * The classes that a refresh by Spring Cloud leaves alone. Immutable properties must be
+ * The classes that are excluded from Spring Cloud's refresh. Immutable properties must be
  * among them, or Spring Cloud logs a stack trace for each.
  */
 @Internal

@@ -50,8 +50,8 @@ final class NodeName {
 	}
 
 	/**
-	 * Tells the log once if the member and its service have names that any other
-	 * application without a name has, too.
+	 * Logs once if the member and its service use the default names, which all unnamed
+	 * applications share.
 	 * @param name name of the member
 	 * @param configured the configured name, if there is one
 	 */

@@ -10,9 +10,9 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Binds the protocol as {@link MembershipProperties} does, so that both understand the
- * same texts. A comparison of texts would leave out the member for {@code "serf "}, as it
- * easily gets into a file of properties.
+ * Binds the protocol as {@link MembershipProperties} does, so that both accept the same
+ * values. A plain string comparison would disable the member for {@code "serf "}, and
+ * trailing spaces are common in properties files.
  */
 final class OnProtocolCondition extends SpringBootCondition {
 

@@ -4,7 +4,7 @@ import io.membership.ConfigException;
 
 import org.springframework.util.unit.DataSize;
 
-/** Converts sizes of things that fit into a packet. */
+/** Converts size properties that must fit into a packet. */
 final class PacketSizes {
 
 	private PacketSizes() {

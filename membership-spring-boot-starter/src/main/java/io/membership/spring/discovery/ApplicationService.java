@@ -16,7 +16,7 @@ import org.springframework.context.ApplicationListener;
 
 /**
  * This application as a service: the configured settings, and the ports and readiness
- * that are known only at run time. Thread-safe.
+ * that are known only at runtime. Thread-safe.
  */
 public final class ApplicationService
 		implements ApplicationListener<AvailabilityChangeEvent<?>>, AopInfrastructureBean {

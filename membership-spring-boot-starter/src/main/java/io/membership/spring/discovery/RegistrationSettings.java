@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param address host name or IP address; empty for that of the member
  * @param port its port; 0 for that of the web server
  * @param secure whether callers must use HTTPS
- * @param tags words that distinguish instances
- * @param metadata further attributes by name
+ * @param tags labels that distinguish instances
+ * @param metadata additional attributes by name
  * @param followReadiness whether it is critical while the application does not accept
  * traffic; otherwise it is passing from the start
  * @param deregisterDelay how long the web server still accepts requests after the other

@@ -23,7 +23,7 @@ public final class ServiceDiscoveryLifecycle extends MembershipLifecycle {
 
 	private final Function<ServiceCatalog, Subscription> events;
 
-	/** Continues over a restart. */
+	/** Survives a restart. */
 	private @Nullable Subscription subscription;
 
 	private volatile boolean running;

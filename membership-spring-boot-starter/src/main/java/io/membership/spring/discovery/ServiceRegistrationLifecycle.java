@@ -64,7 +64,7 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 	 * @param service the service to register
 	 * @param registrar registers and deregisters it
 	 * @param services notified when the health of the application changes
-	 * @param memberlist tells whether there are other members
+	 * @param memberlist indicates whether there are other members
 	 */
 	public ServiceRegistrationLifecycle(ApplicationService service, ServiceRegistrar registrar, LocalServices services,
 			Memberlist memberlist) {

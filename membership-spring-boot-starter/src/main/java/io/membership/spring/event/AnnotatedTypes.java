@@ -12,7 +12,7 @@ import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Tells whether a type or one of its supertypes declares a method with certain
+ * Determines whether a type or one of its supertypes declares a method with certain
  * annotations. Few beans do, and this costs far less than Spring's search, which looks
  * through all supertypes for each method. Thread-safe.
  */

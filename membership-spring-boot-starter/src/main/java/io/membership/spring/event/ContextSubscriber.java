@@ -18,9 +18,9 @@ import org.springframework.core.Ordered;
 /**
  * Ties subscriptions to the lifecycle of the application context. They start paused and
  * resume after the other listeners of {@link ContextRefreshedEvent} have run, so the
- * application is ready for its first event, and a slow listener does not delay the start.
- * They end when the context begins to close. Meanwhile the member collects events within
- * the limits of its mailboxes; this class needs no queue.
+ * application is ready for its first event, and a slow listener does not delay startup.
+ * They end when the context begins to close. Until they resume, the member buffers events
+ * in its mailboxes, so this class needs no queue.
  */
 @Internal
 public abstract class ContextSubscriber
@@ -46,8 +46,8 @@ public abstract class ContextSubscriber
 	}
 
 	/**
-	 * Adds a subscription. It resumes at once if the context is ready, and ends at once
-	 * if the context has begun to close.
+	 * Adds a subscription. It resumes immediately if the context is ready, and ends
+	 * immediately if the context has begun to close.
 	 * @param paused the subscription, which must be paused
 	 * @return the subscription, so the caller can end it earlier
 	 */
@@ -63,7 +63,7 @@ public abstract class ContextSubscriber
 		return paused;
 	}
 
-	/** Runs a handler of a query, beside other handlers. */
+	/** Runs a query handler concurrently with other handlers. */
 	final void onQueryThread(Runnable handler) {
 		this.queryThreads.run(handler);
 	}

@@ -10,10 +10,9 @@ import io.membership.spring.LocalNode;
 import org.springframework.context.ApplicationEvent;
 
 /**
- * Base class of the conclusions that the local member draws from what it sees of its
- * cluster. Each member draws its own, so the parts of a split cluster publish different
- * ones. Published in order, to one listener at a time, beside each
- * {@link MembershipEvent}.
+ * Base class for events that the local member derives from its view of the cluster. The
+ * two sides of a partition therefore publish different events. Published in order and
+ * sequentially, but concurrently with {@link MembershipEvent}s.
  *
  * @since 0.1.0
  */

@@ -26,10 +26,10 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Calls the methods annotated with {@link OnUserEvent}, {@link OnQuery} and
- * {@link io.membership.spring.OnServiceChange}. Finds and checks them after all
- * singletons have been created. User events are handled one at a time and in order,
- * queries beside them and beside each other, so that a method can ask queries.
+ * Calls the methods annotated with {@link OnUserEvent}, {@link OnQuery} and {@link
+ * io.membership.spring.OnServiceChange}. Finds and checks them after all singletons have
+ * been created. User events are handled sequentially and in order, and queries
+ * concurrently, so that a method can send queries.
  */
 @Internal
 public final class HandlerMethodDispatcher extends ContextSubscriber implements SmartInitializingSingleton {
@@ -109,7 +109,8 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 			AtomicInteger left = new AtomicInteger(handlers.size());
 			Runnable oneFailed = () -> {
 				if (left.decrementAndGet() == 0) {
-					// the sender need not wait; what went wrong is not for other members
+					// the sender need not wait, and the cause is not disclosed to other
+					// members
 					query.refuse("its handler has failed");
 				}
 			};

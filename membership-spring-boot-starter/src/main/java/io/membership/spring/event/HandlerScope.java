@@ -7,8 +7,8 @@ import io.membership.spring.lifecycle.ClusterScope;
 import org.slf4j.MDC;
 
 /**
- * Shows in the log lines of a handler for which cluster and member it runs. Meanwhile the
- * logging context (MDC) has the entries {@value ClusterScope#KEY} and {@value #MEMBER}.
+ * Adds the cluster and member to a handler's log lines, through the MDC entries {@value
+ * ClusterScope#KEY} and {@value #MEMBER}.
  *
  * @param cluster name of the cluster within the application
  * @param member name of the local member

@@ -17,7 +17,7 @@ public final class InvalidHandlerMethodException extends RuntimeException {
 	}
 
 	/**
-	 * Returns the remedy.
+	 * Returns how to fix the problem.
 	 * @return a sentence
 	 */
 	public String action() {

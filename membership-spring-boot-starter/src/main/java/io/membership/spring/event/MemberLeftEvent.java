@@ -5,7 +5,7 @@ import io.membership.spring.LocalNode;
 
 /**
  * Published when a member has announced its leave and is gone. With Serf's protocol, also
- * when an operator has declared a failed member left.
+ * when an operator has forced a failed member to leave.
  *
  * @since 0.1.0
  */

@@ -4,7 +4,7 @@ import io.membership.ClusterMember;
 import io.membership.spring.LocalNode;
 
 /**
- * Published when a failed or left member has been forgotten, after its time-out or
+ * Published when a failed or left member has been removed, after its retention period or
  * because an operator pruned it. Only with Serf's protocol.
  *
  * @since 0.1.0

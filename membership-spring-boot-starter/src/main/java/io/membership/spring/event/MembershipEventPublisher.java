@@ -22,18 +22,16 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
- * Publishes the events of the application's clusters as application events:
- * {@link MembershipEvent}, {@link UserEvent}, {@link QueryEvent} and
- * {@link NameConflictEvent}; with memberlist's protocol {@link MembershipEvent} and
- * {@link UserMessageEvent}; with either a {@link CoordinationApplicationEvent}. Those of
- * all clusters except the primary one are wrapped in a {@link NamedClusterEvent}. Events
- * that arrive before the {@linkplain ContextRefreshedEvent context is refreshed} are
- * published afterwards.
+ * Publishes the events of the application's clusters as application events: {@link
+ * MembershipEvent}, {@link UserEvent}, {@link QueryEvent} and {@link NameConflictEvent};
+ * with memberlist's protocol {@link MembershipEvent} and {@link UserMessageEvent}; with
+ * either a {@link CoordinationApplicationEvent}. Those of all clusters except the primary
+ * one are wrapped in a {@link NamedClusterEvent}. Events that arrive before the
+ * {@linkplain ContextRefreshedEvent context is refreshed} are published afterward.
  * <p>
- * The changes of the members of one cluster are published in order, one at a time. The
- * same holds for its user events. Queries are published beside them and beside each
- * other, so that a listener of any event can ask queries. An exception of a listener is
- * logged and counted, and affects no other event.
+ * A cluster's membership changes are published sequentially and in order, as are its user
+ * events. Queries are published concurrently, so that any listener can send queries. An
+ * exception from a listener is logged and counted, and affects no other event.
  */
 @Internal
 public final class MembershipEventPublisher extends ContextSubscriber implements SmartInitializingSingleton {

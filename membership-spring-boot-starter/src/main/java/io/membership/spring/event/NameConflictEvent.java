@@ -59,7 +59,7 @@ public final class NameConflictEvent extends ClusterApplicationEvent {
 	}
 
 	/**
-	 * Returns whether this member has lost the vote. It then takes no part in the cluster
+	 * Returns whether this member has lost the vote. It then stays out of the cluster
 	 * until the other node is gone. The application keeps running.
 	 * @return whether it lost
 	 */

@@ -9,14 +9,10 @@ import org.springframework.core.ResolvableTypeProvider;
 
 /**
  * Published for each event of a cluster under {@code membership.clusters}, so that a
- * listener of the event itself hears only the primary cluster. To hear the others, a
- * method annotated with {@link EventListener} takes this event:
- *
- * <pre class="code">
- * &#64;EventListener
- * void failed(NamedClusterEvent&lt;MemberFailedEvent&gt; event)
- * </pre>
- *
+ * listener for the plain event receives only those of the primary cluster. To receive the
+ * others, use this type in an {@link EventListener} method:
+ * <pre class="code"> &#64;EventListener void
+ * failed(NamedClusterEvent&lt;MemberFailedEvent&gt; event) </pre>
  * A condition such as {@code event.clusterName == 'wan'} selects one of them.
  *
  * @param <E> type of the event

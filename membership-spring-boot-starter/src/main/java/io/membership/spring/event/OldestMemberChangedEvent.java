@@ -7,8 +7,8 @@ import io.membership.coordination.CoordinationEvent;
 import io.membership.spring.LocalNode;
 
 /**
- * Published when another member is the oldest one that the local member sees, and at the
- * start. Two halves of a split cluster have two oldest members.
+ * Published at startup and whenever the oldest member changes. Each side of a partition
+ * has a different oldest member.
  *
  * @since 0.1.0
  */
@@ -22,7 +22,7 @@ public final class OldestMemberChangedEvent extends CoordinationApplicationEvent
 	}
 
 	/**
-	 * Returns the oldest member until now.
+	 * Returns the previous oldest member.
 	 * @return the member; empty at the start
 	 */
 	public Optional<ClusterMember> getPrevious() {

@@ -28,8 +28,8 @@ import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
- * Guards methods that are annotated with {@link OnOwner}, by a proxy of their bean. The
- * proxy is there before Spring looks for scheduled methods.
+ * Proxies beans to guard methods annotated with {@link OnOwner}. The proxy is created
+ * before Spring looks for scheduled methods.
  */
 @Internal
 public final class OwnerMethodPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
@@ -76,7 +76,7 @@ public final class OwnerMethodPostProcessor extends AbstractBeanFactoryAwareAdvi
 		return eligible;
 	}
 
-	/** A member can be asked only when all beans are there. */
+	/** The members are available only once all singletons exist. */
 	private void found(Method method) {
 		check(method);
 		this.found.add(method);
@@ -85,7 +85,7 @@ public final class OwnerMethodPostProcessor extends AbstractBeanFactoryAwareAdvi
 		}
 	}
 
-	/** Offers the local members for the work before they start. */
+	/** Registers the local members as candidates before they start. */
 	@Override
 	public void afterSingletonsInstantiated() {
 		this.complete = true;

@@ -9,8 +9,7 @@ import io.membership.coordination.Owners;
 import io.membership.spring.LocalNode;
 
 /**
- * Published when a key that the application {@linkplain Owners#watch watches} has another
- * owner.
+ * Published when the owner of a {@linkplain Owners#watch watched} key changes.
  *
  * @since 0.1.0
  */
@@ -40,9 +39,9 @@ public final class OwnershipChangedEvent extends CoordinationApplicationEvent {
 	}
 
 	/**
-	 * Returns the owner until now.
-	 * @return the member; empty if there was none, and in the first event after
-	 * {@link Owners#watch}
+	 * Returns the previous owner.
+	 * @return the member; empty if there was none, and in the first event after {@link
+	 * Owners#watch}
 	 */
 	public Optional<ClusterMember> getPrevious() {
 		return this.change.previous();

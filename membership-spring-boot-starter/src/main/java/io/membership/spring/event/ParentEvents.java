@@ -11,10 +11,9 @@ import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.support.AbstractApplicationContext;
 
 /**
- * Passes the events of a member on to the listeners of a child context. The member
- * belongs to the parent context and publishes its events there; Spring passes events only
- * from a child to its parent. The listeners of the child hear them from the end of its
- * refresh until it begins to close.
+ * Forwards a member's events to the listeners of a child context, because the member
+ * belongs to the parent and Spring propagates events only from child to parent. The child
+ * receives them from the end of its refresh until it starts closing.
  */
 @Internal
 public final class ParentEvents extends ContextSubscriber {
@@ -32,7 +31,7 @@ public final class ParentEvents extends ContextSubscriber {
 	}
 
 	/**
-	 * Comes last in the parent, so that a failed listener of the child harms no other.
+	 * Runs last in the parent, so that a failing listener in the child affects no other.
 	 */
 	private record Forwarding(ConfigurableApplicationContext context,
 			ConfigurableApplicationContext parent) implements ApplicationListener<ApplicationEvent>, Subscription {

@@ -100,7 +100,7 @@ public final class QueryEvent extends ClusterApplicationEvent {
 		return respond(answer.getBytes(StandardCharsets.UTF_8));
 	}
 
-	/** The span in which the sender asks, if that is known. */
+	/** The sender's trace context, if any. */
 	@Nullable String traceParent() {
 		return this.query.traceParent().orElse(null);
 	}

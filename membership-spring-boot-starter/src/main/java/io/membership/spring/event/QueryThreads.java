@@ -5,9 +5,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 
 /**
- * Runs the application's handlers of queries, several at the same time: a handler may ask
- * a query whose answer depends on another handler of the same member. While all threads
- * are busy the caller waits, and further queries wait in its mailbox.
+ * Runs the application's query handlers concurrently, because a handler may send a query
+ * whose answer depends on another handler of the same member. While all threads are busy,
+ * the caller blocks and new queries wait in its mailbox.
  */
 final class QueryThreads {
 

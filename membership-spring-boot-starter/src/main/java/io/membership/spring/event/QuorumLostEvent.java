@@ -4,8 +4,8 @@ import io.membership.coordination.QuorumStatus;
 import io.membership.spring.LocalNode;
 
 /**
- * Published when the local member does not see enough of its cluster any more, or has
- * begun to leave. Stop work that only one part of a split cluster may do.
+ * Published when the local member no longer sees enough of its cluster, or has begun to
+ * leave. Stop work that only one part of a split cluster may do.
  *
  * @since 0.1.0
  */

@@ -9,7 +9,7 @@ import org.springframework.context.ApplicationEventPublisher;
 
 /**
  * Publishes changes of the catalog as {@link ServiceEvent}s. Events that arrive before
- * the context is refreshed are published afterwards.
+ * the context is refreshed are published afterward.
  */
 @Internal
 public final class ServiceEventPublisher extends ContextSubscriber {

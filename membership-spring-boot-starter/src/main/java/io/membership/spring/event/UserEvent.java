@@ -69,7 +69,7 @@ public final class UserEvent extends ClusterApplicationEvent {
 		return this.event.coalesce();
 	}
 
-	/** The span in which the sender has published it, if that is known. */
+	/** The sender's trace context, if any. */
 	@Nullable String traceParent() {
 		return this.event.traceParent();
 	}

@@ -5,8 +5,8 @@ import java.util.concurrent.Executor;
 import org.slf4j.MDC;
 
 /**
- * Shows in log lines and thread dumps for which of the application's clusters a thread
- * works. Meanwhile the thread is called {@code membership-<cluster>}, and the logging
+ * Identifies, in log lines and thread dumps, the cluster that a thread is working for.
+ * Within the scope, the thread is named {@code membership-<cluster>}, and the logging
  * context (MDC) has the entry {@value #KEY}.
  *
  * @param cluster name of the cluster within the application

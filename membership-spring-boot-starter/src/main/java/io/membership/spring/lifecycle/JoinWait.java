@@ -10,9 +10,8 @@ import java.util.concurrent.TimeUnit;
 import io.membership.spring.LocalNode;
 
 /**
- * Waits for other members. The caller waits without a time limit of its own, because
- * Spring's shutdown interrupts a start only in {@link Thread.State#WAITING}; a timer ends
- * the wait.
+ * Waits for other members. The caller waits without a timeout, because Spring's shutdown
+ * interrupts startup only in {@link Thread.State#WAITING}; a timer ends the wait instead.
  */
 final class JoinWait {
 
@@ -28,7 +27,7 @@ final class JoinWait {
 	}
 
 	/**
-	 * Waits. Looks at the members rather than at events: those are held back until later.
+	 * Waits by polling the members, because events are still being buffered.
 	 * @param limit the longest time to wait
 	 * @return whether there are enough members
 	 * @throws InterruptedException if the application stops meanwhile

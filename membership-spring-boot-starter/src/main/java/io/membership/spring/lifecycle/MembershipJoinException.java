@@ -7,7 +7,8 @@ import java.util.stream.Collectors;
 import io.membership.gossip.Diagnosis;
 
 /**
- * Thrown if the start must not go on alone, or was interrupted while it waited to join.
+ * Thrown if startup requires other members but reached too few, or was interrupted while
+ * waiting for them.
  */
 public final class MembershipJoinException extends RuntimeException {
 

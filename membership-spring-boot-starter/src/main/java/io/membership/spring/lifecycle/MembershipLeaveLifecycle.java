@@ -18,9 +18,9 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
  * members stop sending new work while the web server completes its requests. The member
  * answers probes until {@link MembershipTransportLifecycle} stops it.
  * <p>
- * If the JVM shuts down while the application still starts, the member leaves at once.
- * Spring stops an application only when its start has ended; if that takes too long, the
- * process is killed, and the others would see a failure.
+ * If the JVM shuts down during startup, the member leaves immediately. Spring stops an
+ * application only after startup has completed; if that takes too long, the process is
+ * killed, and the others would see a failure.
  */
 public final class MembershipLeaveLifecycle extends MembershipLifecycle
 		implements SmartInitializingSingleton, DisposableBean {
@@ -28,7 +28,7 @@ public final class MembershipLeaveLifecycle extends MembershipLifecycle
 	/** The highest phase stops first. */
 	public static final int PHASE = DEFAULT_PHASE;
 
-	/** Additional limit, in case the core does not keep the time-out. */
+	/** Extra margin, in case the core does not honor the timeout. */
 	private static final Duration GRACE = Duration.ofMillis(500);
 
 	private static final Logger logger = LoggerFactory.getLogger(MembershipLeaveLifecycle.class);

@@ -28,7 +28,7 @@ public abstract class MembershipLifecycle implements SmartLifecycle, AopInfrastr
 	}
 
 	/**
-	 * Starts to stop.
+	 * Initiates the stop.
 	 * @return completes, normally or exceptionally, when the next phase may stop; must
 	 * complete, because the shutdown of the application waits for it
 	 */
@@ -42,7 +42,7 @@ public abstract class MembershipLifecycle implements SmartLifecycle, AopInfrastr
 		logger.warn("{} did not stop cleanly", getClass().getSimpleName(), failure);
 	}
 
-	/** Starts to stop; the future completes normally in any case. */
+	/** Initiates the stop; the future always completes normally. */
 	final CompletableFuture<?> endInAnyCase() {
 		CompletableFuture<?> end;
 		try {

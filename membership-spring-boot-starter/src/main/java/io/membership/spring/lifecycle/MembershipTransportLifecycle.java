@@ -62,8 +62,8 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	 * @throws MembershipStartException if the address or port cannot be bound
 	 * @throws ConfigException if a file that the member needs cannot be read, or a
 	 * library is missing
-	 * @throws MembershipJoinException if no other member was reached in time and the
-	 * start must not go on alone, or if the wait was interrupted
+	 * @throws MembershipJoinException if no other member was reached in time and
+	 * fail-fast is enabled, or if the wait was interrupted
 	 */
 	@Override
 	public void start() {

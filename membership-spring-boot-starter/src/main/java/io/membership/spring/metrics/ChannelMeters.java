@@ -12,7 +12,7 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 
 /**
  * Binds the meters of {@link ClusterMeter} about the channels of the application, for
- * each channel when it is first opened. The catalog of services has meters of its own.
+ * each channel when it is first opened. The service catalog has separate meters.
  */
 public final class ChannelMeters implements MeterBinder, AopInfrastructureBean {
 

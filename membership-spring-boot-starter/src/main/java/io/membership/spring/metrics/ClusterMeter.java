@@ -74,17 +74,17 @@ public enum ClusterMeter implements MeterDefinition {
 					+ "or overtaken by the verdict of another member.",
 			MeterTag.of("outcome", "started", "refuted", "expired", "overtaken")),
 
-	/** Accusations against this member that it refuted. */
+	/** Suspicions about this member that it refuted. */
 	REFUTATIONS("membership.refutations", Meter.Type.COUNTER, "refutations",
-			"Accusations against this member that it refuted."),
+			"Suspicions about this member that it refuted."),
 
-	/** Accusations held back. */
+	/** Suppressed suspicions. */
 	ACCUSATIONS_SUPPRESSED("membership.accusations.suppressed", Meter.Type.COUNTER, null,
-			"Accusations that this member held back because it was itself unwell."),
+			"Suspicions that this member suppressed because it was unhealthy itself."),
 
-	/** Times this member stopped accusing others. */
+	/** Times that this member suspended its suspicions. */
 	ACCUSATION_BRAKES("membership.accusations.brakes", Meter.Type.COUNTER, "brakes",
-			"Times this member stopped accusing others, because too many did not answer it."),
+			"Times that this member stopped suspecting peers because too many were unresponsive."),
 
 	/** UDP packets. */
 	PACKETS("membership.packets", Meter.Type.COUNTER, "packets", "UDP packets received and sent.",
@@ -151,13 +151,13 @@ public enum ClusterMeter implements MeterDefinition {
 	STALL_MAX("membership.stall.max", Meter.Type.GAUGE, "seconds",
 			"Longest stall of this member's event loop since it started."),
 
-	/** Age of the event loop's latest sign of life. */
+	/** Age of the event loop's latest heartbeat. */
 	HEARTBEAT_AGE("membership.heartbeat.age", Meter.Type.GAUGE, "seconds",
-			"Time since this member's event loop last gave a sign of life."),
+			"Time since the latest heartbeat of this member's event loop."),
 
-	/** Memory used for what other nodes say. */
+	/** Memory used for data received from peers. */
 	MEMORY_USED("membership.memory.used", Meter.Type.GAUGE, "bytes",
-			"Memory that the member spends on what other nodes have told it, estimated."),
+			"Estimated memory used for data received from peers."),
 
 	/** Limit of that memory. */
 	MEMORY_LIMIT("membership.memory.limit", Meter.Type.GAUGE, "bytes",
@@ -171,7 +171,7 @@ public enum ClusterMeter implements MeterDefinition {
 
 	/** Replies to queries of this member. */
 	QUERY_REPLIES("membership.query.replies", Meter.Type.COUNTER, "replies",
-			"Acks and answers received for queries of this member, the first of each and further copies.",
+			"Acks and answers received for queries of this member, counting first copies and duplicates separately.",
 			MeterTag.of("kind", "ack", "response", "duplicate_ack", "duplicate_response")),
 
 	/** Intents to join or leave. */

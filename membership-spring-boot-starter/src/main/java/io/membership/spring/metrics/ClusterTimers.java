@@ -20,7 +20,7 @@ import org.springframework.aop.framework.AopInfrastructureBean;
  */
 public final class ClusterTimers implements GossipObserver, MeterBinder, AopInfrastructureBean {
 
-	/** From a round trip within a rack to the probe time-out across continents. */
+	/** From a round trip within a rack to the probe timeout across continents. */
 	private static final Duration[] ROUND_TRIP_BUCKETS = Stream.of(1, 2, 5, 10, 25, 50, 100, 250, 500, 1000, 3000)
 		.map(Duration::ofMillis)
 		.toArray(Duration[]::new);

@@ -50,8 +50,8 @@ public record MeterRegistrar(MeterRegistry registry, Tags commonTags) {
 	}
 
 	/**
-	 * Registers a timer. Each bucket is a series of its own, so only a timer whose
-	 * quantiles are worth it has a few.
+	 * Registers a timer. Each bucket is a separate time series, so only timers that need
+	 * quantiles have any.
 	 */
 	Timer timer(MeterDefinition meter, Tags tags, Duration... buckets) {
 		return Timer.builder(meter.meterName())

@@ -9,10 +9,10 @@ import io.membership.cluster.PendingQuery;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Surrounds the messages that an application sends and handles. Needs no Micrometer, so
- * that an application without it can send and handle messages too. With an
- * {@code ObservationRegistry} the starter defines a bean that reports to it.
- * Implementations must be thread-safe, and must call what they surround exactly once.
+ * Observes the messages that an application sends and handles. Needs no Micrometer, so
+ * that an application without it can send and handle messages too. With an {@code
+ * ObservationRegistry} the starter defines a bean that reports to it. Implementations
+ * must be thread-safe, and must call the wrapped operation exactly once.
  *
  * @since 0.1.0
  */
@@ -26,8 +26,8 @@ public interface MessageObserver {
 	 * Observes a query until it accepts no more answers.
 	 * @param cluster name of the cluster within the application
 	 * @param name name of the query
-	 * @param send sends the query. Takes the span to send with it, as in W3C's header
-	 * traceparent, or {@code null} for none
+	 * @param send sends the query. Receives the W3C {@code traceparent} to send with it,
+	 * or {@code null} for none
 	 * @return the query
 	 */
 	default PendingQuery query(String cluster, String name, Function<@Nullable String, PendingQuery> send) {
@@ -38,8 +38,8 @@ public interface MessageObserver {
 	 * Observes a user event until it is sent.
 	 * @param cluster name of the cluster within the application
 	 * @param name name of the event
-	 * @param send sends the event. Takes the span to send with it, as in W3C's header
-	 * traceparent, or {@code null} for none
+	 * @param send sends the event. Receives the W3C {@code traceparent} to send with it,
+	 * or {@code null} for none
 	 * @return the result of {@code send}
 	 */
 	default CompletableFuture<@Nullable Void> publish(String cluster, String name,
@@ -59,13 +59,11 @@ public interface MessageObserver {
 
 	/**
 	 * A message for one handler.
-	 *
 	 * @param type the type of the message
 	 * @param cluster name of the cluster within the application
 	 * @param name name that the handler declares, or {@code null} if it takes all names
 	 * @param method the handler, as {@code Class.method}
-	 * @param traceParent the span in which another member sent the message, as in W3C's
-	 * header traceparent, or {@code null} for none
+	 * @param traceParent the sender's W3C {@code traceparent}, or {@code null} for none
 	 */
 	record HandledMessage(ObservedMessageType type, String cluster, @Nullable String name, String method,
 			@Nullable String traceParent) {

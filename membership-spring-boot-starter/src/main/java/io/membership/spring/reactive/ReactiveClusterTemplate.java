@@ -15,7 +15,7 @@ import reactor.core.publisher.FluxSink;
 import org.springframework.aop.framework.AopInfrastructureBean;
 
 /**
- * Asks queries like {@link ClusterTemplate}, and returns the answers as a {@link Flux}.
+ * Sends queries like {@link ClusterTemplate}, and returns the answers as a {@link Flux}.
  * Thread-safe.
  *
  * @since 0.1.0
@@ -33,7 +33,7 @@ public final class ReactiveClusterTemplate implements AopInfrastructureBean {
 	}
 
 	/**
-	 * Sends a query to the whole cluster, this member included.
+	 * Sends a query to the whole cluster, including this member.
 	 * @param name name of the query
 	 * @param payload its payload, {@code null} for none
 	 * @param timeout how long answers are accepted
@@ -47,7 +47,7 @@ public final class ReactiveClusterTemplate implements AopInfrastructureBean {
 	 * Sends a query to the members that the request selects, at each subscription.
 	 * @param request the query and its filters
 	 * @return the answers as they arrive; completes at the deadline, and fails if the
-	 * query is not sent. A cancelled subscription ends the query
+	 * query is not sent. A canceled subscription ends the query
 	 */
 	public Flux<QueryAnswer> query(QueryRequest request) {
 		return Flux.create((sink) -> subscribe(request, sink));

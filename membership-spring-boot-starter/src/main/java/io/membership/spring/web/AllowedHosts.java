@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopInfrastructureBean;
 
 /**
- * The names by which browsers may call this application. A web site can give its own name
- * the address of this application (DNS rebinding); a browser then treats both as one
- * site, so that site's scripts can read pages and send requests. Only the name identifies
- * such a request.
+ * The names by which browsers may call this application. A website can point its own name
+ * at this application's address (DNS rebinding); a browser then treats both as one site,
+ * so that site's scripts can read pages and send requests. Only the name identifies such
+ * a request.
  * <p>
- * Allowed are IP addresses, {@code localhost} and other names without a dot, none of
- * which a web site can have, and the names in {@code membership.web.allowed-hosts}.
+ * IP addresses, {@code localhost} and other names without a dot are always allowed, since
+ * no website can have them, as are the names in {@code membership.web.allowed-hosts}.
  * Immutable.
  */
 @Internal
@@ -38,7 +38,7 @@ public final class AllowedHosts implements AopInfrastructureBean {
 
 	/**
 	 * Creates the list.
-	 * @param names further names, without a port; {@code *.example.com} stands for all
+	 * @param names additional names, without a port; {@code *.example.com} stands for all
 	 * names below that domain, and {@code *} for any name
 	 */
 	public AllowedHosts(List<String> names) {
@@ -74,8 +74,8 @@ public final class AllowedHosts implements AopInfrastructureBean {
 
 	/**
 	 * Finds a name of a request that is not allowed: in the header {@code Host}, and in
-	 * those in which a reverse proxy tells the name that it was called by. A request must
-	 * not pass because one of them is harmless.
+	 * the forwarding headers of a reverse proxy. A request must not pass because one of
+	 * them is harmless.
 	 * @param headers returns the values of a header, none if the request does not have it
 	 * @param server the name that the server has found in the request
 	 * @return the first such name, untrusted text, or {@code null} if all are allowed. A

@@ -17,8 +17,7 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 
 /**
- * Does in a reactive application what {@link AllowedHostsFilter} does in a servlet
- * application.
+ * The reactive equivalent of {@link AllowedHostsFilter}.
  */
 @Internal
 public final class AllowedHostsWebFilter implements WebFilter, Ordered, AopInfrastructureBean {

@@ -1,5 +1,6 @@
 /**
- * Protects web pages and endpoints that need no authentication from other web sites.
+ * Protects web pages and endpoints that have no authentication from requests by other
+ * websites.
  */
 @Internal
 @NullMarked

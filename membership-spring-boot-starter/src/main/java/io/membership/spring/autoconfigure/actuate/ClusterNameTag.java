@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * Decides on the tag {@code cluster} of the meters. All meters have it if the application
- * is a member of several clusters, because the tags of equal meters must have equal keys.
+ * Determines the {@code cluster} tag of the meters. All meters have it if the application
+ * is a member of several clusters, because meters with the same name must have the same
+ * tag keys.
  */
 @Internal
 public final class ClusterNameTag {

@@ -32,7 +32,7 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnSingleCandidate(LocalNodes.class)
 public final class MembershipHealthContributorAutoConfiguration {
 
-	/** With several clusters, each is a component of its own, as for data sources. */
+	/** With several clusters, each is a separate component, as with data sources. */
 	@Bean
 	@ConditionalOnMissingBean(name = { "clusterHealthIndicator", "clusterHealthContributor" })
 	HealthContributor clusterHealthIndicator(ClusterRuntimes runtimes) {

@@ -12,8 +12,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.web.servlet.HandlerExceptionResolver;
 
 /**
- * Configuration of the web server that has the endpoints, which may have a port and a
- * context of its own.
+ * Configuration of the management web server, which may have a separate port and context.
  */
 @Internal
 @ManagementContextConfiguration(proxyBeanMethods = false)

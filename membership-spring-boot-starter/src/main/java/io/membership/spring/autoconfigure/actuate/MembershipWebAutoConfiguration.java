@@ -23,8 +23,8 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.server.WebFilter;
 
 /**
- * Auto-configuration of the check that browsers call the application by a name of its
- * own.
+ * Auto-configuration of the check of the Host header, which protects against DNS
+ * rebinding.
  *
  * @since 0.1.0
  */

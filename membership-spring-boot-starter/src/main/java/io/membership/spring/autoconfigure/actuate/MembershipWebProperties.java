@@ -9,12 +9,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The {@code membership.web.*} properties: web requests.
  *
  * @param allowedHosts Comma-separated list of host names by which browsers may call this
- * application. Requests to another name that change the cluster are refused, unless they
- * are authenticated: a web site could have sent them through the browser of an operator.
- * *.example.com stands for all names below that domain, and * for any name.
- * @param checkAllRequests Whether every request to another name is refused, and not only
- * those that change the cluster. For applications whose pages show something that is not
- * public and need no authentication, as on the machine of a developer.
+ * application. Requests to another name that change the cluster are rejected unless they
+ * are authenticated, because a website could have sent them through an operator's
+ * browser. *.example.com matches all subdomains, and * matches any name.
+ * @param checkAllRequests Whether to reject all requests to other host names, not only
+ * those that change the cluster. Use it for applications that show private data without
+ * authentication, for example on a developer's machine.
  * @since 0.1.0
  */
 @ConfigurationProperties("membership.web")

@@ -26,7 +26,10 @@ final class MembershipContainerConnectionDetailsFactory
 		return new Details(source);
 	}
 
-	/** Asks the container only when the member is configured: then it runs. */
+	/**
+	 * Queries the container only when the member is configured, by which time it is
+	 * running.
+	 */
 	private static final class Details extends ContainerConnectionDetails<Container<?>>
 			implements MembershipConnectionDetails {
 

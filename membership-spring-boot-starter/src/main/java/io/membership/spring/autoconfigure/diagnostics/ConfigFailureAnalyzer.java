@@ -14,8 +14,8 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.env.Environment;
 
 /**
- * Reports the invalid property, where it is set, the reason and the remedy. The value is
- * not shown, as it may be a secret; the reason quotes it where it is none.
+ * Reports the invalid property, where it is set, the reason and how to fix it. The value
+ * is not shown because it may be a secret; the reason quotes it where that is safe.
  */
 final class ConfigFailureAnalyzer extends AbstractFailureAnalyzer<ConfigException> {
 

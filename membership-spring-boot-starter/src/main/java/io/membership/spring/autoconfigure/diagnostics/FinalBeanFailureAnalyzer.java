@@ -10,8 +10,8 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /**
- * Explains an aspect of the application that applies to a class of the member, too. These
- * are final, and Spring Boot creates proxies as subclasses.
+ * Analyzes failures caused by an application aspect that also matches one of the
+ * starter's classes, which are final and cannot be subclassed for a proxy.
  */
 final class FinalBeanFailureAnalyzer extends AbstractFailureAnalyzer<AopConfigException> {
 

@@ -5,7 +5,7 @@ import io.membership.spring.lifecycle.MembershipJoinException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Explains a start that did not go on without other members. */
+/** Analyzes a startup failure caused by not reaching other members. */
 final class MembershipJoinFailureAnalyzer extends AbstractFailureAnalyzer<MembershipJoinException> {
 
 	@Override

@@ -7,7 +7,7 @@ import io.membership.spring.lifecycle.MembershipStartException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Reports the remedy if the address or port cannot be bound. */
+/** Analyzes a failure to bind the address or port. */
 final class MembershipStartFailureAnalyzer extends AbstractFailureAnalyzer<MembershipStartException> {
 
 	@Override

@@ -25,8 +25,8 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
 /**
- * Names the property that leaves out a bean of the starter, before Boot's own analysis
- * advises to define such a bean.
+ * Names the property that disables a starter bean. Runs before Spring Boot's analyzer,
+ * which would suggest defining the bean.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class MissingBeanFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException> {

@@ -5,8 +5,8 @@ import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Stops an application on a version of Spring Boot that is too old, before it fails with
- * a class that is missing. Uses only classes that Spring Boot 3 has too.
+ * Fails fast on an unsupported Spring Boot version, before a missing class causes a less
+ * helpful error. Uses only classes that also exist in Spring Boot 3.
  */
 final class SpringBootVersionVerifier implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 

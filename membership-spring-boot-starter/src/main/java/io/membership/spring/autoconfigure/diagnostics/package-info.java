@@ -1,4 +1,4 @@
-/** Failure analyzers that tell which property or bean to change after a failed start. */
+/** Failure analyzers that name the property or bean to change after a failed startup. */
 @NullMarked
 package io.membership.spring.autoconfigure.diagnostics;
 

@@ -3,9 +3,9 @@ package io.membership.spring.autoconfigure.discovery;
 import io.membership.catalog.CatalogConfig;
 
 /**
- * Changes the settings of service discovery after the properties have been applied, for
- * example limits, or further catalogs to keep in sync. Beans of this type are called in
- * their order.
+ * Callback for customizing the service discovery settings after the properties have been
+ * applied, for example limits, or additional catalogs to keep in sync. Beans of this type
+ * are applied in order.
  *
  * @since 0.1.0
  */

@@ -75,7 +75,7 @@ final class CatalogConfigMapper {
 			}
 		}
 		catch (IllegalArgumentException ex) {
-			// reported below, with the remedy
+			// reported below, with advice
 		}
 		throw new ConfigException("services.consul.url", "'" + text + "' is not an http or https URL.",
 				"Use the address of a Consul agent, such as http://127.0.0.1:8500.");

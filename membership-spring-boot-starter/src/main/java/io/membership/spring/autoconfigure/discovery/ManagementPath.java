@@ -4,8 +4,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * Finds out below which path an application has its actuator endpoints, from the
- * properties of Spring Boot.
+ * Derives the base path of the actuator endpoints from Spring Boot's properties.
  */
 final class ManagementPath {
 

@@ -13,14 +13,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The {@code membership.services.*} properties: service discovery.
  *
- * @param enabled Whether this member takes part in service discovery. Set it to false if
- * another registry does that; the member then neither registers services nor knows those
+ * @param enabled Whether this member participates in service discovery. Set it to false
+ * if you use another registry; the member then neither registers services nor knows those
  * of others.
  * @param exchangeInterval Time between comparisons of the catalog with that of a random
  * member. It grows with the cluster: above 32 members, each doubling adds one interval.
  * Lower it to repair lost changes faster; two catalogs that agree exchange only a hash.
  * @param discoveryOrder Order of this catalog among several discovery clients of Spring
- * Cloud. The lowest is asked first.
+ * Cloud. The lowest value is queried first.
  * @param warningWeight Calls that an instance with a warning gets through Spring Cloud
  * LoadBalancer, in percent of those of a passing one. With 0 it gets calls only if no
  * instance is passing. A higher value balances by weight: it sets
@@ -30,10 +30,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * the cluster spans several sites; the nearest instances must then be able to take all
  * calls of their site. It replaces spring.cloud.loadbalancer.configurations.
  * @param registration Registration of the application itself.
- * @param sync When the member brings its services to the catalogs.
- * @param preservation When the member does not believe that instances are gone, and keeps
- * the last known list.
- * @param drain When a member that is overloaded leaves calls to other instances.
+ * @param sync Synchronization of the local services with the catalogs.
+ * @param preservation Self-preservation, which keeps the last known instances when many
+ * fail together.
+ * @param drain Draining of an overloaded member.
  * @param consul Consul to keep in sync with the services of this member.
  * @since 0.1.0
  */
@@ -66,24 +66,23 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 
 	/**
 	 * Registration of the application itself.
-	 *
 	 * @param enabled Whether the application registers itself as a service when its web
 	 * server runs. Set it to false for an application that only calls others.
-	 * @param name Name of the service, by which other applications call it. The value of
-	 * spring.application.name unless set.
+	 * @param name Name of the service, by which other applications call it. Defaults to
+	 * spring.application.name.
 	 * @param id Identifier of the instance, unique among the services of this member.
-	 * Derived from the name, the port and the name of the member unless set.
-	 * @param address Address or host name for callers. The value of server.address unless
-	 * set, or else the address of the member. Set it where callers need another one, as
-	 * behind a proxy.
+	 * Defaults to a value derived from the service name, port and member name.
+	 * @param address Address or host name for callers. Defaults to server.address, or
+	 * else to the member's address. Set it if callers need a different address, for
+	 * example behind a proxy.
 	 * @param port Port for callers. 0 means the port of the web server. An application
 	 * without a web server registers itself only if this is set.
 	 * @param scheme Scheme for callers. auto follows the configuration of the web server.
 	 * Set it if a proxy terminates TLS.
-	 * @param tags Comma-separated list of words that distinguish instances, such as a
+	 * @param tags Comma-separated list of tags that distinguish instances, such as a
 	 * color or a zone.
-	 * @param metadata Map of additional facts about the instance. Every member can read
-	 * them, so put no secrets here.
+	 * @param metadata Map of additional attributes about the instance. Every member can
+	 * read them, so put no secrets here.
 	 * @param followReadiness Whether the instance is critical, and gets no calls, while
 	 * the application does not accept traffic. Otherwise it is passing as soon as it is
 	 * registered.
@@ -102,15 +101,13 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 
 	/**
 	 * Synchronization of this member's services with the catalogs.
-	 *
 	 * @param interval Time between full syncs, which grows with the cluster; a random
-	 * time of up to the same length is added. Changes are synced at once in any case.
-	 * Lower it to correct foreign changes in a catalog sooner; each full sync reads the
+	 * time of up to the same length is added. Changes are synced immediately regardless.
+	 * Lower it to correct external changes in a catalog sooner; each full sync reads the
 	 * whole registration.
-	 * @param retryInterval Time after which a failed full sync is tried again; a random
-	 * time of up to the same length is added. Raise it to spare a catalog that is
-	 * overloaded.
-	 * @param timeout Limit for a call of a catalog. Raise it for a slow catalog.
+	 * @param retryInterval Time after which a failed full sync is retried; a random time
+	 * of up to the same length is added. Raise it to reduce the load on a busy catalog.
+	 * @param timeout Timeout of a catalog call. Raise it for a slow catalog.
 	 */
 	public record Sync(@DefaultValue("1m") Duration interval, @DefaultValue("15s") Duration retryInterval,
 			@DefaultValue("10s") Duration timeout) {
@@ -118,21 +115,19 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 	}
 
 	/**
-	 * Protection against losing many instances at once, as in a partition: the last known
-	 * list is kept.
-	 *
-	 * @param enabled Whether the member keeps lists of instances that seem to vanish
-	 * together. Set it to false if callers should rather see no instance than one that
-	 * may be gone.
+	 * Protection against losing many instances simultaneously, as in a partition: the
+	 * last known list is kept.
+	 * @param enabled Whether to keep instances that fail together. Set it to false if
+	 * callers should see no instance rather than one that may be gone.
 	 * @param share Share of the instances of a service, in percent. If more of them fail
 	 * within the window, the list is kept and marked stale. Raise it in small clusters,
-	 * where a few failures are many percent; a real outage is then believed sooner, and
-	 * so is a partition.
+	 * where a few failures are a large percentage; instances are then removed sooner,
+	 * both in a real outage and in a partition.
 	 * @param minimum Number of instances that must fail within the window before the list
-	 * is kept. Raise it to believe the failure of a few instances at once.
+	 * is kept. Raise it so that small groups of failed instances are removed immediately.
 	 * @param window Time within which instances must fail to count as failed together.
 	 * Raise it if a partition is noticed member by member over a longer time.
-	 * @param limit Longest time that a list is kept, unless this member is alone. Raise
+	 * @param limit Maximum time that a list is kept, unless this member is alone. Raise
 	 * it to bridge longer partitions; callers may then get dead instances for longer.
 	 */
 	public record Preservation(@DefaultValue("true") boolean enabled, @DefaultValue("33") int share,
@@ -142,16 +137,15 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 
 	/**
 	 * Removal of an overloaded member's services from rotation until it recovers.
-	 *
-	 * @param enabled Whether an overloaded member leaves calls to other instances of its
-	 * services. It never does if no other instance is passing. Set it to false if the
-	 * load of the machine says nothing about the application.
-	 * @param status Health of the services meanwhile. With warning they get calls only if
-	 * no instance is passing, or fewer calls with membership.services.warning-weight;
+	 * @param enabled Whether an overloaded member takes its services out of rotation. It
+	 * never does so if no other instance is passing. Set it to false if the load of the
+	 * machine says nothing about the application.
+	 * @param status Health status of drained services. With warning they get calls only
+	 * if no instance is passing, or fewer calls with membership.services.warning-weight;
 	 * with critical they get none.
-	 * @param after How long the member must be overloaded, on balance, and how long it
-	 * must then be well before it returns. Raise it if short peaks take instances out of
-	 * rotation; callers then suffer for longer.
+	 * @param after How long the member must be mostly overloaded before it drains, and
+	 * how long it must then be healthy before it returns. Raise it if short peaks take
+	 * instances out of rotation; callers then reach an overloaded instance for longer.
 	 * @param share Largest share of the instances of a service, in percent, that may be
 	 * out of rotation together. One is always allowed. Raise it if the others can take
 	 * the load.
@@ -173,17 +167,16 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 
 	/**
 	 * A Consul to keep in sync with the services of this member.
-	 *
 	 * @param url URL of a Consul agent, such as http://127.0.0.1:8500, preferably on the
-	 * same machine. Unless set, the member uses no Consul.
+	 * same machine. If not set, Consul is not used.
 	 * @param token ACL token for Consul.
-	 * @param timeout Limit for a call of Consul. Raise it for an agent on a slow link.
-	 * @param timeToLive Time without a sign of life from this member after which Consul
+	 * @param timeout Timeout of a Consul call. Raise it for an agent on a slow link.
+	 * @param timeToLive Time without a heartbeat from this member after which Consul
 	 * considers its services critical. Lower it to notice a killed member sooner in
 	 * Consul; full syncs then follow each other in half of this time.
-	 * @param deregisterAfter Additional time after which Consul forgets critical services
-	 * of this member. Lower it if many members never come back under their names, as
-	 * containers do; a member that returns registers again. Zero means never.
+	 * @param deregisterAfter Additional time after which Consul deregisters critical
+	 * services of this member. Lower it if many members never come back under their
+	 * names, as containers do; a member that returns registers again. Zero means never.
 	 */
 	public record Consul(@Nullable String url, @Nullable String token, @DefaultValue("5s") Duration timeout,
 			@DefaultValue("10m") Duration timeToLive, @DefaultValue("1h") Duration deregisterAfter) {

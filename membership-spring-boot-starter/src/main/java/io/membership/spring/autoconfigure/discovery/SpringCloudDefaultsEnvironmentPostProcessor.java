@@ -12,13 +12,12 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.ClassUtils;
 
 /**
- * Gives properties of Spring Cloud another default, which any setting of the application
- * precedes.
+ * Changes some Spring Cloud defaults; the application's settings take precedence.
  * <p>
  * The load balancer's cache is off: it would keep a list of instances for 35 seconds,
  * although the catalog is in memory and more recent. The zone of callers is the tag
- * {@code zone} of the member, as for instances. A refresh leaves the properties of the
- * starter alone, also if the application names further classes.
+ * {@code zone} of the member, as for instances. The starter's properties are excluded
+ * from refresh, even if the application excludes additional classes.
  */
 final class SpringCloudDefaultsEnvironmentPostProcessor implements EnvironmentPostProcessor, Ordered {
 

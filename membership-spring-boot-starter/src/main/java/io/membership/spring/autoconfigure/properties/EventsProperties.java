@@ -16,12 +16,12 @@ import org.springframework.util.unit.DataSize;
  * member may be cut off; older ones are then lost. Each push/pull carries this buffer.
  * @param replayOnJoin Whether the first join delivers user events from before it. Set it
  * to true if events carry state that a new member needs. With a snapshot, a restarted
- * member receives the events that it missed in any case.
- * @param queueCapacity Number of events that may wait for a listener of the application.
- * When the queue is full, user events are dropped and changes of one member are merged.
- * Raise it for bursts; it does not help a listener that is always too slow. As many user
- * events of this member may wait to be sent; further ones are refused.
- * @param coalesce Merging of events that follow each other quickly.
+ * member receives the events that it missed regardless.
+ * @param queueCapacity Maximum number of events pending for an application listener. When
+ * the queue is full, user events are dropped and changes of one member are coalesced.
+ * Raise it for bursts; it does not help a listener that is always too slow. The same
+ * limit applies to outgoing user events; any more are rejected.
+ * @param coalesce Coalescing of events that occur in quick succession.
  * @since 0.1.0
  */
 public record EventsProperties(@DefaultValue("512B") DataSize sizeLimit, @DefaultValue("512") int buffer,
@@ -29,23 +29,22 @@ public record EventsProperties(@DefaultValue("512B") DataSize sizeLimit, @Defaul
 		@DefaultValue Coalesce coalesce) {
 
 	/**
-	 * Merging of events that follow each other quickly.
-	 *
-	 * @param memberPeriod Longest time that changes of members wait to be delivered
-	 * together, with the last state of each member only. Raise it (Serf's agent uses 3s)
-	 * if listeners do costly work on every change, such as rewriting a configuration;
-	 * they then hear of each change later. Zero delivers each change as it comes.
-	 * @param memberQuiescentPeriod Time without a further change of a member after which
-	 * the waiting changes are delivered early. Always set it together with member-period
-	 * (Serf's agent uses 1s): with zero, no change waits for others. Raise it if related
-	 * changes come with longer pauses; listeners then hear of a single change later.
-	 * @param userPeriod Longest time that user events which allow merging wait for later
-	 * ones of the same name, of which only the latest is delivered. Raise it if events
-	 * repeat quickly and only the last counts. Zero delivers each event as it comes.
-	 * @param userQuiescentPeriod Time without a further user event after which the
-	 * waiting ones are delivered early. Always set it together with user-period (Serf's
-	 * agent uses 1s): with zero, no event waits for others. Raise it if events repeat
-	 * with longer pauses; listeners then receive a single event later.
+	 * Coalescing of events that occur in quick succession.
+	 * @param memberPeriod Maximum time for which member changes are batched, keeping only
+	 * the last state of each member. Raise it (Serf's agent uses 3s) if listeners do
+	 * expensive work on every change, such as rewriting a configuration; each change is
+	 * then delivered later. Zero delivers each change immediately.
+	 * @param memberQuiescentPeriod Quiet time after which batched member changes are
+	 * delivered early. Always set it together with member-period (Serf's agent uses 1s),
+	 * because zero disables batching. Raise it if related changes are further apart; a
+	 * single change is then delivered later.
+	 * @param userPeriod Maximum time for which coalescable user events are held, so that
+	 * only the latest with each name is delivered. Raise it if events repeat quickly and
+	 * only the last matters. Zero delivers each event immediately.
+	 * @param userQuiescentPeriod Quiet time after which held user events are delivered
+	 * early. Always set it together with user-period (Serf's agent uses 1s), because zero
+	 * disables holding. Raise it if repeated events are further apart; a single event is
+	 * then delivered later.
 	 */
 	public record Coalesce(@DefaultValue("0s") Duration memberPeriod,
 			@DefaultValue("0s") Duration memberQuiescentPeriod, @DefaultValue("0s") Duration userPeriod,

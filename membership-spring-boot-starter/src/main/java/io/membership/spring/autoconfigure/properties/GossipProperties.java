@@ -11,11 +11,11 @@ import org.springframework.util.unit.DataSize;
  * Dissemination of changes and broadcasts.
  *
  * @param interval Time between gossip rounds. Lower it to spread changes faster, raise it
- * to send less. Traffic and CPU time grow as it shrinks. Query time-outs are a multiple
- * of it.
+ * to send less. Traffic and CPU time grow as it shrinks. Query timeouts are a multiple of
+ * it.
  * @param nodes Number of random members that receive gossip in each round. Raise it to
  * spread changes faster and to survive more packet loss; the traffic grows in proportion.
- * 0 switches gossip rounds off.
+ * 0 disables gossip rounds.
  * @param toTheDeadTime How long failed members still receive gossip, which gives them the
  * chance to refute. Raise it if members are often unreachable for longer; each round
  * spends some of its packets on them.
@@ -27,17 +27,17 @@ import org.springframework.util.unit.DataSize;
  * limits the size of broadcasts, user events and queries. Raise it only where the path
  * carries larger packets, because IP drops a packet if a single fragment is lost. Lower
  * it if the path has a smaller MTU.
- * @param maxBroadcasts Number of broadcasts of the application that may wait to be sent.
- * Beyond it, the member drops the most often transmitted ones. Raise it for bursts; each
- * waiting broadcast takes memory.
- * @param direct Whether this member sends news directly to all members of a cluster in
- * which all understand that. News then takes one packet for each member, and arrives in
- * one hop, or in two in a cluster of more than 256 members. Set it to false to let all
- * news travel by gossip, as with memberlist.
+ * @param maxBroadcasts Maximum number of queued application broadcasts. Beyond it, the
+ * member drops the most often transmitted ones. Raise it for bursts; each queued
+ * broadcast takes memory.
+ * @param direct Whether this member sends updates directly to all members that support
+ * direct broadcast. An update then takes one packet for each member, and arrives in one
+ * hop, or in two in a cluster of more than 256 members. Set it to false to disseminate
+ * all updates by gossip, as memberlist does.
  * @param bandwidth Bytes per second up to which gossip rounds speed up while more
- * broadcasts wait than one round carries. Raise it to clear bursts sooner in a cluster
- * with Serf agents or Go members; all members then receive more packets during a burst. 0
- * keeps the interval, as memberlist does.
+ * broadcasts are queued than one round carries. Raise it to clear bursts sooner in a
+ * cluster with Serf agents or Go members; all members then receive more packets during a
+ * burst. 0 keeps the interval, as memberlist does.
  * @since 0.1.0
  */
 public record GossipProperties(@Nullable Duration interval, @Nullable Integer nodes, @Nullable Duration toTheDeadTime,

@@ -5,12 +5,12 @@ import java.time.Duration;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Departure from the cluster.
+ * Leaving the cluster.
  *
  * @param onShutdown Whether the member leaves when the application shuts down, so that
  * the others see it as left and not as failed. Set it to false if a restart should look
  * like a short failure, and no member should move work meanwhile.
- * @param timeout Longest time that the shutdown waits for the leave. Raise it in large
+ * @param timeout Maximum time that shutdown waits for the leave. Raise it in large
  * clusters or on slow links; a shutdown can then take that much longer.
  * @since 0.1.0
  */

@@ -9,29 +9,31 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Retention and reconnection of members that failed or left.
  *
- * @param max Number of members that this member keeps, gone ones included. It forgets
- * gone members earlier to make room, and refuses new ones when all are present. Protects
- * memory against forged members; keep it well above the size of the cluster.
+ * @param max Maximum size of the member table, including failed and left members. These
+ * are evicted early to make room; new members are rejected once all entries are live
+ * members. Protects memory against forged members; keep it well above the size of the
+ * cluster.
  * @param deadNodeReclaimTime Time after which a node with another address may take the
- * name of a member that failed, if the known address does not answer; that of a member
- * that left is free at once. Lower it where members often restart with a new address;
- * raise it to be safer against two nodes with one name. Zero means never after a failure,
- * as in memberlist.
+ * name of a member that failed, if the known address does not answer; the name of a
+ * member that left is available immediately. Lower it where members often restart with a
+ * new address; raise it to be safer against two nodes with one name. Zero means never
+ * after a failure, as in memberlist.
  * @param deadMemberRetention How long the gossip layer remembers members that failed or
  * left, at least as long as it gossips to them. With memberlist's protocol they stay
- * listed for this time: raise it to see gone members for longer, at the cost of memory.
- * With Serf's protocol, reconnect-timeout and tombstone-timeout decide that, and the
- * default suits nearly every cluster.
- * @param reconnectTimeout Time after which a failed member is forgotten and no longer
- * tried. Lower it to some minutes where members come back under new names, as pods of a
- * Deployment do; a member that was gone for longer must join again. Requires Serf's
+ * listed for this time: raise it to see them for longer, at the cost of memory. With
+ * Serf's protocol, reconnect-timeout and tombstone-timeout decide that, and the default
+ * suits nearly every cluster.
+ * @param reconnectTimeout Time after which a failed member is reaped and no longer
+ * contacted. Lower it to a few minutes where members come back under new names, as pods
+ * of a Deployment do; a member that was gone for longer must join again. Requires Serf's
  * protocol, like the following properties of this group.
- * @param tombstoneTimeout Time after which a member that left is forgotten. Lower it to
- * some minutes where members come back under new names, as pods of a Deployment do; until
+ * @param tombstoneTimeout Time after which a member that left is reaped. Lower it to a
+ * few minutes where members come back under new names, as pods of a Deployment do; until
  * then the member stays listed.
  * @param nameConflictResolution Whether the member asks the cluster which node is the
- * real one when another node uses its name. The member that loses the vote shuts down.
- * Set it to false if it should only report the conflict.
+ * real one when another node uses its name. The member that loses the vote withdraws from
+ * the cluster until the other node is gone. Set it to false if it should only report the
+ * conflict.
  * @since 0.1.0
  */
 public record MembersProperties(@DefaultValue("65536") int max, @Nullable Duration deadNodeReclaimTime,

@@ -12,13 +12,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param interval Time between probes; each probes one member. Lower it to detect
  * failures faster; a loaded network or machine then causes more false suspicions.
- * Suspicion time-outs are a multiple of it. Use the same value on all members.
+ * Suspicion timeouts are a multiple of it. Use the same value on all members.
  * @param timeout Time to wait for the answer to a direct ping; after it, other members
  * are asked to ping. Set it to about the 99th percentile of the round-trip time between
  * members. Must be shorter than interval.
  * @param indirectChecks Number of other members that are asked to ping a member that does
  * not answer. Raise it to rule out bad links between two members; each failed probe then
- * causes more traffic. 0 switches indirect probes off.
+ * causes more traffic. 0 disables indirect probes.
  * @param tcpFallback Whether the member also pings over TCP when a direct ping by UDP is
  * not answered. It keeps members alive where UDP is blocked, and logs a warning. Set it
  * to false if only working UDP should count.
@@ -27,11 +27,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param awarenessMaxMultiplier Limit for slowing down while this member is itself slow:
  * the probe interval is multiplied by its health score plus 1, and the score stays below
  * this limit. Raise it on overloaded hosts to avoid false suspicions; such a member then
- * detects failures more slowly. 1 switches the slowdown off.
- * @param exitWatch Whether this member notices at once when the process of another one
- * ends while its host lives, because the host closes and refuses connections. Set it to
- * false if a firewall between members sometimes rejects connections instead of dropping
- * packets.
+ * detects failures more slowly. 1 disables the slowdown.
+ * @param exitWatch Whether to use socket-based failure detection, which immediately
+ * detects a process exit because the peer's host closes and refuses connections. Set it
+ * to false if a firewall between members sometimes rejects connections instead of
+ * dropping packets.
  * @since 0.1.0
  */
 public record ProbeProperties(@Nullable Duration interval, @Nullable Duration timeout, @Nullable Integer indirectChecks,

@@ -13,8 +13,8 @@ import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.core.CollectionFactory;
 
 /**
- * Creates the groups of which an application sets no property. An empty
- * {@link DefaultValue} on the group has the same result, but slows down the start: Spring
+ * Creates default instances of property groups in which no property is set. An empty
+ * {@link DefaultValue} on the group has the same result, but slows down startup: Spring
  * Boot parses the annotations of all parameters of a record for each parameter, and
  * searches a converter for each default.
  */

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param interval Time between exchanges of the full state. It grows with the cluster:
  * above 32 members, each doubling adds one interval. Lower it to converge faster after
- * packet loss; each exchange transfers the state of all members over TCP. Zero switches
- * periodic exchanges off.
+ * packet loss; each exchange transfers the state of all members over TCP. Zero disables
+ * periodic exchanges.
  * @since 0.1.0
  */
 public record PushPullProperties(@Nullable Duration interval) {

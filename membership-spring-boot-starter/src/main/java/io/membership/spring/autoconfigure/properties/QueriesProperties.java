@@ -4,7 +4,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
 /**
- * Limits and time-outs of queries.
+ * Limits and timeouts of queries.
  *
  * @param sizeLimit Size of the largest query when encoded. It must fit into one packet.
  * Raise it together with gossip.udp-buffer-size, on all members.
@@ -12,15 +12,15 @@ import org.springframework.util.unit.DataSize;
  * UDP packet, so large ones are lost more often. Raise it on all members.
  * @param streamResponseSizeLimit Size of the largest answer that this member sends or
  * accepts by TCP, because it is too large for a packet. Only members that run this
- * library do so. Raise it for larger answers, on all members; the asking member keeps all
- * answers in memory until the query ends. 0B for no such answers.
- * @param timeoutMultiplier Multiplier for the time that a query without a time-out of its
- * own collects answers, which is gossip.interval * multiplier * ceil(log10(n + 1)) for n
- * members. Raise it if handlers are slow or answers get lost; callers that wait for all
- * members then wait longer when one is missing.
+ * library do so. Raise it for larger answers, on all members; the querying member keeps
+ * all answers in memory until the query ends. 0B disables such answers.
+ * @param timeoutMultiplier Multiplier for the default query timeout, which is
+ * gossip.interval * multiplier * ceil(log10(n + 1)) for n members. Raise it if handlers
+ * are slow or answers get lost; callers that wait for all members then wait longer when
+ * one is missing.
  * @param buffer Number of Lamport times for which the member remembers queries, to answer
- * each only once. Raise it if members ask very many queries at the same time; each takes
- * some memory.
+ * each only once. Raise it if members send very many concurrent queries; each takes some
+ * memory.
  * @since 0.1.0
  */
 public record QueriesProperties(@DefaultValue("1KB") DataSize sizeLimit,

@@ -12,12 +12,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Ways to find members to join, besides the list of addresses.
  *
  * @param dns Comma-separated list of host names, each with or without a port. The member
- * joins all addresses that they resolve to, and resolves them again at each attempt. Fits
- * the headless service of a Kubernetes cluster.
+ * joins all addresses that they resolve to, and resolves them again at each attempt.
+ * Suitable for a Kubernetes headless service.
  * @param srv Comma-separated list of names with SRV records. The member joins the hosts
  * and ports of the records.
  * @param nameServers Comma-separated list of name servers for dns and srv, as host or
- * host:port. Those of the system unless set.
+ * host:port. Defaults to the system's name servers.
  * @param file File with one address per line. The member reads it again at each attempt,
  * so another process can keep it up to date.
  * @param beans Whether the member also joins the members that SeedProvider beans of the
@@ -32,16 +32,16 @@ public record SeedsProperties(@DefaultValue List<String> dns, @DefaultValue List
 
 	/**
 	 * Attempts to reach seeds and lost members.
-	 *
 	 * @param enabled Whether the member keeps trying seeds and lost members for as long
 	 * as it runs. Without it, a member that starts first stays alone, and a partition
 	 * that lasts longer than gossip.to-the-dead-time may never heal.
 	 * @param initialDelay Delay after the first join that reached no member. It doubles
 	 * once; after 30 seconds, when other members have had the time to start, it doubles
 	 * up to max-delay, with jitter. Lower it to join sooner when all members start at the
-	 * same time; each attempt costs name look-ups and connections.
-	 * @param maxDelay Longest delay between attempts while no member has been reached.
-	 * Lower it to join sooner after a long outage of the seeds; raise it to spare DNS.
+	 * same time; each attempt costs DNS lookups and connections.
+	 * @param maxDelay Maximum delay between attempts while no member has been reached.
+	 * Lower it to join sooner after a long outage of the seeds; raise it to reduce the
+	 * load on DNS.
 	 * @param interval Time between attempts to reach seeds and lost members once the
 	 * member has joined, with jitter. Partitions of up to an hour heal sooner, because
 	 * lost members are also pinged every few seconds. Lower it to heal longer ones

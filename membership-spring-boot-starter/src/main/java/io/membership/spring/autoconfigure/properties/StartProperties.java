@@ -3,9 +3,9 @@ package io.membership.spring.autoconfigure.properties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Conditions for the start of the application.
+ * Conditions for application startup.
  *
- * @param minMembers Number of members, this one included, that the start waits for within
+ * @param minMembers Number of members, including this one, that startup waits for within
  * wait-for-join. Raise it if the application must not serve in a cluster that is still
  * too small.
  * @since 0.1.0

@@ -7,16 +7,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Time that a suspected member has to refute before it counts as failed.
  *
- * @param multiplier Multiplier for the shortest time-out of a suspicion, which is
- * multiplier * max(1, log10(n)) * probe.interval for n members. Raise it to give members
- * more time to refute after a pause or packet loss; real failures then take longer to
- * detect.
- * @param maxTimeoutMultiplier Factor between the shortest time-out of a suspicion and the
- * longest, which applies while no other member confirms it. Raise it to protect against a
+ * @param multiplier Multiplier for the minimum suspicion timeout, which is multiplier *
+ * max(1, log10(n)) * probe.interval for n members. Raise it to give members more time to
+ * refute after a pause or packet loss; real failures then take longer to detect.
+ * @param maxTimeoutMultiplier Ratio of the maximum suspicion timeout, which applies until
+ * another member confirms the suspicion, to the minimum. Raise it to protect against a
  * single member with a bad link; a failure that few members can see then takes longer to
  * detect.
- * @param stallGuard Whether the member postpones its own accusations when it was itself
- * stalled, for example by garbage collection or CPU limits. Set it to false only to get
+ * @param stallGuard Whether the member postpones suspecting peers after a local pause,
+ * caused for example by garbage collection or CPU limits. Set it to false only to get
  * exactly the behavior of memberlist.
  * @since 0.1.0
  */

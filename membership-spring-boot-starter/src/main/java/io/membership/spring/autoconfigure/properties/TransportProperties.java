@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Packets and streams: time-outs, accepted addresses and limits.
+ * Packets and streams: timeouts, accepted addresses and limits.
  *
- * @param tcpTimeout Limit for connecting to a member and exchanging a message or the full
- * state over TCP. Raise it for slow links or very large clusters. Until it expires, an
- * unreachable seed delays a join.
+ * @param tcpTimeout Timeout for connecting to a member and exchanging a message or the
+ * full state over TCP. Raise it for slow links or very large clusters. Until it expires,
+ * an unreachable seed delays a join.
  * @param compression Whether the member compresses what it sends; it always understands
  * both forms. Set it to false to save CPU time where bandwidth does not matter.
  * @param cidrsAllowed Comma-separated list of networks in CIDR notation. The member
@@ -21,19 +21,20 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * not authenticate: without encryption, an address is only a claim.
  * @param strictSource Whether the member, while it accepts plaintext, sends acks and
  * indirect pings only to members, to allowed networks and to the sender itself, and
- * believes in a node that a stranger announces only when the node has answered. This
- * keeps strangers from using the member to send traffic to others, and from filling its
- * list of members. Set it to false only if NAT hides the addresses of members.
+ * accepts a node announced by an unknown peer only after that node has responded. This
+ * prevents unknown peers from reflecting traffic through the member or filling its member
+ * table. Set it to false only if NAT hides the addresses of members.
  * @param skipInboundLabelCheck Whether the member accepts traffic without a label as if
  * it carried the name of this cluster, and refuses traffic that has one. Set it to true
  * only behind a proxy that removes labels.
  * @param maxInboundStreams Number of TCP connections that other members may have open to
- * this one at the same time. Further ones are refused. Raise it for very large clusters
- * in which many members join at once; each connection takes a socket and buffers.
+ * this one at the same time. Additional connections are refused. Raise it for very large
+ * clusters in which many members join concurrently; each connection takes a socket and
+ * buffers.
  * @param maxInboundStreamsPerAddress Same limit for the connections from one address.
  * Raise it if many members share an address, as behind NAT.
  * @param packets Protocol that carries packets, the same in the whole cluster. Choose tcp
- * where the network or a service mesh lets no UDP pass, and for a cluster with Prometheus
+ * where the network or a service mesh blocks UDP, and for a cluster with Prometheus
  * Alertmanager. Packets then travel on TCP connections that stay open, and no UDP port is
  * bound. The value tcp requires the dependency io.netty:netty-handler.
  * @since 0.1.0

@@ -13,9 +13,8 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.util.Assert;
 
 /**
- * Finds the instances of services in the catalog of this member. Answers from memory: no
- * call leaves the process or can fail, and a cache on top would only make the result
- * older.
+ * Finds the instances of services in the catalog of this member. Lookups are in-memory
+ * and cannot fail, so a cache on top would only make results stale.
  */
 public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfrastructureBean {
 

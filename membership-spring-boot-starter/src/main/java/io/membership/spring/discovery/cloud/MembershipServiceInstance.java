@@ -13,7 +13,7 @@ import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * An instance of a service as Spring Cloud sees it. Two are equal if they are called in
- * the same way, so that a retry recognises the instance to avoid.
+ * the same way, so that a retry recognizes the instance to avoid.
  *
  * @param member name of the member that runs it
  * @param instanceId identifies it among all instances
@@ -51,7 +51,7 @@ record MembershipServiceInstance(String member, String instanceId, String servic
 
 	/**
 	 * Returns a copy with a weight in its metadata.
-	 * @param percent share of the weight that the service itself says, or of 1
+	 * @param percent percentage of the weight that the service declares, or of 1
 	 * @return a copy
 	 */
 	MembershipServiceInstance withWeight(int percent) {

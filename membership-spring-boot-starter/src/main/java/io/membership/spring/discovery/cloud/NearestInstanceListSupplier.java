@@ -14,14 +14,14 @@ import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceList
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 
 /**
- * Leaves only the instances with the shortest estimated round trip, and those that are
- * hardly farther: estimates are no exact measurements, and the calls should not all go to
- * one instance. An instance without an estimate is left out if another one has one.
+ * Keeps only the instances with the shortest estimated round trip and those that are
+ * nearly as close, because estimates are imprecise and calls should not all go to one
+ * instance. Instances without an estimate are dropped if any other has one.
  */
 public final class NearestInstanceListSupplier extends DelegatingServiceInstanceListSupplier
 		implements AopInfrastructureBean {
 
-	/** A difference in a local network that says nothing. */
+	/** Differences below this are noise on a local network. */
 	private static final Duration NEGLIGIBLE = Duration.ofMillis(2);
 
 	private final RoundTrips roundTrips;

@@ -12,10 +12,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * program and its arguments. A script that does not quote its variables then lets text
  * from the network run commands.
  * @param timeout Time after which a program and its child processes are killed. Raise it
- * for slow programs; until then they hold one of the concurrent places.
- * @param concurrency Number of programs that run at the same time; of each handler only
- * one. Raise it if handlers wait for each other; each is a process of its own.
- * @param queueCapacity Number of events that may wait for one handler. Further ones are
+ * for slow programs; until then they count toward the concurrency limit.
+ * @param concurrency Number of programs that run at the same time; at most one per
+ * handler. Raise it if handlers wait for each other; each is a separate process.
+ * @param queueCapacity Maximum number of events queued for one handler. Excess events are
  * dropped and logged. Raise it if events come in bursts; the last ones of a burst are
  * then handled later, and each takes memory.
  * @param environment Comma-separated list of environment variables that programs get, in

@@ -14,8 +14,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param authKey Authentication key that clients must send. It travels in plaintext, so
  * it protects only on a trusted network.
  * @param closeApplicationOnLeave Whether the application closes after a client has made
- * the member leave, as a serf agent does. Otherwise the application goes on without a
- * cluster.
+ * the member leave, as a serf agent does. Otherwise the application keeps running without
+ * a cluster.
  * @since 0.1.0
  */
 public record RpcProperties(@DefaultValue("false") boolean enabled, @DefaultValue("127.0.0.1:7373") String address,
