@@ -25,8 +25,8 @@ import io.membership.SettingRules;
  * @param flapTimeout time within which a member that failed and returns is counted as
  * flapping. Affects the meter membership.flaps only
  * @param nameConflictResolution whether the member asks the cluster which node is the
- * real one when another node uses its name. The member that loses the vote withdraws until the other node is gone.
- * Set it to false if it should only report the conflict
+ * real one when another node uses its name. The member that loses the vote withdraws
+ * until the other node is gone. Set it to false if it should only report the conflict
  * @param reconnectTimeoutOverride overrides the reconnect timeout for individual members
  * @since 0.1.0
  */

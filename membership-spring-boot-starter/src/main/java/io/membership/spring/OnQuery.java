@@ -11,15 +11,16 @@ import org.springframework.aot.hint.annotation.Reflective;
 /**
  * Marks a bean method as a handler of Serf queries.
  * <p>
- * The method may have two parameters in any order: a {@link
- * io.membership.spring.event.QueryEvent}, and the payload as {@code byte[]}, as {@link
- * String} or, if a Jackson mapper is available, as any type that JSON can be converted
- * to. The return value is the answer: {@code byte[]}, {@link String}, any other object as
- * JSON, a {@link java.util.concurrent.CompletionStage} of one of these, or another type
- * with at most one value that {@link org.springframework.core.ReactiveAdapterRegistry}
- * knows, such as a Mono. {@code null} and {@code void} do not answer; a method without a
- * result may answer through the event. An answer that is too large is logged and not
- * sent; the sender is notified, unless it is a Serf agent.
+ * The method may have two parameters in any order: a
+ * {@link io.membership.spring.event.QueryEvent}, and the payload as {@code byte[]}, as
+ * {@link String} or, if a Jackson mapper is available, as any type that JSON can be
+ * converted to. The return value is the answer: {@code byte[]}, {@link String}, any other
+ * object as JSON, a {@link java.util.concurrent.CompletionStage} of one of these, or
+ * another type with at most one value that
+ * {@link org.springframework.core.ReactiveAdapterRegistry} knows, such as a Mono.
+ * {@code null} and {@code void} do not answer; a method without a result may answer
+ * through the event. An answer that is too large is logged and not sent; the sender is
+ * notified, unless it is a Serf agent.
  * <p>
  * Queries are handled concurrently, so methods must be thread-safe; they may send queries
  * themselves. Methods are called only between the refresh of the application context and

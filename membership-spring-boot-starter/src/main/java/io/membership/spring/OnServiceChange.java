@@ -12,9 +12,10 @@ import org.springframework.aot.hint.annotation.Reflective;
  * Marks a bean method that is called when the instances of a service change: an instance
  * is registered or deregistered, or its health or attributes change.
  * <p>
- * The method may have two parameters in any order: the {@link
- * io.membership.catalog.CatalogService} in its current state, with all its instances, and
- * the {@link io.membership.spring.event.ServiceEvent} with the change. It returns {@code
+ * The method may have two parameters in any order: the
+ * {@link io.membership.catalog.CatalogService} in its current state, with all its
+ * instances, and the {@link io.membership.spring.event.ServiceEvent} with the change. It
+ * returns {@code
  * void}. Names, tags and metadata of services come from the network and are untrusted
  * text.
  * <p>

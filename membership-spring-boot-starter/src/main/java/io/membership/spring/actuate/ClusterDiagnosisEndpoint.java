@@ -51,6 +51,7 @@ public final class ClusterDiagnosisEndpoint implements AopInfrastructureBean {
 
 	/**
 	 * A {@link Diagnosis} as a response, with the findings first.
+	 * 
 	 * @param findings problems and recommended actions
 	 * @param self the member
 	 * @param seeds the addresses to join, each of which has just been contacted

@@ -125,6 +125,7 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 
 	/**
 	 * Outcome of a request to forget a member.
+	 * 
 	 * @param outcome the outcome
 	 * @param reason a description of the outcome
 	 */

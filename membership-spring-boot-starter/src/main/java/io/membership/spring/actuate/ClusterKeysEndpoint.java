@@ -150,6 +150,7 @@ public final class ClusterKeysEndpoint implements AopInfrastructureBean {
 
 	/**
 	 * The outcome of a rotation.
+	 * 
 	 * @param complete whether it is complete
 	 * @param phase the last phase that was started
 	 * @param problem the reason why it stopped, if it did

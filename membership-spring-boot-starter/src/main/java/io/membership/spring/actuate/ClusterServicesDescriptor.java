@@ -60,6 +60,7 @@ public record ClusterServicesDescriptor(Local local, Catalog catalog) implements
 
 	/**
 	 * A service of this member.
+	 * 
 	 * @param id identifies it among the services of this member
 	 * @param name name of the service
 	 * @param address host name or IP address; empty for that of the member
@@ -118,6 +119,7 @@ public record ClusterServicesDescriptor(Local local, Catalog catalog) implements
 
 	/**
 	 * The services of all members, in this member's catalog.
+	 * 
 	 * @param index changes with every update; used for long polling
 	 * @param stale whether this member's view may be outdated
 	 * @param services the services, by name
@@ -134,6 +136,7 @@ public record ClusterServicesDescriptor(Local local, Catalog catalog) implements
 
 	/**
 	 * A service in the catalog.
+	 * 
 	 * @param name its name
 	 * @param index changes with every update; used for long polling
 	 * @param stale whether this is the last known list, at least in part
@@ -153,6 +156,7 @@ public record ClusterServicesDescriptor(Local local, Catalog catalog) implements
 
 	/**
 	 * An instance of a service in the catalog.
+	 * 
 	 * @param member name of the member that runs it
 	 * @param id identifies it among the services of its member
 	 * @param address host name or IP address

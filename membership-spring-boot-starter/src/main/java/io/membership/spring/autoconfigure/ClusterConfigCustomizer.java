@@ -6,8 +6,8 @@ import io.membership.spring.Clusters;
 /**
  * Callback for customizing the settings of Serf's layer after the {@code membership.*}
  * properties have been applied. Beans of this type are applied once, in order, when the
- * member is created. Settings of the gossip layer are changed by a {@link
- * MemberlistConfigCustomizer}.
+ * member is created. Settings of the gossip layer are changed by a
+ * {@link MemberlistConfigCustomizer}.
  *
  * @since 0.1.0
  */

@@ -6,8 +6,8 @@ import io.membership.ClusterMember;
 import io.membership.spring.LocalNode;
 
 /**
- * Published when members that failed together, as reported by a {@link
- * ClusterSplitEvent}, have returned.
+ * Published when members that failed together, as reported by a
+ * {@link ClusterSplitEvent}, have returned.
  *
  * @since 0.1.0
  */

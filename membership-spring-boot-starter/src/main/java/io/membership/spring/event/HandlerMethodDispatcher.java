@@ -26,10 +26,10 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Calls the methods annotated with {@link OnUserEvent}, {@link OnQuery} and {@link
- * io.membership.spring.OnServiceChange}. Finds and checks them after all singletons have
- * been created. User events are handled sequentially and in order, and queries
- * concurrently, so that a method can send queries.
+ * Calls the methods annotated with {@link OnUserEvent}, {@link OnQuery} and
+ * {@link io.membership.spring.OnServiceChange}. Finds and checks them after all
+ * singletons have been created. User events are handled sequentially and in order, and
+ * queries concurrently, so that a method can send queries.
  */
 @Internal
 public final class HandlerMethodDispatcher extends ContextSubscriber implements SmartInitializingSingleton {

@@ -7,8 +7,8 @@ import io.membership.spring.lifecycle.ClusterScope;
 import org.slf4j.MDC;
 
 /**
- * Adds the cluster and member to a handler's log lines, through the MDC entries {@value
- * ClusterScope#KEY} and {@value #MEMBER}.
+ * Adds the cluster and member to a handler's log lines, through the MDC entries
+ * {@value ClusterScope#KEY} and {@value #MEMBER}.
  *
  * @param cluster name of the cluster within the application
  * @param member name of the local member

@@ -13,9 +13,9 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
- * Warns about methods with {@link io.membership.spring.OnUserEvent}, {@link
- * io.membership.spring.OnQuery} or {@link io.membership.spring.OnServiceChange} if the
- * member speaks memberlist's protocol, which has no user events, queries or services.
+ * Warns about methods with {@link io.membership.spring.OnUserEvent},
+ * {@link io.membership.spring.OnQuery} or {@link io.membership.spring.OnServiceChange} if
+ * the member speaks memberlist's protocol, which has no user events, queries or services.
  */
 @Internal
 public final class IgnoredHandlerMethods implements SmartInitializingSingleton, AopInfrastructureBean {

@@ -22,12 +22,13 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
- * Publishes the events of the application's clusters as application events: {@link
- * MembershipEvent}, {@link UserEvent}, {@link QueryEvent} and {@link NameConflictEvent};
- * with memberlist's protocol {@link MembershipEvent} and {@link UserMessageEvent}; with
- * either a {@link CoordinationApplicationEvent}. Those of all clusters except the primary
- * one are wrapped in a {@link NamedClusterEvent}. Events that arrive before the
- * {@linkplain ContextRefreshedEvent context is refreshed} are published afterward.
+ * Publishes the events of the application's clusters as application events:
+ * {@link MembershipEvent}, {@link UserEvent}, {@link QueryEvent} and
+ * {@link NameConflictEvent}; with memberlist's protocol {@link MembershipEvent} and
+ * {@link UserMessageEvent}; with either a {@link CoordinationApplicationEvent}. Those of
+ * all clusters except the primary one are wrapped in a {@link NamedClusterEvent}. Events
+ * that arrive before the {@linkplain ContextRefreshedEvent context is refreshed} are
+ * published afterward.
  * <p>
  * A cluster's membership changes are published sequentially and in order, as are its user
  * events. Queries are published concurrently, so that any listener can send queries. An

@@ -12,8 +12,8 @@ import org.springframework.core.ResolvableTypeProvider;
  * listener for the plain event receives only those of the primary cluster. To receive the
  * others, use this type in an {@link EventListener} method:
  * <pre class="code"> &#64;EventListener void
- * failed(NamedClusterEvent&lt;MemberFailedEvent&gt; event) </pre>
- * A condition such as {@code event.clusterName == 'wan'} selects one of them.
+ * failed(NamedClusterEvent&lt;MemberFailedEvent&gt; event) </pre> A condition such as
+ * {@code event.clusterName == 'wan'} selects one of them.
  *
  * @param <E> type of the event
  * @since 0.1.0

@@ -40,8 +40,8 @@ public final class OwnershipChangedEvent extends CoordinationApplicationEvent {
 
 	/**
 	 * Returns the previous owner.
-	 * @return the member; empty if there was none, and in the first event after {@link
-	 * Owners#watch}
+	 * @return the member; empty if there was none, and in the first event after
+	 * {@link Owners#watch}
 	 */
 	public Optional<ClusterMember> getPrevious() {
 		return this.change.previous();

@@ -59,6 +59,7 @@ public interface MessageObserver {
 
 	/**
 	 * A message for one handler.
+	 * 
 	 * @param type the type of the message
 	 * @param cluster name of the cluster within the application
 	 * @param name name that the handler declares, or {@code null} if it takes all names

@@ -66,6 +66,7 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 
 	/**
 	 * Registration of the application itself.
+	 * 
 	 * @param enabled Whether the application registers itself as a service when its web
 	 * server runs. Set it to false for an application that only calls others.
 	 * @param name Name of the service, by which other applications call it. Defaults to
@@ -101,6 +102,7 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 
 	/**
 	 * Synchronization of this member's services with the catalogs.
+	 * 
 	 * @param interval Time between full syncs, which grows with the cluster; a random
 	 * time of up to the same length is added. Changes are synced immediately regardless.
 	 * Lower it to correct external changes in a catalog sooner; each full sync reads the
@@ -117,6 +119,7 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 	/**
 	 * Protection against losing many instances simultaneously, as in a partition: the
 	 * last known list is kept.
+	 * 
 	 * @param enabled Whether to keep instances that fail together. Set it to false if
 	 * callers should see no instance rather than one that may be gone.
 	 * @param share Share of the instances of a service, in percent. If more of them fail
@@ -137,6 +140,7 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 
 	/**
 	 * Removal of an overloaded member's services from rotation until it recovers.
+	 * 
 	 * @param enabled Whether an overloaded member takes its services out of rotation. It
 	 * never does so if no other instance is passing. Set it to false if the load of the
 	 * machine says nothing about the application.
@@ -167,6 +171,7 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 
 	/**
 	 * A Consul to keep in sync with the services of this member.
+	 * 
 	 * @param url URL of a Consul agent, such as http://127.0.0.1:8500, preferably on the
 	 * same machine. If not set, Consul is not used.
 	 * @param token ACL token for Consul.

@@ -30,6 +30,7 @@ public record EventsProperties(@DefaultValue("512B") DataSize sizeLimit, @Defaul
 
 	/**
 	 * Coalescing of events that occur in quick succession.
+	 * 
 	 * @param memberPeriod Maximum time for which member changes are batched, keeping only
 	 * the last state of each member. Raise it (Serf's agent uses 3s) if listeners do
 	 * expensive work on every change, such as rewriting a configuration; each change is

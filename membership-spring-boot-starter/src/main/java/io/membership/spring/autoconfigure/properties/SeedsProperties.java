@@ -32,6 +32,7 @@ public record SeedsProperties(@DefaultValue List<String> dns, @DefaultValue List
 
 	/**
 	 * Attempts to reach seeds and lost members.
+	 * 
 	 * @param enabled Whether the member keeps trying seeds and lost members for as long
 	 * as it runs. Without it, a member that starts first stays alone, and a partition
 	 * that lasts longer than gossip.to-the-dead-time may never heal.
