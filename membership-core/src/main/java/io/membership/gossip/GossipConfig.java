@@ -93,7 +93,7 @@ public record GossipConfig(Duration interval, int nodes, Duration toTheDeadTime,
 		return Records.with(this, "maxBroadcasts", value);
 	}
 
-	/** Returns a copy with another {@link #broadcastDirect()}. */
+	/** Returns a copy with another {@link #direct()}. */
 	public GossipConfig withDirect(boolean value) {
 		return Records.with(this, "direct", value);
 	}
