@@ -1,6 +1,5 @@
 package io.membership.cluster;
 
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,7 +12,6 @@ import io.membership.cluster.internal.base.LamportClock;
 import io.membership.cluster.internal.members.IntentBuffer;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
-import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.UserDelegate;
 import io.membership.runtime.MemoryBudget;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -134,16 +132,12 @@ class SerfLawTests {
 
 		private byte[] state = new byte[0];
 
-		World() throws Exception {
+		World() {
 			form(3);
-			InetSocketAddress address = this.simulation.nextAddress();
-			this.liar = Memberlist.create(
-					MemberlistConfig.lan("liar")
-						.withNetwork((network) -> network.withBindAddress(address.getAddress())
-							.withBindPort(address.getPort()))
-						.withVersions((versions) -> versions.withDelegateMin(ClusterConfig.PROTOCOL_MIN)
-							.withDelegateMax(ClusterConfig.PROTOCOL_MAX)
-							.withDelegateCurrent(ClusterConfig.PROTOCOL_MAX)),
+			this.liar = this.world.startMemberlist("liar", this.simulation.nextAddress(),
+					(config) -> config.withVersions((versions) -> versions.withDelegateMin(ClusterConfig.PROTOCOL_MIN)
+						.withDelegateMax(ClusterConfig.PROTOCOL_MAX)
+						.withDelegateCurrent(ClusterConfig.PROTOCOL_MAX)),
 					Delegates.none().withUser(new UserDelegate() {
 
 						@Override
@@ -151,8 +145,8 @@ class SerfLawTests {
 							return World.this.state;
 						}
 
-					}), this.simulation.transportFactory());
-			this.liar.start();
+					}))
+				.memberlist();
 			assertThat(finish(this.liar.join(List.of(node(0).joinAddress()))).reached()).isEqualTo(1);
 			run(2);
 		}

@@ -1,10 +1,9 @@
 package io.membership.cluster.internal.node;
 
-import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
@@ -34,26 +33,25 @@ class StateExchangeTests extends ClusterScenario {
 
 	private byte[] received = new byte[0];
 
-	StateExchangeTests() throws IOException {
+	StateExchangeTests() {
 		form(2);
-		InetSocketAddress address = this.simulation.nextAddress();
-		MemberlistConfig config = MemberlistConfig.lan("agent")
-			.withNetwork((network) -> network.withBindAddress(address.getAddress()))
+		UnaryOperator<MemberlistConfig> versioned = (config) -> config
 			.withVersions((versions) -> versions.withDelegateMin(2).withDelegateMax(5).withDelegateCurrent(4));
-		this.agent = Memberlist.create(config, Delegates.none().withUser(new UserDelegate() {
+		this.agent = this.world.startMemberlist("agent", this.simulation.nextAddress(), versioned,
+				Delegates.none().withUser(new UserDelegate() {
 
-			@Override
-			public byte[] localState(boolean join) {
-				return StateExchangeTests.this.state;
-			}
+					@Override
+					public byte[] localState(boolean join) {
+						return StateExchangeTests.this.state;
+					}
 
-			@Override
-			public void mergeRemoteState(byte[] remote, boolean join) {
-				StateExchangeTests.this.received = remote;
-			}
+					@Override
+					public void mergeRemoteState(byte[] remote, boolean join) {
+						StateExchangeTests.this.received = remote;
+					}
 
-		}), this.simulation.transportFactory());
-		this.agent.start();
+				}))
+			.memberlist();
 	}
 
 	@Test

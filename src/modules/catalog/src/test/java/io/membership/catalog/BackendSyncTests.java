@@ -37,13 +37,13 @@ class BackendSyncTests {
 	void start() {
 		this.node = this.cluster.start("one");
 		this.local = this.node.services.local();
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 	}
 
 	@Test
 	void whatIsRegisteredIsThereAtOnce() {
 		this.node.register("web", 80);
-		this.cluster.run(Duration.ofMillis(10));
+		this.cluster.world.advance(Duration.ofMillis(10));
 		assertThat(this.catalog.entries).containsOnlyKeys("web");
 		assertThat(this.local.service("web").orElseThrow().inSync()).isTrue();
 	}
@@ -52,9 +52,9 @@ class BackendSyncTests {
 	void servicesThatAreRegisteredOneAfterTheOtherAreOneSync() {
 		for (int i = 0; i < 4; i++) {
 			this.node.register("s" + i, 80);
-			this.cluster.run(Duration.ofMillis(1));
+			this.cluster.world.advance(Duration.ofMillis(1));
 		}
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 		assertThat(this.catalog.entries).hasSize(4);
 		int catalogs = this.node.services.syncers().size();
 		assertThat(this.node.services.metrics().syncs(SyncKind.PARTIAL, SyncOutcome.SUCCESS)).isEqualTo(catalogs);
@@ -64,23 +64,23 @@ class BackendSyncTests {
 	void aCallerThatWaitsForTheCatalogsWaitsForNoFurtherChange() {
 		this.node.register("web", 80);
 		CompletableFuture<?> inSync = this.local.whenInSync();
-		this.cluster.run(Duration.ofMillis(4));
+		this.cluster.world.advance(Duration.ofMillis(4));
 		assertThat(inSync).isCompleted();
 	}
 
 	@Test
 	void aServiceThatTheMemberDoesNotHaveIsDeregisteredByTheNextFullSync() {
 		this.catalog.put("ghost", 1, HealthStatus.PASSING);
-		this.cluster.run(Duration.ofMinutes(2));
+		this.cluster.world.advance(Duration.ofMinutes(2));
 		assertThat(this.catalog.entries).isEmpty();
 	}
 
 	@Test
 	void aServiceThatWasEditedThereIsOverwrittenByTheNextFullSync() {
 		this.node.register("web", 80);
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 		this.catalog.put("web", 81, HealthStatus.CRITICAL);
-		this.cluster.run(Duration.ofMinutes(2));
+		this.cluster.world.advance(Duration.ofMinutes(2));
 		assertThat(this.catalog.entries.get("web"))
 			.isEqualTo(new ServiceEntry(ServiceDefinition.of("web", 80), HealthStatus.PASSING));
 	}
@@ -88,23 +88,23 @@ class BackendSyncTests {
 	@Test
 	void aServiceThatWasLostThereIsRegisteredAgainByTheNextFullSync() {
 		this.node.register("web", 80);
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 		this.catalog.entries.clear();
-		this.cluster.run(Duration.ofMinutes(2));
+		this.cluster.world.advance(Duration.ofMinutes(2));
 		assertThat(this.catalog.entries).containsOnlyKeys("web");
 	}
 
 	@Test
 	void aDeregistrationIsRetriedUntilItHolds() {
 		this.node.register("web", 80);
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 		this.catalog.failing = true;
 		this.local.deregister("web");
-		this.cluster.run(Duration.ofMinutes(5));
+		this.cluster.world.advance(Duration.ofMinutes(5));
 		assertThat(this.catalog.entries).containsOnlyKeys("web");
 		assertThat(this.node.services.metrics().outOfSync()).isEqualTo(1);
 		this.catalog.failing = false;
-		this.cluster.run(Duration.ofSeconds(30));
+		this.cluster.world.advance(Duration.ofSeconds(30));
 		assertThat(this.catalog.entries).isEmpty();
 		assertThat(this.node.services.metrics().outOfSync()).isZero();
 	}
@@ -112,14 +112,14 @@ class BackendSyncTests {
 	@Test
 	void aServiceThatReturnsBeforeItsDeregistrationHeldIsRegistered() {
 		this.node.register("web", 80);
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 		this.catalog.failing = true;
 		this.local.deregister("web");
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 		this.node.register("web", 90);
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 		this.catalog.failing = false;
-		this.cluster.run(Duration.ofMinutes(3));
+		this.cluster.world.advance(Duration.ofMinutes(3));
 		assertThat(this.catalog.entries.get("web").service().port()).isEqualTo(90);
 		assertThat(this.node.services.metrics().outOfSync()).isZero();
 	}
@@ -128,7 +128,7 @@ class BackendSyncTests {
 	void aCatalogThatIsNotReachedNeitherFailsACallNorTouchesTheGossipedOne() {
 		this.catalog.failing = true;
 		CompletableFuture<?> registered = this.local.register(ServiceRegistration.of(ServiceDefinition.of("web", 80)));
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 		assertThat(registered).isCompleted();
 		assertThat(this.node.passing("web")).containsExactly("one");
 		assertThat(this.local.service("web").orElseThrow().inSync()).isFalse();
@@ -139,19 +139,19 @@ class BackendSyncTests {
 	void aCatalogThatNeverAnswersIsGivenUpAndTriedAgain() {
 		this.catalog.silent = true;
 		this.node.register("web", 80);
-		this.cluster.run(Duration.ofMinutes(3));
+		this.cluster.world.advance(Duration.ofMinutes(3));
 		this.catalog.silent = false;
-		this.cluster.run(Duration.ofSeconds(45));
+		this.cluster.world.advance(Duration.ofSeconds(45));
 		assertThat(this.catalog.entries).containsOnlyKeys("web");
 	}
 
 	@Test
 	void whatStaysAsItIsIsNotWrittenAgain() {
 		this.node.register("web", 80);
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 		this.node.register("web", 80);
 		this.local.setHealth("web", HealthStatus.PASSING);
-		this.cluster.run(Duration.ofMinutes(10));
+		this.cluster.world.advance(Duration.ofMinutes(10));
 		assertThat(this.catalog.writes).containsExactly("register web");
 		assertThat(this.catalog.confirmations).isGreaterThan(3);
 	}
@@ -161,12 +161,12 @@ class BackendSyncTests {
 		for (int i = 0; i < 5; i++) {
 			this.node.register("s" + i, 80);
 		}
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 		this.catalog.writes.clear();
 		this.catalog.failing = true;
-		this.cluster.run(Duration.ofMinutes(5));
+		this.cluster.world.advance(Duration.ofMinutes(5));
 		this.catalog.failing = false;
-		this.cluster.run(Duration.ofMinutes(5));
+		this.cluster.world.advance(Duration.ofMinutes(5));
 		assertThat(this.catalog.writes).isEmpty();
 	}
 
@@ -174,9 +174,9 @@ class BackendSyncTests {
 	void aCatalogThatThrowsIsOneThatFails() {
 		this.catalog.throwing = true;
 		this.node.register("web", 80);
-		this.cluster.run(Duration.ofMinutes(1));
+		this.cluster.world.advance(Duration.ofMinutes(1));
 		this.catalog.throwing = false;
-		this.cluster.run(Duration.ofMinutes(2));
+		this.cluster.world.advance(Duration.ofMinutes(2));
 		assertThat(this.catalog.entries).containsOnlyKeys("web");
 	}
 
@@ -184,10 +184,10 @@ class BackendSyncTests {
 	void aServiceIsConfirmedBeforeItExpiresInACatalog() {
 		this.catalog.timeToLive = Duration.ofSeconds(20);
 		this.node.register("web", 80);
-		this.cluster.run(Duration.ofMinutes(3));
+		this.cluster.world.advance(Duration.ofMinutes(3));
 		for (int i = 0; i < 20; i++) {
 			int before = this.catalog.confirmations;
-			this.cluster.run(Duration.ofSeconds(15));
+			this.cluster.world.advance(Duration.ofSeconds(15));
 			assertThat(this.catalog.confirmations).isGreaterThan(before);
 		}
 	}
@@ -196,9 +196,9 @@ class BackendSyncTests {
 	void aCatalogIsNeverCalledOnTheEventLoop() {
 		this.catalog.onLoop = () -> this.node.cluster.runtime().inEventLoop();
 		this.node.register("web", 80);
-		this.cluster.run(Duration.ofMinutes(3));
+		this.cluster.world.advance(Duration.ofMinutes(3));
 		this.local.deregister("web");
-		this.cluster.run(Duration.ofMinutes(3));
+		this.cluster.world.advance(Duration.ofMinutes(3));
 		assertThat(this.catalog.writes).containsExactly("register web", "deregister web");
 		assertThat(this.catalog.calledOnLoop).isFalse();
 	}

@@ -8,30 +8,22 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.simulation.Simulation;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 
-/** Members with catalogs in the simulator, told as a script. */
+/** Adds a catalog to each member of a {@link SimulatedCluster}. */
 final class CatalogCluster {
 
-	private static final Duration LOOK = Duration.ofMillis(20);
-
-	final Simulation simulation;
-
-	private final SimulatedCluster world;
+	final SimulatedCluster world;
 
 	final List<Node> nodes = new ArrayList<>();
 
 	private final CatalogConfig config;
-
-	private final UnaryOperator<ClusterConfig> settings;
 
 	/** Folder of the members' snapshots, if they write any. */
 	private Path snapshots;
@@ -45,10 +37,8 @@ final class CatalogCluster {
 	}
 
 	CatalogCluster(long seed, CatalogConfig config, UnaryOperator<ClusterConfig> settings) {
-		this.world = SimulatedCluster.of(0).seed(seed).start();
-		this.simulation = this.world.simulation();
+		this.world = SimulatedCluster.of(0).seed(seed).settings(settings).start();
 		this.config = config;
-		this.settings = settings;
 	}
 
 	CatalogCluster withSnapshots(Path folder) {
@@ -59,16 +49,17 @@ final class CatalogCluster {
 	/** Starts members named n0, n1, ... and waits until they know each other. */
 	void form(int count) {
 		for (int i = 0; i < count; i++) {
-			Node node = start("n" + i);
-			if (i > 0) {
-				node.join(this.nodes.get(0));
-			}
+			start("n" + i);
 		}
-		expect(() -> this.nodes.stream().allMatch((node) -> node.cluster.members().size() == count), 60);
+		this.world.form(this.world.members());
+	}
+
+	Node startWithoutCatalog(String name) {
+		return start(name, this.world.simulation().nextAddress(), false);
 	}
 
 	Node start(String name) {
-		return start(name, this.simulation.nextAddress(), true);
+		return start(name, this.world.simulation().nextAddress(), true);
 	}
 
 	Node start(String name, InetSocketAddress address, boolean withCatalog) {
@@ -81,29 +72,13 @@ final class CatalogCluster {
 		return this.nodes.get(index);
 	}
 
-	void run(Duration duration) {
-		this.simulation.runFor(duration);
-	}
-
+	/** Waits for a condition; a failure shows how the catalogs differ. */
 	void expect(BooleanSupplier condition, int seconds) {
-		Duration end = this.simulation.now().plusSeconds(seconds);
-		// not after every event: what is looked at here is large
-		while (!condition.getAsBoolean() && this.simulation.now().compareTo(end) < 0) {
-			this.simulation.runFor(LOOK);
-		}
-		if (!condition.getAsBoolean()) {
-			throw new AssertionError(
-					"seed " + this.simulation.seed() + ": not within " + seconds + " s\n" + describe());
-		}
-	}
-
-	<T> T await(CompletableFuture<T> future) {
-		expect(future::isDone, 60);
-		return future.join();
+		this.world.poll(this::describe, condition, Duration.ofSeconds(seconds));
 	}
 
 	Collection<Node> running() {
-		return this.nodes.stream().filter((node) -> node.running).toList();
+		return this.nodes.stream().filter((node) -> node.member.isRunning()).toList();
 	}
 
 	/** What every catalog should hold: all services of the running members. */
@@ -112,7 +87,8 @@ final class CatalogCluster {
 		for (Node node : running()) {
 			if (node.services != null) {
 				for (LocalService service : node.services.local().services()) {
-					union.put(node.name + "/" + service.service().id(), describe(service.service(), service.health()));
+					union.put(node.member.name() + "/" + service.service().id(),
+							describe(service.service(), service.health()));
 				}
 			}
 		}
@@ -127,15 +103,10 @@ final class CatalogCluster {
 	}
 
 	private String describe() {
-		StringBuilder out = new StringBuilder("union " + union());
+		StringBuilder out = new StringBuilder("the condition holds; all services are " + union());
 		running().forEach((node) -> {
 			if (node.services != null && !node.holds().equals(union())) {
-				out.append("\n")
-					.append(node.name)
-					.append(" sees ")
-					.append(node.cluster.members())
-					.append(" holds ")
-					.append(node.holds());
+				out.append("\n").append(node.member.name()).append(" holds ").append(node.holds());
 			}
 		});
 		return out.substring(0, Math.min(4000, out.length()));
@@ -148,11 +119,7 @@ final class CatalogCluster {
 	/** A member. */
 	final class Node {
 
-		private final SimulatedMember member;
-
-		final String name;
-
-		final InetSocketAddress address;
+		final SimulatedMember member;
 
 		final Cluster cluster;
 
@@ -160,15 +127,10 @@ final class CatalogCluster {
 
 		final List<CatalogEvent> events = new ArrayList<>();
 
-		boolean running = true;
-
 		private Node(String name, InetSocketAddress address, boolean withCatalog) {
-			this.name = name;
-			this.address = address;
 			this.member = CatalogCluster.this.world
 				.create(name, address,
-						(config) -> CatalogCluster.this.settings.apply(config)
-							.withTags(Map.of("role", "app"))
+						(config) -> config.withTags(Map.of("role", "app"))
 							.withSnapshot((snapshot) -> (CatalogCluster.this.snapshots != null)
 									? snapshot.withPath(CatalogCluster.this.snapshots.resolve(name)) : snapshot))
 				.start();
@@ -180,17 +142,8 @@ final class CatalogCluster {
 			}
 		}
 
-		void join(Node other) {
-			this.member.join(other.member);
-		}
-
 		void register(String service, int port) {
 			this.services.local().register(ServiceRegistration.of(ServiceDefinition.of(service, port)));
-		}
-
-		void crash() {
-			this.running = false;
-			this.member.crash();
 		}
 
 		/** Everything in the catalog. */

@@ -104,7 +104,7 @@ class CatalogLawTests {
 				.register(ServiceRegistration
 					.of(ServiceDefinition.of("large" + i, 80).withMetadata(Map.of("text", "x".repeat(1000)))));
 		}
-		cluster.run(Duration.ofMinutes(3));
+		cluster.world.advance(Duration.ofMinutes(3));
 		assertThat(reader.cluster.memory().share(MemoryBudget.Use.SERVICES).used()).isBetween(limit / 2, limit);
 		assertThat(reader.services.metrics().count(Counter.UPDATES_OVER_LIMIT)).isPositive();
 		assertThat(reader.services.catalog().services()).hasSizeBetween(50, 130).contains("small");
@@ -128,11 +128,11 @@ class CatalogLawTests {
 	void aMemberWithMoreServicesThanAllowedIsCountedAndHarmsNoOther() {
 		CatalogCluster cluster = new CatalogCluster(6);
 		cluster.form(3);
-		Node strict = cluster.start("strict", cluster.simulation.nextAddress(), false);
+		Node strict = cluster.startWithoutCatalog("strict");
 		ServiceDiscovery services = ServiceDiscovery.create(strict.cluster,
 				CatalogConfig.DEFAULT.withLimits(new CatalogConfig.Limits(2, 1000, 2000)));
 		services.start();
-		strict.join(cluster.node(0));
+		strict.member.join(cluster.node(0).member);
 		for (int i = 0; i < 3; i++) {
 			cluster.node(1).register("many" + i, 80);
 		}
@@ -147,7 +147,7 @@ class CatalogLawTests {
 	void aHostileMemberCannotFillTheCatalogWithUpdatesAboutStrangers() {
 		CatalogCluster cluster = new CatalogCluster(5);
 		cluster.form(2);
-		cluster.run(Duration.ofSeconds(10));
+		cluster.world.advance(Duration.ofSeconds(10));
 		Node reader = cluster.node(0);
 		MemoryBudget.Share memory = reader.cluster.memory().share(MemoryBudget.Use.SERVICES);
 		long before = memory.used();
@@ -162,18 +162,18 @@ class CatalogLawTests {
 				reader.services.parts().replica().merge(OwnerUpdate.encode(List.of(stranger.whole())));
 			}
 		});
-		cluster.run(Duration.ofSeconds(5));
+		cluster.world.advance(Duration.ofSeconds(5));
 		assertThat(memory.used()).isBetween(before + 1, memory.limit());
 		cluster.node(1).register("real", 80);
 		cluster.expect(() -> reader.passing("real").size() == 1, 5);
 
 		// one more makes those go that have waited for too long
-		cluster.run(Duration.ofMinutes(1));
+		cluster.world.advance(Duration.ofMinutes(1));
 		reader.cluster.runtime()
 			.execute(() -> reader.services.parts()
 				.replica()
 				.merge(OwnerUpdate.encode(List.of(new OwnerRecord("last", 1).whole()))));
-		cluster.run(Duration.ofSeconds(1));
+		cluster.world.advance(Duration.ofSeconds(1));
 		assertThat(memory.used()).isLessThan(before + 2000);
 	}
 

@@ -30,7 +30,7 @@ class CatalogReplicaTests {
 		this.cluster.form(2);
 		this.reader = this.cluster.node(0);
 		this.owner = this.cluster.node(1);
-		this.cluster.run(Duration.ofSeconds(10));
+		this.cluster.world.advance(Duration.ofSeconds(10));
 	}
 
 	@Test
@@ -38,7 +38,7 @@ class CatalogReplicaTests {
 		this.owner.register("web", 80);
 		this.owner.services.local()
 			.register(ServiceRegistration.of(ServiceDefinition.of("db", 1).withAddress("db.example")));
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 		ServiceCatalog catalog = this.reader.services.catalog();
 		assertThat(catalog.instances("web").get(0).service().address()).isEqualTo("10.0.0.2");
 		assertThat(catalog.instances("db").get(0).service().address()).isEqualTo("db.example");
@@ -82,7 +82,7 @@ class CatalogReplicaTests {
 
 	@Test
 	void anOwnerChecksThatItsChangeHasArrived() {
-		this.cluster.simulation.network().conditions(LinkConditions.GOOD.withPacketsBlocked());
+		this.cluster.world.simulation().network().conditions(LinkConditions.GOOD.withPacketsBlocked());
 		this.owner.register("web", 80);
 		this.cluster.expect(() -> this.reader.holds().containsKey("n1/web"), 6);
 	}
@@ -90,25 +90,25 @@ class CatalogReplicaTests {
 	@Test
 	void theSnapshotHasTheServicesOfPresentMembersOnly() {
 		this.owner.register("web", 80);
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 		assertThat(ownersInSnapshot()).containsExactly("n0", "n1");
-		this.owner.crash();
-		this.cluster.run(Duration.ofSeconds(10));
+		this.owner.member.crash();
+		this.cluster.world.advance(Duration.ofSeconds(10));
 		assertThat(ownersInSnapshot()).containsExactly("n0");
 	}
 
 	@Test
 	void onlyAMemberThatHasLostAllOthersHoldsASingleFailedInstance() {
 		Node third = this.cluster.start("n2");
-		third.join(this.reader);
+		third.member.join(this.reader.member);
 		third.register("db", 1);
 		this.owner.register("web", 80);
-		this.cluster.run(Duration.ofSeconds(5));
-		third.crash();
-		this.cluster.run(Duration.ofSeconds(10));
+		this.cluster.world.advance(Duration.ofSeconds(5));
+		third.member.crash();
+		this.cluster.world.advance(Duration.ofSeconds(10));
 		assertThat(this.reader.services.catalog().service("db").stale()).isFalse();
-		this.owner.crash();
-		this.cluster.run(Duration.ofSeconds(10));
+		this.owner.member.crash();
+		this.cluster.world.advance(Duration.ofSeconds(10));
 		assertThat(this.reader.services.catalog().service("web").stale()).isTrue();
 		assertThat(this.reader.passing("web")).containsExactly("n1");
 	}
@@ -135,7 +135,7 @@ class CatalogReplicaTests {
 
 	private void onLoop(Node node, Consumer<CatalogReplica> work) {
 		node.cluster.runtime().execute(() -> work.accept(node.services.parts().replica()));
-		this.cluster.run(Duration.ofMillis(50));
+		this.cluster.world.advance(Duration.ofMillis(50));
 	}
 
 }

@@ -29,7 +29,7 @@ class CatalogTests {
 		this.cluster.node(3).register("web", 8080);
 		this.cluster.expect(() -> all("web", "n3"), 1);
 		assertThat(this.cluster.node(0).services.catalog().passing("web").get(0).service().address())
-			.isEqualTo(this.cluster.node(3).address.getAddress().getHostAddress());
+			.isEqualTo(this.cluster.node(3).member.address().getAddress().getHostAddress());
 	}
 
 	@Test
@@ -54,17 +54,17 @@ class CatalogTests {
 		this.cluster.expect(() -> all("web", "n2") && all("stock", "n0"), 2);
 		Node node = this.cluster.node(2);
 		node.services.close();
-		this.cluster.await(node.cluster.leave());
-		this.cluster.await(node.cluster.shutdown());
+		this.cluster.world.await(node.cluster.leave());
+		this.cluster.world.await(node.cluster.shutdown());
 		this.cluster.expect(() -> this.cluster.node(0).passing("web").isEmpty(), 2);
 		this.cluster.node(1).register("late", 8082);
-		this.cluster.run(Duration.ofSeconds(30));
+		this.cluster.world.advance(Duration.ofSeconds(30));
 		node.events.clear();
 		node.cluster.start();
 		node.services.start();
 		assertThat(node.passing("stock")).containsExactly("n0");
 		this.cluster.expect(() -> all("web", "n2") && all("stock", "n0") && all("late", "n1"), 10);
-		this.cluster.run(Duration.ofSeconds(60));
+		this.cluster.world.advance(Duration.ofSeconds(60));
 		assertThat(node.happened()).containsExactly("ServiceRegistered late/late@n1[passing]");
 		assertThat(this.cluster.agreed()).isTrue();
 	}
@@ -76,7 +76,7 @@ class CatalogTests {
 		this.cluster.expect(() -> all("web", "n1"), 2);
 		this.cluster.node(1).services.local().setHealth("web", HealthStatus.CRITICAL);
 		this.cluster.expect(() -> all("web"), 2);
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 		assertThat(this.cluster.node(4).happened()).containsExactly("ServiceRegistered web/web@n1[passing]",
 				"HealthChanged web/web@n1[critical]");
 	}
@@ -86,8 +86,8 @@ class CatalogTests {
 		this.cluster.form(5);
 		Node late = this.cluster.start("late");
 		late.register("web", 9090);
-		this.cluster.run(Duration.ofSeconds(10));
-		late.join(this.cluster.node(0));
+		this.cluster.world.advance(Duration.ofSeconds(10));
+		late.member.join(this.cluster.node(0).member);
 		this.cluster.expect(() -> all("web", "late"), 2);
 	}
 
@@ -99,15 +99,15 @@ class CatalogTests {
 		late.services.local()
 			.register(ServiceRegistration
 				.of(ServiceDefinition.of("large", 1).withMetadata(Map.of("text", "x".repeat(1500)))));
-		cluster.run(Duration.ofSeconds(5));
-		late.join(cluster.node(0));
+		cluster.world.advance(Duration.ofSeconds(5));
+		late.member.join(cluster.node(0).member);
 		cluster.expect(() -> cluster.nodes.stream().allMatch((node) -> node.passing("large").size() == 1), 2);
 	}
 
 	@Test
 	void aServiceThatWasRegisteredWithoutAConnectionIsFoundSoonAfterwards() {
 		this.cluster.form(40);
-		this.cluster.run(Duration.ofSeconds(10));
+		this.cluster.world.advance(Duration.ofSeconds(10));
 		registerWithoutConnection(this.cluster.node(5));
 		this.cluster.expect(this.cluster::agreed, 5);
 	}
@@ -116,7 +116,7 @@ class CatalogTests {
 	@Test
 	void aServiceThatNoMemberHasHeardOfIsFoundWithTheNextOne() {
 		this.cluster.form(40);
-		this.cluster.run(Duration.ofSeconds(10));
+		this.cluster.world.advance(Duration.ofSeconds(10));
 		Node owner = this.cluster.node(5);
 		registerWithoutConnection(owner);
 		owner.services.local()
@@ -126,10 +126,10 @@ class CatalogTests {
 	}
 
 	private void registerWithoutConnection(Node owner) {
-		this.cluster.simulation.network().outbound(owner.address, LinkConditions.GOOD.withoutRoute());
+		this.cluster.world.simulation().network().outbound(owner.member.address(), LinkConditions.GOOD.withoutRoute());
 		owner.register("missed", 1);
-		this.cluster.run(Duration.ofSeconds(3));
-		this.cluster.simulation.network().outbound(owner.address, null);
+		this.cluster.world.advance(Duration.ofSeconds(3));
+		this.cluster.world.simulation().network().outbound(owner.member.address(), null);
 		assertThat(this.cluster.agreed()).isFalse();
 	}
 
@@ -141,7 +141,7 @@ class CatalogTests {
 		}
 		this.cluster.expect(this.cluster::agreed, 5);
 		Node late = this.cluster.start("late");
-		late.join(this.cluster.node(0));
+		late.member.join(this.cluster.node(0).member);
 		this.cluster.expect(() -> late.passing("web").size() == 5, 2);
 	}
 
@@ -151,12 +151,11 @@ class CatalogTests {
 		this.cluster.node(1).register("web", 8080);
 		this.cluster.node(2).register("web", 8080);
 		this.cluster.expect(() -> all("web", "n1", "n2"), 2);
-		this.cluster.node(1).crash();
+		this.cluster.node(1).member.crash();
 		this.cluster.expect(() -> all("web", "n2"), 60);
 		assertThat(this.cluster.node(0).services.catalog().instances("web")).extracting(CatalogInstance::health)
 			.containsExactly(HealthStatus.CRITICAL, HealthStatus.PASSING);
-		this.cluster.await(this.cluster.node(2).cluster.leave());
-		this.cluster.node(2).running = false;
+		this.cluster.world.await(this.cluster.node(2).cluster.leave());
 		this.cluster.node(2).cluster.shutdown();
 		this.cluster.expect(() -> this.cluster.running()
 			.stream()
@@ -169,9 +168,9 @@ class CatalogTests {
 		Node first = this.cluster.node(1);
 		first.register("old", 8080);
 		this.cluster.expect(() -> all("old", "n1"), 2);
-		first.crash();
-		Node second = this.cluster.start("n1", first.address, true);
-		second.join(this.cluster.node(0));
+		first.member.crash();
+		Node second = this.cluster.start("n1", first.member.address(), true);
+		second.member.join(this.cluster.node(0).member);
 		second.register("new", 8081);
 		this.cluster.expect(() -> this.cluster.running()
 			.stream()
@@ -185,14 +184,14 @@ class CatalogTests {
 		Node first = this.cluster.node(1);
 		first.register("old", 8080);
 		this.cluster.expect(() -> all("old", "n1"), 2);
-		first.crash();
-		this.cluster.simulation.runFor(Duration.ofSeconds(1));
-		Node second = this.cluster.start("n1", first.address, false);
-		this.cluster.simulation.node(first.address).stepWallClock(Duration.ofDays(-1));
+		first.member.crash();
+		this.cluster.world.simulation().runFor(Duration.ofSeconds(1));
+		Node second = this.cluster.start("n1", first.member.address(), false);
+		first.member.faults().stepWallClock(Duration.ofDays(-1));
 		ServiceDiscovery services = ServiceDiscovery.create(second.cluster, CatalogConfig.DEFAULT);
 		services.start();
 		services.local().register(ServiceRegistration.of(ServiceDefinition.of("new", 8081)));
-		second.join(this.cluster.node(0));
+		second.member.join(this.cluster.node(0).member);
 		this.cluster.expect(
 				() -> this.cluster.running()
 					.stream()
@@ -223,11 +222,11 @@ class CatalogTests {
 	@Test
 	void aMemberWithoutACatalogIsNeverSentAnyOfIt() {
 		this.cluster.form(4);
-		Node plain = this.cluster.start("plain", this.cluster.simulation.nextAddress(), false);
-		plain.join(this.cluster.node(0));
+		Node plain = this.cluster.startWithoutCatalog("plain");
+		plain.member.join(this.cluster.node(0).member);
 		this.cluster.expect(() -> plain.cluster.members().size() == 5, 30);
 		this.cluster.node(1).register("web", 8080);
-		this.cluster.run(Duration.ofMinutes(5));
+		this.cluster.world.advance(Duration.ofMinutes(5));
 		assertThat(this.cluster.node(0).passing("web")).containsExactly("n1");
 		assertThat(plain.cluster.tags()).doesNotContainKey(StateChannel.TAG);
 		assertThat(plain.cluster.member("n1")).get().satisfies((member) -> {
@@ -240,7 +239,7 @@ class CatalogTests {
 	@Test
 	void theTagSurvivesAChangeOfTheApplicationsTags() {
 		this.cluster.form(3);
-		this.cluster.await(this.cluster.node(1).cluster.updateTags(Map.of("zone", "b")));
+		this.cluster.world.await(this.cluster.node(1).cluster.updateTags(Map.of("zone", "b")));
 		this.cluster.expect(() -> {
 			ClusterMember seen = this.cluster.node(0).cluster.member("n1").orElseThrow();
 			return seen.channels() && seen.tags().equals(Map.of("zone", "b"));
@@ -252,7 +251,7 @@ class CatalogTests {
 	void changesAreSpreadWhenTheyHaveBeenGossiped() {
 		this.cluster.form(5);
 		this.cluster.node(1).register("web", 8080);
-		this.cluster.await(this.cluster.node(1).services.local().whenSpread());
+		this.cluster.world.await(this.cluster.node(1).services.local().whenSpread());
 		assertThat(all("web", "n1")).isTrue();
 		this.cluster.node(1).services.local().deregister("web");
 		CompletableFuture<?> spread = this.cluster.node(1).services.local().whenSpread();
@@ -264,8 +263,8 @@ class CatalogTests {
 	void aServiceIsInSyncOnceTheCatalogHasIt() {
 		this.cluster.form(2);
 		LocalServices local = this.cluster.node(0).services.local();
-		this.cluster.await(local.register(ServiceRegistration.of(ServiceDefinition.of("web", 80))));
-		this.cluster.await(local.whenInSync());
+		this.cluster.world.await(local.register(ServiceRegistration.of(ServiceDefinition.of("web", 80))));
+		this.cluster.world.await(local.whenInSync());
 		assertThat(local.service("web").orElseThrow().inSync()).isTrue();
 		assertThat(this.cluster.node(0).services.metrics().outOfSync()).isZero();
 		assertThat(this.cluster.node(0).services.metrics().instances(HealthStatus.PASSING)).isEqualTo(1);
@@ -275,17 +274,17 @@ class CatalogTests {
 	void nothingIsSyncedWhilePausedAndAllOfItWhenResumed() {
 		this.cluster.form(3);
 		ServiceDiscovery services = this.cluster.node(0).services;
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.world.advance(Duration.ofSeconds(5));
 		services.pause();
 		services.pause();
 		for (int i = 0; i < 5; i++) {
 			this.cluster.node(0).register("s" + i, 80);
 		}
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.world.advance(Duration.ofSeconds(5));
 		assertThat(services.catalog().services()).isEmpty();
 		assertThat(services.metrics().outOfSync()).isEqualTo(5);
 		services.resume();
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 		assertThat(services.catalog().services()).isEmpty();
 		services.resume();
 		this.cluster.expect(this.cluster::agreed, 3);
@@ -298,19 +297,19 @@ class CatalogTests {
 		Node slow = this.cluster.node(0);
 		this.cluster.node(1).register("web", 80);
 		this.cluster.expect(() -> slow.happened().size() == 1, 5);
-		this.cluster.simulation.node(slow.address).stickBlocking(Duration.ofMinutes(1));
+		slow.member.faults().stickBlocking(Duration.ofMinutes(1));
 		for (int i = 0; i < 5; i++) {
 			this.cluster.node(1).register("gone", 90);
 			this.cluster.node(1).services.local().setHealth("web", HealthStatus.CRITICAL);
-			this.cluster.run(Duration.ofSeconds(2));
+			this.cluster.world.advance(Duration.ofSeconds(2));
 			this.cluster.node(1).services.local().deregister("gone");
 			this.cluster.node(1).services.local().setHealth("web", HealthStatus.values()[i % 2]);
-			this.cluster.run(Duration.ofSeconds(2));
+			this.cluster.world.advance(Duration.ofSeconds(2));
 		}
 		assertThat(slow.cluster.metrics().listeners().depth()).isEqualTo(2);
 		assertThat(slow.cluster.metrics().listeners().merged()).isPositive();
 		this.cluster.node(1).services.local().setHealth("web", HealthStatus.CRITICAL);
-		this.cluster.run(Duration.ofMinutes(2));
+		this.cluster.world.advance(Duration.ofMinutes(2));
 		assertThat(slow.happened()).containsExactly("ServiceRegistered web/web@n1[passing]",
 				"HealthChanged web/web@n1[critical]");
 		assertThat(slow.cluster.metrics().listeners().depth()).isZero();
@@ -323,18 +322,18 @@ class CatalogTests {
 		Subscription subscription = this.cluster.node(0).services.catalog()
 			.subscribePaused((event) -> heard.add(event.instance().service().name()));
 		this.cluster.node(1).register("gone", 80);
-		this.cluster.run(Duration.ofSeconds(2));
+		this.cluster.world.advance(Duration.ofSeconds(2));
 		this.cluster.node(1).services.local().deregister("gone");
 		this.cluster.node(1).register("web", 80);
-		this.cluster.run(Duration.ofSeconds(2));
+		this.cluster.world.advance(Duration.ofSeconds(2));
 		assertThat(heard).isEmpty();
 		subscription.resume();
 		this.cluster.node(1).register("late", 80);
-		this.cluster.run(Duration.ofSeconds(2));
+		this.cluster.world.advance(Duration.ofSeconds(2));
 		assertThat(heard).containsExactly("web", "late");
 		subscription.close();
 		this.cluster.node(1).services.local().deregister("late");
-		this.cluster.run(Duration.ofSeconds(2));
+		this.cluster.world.advance(Duration.ofSeconds(2));
 		assertThat(heard).hasSize(2);
 	}
 
@@ -345,7 +344,7 @@ class CatalogTests {
 		services.pause();
 		this.cluster.node(0).register("web", 80);
 		CompletableFuture<?> inSync = services.local().whenInSync();
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.world.advance(Duration.ofSeconds(5));
 		assertThat(inSync).isNotDone();
 		services.close();
 		assertThatThrownBy(inSync::join).hasMessageContaining("are not running");
@@ -372,7 +371,7 @@ class CatalogTests {
 		ServiceDiscovery second = ServiceDiscovery.create(this.cluster.node(0).cluster, CatalogConfig.DEFAULT);
 		assertThatIllegalStateException().isThrownBy(second::start).withMessageContaining("is already open");
 		this.cluster.node(0).services.close();
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 		second.start();
 		assertThatIllegalStateException().isThrownBy(() -> this.cluster.node(0).services.syncers().get(0).resume());
 	}

@@ -31,7 +31,7 @@ class CheckRulesTests {
 
 	@BeforeEach
 	void start() {
-		Node node = this.cluster.start("checking", this.cluster.simulation.nextAddress(), false);
+		Node node = this.cluster.startWithoutCatalog("checking");
 		this.services = new ServiceDiscovery(node.cluster, CatalogConfig.DEFAULT, (check, found) -> {
 			int run = Math.min(this.runs.getAndIncrement(), this.findings.length() - 1);
 			found.accept(new Finding((this.findings.charAt(run) == '+') ? HealthStatus.PASSING : HealthStatus.CRITICAL,
@@ -43,13 +43,13 @@ class CheckRulesTests {
 	@Test
 	void aSingleFailureOrSuccessDoesNotFlap() {
 		this.findings = "+++-+--+---+-++---+++";
-		this.cluster.await(this.services.local()
+		this.cluster.world.await(this.services.local()
 			.register(DATABASE.withRules(CheckRules.DEFAULT.withSuccesses(3).withFailures(3))));
 		StringBuilder health = new StringBuilder();
 		for (int i = 1; i <= this.findings.length(); i++) {
 			int run = i;
 			this.cluster.expect(() -> this.runs.get() == run, 30);
-			this.cluster.run(Duration.ofSeconds(1));
+			this.cluster.world.advance(Duration.ofSeconds(1));
 			health.append((health() == HealthStatus.PASSING) ? '+' : '-');
 		}
 		assertThat(health).hasToString("--++++++++----------+");
@@ -59,23 +59,23 @@ class CheckRulesTests {
 	void aServiceThatStaysCriticalIsDeregisteredAndOneThatRecoversIsNot() {
 		CheckRules rules = CheckRules.DEFAULT.withDeregisterAfter(Duration.ofMinutes(2));
 		this.findings = "+---------++----+-";
-		this.cluster.await(this.services.local().register(DATABASE.withRules(rules)));
+		this.cluster.world.await(this.services.local().register(DATABASE.withRules(rules)));
 		this.cluster.expect(() -> this.runs.get() == this.findings.length(), 300);
 		assertThat(this.services.local().services()).hasSize(1);
-		this.cluster.run(Duration.ofSeconds(110));
+		this.cluster.world.advance(Duration.ofSeconds(110));
 		assertThat(this.services.local().services()).hasSize(1);
-		this.cluster.run(Duration.ofSeconds(50));
+		this.cluster.world.advance(Duration.ofSeconds(50));
 		assertThat(this.services.local().services()).isEmpty();
 	}
 
 	@Test
 	void aMemberThatWasStoppedDoesNotDeregisterItsServices() {
 		this.findings = "+-+";
-		this.cluster.await(this.services.local()
+		this.cluster.world.await(this.services.local()
 			.register(DATABASE.withRules(CheckRules.DEFAULT.withDeregisterAfter(Duration.ofMinutes(1)))));
 		this.cluster.expect(() -> this.runs.get() == 2, 60);
-		this.cluster.simulation.node(this.cluster.node(0).address).pause(Duration.ofMinutes(10));
-		this.cluster.run(Duration.ofMinutes(12));
+		this.cluster.node(0).member.pause(Duration.ofMinutes(10));
+		this.cluster.world.advance(Duration.ofMinutes(12));
 		assertThat(this.services.local().services()).hasSize(1);
 	}
 

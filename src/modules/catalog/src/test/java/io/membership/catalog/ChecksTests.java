@@ -143,19 +143,19 @@ class ChecksTests {
 		LocalServices local = node.services.local();
 		local.register(ServiceRegistration.of(ServiceDefinition.of("web", 80))
 			.withChecks(new CheckDefinition.Ttl("alive", Duration.ofSeconds(10))));
-		cluster.run(Duration.ofSeconds(1));
+		cluster.world.advance(Duration.ofSeconds(1));
 		assertThat(node.passing("web")).isEmpty();
 		for (int i = 0; i < 5; i++) {
 			local.report("web", "alive", HealthStatus.PASSING, "fine");
-			cluster.run(Duration.ofSeconds(8));
+			cluster.world.advance(Duration.ofSeconds(8));
 			assertThat(node.passing("web")).containsExactly("one");
 		}
-		cluster.run(Duration.ofSeconds(3));
+		cluster.world.advance(Duration.ofSeconds(3));
 		assertThat(node.passing("web")).isEmpty();
 		assertThat(local.service("web").orElseThrow().checks()).extracting(CheckResult::output)
 			.containsExactly("TTL expired");
 		CompletableFuture<?> wrong = local.report("web", "other", HealthStatus.PASSING, "");
-		cluster.run(Duration.ofSeconds(1));
+		cluster.world.advance(Duration.ofSeconds(1));
 		assertThatThrownBy(wrong::join).hasMessageContaining("has no check 'other'");
 	}
 
@@ -169,21 +169,21 @@ class ChecksTests {
 					new CheckDefinition.Ttl("b", Duration.ofHours(1))));
 		local.report("web", "a", HealthStatus.PASSING, "");
 		local.report("web", "b", HealthStatus.WARNING, "");
-		cluster.run(Duration.ofSeconds(1));
+		cluster.world.advance(Duration.ofSeconds(1));
 		assertThat(local.service("web").orElseThrow().health()).isEqualTo(HealthStatus.WARNING);
 		local.setHealth("web", HealthStatus.CRITICAL);
-		cluster.run(Duration.ofSeconds(1));
+		cluster.world.advance(Duration.ofSeconds(1));
 		assertThat(local.service("web").orElseThrow().health()).isEqualTo(HealthStatus.CRITICAL);
 		local.setHealth("web", HealthStatus.PASSING);
 		local.report("web", "b", HealthStatus.PASSING, "");
-		cluster.run(Duration.ofSeconds(1));
+		cluster.world.advance(Duration.ofSeconds(1));
 		assertThat(node.passing("web")).containsExactly("one");
 	}
 
 	@Test
 	void aCheckRunsFromTimeToTimeUntilItsServiceIsGone() throws IOException {
 		CatalogCluster cluster = new CatalogCluster(1);
-		Node node = cluster.start("one", cluster.simulation.nextAddress(), false);
+		Node node = cluster.startWithoutCatalog("one");
 		List<CheckDefinition> run = new ArrayList<>();
 		List<HealthStatus> found = new ArrayList<>(List.of(HealthStatus.PASSING));
 		ServiceDiscovery services = new ServiceDiscovery(node.cluster, CatalogConfig.DEFAULT, (check, result) -> {
@@ -195,16 +195,16 @@ class ChecksTests {
 			.register(ServiceRegistration.of(ServiceDefinition.of("web", 80))
 				.withChecks(new CheckDefinition.Tcp("port", "127.0.0.1", 80, Duration.ofSeconds(10),
 						Duration.ofSeconds(1))));
-		cluster.run(Duration.ofSeconds(100));
+		cluster.world.advance(Duration.ofSeconds(100));
 		assertThat(run).hasSizeBetween(9, 12);
 		assertThat(services.catalog().passing("web")).hasSize(1);
 		found.set(0, HealthStatus.CRITICAL);
-		cluster.run(Duration.ofSeconds(11));
+		cluster.world.advance(Duration.ofSeconds(11));
 		assertThat(services.catalog().passing("web")).isEmpty();
 		services.local().deregister("web");
-		cluster.run(Duration.ofSeconds(1));
+		cluster.world.advance(Duration.ofSeconds(1));
 		int before = run.size();
-		cluster.run(Duration.ofMinutes(1));
+		cluster.world.advance(Duration.ofMinutes(1));
 		assertThat(run).hasSize(before);
 		assertThat(services.metrics().count(CatalogMetrics.Counter.CHECKS_RUN)).isEqualTo(before);
 	}

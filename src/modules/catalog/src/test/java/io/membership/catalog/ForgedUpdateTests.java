@@ -41,13 +41,13 @@ class ForgedUpdateTests {
 	void noForgedEpochTakesTheServicesOfAMemberAway(long epoch) {
 		CatalogCluster cluster = formed();
 		tell(cluster.node(3), cluster.node(2), new OwnerUpdate("n1", epoch, 1, new long[0], List.of()));
-		cluster.run(Duration.ofSeconds(5));
+		cluster.world.advance(Duration.ofSeconds(5));
 		cluster.node(1).register("new", 1);
 		cluster.expect(cluster::agreed, 120);
-		cluster.node(1).crash();
-		cluster.run(Duration.ofSeconds(40));
-		Node again = cluster.start("n1", cluster.node(1).address, true);
-		again.join(cluster.node(0));
+		cluster.node(1).member.crash();
+		cluster.world.advance(Duration.ofSeconds(40));
+		Node again = cluster.start("n1", cluster.node(1).member.address(), true);
+		again.member.join(cluster.node(0).member);
 		again.register("orders", 1001);
 		cluster.expect(cluster::agreed, 120);
 	}
@@ -62,16 +62,17 @@ class ForgedUpdateTests {
 		CatalogCluster cluster = formed();
 		Node victim = cluster.node(1);
 		Node fooled = cluster.node(2);
-		cluster.simulation.network()
-			.partition(List.of(List.of(fooled.address),
-					List.of(cluster.node(0).address, victim.address, cluster.node(3).address)));
+		cluster.world.simulation()
+			.network()
+			.partition(List.of(List.of(fooled.member.address()), List.of(cluster.node(0).member.address(),
+					victim.member.address(), cluster.node(3).member.address())));
 		victim.register("new", 1);
 		cluster.expect(() -> cluster.node(0).passing("new").size() == 1, 2);
 		OwnerRecord real = victim.services.parts().replica().own();
 		byte[] forgery = OwnerUpdate.encode(List.of(forge(real.owner(), real.epoch(), real.sequence(), size)));
 		fooled.cluster.runtime().execute(() -> fooled.services.parts().replica().merge(forgery));
 		cluster.expect(() -> fooled.passing("forged").size() == 1, 1);
-		cluster.simulation.network().heal();
+		cluster.world.simulation().network().heal();
 		cluster.expect(cluster::agreed, 180);
 		assertThat(fooled.passing("new")).containsExactly("n1");
 	}
@@ -81,17 +82,19 @@ class ForgedUpdateTests {
 	@ValueSource(strings = { "", "99999999999999" })
 	void aForgedAliveMessageHidesTheServicesOfAMemberForAMomentOnly(String run) throws Exception {
 		CatalogCluster cluster = formed();
-		cluster.run(Duration.ofSeconds(60));
+		cluster.world.advance(Duration.ofSeconds(60));
 		Node victim = cluster.node(1);
 		Map<String, String> tags = run.isEmpty() ? Map.of("role", "app") : Map.of("role", "app", "_ms", run);
-		InetSocketAddress stranger = cluster.simulation.nextAddress();
-		Transport transport = cluster.simulation.transportFactory()
+		InetSocketAddress stranger = cluster.world.simulation().nextAddress();
+		Transport transport = cluster.world.simulation()
+			.transportFactory()
 			.bind(TransportOptions.of(stranger, Duration.ofSeconds(1)));
-		byte[] alive = MessageCodec.encode(new Message.Alive(99, "n1", victim.address.getAddress().getAddress(),
-				victim.address.getPort(), Tags.encode(tags, 5), new byte[] { 1, 5, 2, 2, 5, 5 }));
-		cluster.nodes
-			.forEach((node) -> transport.runtime().execute(() -> transport.sendPacket(node.address, alive, null)));
-		cluster.run(Duration.ofMillis(200));
+		byte[] alive = MessageCodec
+			.encode(new Message.Alive(99, "n1", victim.member.address().getAddress().getAddress(),
+					victim.member.address().getPort(), Tags.encode(tags, 5), new byte[] { 1, 5, 2, 2, 5, 5 }));
+		cluster.nodes.forEach(
+				(node) -> transport.runtime().execute(() -> transport.sendPacket(node.member.address(), alive, null)));
+		cluster.world.advance(Duration.ofMillis(200));
 		assertThat(cluster.agreed()).isTrue();
 	}
 
@@ -102,7 +105,7 @@ class ForgedUpdateTests {
 		for (int i = 0; i < 5; i++) {
 			OwnerRecord real = cluster.node(draw.between(0, 3)).services.parts().replica().own();
 			tell(cluster.node(3), cluster.node(draw.between(0, 2)), forged(draw, real));
-			cluster.run(Duration.ofMillis(draw.between(0, 3000)));
+			cluster.world.advance(Duration.ofMillis(draw.between(0, 3000)));
 		}
 		cluster.expect(cluster::agreed, 180);
 		assertThat(cluster.node(0).holds()).hasSize(4);
@@ -132,7 +135,8 @@ class ForgedUpdateTests {
 	private static void tell(Node from, Node to, OwnerUpdate update) {
 		byte[] change = OwnerUpdate.encode(List.of(update));
 		from.cluster.memberlist()
-			.sendReliable(to.address, new ByteWriter().u8(0xc5).u8(1).u8(0).text("catalog").raw(change).toByteArray());
+			.sendReliable(to.member.address(),
+					new ByteWriter().u8(0xc5).u8(1).u8(0).text("catalog").raw(change).toByteArray());
 	}
 
 	private static OwnerUpdate forge(String owner, long epoch, long sequence, int size) {

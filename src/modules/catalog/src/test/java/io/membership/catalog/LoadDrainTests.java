@@ -20,10 +20,10 @@ class LoadDrainTests {
 		this.cluster.expect(() -> health(2) == HealthStatus.WARNING, 60);
 		assertThat(this.cluster.node(0).passing("web")).containsExactly("n0", "n1", "n3", "n4", "n5");
 		assertThat(seen(2).reason()).contains("overloaded member");
-		this.cluster.run(Duration.ofMinutes(2));
+		this.cluster.world.advance(Duration.ofMinutes(2));
 		assertThat(health(2)).isEqualTo(HealthStatus.WARNING);
 		recover(2);
-		this.cluster.run(Duration.ofSeconds(20));
+		this.cluster.world.advance(Duration.ofSeconds(20));
 		assertThat(health(2)).as("not before it has been well for a while").isEqualTo(HealthStatus.WARNING);
 		this.cluster.expect(() -> health(2) == HealthStatus.PASSING, 30);
 		assertThat(changesOf("n2")).as("no flapping").hasSize(2);
@@ -34,9 +34,9 @@ class LoadDrainTests {
 		formWithWeb(2);
 		starve(0);
 		starve(1);
-		this.cluster.run(Duration.ofSeconds(30));
+		this.cluster.world.advance(Duration.ofSeconds(30));
 		for (int i = 0; i < 300; i++) {
-			this.cluster.run(Duration.ofSeconds(1));
+			this.cluster.world.advance(Duration.ofSeconds(1));
 			assertThat(passing()).as("after %s s", i).isNotZero();
 		}
 	}
@@ -47,10 +47,10 @@ class LoadDrainTests {
 		for (int i = 0; i < 7; i++) {
 			starve(i);
 		}
-		this.cluster.run(Duration.ofMinutes(3));
+		this.cluster.world.advance(Duration.ofMinutes(3));
 		int fewest = 9;
 		for (int i = 0; i < 120; i++) {
-			this.cluster.run(Duration.ofSeconds(1));
+			this.cluster.world.advance(Duration.ofSeconds(1));
 			fewest = Math.min(fewest, passing());
 		}
 		assertThat(fewest).isBetween(6, 8);
@@ -71,8 +71,8 @@ class LoadDrainTests {
 	void aSinglePauseChangesNothing() {
 		formWithWeb(4);
 		for (int i = 0; i < 5; i++) {
-			this.cluster.simulation.node(this.cluster.node(2).address).pause(Duration.ofSeconds(3));
-			this.cluster.run(Duration.ofSeconds(20));
+			this.cluster.node(2).member.pause(Duration.ofSeconds(3));
+			this.cluster.world.advance(Duration.ofSeconds(20));
 		}
 		assertThat(changesOf("n2")).isEmpty();
 	}
@@ -82,7 +82,7 @@ class LoadDrainTests {
 		this.cluster = new CatalogCluster(12, CatalogConfig.DEFAULT.withDrain(CatalogConfig.Drain.OFF));
 		formWithWeb(4);
 		starve(2);
-		this.cluster.run(Duration.ofMinutes(2));
+		this.cluster.world.advance(Duration.ofMinutes(2));
 		assertThat(changesOf("n2")).isEmpty();
 	}
 
@@ -90,17 +90,15 @@ class LoadDrainTests {
 		this.cluster.form(members);
 		this.cluster.nodes.forEach((node) -> node.register("web", 8080));
 		this.cluster.expect(() -> passing() == members, 5);
-		this.cluster.run(Duration.ofSeconds(10));
+		this.cluster.world.advance(Duration.ofSeconds(10));
 	}
 
 	private void starve(int member) {
-		this.cluster.simulation.node(this.cluster.node(member).address)
-			.throttle(Duration.ofMillis(300), Duration.ofSeconds(1));
+		this.cluster.node(member).member.faults().throttle(Duration.ofMillis(300), Duration.ofSeconds(1));
 	}
 
 	private void recover(int member) {
-		this.cluster.simulation.node(this.cluster.node(member).address)
-			.throttle(Duration.ofSeconds(1), Duration.ofSeconds(1));
+		this.cluster.node(member).member.faults().throttle(Duration.ofSeconds(1), Duration.ofSeconds(1));
 	}
 
 	/** Returns how many instances pass in the view of a member that is never starved. */

@@ -28,18 +28,18 @@ class MaintenanceTests {
 	void allMembersSeeAServiceInMaintenanceAsCriticalWithTheReason() {
 		this.cluster.form(4);
 		Node node = registered(this.cluster.node(1));
-		this.cluster.await(node.services.local().startMaintenance("web", Maintenance.of("new disk")));
+		this.cluster.world.await(node.services.local().startMaintenance("web", Maintenance.of("new disk")));
 		this.cluster.expect(() -> passing("web").isEmpty() && passing("api").equals(List.of("n1")), 2);
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 		CatalogInstance seen = this.cluster.node(3).services.catalog().instances("web").get(0);
 		assertThat(seen.health()).isEqualTo(HealthStatus.CRITICAL);
 		assertThat(seen.reason()).contains("maintenance: new disk");
-		this.cluster.await(node.services.local().setHealth("web", HealthStatus.PASSING));
-		this.cluster.run(Duration.ofSeconds(2));
+		this.cluster.world.await(node.services.local().setHealth("web", HealthStatus.PASSING));
+		this.cluster.world.advance(Duration.ofSeconds(2));
 		assertThat(passing("web")).as("only its end brings it back").isEmpty();
-		this.cluster.await(node.services.local().endMaintenance("web"));
+		this.cluster.world.await(node.services.local().endMaintenance("web"));
 		this.cluster.expect(() -> passing("web").equals(List.of("n1")), 2);
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 		assertThat(this.cluster.node(3).services.catalog().instances("web").get(0).reason()).isEmpty();
 	}
 
@@ -47,16 +47,16 @@ class MaintenanceTests {
 	void theMaintenanceOfAMemberCoversAllItsServicesAlsoLaterOnesAndEndsAfterItsTime() {
 		this.cluster.form(3);
 		Node node = registered(this.cluster.node(1));
-		this.cluster.await(
+		this.cluster.world.await(
 				node.services.local().startMaintenance(Maintenance.of("kernel").withTimeToLive(Duration.ofMinutes(5))));
 		node.register("late", 8082);
-		this.cluster.run(Duration.ofMinutes(4));
+		this.cluster.world.advance(Duration.ofMinutes(4));
 		assertThat(List.of(passing("web"), passing("api"), passing("late"))).containsOnly(List.of());
 		assertThat(node.services.local().service("late").orElseThrow().checks()).singleElement()
 			.returns("_node_maintenance", CheckResult::id)
 			.extracting(CheckResult::output, STRING)
 			.matches("maintenance until [-0-9]+T[:0-9]+Z: kernel");
-		this.cluster.run(Duration.ofMinutes(2));
+		this.cluster.world.advance(Duration.ofMinutes(2));
 		assertThat(List.of(passing("web"), passing("api"), passing("late"))).containsOnly(List.of("n1"));
 		assertThat(node.services.local().maintenance()).isEmpty();
 	}
@@ -65,10 +65,11 @@ class MaintenanceTests {
 	void aServiceStaysOutOfRotationUntilBothItsMaintenanceAndThatOfTheMemberHaveEnded() {
 		this.cluster.form(2);
 		Node node = registered(this.cluster.node(1));
-		this.cluster.await(node.services.local().startMaintenance(Maintenance.of("drained")));
-		this.cluster.await(node.services.local().startMaintenance("web", Maintenance.of("by hand")));
-		this.cluster.await(node.services.local().endMaintenance());
-		this.cluster.expect(() -> passing("api").equals(List.of("n1")), 2);
+		this.cluster.world.await(node.services.local().startMaintenance(Maintenance.of("drained")));
+		this.cluster.world.await(node.services.local().startMaintenance("web", Maintenance.of("by hand")));
+		this.cluster.world.await(node.services.local().endMaintenance());
+		this.cluster.world.advance(Duration.ofSeconds(2));
+		assertThat(passing("api")).containsExactly("n1");
 		assertThat(passing("web")).isEmpty();
 	}
 
@@ -77,18 +78,18 @@ class MaintenanceTests {
 		this.cluster.withSnapshots(folder).form(3);
 		Node node = registered(this.cluster.node(1));
 		LocalServices local = node.services.local();
-		this.cluster
+		this.cluster.world
 			.await(local.startMaintenance("web", new Maintenance("new disk = 1,\n2", Duration.ofHours(1), true)));
-		this.cluster.await(local.startMaintenance("api", Maintenance.of("short")));
-		node.crash();
-		this.cluster.run(Duration.ofSeconds(20));
-		Node again = registered(this.cluster.start("n1", node.address, true));
-		again.join(this.cluster.node(0));
+		this.cluster.world.await(local.startMaintenance("api", Maintenance.of("short")));
+		node.member.crash();
+		this.cluster.world.advance(Duration.ofSeconds(20));
+		Node again = registered(this.cluster.start("n1", node.member.address(), true));
+		again.member.join(this.cluster.node(0).member);
 		this.cluster.expect(() -> passing("api").equals(List.of("n1")), 10);
 		assertThat(passing("web")).isEmpty();
 		assertThat(again.services.local().maintenance("web"))
 			.contains(new Maintenance("new disk = 1,\n2", Duration.ofHours(1), true));
-		this.cluster.run(Duration.ofHours(1));
+		this.cluster.world.advance(Duration.ofHours(1));
 		assertThat(passing("web")).containsExactly("n1");
 	}
 
@@ -97,11 +98,12 @@ class MaintenanceTests {
 		this.cluster.withSnapshots(folder).form(2);
 		Node node = registered(this.cluster.node(1));
 		LocalServices local = node.services.local();
-		this.cluster.await(local.startMaintenance("web", Maintenance.of("new disk").withPersistent(true)));
-		this.cluster.await(local.startMaintenance("api", Maintenance.of("short")));
-		this.cluster.await(local.deregisterAll());
+		this.cluster.world.await(local.startMaintenance("web", Maintenance.of("new disk").withPersistent(true)));
+		this.cluster.world.await(local.startMaintenance("api", Maintenance.of("short")));
+		this.cluster.world.await(local.deregisterAll());
 		registered(node);
-		this.cluster.expect(() -> passing("api").equals(List.of("n1")), 2);
+		this.cluster.world.advance(Duration.ofSeconds(2));
+		assertThat(passing("api")).containsExactly("n1");
 		assertThat(passing("web")).isEmpty();
 	}
 
@@ -112,8 +114,9 @@ class MaintenanceTests {
 		small.form(2);
 		Node node = small.node(1);
 		node.register("web", 8080);
-		small.await(node.services.local().startMaintenance("web", Maintenance.of("a reason that is far too long")));
-		small.run(Duration.ofSeconds(2));
+		small.world
+			.await(node.services.local().startMaintenance("web", Maintenance.of("a reason that is far too long")));
+		small.world.advance(Duration.ofSeconds(2));
 		assertThat(small.node(0).services.catalog().instances("web")).singleElement()
 			.returns(HealthStatus.CRITICAL, CatalogInstance::health)
 			.returns(Optional.of("out of rotation"), CatalogInstance::reason);
@@ -140,11 +143,11 @@ class MaintenanceTests {
 	void aMaintenanceThatCannotBeKeptOrHasNoReasonIsRefused() {
 		this.cluster.form(1);
 		Node node = registered(this.cluster.node(0));
-		assertThatThrownBy(() -> this.cluster
+		assertThatThrownBy(() -> this.cluster.world
 			.await(node.services.local().startMaintenance(Maintenance.of("new disk").withPersistent(true))))
 			.hasMessageContaining("needs a snapshot file");
 		assertThatThrownBy(
-				() -> this.cluster.await(node.services.local().startMaintenance("other", Maintenance.of("x"))))
+				() -> this.cluster.world.await(node.services.local().startMaintenance("other", Maintenance.of("x"))))
 			.hasMessageContaining("There is no service 'other'");
 		assertThat(passing("web")).containsExactly("n0");
 		assertThatIllegalArgumentException().isThrownBy(() -> Maintenance.of(" "));

@@ -56,16 +56,16 @@ class ReplicationTrafficTests {
 		for (Node node : cluster.nodes) {
 			node.services.local()
 				.register(ServiceRegistration.of(ServiceDefinition.of("web", 8080)
-					.withId("web-" + node.name + "-8080")
+					.withId("web-" + node.member.name() + "-8080")
 					.withTags(List.of("v1", "http"))
 					.withMetadata(Map.of("zone", "a", "management.port", "8081"))));
 		}
-		cluster.run(Duration.ofSeconds(1));
+		cluster.world.advance(Duration.ofSeconds(1));
 		cluster.expect(cluster::agreed, 120);
-		cluster.run(Duration.ofMinutes(2));
+		cluster.world.advance(Duration.ofMinutes(2));
 		long sent = sent(cluster);
 		long exchanges = sum(cluster, Counter.EXCHANGES);
-		cluster.run(Duration.ofMinutes(MINUTES));
+		cluster.world.advance(Duration.ofMinutes(MINUTES));
 		double perMinute = (double) MINUTES * size;
 		final double calm = (sent(cluster) - sent) / perMinute;
 		final double begun = (sum(cluster, Counter.EXCHANGES) - exchanges) / perMinute;
@@ -75,8 +75,8 @@ class ReplicationTrafficTests {
 		for (int minute = 0; minute < MINUTES; minute++) {
 			for (Node node : cluster.nodes) {
 				HealthStatus health = (minute % 2 == 0) ? HealthStatus.WARNING : HealthStatus.PASSING;
-				node.services.local().setHealth("web-" + node.name + "-8080", health);
-				cluster.run(Duration.ofMinutes(1).dividedBy(size));
+				node.services.local().setHealth("web-" + node.member.name() + "-8080", health);
+				cluster.world.advance(Duration.ofMinutes(1).dividedBy(size));
 			}
 		}
 		return new Cost(calm, begun, (sent(cluster) - sent) / perMinute,

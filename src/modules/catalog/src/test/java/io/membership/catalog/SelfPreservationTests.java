@@ -21,9 +21,9 @@ class SelfPreservationTests {
 	@Test
 	void oneOfTwoInstancesThatCrashesIsOutOfRotation() {
 		form(3, 1, 2);
-		this.cluster.node(1).crash();
+		this.cluster.node(1).member.crash();
 		this.cluster.expect(() -> passing(0).equals(List.of("n2")), 30);
-		this.cluster.run(Duration.ofMinutes(1));
+		this.cluster.world.advance(Duration.ofMinutes(1));
 		assertThat(passing(0)).containsExactly("n2");
 		assertThat(this.cluster.node(0).services.catalog().isStale()).isFalse();
 	}
@@ -32,12 +32,12 @@ class SelfPreservationTests {
 	void instancesThatHaveDiedAreNotPassingAgainHoweverManyTheyAre() {
 		form(7, 1, 2, 3, 4, 5);
 		for (int i = 1; i <= 3; i++) {
-			this.cluster.node(i).crash();
+			this.cluster.node(i).member.crash();
 		}
 		this.cluster.expect(() -> passing(0).equals(List.of("n4", "n5")), 60);
 		this.cluster.node(0).events.clear();
 		for (int i = 0; i < 420; i++) {
-			this.cluster.run(Duration.ofSeconds(1));
+			this.cluster.world.advance(Duration.ofSeconds(1));
 			assertThat(passing(0)).containsExactly("n4", "n5");
 			assertThat(this.cluster.node(0).services.metrics().instances(HealthStatus.PASSING)).isEqualTo(2);
 		}
@@ -50,11 +50,11 @@ class SelfPreservationTests {
 		this.cluster.node(3).services.local().setHealth("web", HealthStatus.CRITICAL);
 		this.cluster.expect(() -> passing(0).equals(List.of("n1", "n2")), 5);
 		for (int i = 1; i <= 3; i++) {
-			this.cluster.node(i).crash();
+			this.cluster.node(i).member.crash();
 		}
 		this.cluster.expect(() -> this.cluster.node(0).services.metrics().instances(HealthStatus.CRITICAL) == 3, 60);
 		assertThat(passing(0)).containsExactly("n1", "n2");
-		this.cluster.run(Duration.ofMinutes(7));
+		this.cluster.world.advance(Duration.ofMinutes(7));
 		assertThat(passing(0)).isEmpty();
 	}
 
@@ -62,10 +62,10 @@ class SelfPreservationTests {
 	void whenMostInstancesVanishAtOnceTheLastKnownListIsKeptAndMarked() {
 		form(12, 1, 2, 3, 4, 5, 6);
 		for (int i = 1; i <= 4; i++) {
-			this.cluster.node(i).crash();
+			this.cluster.node(i).member.crash();
 		}
 		this.cluster.expect(() -> this.cluster.node(0).services.catalog().service("web").stale(), 60);
-		this.cluster.run(Duration.ofMinutes(1));
+		this.cluster.world.advance(Duration.ofMinutes(1));
 		CatalogService view = this.cluster.node(0).services.catalog().service("web");
 		assertThat(view.instances()).hasSize(6);
 		assertThat(view.passing()).extracting(CatalogInstance::member).containsExactly("n5", "n6");
@@ -79,9 +79,9 @@ class SelfPreservationTests {
 	void aListThatWasKeptForLongIsBelievedInTheEnd() {
 		form(12, 1, 2, 3, 4, 5, 6);
 		for (int i = 1; i <= 4; i++) {
-			this.cluster.node(i).crash();
+			this.cluster.node(i).member.crash();
 		}
-		this.cluster.run(Duration.ofMinutes(7));
+		this.cluster.world.advance(Duration.ofMinutes(7));
 		assertThat(passing(0)).containsExactly("n5", "n6");
 		assertThat(this.cluster.node(0).services.catalog().instances("web")).hasSize(6);
 		assertThat(this.cluster.node(0).services.catalog().isStale()).isFalse();
@@ -92,7 +92,7 @@ class SelfPreservationTests {
 		this.cluster = new CatalogCluster(13, CatalogConfig.DEFAULT.withPreservation(CatalogConfig.Preservation.OFF));
 		form(12, 1, 2, 3, 4, 5, 6);
 		for (int i = 1; i <= 4; i++) {
-			this.cluster.node(i).crash();
+			this.cluster.node(i).member.crash();
 		}
 		this.cluster.expect(() -> passing(0).equals(List.of("n5", "n6")), 60);
 	}
@@ -100,13 +100,13 @@ class SelfPreservationTests {
 	@Test
 	void aMemberThatIsCutOffKeepsWhatItKnewForAsLongAsThatLasts() {
 		form(6, 1, 2, 3);
-		this.cluster.run(Duration.ofMinutes(1));
+		this.cluster.world.advance(Duration.ofMinutes(1));
 		cutOff(this.cluster.node(0));
-		this.cluster.run(Duration.ofMinutes(20));
+		this.cluster.world.advance(Duration.ofMinutes(20));
 		assertThat(passing(0)).containsExactly("n1", "n2", "n3");
 		assertThat(this.cluster.node(0).services.catalog().service("web").stale()).isTrue();
 		assertThat(this.cluster.node(0).services.catalog().instances("web")).allMatch(CatalogInstance::stale);
-		this.cluster.simulation.network().heal();
+		this.cluster.world.simulation().network().heal();
 		this.cluster.expect(() -> !this.cluster.node(0).services.catalog().isStale(), 120);
 		assertThat(passing(0)).containsExactly("n1", "n2", "n3");
 		assertThat(this.cluster.node(0).services.catalog().instances("web")).noneMatch(CatalogInstance::stale);
@@ -116,10 +116,10 @@ class SelfPreservationTests {
 	void theOthersDoNotForgetWhatAMemberRunsThatWasCutOff() {
 		form(6, 0, 1, 2);
 		cutOff(this.cluster.node(0));
-		this.cluster.run(Duration.ofMinutes(3));
+		this.cluster.world.advance(Duration.ofMinutes(3));
 		assertThat(this.cluster.node(4).passing("web")).containsExactly("n1", "n2");
 		assertThat(this.cluster.node(4).services.catalog().instances("web")).hasSize(3);
-		this.cluster.simulation.network().heal();
+		this.cluster.world.simulation().network().heal();
 		this.cluster.expect(() -> this.cluster.node(4).passing("web").size() == 3, 120);
 		assertThat(this.cluster.node(4).happened()).noneMatch((event) -> event.startsWith("ServiceDeregistered"));
 	}
@@ -139,7 +139,6 @@ class SelfPreservationTests {
 		for (int i = 1; i <= 4; i++) {
 			Node node = this.cluster.node(i);
 			node.cluster.leave().whenComplete((ok, failure) -> node.cluster.shutdown());
-			node.running = false;
 		}
 		this.cluster.expect(() -> this.cluster.node(0).services.catalog().services().isEmpty(), 30);
 	}
@@ -147,10 +146,10 @@ class SelfPreservationTests {
 	@Test
 	void aMemberThatWasPausedDoesNotEmptyItsLists() {
 		form(6, 1, 2, 3, 4);
-		this.cluster.simulation.node(this.cluster.node(0).address).pause(Duration.ofSeconds(90));
-		this.cluster.run(Duration.ofSeconds(90));
+		this.cluster.node(0).member.pause(Duration.ofSeconds(90));
+		this.cluster.world.advance(Duration.ofSeconds(90));
 		for (int i = 0; i < 600; i++) {
-			this.cluster.run(Duration.ofMillis(100));
+			this.cluster.world.advance(Duration.ofMillis(100));
 			assertThat(passing(0)).hasSize(4);
 		}
 	}
@@ -193,9 +192,9 @@ class SelfPreservationTests {
 		List<InetSocketAddress> rest = this.cluster.running()
 			.stream()
 			.filter((other) -> other != node)
-			.map((other) -> other.address)
+			.map((other) -> other.member.address())
 			.toList();
-		this.cluster.simulation.network().partition(List.of(List.of(node.address), rest));
+		this.cluster.world.simulation().network().partition(List.of(List.of(node.member.address()), rest));
 	}
 
 	private List<String> passing(int index) {
@@ -208,7 +207,7 @@ class SelfPreservationTests {
 			this.cluster.node(instance).register("web", 80);
 		}
 		this.cluster.expect(() -> passing(0).size() == instances.length && this.cluster.agreed(), 10);
-		this.cluster.run(Duration.ofSeconds(40));
+		this.cluster.world.advance(Duration.ofSeconds(40));
 	}
 
 }

@@ -47,7 +47,7 @@ class ServiceCatalogTests {
 				.register(ServiceRegistration.of(ServiceDefinition.of("db", 5432))
 					.withChecks(new CheckDefinition.Ttl("silent", Duration.ofSeconds(1))));
 		}
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.world.advance(Duration.ofSeconds(5));
 		assertThat(this.catalog.criticalMembers()).containsExactly("n1");
 	}
 
@@ -65,7 +65,7 @@ class ServiceCatalogTests {
 	void aListenerReceivesThePresentInstancesAndNothingAfterItsEnd() {
 		List<CatalogEvent> events = new ArrayList<>();
 		Subscription subscription = this.catalog.subscribe(events::add);
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 		subscription.close();
 		register(ServiceDefinition.of("db", 5432));
 		assertThat(events).extracting((event) -> event.instance().service().name()).containsExactly("web");
@@ -74,11 +74,11 @@ class ServiceCatalogTests {
 	@Test
 	void aMemberThatWasStalledSaysSoForAMoment() {
 		assertThat(this.catalog.isStale()).isFalse();
-		this.cluster.simulation.node(this.cluster.node(1).address).pause(Duration.ofSeconds(1));
-		this.cluster.run(Duration.ofMillis(1100));
+		this.cluster.node(1).member.pause(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofMillis(1100));
 		assertThat(this.catalog.isStale()).isTrue();
 		assertThat(this.catalog.service("web").stale()).isTrue();
-		this.cluster.run(Duration.ofSeconds(1));
+		this.cluster.world.advance(Duration.ofSeconds(1));
 		assertThat(this.catalog.service("web").stale()).isFalse();
 	}
 
@@ -87,14 +87,14 @@ class ServiceCatalogTests {
 		CatalogMetrics metrics = this.cluster.node(0).services.metrics();
 		long syncs = metrics.syncs(CatalogMetrics.SyncKind.FULL, CatalogMetrics.SyncOutcome.SUCCESS);
 		this.cluster.node(0).services.close();
-		this.cluster.run(Duration.ofMinutes(3));
+		this.cluster.world.advance(Duration.ofMinutes(3));
 		assertThat(metrics.syncs(CatalogMetrics.SyncKind.FULL, CatalogMetrics.SyncOutcome.SUCCESS)).isEqualTo(syncs);
 		assertThat(metrics.lastFullSyncAge()).isBetween(Duration.ofMinutes(3), Duration.ofMinutes(4));
 	}
 
 	private void register(ServiceDefinition service) {
 		this.cluster.node(0).services.local().register(ServiceRegistration.of(service));
-		this.cluster.run(Duration.ofSeconds(5));
+		this.cluster.world.advance(Duration.ofSeconds(5));
 	}
 
 }

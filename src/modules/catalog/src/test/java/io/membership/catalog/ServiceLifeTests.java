@@ -28,17 +28,17 @@ class ServiceLifeTests {
 	void start() {
 		this.cluster.form(4);
 		this.observer = this.cluster.node(0);
-		this.address = this.cluster.node(1).address;
+		this.address = this.cluster.node(1).member.address();
 		this.cluster.node(1).register("web", 8080);
 		this.cluster.expect(() -> this.observer.passing("web").equals(List.of("n1")), 30);
-		this.cluster.run(Duration.ofMinutes(1));
-		this.cluster.node(1).crash();
+		this.cluster.world.advance(Duration.ofMinutes(1));
+		this.cluster.node(1).member.crash();
 	}
 
 	@Test
 	void aMemberThatIsBackWithoutACatalogHasNoServices() {
 		Node again = this.cluster.start("n1", this.address, false);
-		again.join(this.observer);
+		again.member.join(this.observer.member);
 		expectNoServices();
 	}
 
@@ -46,14 +46,14 @@ class ServiceLifeTests {
 	void aMemberThatIsBackWithoutACatalogButWithAnotherChannelHasNoServices() {
 		Node again = this.cluster.start("n1", this.address, false);
 		again.cluster.channel(StateChannelConfig.of("other"), new NoState());
-		again.join(this.observer);
+		again.member.join(this.observer.member);
 		expectNoServices();
 	}
 
 	@Test
 	void aMemberThatIsBackHasNoServicesUntilItRegistersThem() {
 		Node again = this.cluster.start("n1", this.address, true);
-		again.join(this.observer);
+		again.member.join(this.observer.member);
 		expectNoServices();
 		again.register("web", 8081);
 		this.cluster.expect(() -> this.observer.passing("web").equals(List.of("n1")), 2);
@@ -68,10 +68,10 @@ class ServiceLifeTests {
 		this.cluster.expect(() -> this.observer.passing("stock").equals(List.of("n2")), 5);
 		closing.services.close();
 		this.cluster.expect(() -> !this.observer.cluster.member("n2").orElseThrow().channels(), 5);
-		this.cluster.run(Duration.ofMinutes(1));
+		this.cluster.world.advance(Duration.ofMinutes(1));
 		assertThat(this.observer.passing("stock")).containsExactly("n2");
-		closing.crash();
-		this.cluster.start("n2", closing.address, false).join(this.observer);
+		closing.member.crash();
+		this.cluster.start("n2", closing.member.address(), false).member.join(this.observer.member);
 		this.cluster.expect(() -> this.observer.services.catalog().instances("stock").isEmpty(), 2);
 	}
 
@@ -82,7 +82,7 @@ class ServiceLifeTests {
 			.filter((node) -> node.services != null)
 			.allMatch((node) -> node.services.catalog().instances("web").isEmpty()), 2);
 		for (int i = 0; i < 60; i++) {
-			this.cluster.run(Duration.ofSeconds(5));
+			this.cluster.world.advance(Duration.ofSeconds(5));
 			assertThat(this.observer.services.catalog().instances("web")).isEmpty();
 		}
 	}

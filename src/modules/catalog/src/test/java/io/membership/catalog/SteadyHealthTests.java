@@ -34,26 +34,26 @@ class SteadyHealthTests {
 	@Test
 	void aServiceThatIsRegisteredAgainKeepsItsHealthAndTheExpiryOfItsReport() {
 		ServiceRegistration registration = registration();
-		this.cluster.await(this.owner.services.local().register(registration));
-		this.cluster.await(this.owner.services.local().report("web", "beat", HealthStatus.PASSING, "ok"));
+		this.cluster.world.await(this.owner.services.local().register(registration));
+		this.cluster.world.await(this.owner.services.local().report("web", "beat", HealthStatus.PASSING, "ok"));
 		this.cluster.expect(() -> this.observer.passing("web").size() == 1, 5);
 		this.observer.events.clear();
-		this.cluster.run(Duration.ofSeconds(3));
-		this.cluster.await(this.owner.services.local().register(registration));
-		this.cluster.await(this.owner.services.local()
+		this.cluster.world.advance(Duration.ofSeconds(3));
+		this.cluster.world.await(this.owner.services.local().register(registration));
+		this.cluster.world.await(this.owner.services.local()
 			.register(new ServiceRegistration(registration.service().withMetadata(Map.of("version", "2")),
 					registration.checks(), HealthStatus.PASSING)));
-		this.cluster.run(Duration.ofSeconds(2));
+		this.cluster.world.advance(Duration.ofSeconds(2));
 		assertThat(this.observer.happened()).containsExactly("ServiceUpdated web/web@n0[passing]");
-		this.cluster.run(Duration.ofSeconds(2));
+		this.cluster.world.advance(Duration.ofSeconds(2));
 		assertThat(this.observer.passing("web")).isEmpty();
 	}
 
 	@Test
 	void aServiceThatIsRegisteredAgainWithAnotherCheckWaitsForItsFirstReport() {
-		this.cluster.await(this.owner.services.local().register(registration()));
-		this.cluster.await(this.owner.services.local().report("web", "beat", HealthStatus.PASSING, "ok"));
-		this.cluster.await(this.owner.services.local()
+		this.cluster.world.await(this.owner.services.local().register(registration()));
+		this.cluster.world.await(this.owner.services.local().report("web", "beat", HealthStatus.PASSING, "ok"));
+		this.cluster.world.await(this.owner.services.local()
 			.register(registration().withChecks(new CheckDefinition.Ttl("beat", Duration.ofSeconds(60)))));
 		assertThat(health()).isEqualTo(HealthStatus.CRITICAL);
 	}
@@ -62,14 +62,14 @@ class SteadyHealthTests {
 	void aServiceThatIsRegisteredAgainKeepsTheHealthThatTheApplicationHasSet() {
 		LocalServices local = this.owner.services.local();
 		ServiceRegistration registration = ServiceRegistration.of(ServiceDefinition.of("web", 8080));
-		this.cluster.await(local.register(registration));
-		this.cluster.await(local.setHealth("web", HealthStatus.CRITICAL));
-		this.cluster.await(local.register(registration));
+		this.cluster.world.await(local.register(registration));
+		this.cluster.world.await(local.setHealth("web", HealthStatus.CRITICAL));
+		this.cluster.world.await(local.register(registration));
 		assertThat(health()).isEqualTo(HealthStatus.CRITICAL);
-		this.cluster.await(local.register(registration.withHealth(HealthStatus.WARNING)));
+		this.cluster.world.await(local.register(registration.withHealth(HealthStatus.WARNING)));
 		assertThat(health()).isEqualTo(HealthStatus.WARNING);
-		this.cluster.await(local.deregister("web"));
-		this.cluster.await(local.register(registration));
+		this.cluster.world.await(local.deregister("web"));
+		this.cluster.world.await(local.register(registration));
 		assertThat(health()).isEqualTo(HealthStatus.PASSING);
 	}
 
@@ -81,9 +81,9 @@ class SteadyHealthTests {
 			found.accept(new Finding(HealthStatus.PASSING, "ok"));
 		});
 		for (int i = 0; i < 60; i++) {
-			this.cluster.await(services.local()
+			this.cluster.world.await(services.local()
 				.register(ServiceRegistration.of(ServiceDefinition.of("web", 8080 + i)).withChecks(tcp())));
-			this.cluster.run(Duration.ofSeconds(1));
+			this.cluster.world.advance(Duration.ofSeconds(1));
 		}
 		assertThat(runs.get()).isBetween(5, 8);
 		assertThat(services.local().service("web").orElseThrow().health()).isEqualTo(HealthStatus.PASSING);
@@ -91,33 +91,33 @@ class SteadyHealthTests {
 
 	@Test
 	void aPauseDoesNotExpireTheReportsOfAnApplicationThatGoesOnReporting() {
-		this.cluster.await(this.owner.services.local().register(registration()));
+		this.cluster.world.await(this.owner.services.local().register(registration()));
 		beat();
 		this.cluster.expect(() -> this.observer.passing("web").size() == 1, 5);
 		for (int i = 0; i < 20; i++) {
-			this.cluster.run(Duration.ofMillis(7300));
+			this.cluster.world.advance(Duration.ofMillis(7300));
 			// others may take the member for failed meanwhile, but it does not blame its
 			// service
 			this.owner.events.clear();
-			this.cluster.simulation.node(this.owner.address).pause(Duration.ofMillis(6000 + 100 * i));
-			this.cluster.run(Duration.ofSeconds(12));
+			this.owner.member.pause(Duration.ofMillis(6000 + 100 * i));
+			this.cluster.world.advance(Duration.ofSeconds(12));
 			assertThat(this.owner.happened()).isEmpty();
 		}
 	}
 
 	@Test
 	void aPauseDoesNotKeepTheReportOfAnApplicationThatIsSilent() {
-		this.cluster.await(this.owner.services.local().register(registration()));
-		this.cluster.await(this.owner.services.local().report("web", "beat", HealthStatus.PASSING, "ok"));
-		this.cluster.simulation.node(this.owner.address).pause(Duration.ofSeconds(8));
-		this.cluster.run(Duration.ofSeconds(22));
+		this.cluster.world.await(this.owner.services.local().register(registration()));
+		this.cluster.world.await(this.owner.services.local().report("web", "beat", HealthStatus.PASSING, "ok"));
+		this.owner.member.pause(Duration.ofSeconds(8));
+		this.cluster.world.advance(Duration.ofSeconds(22));
 		assertThat(health()).isEqualTo(HealthStatus.CRITICAL);
 	}
 
 	@Test
 	void aCheckThatTimesOutDuringAPauseRunsAgainBeforeItCounts() {
 		AtomicInteger runs = new AtomicInteger();
-		Node node = this.cluster.start("checking", this.cluster.simulation.nextAddress(), false);
+		Node node = this.cluster.startWithoutCatalog("checking");
 		ServiceDiscovery services = new ServiceDiscovery(node.cluster, CatalogConfig.DEFAULT, (check, found) -> {
 			boolean hangs = runs.incrementAndGet() == 3;
 			node.cluster.runtime()
@@ -125,19 +125,19 @@ class SteadyHealthTests {
 					.accept(new Finding(hangs ? HealthStatus.CRITICAL : HealthStatus.PASSING, "as the run demands")));
 		});
 		services.start();
-		node.join(this.observer);
+		node.member.join(this.observer.member);
 		services.local().register(ServiceRegistration.of(ServiceDefinition.of("db", 5432)).withChecks(tcp()));
 		this.cluster.expect(() -> this.observer.passing("db").size() == 1, 30);
 		this.observer.events.clear();
 		this.cluster.expect(() -> runs.get() == 3, 30);
-		this.cluster.simulation.node(node.address).pause(Duration.ofSeconds(3));
-		this.cluster.run(Duration.ofSeconds(30));
+		node.member.pause(Duration.ofSeconds(3));
+		this.cluster.world.advance(Duration.ofSeconds(30));
 		assertThat(runs.get()).isGreaterThan(3);
 		assertThat(this.observer.happened()).isEmpty();
 	}
 
 	private ServiceDiscovery services(CheckProbe probe) {
-		Node node = this.cluster.start("checking", this.cluster.simulation.nextAddress(), false);
+		Node node = this.cluster.startWithoutCatalog("checking");
 		ServiceDiscovery services = new ServiceDiscovery(node.cluster, CatalogConfig.DEFAULT, probe);
 		services.start();
 		return services;

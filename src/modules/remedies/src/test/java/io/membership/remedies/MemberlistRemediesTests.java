@@ -1,7 +1,5 @@
 package io.membership.remedies;
 
-import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -9,15 +7,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
-import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.coordination.Coordination;
 import io.membership.coordination.QuorumConfig;
-import io.membership.gossip.Delegates;
-import io.membership.gossip.Memberlist;
-import io.membership.gossip.MemberlistConfig;
-import io.membership.simulation.Simulation;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,42 +21,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Members with memberlist's protocol, which forget a failed one after ten minutes. */
 class MemberlistRemediesTests {
 
-	private final Simulation simulation = new Simulation(1);
+	private final SimulatedCluster cluster = SimulatedCluster.of(0).memberlist().start();
 
 	private final List<String> steps = new ArrayList<>();
 
 	@Test
-	void theRemediationContinuesWhenTheMemberIsForgotten() throws IOException {
-		Memberlist first = start("m0");
-		join(start("m1"), first);
-		join(start("m2"), first);
-		Memberlist unhealthy = join(start("m3"), first);
-		this.simulation.runFor(Duration.ofMinutes(10));
-		this.simulation.node(unhealthy.localMember().address()).crash();
-		this.simulation.runFor(Duration.ofMinutes(45));
-		assertThat(first.allMembers()).hasSize(3);
+	void theRemediationContinuesWhenTheMemberIsForgotten() {
+		List<SimulatedMember> members = Stream.of("m0", "m1", "m2", "m3").map(this::start).toList();
+		SimulatedMember first = members.get(0);
+		this.cluster.form(members);
+		this.cluster.advance(Duration.ofMinutes(10));
+		this.cluster.member("m3").crash();
+		this.cluster.advance(Duration.ofMinutes(45));
+		assertThat(first.memberlist().allMembers()).hasSize(3);
 		assertThat(this.steps).containsExactly("isolate m3", "recover m3", "recover m3", "recover m3");
-		join(start("m3"), first);
-		this.simulation.runFor(Duration.ofMinutes(3));
+		start("m3").join(first);
+		this.cluster.advance(Duration.ofMinutes(3));
 		assertThat(this.steps).hasSize(5).endsWith("undo m3");
 	}
 
-	private Memberlist start(String name) throws IOException {
-		InetSocketAddress address = this.simulation.nextAddress();
-		Memberlist member = Memberlist.create(MemberlistConfig.lan(name)
-			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort())),
-				Delegates.none(), this.simulation.transportFactory());
-		member.start();
-		Coordination coordination = Coordination.of(member, QuorumConfig.DEFAULT);
+	private SimulatedMember start(String name) {
+		SimulatedMember member = this.cluster.start(name);
+		Coordination coordination = Coordination.of(member.memberlist(), QuorumConfig.DEFAULT);
 		coordination.start();
 		Remedies
-			.of(member, coordination.quorum(), RemedyConfig.DEFAULT.withDryRun(false), List.of(new RecordedRemedy()))
+			.of(member.memberlist(), coordination.quorum(), RemedyConfig.DEFAULT.withDryRun(false),
+					List.of(new RecordedRemedy()))
 			.start();
-		return member;
-	}
-
-	private static Memberlist join(Memberlist member, Memberlist other) {
-		member.join(List.of(Addresses.format(other.localMember().address())));
 		return member;
 	}
 

@@ -1,7 +1,5 @@
 package io.membership.campaign;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Base64;
 import java.util.List;
 import java.util.TreeMap;
@@ -18,7 +16,7 @@ import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.simulation.cluster.SimulatedMember;
 
 /** One process of a member, from its start to its end. */
 final class Life {
@@ -43,19 +41,10 @@ final class Life {
 
 	Life(Swarm swarm, Node node, ClusterConfig config) {
 		this.node = node;
-		this.cluster = Cluster.create(config, swarm.simulation.transportFactory());
-		this.cluster.subscribe((event) -> {
-			if (event instanceof ClusterEvent.Query asked) {
-				asked.query().respond(asked.query().payload());
-			}
-			swarm.told(this, event);
-		});
-		try {
-			this.cluster.start();
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		SimulatedMember member = swarm.world.create(node.name, node.address(), (preset) -> config);
+		member.onQuery((query) -> query.respond(query.payload()));
+		member.onEvent((event) -> swarm.told(this, event));
+		this.cluster = member.start().cluster();
 		this.services = ServiceDiscovery.create(this.cluster,
 				CatalogConfig.DEFAULT.withPreservation(CatalogConfig.Preservation.OFF));
 		this.services.start();

@@ -13,6 +13,7 @@ import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Network;
 import io.membership.simulation.Simulation;
 import io.membership.simulation.cluster.EventTimeline;
+import io.membership.simulation.cluster.SimulatedCluster;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster of one scenario, with its network, its faults and its checkers. */
@@ -25,6 +26,8 @@ final class Swarm {
 	private static final long SHORTEST = 500_000_000L;
 
 	final Scenario scenario;
+
+	final SimulatedCluster world;
 
 	final Simulation simulation;
 
@@ -46,6 +49,7 @@ final class Swarm {
 	/** The faults of the present episode. */
 	private final List<Hit> hits = new ArrayList<>();
 
+	/** Unlike the timeline of the cluster, this one keeps all lines. */
 	private final EventTimeline timeline;
 
 	private final Work work;
@@ -63,7 +67,8 @@ final class Swarm {
 
 	Swarm(long seed, Reached reached) {
 		this.reached = reached;
-		this.simulation = new Simulation(seed);
+		this.world = SimulatedCluster.of(0).seed(seed).start();
+		this.simulation = this.world.simulation();
 		this.scenario = Scenario.of(seed, this.simulation.random("scenario"));
 		this.network = this.simulation.network();
 		this.random = this.simulation.random("faults");
@@ -188,7 +193,7 @@ final class Swarm {
 	void pass(Duration duration) {
 		long end = now() + duration.toNanos();
 		while (now() < end) {
-			this.simulation.runFor(Duration.ofNanos(Math.min(LOOK.toNanos(), end - now())));
+			this.world.advance(Duration.ofNanos(Math.min(LOOK.toNanos(), end - now())));
 			this.work.step();
 			check();
 		}
@@ -205,7 +210,7 @@ final class Swarm {
 			if (now() - start > limit.toNanos()) {
 				throw new AssertionError("not within " + limit + " after the faults: " + missing);
 			}
-			this.simulation.runFor(LOOK);
+			this.world.advance(LOOK);
 			check();
 			String before = missing;
 			missing = checker.missing();

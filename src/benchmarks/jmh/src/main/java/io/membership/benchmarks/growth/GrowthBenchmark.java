@@ -13,9 +13,12 @@ import java.util.function.Predicate;
 import com.sun.management.OperatingSystemMXBean;
 import io.membership.MemberStatus;
 import io.membership.benchmarks.Measurement;
+import io.membership.gossip.Broadcast;
+import io.membership.gossip.Delegates;
 import io.membership.gossip.JoinResult;
-import io.membership.simulation.Simulation;
 import io.membership.simulation.Traffic;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 
 /**
  * Measures clusters of growing size in the simulator, with the profile {@code lan} and a
@@ -47,9 +50,9 @@ public final class GrowthBenchmark {
 
 	private final double heapBefore = liveHeap();
 
-	private final Simulation simulation = new Simulation(1);
+	private final SimulatedCluster cluster = SimulatedCluster.of(0).memberlist().start();
 
-	private final List<GrowthMember> members = new ArrayList<>();
+	private final List<SimulatedMember> members = new ArrayList<>();
 
 	private GrowthBenchmark(int size, PrintStream out) {
 		this.size = size;
@@ -80,31 +83,35 @@ public final class GrowthBenchmark {
 	}
 
 	private void join() {
+		// Recorded events would count as memory of the members.
+		Delegates unrecorded = Delegates.none().withEvents((event) -> {
+		});
 		for (int i = 0; i < this.size; i++) {
-			this.members.add(new GrowthMember(this.simulation, "member-" + i));
+			this.members.add(this.cluster.startMemberlist("member-" + i, this.cluster.simulation().nextAddress(),
+					(config) -> config, unrecorded));
 		}
-		Duration start = this.simulation.now();
+		Duration start = this.cluster.now();
 		for (int from = 1; from < this.size; from += JOINS_AT_A_TIME) {
-			this.simulation.runFor(BETWEEN_JOINS);
-			start = this.simulation.now();
+			this.cluster.advance(BETWEEN_JOINS);
+			start = this.cluster.now();
 			List<CompletableFuture<JoinResult>> joins = new ArrayList<>();
-			for (GrowthMember member : this.members.subList(from, Math.min(this.size, from + JOINS_AT_A_TIME))) {
+			for (SimulatedMember member : this.members.subList(from, Math.min(this.size, from + JOINS_AT_A_TIME))) {
 				joins.add(member.join(this.members.get(0)));
 			}
 			waitUntil(joins, CompletableFuture::isDone);
 		}
-		waitUntil(this.members, (member) -> member.count(MemberStatus.ALIVE) == this.size);
+		waitUntil(this.members, (member) -> member.memberlist().count(MemberStatus.ALIVE) == this.size);
 		record("join_ms", millisSince(start), "ms");
 	}
 
 	private void settle() {
-		this.simulation.runFor(SETTLED);
+		this.cluster.advance(SETTLED);
 	}
 
 	private void idle() {
 		Traffic before = traffic();
 		long cpu = OS.getProcessCpuTime();
-		this.simulation.runFor(IDLE);
+		this.cluster.advance(IDLE);
 		Traffic sent = traffic().since(before);
 		double memberSeconds = (double) this.size * IDLE.toSeconds();
 		record("idle_packets", sent.packetsSent() / memberSeconds, "per member and s");
@@ -115,43 +122,44 @@ public final class GrowthBenchmark {
 
 	private void event() {
 		Traffic before = traffic();
-		this.simulation.runFor(SETTLED);
+		this.cluster.advance(SETTLED);
 		long idle = traffic().since(before).packetsSent();
 		before = traffic();
-		Duration start = this.simulation.now();
-		this.members.get(1).broadcast(MESSAGE.getBytes(StandardCharsets.UTF_8));
-		waitUntil(this.members, GrowthMember::isInformed);
+		Duration start = this.cluster.now();
+		SimulatedMember sender = this.members.get(1);
+		sender.memberlist().broadcastDirect(Broadcast.unique(MESSAGE.getBytes(StandardCharsets.UTF_8)));
+		waitUntil(this.members, (member) -> member == sender || !member.messages().isEmpty());
 		record("event_ms", millisSince(start), "ms");
-		this.simulation.runFor(SETTLED.minus(this.simulation.now().minus(start)));
+		this.cluster.advance(SETTLED.minus(this.cluster.now().minus(start)));
 		record("event_packets", (traffic().since(before).packetsSent() - idle) / (this.size - 1.0), "per delivery");
 	}
 
 	private void crash() {
-		GrowthMember victim = this.members.remove(this.size - 1);
-		Duration start = this.simulation.now();
+		SimulatedMember victim = this.members.remove(this.size - 1);
+		Duration start = this.cluster.now();
 		victim.crash();
-		waitUntil(this.members, (member) -> member.count(MemberStatus.FAILED) == 1);
+		waitUntil(this.members, (member) -> member.memberlist().count(MemberStatus.FAILED) == 1);
 		record("crash_ms", millisSince(start), "ms");
 	}
 
 	private <T> void waitUntil(List<T> all, Predicate<T> condition) {
-		Duration end = this.simulation.now().plus(LIMIT);
+		Duration end = this.cluster.now().plus(LIMIT);
 		List<T> waiting = new ArrayList<>(all);
 		while (!waiting.isEmpty()) {
-			if (this.simulation.now().compareTo(end) > 0) {
+			if (this.cluster.now().compareTo(end) > 0) {
 				throw new IllegalStateException(waiting.size() + " of " + this.size + " members are late");
 			}
-			this.simulation.runFor(STEP);
+			this.cluster.advance(STEP);
 			waiting.removeIf(condition);
 		}
 	}
 
 	private Traffic traffic() {
-		return this.simulation.network().traffic();
+		return this.cluster.simulation().network().traffic();
 	}
 
 	private double millisSince(Duration start) {
-		return this.simulation.now().minus(start).toNanos() / 1e6;
+		return this.cluster.now().minus(start).toNanos() / 1e6;
 	}
 
 	private static double liveHeap() {

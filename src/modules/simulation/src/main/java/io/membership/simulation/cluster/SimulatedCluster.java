@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -48,7 +49,7 @@ public final class SimulatedCluster {
 
 	private static final Duration FORM_LIMIT = Duration.ofMinutes(3);
 
-	private static final Duration LOOK = Duration.ofMillis(20);
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
 	private static final int TIMELINE_LINES = 500;
 
@@ -291,14 +292,26 @@ public final class SimulatedCluster {
 	}
 
 	private void awaitAgreement(List<SimulatedMember> group, Duration limit) {
+		poll(() -> agreed(group) ? "the listeners of all running members have received their events"
+				: "all running members see each other, and no other member, alive",
+				() -> agreed(group) && this.agreement.listenersHaveCaughtUp(group), limit);
+	}
+
+	/**
+	 * Lets virtual time pass until a condition holds, which is checked every 20 ms. Use
+	 * it for conditions that are too expensive to check after every event.
+	 * @param what describes the condition; called only on failure
+	 * @param condition the condition
+	 * @param limit longest virtual time to wait
+	 * @throws AssertionError if it does not hold in time
+	 */
+	public void poll(Supplier<String> what, BooleanSupplier condition, Duration limit) {
 		Duration end = now().plus(limit);
-		// not after every event: to compare all views is slow
-		while (!agreed(group) || !this.agreement.listenersHaveCaughtUp(group)) {
+		while (!condition.getAsBoolean()) {
 			if (now().compareTo(end) >= 0) {
-				throw late(agreed(group) ? "the listeners of all running members have received their events"
-						: "all running members see each other, and no other member, alive", limit);
+				throw late(what.get(), limit);
 			}
-			this.simulation.runFor(LOOK);
+			this.simulation.runFor(POLL_INTERVAL);
 		}
 	}
 
