@@ -34,7 +34,7 @@ final class SerfProcess implements MemberProcess {
 	}
 
 	private void track(ClusterEvent event) {
-		if (event instanceof ClusterEvent.MembersChanged change) {
+		if (event instanceof ClusterEvent.MembersChanged change && !change.type().isSuspicion()) {
 			for (ClusterMember member : change.members()) {
 				if (change.type() == MemberChange.JOINED || change.type() == MemberChange.UPDATED) {
 					this.reportedAlive.add(member.name());
