@@ -225,7 +225,7 @@ class ServiceDiscoveryTests {
 		assertThat(post(port(stock), path, "{\"maintenance\":true,\"reason\":\"x\",\"id\":\"other\"}")).isEqualTo(404);
 		assertThat(answer(port(stock), path, "{\"maintenance\":true}").body()).contains("needs a reason");
 		assertThat(answer(port(stock), path, "{\"maintenance\":true,\"reason\":\"x\",\"persistent\":true}").body())
-			.contains("needs a snapshot file");
+			.contains("configure a snapshot path");
 		assertThat(post(port(shop), path, "{\"maintenance\":true,\"reason\":\"x\"}")).isIn(404, 405);
 	}
 

@@ -8,13 +8,13 @@ import io.membership.catalog.consul.ConsulCatalogBackend;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A catalog that the services of this member are kept in. The gossiped catalog always
- * exists; others, such as a {@linkplain ConsulCatalogBackend real Consul}, can be kept in
- * sync as well. All operations concern this member only: a backend must never list or
- * change services that other members have registered.
+ * A catalog to which the local services are synchronized. The gossiped catalog is always
+ * present; additional ones, such as {@linkplain ConsulCatalogBackend Consul}, can be
+ * configured. All operations are scoped to the local member: a backend must never list or
+ * change services registered by other members.
  * <p>
- * Called off the event loop, one call at a time, unless a call has timed out. The futures
- * may complete on any thread.
+ * Methods are called off the event loop and sequentially, except that a call may overlap
+ * one that has timed out. The futures may complete on any thread.
  *
  * @since 0.1.0
  */
@@ -27,7 +27,7 @@ public interface CatalogBackend {
 	String name();
 
 	/**
-	 * Lists the services of this member in the catalog.
+	 * Lists the local member's services in the catalog.
 	 * @return the services, in any order; fails if the catalog cannot be reached
 	 */
 	CompletableFuture<Collection<ServiceEntry>> list();
@@ -35,22 +35,22 @@ public interface CatalogBackend {
 	/**
 	 * Registers a service of this member, replacing one with the same id.
 	 * @param entry the service and its health
-	 * @return completes when the catalog holds it
+	 * @return a future that completes when the catalog has stored the service
 	 */
 	CompletableFuture<@Nullable Void> register(ServiceEntry entry);
 
 	/**
 	 * Removes a service of this member.
 	 * @param id id of the service
-	 * @return completes when the catalog no longer holds it, also if it never did
+	 * @return a future that completes when the service is absent from the catalog, even
+	 * if it was never registered
 	 */
 	CompletableFuture<@Nullable Void> deregister(String id);
 
 	/**
-	 * Confirms in a full sync that a service in the catalog is still valid. For catalogs
-	 * whose entries expire without confirmation.
+	 * Renews a service during a full sync, for catalogs whose entries expire.
 	 * @param entry the service and its health
-	 * @return completes when the catalog has been notified
+	 * @return a future that completes when the entry is renewed
 	 */
 	default CompletableFuture<@Nullable Void> confirm(ServiceEntry entry) {
 		return CompletableFuture.completedFuture(null);
@@ -58,8 +58,8 @@ public interface CatalogBackend {
 
 	/**
 	 * Returns the time after which an entry expires unless it is {@linkplain #confirm
-	 * confirmed}. Full syncs begin in half of this time at the latest.
-	 * @return the time; zero, the default, for a catalog whose entries do not expire
+	 * confirmed}. The interval between full syncs is capped at half of this time.
+	 * @return the TTL, or zero (the default) if entries do not expire
 	 */
 	default Duration timeToLive() {
 		return Duration.ZERO;

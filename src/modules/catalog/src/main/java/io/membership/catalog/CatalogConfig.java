@@ -6,13 +6,12 @@ import java.util.List;
 /**
  * Settings of a {@link ServiceDiscovery}. Immutable; start from {@link #DEFAULT}.
  *
- * @param sync times of the sync from the local services to the catalogs
+ * @param sync the timing of synchronization from the local services to the catalogs
  * @param preservation rules for keeping the last known list of instances
- * @param drain when a member that is not well takes its services out of rotation
+ * @param drain when an overloaded member takes its services out of rotation
  * @param limits limits for the services of each member
- * @param exchangeInterval time between comparisons with a random member; grows with the
- * cluster
- * @param backends further catalogs to keep in sync, beside the gossiped one
+ * @param exchangeInterval the anti-entropy interval; scales with the cluster size
+ * @param backends additional catalogs to synchronize besides the gossiped one
  * @since 0.1.0
  */
 public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, Limits limits, Duration exchangeInterval,
@@ -75,7 +74,7 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 	}
 
 	/**
-	 * Returns a copy with other further catalogs.
+	 * Returns a copy with other additional catalogs.
 	 * @param value the backends
 	 * @return a copy
 	 */
@@ -84,43 +83,44 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 	}
 
 	/**
-	 * Times of the sync from the local services to the catalogs; see {@link StateSyncer}.
+	 * Timing of synchronization from the local services to the catalogs; see
+	 * {@link StateSyncer}.
 	 *
 	 * @param interval time between full syncs, plus a random stagger
 	 * @param retryInterval time before a failed full sync is retried, plus a random
 	 * stagger
-	 * @param triggerStagger longest random delay of a requested full sync
-	 * @param timeout time after which a call of a catalog fails
+	 * @param triggerStagger maximum random delay of a requested full sync
+	 * @param timeout timeout of a call to a backend
 	 */
 	public record Sync(Duration interval, Duration retryInterval, Duration triggerStagger, Duration timeout) {
 
-		/** Consul's times: one minute, 15 seconds, 3 seconds. */
+		/** Consul's defaults: one minute, 15 seconds, 3 seconds. */
 		public static final Sync DEFAULT = new Sync(Duration.ofMinutes(1), Duration.ofSeconds(15),
 				Duration.ofSeconds(3), Duration.ofSeconds(10));
 
-		/** Checks the settings. */
+		/** Validates the settings. */
 		public Sync {
 			if (interval.isNegative() || interval.isZero() || retryInterval.isNegative() || retryInterval.isZero()
 					|| triggerStagger.isNegative() || timeout.isNegative() || timeout.isZero()) {
-				throw new IllegalArgumentException("The times of a sync must be positive");
+				throw new IllegalArgumentException("Sync intervals and the timeout must be positive");
 			}
 		}
 
 	}
 
 	/**
-	 * Self-preservation: rules for keeping the last known list of a service and marking
-	 * it stale, for callers that find no other instance. The list is kept if members that
-	 * fail within one window run more than a share of its instances and at least a
-	 * minimum number of them, if no other member is present any more, or if this member
-	 * was stalled. Deregistrations and leaves always take effect.
+	 * Self-preservation keeps the last known instances of a service, marked as stale, for
+	 * callers that find no other instance. It applies when the members that fail within
+	 * one window exceed both a share and a minimum number of the instances, when no other
+	 * member is reachable, or when the local member was paused. Deregistrations and
+	 * graceful leaves always take effect.
 	 *
-	 * @param enabled whether lists are kept at all
-	 * @param share share of vanished instances above which the list is kept; 0 to 1
-	 * @param minimum smallest number of vanished instances
-	 * @param window window of time for counting failures
-	 * @param limit time after which the failures take effect nevertheless, unless this
-	 * member is alone
+	 * @param enabled whether self-preservation is enabled
+	 * @param share share of failed instances above which the list is kept; 0 to 1
+	 * @param minimum minimum number of failed instances
+	 * @param window time window in which failures are counted
+	 * @param limit time after which the failures take effect anyway, unless the local
+	 * member is isolated
 	 */
 	public record Preservation(boolean enabled, double share, int minimum, Duration window, Duration limit) {
 
@@ -128,11 +128,11 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 		public static final Preservation DEFAULT = new Preservation(true, 1.0 / 3, 2, Duration.ofSeconds(30),
 				Duration.ofMinutes(5));
 
-		/** Never keeps a list. */
+		/** Disables self-preservation. */
 		public static final Preservation OFF = new Preservation(false, 1, Integer.MAX_VALUE, Duration.ofSeconds(30),
 				Duration.ofMinutes(5));
 
-		/** Checks the settings. */
+		/** Validates the settings. */
 		public Preservation {
 			if (!(share >= 0 && share <= 1)) {
 				throw new IllegalArgumentException("share must be 0 to 1, but is " + share);
@@ -145,36 +145,36 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 	}
 
 	/**
-	 * Rules by which a member that is not well takes its own services out of rotation,
-	 * and back. It is not well while it is stalled for more than a share of the time, or
-	 * has a bad health score. It never does so if no other instance of the service is
-	 * healthy, or if too many of them are out of rotation.
+	 * Controls when an overloaded member takes its services out of rotation. A member is
+	 * overloaded while it is paused for more than a share of the time or has a poor
+	 * health score. A service is never drained if it has no other healthy instance, or if
+	 * too many instances are already out of rotation.
 	 *
-	 * @param enabled whether the member does so at all
-	 * @param status health of its services meanwhile: with a warning, callers use them
-	 * only if no instance is passing
-	 * @param after how long the member must not be well, on balance, and how long it must
-	 * then be well again
-	 * @param stalled share of the time in which a healthy member may be stalled; 0 to 1
-	 * @param healthScore lowest bad {@linkplain io.membership.gossip.Memberlist health
-	 * score}; 1 to 8
-	 * @param share largest share of the instances of a service that may be out of
-	 * rotation together; 0 to 1. One is always allowed
+	 * @param enabled whether automatic draining is enabled
+	 * @param status health of the drained services; with a warning, callers use them only
+	 * if no instance is passing
+	 * @param after net time the member must be overloaded before draining, and healthy
+	 * before resuming
+	 * @param stalled share of the time that a healthy member may be paused; 0 to 1
+	 * @param healthScore {@linkplain io.membership.gossip.Memberlist health score} at
+	 * which the member counts as overloaded; 1 to 8
+	 * @param share maximum share of the instances of a service that may be out of
+	 * rotation at the same time; 0 to 1. One instance is always allowed
 	 */
 	public record Drain(boolean enabled, HealthStatus status, Duration after, double stalled, int healthScore,
 			double share) {
 
 		/**
-		 * A warning after 30 seconds with more than a quarter of stalls or a score of at
-		 * least 4, for up to a third of the instances.
+		 * Sets up to a third of the instances to warning after 30 seconds of being paused
+		 * more than 25% of the time or having a health score of at least 4.
 		 */
 		public static final Drain DEFAULT = new Drain(true, HealthStatus.WARNING, Duration.ofSeconds(30), 0.25, 4,
 				0.33);
 
-		/** Never. */
+		/** Disables automatic draining. */
 		public static final Drain OFF = DEFAULT.withEnabled(false);
 
-		/** Checks the settings. */
+		/** Validates the settings. */
 		public Drain {
 			if (status == HealthStatus.PASSING) {
 				throw new IllegalArgumentException("status must be warning or critical");
@@ -213,8 +213,8 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 
 	/**
 	 * Limits for registrations of this member and for updates from others. Use the same
-	 * limits on all members: a service that a member refuses is missing from its catalog.
-	 * The services of all other members together have a share of
+	 * limits on all members: a service that a member rejects is missing from its catalog.
+	 * The services of all other members are also limited to a share of
 	 * {@link io.membership.gossip.LimitsConfig#memory()}.
 	 *
 	 * @param services number of services of one member
@@ -223,15 +223,15 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 	 */
 	public record Limits(int services, int entryBytes, int memberBytes) {
 
-		/** 256 services of up to 8 KiB, 256 KiB together. */
+		/** 256 services of up to 8 KiB, 256 KiB in total. */
 		public static final Limits DEFAULT = new Limits(256, 8 * 1024, 256 * 1024);
 
-		/** Checks the settings. */
+		/** Validates the settings. */
 		public Limits {
 			if (services < 1 || entryBytes < 1 || memberBytes < entryBytes) {
 				throw new IllegalArgumentException(
-						"Limits must be positive, and the limit of a member not below that of one entry, but are "
-								+ services + ", " + entryBytes + " and " + memberBytes);
+						"Limits must be positive, and memberBytes must be at least entryBytes, but are " + services
+								+ ", " + entryBytes + " and " + memberBytes);
 			}
 		}
 

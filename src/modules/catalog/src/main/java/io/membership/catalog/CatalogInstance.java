@@ -5,14 +5,14 @@ import java.util.Optional;
 import io.membership.SafeText;
 
 /**
- * A service on a member, in this member's view of the catalog. Immutable. Another member
- * wrote its content: treat it as untrusted text.
+ * An immutable snapshot of a service instance in the local view of the catalog. Its
+ * content comes from another member; treat it as untrusted input.
  *
  * @param member name of the member that runs it
  * @param service the service; its address is never empty
  * @param health its health according to its member; critical if the member has failed
- * @param stale whether the member has failed, but so many instances have vanished at once
- * that this member may be wrong about it
+ * @param stale whether the member appears to have failed but the instance is retained by
+ * self-preservation
  * @param published the latest health that its member has published; differs from
  * {@code health} only if the member has failed
  * @since 0.1.0
@@ -21,7 +21,7 @@ public record CatalogInstance(String member, ServiceDefinition service, HealthSt
 		HealthStatus published) {
 
 	/**
-	 * Metadata key under which a member publishes why it has taken a service out of
+	 * Metadata key under which a member publishes the reason for taking a service out of
 	 * rotation.
 	 */
 	public static final String REASON = "_reason";
@@ -38,9 +38,9 @@ public record CatalogInstance(String member, ServiceDefinition service, HealthSt
 	}
 
 	/**
-	 * Returns why its member has taken it out of rotation.
-	 * @return the reason, such as {@code maintenance: new disk}; untrusted text. Empty if
-	 * its checks or the application decide its health
+	 * Returns why the instance was taken out of rotation.
+	 * @return the reason, such as {@code maintenance: new disk}; untrusted input. Empty
+	 * if the health is determined by checks or by the application
 	 */
 	public Optional<String> reason() {
 		return Optional.ofNullable(this.service.metadata().get(REASON));

@@ -2,8 +2,8 @@ package io.membership.catalog;
 
 /**
  * Receives changes in the catalog. Called off the event loop, one call at a time, in
- * order for each instance. A slow listener delays no other listener; it receives the net
- * effect of all changes of an instance since its last call for it.
+ * order for each instance. A slow listener does not delay other listeners. Changes to an
+ * instance that occur while it is busy are coalesced.
  *
  * @since 0.1.0
  */

@@ -11,7 +11,7 @@ import io.membership.channel.ChannelMetrics;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counters and gauges of the services of a member. Thread-safe.
+ * Metrics of service discovery on a member. Thread-safe.
  *
  * @since 0.1.0
  */
@@ -20,19 +20,19 @@ public final class CatalogMetrics {
 	/** Counted events. */
 	public enum Counter {
 
-		/** Updates of other members' services with new information. */
+		/** Updates of other members' services that changed the catalog. */
 		UPDATES_APPLIED,
-		/** Updates that could not be decoded or were over a limit. */
+		/** Updates that could not be decoded or were invalid. */
 		UPDATES_MALFORMED,
-		/** Updates about members that have left, or of an earlier life of a member. */
+		/** Updates about members that have left, or from an earlier run of a member. */
 		UPDATES_REFUSED,
-		/** Updates with a service for which the limits left no room. */
+		/** Updates with a service that exceeded a limit. */
 		UPDATES_OVER_LIMIT,
 		/**
-		 * Times that this member published its services with a later epoch, because other
-		 * members held what it has not said in this life, or its clock was set back.
+		 * Times the local member republished its services with a higher epoch, because
+		 * peers held a conflicting record or its clock was set back.
 		 */
-		OWN_OUTBID,
+		OWN_SUPERSEDED,
 		/** Checks run. */
 		CHECKS_RUN
 
@@ -43,7 +43,7 @@ public final class CatalogMetrics {
 
 		/** All calls succeeded. */
 		SUCCESS,
-		/** A catalog could not be reached, or refused a call. */
+		/** A catalog could not be reached, or rejected a call. */
 		FAILURE
 
 	}
@@ -58,7 +58,10 @@ public final class CatalogMetrics {
 
 	}
 
-	/** Receives each finished sync, for timers. Called off the event loop. */
+	/**
+	 * Receives each completed sync, for example to record its duration. Called off the
+	 * event loop.
+	 */
 	@FunctionalInterface
 	public interface SyncListener {
 
@@ -77,7 +80,7 @@ public final class CatalogMetrics {
 
 	private final AtomicLongArray syncs = new AtomicLongArray(SyncKind.values().length * SyncOutcome.values().length);
 
-	/** For each catalog the time of its last successful full sync. */
+	/** The time of the last successful full sync, by backend. */
 	private final Map<String, Long> lastFullSyncs = new ConcurrentHashMap<>();
 
 	private volatile int backends = 1;
@@ -116,8 +119,8 @@ public final class CatalogMetrics {
 	}
 
 	/**
-	 * Returns the time since the last successful full sync, of the catalog for which it
-	 * is longest.
+	 * Returns the time since the last successful full syncof the least recently
+	 * synchronized catalog.
 	 * @return the age; {@code null} if a catalog was never synced
 	 */
 	public @Nullable Duration lastFullSyncAge() {
@@ -129,8 +132,8 @@ public final class CatalogMetrics {
 	}
 
 	/**
-	 * Returns the number of services of this member that a catalog does not hold in their
-	 * current version, or still holds after their deregistration.
+	 * Returns the number of local registrations and deregistrations that have not reached
+	 * every catalog.
 	 * @return the number
 	 */
 	public long outOfSync() {
@@ -138,7 +141,7 @@ public final class CatalogMetrics {
 	}
 
 	/**
-	 * Returns the number of instances in the catalog, of all members.
+	 * Returns the number of instances in the whole catalog.
 	 * @param status their health
 	 * @return the number
 	 */
@@ -147,7 +150,7 @@ public final class CatalogMetrics {
 	}
 
 	/**
-	 * Returns the bytes of replication sent: changes, with each transmission counted, and
+	 * Returns the bytes sent for replication, including retransmissions and anti-entropy
 	 * exchanges.
 	 * @return the number since the start
 	 */
@@ -157,7 +160,7 @@ public final class CatalogMetrics {
 	}
 
 	/**
-	 * Returns the bytes of replication received.
+	 * Returns the bytes received for replication.
 	 * @return the number since the start
 	 */
 	public long bytesReceived() {
@@ -175,7 +178,7 @@ public final class CatalogMetrics {
 
 	/**
 	 * Sets the listener for finished syncs.
-	 * @param listener the only listener
+	 * @param listener the listener, which replaces any previous one
 	 */
 	public void syncListener(SyncListener listener) {
 		this.syncListener = listener;

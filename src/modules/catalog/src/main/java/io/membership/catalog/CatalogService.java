@@ -3,12 +3,12 @@ package io.membership.catalog;
 import java.util.List;
 
 /**
- * A service in this member's catalog: all its instances at one moment. Immutable.
+ * An immutable snapshot of all instances of a service in the local view of the catalog.
  *
  * @param name name of the service, untrusted text
  * @param instances the instances, sorted by member and id; possibly empty
- * @param stale whether the list, or a part of it, is the last known one, kept because
- * this member's view may be wrong
+ * @param stale whether some instances are the last known ones, retained because the local
+ * view may be wrong
  * @since 0.1.0
  */
 public record CatalogService(String name, List<CatalogInstance> instances, boolean stale) {
@@ -19,9 +19,8 @@ public record CatalogService(String name, List<CatalogInstance> instances, boole
 	}
 
 	/**
-	 * Returns the instances to use: the passing ones. If no instance is usable, and this
-	 * member may be wrong about those whose members seem to have failed, returns those
-	 * that were passing before.
+	 * Returns the passing instances. If all instances are critical, falls back to stale
+	 * instances that were passing before their members appeared to fail.
 	 * @return the passing instances, or the {@linkplain CatalogInstance#stale() stale}
 	 * ones in their place
 	 */

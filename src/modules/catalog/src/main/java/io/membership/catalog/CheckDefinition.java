@@ -7,9 +7,9 @@ import java.util.Locale;
 import io.membership.SafeText;
 
 /**
- * A health check of a service, run by its member. A service without checks has the health
- * that {@link LocalServices#setHealth} sets. Checks come only from this process: data
- * from the network never makes a member call anything.
+ * A health check of a service, run by its member. The health of a service without checks
+ * is set with {@link LocalServices#setHealth}. Checks are defined only locally: data from
+ * the network never causes a member to call anything.
  *
  * @since 0.1.0
  */
@@ -22,16 +22,16 @@ public sealed interface CheckDefinition {
 	String id();
 
 	/**
-	 * A check that the application reports to from time to time
-	 * ({@link LocalServices#report}). Critical before the first report, and after the
-	 * time to live has passed without one.
+	 * A check whose result the application reports periodically
+	 * ({@link LocalServices#report}). It is critical until the first report and whenever
+	 * the TTL expires.
 	 *
 	 * @param id identifies the check
 	 * @param timeToLive time for which a report is valid
 	 */
 	record Ttl(String id, Duration timeToLive) implements CheckDefinition {
 
-		/** Checks the settings. */
+		/** Validates the settings. */
 		public Ttl {
 			positive("timeToLive", timeToLive);
 		}
@@ -45,12 +45,12 @@ public sealed interface CheckDefinition {
 	 *
 	 * @param id identifies the check
 	 * @param url an http or https URL
-	 * @param interval time between two calls, with jitter
-	 * @param timeout limit for one call as a whole
+	 * @param interval time between requests, with jitter
+	 * @param timeout timeout for the entire request
 	 */
 	record Http(String id, URI url, Duration interval, Duration timeout) implements CheckDefinition {
 
-		/** Checks the settings. */
+		/** Validates the settings. */
 		public Http {
 			String scheme = (url.getScheme() != null) ? url.getScheme().toLowerCase(Locale.ROOT) : "";
 			if (!(scheme.equals("http") || scheme.equals("https")) || url.getHost() == null) {
@@ -69,12 +69,12 @@ public sealed interface CheckDefinition {
 	 * @param id identifies the check
 	 * @param host host name or IP address
 	 * @param port the port
-	 * @param interval time between two connects, with jitter
-	 * @param timeout limit for one connect
+	 * @param interval time between connection attempts, with jitter
+	 * @param timeout connect timeout
 	 */
 	record Tcp(String id, String host, int port, Duration interval, Duration timeout) implements CheckDefinition {
 
-		/** Checks the settings. */
+		/** Validates the settings. */
 		public Tcp {
 			if (port < 1 || port > 65535) {
 				throw new IllegalArgumentException("The port of a check must be 1 to 65535, but is " + port);

@@ -7,8 +7,8 @@ import java.time.Instant;
  *
  * @param id identifies the check within its service
  * @param status the result
- * @param output a short description for people
- * @param since time since which the status holds, by this machine's wall clock
+ * @param output a short human-readable description
+ * @param since when the status last changed, by the local wall clock
  * @since 0.1.0
  */
 public record CheckResult(String id, HealthStatus status, String output, Instant since) {

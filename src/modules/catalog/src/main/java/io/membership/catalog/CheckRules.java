@@ -6,24 +6,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rules that turn the results of a service's checks into its status. Immutable; start
- * from {@link #DEFAULT}. The numbers count results in a row of one HTTP or TCP check; a
- * report of the application counts at once.
+ * from {@link #DEFAULT}. The thresholds count consecutive results of one HTTP or TCP
+ * check; a TTL report takes effect immediately.
  *
- * @param successes successes before a critical check is passing again. Raise it for a
- * service that answers before it can take all calls
- * @param failures failures before a check is critical. Raise it for a service that
- * sometimes misses a check; callers then use a broken one for longer
+ * @param successes successes before a critical check is passing again. Increase it for a
+ * service that responds before it can handle full load
+ * @param failures failures before a check is critical. Increase it for a service that
+ * occasionally misses a check; a broken instance then stays in rotation longer
  * @param deregisterAfter time after which a service with a critical check is
- * deregistered, to which up to a tenth is added; {@code null} for never. A member that
- * was stopped meanwhile does not count that time
+ * deregistered, plus up to 10%; {@code null} for never. Time during which the member is
+ * paused does not count
  * @since 0.1.0
  */
 public record CheckRules(int successes, int failures, @Nullable Duration deregisterAfter) {
 
-	/** The first result counts, and nothing is deregistered. */
+	/** Each result takes effect immediately, and services are never deregistered. */
 	public static final CheckRules DEFAULT = new CheckRules(1, 1, null);
 
-	/** Checks the settings. */
+	/** Validates the settings. */
 	public CheckRules {
 		if (successes < 1 || failures < 1) {
 			throw new IllegalArgumentException(
@@ -53,7 +53,7 @@ public record CheckRules(int successes, int failures, @Nullable Duration deregis
 	}
 
 	/**
-	 * Returns a copy with another end of critical services.
+	 * Returns a copy with a different deregistration delay.
 	 * @param value time after which a service with a critical check is deregistered;
 	 * {@code null} for never
 	 * @return a copy

@@ -11,15 +11,15 @@ public enum HealthStatus {
 
 	/** Healthy. */
 	PASSING,
-	/** Usable, with a problem. */
+	/** Degraded but usable. */
 	WARNING,
 	/** Not usable. */
 	CRITICAL;
 
 	/**
-	 * Returns the worse of two.
-	 * @param other the other one
-	 * @return the worse one
+	 * Returns the more severe of this status and another.
+	 * @param other the other status
+	 * @return the more severe status
 	 */
 	public HealthStatus worse(HealthStatus other) {
 		return (compareTo(other) >= 0) ? this : other;

@@ -3,7 +3,7 @@ package io.membership.catalog;
 import java.util.List;
 
 /**
- * A service of this member. Immutable.
+ * An immutable snapshot of a service of the local member.
  *
  * @param service the service
  * @param health its health: the worst of the application's setting and all checks

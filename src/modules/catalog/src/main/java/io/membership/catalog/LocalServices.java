@@ -14,13 +14,14 @@ import io.membership.catalog.internal.local.Maintenances;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The services of this member, which is the authority for them: the syncers bring
- * registrations to the catalogs, and correct a catalog that disagrees.
+ * Registers and manages the services of the local member. The member is the authority for
+ * its services: registrations are synchronized to the catalogs, and a catalog that
+ * disagrees is corrected.
  * <p>
- * Every method may be called from any thread and never blocks. The futures complete off
- * the event loop when the change is made, before any catalog has the change;
- * {@link #whenInSync()} waits for the catalogs. Changes within a few milliseconds are one
- * sync. An unreachable catalog never makes a future fail.
+ * All methods are thread-safe and non-blocking. Futures complete off the event loop once
+ * the change is applied locally, before it reaches any catalog; {@link #whenInSync()}
+ * waits for the catalogs. Changes within a few milliseconds are batched. An unreachable
+ * catalog never causes a future to fail.
  *
  * @since 0.1.0
  */
@@ -33,12 +34,12 @@ public final class LocalServices {
 	}
 
 	/**
-	 * Registers a service, replacing one with the same id. To register it again changes
-	 * its attributes only: equal checks keep their results, and the health that
-	 * {@link #setHealth} has set stays, unless the registration has another initial
-	 * health than the one before.
+	 * Registers a service, replacing one with the same id. Registering it again updates
+	 * only its attributes: unchanged checks keep their results, and the health set with
+	 * {@link #setHealth} is kept unless the initial health of the registration has
+	 * changed.
 	 * @param registration the service, its checks and its initial health
-	 * @return completes when it is registered locally; fails with an
+	 * @return a future that completes when it is registered locally; fails with an
 	 * {@link IllegalArgumentException} if there are too many services or it is too large,
 	 * and with an {@link IllegalStateException} if the member is not running
 	 */
@@ -52,7 +53,8 @@ public final class LocalServices {
 	/**
 	 * Deregisters a service.
 	 * @param id its id
-	 * @return completes when it is no longer registered, also if it never was
+	 * @return a future that completes when it is no longer registered, even if it never
+	 * was
 	 */
 	public CompletableFuture<@Nullable Void> deregister(String id) {
 		return call((parts) -> parts.local().deregister(id));
@@ -60,7 +62,7 @@ public final class LocalServices {
 
 	/**
 	 * Deregisters all services, for a shutdown.
-	 * @return completes when none is registered any more
+	 * @return a future that completes when all are deregistered
 	 */
 	public CompletableFuture<@Nullable Void> deregisterAll() {
 		return call((parts) -> parts.local().all().forEach((local) -> parts.local().deregister(local.id())));
@@ -71,11 +73,11 @@ public final class LocalServices {
 	 * checks.
 	 * @param id its id
 	 * @param health the health according to the application
-	 * @return completes when the change is made; fails with an
+	 * @return a future that completes when the change is applied; fails with an
 	 * {@link IllegalArgumentException} if there is no such service
 	 */
 	public CompletableFuture<@Nullable Void> setHealth(String id, HealthStatus health) {
-		return call((parts) -> parts.local().say(local(parts, id), health));
+		return call((parts) -> parts.local().setHealth(local(parts, id), health));
 	}
 
 	/**
@@ -84,26 +86,26 @@ public final class LocalServices {
 	 * @param checkId id of the check
 	 * @param status the result
 	 * @param output a short description
-	 * @return completes when the change is made; fails with an
+	 * @return a future that completes when the change is applied; fails with an
 	 * {@link IllegalArgumentException} if there is no such check
 	 */
 	public CompletableFuture<@Nullable Void> report(String id, String checkId, HealthStatus status, String output) {
 		return call((parts) -> {
 			if (!parts.checks().report(local(parts, id), checkId, status, SafeText.of(output))) {
-				throw new IllegalArgumentException("Service '" + SafeText.of(id) + "' has no check '"
-						+ SafeText.of(checkId) + "' that takes reports");
+				throw new IllegalArgumentException(
+						"Service '" + SafeText.of(id) + "' has no TTL check '" + SafeText.of(checkId) + "'");
 			}
 		});
 	}
 
 	/**
-	 * Takes all services of this member out of rotation, also those that are registered
-	 * later: they are critical for all members, which see the reason. Replaces an earlier
-	 * maintenance of the member; one of a single service continues beside it.
+	 * Takes all local services out of rotation, including those registered later. All
+	 * members see them as critical, with the reason. Replaces an earlier member
+	 * maintenance; maintenance of individual services is unaffected.
 	 * @param maintenance reason and duration
-	 * @return completes when it has begun and, if it is persistent, is on the disk; fails
-	 * with an {@link IllegalArgumentException} if it is persistent and the member has no
-	 * snapshot file
+	 * @return a future that completes when it has begun and, if it is persistent, is
+	 * written to disk; fails with an {@link IllegalArgumentException} if it is persistent
+	 * and the member has no snapshot file
 	 */
 	public CompletableFuture<@Nullable Void> startMaintenance(Maintenance maintenance) {
 		return follow((parts) -> parts.maintenances().start(Maintenances.MEMBER, maintenance));
@@ -111,51 +113,50 @@ public final class LocalServices {
 
 	/**
 	 * Takes a service out of rotation. Its maintenance ends with its deregistration,
-	 * unless it is persistent: that one also holds for a later service of the same id.
+	 * unless it is persistent: it then also applies to a later service with the same id.
 	 * @param id id of the service
 	 * @param maintenance reason and duration
-	 * @return completes as for {@link #startMaintenance(Maintenance)}; also fails with an
-	 * {@link IllegalArgumentException} if there is no such service
+	 * @return a future that completes as for {@link #startMaintenance(Maintenance)}; also
+	 * fails with an {@link IllegalArgumentException} if there is no such service
 	 */
 	public CompletableFuture<@Nullable Void> startMaintenance(String id, Maintenance maintenance) {
 		return follow((parts) -> parts.maintenances().start(local(parts, id).id(), maintenance));
 	}
 
 	/**
-	 * Ends the maintenance of the member. Services with a maintenance of their own stay
-	 * out of rotation.
-	 * @return completes when it has ended, also if there was none
+	 * Ends the maintenance of the member. Services that are in maintenance individually
+	 * stay out of rotation.
+	 * @return a future that completes when it has ended, even if there was none
 	 */
 	public CompletableFuture<@Nullable Void> endMaintenance() {
 		return follow((parts) -> parts.maintenances().end(Maintenances.MEMBER));
 	}
 
 	/**
-	 * Ends the maintenance of a service. It stays out of rotation as long as the member
-	 * has a maintenance.
+	 * Ends the maintenance of a service. It stays out of rotation while the member is in
+	 * maintenance.
 	 * @param id id of the service
-	 * @return completes when it has ended, also if there was none
+	 * @return a future that completes when it has ended, even if there was none
 	 */
 	public CompletableFuture<@Nullable Void> endMaintenance(String id) {
 		return follow((parts) -> parts.maintenances().end(id));
 	}
 
 	/**
-	 * Leaves the calls to other instances of the services of this member, as it does
-	 * while it is overloaded: they get a warning, or become critical, as far as the
-	 * others can do without them. So the last healthy instance of a service takes calls
-	 * in any case. Independent of a maintenance.
-	 * @param reason why; all members see it
-	 * @return completes when it has begun
+	 * Shifts traffic away from the local services, as happens automatically during
+	 * overload. They are set to warning or critical as long as other instances can take
+	 * over, so the last healthy instance of a service stays in rotation. Independent of
+	 * maintenance.
+	 * @param reason the reason, visible to all members
+	 * @return a future that completes when it has begun
 	 */
 	public CompletableFuture<@Nullable Void> startDrain(String reason) {
 		return call((parts) -> parts.drain().begin(SafeText.of(reason)));
 	}
 
 	/**
-	 * Takes all calls again, unless the member is overloaded.
-	 * @return completes when {@link #startDrain} has no effect any more, also if it had
-	 * none
+	 * Returns the drained services to rotation, unless the member is overloaded.
+	 * @return a future that completes when the drain has ended, even if there was none
 	 */
 	public CompletableFuture<@Nullable Void> endDrain() {
 		return call((parts) -> parts.drain().end());
@@ -170,7 +171,7 @@ public final class LocalServices {
 	}
 
 	/**
-	 * Returns the maintenance of a service, without that of the member.
+	 * Returns the maintenance of a service, ignoring member maintenance.
 	 * @param id id of the service
 	 * @return the maintenance, if there is one
 	 */
@@ -203,7 +204,7 @@ public final class LocalServices {
 	/**
 	 * Waits until every catalog agrees with the local services. That may never happen if
 	 * a catalog cannot be reached.
-	 * @return completes when all catalogs are in sync
+	 * @return a future that completes when all catalogs are in sync
 	 */
 	public CompletableFuture<@Nullable Void> whenInSync() {
 		return await((parts, then) -> parts.local().whenInSync(then));
@@ -211,8 +212,8 @@ public final class LocalServices {
 
 	/**
 	 * Waits until the latest changes have been gossiped often enough to reach all
-	 * members. That may take long when many members have failed: use a time-out.
-	 * @return completes when no change waits for gossip
+	 * members. This can take a long time if many members have failed, so use a timeout.
+	 * @return a future that completes when no broadcast is pending
 	 */
 	public CompletableFuture<@Nullable Void> whenSpread() {
 		return await((parts, then) -> parts.replica().whenSpread(then));
@@ -229,7 +230,7 @@ public final class LocalServices {
 	private CompletableFuture<@Nullable Void> await(BiConsumer<ServiceDiscovery.Parts, Runnable> register) {
 		return this.services.calls().call((result) -> {
 			ServiceDiscovery.Parts parts = parts();
-			// a change requested just before goes first
+			// Runs after any change that was requested just before
 			parts.runtime().execute(() -> {
 				parts.local().syncNow();
 				register.accept(parts, () -> result.complete(null));

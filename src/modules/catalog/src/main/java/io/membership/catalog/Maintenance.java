@@ -6,23 +6,22 @@ import io.membership.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A time in which a member takes services out of rotation: they are critical for all
- * members, whatever their checks say. Immutable; start from {@link #of}.
+ * A period during which a member takes services out of rotation. All members see them as
+ * critical, regardless of their checks. Immutable; start from {@link #of}.
  *
- * @param reason why, for people; shortened to {@value SafeText#MAX_LENGTH} characters.
- * All members see it
- * @param timeToLive time after which it ends by itself, up to a year; {@code null} if
- * only a call ends it
- * @param persistent whether it continues when the process has started again. Needs a
- * snapshot file ({@link io.membership.cluster.SnapshotConfig#path()}), beside which the
- * member keeps it
+ * @param reason a human-readable reason, truncated to {@value SafeText#MAX_LENGTH}
+ * characters and visible to all members
+ * @param timeToLive time after which it expires, at most a year; {@code null} if it must
+ * be ended explicitly
+ * @param persistent whether it survives a process restart. Requires a snapshot file
+ * ({@link io.membership.cluster.SnapshotConfig#path()}), next to which it is stored
  * @since 0.1.0
  */
 public record Maintenance(String reason, @Nullable Duration timeToLive, boolean persistent) {
 
 	private static final Duration LONGEST = Duration.ofDays(365);
 
-	/** Checks the settings, and shortens the reason. */
+	/** Checks the settings, and truncates the reason. */
 	public Maintenance {
 		if (reason.isBlank()) {
 			throw new IllegalArgumentException("Maintenance needs a reason, which other members and operators see");
@@ -38,8 +37,8 @@ public record Maintenance(String reason, @Nullable Duration timeToLive, boolean 
 	}
 
 	/**
-	 * Creates a maintenance that lasts until a call or the end of the process ends it.
-	 * @param reason why, for people
+	 * Creates a maintenance that lasts until it is ended or the process exits.
+	 * @param reason a human-readable reason
 	 * @return the maintenance
 	 */
 	public static Maintenance of(String reason) {
@@ -57,7 +56,7 @@ public record Maintenance(String reason, @Nullable Duration timeToLive, boolean 
 
 	/**
 	 * Returns a copy that continues after a restart, or does not.
-	 * @param value whether it continues when the process has started again
+	 * @param value whether it survives a process restart
 	 * @return a copy
 	 */
 	public Maintenance withPersistent(boolean value) {

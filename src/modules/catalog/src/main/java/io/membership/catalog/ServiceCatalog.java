@@ -16,12 +16,11 @@ import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The catalog of the cluster in this member's view: the services of all members and their
- * health. Every method may be called from any thread, never blocks, and answers from
- * memory; results are immutable.
+ * The local view of the services of all members and their health. All methods are
+ * thread-safe and non-blocking, and return immutable results from memory.
  * <p>
- * No call waits for a server, and lists do not become empty because this member has lost
- * contact: see {@link CatalogConfig.Preservation}.
+ * Lookups never contact a server, and results do not become empty when the local member
+ * loses contact with the cluster; see {@link CatalogConfig.Preservation}.
  *
  * @since 0.1.0
  */
@@ -32,15 +31,15 @@ public final class ServiceCatalog {
 
 	private final List<CatalogSubscription> subscriptions = new CopyOnWriteArrayList<>();
 
-	private record Open(CatalogView view, NodeRuntime runtime, BooleanSupplier stalled, MailboxMetrics figures) {
+	private record Open(CatalogView view, NodeRuntime runtime, BooleanSupplier stalled, MailboxMetrics mailboxMetrics) {
 	}
 
 	ServiceCatalog() {
 	}
 
-	/** Called at each start of the member; the listeners of an earlier run stay. */
-	void opened(CatalogView view, NodeRuntime runtime, BooleanSupplier stalled, MailboxMetrics figures) {
-		this.open = new Open(view, runtime, stalled, figures);
+	/** Called at each start of the member; listeners are kept across runs. */
+	void opened(CatalogView view, NodeRuntime runtime, BooleanSupplier stalled, MailboxMetrics mailboxMetrics) {
+		this.open = new Open(view, runtime, stalled, mailboxMetrics);
 		this.subscriptions.forEach((each) -> each.follow(view));
 	}
 
@@ -87,9 +86,9 @@ public final class ServiceCatalog {
 	}
 
 	/**
-	 * Returns a number that is another one after each change of the catalog, to find out
-	 * whether what was read before is still current. Read it first, then the services.
-	 * @return the number; 0 before the start
+	 * Returns an index that changes whenever the catalog changes, to detect whether an
+	 * earlier result is still current. Read the index before the services.
+	 * @return the index, or 0 before the start
 	 */
 	public long index() {
 		Open current = this.open;
@@ -97,10 +96,9 @@ public final class ServiceCatalog {
 	}
 
 	/**
-	 * Returns a number that is another one after each change of the instances of a
-	 * service.
+	 * Returns an index that changes whenever the instances of a service change.
 	 * @param name name of the service
-	 * @return the number; of the whole catalog if the service is unknown
+	 * @return the index, or that of the whole catalog if the service is unknown
 	 */
 	public long index(String name) {
 		Open current = this.open;
@@ -108,8 +106,8 @@ public final class ServiceCatalog {
 	}
 
 	/**
-	 * Returns whether a list of the catalog is the last known one, or this member was
-	 * stalled recently.
+	 * Returns whether self-preservation is active for any service, or the local member
+	 * was paused recently.
 	 * @return whether the catalog may be out of date
 	 */
 	public boolean isStale() {
@@ -120,7 +118,7 @@ public final class ServiceCatalog {
 	/**
 	 * Counts instances.
 	 * @param status their health
-	 * @return the number, of all services
+	 * @return the number across all services
 	 */
 	public int count(HealthStatus status) {
 		Open current = this.open;
@@ -128,8 +126,8 @@ public final class ServiceCatalog {
 	}
 
 	/**
-	 * Returns the members all of whose services are critical, according to the checks of
-	 * these members. Services that a member has taken out of rotation do not count.
+	 * Returns the members that report all of their services as critical. Services that
+	 * were deliberately taken out of rotation are ignored.
 	 * @return the names, sorted
 	 */
 	public Set<String> criticalMembers() {
@@ -151,10 +149,10 @@ public final class ServiceCatalog {
 	}
 
 	/**
-	 * Adds a listener. It first receives every present instance as registered, and then
-	 * all changes.
+	 * Adds a listener. It first receives a registration event for every existing
+	 * instance, followed by all changes.
 	 * @param listener called on another thread, one event at a time
-	 * @return ends the subscription
+	 * @return the subscription
 	 * @throws IllegalStateException if the {@link ServiceDiscovery} was not started
 	 */
 	public Subscription subscribe(CatalogListener listener) {
@@ -164,19 +162,19 @@ public final class ServiceCatalog {
 	}
 
 	/**
-	 * Adds a listener that receives nothing before {@link Subscription#resume()}. Changes
-	 * of an instance before that are delivered as one.
+	 * Adds a listener that receives nothing before {@link Subscription#resume()}. Earlier
+	 * changes to an instance are coalesced.
 	 * @param listener as for {@link #subscribe}
-	 * @return resumes and ends the subscription
+	 * @return the paused subscription
 	 * @throws IllegalStateException if the {@link ServiceDiscovery} was not started
 	 */
 	public Subscription subscribePaused(CatalogListener listener) {
 		Open current = this.open;
 		if (current == null) {
-			throw new IllegalStateException("The services of this member were not started");
+			throw new IllegalStateException("Service discovery has not been started");
 		}
 		CatalogSubscription added = new CatalogSubscription(current.view(), listener,
-				(work) -> runtime().blocking().execute(work), current.figures(), () -> runtime().nanoTime());
+				(work) -> runtime().blocking().execute(work), current.mailboxMetrics(), () -> runtime().nanoTime());
 		added.pause();
 		this.subscriptions.add(added);
 		current.view().add(added);

@@ -8,15 +8,15 @@ import java.util.TreeMap;
 import io.membership.SafeText;
 
 /**
- * A service of a member. Immutable. Other members write the content of the catalog: treat
- * names, tags and metadata as untrusted text.
+ * A service of a member. Immutable. Catalog content comes from other members; treat
+ * names, tags and metadata as untrusted input.
  *
- * @param id identifies it within its member
+ * @param id the ID, unique within the member
  * @param name name of the service, the same for all its instances
  * @param address host name or IP address; empty for the address of the member
  * @param port port from 0 to 65535
- * @param tags words that distinguish instances
- * @param metadata further attributes, sorted by key
+ * @param tags labels that distinguish instances
+ * @param metadata additional attributes, sorted by key
  * @since 0.1.0
  */
 public record ServiceDefinition(String id, String name, String address, int port, List<String> tags,

@@ -31,13 +31,13 @@ import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Service discovery without a server: the {@link #local() services of this member}, the
- * {@link #catalog()} of the whole cluster, and the syncers that bring the first to the
- * second, and optionally to other catalogs.
+ * The entry point to serverless service discovery. Provides the {@link #local() services
+ * of this member}, the {@link #catalog()} of the whole cluster, and the syncers that
+ * publish the local services to that catalog and to any additional backends.
  * <p>
- * Create it at any time, and start it when the cluster has started. After a close it can
- * be started again, with the same services and listeners. Every method may be called from
- * any thread.
+ * An instance can be created at any time but must be started after the cluster. It can be
+ * restarted after being closed and keeps its services and listeners. This class is
+ * thread-safe.
  *
  * @since 0.1.0
  */
@@ -46,7 +46,7 @@ public final class ServiceDiscovery implements AutoCloseable {
 	/** Name of the channel that carries the catalog. */
 	public static final String CHANNEL = "catalog";
 
-	/** Parts that exist after the start. Event-loop only. */
+	/** Parts that exist after the start. Confined to the event loop. */
 	record Parts(NodeRuntime runtime, LocalServiceState local, Maintenances maintenances, LoadDrain drain,
 			Checks checks, CatalogReplica replica, StateChannel channel, List<StateSyncer> syncers) {
 	}
@@ -86,9 +86,10 @@ public final class ServiceDiscovery implements AutoCloseable {
 	}
 
 	/**
-	 * Joins the catalog. From now on the member announces its support by a tag (see
+	 * Joins the catalog. The member announces its support with a tag (see
 	 * {@link StateChannel#TAG}).
-	 * @throws IllegalStateException if the cluster was not started, or this is running
+	 * @throws IllegalStateException if the cluster was not started, or service discovery
+	 * is already running
 	 */
 	public void start() {
 		Parts before = this.parts.get();
@@ -128,7 +129,7 @@ public final class ServiceDiscovery implements AutoCloseable {
 						: new SocketCheckProbe(runtime.blocking(),
 								(delay, task) -> runtime.schedule(delay.toNanos(), task)),
 				this.metrics::increment, this.cluster.memberlist().metrics()::totalStallNanos);
-		// before the channel calls it
+		// Must run before the channel calls the replica
 		runtime.execute(() -> {
 			replica.begin((before != null) ? before.replica() : null);
 			maintenances.resume(resumed);
@@ -212,8 +213,8 @@ public final class ServiceDiscovery implements AutoCloseable {
 
 	/**
 	 * Leaves the catalog. Registrations of this member stay in the catalogs until the
-	 * member leaves, fails or starts again; deregister services first to remove them at
-	 * once. The catalog can still be read, but does not change any more. Idempotent.
+	 * member leaves, fails or starts again; deregister services first to remove them
+	 * immediately. The catalog remains readable but is no longer updated. Idempotent.
 	 */
 	@Override
 	public void close() {
@@ -230,7 +231,7 @@ public final class ServiceDiscovery implements AutoCloseable {
 		current.channel().close();
 	}
 
-	/** Brings calls to the event loop, from the start to the close. */
+	/** Dispatches calls to the event loop while service discovery is running. */
 	LoopCalls calls() {
 		return this.calls;
 	}

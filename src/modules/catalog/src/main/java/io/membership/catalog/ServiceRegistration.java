@@ -31,7 +31,7 @@ public record ServiceRegistration(ServiceDefinition service, List<CheckDefinitio
 	}
 
 	/**
-	 * Creates a registration with the {@linkplain CheckRules#DEFAULT usual} rules.
+	 * Creates a registration with the {@linkplain CheckRules#DEFAULT default} rules.
 	 * @param service the service
 	 * @param checks the checks, possibly none
 	 * @param health the health according to the application
@@ -41,7 +41,7 @@ public record ServiceRegistration(ServiceDefinition service, List<CheckDefinitio
 	}
 
 	/**
-	 * Creates a registration without checks that is passing.
+	 * Creates a passing registration without checks.
 	 * @param service the service
 	 * @return the registration
 	 */

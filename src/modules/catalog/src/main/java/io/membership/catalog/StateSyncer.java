@@ -23,10 +23,10 @@ import org.slf4j.LoggerFactory;
  * PARTIAL    after a change: a partial sync, success or not;
  *            after the interval, or when asked for a full sync: FULL
  * STOPPED    from anywhere, at any time
- * </pre> Each interval gets a random stagger of up to its own length times a factor that
- * grows with the cluster, so that members do not sync at the same time, and a large
- * cluster syncs no more often than a small one (see {@link #scaleFactor}). Requests
- * during a sync are handled after it, several of them as one.
+ * </pre> Each interval is extended by a random stagger that scales with the cluster size,
+ * so that members do not sync simultaneously and the total sync rate stays bounded (see
+ * {@link #scaleFactor}). Requests that arrive during a sync are coalesced and handled
+ * afterward.
  * <p>
  * Unlike Consul, a full sync postponed by a pause starts when the pause ends, not after
  * the retry interval.
@@ -38,13 +38,13 @@ public final class StateSyncer {
 	/** State of the syncer. */
 	public enum State {
 
-		/** A full sync is due or runs. */
+		/** A full sync is due or running. */
 		FULL,
 		/** The last full sync failed; waits for the retry. */
 		RETRY_FULL,
 		/** In sync; waits for changes and for the next full sync. */
 		PARTIAL,
-		/** Stopped for good. */
+		/** Stopped permanently. */
 		STOPPED
 
 	}
@@ -72,7 +72,7 @@ public final class StateSyncer {
 
 	private boolean started;
 
-	/** Whether a sync runs. */
+	/** Whether a sync is running. */
 	private boolean running;
 
 	private boolean fullDue;
@@ -116,7 +116,7 @@ public final class StateSyncer {
 	}
 
 	/**
-	 * Requests a full sync. It starts after a short random time, as all members may
+	 * Requests a full sync. It starts after a short random delay, because all members may
 	 * request one for the same reason.
 	 */
 	public void syncFull() {
@@ -132,8 +132,8 @@ public final class StateSyncer {
 	}
 
 	/**
-	 * Prevents new syncs until {@link #resume()} was called as often as this. A running
-	 * sync continues. For times in which many services change.
+	 * Prevents new syncs until {@link #resume()} has been called the same number of
+	 * times. A running sync continues. Useful for batching many changes.
 	 */
 	public void pause() {
 		this.pauses.incrementAndGet();
@@ -161,7 +161,7 @@ public final class StateSyncer {
 
 	/**
 	 * Returns whether the syncer is paused.
-	 * @return whether no sync starts
+	 * @return {@code true} if paused
 	 */
 	public boolean isPaused() {
 		return this.pauses.get() > 0;
@@ -198,7 +198,7 @@ public final class StateSyncer {
 		this.token++;
 	}
 
-	/** Starts the next sync, if none runs. */
+	/** Starts the next sync, unless one is running. */
 	private void pump() {
 		if (this.running || !this.started || this.state == State.STOPPED) {
 			return;
@@ -283,7 +283,7 @@ public final class StateSyncer {
 		catch (RuntimeException ex) {
 			result = CompletableFuture.failedFuture(ex);
 		}
-		// always through the loop, so that a sync that ends at once does not recurse
+		// Always rescheduled, so that a synchronously completed sync cannot recurse
 		result.whenComplete((ok, failure) -> this.runtime.execute(() -> {
 			this.running = false;
 			ended(kind, failure, this.runtime.nanoTime() - start);

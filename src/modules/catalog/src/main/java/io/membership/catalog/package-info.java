@@ -1,8 +1,7 @@
 /**
- * Service discovery without a server, after Consul's design: each member is the authority
- * for its own services (its local services), every member holds the whole catalog, and
- * anti-entropy brings the catalog back into agreement with them after lost, delayed,
- * duplicated or edited updates.
+ * Serverless service discovery, modeled on Consul. Each member is the authority for its
+ * own services, every member holds the whole catalog, and anti-entropy repairs the
+ * catalog after lost, delayed, duplicated or forged updates.
  * <p>
  * Start with {@link io.membership.catalog.ServiceDiscovery}.
  */

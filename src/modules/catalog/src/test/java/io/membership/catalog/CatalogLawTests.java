@@ -67,7 +67,7 @@ class CatalogLawTests {
 		for (int round = 0; round < 3; round++) {
 			OwnerUpdate believed = replica.since(owner.version());
 			if (believed != null && owner.isContradictedBy(believed)) {
-				owner.outbid(believed.epoch());
+				owner.supersede(believed.epoch());
 			}
 			OwnerUpdate said = owner.since(replica.version());
 			if (said != null) {

@@ -43,7 +43,7 @@ class CatalogReplicaTests {
 		assertThat(catalog.instances("web").get(0).service().address()).isEqualTo("10.0.0.2");
 		assertThat(catalog.instances("db").get(0).service().address()).isEqualTo("db.example");
 		assertThat(count(Counter.UPDATES_APPLIED)).isPositive();
-		assertThat(this.owner.services.metrics().count(Counter.OWN_OUTBID)).isZero();
+		assertThat(this.owner.services.metrics().count(Counter.OWN_SUPERSEDED)).isZero();
 	}
 
 	@Test
@@ -66,7 +66,7 @@ class CatalogReplicaTests {
 	void aMemberOutbidsAForgedUpdateOfItsServicesAtOnce() {
 		long forged = epochOf(this.reader) + 5;
 		merge(OwnerRecordsTests.update("n0", forged, 1));
-		assertThat(count(Counter.OWN_OUTBID)).isOne();
+		assertThat(count(Counter.OWN_SUPERSEDED)).isOne();
 		assertThat(this.owner.services.parts().replica().record("n0").epoch()).isGreaterThan(forged);
 	}
 

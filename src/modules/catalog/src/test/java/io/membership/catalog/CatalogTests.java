@@ -198,7 +198,7 @@ class CatalogTests {
 					.filter((node) -> node.services != null)
 					.allMatch((node) -> node.passing("old").isEmpty() && node.passing("new").equals(List.of("n1"))),
 				60);
-		assertThat(services.metrics().count(CatalogMetrics.Counter.OWN_OUTBID)).isPositive();
+		assertThat(services.metrics().count(CatalogMetrics.Counter.OWN_SUPERSEDED)).isPositive();
 		assertThat(services.catalog().services()).containsExactly("new");
 	}
 

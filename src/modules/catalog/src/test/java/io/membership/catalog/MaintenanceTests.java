@@ -145,7 +145,7 @@ class MaintenanceTests {
 		Node node = registered(this.cluster.node(0));
 		assertThatThrownBy(() -> this.cluster.world
 			.await(node.services.local().startMaintenance(Maintenance.of("new disk").withPersistent(true))))
-			.hasMessageContaining("needs a snapshot file");
+			.hasMessageContaining("configure a snapshot path");
 		assertThatThrownBy(
 				() -> this.cluster.world.await(node.services.local().startMaintenance("other", Maintenance.of("x"))))
 			.hasMessageContaining("There is no service 'other'");

@@ -26,13 +26,13 @@ import io.membership.catalog.ServiceEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the services of a member in a real Consul, through the HTTP API of a Consul
- * agent. The metadata of each service carries the member's name; the backend neither
- * lists nor changes other services of the agent. Each service has one TTL check, which
- * this member feeds; if the member falls silent, Consul marks its services critical.
+ * Registers the local services with a Consul agent through its HTTP API. Each service
+ * carries the member name in its metadata, and the agent's other services are neither
+ * listed nor changed. Each service has a TTL check that the member renews, so Consul
+ * marks the services critical if the member stops.
  * <p>
- * A service without an address gets that of the Consul agent, so each machine should run
- * its own agent, as Consul recommends.
+ * A service without an address uses the address of the Consul agent, so each machine
+ * should run its own agent, as Consul recommends.
  *
  * @since 0.1.0
  */
@@ -63,7 +63,7 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 	/**
 	 * Creates the backend.
 	 * @param member name of this member
-	 * @param config how to reach Consul
+	 * @param config the connection settings
 	 * @return the backend
 	 */
 	public static ConsulCatalogBackend create(String member, ConsulConfig config) {
@@ -121,14 +121,14 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 	@Override
 	public CompletableFuture<@Nullable Void> deregister(String id) {
 		return send("PUT", "/v1/agent/service/deregister/" + encode(consulId(id)), null).thenAccept((response) -> {
-			// unknown to Consul means deregistered
+			// 404 means that the service is already gone
 			if (response.statusCode() != NOT_FOUND) {
 				body(response);
 			}
 		});
 	}
 
-	/** Feeds the TTL check of the service. */
+	/** Renews the TTL check of the service. */
 	@Override
 	public CompletableFuture<@Nullable Void> confirm(ServiceEntry entry) {
 		String update = Json.write(Map.of("Status", entry.health().text()));
@@ -143,8 +143,8 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 	}
 
 	/**
-	 * Returns whether this backend has registered a service. A copy that an operator has
-	 * made of one, with its metadata, has another id.
+	 * Returns whether this backend has registered a service. The ID is compared too, so
+	 * that an operator's copy with the same metadata is left alone.
 	 */
 	private boolean isOwn(@Nullable Object service) {
 		Object metadata = Json.field(service, "Meta");
@@ -207,8 +207,8 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 
 	private static String body(HttpResponse<String> response) {
 		if (response.statusCode() / 100 != 2) {
-			throw new CompletionException(
-					new IOException("Consul answered " + response.statusCode() + ": " + SafeText.of(response.body())));
+			throw new CompletionException(new IOException(
+					"Consul responded with " + response.statusCode() + ": " + SafeText.of(response.body())));
 		}
 		return response.body();
 	}

@@ -6,25 +6,25 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings for reaching a Consul agent, preferably the one on the same machine.
+ * Settings for connecting to a Consul agent, preferably the one on the same machine.
  * Immutable.
  *
- * @param url its HTTP API, such as {@code http://127.0.0.1:8500}
- * @param token ACL token, or {@code null}; never shown
- * @param timeout limit for one call
- * @param timeToLive time without contact to this member after which Consul marks its
- * services critical; full syncs follow each other in half of it at the latest
- * @param deregisterAfter further time after which Consul removes such services; zero for
- * never
+ * @param url the URL of the HTTP API, such as {@code http://127.0.0.1:8500}
+ * @param token ACL token, or {@code null}; never logged
+ * @param timeout the request timeout
+ * @param timeToLive time without a renewal after which Consul marks the services
+ * critical; the full sync interval is capped at half of it
+ * @param deregisterAfter additional time after which Consul removes such services; zero
+ * for never
  * @since 0.1.0
  */
 public record ConsulConfig(URI url, @Nullable String token, Duration timeout, Duration timeToLive,
 		Duration deregisterAfter) {
 
 	/**
-	 * Returns the defaults: calls up to 5 seconds, 10 minutes to live, removed an hour
-	 * later.
-	 * @param url its HTTP API
+	 * Returns the defaults: a timeout of 5 seconds, a TTL of 10 minutes, and
+	 * deregistration an hour later.
+	 * @param url the URL of the HTTP API
 	 * @return the settings
 	 */
 	public static ConsulConfig of(URI url) {

@@ -11,8 +11,8 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * JSON of Consul's API: objects are maps, arrays are lists. Looking up a missing value
- * returns an empty one.
+ * Reads and writes the JSON of Consul's API as maps and lists. Accessors return an empty
+ * value for missing fields.
  */
 final class Json {
 

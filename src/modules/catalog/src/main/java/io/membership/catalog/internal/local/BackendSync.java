@@ -20,13 +20,13 @@ import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Syncs the services of this member to one catalog, and tracks which of them it holds in
- * their current version. A sync makes its calls one after the other; after a failure it
- * still makes the others, and the sync as a whole fails. Event-loop only.
+ * Synchronizes the local services to one backend and tracks which revisions the backend
+ * holds. Calls are sequential. A failed call does not prevent the remaining ones, but
+ * fails the sync as a whole. Confined to the event loop.
  */
 public final class BackendSync implements SyncTarget {
 
-	/** A pending call of the catalog. */
+	/** A pending backend call. */
 	private interface Step extends Supplier<CompletableFuture<@Nullable Void>> {
 
 	}
@@ -39,7 +39,7 @@ public final class BackendSync implements SyncTarget {
 
 	private final long timeoutNanos;
 
-	/** Runs calls of external catalogs, which may block. */
+	/** Runs calls to external backends, which may block. */
 	private final Executor calls;
 
 	/** The revision of each service in the catalog. */
@@ -63,7 +63,7 @@ public final class BackendSync implements SyncTarget {
 		this.deletes.add(id);
 	}
 
-	/** Forgets the deletion of a service that was registered again. */
+	/** Cancels the deletion of a service that was registered again. */
 	void registered(String id) {
 		// the new registration replaces the old one in the catalog
 		this.deletes.remove(id);
@@ -165,7 +165,7 @@ public final class BackendSync implements SyncTarget {
 		}, this.runtime::execute);
 	}
 
-	/** Makes calls one after the other; fails with the first failure. */
+	/** Runs all calls in sequence and reports the first failure. */
 	private CompletableFuture<@Nullable Void> make(List<Step> steps, @Nullable Throwable failed) {
 		CompletableFuture<@Nullable Void> all = new CompletableFuture<>();
 		next(new ArrayDeque<>(steps), failed, all);
@@ -188,7 +188,7 @@ public final class BackendSync implements SyncTarget {
 					(ok, failure) -> this.runtime.execute(() -> next(steps, (failed != null) ? failed : failure, all)));
 	}
 
-	/** Calls the catalog with a time-out. */
+	/** Calls the backend with a timeout. */
 	private <T> CompletableFuture<T> limited(Supplier<CompletableFuture<T>> call) {
 		CompletableFuture<T> limited = new CompletableFuture<>();
 		this.calls.execute(() -> {
@@ -210,7 +210,7 @@ public final class BackendSync implements SyncTarget {
 		});
 		if (!limited.isDone()) {
 			this.runtime.schedule(this.timeoutNanos, () -> limited.completeExceptionally(
-					new TimeoutException("Catalog '" + this.backend.name() + "' did not answer in time")));
+					new TimeoutException("Catalog '" + this.backend.name() + "' did not respond in time")));
 		}
 		return limited;
 	}

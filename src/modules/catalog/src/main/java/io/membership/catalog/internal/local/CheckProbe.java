@@ -6,7 +6,7 @@ import io.membership.catalog.CheckDefinition;
 import io.membership.catalog.HealthStatus;
 
 /**
- * Runs HTTP and TCP checks. Called off the event loop; must not wait for the peer.
+ * Runs HTTP and TCP checks. Called off the event loop; must not block on the target.
  */
 @FunctionalInterface
 public interface CheckProbe {

@@ -19,28 +19,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the checks of this member's services: HTTP and TCP checks at intervals, off the
- * event loop, and the expiry of application reports.
+ * Runs the health checks of the local services: periodic HTTP and TCP checks, off the
+ * event loop, and the expiry of TTL checks.
  * <p>
- * A process that was stopped or throttled wakes up to expired reports and timed-out
- * checks, which say nothing about its services. The time of such a stall does not count
- * for a report, and a check that failed meanwhile runs again. Event-loop only.
+ * After a pause or throttling, expired TTLs and timed-out checks say nothing about the
+ * services. Paused time therefore does not count toward a TTL, and a check that failed
+ * during a pause is retried. Confined to the event loop.
  */
 public final class Checks {
 
-	/** Checks that start at the same time. */
+	/** Maximum number of checks started concurrently. */
 	private static final int THREADS = 2;
 
-	/** A timer that is so late proves a stall. */
+	/** Timer delay that indicates a pause. */
 	private static final long STALL_NANOS = 250_000_000L;
 
 	/**
-	 * Results in a row that may be void, so that a throttled member still finds faults.
+	 * Maximum consecutive results to discard, so that a throttled member still detects
+	 * failures.
 	 */
 	private static final int MAX_VOID_RESULTS = 3;
 
-	/** Looks at a critical service before it is deregistered. */
-	private static final int LOOKS = 10;
+	/**
+	 * Number of times a service must be sampled as critical before it is deregistered.
+	 */
+	private static final int SAMPLES = 10;
 
 	private static final Logger logger = LoggerFactory.getLogger(Checks.class);
 
@@ -52,7 +55,7 @@ public final class Checks {
 
 	private final Consumer<Counter> counters;
 
-	/** Returns the total time for which this member was stalled. */
+	/** Returns the total time the local member has been paused. */
 	private final LongSupplier stalls;
 
 	private final Executor executor;
@@ -69,7 +72,7 @@ public final class Checks {
 		this.executor = new LimitedExecutor(runtime.blocking(), THREADS);
 	}
 
-	/** Starts the checks of a registered service that do not run yet. */
+	/** Starts the checks of a registered service that are not running yet. */
 	public void start(LocalServiceState.Local service) {
 		for (LocalCheck check : service.checks()) {
 			if (check.definition() instanceof CheckDefinition.Http http && check.start()) {
@@ -81,17 +84,18 @@ public final class Checks {
 		}
 		Duration deregisterAfter = service.rules().deregisterAfter();
 		if (deregisterAfter != null) {
-			reap(service, deregisterAfter.toNanos() / LOOKS, null, 0);
+			reap(service, deregisterAfter.toNanos() / SAMPLES, null, 0);
 		}
 	}
 
 	/**
-	 * Looks at a service from time to time, and deregisters it when a check was critical
-	 * at enough looks. A new registration replaces these looks.
-	 * @param criticalSince since when the longest critical check is, at the last look
-	 * @param looks number of looks at which it was
+	 * Samples a service periodically and deregisters it once a check has been critical
+	 * for enough samples. A new registration restarts the sampling.
+	 * @param criticalSince when the longest-failing check became critical, as of the last
+	 * sample
+	 * @param samples the number of consecutive critical samples
 	 */
-	private void reap(LocalServiceState.Local service, long nanos, @Nullable Instant criticalSince, int looks) {
+	private void reap(LocalServiceState.Local service, long nanos, @Nullable Instant criticalSince, int samples) {
 		this.runtime.schedule(nanos, () -> {
 			if (this.stopped || this.services.find(service.id()) != service) {
 				return;
@@ -103,8 +107,8 @@ public final class Checks {
 				.map(CheckResult::since)
 				.min(Comparator.naturalOrder())
 				.orElse(null);
-			int now = (since == null) ? 0 : since.equals(criticalSince) ? looks + 1 : 1;
-			if (now <= LOOKS) {
+			int now = (since == null) ? 0 : since.equals(criticalSince) ? samples + 1 : 1;
+			if (now <= SAMPLES) {
 				reap(service, nanos, since, now);
 				return;
 			}
@@ -116,7 +120,7 @@ public final class Checks {
 		});
 	}
 
-	/** Records a report of the application. */
+	/** Records a TTL report. */
 	public boolean report(LocalServiceState.Local service, String checkId, HealthStatus status, String output) {
 		LocalCheck check = service.check(checkId);
 		if (check == null || !(check.definition() instanceof CheckDefinition.Ttl ttl)) {
@@ -132,15 +136,15 @@ public final class Checks {
 	}
 
 	private void expireAfter(long nanos, String serviceId, LocalCheck check, long report) {
-		Watch watch = new Watch(nanos);
+		PauseTimer timer = new PauseTimer(nanos);
 		this.runtime.schedule(nanos, () -> {
 			LocalServiceState.Local service = current(serviceId, check);
 			if (service == null || !check.isLatestReport(report)) {
 				return;
 			}
-			long missed = watch.missedNanos();
+			long missed = timer.missedNanos();
 			if (missed > STALL_NANOS) {
-				// the application could not report meanwhile
+				// The application could not report during the pause
 				expireAfter(Math.min(missed, nanos), serviceId, check, report);
 			}
 			else {
@@ -149,7 +153,7 @@ public final class Checks {
 		});
 	}
 
-	/** Runs soon, but not in step with other checks. */
+	/** Schedules the first run with a random delay, to stagger checks. */
 	private void first(String serviceId, LocalCheck check, Duration interval, Duration timeout) {
 		long nanos = interval.toNanos();
 		this.runtime.schedule(this.runtime.random().nextLong(nanos) / 4,
@@ -161,13 +165,13 @@ public final class Checks {
 			return;
 		}
 		this.counters.accept(Counter.CHECKS_RUN);
-		Watch watch = new Watch(timeout);
+		PauseTimer timer = new PauseTimer(timeout);
 		this.executor.execute(() -> probe(check.definition(), (found) -> this.runtime.execute(() -> {
 			LocalServiceState.Local service = current(serviceId, check);
 			if (service == null) {
 				return;
 			}
-			if (found.status() == HealthStatus.CRITICAL && watch.missedNanos() > STALL_NANOS
+			if (found.status() == HealthStatus.CRITICAL && timer.missedNanos() > STALL_NANOS
 					&& check.countVoidResult() <= MAX_VOID_RESULTS) {
 				run(serviceId, check, interval, timeout);
 				return;
@@ -175,7 +179,7 @@ public final class Checks {
 			if (check.isConfirmed(found.status(), service.rules())) {
 				this.services.report(service, check, found.status(), found.output());
 			}
-			// a tenth of jitter, so that no checks stay in step
+			// 10% jitter keeps checks staggered
 			long next = interval - interval / 20 + this.runtime.random().nextLong(interval / 10 + 1);
 			this.runtime.schedule(next, () -> run(serviceId, check, interval, timeout));
 		})));
@@ -196,20 +200,20 @@ public final class Checks {
 		return (service != null && service.check(check.definition().id()) == check) ? service : null;
 	}
 
-	/** Measures how much of a time this member was stalled. */
-	private final class Watch {
+	/** Measures how long the local member was paused during an interval. */
+	private final class PauseTimer {
 
 		private final long due;
 
 		private final long stalledBefore;
 
-		Watch(long nanos) {
+		PauseTimer(long nanos) {
 			this.due = Checks.this.runtime.nanoTime() + nanos;
 			this.stalledBefore = Checks.this.stalls.getAsLong();
 		}
 
 		long missedNanos() {
-			// a stall that is not recorded yet shows in the delay
+			// A pause that is not recorded yet appears as timer delay
 			return Math.max(Checks.this.runtime.nanoTime() - this.due,
 					Checks.this.stalls.getAsLong() - this.stalledBefore);
 		}

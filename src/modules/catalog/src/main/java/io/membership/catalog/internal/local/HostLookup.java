@@ -12,13 +12,13 @@ import io.membership.Addresses;
 import io.membership.runtime.LimitedExecutor;
 
 /**
- * Looks up host names so that names without an answer do not delay the others for long:
- * each name is looked up once at a time, and names that were found before have threads of
- * their own. Thread-safe.
+ * Resolves host names so that unresolvable names do not delay others: concurrent lookups
+ * of a name are shared, and names that resolved before use dedicated threads.
+ * Thread-safe.
  */
 public final class HostLookup {
 
-	/** Looks up a name. Blocks. Tests replace it. */
+	/** A blocking name lookup, replaceable in tests. */
 	@FunctionalInterface
 	public interface Resolver {
 
@@ -47,7 +47,7 @@ public final class HostLookup {
 		this.forOthers = new LimitedExecutor(blocking, THREADS_FOR_OTHERS);
 	}
 
-	/** Finds an address of a host, or joins the lookup of the same name that runs. */
+	/** Resolves a host, sharing any lookup of the same name that is in progress. */
 	CompletableFuture<InetAddress> find(String host) {
 		// a URL has IPv6 addresses in brackets
 		InetAddress literal = Addresses.literal(host.startsWith("[") ? host.substring(1, host.length() - 1) : host);
@@ -59,11 +59,11 @@ public final class HostLookup {
 		if (known != null) {
 			return known;
 		}
-		(this.found.contains(host) ? this.forFound : this.forOthers).execute(() -> look(host, created));
+		(this.found.contains(host) ? this.forFound : this.forOthers).execute(() -> resolve(host, created));
 		return created;
 	}
 
-	private void look(String host, CompletableFuture<InetAddress> result) {
+	private void resolve(String host, CompletableFuture<InetAddress> result) {
 		try {
 			InetAddress address = this.resolver.resolve(host);
 			this.found.add(host);

@@ -6,12 +6,13 @@ import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.CheckResult;
 
 /**
- * Checks that this member adds to those of its services. Other members learn their output
- * as the {@linkplain CatalogInstance#reason() reason} of the health. Event-loop only.
+ * Synthetic checks that the local member adds to its services. Their output is published
+ * as the {@linkplain CatalogInstance#reason() reason} of the instance. Confined to the
+ * event loop.
  */
 interface ImposedChecks {
 
-	/** Returns the results that now count for a service, none if it is not affected. */
+	/** Returns the results that currently apply to a service, if any. */
 	List<CheckResult> of(String id);
 
 	/** Called when a service is no longer registered. */

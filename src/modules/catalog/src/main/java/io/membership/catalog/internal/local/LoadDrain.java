@@ -19,46 +19,45 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes load off a member that is not well: while it is stalled for a good part of the
- * time, or has a bad health score, its services get a warning or become critical. The
- * same happens on {@linkplain #begin request}, for a member that others found sick.
+ * Shifts load away from an overloaded member: while it is paused for much of the time or
+ * has a poor health score, its services are set to warning or critical. Draining can also
+ * start on {@linkplain #begin request}, for example by a remedy.
  * <p>
- * The time in which the member is not well adds up, and time in which it is well counts
- * back. So a single pause changes nothing, and a member that drains its services does so
- * until it has been well for as long as it was not.
+ * Overloaded time accumulates and healthy time is subtracted from it. A single pause
+ * therefore has no effect, and a drained member resumes only after an equal period of
+ * health.
  * <p>
- * Members decide without a vote, each after a random time. A member that sees that too
- * few other instances are healthy takes its service back, and waits for longer. So two
- * members that drain a service at the same moment do not do so twice, and meanwhile
- * callers still use instances with a warning: services become critical only after one
- * that all members have seen. Event-loop only.
+ * Members decide independently, each after a random delay. A member that sees too few
+ * other healthy instances returns its service to rotation and backs off, which resolves
+ * simultaneous drains. A service becomes critical only after a period in warning, during
+ * which callers can still use it. Confined to the event loop.
  */
 public final class LoadDrain implements ImposedChecks {
 
 	private static final long TICK_NANOS = Duration.ofSeconds(2).toNanos();
 
-	/** A single pause counts no longer than this. */
+	/** Maximum contribution of a single pause. */
 	private static final long LONGEST_NANOS = 2 * TICK_NANOS;
 
 	/**
-	 * Time in which all members see a warning before it becomes critical, and within
-	 * which members that become overloaded together take their turns.
+	 * Time spent in warning before a service becomes critical, and the range of the
+	 * random delay that staggers overloaded members.
 	 */
 	private static final long WARNING_NANOS = 5 * TICK_NANOS;
 
 	private static final long NEVER_NANOS = Long.MAX_VALUE / 2;
 
-	/** The next step for a service, and what the last one was. */
-	private static final class Turn {
+	/** The drain state of a service. */
+	private static final class DrainState {
 
 		private long next;
 
-		/** The health that the service has now for this reason, if any. */
+		/** The status currently imposed on the service, if any. */
 		private @Nullable HealthStatus status;
 
 		private Instant since = Instant.EPOCH;
 
-		private Turn(long next) {
+		private DrainState(long next) {
 			this.next = next;
 		}
 
@@ -79,17 +78,17 @@ public final class LoadDrain implements ImposedChecks {
 
 	private final IntSupplier healthScore;
 
-	/** Returns the total time for which this member was stalled. */
+	/** Returns the total time the local member has been paused. */
 	private final LongSupplier stalls;
 
 	/** Progress of each of this member's services while it is overloaded. */
-	private final Map<String, Turn> turns = new HashMap<>();
+	private final Map<String, DrainState> states = new HashMap<>();
 
 	private long last;
 
 	private long lastStalls;
 
-	/** Time in which this member was not well, less the time in which it was. */
+	/** Overloaded time minus healthy time. */
 	private long strain;
 
 	private boolean overloaded;
@@ -117,23 +116,23 @@ public final class LoadDrain implements ImposedChecks {
 		this.runtime.schedule(TICK_NANOS, this::tick);
 	}
 
-	/** Drains the services until {@link #end()}, although this member may be well. */
+	/** Drains the services until {@link #end()}, even if the local member is healthy. */
 	public void begin(String reason) {
 		this.request = reason;
 		decide(this.runtime.nanoTime());
-		this.services.checkAgain();
+		this.services.recomputeHealth();
 	}
 
 	public void end() {
 		this.request = null;
-		endIfWell();
+		endIfHealthy();
 	}
 
-	private void endIfWell() {
+	private void endIfHealthy() {
 		if (!this.overloaded && this.request == null) {
-			this.turns.clear();
+			this.states.clear();
 		}
-		this.services.checkAgain();
+		this.services.recomputeHealth();
 	}
 
 	public void stop() {
@@ -159,49 +158,49 @@ public final class LoadDrain implements ImposedChecks {
 		long stalled = this.stalls.getAsLong() - this.lastStalls;
 		this.last = now;
 		this.lastStalls += stalled;
-		boolean unwell = stalled > this.config.stalled() * elapsed
+		boolean unhealthy = stalled > this.config.stalled() * elapsed
 				|| this.healthScore.getAsInt() >= this.config.healthScore();
 		long counted = Math.min(elapsed, LONGEST_NANOS);
 		long after = this.config.after().toNanos();
-		this.strain = Math.max(0, Math.min(after, this.strain + (unwell ? counted : -counted)));
+		this.strain = Math.max(0, Math.min(after, this.strain + (unhealthy ? counted : -counted)));
 		if (!this.overloaded && this.strain == after) {
 			this.overloaded = true;
 			logger.atWarn()
 				.addKeyValue("healthScore", this.healthScore.getAsInt())
-				.log("This member is overloaded: callers are sent to other instances of its services until it "
+				.log("This member is overloaded: traffic is shifted to other instances of its services until it "
 						+ "recovers");
 		}
 		else if (this.overloaded && this.strain == 0) {
 			this.overloaded = false;
-			endIfWell();
-			logger.info("This member is no longer overloaded: its services take all calls again");
+			endIfHealthy();
+			logger.info("This member is no longer overloaded: its services are back in rotation");
 		}
 	}
 
 	private void decide(long now) {
 		boolean changed = false;
-		this.turns.keySet().removeIf((id) -> this.services.find(id) == null);
+		this.states.keySet().removeIf((id) -> this.services.find(id) == null);
 		for (LocalServiceState.Local service : this.services.all()) {
-			Turn turn = this.turns.computeIfAbsent(service.id(),
-					(id) -> new Turn((this.request != null) ? now : now + random(WARNING_NANOS)));
+			DrainState state = this.states.computeIfAbsent(service.id(),
+					(id) -> new DrainState((this.request != null) ? now : now + random(WARNING_NANOS)));
 			if (!othersSuffice(service.entry().service().name())) {
-				if (turn.status != null) {
-					turn.status = null;
-					turn.next = now
+				if (state.status != null) {
+					state.status = null;
+					state.next = now
 							+ random((this.request != null) ? WARNING_NANOS : 2 * this.config.after().toNanos());
 					changed = true;
 				}
 			}
-			else if (now - turn.next >= 0) {
-				HealthStatus status = (turn.status != null) ? this.config.status() : HealthStatus.WARNING;
-				turn.status = status;
-				turn.since = this.runtime.wallClock();
-				turn.next = (status == this.config.status()) ? now + NEVER_NANOS : now + WARNING_NANOS;
+			else if (now - state.next >= 0) {
+				HealthStatus status = (state.status != null) ? this.config.status() : HealthStatus.WARNING;
+				state.status = status;
+				state.since = this.runtime.wallClock();
+				state.next = (status == this.config.status()) ? now + NEVER_NANOS : now + WARNING_NANOS;
 				changed = true;
 			}
 		}
 		if (changed) {
-			this.services.checkAgain();
+			this.services.recomputeHealth();
 		}
 	}
 
@@ -210,8 +209,8 @@ public final class LoadDrain implements ImposedChecks {
 	}
 
 	/**
-	 * Returns whether the other members can do without this one: one of them has a
-	 * healthy instance, and no more than a share of all instances is out of rotation.
+	 * Returns whether the other members can take over: one of them has a healthy
+	 * instance, and no more than a share of all instances is out of rotation.
 	 */
 	private boolean othersSuffice(String name) {
 		int own = 0;
@@ -234,12 +233,12 @@ public final class LoadDrain implements ImposedChecks {
 
 	@Override
 	public List<CheckResult> of(String id) {
-		Turn turn = this.turns.get(id);
-		if (turn == null || turn.status == null) {
+		DrainState state = this.states.get(id);
+		if (state == null || state.status == null) {
 			return List.of();
 		}
 		String reason = (this.request != null) ? this.request : "overloaded member";
-		return List.of(new CheckResult("_load", turn.status, reason, turn.since));
+		return List.of(new CheckResult("_load", state.status, reason, state.since));
 	}
 
 }

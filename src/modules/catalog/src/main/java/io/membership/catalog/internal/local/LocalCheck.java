@@ -8,8 +8,9 @@ import io.membership.catalog.CheckRules;
 import io.membership.catalog.HealthStatus;
 
 /**
- * A check of a service of this member, with its latest result. A registration that
- * contains an equal check takes it over, with its timers. Event-loop only.
+ * A check of a local service, with its latest result. It is reused, along with its
+ * timers, when the service is registered again with an equal check. Confined to the event
+ * loop.
  */
 final class LocalCheck {
 
@@ -25,7 +26,7 @@ final class LocalCheck {
 
 	private boolean good;
 
-	private int inARow;
+	private int consecutive;
 
 	LocalCheck(CheckDefinition definition, Instant now) {
 		this.definition = definition;
@@ -46,12 +47,15 @@ final class LocalCheck {
 		this.voidResults = 0;
 	}
 
-	/** Counts a result, and returns whether there are enough like it in a row. */
+	/**
+	 * Counts a result and returns whether the threshold of consecutive results is
+	 * reached.
+	 */
 	boolean isConfirmed(HealthStatus status, CheckRules rules) {
 		boolean now = status != HealthStatus.CRITICAL;
-		this.inARow = (now == this.good) ? Math.min(this.inARow, Integer.MAX_VALUE - 1) + 1 : 1;
+		this.consecutive = (now == this.good) ? Math.min(this.consecutive, Integer.MAX_VALUE - 1) + 1 : 1;
 		this.good = now;
-		return this.inARow >= (now ? rules.successes() : rules.failures());
+		return this.consecutive >= (now ? rules.successes() : rules.failures());
 	}
 
 	/** Returns whether the check has to be started; only the first call returns true. */
@@ -61,7 +65,7 @@ final class LocalCheck {
 		return first;
 	}
 
-	/** Returns the number of a new report of the application. */
+	/** Returns the number of a new TTL report. */
 	long newReport() {
 		return ++this.reports;
 	}
@@ -70,7 +74,7 @@ final class LocalCheck {
 		return this.reports == number;
 	}
 
-	/** Counts a result that says more about this member than about the service. */
+	/** Counts a result that was discarded because the local member was paused. */
 	int countVoidResult() {
 		return ++this.voidResults;
 	}

@@ -20,9 +20,9 @@ import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The services of this member: registrations, check results, and the sync state of each
- * catalog. This is the authority; the syncers bring every catalog into agreement with it.
- * Event-loop only; readers on other threads see the last published snapshot.
+ * The authoritative state of the local services: registrations, check results and the
+ * sync state of each backend. The syncers reconcile every catalog with it. Confined to
+ * the event loop; other threads read the last published snapshot.
  */
 public final class LocalServiceState {
 
@@ -32,7 +32,7 @@ public final class LocalServiceState {
 		private ServiceRegistration registration;
 
 		/** The health set by the application. */
-		private HealthStatus said;
+		private HealthStatus reported;
 
 		private final Map<String, LocalCheck> checks = new LinkedHashMap<>();
 
@@ -45,7 +45,7 @@ public final class LocalServiceState {
 
 		private Local(ServiceRegistration registration) {
 			this.registration = registration;
-			this.said = registration.health();
+			this.reported = registration.health();
 			this.entry = new ServiceEntry(registration.service(), registration.health());
 		}
 
@@ -75,22 +75,22 @@ public final class LocalServiceState {
 
 		/** Returns the registration with the latest health set by the application. */
 		public ServiceRegistration current() {
-			return this.registration.withHealth(this.said);
+			return this.registration.withHealth(this.reported);
 		}
 
 	}
 
 	/**
-	 * Changes within this time are one sync: an application that registers several
-	 * services does so one after the other.
+	 * Changes within this window are batched, because applications typically register
+	 * several services in a row.
 	 */
-	private static final long GATHERING_NANOS = Duration.ofMillis(5).toNanos();
+	private static final long BATCH_NANOS = Duration.ofMillis(5).toNanos();
 
 	private final NodeRuntime runtime;
 
 	private final CatalogConfig.Limits limits;
 
-	private final EntryRoom room;
+	private final EntryBudget room;
 
 	private final Map<String, Local> services = new TreeMap<>();
 
@@ -104,8 +104,8 @@ public final class LocalServiceState {
 
 	private long revisions;
 
-	/** Whether changes wait for others to be synced with. */
-	private boolean gathering;
+	/** Whether a batch of changes is being collected. */
+	private boolean batching;
 
 	private volatile Map<String, LocalService> view = Map.of();
 
@@ -114,7 +114,7 @@ public final class LocalServiceState {
 	public LocalServiceState(NodeRuntime runtime, CatalogConfig.Limits limits) {
 		this.runtime = runtime;
 		this.limits = limits;
-		this.room = new EntryRoom(limits);
+		this.room = new EntryBudget(limits);
 	}
 
 	public void add(BackendSync backend, Runnable syncTrigger) {
@@ -122,27 +122,27 @@ public final class LocalServiceState {
 		this.syncTriggers.add(syncTrigger);
 	}
 
-	/** Adds checks that count for all services. */
+	/** Adds checks that apply to all services. */
 	public void impose(ImposedChecks checks) {
 		this.imposed.add(checks);
 	}
 
-	/** Computes the health of all services again, after an imposed check has changed. */
-	void checkAgain() {
+	/** Recomputes the health of all services after an imposed check has changed. */
+	void recomputeHealth() {
 		all().forEach((local) -> update(local, false));
 	}
 
 	/**
-	 * Registers a service, replacing one with the same id. Equal checks go on with their
-	 * results, and the health that the application has set stays, unless it registers the
-	 * service with another one than before.
+	 * Registers a service, replacing one with the same id. Unchanged checks keep their
+	 * results. The health set by the application is kept unless the initial health of the
+	 * registration has changed.
 	 * @throws IllegalArgumentException if there are too many services, or it is too large
 	 */
 	public Local register(ServiceRegistration registration) {
 		String id = registration.service().id();
 		Local before = this.services.get(id);
 		if (before == null && this.services.size() >= this.limits.services()) {
-			throw new IllegalArgumentException("There are " + this.limits.services() + " services already, the limit");
+			throw new IllegalArgumentException("The limit of " + this.limits.services() + " services has been reached");
 		}
 		this.room.check(registration.service());
 		Local local = new Local(registration);
@@ -158,7 +158,7 @@ public final class LocalServiceState {
 			// an unchanged entry stays in sync
 			local.entry = before.entry;
 			if (registration.health() == before.registration.health()) {
-				local.said = before.said;
+				local.reported = before.reported;
 			}
 		}
 		update(local, before == null);
@@ -177,8 +177,8 @@ public final class LocalServiceState {
 	}
 
 	/** Sets the health of a service on behalf of the application. */
-	public void say(Local local, HealthStatus health) {
-		local.said = health;
+	public void setHealth(Local local, HealthStatus health) {
+		local.reported = health;
 		update(local, false);
 	}
 
@@ -227,7 +227,7 @@ public final class LocalServiceState {
 	}
 
 	private void update(Local local, boolean isNew) {
-		HealthStatus health = local.said;
+		HealthStatus health = local.reported;
 		for (LocalCheck check : local.checks.values()) {
 			health = health.worse(check.result().status());
 		}
@@ -250,16 +250,16 @@ public final class LocalServiceState {
 
 	private void changed() {
 		publish();
-		if (!this.gathering) {
-			this.gathering = true;
-			this.runtime.schedule(GATHERING_NANOS, this::syncNow);
+		if (!this.batching) {
+			this.batching = true;
+			this.runtime.schedule(BATCH_NANOS, this::syncNow);
 		}
 	}
 
-	/** Syncs gathered changes without waiting for more. */
+	/** Flushes the current batch of changes. */
 	public void syncNow() {
-		if (this.gathering) {
-			this.gathering = false;
+		if (this.batching) {
+			this.batching = false;
 			this.syncTriggers.forEach(Runnable::run);
 		}
 	}

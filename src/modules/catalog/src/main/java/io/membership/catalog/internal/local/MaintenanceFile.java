@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps maintenances over a restart of the process, in a properties file beside the
- * snapshot: the scope, and {@code since,timeToLive,reason} with times in milliseconds.
- * All methods block.
+ * Persists maintenance across restarts in a properties file next to the snapshot. The key
+ * is the scope, and the value is {@code since,timeToLive,reason} with times in
+ * milliseconds. All methods block.
  */
 public final class MaintenanceFile {
 

@@ -20,10 +20,10 @@ import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The maintenances of this member, each with a scope: the id of a service, or the whole
- * member. As in Consul, a maintenance is a critical check, and those of a service and of
- * the member begin and end independently. Event-loop only; readers on other threads see
- * the last published snapshot.
+ * The active maintenance periods of the local member, each scoped to a service ID or to
+ * the whole member. As in Consul, maintenance is modeled as a critical check, and the two
+ * scopes are independent. Confined to the event loop; other threads read the last
+ * published snapshot.
  */
 public final class Maintenances implements ImposedChecks {
 
@@ -67,19 +67,20 @@ public final class Maintenances implements ImposedChecks {
 		this.writes = new LimitedExecutor(runtime.blocking(), 1);
 	}
 
-	/** Continues maintenances that began before a restart. */
+	/** Restores maintenance that started before a restart. */
 	public void resume(Map<String, Active> before) {
 		before.forEach(this::begin);
 	}
 
 	/**
 	 * Begins a maintenance, which replaces one of the same scope.
-	 * @return completes when it has begun and, if it is persistent, is on the disk
+	 * @return a future that completes when it has begun and, if it is persistent, is
+	 * written to disk
 	 */
 	public CompletableFuture<@Nullable Void> start(String scope, Maintenance maintenance) {
 		if (maintenance.persistent() && this.file == null) {
-			throw new IllegalArgumentException("A persistent maintenance needs a snapshot file, beside which the "
-					+ "member keeps it; configure the path of the snapshot");
+			throw new IllegalArgumentException(
+					"Persistent maintenance is stored next to the snapshot file; configure a snapshot path");
 		}
 		Active before = this.active.get(scope);
 		begin(scope, new Active(maintenance, this.runtime.wallClock()));
@@ -118,7 +119,7 @@ public final class Maintenances implements ImposedChecks {
 
 	private void changed() {
 		this.view = Map.copyOf(this.active);
-		this.services.checkAgain();
+		this.services.recomputeHealth();
 	}
 
 	private static boolean isPersistent(@Nullable Active known) {
@@ -139,13 +140,9 @@ public final class Maintenances implements ImposedChecks {
 				this.runtime.execute(() -> saved.complete(null));
 			}
 			catch (IOException ex) {
-				this.runtime
-					.execute(
-							() -> saved.completeExceptionally(
-									new IllegalStateException(
-											"The maintenance has changed, but a restart would undo that: the file "
-													+ target + " cannot be written, because " + FileProblem.of(ex),
-											ex)));
+				this.runtime.execute(() -> saved.completeExceptionally(
+						new IllegalStateException("The maintenance change will not survive a restart: the file "
+								+ target + " cannot be written, because " + FileProblem.of(ex), ex)));
 			}
 		});
 		return saved;

@@ -28,9 +28,9 @@ import io.membership.runtime.LimitedExecutor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs checks by HTTP and TCP. Follows no redirect, reads only the beginning of a body,
- * and gives up when the time-out of the check has passed, however slowly the peer sends.
- * No thread waits for a peer, so checks that hang do not delay the others.
+ * Runs HTTP and TCP checks. Redirects are not followed, only a prefix of the body is
+ * read, and the timeout covers the whole check, however slowly the target responds. I/O
+ * is non-blocking, so a hanging check does not delay others.
  */
 public final class SocketCheckProbe implements CheckProbe {
 
@@ -40,8 +40,8 @@ public final class SocketCheckProbe implements CheckProbe {
 
 	private static final int TOO_MANY_REQUESTS = 429;
 
-	/** Longest time between two looks whether a connection is open. */
-	private static final Duration MAX_LOOK = Duration.ofMillis(64);
+	/** Maximum interval for polling a pending connection. */
+	private static final Duration MAX_POLL_INTERVAL = Duration.ofMillis(64);
 
 	private final Executor executor;
 
@@ -69,7 +69,7 @@ public final class SocketCheckProbe implements CheckProbe {
 	@Override
 	public void probe(CheckDefinition check, Consumer<Finding> found) {
 		if (check instanceof CheckDefinition.Http http) {
-			// the client finds the address in the cache of the platform
+			// The client then finds the address in the JVM's DNS cache
 			probe(http.url().getHost(), http.timeout(), found, (address, result) -> get(http, result));
 		}
 		else if (check instanceof CheckDefinition.Tcp tcp) {
@@ -102,8 +102,8 @@ public final class SocketCheckProbe implements CheckProbe {
 			.header("User-Agent", "membership-health-check")
 			.GET()
 			.build();
-		CompletableFuture<HttpResponse<String>> sent = client().sendAsync(request, (info) -> new Beginning());
-		// the request's own time-out ends with the header
+		CompletableFuture<HttpResponse<String>> sent = client().sendAsync(request, (info) -> new BodyPrefix());
+		// The request timeout covers only the response headers
 		result.whenComplete((finding, failure) -> sent.cancel(true));
 		sent.whenComplete((response, failure) -> {
 			if (failure != null) {
@@ -129,7 +129,7 @@ public final class SocketCheckProbe implements CheckProbe {
 			result.whenComplete((finding, failure) -> close(channel));
 			channel.configureBlocking(false);
 			channel.connect(address);
-			look(channel, result, Duration.ofMillis(1));
+			poll(channel, result, Duration.ofMillis(1));
 		}
 		catch (IOException | RuntimeException ex) {
 			result.completeExceptionally(ex);
@@ -137,9 +137,9 @@ public final class SocketCheckProbe implements CheckProbe {
 	}
 
 	/**
-	 * Looks at a connection from time to time, which needs neither thread nor selector.
+	 * Polls a pending connection, which avoids a dedicated thread or selector.
 	 */
-	private void look(SocketChannel channel, CompletableFuture<Finding> result, Duration next) {
+	private void poll(SocketChannel channel, CompletableFuture<Finding> result, Duration next) {
 		if (result.isDone()) {
 			return;
 		}
@@ -148,8 +148,8 @@ public final class SocketCheckProbe implements CheckProbe {
 				result.complete(new Finding(HealthStatus.PASSING, "connected"));
 				return;
 			}
-			Duration later = (next.compareTo(MAX_LOOK) < 0) ? next.multipliedBy(2) : next;
-			this.timer.accept(next, () -> this.executor.execute(() -> look(channel, result, later)));
+			Duration later = (next.compareTo(MAX_POLL_INTERVAL) < 0) ? next.multipliedBy(2) : next;
+			this.timer.accept(next, () -> this.executor.execute(() -> poll(channel, result, later)));
 		}
 		catch (IOException ex) {
 			result.completeExceptionally(ex);
@@ -161,7 +161,7 @@ public final class SocketCheckProbe implements CheckProbe {
 			channel.close();
 		}
 		catch (IOException ex) {
-			// closed enough
+			// The check already has its result
 		}
 	}
 
@@ -188,7 +188,7 @@ public final class SocketCheckProbe implements CheckProbe {
 	}
 
 	/** Reads the beginning of a body and discards the rest. */
-	private static final class Beginning implements HttpResponse.BodySubscriber<String> {
+	private static final class BodyPrefix implements HttpResponse.BodySubscriber<String> {
 
 		private final CompletableFuture<String> body = new CompletableFuture<>();
 

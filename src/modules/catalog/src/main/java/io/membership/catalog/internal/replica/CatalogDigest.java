@@ -36,7 +36,7 @@ final class CatalogDigest {
 	static Map<String, Version> decode(byte[] digest) throws WireException {
 		ByteReader in = new ByteReader(digest, 0);
 		if (in.u8() != VERSION) {
-			throw new WireException(WireDrop.VERSION_INVALID, "digest of another version");
+			throw new WireException(WireDrop.VERSION_INVALID, "unsupported digest version");
 		}
 		Map<String, Version> versions = new HashMap<>();
 		while (!in.isAtEnd()) {

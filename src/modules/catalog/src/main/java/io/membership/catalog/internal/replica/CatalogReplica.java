@@ -25,17 +25,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This member's copy of the catalog: a record for each member that publishes services.
+ * The local replica of the catalog, with a record for each member that publishes
+ * services.
  * <p>
- * A record holds for one life of its owner: until the owner starts again, with or without
- * a catalog (see {@link ChannelMember#channelsSince()}). Updates of an earlier life are
- * rejected, and so are those about a member that has left. Updates about a member that
- * does not take part as far as this one knows wait for a moment, as they may overtake its
- * alive message.
+ * A record is valid only for the run of the member that published it (see
+ * {@link ChannelMember#channelsSince()}). Updates from an earlier run, or about a member
+ * that has left, are rejected. Updates about an unknown member are buffered briefly,
+ * because they can overtake its alive message.
  * <p>
- * Only records of present members are compared with other replicas, since all replicas
- * should have those. The record of a failed member is kept in case it returns. Event-loop
- * only.
+ * Anti-entropy covers only the records of present members, since every replica should
+ * have those. The record of a failed member is kept in case it returns. Confined to the
+ * event loop.
  */
 public final class CatalogReplica implements ReplicatedState {
 
@@ -48,17 +48,17 @@ public final class CatalogReplica implements ReplicatedState {
 	private static final int EPOCH_SHIFT = 16;
 
 	/**
-	 * How far the clock of an owner may be ahead of this member's. The latest accepted
-	 * epoch moves on with the time, faster than an owner can outbid others, so there is
-	 * always a higher one for the owner of a forged update.
+	 * How far an owner's clock may be ahead of the local one. The highest accepted epoch
+	 * advances faster than an owner raises its epoch, so a forged update can always be
+	 * superseded.
 	 */
 	private static final long MAX_AHEAD_MILLIS = Duration.ofDays(36_500).toMillis();
 
-	/** Time in which a member that was alone learns of all the others. */
-	private static final Duration MEETING = Duration.ofSeconds(1);
+	/** Time for a previously isolated member to discover the others. */
+	private static final Duration DISCOVERY_TIME = Duration.ofSeconds(1);
 
-	/** Time in which all members usually learn of a change. */
-	private static final Duration SPREADING = Duration.ofSeconds(2);
+	/** Typical time for a change to reach all members. */
+	private static final Duration DISSEMINATION_TIME = Duration.ofSeconds(2);
 
 	/** Lower than the epoch of any owner. */
 	private static final long NO_EPOCH = -1;
@@ -83,10 +83,10 @@ public final class CatalogReplica implements ReplicatedState {
 	private Consumer<String> changed = (owner) -> {
 	};
 
-	/** Whether this member will verify that others know its services. */
+	/** Whether an exchange is scheduled to verify a recent change. */
 	private boolean verifying;
 
-	private final OwnBroadcasts broadcasts = new OwnBroadcasts();
+	private final PendingBroadcasts broadcasts = new PendingBroadcasts();
 
 	private @Nullable StateChannel channel;
 
@@ -107,18 +107,18 @@ public final class CatalogReplica implements ReplicatedState {
 
 	/**
 	 * Starts a new epoch of this member.
-	 * @param before the replica of its previous run, whose records continue, if there was
-	 * one
+	 * @param before the replica of the previous run, if any, whose records are carried
+	 * over
 	 */
 	public void begin(@Nullable CatalogReplica before) {
-		// later than any earlier epoch if the clock is right; otherwise the owner notices
-		// and outbids it
+		// Higher than any earlier epoch unless the clock was set back; mergeOwn handles
+		// that
 		long epoch = (this.runtime.wallClock().toEpochMilli() << EPOCH_SHIFT)
 				| this.runtime.random().nextInt(1 << EPOCH_SHIFT);
 		if (before != null) {
 			this.records.takeOver(before.records);
 			this.own = before.own;
-			this.own.outbid(Math.max(epoch, this.own.epoch()));
+			this.own.supersede(Math.max(epoch, this.own.epoch()));
 		}
 		else {
 			this.own = new OwnerRecord(this.self, epoch);
@@ -148,35 +148,35 @@ public final class CatalogReplica implements ReplicatedState {
 
 	/** Publishes a service of this member. */
 	void publish(ServiceEntry entry) {
-		tellOwn(entry.service().id(), () -> this.own.put(entry, EntryCodec.encode(entry)));
+		changeOwn(entry.service().id(), () -> this.own.put(entry, EntryCodec.encode(entry)));
 	}
 
 	/** Withdraws a service of this member. */
 	void withdraw(String id) {
-		tellOwn(id, () -> this.own.remove(id));
+		changeOwn(id, () -> this.own.remove(id));
 	}
 
-	private void tellOwn(String id, Supplier<OwnerUpdate> work) {
+	private void changeOwn(String id, Supplier<OwnerUpdate> work) {
 		OwnerUpdate change = this.records.change(this.own, work);
 		byte[] whole = encode(this.own.whole());
 		if (isSmall(whole)) {
-			tell(this.self, whole);
+			broadcast(this.self, whole);
 		}
 		else {
-			tell(this.self + "/" + id, encode(change));
+			broadcast(this.self + "/" + id, encode(change));
 		}
 		verifyLater();
 		this.changed.accept(this.self);
 	}
 
 	/**
-	 * Compares with another member after a change: if this member had no connection for a
-	 * moment, no member has heard of it.
+	 * Schedules an exchange after a change, in case the broadcast was lost during a brief
+	 * network outage.
 	 */
 	private void verifyLater() {
 		if (!this.verifying) {
 			this.verifying = true;
-			this.runtime.schedule(SPREADING.toNanos(), () -> {
+			this.runtime.schedule(DISSEMINATION_TIME.toNanos(), () -> {
 				this.verifying = false;
 				if (this.channel != null) {
 					this.channel.exchangeSoon();
@@ -188,7 +188,7 @@ public final class CatalogReplica implements ReplicatedState {
 	@Override
 	public byte @Nullable [] merge(byte[] change) {
 		OwnerUpdate.decode(change, this.limits, this::refused).forEach(this::merge);
-		// new information was passed on, one update per owner
+		// Already rebroadcast, one update per owner
 		return null;
 	}
 
@@ -213,7 +213,7 @@ public final class CatalogReplica implements ReplicatedState {
 			return;
 		}
 		ChannelMember owner = this.members.get(update.owner());
-		if (owner != null && (owner.hasLeft() || isOfEarlierLife(update.epoch(), owner))) {
+		if (owner != null && (owner.hasLeft() || isFromEarlierRun(update.epoch(), owner))) {
 			this.counters.accept(Counter.UPDATES_REFUSED);
 			return;
 		}
@@ -229,34 +229,34 @@ public final class CatalogReplica implements ReplicatedState {
 		this.changed.accept(update.owner());
 		byte[] encoded = encode(update);
 		if (isSmall(encoded)) {
-			tell(update.isWhole() ? update.owner() : update.owner() + "/" + update.sequence(), encoded);
+			broadcast(update.isWhole() ? update.owner() : update.owner() + "/" + update.sequence(), encoded);
 		}
 		if (!record.isComplete() && !record.isFull()) {
-			askSoon(update.owner());
+			exchangeSoon(update.owner());
 		}
 	}
 
-	/** Returns whether an epoch began before the present run of its owner. */
-	private static boolean isOfEarlierLife(long epoch, ChannelMember owner) {
+	/** Returns whether an epoch began before the current run of its owner. */
+	private static boolean isFromEarlierRun(long epoch, ChannelMember owner) {
 		return epoch >>> EPOCH_SHIFT < owner.channelsSince();
 	}
 
 	/**
-	 * Handles an update about this member's own services. If it differs from the local
-	 * record and does not precede it, it stems from an earlier life or from a fault; this
-	 * member outbids it in either case.
+	 * Handles an update about this member's own services. An update that conflicts with
+	 * the local record and is not older comes from an earlier run or from a fault, and is
+	 * superseded in either case.
 	 */
 	private void mergeOwn(OwnerUpdate update) {
 		if (!this.own.isContradictedBy(update)) {
 			return;
 		}
-		this.counters.accept(Counter.OWN_OUTBID);
+		this.counters.accept(Counter.OWN_SUPERSEDED);
 		logger.atInfo()
 			.addKeyValue("member", SafeText.of(this.self))
 			.log("Other members hold services from an earlier run of this member; publishing the current ones");
-		this.own.outbid(update.epoch());
+		this.own.supersede(update.epoch());
 		byte[] whole = encode(this.own.whole());
-		tell(this.self, whole);
+		broadcast(this.self, whole);
 	}
 
 	@Override
@@ -297,7 +297,7 @@ public final class CatalogReplica implements ReplicatedState {
 		boolean wasAlone = isAlone();
 		ChannelMember before = known ? this.members.put(name, member) : this.members.remove(name);
 		if (wasAlone && !isAlone()) {
-			this.runtime.schedule(MEETING.toNanos(), this::introduce);
+			this.runtime.schedule(DISCOVERY_TIME.toNanos(), this::introduce);
 		}
 		if (name.equals(this.self)) {
 			selfChanged(member);
@@ -305,14 +305,14 @@ public final class CatalogReplica implements ReplicatedState {
 		else if (!known || member.hasLeft()) {
 			this.records.remove(name);
 		}
-		else if (member.channelsSince() == 0 || hasStartedAgain(before, member)) {
+		else if (member.channelsSince() == 0 || hasRestarted(before, member)) {
 			this.records.suspend(name, (before != null) ? before.channelsSince() : 0);
 		}
 		else {
 			this.records.resume(name, member.channelsSince());
 		}
 		if (known && member.channelsSince() > 0 && this.early.take(name, this::merge)) {
-			askSoon(name);
+			exchangeSoon(name);
 		}
 		this.changed.accept(name);
 	}
@@ -324,34 +324,34 @@ public final class CatalogReplica implements ReplicatedState {
 	}
 
 	/**
-	 * Sends the services that this member has published while it was alone. The others
-	 * find them by exchanges and gossip what is small, but do not pass on what is large.
+	 * Broadcasts the services that were published while the local member was alone. Peers
+	 * learn them through anti-entropy, but gossip only small records onward.
 	 */
 	private void introduce() {
 		byte[] whole = encode(this.own.whole());
 		if (!isSmall(whole)) {
-			tell(this.self, whole);
+			broadcast(this.self, whole);
 		}
 	}
 
 	private void selfChanged(ChannelMember member) {
 		if (member.hasLeft()) {
-			// the leave, which reaches all members, ends the services as well
+			// The leave reaches all members and removes the services too
 			this.broadcasts.runAll();
 		}
-		else if (isOfEarlierLife(this.own.epoch(), member)) {
+		else if (isFromEarlierRun(this.own.epoch(), member)) {
 			// the clock was set back after the start
-			this.counters.accept(Counter.OWN_OUTBID);
-			this.own.outbid(member.channelsSince() << EPOCH_SHIFT);
-			tell(this.self, encode(this.own.whole()));
+			this.counters.accept(Counter.OWN_SUPERSEDED);
+			this.own.supersede(member.channelsSince() << EPOCH_SHIFT);
+			broadcast(this.self, encode(this.own.whole()));
 		}
 	}
 
-	/** Returns whether the record of a member stems from an earlier life. */
-	private boolean hasStartedAgain(@Nullable ChannelMember before, ChannelMember member) {
+	/** Returns whether the record of a member comes from an earlier run. */
+	private boolean hasRestarted(@Nullable ChannelMember before, ChannelMember member) {
 		OwnerRecord record = this.records.get(member.name());
 		boolean clockSetBack = before != null && before.channelsSince() > member.channelsSince();
-		return record != null && (clockSetBack || isOfEarlierLife(record.epoch(), member));
+		return record != null && (clockSetBack || isFromEarlierRun(record.epoch(), member));
 	}
 
 	/** Returns the records of present members, by name. */
@@ -367,16 +367,16 @@ public final class CatalogReplica implements ReplicatedState {
 	}
 
 	/**
-	 * Compares with the owner of a record that lacks services. Other members may lack
-	 * them too.
+	 * Requests an exchange with the owner of an incomplete record, since other members
+	 * may lack the same entries.
 	 */
-	private void askSoon(String owner) {
+	private void exchangeSoon(String owner) {
 		if (this.channel != null) {
 			this.channel.exchangeSoon(owner);
 		}
 	}
 
-	private void tell(String key, byte[] encoded) {
+	private void broadcast(String key, byte[] encoded) {
 		if (this.channel != null) {
 			this.broadcasts.began();
 			this.channel.broadcast(key, encoded, this.broadcasts::ended);

@@ -14,9 +14,10 @@ import io.membership.runtime.Mailbox;
 import io.membership.runtime.MailboxMetrics;
 
 /**
- * Delivers changes in the catalog to one listener. Its mailbox holds the keys of changed
- * instances, each once, and not events: a delivery compares the last delivered state with
- * the current one. So no change is lost, and the size of the catalog bounds the mailbox.
+ * Delivers changes in the catalog to one listener. The mailbox holds the keys of changed
+ * instances rather than events, and each delivery compares the last delivered state with
+ * the current one. No change is lost, and the mailbox is bounded by the size of the
+ * catalog.
  */
 public final class CatalogSubscription implements Consumer<Key> {
 
@@ -42,25 +43,25 @@ public final class CatalogSubscription implements Consumer<Key> {
 	private final Mailbox<Key> mailbox;
 
 	/** The last delivered state; used by one delivery at a time. */
-	private final Map<Key, CatalogInstance> told = new HashMap<>();
+	private final Map<Key, CatalogInstance> delivered = new HashMap<>();
 
-	public CatalogSubscription(CatalogView view, CatalogListener listener, Executor executor, MailboxMetrics figures,
-			LongSupplier clock) {
+	public CatalogSubscription(CatalogView view, CatalogListener listener, Executor executor,
+			MailboxMetrics mailboxMetrics, LongSupplier clock) {
 		this.view = view;
 		this.listener = listener;
 		this.mailbox = new Mailbox<>(listener.getClass().getName(), this, executor, new Mailbox.Limits(0, 0),
-				new Once(), figures, clock);
+				new Once(), mailboxMetrics, clock);
 	}
 
 	/**
-	 * Schedules the delivery of a change of an instance, at once or after
+	 * Schedules the delivery of a changed instance. While paused, it waits for
 	 * {@link #resume()}.
 	 */
 	public void changed(Key key) {
 		this.mailbox.put(key);
 	}
 
-	/** Continues with the view of the next run of the member. */
+	/** Switches to the view of the member's next run. */
 	public void follow(CatalogView next) {
 		CatalogView former = this.view;
 		if (former == next) {
@@ -88,7 +89,7 @@ public final class CatalogSubscription implements Consumer<Key> {
 	@Override
 	public void accept(Key key) {
 		CatalogInstance now = this.view.get(key);
-		CatalogInstance before = (now != null) ? this.told.put(key, now) : this.told.remove(key);
+		CatalogInstance before = (now != null) ? this.delivered.put(key, now) : this.delivered.remove(key);
 		if (now == null) {
 			if (before != null) {
 				this.listener.catalogEvent(new CatalogEvent.ServiceDeregistered(before));

@@ -27,12 +27,13 @@ import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The readers' view: the records of the owners combined with the membership. Services of
- * a failed member are critical, regardless of its record; services of a removed member
- * disappear. The view never changes a record, so it recovers when the member returns.
+ * The catalog as readers see it: the replicated records combined with member status.
+ * Services of a failed member are critical, regardless of its record; services of a
+ * removed member disappear. The view never changes a record, so it recovers when the
+ * member returns.
  * <p>
- * The event loop maintains it; readers on other threads see immutable instances, and an
- * index that is rebuilt at most once per change, when a reader asks for it.
+ * The view is updated on the event loop. Readers on other threads see immutable instances
+ * and an index that is rebuilt lazily, at most once per change.
  */
 public final class CatalogView {
 
@@ -67,22 +68,22 @@ public final class CatalogView {
 
 	private final BooleanSupplier stalled;
 
-	/** Failure time of each failed member. Event loop only. */
+	/** Failure time of each failed member. Confined to the event loop. */
 	private final Map<String, Long> failedAt = new HashMap<>();
 
-	/** The instances of each member by id. Event loop only. */
+	/** The instances of each member by id. Confined to the event loop. */
 	private final Map<String, Map<String, CatalogInstance>> byOwner = new HashMap<>();
 
-	/** The members that run instances of each service. Event loop only. */
+	/** The members that run instances of each service. Confined to the event loop. */
 	private final Map<String, TreeSet<Key>> byService = new HashMap<>();
 
 	/** The instances that readers see. */
 	private final Map<Key, CatalogInstance> instances = new ConcurrentHashMap<>();
 
-	/** Increases with each change, also over a restart of the process. */
+	/** Increases with each change, including across process restarts. */
 	private final AtomicLong version;
 
-	/** The version in which each service has changed last. */
+	/** The version in which each service last changed. */
 	private final Map<String, Long> changedIn = new ConcurrentHashMap<>();
 
 	private final List<CatalogSubscription> listeners = new CopyOnWriteArrayList<>();
@@ -103,7 +104,7 @@ public final class CatalogView {
 		this.stalled = stalled;
 	}
 
-	/** Handles a change of an owner or its record. Event loop only. */
+	/** Handles a change of an owner or its record. Confined to the event loop. */
 	public void changed(String owner) {
 		ChannelMember member = this.replica.member(owner);
 		boolean failed = member != null && member.hasFailed();
@@ -128,7 +129,7 @@ public final class CatalogView {
 		entries.forEach((id, entry) -> this.byService.computeIfAbsent(entry.service().name(), (key) -> new TreeSet<>())
 			.add(new Key(owner, id)));
 		for (String service : services) {
-			if (look(service)) {
+			if (evaluate(service)) {
 				refreshFailed(service);
 			}
 		}
@@ -139,7 +140,7 @@ public final class CatalogView {
 		OwnerRecord record = this.replica.record(owner);
 		Map<String, ServiceEntry> entries = new TreeMap<>();
 		if (record != null && (this.replica.member(owner) != null || owner.equals(this.self))) {
-			// an entry that replaces another one of its id has the larger number
+			// Of two entries with the same ID, the newer one has the higher number
 			record.entries().forEach((stored) -> entries.put(stored.entry().service().id(), stored.entry()));
 		}
 		return entries;
@@ -197,8 +198,10 @@ public final class CatalogView {
 		this.listeners.forEach((listener) -> listener.changed(key));
 	}
 
-	/** Decides again whether a list is kept; returns whether the decision changed. */
-	private boolean look(String service) {
+	/**
+	 * Reevaluates self-preservation for a service and returns whether the result changed.
+	 */
+	private boolean evaluate(String service) {
 		boolean before = this.preservation.isHeld(service);
 		TreeSet<Key> keys = this.byService.getOrDefault(service, new TreeSet<>());
 		if (keys.isEmpty()) {
@@ -209,8 +212,8 @@ public final class CatalogView {
 			.filter(Objects::nonNull)
 			.mapToLong(Long::longValue)
 			.toArray();
-		this.preservation.look(service, keys.size() - failures.length, failures, isAlone(), this.stalled.getAsBoolean(),
-				this.runtime.nanoTime());
+		this.preservation.evaluate(service, keys.size() - failures.length, failures, isAlone(),
+				this.stalled.getAsBoolean(), this.runtime.nanoTime());
 		boolean after = this.preservation.isHeld(service);
 		if (before != after) {
 			this.held = this.preservation.services();
@@ -225,7 +228,7 @@ public final class CatalogView {
 
 	private void checkHeld() {
 		for (String service : this.preservation.services()) {
-			if (look(service)) {
+			if (evaluate(service)) {
 				refreshFailed(service);
 			}
 		}
@@ -245,7 +248,7 @@ public final class CatalogView {
 		owners.forEach((owner) -> refresh(owner, published(owner)));
 	}
 
-	/** Returns whether other members were present and none is any more. */
+	/** Returns whether some member has failed and no other member is present. */
 	private boolean isAlone() {
 		boolean failed = false;
 		for (ChannelMember member : this.replica.members()) {
@@ -273,12 +276,12 @@ public final class CatalogView {
 		return index().services();
 	}
 
-	/** Returns a number that changes with each change of the catalog. */
+	/** Returns a number that changes whenever the catalog changes. */
 	public long version() {
 		return this.version.get();
 	}
 
-	/** Returns a number that changes with each change of a service. */
+	/** Returns a number that changes whenever a service changes. */
 	public long version(String service) {
 		Long changed = this.changedIn.get(service);
 		return (changed != null) ? changed : this.version.get();

@@ -8,8 +8,8 @@ import io.membership.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Updates that wait until this member knows that their owner takes part in the catalog:
- * an update may overtake the alive message of its owner. Event-loop only.
+ * Buffers updates until their owner is known to take part in the catalog, because an
+ * update can overtake the owner's alive message. Confined to the event loop.
  */
 final class EarlyUpdates {
 
@@ -18,8 +18,8 @@ final class EarlyUpdates {
 	private static final long EXPIRY_NANOS = 60_000_000_000L;
 
 	/**
-	 * The latest update about an owner; {@code null} if it was too large, or there was no
-	 * room for it.
+	 * The latest update about an owner; {@code null} if it was too large or exceeded the
+	 * memory budget.
 	 */
 	private record Waiting(@Nullable OwnerUpdate update, long since) {
 
@@ -29,12 +29,12 @@ final class EarlyUpdates {
 
 	}
 
-	/** The part of the memory that they may take, so that room is left for members. */
+	/** Buffered updates may use at most one eighth of the memory share. */
 	private static final int PART_OF_MEMORY = 8;
 
 	private final MemoryBudget.Share memory;
 
-	/** How much of it they take. */
+	/** Bytes used by buffered updates. */
 	private long used;
 
 	private final Map<String, Waiting> waiting = new LinkedHashMap<>();
@@ -44,9 +44,9 @@ final class EarlyUpdates {
 	}
 
 	/**
-	 * Keeps an update, or notes that there was one.
+	 * Buffers an update, or records that one was dropped.
 	 * @param update the update
-	 * @param small whether it may be kept
+	 * @param small whether it is small enough to buffer
 	 * @param now the monotonic clock
 	 */
 	void add(OwnerUpdate update, boolean small, long now) {
@@ -89,10 +89,10 @@ final class EarlyUpdates {
 	}
 
 	/**
-	 * Ends the wait for an owner.
-	 * @param owner its name
-	 * @param then receives the update that was kept
-	 * @return whether an update was lost, which an exchange has to recover
+	 * Removes the buffered update of an owner.
+	 * @param owner the name of the owner
+	 * @param then receives the buffered update
+	 * @return whether an update was dropped and must be recovered by an exchange
 	 */
 	boolean take(String owner, Consumer<OwnerUpdate> then) {
 		Waiting known = this.waiting.remove(owner);

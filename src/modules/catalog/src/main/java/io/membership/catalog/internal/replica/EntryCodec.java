@@ -80,7 +80,7 @@ public final class EntryCodec {
 	public static byte[] encodeChecked(ServiceEntry entry, CatalogConfig.Limits limits) {
 		byte[] encoded = encode(entry);
 		if (encoded.length > limits.entryBytes()) {
-			throw new IllegalArgumentException("A service of " + encoded.length + " bytes is over the limit of "
+			throw new IllegalArgumentException("A service of " + encoded.length + " bytes exceeds the limit of "
 					+ limits.entryBytes() + "; shorten its tags and metadata");
 		}
 		try {

@@ -9,7 +9,7 @@ import io.membership.catalog.CatalogBackend;
 import io.membership.catalog.ServiceEntry;
 import org.jspecify.annotations.Nullable;
 
-/** The gossiped catalog. Event-loop only. */
+/** Publishes the local services to the gossiped catalog. Confined to the event loop. */
 public final class GossipCatalogBackend implements CatalogBackend {
 
 	private final CatalogReplica replica;

@@ -12,19 +12,19 @@ import io.membership.wire.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The services of one owner as known here. Merging is a join: the larger epoch wins;
- * within an epoch the larger sequence decides which entries are valid; valid entries are
- * collected from all updates. So the order of updates does not matter, and duplicates
- * change nothing. Of two updates that contradict each other, which their owner cannot
- * have published, the larger bytes win: all members agree until the owner corrects them.
- * Event-loop only.
+ * The locally known services of one owner. Merging is a CRDT join, so the order and
+ * duplication of updates do not matter: the higher epoch wins, the higher sequence within
+ * an epoch decides which entries are valid, and valid entries are collected from all
+ * updates. Conflicting updates, which the owner cannot have published, are resolved by
+ * byte order so that all members agree until the owner corrects them. Confined to the
+ * event loop.
  */
 public final class OwnerRecord {
 
 	/**
-	 * The version of a record, by which members find out that theirs differ.
+	 * The version of a record, which members compare to detect differences.
 	 *
-	 * @param epoch the life of the owner
+	 * @param epoch identifies the run of the owner
 	 * @param complete the latest sequence that is completely known
 	 * @param hash hash of the whole record
 	 */
@@ -35,7 +35,7 @@ public final class OwnerRecord {
 
 	}
 
-	/** An empty record, without its name. */
+	/** Estimated size of an empty record, excluding the name. */
 	private static final int OBJECTS = 300;
 
 	private final String owner;
@@ -49,10 +49,10 @@ public final class OwnerRecord {
 
 	private long sequence;
 
-	/** Whether the latest update had an entry for which there was no room. */
+	/** Whether the latest update had an entry that exceeded a limit. */
 	private boolean full;
 
-	/** The memory that this entry and others lacked. */
+	/** The additional memory needed for the entries that were left out. */
 	private long lacking;
 
 	private @Nullable Version version;
@@ -65,9 +65,9 @@ public final class OwnerRecord {
 	/**
 	 * Merges an update.
 	 * @param update the update
-	 * @param maxBytes most encoded bytes of all entries
-	 * @param maxMemory most bytes of memory for the record. Entries over a limit are left
-	 * out, and {@link #isFull()} reports this; the manifest always counts, so that no
+	 * @param maxBytes maximum encoded size of all entries
+	 * @param maxMemory maximum memory of the record. Entries over a limit are left out,
+	 * and {@link #isFull()} reports this; the manifest is always applied, so that no
 	 * service outlives its deregistration
 	 * @return whether the update changed the record
 	 */
@@ -77,20 +77,20 @@ public final class OwnerRecord {
 		if (update.epoch() < this.epoch) {
 			return false;
 		}
-		boolean news = false;
+		boolean changed = false;
 		if (update.epoch() > this.epoch) {
 			this.epoch = update.epoch();
 			this.sequence = 0;
 			this.manifest = new long[0];
 			this.entries.clear();
-			news = true;
+			changed = true;
 		}
 		if (update.sequence() > this.sequence
 				|| (update.sequence() == this.sequence && Arrays.compare(update.manifest(), this.manifest) > 0)) {
 			this.sequence = update.sequence();
 			this.manifest = update.manifest();
 			this.entries.keySet().removeIf((number) -> !isValid(number));
-			news = true;
+			changed = true;
 		}
 		int bytes = bytes();
 		long memory = memory();
@@ -114,17 +114,17 @@ public final class OwnerRecord {
 			bytes += moreBytes;
 			memory += moreMemory;
 			this.entries.put(entry.number(), entry);
-			news = true;
+			changed = true;
 		}
-		if (news) {
+		if (changed) {
 			this.version = null;
 		}
-		return news;
+		return changed;
 	}
 
 	/**
-	 * Forgets the latest entries until the record takes no more than some memory.
-	 * @return whether it has forgotten any
+	 * Evicts the newest entries until the record fits into the given memory.
+	 * @return whether any entry was evicted
 	 */
 	boolean shrink(long maxMemory) {
 		int before = this.entries.size();
@@ -136,7 +136,7 @@ public final class OwnerRecord {
 		return this.entries.size() < before;
 	}
 
-	/** Publishes an entry; only at its owner. Returns the update to broadcast. */
+	/** Publishes an entry. Called only on the owner. Returns the update to broadcast. */
 	public OwnerUpdate put(ServiceEntry entry, byte[] encoded) {
 		removeId(entry.service().id());
 		this.sequence++;
@@ -145,22 +145,22 @@ public final class OwnerRecord {
 		return changed(List.of(stored));
 	}
 
-	/** Withdraws an entry; only at its owner. */
+	/** Withdraws an entry. Called only on the owner. */
 	OwnerUpdate remove(String id) {
 		removeId(id);
 		this.sequence++;
 		return changed(List.of());
 	}
 
-	/** Starts a new epoch with the same entries; only at its owner. */
-	public void outbid(long heardEpoch) {
-		this.epoch = heardEpoch + 1;
+	/** Starts a new epoch with the same entries. Called only on the owner. */
+	public void supersede(long seenEpoch) {
+		this.epoch = seenEpoch + 1;
 		this.version = null;
 	}
 
 	/**
-	 * Returns whether an update claims what the owner, who keeps this record, has not
-	 * said: other members may believe it until the owner outbids it.
+	 * Returns whether an update conflicts with what the owner has published. Called on
+	 * the owner, which must then supersede the update.
 	 */
 	public boolean isContradictedBy(OwnerUpdate update) {
 		if (update.epoch() != this.epoch || update.sequence() > this.sequence) {
@@ -168,15 +168,15 @@ public final class OwnerRecord {
 		}
 		return (update.sequence() == this.sequence && !Arrays.equals(update.manifest(), this.manifest))
 				|| update.entries().stream().anyMatch((entry) -> {
-					StoredEntry said = this.entries.get(entry.number());
-					return said != null && !Arrays.equals(said.encoded(), entry.encoded());
+					StoredEntry published = this.entries.get(entry.number());
+					return published != null && !Arrays.equals(published.encoded(), entry.encoded());
 				});
 	}
 
-	private OwnerUpdate changed(List<StoredEntry> told) {
+	private OwnerUpdate changed(List<StoredEntry> updated) {
 		this.manifest = this.entries.keySet().stream().mapToLong(Long::longValue).toArray();
 		this.version = null;
-		return new OwnerUpdate(this.owner, this.epoch, this.sequence, this.manifest, told);
+		return new OwnerUpdate(this.owner, this.epoch, this.sequence, this.manifest, updated);
 	}
 
 	private void removeId(String id) {
@@ -196,9 +196,8 @@ public final class OwnerRecord {
 	/**
 	 * Returns the part that is missing at a replica that has another version of this
 	 * record; {@code null} if nothing is missing. If both are complete up to the same
-	 * sequence but not equal, one of them holds what the owner has not published. The
-	 * whole record then makes them equal, and the owner notices when it is one of the
-	 * two.
+	 * sequence but differ, one of them holds data that the owner did not publish. Sending
+	 * the whole record makes them converge, and lets the owner detect the conflict.
 	 */
 	public @Nullable OwnerUpdate since(Version remote) {
 		if (remote.epoch() < this.epoch) {
@@ -239,7 +238,7 @@ public final class OwnerRecord {
 		Version current = this.version;
 		if (current == null) {
 			byte[] hash = Sha256.of(OwnerUpdate.encode(List.of(whole())));
-			// a byte less keeps the number short in a digest
+			// Dropping a byte keeps the digest small
 			current = new Version(this.epoch, complete(), ByteBuffer.wrap(hash).getLong() >>> Byte.SIZE);
 			this.version = current;
 		}
@@ -272,7 +271,7 @@ public final class OwnerRecord {
 		return this.entries.values().stream().mapToInt((entry) -> entry.encoded().length).sum();
 	}
 
-	/** Returns about how many bytes of memory the record takes. */
+	/** Estimates the memory used by the record, in bytes. */
 	public long memory() {
 		return OBJECTS + 2L * this.owner.length() + (long) Long.BYTES * this.manifest.length
 				+ this.entries.values().stream().mapToLong(StoredEntry::memory).sum();

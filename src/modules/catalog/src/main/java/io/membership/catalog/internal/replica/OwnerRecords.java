@@ -23,10 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The records of all owners, within a limit of memory. When it is reached, the owner with
- * the most services loses some of them to a smaller one, so that no member can displace
- * the services of all others. An exchange brings them back as soon as there is room.
- * Event-loop only.
+ * The records of all owners, within a memory budget. When the budget is exhausted,
+ * entries of the largest record are evicted in favor of a smaller one, so that no member
+ * can displace the services of all others. Anti-entropy restores them once memory is
+ * available. Confined to the event loop.
  */
 final class OwnerRecords {
 
@@ -100,8 +100,8 @@ final class OwnerRecords {
 	}
 
 	/**
-	 * Hides the record of an owner that seems to have started again. Its word may be
-	 * forged, so the record stays until the owner contradicts, or has published another.
+	 * Hides the record of an owner that appears to have restarted. The report may be
+	 * forged, so the record is kept until the owner refutes it or publishes a new record.
 	 * @param owner the name of the owner
 	 * @param run the run of the owner to which the record belongs
 	 */
@@ -112,7 +112,7 @@ final class OwnerRecords {
 		}
 	}
 
-	/** Shows the hidden record of an owner again if it belongs to a run. */
+	/** Restores the hidden record of an owner if it belongs to the given run. */
 	void resume(String owner, long run) {
 		Suspended hidden = this.suspended.get(owner);
 		if (hidden != null && hidden.run() == run) {
@@ -133,15 +133,16 @@ final class OwnerRecords {
 			record = new OwnerRecord(update.owner(), OwnerRecord.Version.NONE.epoch());
 			put(record);
 		}
-		boolean news = merge(record, update);
+		boolean changed = merge(record, update);
 		if (record.lacking() > 0 && shrinkLargest(record, shrunk)) {
-			news |= merge(record, update);
+			changed |= merge(record, update);
 		}
 		if (record.isFull()) {
-			overLimit("there is no room for all of " + SafeText.of(record.owner()) + ", as those of all members take "
-					+ this.memory.used() + " of " + this.memory.limit() + " bytes, a share of limits.memory");
+			overLimit("the memory budget cannot hold all services of " + SafeText.of(record.owner())
+					+ "; the catalog uses " + this.memory.used() + " of " + this.memory.limit()
+					+ " bytes, a share of limits.memory");
 		}
-		return news ? record : null;
+		return changed ? record : null;
 	}
 
 	private boolean merge(OwnerRecord record, OwnerUpdate update) {
@@ -149,7 +150,7 @@ final class OwnerRecords {
 		return change(record, () -> record.merge(update, this.limits.memberBytes(), record.memory() + room));
 	}
 
-	/** Changes a record, and measures it again. */
+	/** Changes a record and updates the memory accounting. */
 	<T> T change(OwnerRecord record, Supplier<T> work) {
 		long before = record.memory();
 		T result = work.get();
@@ -157,7 +158,10 @@ final class OwnerRecords {
 		return result;
 	}
 
-	/** Makes room for a record if another one is larger than both would be. */
+	/**
+	 * Shrinks the largest record to make room, unless it would become the smaller of the
+	 * two.
+	 */
 	private boolean shrinkLargest(OwnerRecord record, Consumer<String> shrunk) {
 		Optional<OwnerRecord> largest = this.records.values()
 			.stream()
@@ -174,7 +178,7 @@ final class OwnerRecords {
 	}
 
 	/**
-	 * Counts an update with services that this member leaves out, and warns of it.
+	 * Counts and logs an update whose services exceed a limit.
 	 * @param problem the entry and the limit that it exceeds
 	 */
 	void overLimit(String problem) {

@@ -14,18 +14,17 @@ import io.membership.wire.WireException;
 
 /**
  * An update of the services of one owner, complete or partial. Only the owner creates
- * updates; other members pass them on.
+ * updates; other members relay them.
  * <p>
  * The owner gives each version of each entry a new, larger number. The manifest is the
- * set of numbers valid at a moment: one list of small numbers says which entries exist,
- * which do not exist any more, and, compared with a replica's own entries, which are
- * missing. Tombstones are not needed. <pre>
+ * set of numbers valid at a moment: it shows which entries exist, which were removed and,
+ * by comparison, which ones a replica is missing. Tombstones are not needed. <pre>
  *  owner | epoch | sequence | manifest: count, differences | entries: count, (number,
  * bytes)
  * </pre>
  *
  * @param owner name of the member that runs the services
- * @param epoch the life of the owner; a later life has a larger epoch
+ * @param epoch identifies the run of the owner; a later run has a higher epoch
  * @param sequence number of the latest change in this epoch
  * @param manifest numbers of the valid entries, ascending
  * @param entries entries of the manifest, not necessarily all
@@ -36,10 +35,10 @@ public record OwnerUpdate(String owner, long epoch, long sequence, long[] manife
 
 	private static final int MAX_NAME = 4096;
 
-	/** An empty update, without its name. */
+	/** Estimated size of an empty update, excluding the name. */
 	private static final int OBJECTS = 200;
 
-	/** Returns about how many bytes of memory the update takes. */
+	/** Estimates the memory used by the update, in bytes. */
 	public long memory() {
 		return OBJECTS + 2L * this.owner.length() + (long) Long.BYTES * this.manifest.length
 				+ this.entries.stream().mapToLong(StoredEntry::memory).sum();
@@ -72,15 +71,15 @@ public record OwnerUpdate(String owner, long epoch, long sequence, long[] manife
 
 	/**
 	 * Decodes updates. A message can carry the updates of many owners, so one that is
-	 * malformed or over a limit is left out alone.
-	 * @param refused receives the reason for each update that is left out
+	 * malformed or exceeds a limit is skipped without affecting the others.
+	 * @param refused receives the reason for each update that is skipped
 	 */
 	public static List<OwnerUpdate> decode(byte[] bytes, CatalogConfig.Limits limits, Consumer<WireException> refused) {
 		List<OwnerUpdate> updates = new ArrayList<>();
 		try {
 			ByteReader in = new ByteReader(bytes, 0);
 			if (in.u8() != VERSION) {
-				throw new WireException(WireDrop.VERSION_INVALID, "catalog of another version");
+				throw new WireException(WireDrop.VERSION_INVALID, "unsupported catalog version");
 			}
 			while (!in.isAtEnd()) {
 				Raw raw = Raw.next(in);
@@ -93,14 +92,14 @@ public record OwnerUpdate(String owner, long epoch, long sequence, long[] manife
 			}
 		}
 		catch (WireException ex) {
-			// without its structure the rest cannot be found
+			// The framing is broken, so the remaining updates cannot be read
 			refused.accept(ex);
 		}
 		return updates;
 	}
 
 	/**
-	 * An update whose structure is known and whose contents are not checked.
+	 * An update that has been parsed but not validated.
 	 *
 	 * @param steps differences between the numbers of the manifest
 	 * @param numbers numbers of the entries

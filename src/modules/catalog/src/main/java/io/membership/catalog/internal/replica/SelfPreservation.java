@@ -7,15 +7,15 @@ import java.util.Set;
 import io.membership.catalog.CatalogConfig.Preservation;
 
 /**
- * Decides for which services the last known list is kept (Eureka's idea). It is more
- * likely that this member has lost contact than that most instances of a service have
- * died within half a minute, and a list with some dead instances is more useful than an
- * empty one. The instances of failed members stay critical, but callers may try them if
- * there are no others. Event-loop only.
+ * Decides for which services the last known instances are retained, as in Eureka. Losing
+ * contact locally is more likely than most instances of a service failing within seconds,
+ * and a list with some dead instances is more useful than an empty one. Instances of
+ * failed members stay critical, but callers may try them if there are no others. Confined
+ * to the event loop.
  */
 public final class SelfPreservation {
 
-	/** A kept list. */
+	/** The period for which a service is preserved. */
 	private record Held(long since, long until) {
 	}
 
@@ -31,22 +31,22 @@ public final class SelfPreservation {
 		return this.held.containsKey(service);
 	}
 
-	/** The services whose list is kept. */
+	/** Returns the preserved services. */
 	public Set<String> services() {
 		return Set.copyOf(this.held.keySet());
 	}
 
 	/**
-	 * Decides again for a service.
-	 * @param service its name
+	 * Reevaluates a service.
+	 * @param service the service name
 	 * @param present number of instances on present members
 	 * @param failedAt for each other instance the failure time of its member, by the
 	 * monotonic clock
 	 * @param alone whether no other member is present
-	 * @param stalled whether this member was stalled recently
+	 * @param stalled whether the local member was paused recently
 	 * @param now the monotonic clock
 	 */
-	public void look(String service, int present, long[] failedAt, boolean alone, boolean stalled, long now) {
+	public void evaluate(String service, int present, long[] failedAt, boolean alone, boolean stalled, long now) {
 		if (!this.config.enabled() || failedAt.length == 0) {
 			this.held.remove(service);
 			return;
@@ -69,7 +69,7 @@ public final class SelfPreservation {
 			until = later(until, before.since() + this.config.limit().toNanos());
 		}
 		if (alone) {
-			// a member that is alone keeps its lists for as long as it is alone
+			// An isolated member preserves its services until it has contact again
 			until = later(until, now + window);
 		}
 		if (now - until >= 0) {

@@ -94,7 +94,7 @@ class CatalogCodecTests {
 				told.add(put(owner, id, i));
 			}
 			if (random.nextInt(10) == 0) {
-				owner.outbid(owner.epoch());
+				owner.supersede(owner.epoch());
 				told.add(owner.whole());
 			}
 			if (random.nextInt(4) == 0) {

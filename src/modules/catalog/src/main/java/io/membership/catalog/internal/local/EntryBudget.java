@@ -13,21 +13,22 @@ import io.membership.catalog.internal.replica.EntryCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps what this member publishes within the limits that other members have. Every
- * service has room for a short reason from its registration on, because one that is out
- * of rotation without a reason looks sick to them. Event-loop only.
+ * Keeps the published entries within the limits that other members enforce. Each
+ * registration reserves space for a short reason, because a service that is out of
+ * rotation without a reason appears unhealthy to other members. Confined to the event
+ * loop.
  */
-final class EntryRoom {
+final class EntryBudget {
 
-	/** Published if there is no room for the reason itself. */
+	/** Published if the actual reason does not fit. */
 	private static final String SHORT_REASON = "out of rotation";
 
 	private final CatalogConfig.Limits limits;
 
-	/** Bytes that each service takes, or needs for the short reason. */
+	/** Bytes reserved for each service, including the short reason. */
 	private final Map<String, Integer> taken = new HashMap<>();
 
-	EntryRoom(CatalogConfig.Limits limits) {
+	EntryBudget(CatalogConfig.Limits limits) {
 		this.limits = limits;
 	}
 
@@ -46,13 +47,13 @@ final class EntryRoom {
 		}
 		if (sum > this.limits.memberBytes()) {
 			throw new IllegalArgumentException(
-					"All services together have " + sum + " bytes, and the limit is " + this.limits.memberBytes());
+					"The services total " + sum + " bytes, which exceeds the limit of " + this.limits.memberBytes());
 		}
 	}
 
 	/**
-	 * Returns what to publish of a service.
-	 * @param service the service, which was checked
+	 * Returns the entry to publish for a service.
+	 * @param service a service that has passed {@code check}
 	 * @param health its health
 	 * @param reason why it is out of rotation; {@code null} if it is not
 	 */

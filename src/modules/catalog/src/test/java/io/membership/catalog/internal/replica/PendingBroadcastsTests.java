@@ -7,11 +7,11 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class OwnBroadcastsTests {
+class PendingBroadcastsTests {
 
 	@Test
 	void aCallbackRunsOnceWhenNoBroadcastIsPending() {
-		OwnBroadcasts broadcasts = new OwnBroadcasts();
+		PendingBroadcasts broadcasts = new PendingBroadcasts();
 		List<String> calls = new ArrayList<>();
 		broadcasts.whenSent(() -> calls.add("at once"));
 		broadcasts.began();

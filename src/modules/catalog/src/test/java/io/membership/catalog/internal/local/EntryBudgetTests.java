@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
-class EntryRoomTests {
+class EntryBudgetTests {
 
 	@Test
 	void theServicesOfAMemberShareItsBytes() {
-		EntryRoom room = new EntryRoom(new CatalogConfig.Limits(10, 300, 300));
+		EntryBudget room = new EntryBudget(new CatalogConfig.Limits(10, 300, 300));
 		ServiceDefinition first = ServiceDefinition.of("first", 80).withTags(List.of("t".repeat(150)));
 		ServiceDefinition second = first.withId("second");
 		room.entry(first, HealthStatus.PASSING, null);

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The broadcasts of this member's services that have transmissions left, and what waits
- * for their end. Event-loop only.
+ * Counts the catalog broadcasts that still have transmissions left, and runs callbacks
+ * when all are sent. Confined to the event loop.
  */
-final class OwnBroadcasts {
+final class PendingBroadcasts {
 
 	private final List<Runnable> waiting = new ArrayList<>();
 
@@ -34,7 +34,7 @@ final class OwnBroadcasts {
 		}
 	}
 
-	/** Runs all callbacks, because nothing is left to wait for. */
+	/** Runs all waiting callbacks. */
 	void runAll() {
 		List<Runnable> all = List.copyOf(this.waiting);
 		this.waiting.clear();
