@@ -11,6 +11,8 @@ import java.util.stream.IntStream;
 
 import io.membership.ClusterMember;
 import io.membership.Subscription;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannelConfig;
 import io.membership.coordination.CoordinationEvent.OldestChanged;
 import io.membership.coordination.CoordinationEvent.OwnerChanged;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -154,6 +156,7 @@ class OwnersTests {
 		SimulatedCluster cluster = SimulatedCluster.of(0).start();
 		for (String name : List.of("c", "a", "b", "d")) {
 			SimulatedMember member = cluster.start(name);
+			announceStartTime(member);
 			this.coordinations.start(List.of(member));
 			if (member != cluster.member(1)) {
 				cluster.await(member.join(cluster.member(1)));
@@ -168,11 +171,29 @@ class OwnersTests {
 		cluster.awaitAgreement(Duration.ofMinutes(5));
 		cluster.member("c").stop();
 		cluster.member("c").restart();
+		announceStartTime(cluster.member("c"));
 		cluster.advance(MINUTE);
 		assertThat(oldest(cluster.member("d"))).isEqualTo("a");
 		assertThat(this.coordinations.events(cluster.member("b"), OldestChanged.class))
 			.extracting((event) -> event.oldest().name())
 			.endsWith("c", "a");
+	}
+
+	/** A member announces its start time when it opens a channel. */
+	private static void announceStartTime(SimulatedMember member) {
+		member.cluster().channel(StateChannelConfig.of("empty"), new ReplicatedState() {
+
+			@Override
+			public byte[] merge(byte[] change) {
+				return null;
+			}
+
+			@Override
+			public byte[] snapshot() {
+				return new byte[0];
+			}
+
+		});
 	}
 
 	private String oldest(SimulatedMember member) {

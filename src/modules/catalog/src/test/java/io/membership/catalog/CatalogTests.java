@@ -359,7 +359,7 @@ class CatalogTests {
 		CompletableFuture<?> large = local.register(ServiceRegistration.of(ServiceDefinition.of("large", 80)
 			.withMetadata(Map.of("a", "x".repeat(4000), "b", "x".repeat(4000), "c", "x".repeat(4000)))));
 		this.cluster.expect(large::isDone, 5);
-		assertThatThrownBy(large::join).hasMessageContaining("over the limit of 8192");
+		assertThatThrownBy(large::join).hasMessageContaining("exceeds the limit of 8192");
 		CompletableFuture<?> unknown = local.setHealth("nothing", HealthStatus.PASSING);
 		this.cluster.expect(unknown::isDone, 5);
 		assertThatThrownBy(unknown::join).hasMessageContaining("There is no service 'nothing'");

@@ -156,7 +156,7 @@ class ChecksTests {
 			.containsExactly("TTL expired");
 		CompletableFuture<?> wrong = local.report("web", "other", HealthStatus.PASSING, "");
 		cluster.world.advance(Duration.ofSeconds(1));
-		assertThatThrownBy(wrong::join).hasMessageContaining("has no check 'other'");
+		assertThatThrownBy(wrong::join).hasMessageContaining("has no TTL check 'other'");
 	}
 
 	@Test

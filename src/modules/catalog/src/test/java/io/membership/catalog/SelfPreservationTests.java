@@ -164,21 +164,21 @@ class SelfPreservationTests {
 		SelfPreservation rule = new SelfPreservation(CatalogConfig.Preservation.DEFAULT);
 		long[] failedAt = new long[failed];
 		Arrays.fill(failedAt, nanosAt(-secondsAgo));
-		rule.look("web", present, failedAt, alone, stalled, nanosAt(0));
+		rule.evaluate("web", present, failedAt, alone, stalled, nanosAt(0));
 		assertThat(secondOfRelease(rule, present, failedAt)).isEqualTo(secondsHeld);
 	}
 
 	@Test
 	void furtherFailuresTurnAShortHoldIntoALongOne() {
 		SelfPreservation rule = new SelfPreservation(CatalogConfig.Preservation.DEFAULT);
-		rule.look("web", 2, new long[] { nanosAt(0) }, false, true, nanosAt(0));
+		rule.evaluate("web", 2, new long[] { nanosAt(0) }, false, true, nanosAt(0));
 		assertThat(secondOfRelease(rule, 1, new long[] { nanosAt(0), nanosAt(1) })).isEqualTo(300);
 	}
 
 	private static int secondOfRelease(SelfPreservation rule, int present, long[] failedAt) {
 		int second = 0;
 		while (rule.isHeld("web") && second < 1000) {
-			rule.look("web", present, failedAt, false, false, nanosAt(++second));
+			rule.evaluate("web", present, failedAt, false, false, nanosAt(++second));
 		}
 		return second;
 	}

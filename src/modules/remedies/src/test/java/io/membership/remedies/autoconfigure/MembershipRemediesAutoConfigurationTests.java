@@ -29,6 +29,7 @@ import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -131,6 +132,16 @@ class MembershipRemediesAutoConfigurationTests {
 		MembershipRemediesProperties properties = Binder.get(new MockEnvironment())
 			.bindOrCreate("membership.remedies", MembershipRemediesProperties.class);
 		assertThat(RemedyMapper.config(properties)).isEqualTo(RemedyConfig.DEFAULT);
+	}
+
+	@Test
+	void onlyTheProgramRemedyRequiresTheAgent() {
+		ApplicationContextRunner withoutAgent = this.runner
+			.withClassLoader(new FilteredClassLoader("io.membership.agent"));
+		withoutAgent.withPropertyValues("membership.remedies.http.recover=https://example.com/restart")
+			.run((context) -> assertThat(context).hasSingleBean(Remedies.class));
+		withoutAgent.withPropertyValues("membership.remedies.program.recover=/opt/restart.sh")
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("io.membership:membership-agent"));
 	}
 
 	@Test

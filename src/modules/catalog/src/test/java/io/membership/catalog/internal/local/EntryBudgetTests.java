@@ -19,7 +19,7 @@ class EntryBudgetTests {
 		ServiceDefinition second = first.withId("second");
 		room.entry(first, HealthStatus.PASSING, null);
 		assertThatNoException().as("in place of itself").isThrownBy(() -> room.check(first));
-		assertThatIllegalArgumentException().isThrownBy(() -> room.check(second)).withMessageEndingWith("limit is 300");
+		assertThatIllegalArgumentException().isThrownBy(() -> room.check(second)).withMessageEndingWith("limit of 300");
 		room.free(first.id());
 		assertThatNoException().isThrownBy(() -> room.check(second));
 	}
