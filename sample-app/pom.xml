@@ -72,6 +72,11 @@
 			<artifactId>spring-boot-starter-webmvc-test</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>com.tngtech.archunit</groupId>
+			<artifactId>archunit</artifactId>
+			<scope>test</scope>
+		</dependency>
 		<!-- Helm as a library, to render the chart. Each platform has 27 MB. -->
 		<dependency>
 			<groupId>com.marcnuri.helm-java</groupId>

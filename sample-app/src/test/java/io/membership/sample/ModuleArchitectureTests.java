@@ -1,0 +1,166 @@
+package io.membership.sample;
+
+import java.io.ObjectInputStream;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethod;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import io.membership.runtime.Futures;
+import io.membership.spring.lifecycle.MembershipLeaveLifecycle;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.context.annotation.Bean;
+
+import static com.tngtech.archunit.core.domain.JavaModifier.FINAL;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_ACCESS_STANDARD_STREAMS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Rules that apply to the starter and to every optional module of the sample. */
+class ModuleArchitectureTests {
+
+	private static final List<String> PACKAGES = List.of("io.membership.spring", "io.membership.agent",
+			"io.membership.bus", "io.membership.console", "io.membership.remedies");
+
+	private static final JavaClasses classes = new ClassFileImporter()
+		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+		.importPackages(PACKAGES);
+
+	@Test
+	void noModuleUsesTheInternalPackagesOfTheCore() {
+		noClasses().should()
+			.dependOnClassesThat()
+			.resideInAnyPackage("io.membership.gossip.internal..", "io.membership.cluster.internal..")
+			.check(classes);
+	}
+
+	@Test
+	void theBusAndTheConsoleIsolateTheirOptionalDependencies() {
+		noClasses().that()
+			.resideInAPackage("io.membership.bus..")
+			.and()
+			.haveNameNotMatching(".*RemoteRefreshAutoConfiguration.*")
+			.should()
+			.dependOnClassesThat()
+			.resideInAPackage("org.springframework.cloud..")
+			.check(classes);
+		noClasses().that()
+			.resideInAPackage("io.membership.console..")
+			.and()
+			.haveNameNotMatching(".*WebFilter.*")
+			.should()
+			.dependOnClassesThat()
+			.resideInAPackage("reactor..")
+			.check(classes);
+	}
+
+	@Test
+	void autoConfigurationsAreFinalAndTheirBeansPackagePrivate() {
+		classes().that().areAnnotatedWith(AutoConfiguration.class).should().haveModifier(FINAL).check(classes);
+		methods().that().areAnnotatedWith(Bean.class).should().bePackagePrivate().check(classes);
+	}
+
+	/** The name of a health indicator is the name of its component in the answer. */
+	@Test
+	void noBeanTakesANameThatAnApplicationMayUse() {
+		methods().that()
+			.areAnnotatedWith(Bean.class)
+			.and()
+			.doNotHaveName("clusterHealthIndicator")
+			.should()
+			.haveNameStartingWith("membership")
+			.check(classes);
+	}
+
+	/**
+	 * Spring Boot creates proxies as subclasses, so an aspect with a pointcut such as
+	 * {@code bean(*Service)} would end the start at a final class.
+	 */
+	@Test
+	void aspectsOfTheApplicationLeaveFinalBeansAlone() {
+		Set<JavaClass> beans = new HashSet<>();
+		for (JavaClass configuration : classes) {
+			for (JavaMethod method : configuration.getMethods()) {
+				if (method.isAnnotatedWith(Bean.class)) {
+					JavaClass type = method.getRawReturnType();
+					beans.add(type);
+					method.getConstructorCallsFromSelf()
+						.stream()
+						.map(JavaAccess::getTargetOwner)
+						.filter((created) -> created.getAllRawSuperclasses().contains(type)
+								|| created.getAllRawInterfaces().contains(type))
+						.forEach(beans::add);
+				}
+			}
+		}
+		assertThat(beans).filteredOn((type) -> type.getModifiers().contains(FINAL))
+			.filteredOn((type) -> PACKAGES.stream().anyMatch(type.getPackageName()::startsWith))
+			// like the core, these packages do not depend on Spring
+			.filteredOn((type) -> !type.getPackageName().matches("io\\.membership\\.(agent|remedies)"))
+			.hasSizeGreaterThan(20)
+			.filteredOn((type) -> !type.isAssignableTo(AopInfrastructureBean.class))
+			.isEmpty();
+	}
+
+	@Test
+	void nothingReadsSerialisedObjectsOrWritesToTheStandardStreams() {
+		NO_CLASSES_SHOULD_ACCESS_STANDARD_STREAMS.check(classes);
+		noClasses().should().dependOnClassesThat().areAssignableTo(ObjectInputStream.class).check(classes);
+	}
+
+	/**
+	 * Spring's own hook stops the application. Only a leave during the start comes before
+	 * it, because Spring waits for the start to end.
+	 */
+	@Test
+	void nothingRegistersAShutdownHookOrStopsTheProcessExceptForALeaveDuringTheStart() {
+		noClasses().that()
+			.areNotAssignableTo(MembershipLeaveLifecycle.class)
+			.should()
+			.callMethod(Runtime.class, "addShutdownHook", Thread.class)
+			.check(classes);
+		noClasses().should().callMethod(System.class, "exit", int.class).check(classes);
+	}
+
+	/**
+	 * A servlet container that undeploys an application reports the thread of these
+	 * time-outs as a leak. {@code Futures} has others.
+	 */
+	@Test
+	void noTimeOutLeavesAThreadBehind() {
+		JavaClasses withCore = new ClassFileImporter().withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+			.withImportOption((location) -> !location.contains("test-support") && !location.contains("starter-test"))
+			.importPackages("io.membership");
+		assertThat(withCore.contain(Futures.class)).isTrue();
+		noClasses().should()
+			.callMethod(CompletableFuture.class, "orTimeout", long.class, TimeUnit.class)
+			.orShould()
+			.callMethod(CompletableFuture.class, "completeOnTimeout", Object.class, long.class, TimeUnit.class)
+			.orShould()
+			.callMethod(CompletableFuture.class, "delayedExecutor", long.class, TimeUnit.class)
+			.orShould()
+			.callMethod(CompletableFuture.class, "delayedExecutor", long.class, TimeUnit.class, Executor.class)
+			.check(withCore);
+	}
+
+	@Test
+	void everyPackageIsNullMarked() {
+		assertThat(classes.stream().map(JavaClass::getPackage).distinct())
+			.allMatch((javaPackage) -> javaPackage.isAnnotatedWith(NullMarked.class));
+	}
+
+}
