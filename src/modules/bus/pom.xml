@@ -57,6 +57,16 @@
 			<artifactId>spring-boot-starter-jackson</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-simulation</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>com.code-intelligence</groupId>
+			<artifactId>jazzer-junit</artifactId>
+			<scope>test</scope>
+		</dependency>
 	</dependencies>
 
 	<build>

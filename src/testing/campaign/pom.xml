@@ -36,6 +36,18 @@
 			<artifactId>membership-catalog</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<!-- Only its message log, which does not use Spring. -->
+		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-bus</artifactId>
+			<scope>test</scope>
+			<exclusions>
+				<exclusion>
+					<groupId>io.membership</groupId>
+					<artifactId>membership-spring-boot-starter</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
 		<dependency>
 			<groupId>io.membership</groupId>
 			<artifactId>membership-simulation</artifactId>

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,6 +23,10 @@ class BehaviourTableTests {
 
 	private static final Path SOURCES = Path.of("src", "test", "java", "io", "membership");
 
+	/** The modules other than the core, by the first package of a test's name. */
+	private static final Map<String, String> MODULES = Map.of("campaign", "../src/testing/campaign", "agent",
+			"../src/modules/agent", "bus", "../src/modules/bus");
+
 	private static final Pattern ROW = Pattern.compile("^\\| *([A-Z]{1,2}\\d+) *\\|.*\\|(.*)\\|$");
 
 	private static final Pattern TEST = Pattern.compile("`([\\w.]+)#(\\w+)`");
@@ -34,8 +39,7 @@ class BehaviourTableTests {
 			Matcher test = TEST.matcher(line);
 			while (test.find()) {
 				found++;
-				Path module = Path.of(test.group(1).startsWith("campaign.") ? "../src/testing/campaign"
-						: test.group(1).startsWith("agent.") ? "../src/modules/agent" : "");
+				Path module = Path.of(MODULES.getOrDefault(test.group(1).split("\\.", 2)[0], ""));
 				Path source = module.resolve(SOURCES).resolve(test.group(1).replace('.', '/') + ".java");
 				if (!Files.exists(source) || !isTest(Files.readString(source), test.group(2))) {
 					missing.add(test.group());

@@ -14,7 +14,9 @@ import java.util.stream.IntStream;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.channel.MessageChannel;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannel;
+import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
@@ -27,6 +29,7 @@ import io.membership.testing.RequiresProgram;
 import io.membership.testing.SerfAgent;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -227,35 +230,35 @@ class SerfInteropTests {
 		List<Integer> received = new CopyOnWriteArrayList<>();
 		try (Cluster other = create("other")) {
 			other.start();
-			MessageChannel sender = open(this.cluster, received);
+			StateChannel sender = open(this.cluster, received);
 			open(other, received);
 			result(other.join(List.of(one.address()), false), "the join");
 			result(this.cluster.join(List.of(one.address()), false), "the join");
 			eventually(() -> assertThat(this.cluster.members()).filteredOn(ClusterMember::channels).hasSize(2));
-			sender.send(new byte[10]);
-			sender.send(new byte[100_000]);
-			eventually(() -> assertThat(received).containsExactlyInAnyOrder(10, 100_000));
+			sender.broadcast(new byte[10]);
+			sender.broadcast(new byte[100_000]);
+			eventually(() -> assertThat(received).containsOnly(10, 100_000));
 			assertThat(one.log()).doesNotContain("[ERR]", "[WARN]");
 		}
 	}
 
-	private static MessageChannel open(Cluster member, List<Integer> received) {
-		MessageChannel channel = MessageChannel.open("messages", member.config().memberlist().name(), member.runtime(),
-				member.memory(), member.metrics().listeners(), member::channel, new MessageChannel.Receiver() {
+	private static StateChannel open(Cluster member, List<Integer> received) {
+		return member.channel(StateChannelConfig.of("messages"), new ReplicatedState() {
 
-					@Override
-					public void received(String from, byte[] content) {
-						received.add(content.length);
-					}
+			@Override
+			public byte @Nullable [] merge(byte[] change) {
+				if (change.length > 0) {
+					received.add(change.length);
+				}
+				return null;
+			}
 
-					@Override
-					public void lost(String from, long count) {
-						received.add(-1);
-					}
+			@Override
+			public byte[] snapshot() {
+				return new byte[0];
+			}
 
-				});
-		channel.resume();
-		return channel;
+		});
 	}
 
 	private static List<String> userEvents(SerfAgent agent) {

@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.membership.Internal;
 import io.membership.SafeText;
-import io.membership.channel.MessageChannel;
+import io.membership.bus.log.MessageChannel;
 import io.membership.cluster.Cluster;
 import io.membership.spring.PayloadCodec;
 import io.membership.spring.lifecycle.MembershipLifecycle;

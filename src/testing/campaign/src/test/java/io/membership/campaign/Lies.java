@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
+import io.membership.bus.log.ForgedLogMessages;
 import io.membership.catalog.ServiceDiscovery;
 import io.membership.channel.ForgedMessages;
 import io.membership.gossip.internal.direct.ForgedDirectMessages;
@@ -88,8 +89,8 @@ final class Lies {
 		return switch (this.random.nextInt(4)) {
 			case 0 -> ForgedMessages.change("words", text());
 			case 1 -> ForgedMessages.exchange(this.random.nextBoolean() ? "words" : "messages", this.name, number());
-			default -> ForgedMessages.message("messages", this.name, this.random.nextBoolean() ? this.began : number(),
-					1 + number(), text());
+			default -> ForgedLogMessages.message("messages", this.name,
+					this.random.nextBoolean() ? this.began : number(), 1 + number(), text());
 		};
 	}
 

@@ -1,11 +1,5 @@
 package io.membership.channel;
 
-import java.util.List;
-
-import io.membership.channel.MessageLogFormat.Head;
-import io.membership.channel.MessageLogFormat.Message;
-import io.membership.channel.MessageLogFormat.Source;
-
 /** What a hostile node can say on the channels of a cluster, as payloads of gossip. */
 public final class ForgedMessages {
 
@@ -21,13 +15,6 @@ public final class ForgedMessages {
 	public static byte[] exchange(String channel, String sender, long number) {
 		return ChannelMessage
 			.encode(new ChannelMessage.Summary(channel, sender, number, new byte[ChannelMessage.HASH_BYTES]));
-	}
-
-	/** A message that another member seems to have sent on a {@link MessageChannel}. */
-	public static byte[] message(String channel, String member, long run, long number, byte[] content) {
-		Source source = new Source(member, run);
-		return change(channel, MessageLogFormat.encode(List.of(new Head(source, number)),
-				List.of(new Message(source, number, 0, content))));
 	}
 
 }

@@ -1,11 +1,11 @@
-package io.membership.channel;
+package io.membership.bus.log;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-import io.membership.channel.MessageLogFormat.Message;
+import io.membership.bus.log.MessageLogFormat.Message;
 import io.membership.runtime.MemoryBudget;
 
 /**
@@ -21,12 +21,12 @@ final class KeptMessages {
 
 	private static final long MAX_BYTES = 16L * MessageLog.MAX_MESSAGE_BYTES;
 
-	/** Memory that a message takes beside its content. */
+	/** Estimated overhead of a message, excluding its content. */
 	private static final int MESSAGE_BYTES = 128;
 
 	private final MemoryBudget.Share memory;
 
-	/** The oldest one is the first. */
+	/** Oldest first. */
 	private final Deque<Kept> messages = new ArrayDeque<>();
 
 	private long bytes;

@@ -1,4 +1,4 @@
-package io.membership.channel;
+package io.membership.bus.log;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
-import io.membership.channel.MessageLogFormat.Source;
+import io.membership.bus.log.MessageLogFormat.Source;
 import io.membership.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +31,10 @@ final class MessageStreams {
 	/** Typical upper bound of the clock skew. */
 	private static final Duration USUAL_DIFFERENCE = Duration.ofMinutes(1);
 
-	/** Processes of forgotten members that are remembered. */
+	/** Maximum number of remembered runs of reaped members. */
 	private static final int MAX_FORMER = 10_000;
 
-	/** Memory for such a process. */
+	/** Estimated size of one remembered run. */
 	private static final int FORMER_BYTES = 200;
 
 	private final Source self;
@@ -52,8 +52,8 @@ final class MessageStreams {
 	private final Set<String> members = new HashSet<>();
 
 	/**
-	 * The last known message of the processes of forgotten members, the longest forgotten
-	 * first. Such a member may still run in another part of a split cluster.
+	 * The last sequence number of each run of a reaped member, oldest first. Such a
+	 * member may still be running on the other side of a partition.
 	 */
 	private final Map<Source, Long> former = new LinkedHashMap<>();
 
@@ -70,15 +70,16 @@ final class MessageStreams {
 		return Collections.unmodifiableMap(this.streams);
 	}
 
-	/** Returns a stream of this process. */
+	/** Returns a stream of this run. */
 	MessageStream own(Source source) {
 		return this.streams.computeIfAbsent(source, (added) -> new MessageStream(0, this.memory));
 	}
 
 	/**
-	 * Returns the stream of another process; {@code null} if it is none of a known
-	 * member, or an old one.
-	 * @param before the number of messages that are no loss if the process is new
+	 * Returns the stream of another run, or {@code null} if the run is obsolete or its
+	 * member is unknown.
+	 * @param before the number of initial messages that do not count as lost if the run
+	 * is new
 	 */
 	@Nullable MessageStream of(Source source, long before) {
 		boolean ownRun = source.member().equals(this.self.member()) && source.run() >= this.self.run();
@@ -100,7 +101,7 @@ final class MessageStreams {
 		return known;
 	}
 
-	/** Returns whether later runs of a member have taken the place of a run. */
+	/** Returns whether later runs of a member have superseded a run. */
 	boolean isReplaced(Source source) {
 		return !this.streams.containsKey(source) && runsOf(source.member()).size() >= RUNS;
 	}
@@ -122,7 +123,7 @@ final class MessageStreams {
 	}
 
 	/**
-	 * Returns the highest credible number of a process, which is the time of its start.
+	 * Returns the highest plausible run ID. A run ID is the start time of the run.
 	 */
 	long latestRun() {
 		return this.self.run()

@@ -1,4 +1,4 @@
-package io.membership.channel;
+package io.membership.bus.log;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -8,6 +8,8 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
+import io.membership.channel.ChannelPayloads;
+import io.membership.channel.ReplicatedState;
 import io.membership.cluster.ClusterConfig;
 import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -188,8 +190,7 @@ class MessageChannelTests {
 				List.of(new MessageLogFormat.Message(source, 1L << 60, 0, bytes("forged"))));
 		forger.member.cluster()
 			.memberlist()
-			.sendReliable(this.nodes.get(1).member.address(),
-					ChannelMessage.encode(new ChannelMessage.Change("messages", forged)));
+			.sendReliable(this.nodes.get(1).member.address(), ChannelPayloads.change("messages", forged));
 		run(200);
 		this.nodes.get(0).send("real, too");
 		run(5);
@@ -206,8 +207,7 @@ class MessageChannelTests {
 				List.of(new MessageLogFormat.Message(new MessageLogFormat.Source("n0", 1L << 61), 1, 0, bytes("x"))));
 		this.nodes.get(2).member.cluster()
 			.memberlist()
-			.sendReliable(victim.member.address(),
-					ChannelMessage.encode(new ChannelMessage.Change("messages", forged)));
+			.sendReliable(victim.member.address(), ChannelPayloads.change("messages", forged));
 		run(5);
 		victim.send("real");
 		run(5);

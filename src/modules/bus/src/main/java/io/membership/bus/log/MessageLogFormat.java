@@ -1,4 +1,4 @@
-package io.membership.channel;
+package io.membership.bus.log;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +12,7 @@ import io.membership.wire.ByteReader;
 import io.membership.wire.ByteWriter;
 import io.membership.wire.WireException;
 
-/** The bytes that the logs of two members exchange. */
+/** Encodes and decodes the changes and digests of a {@link MessageLog}. */
 final class MessageLogFormat {
 
 	private static final int MAX_NAME_BYTES = 255;
@@ -86,16 +86,16 @@ final class MessageLogFormat {
 		return new Source(in.text(MAX_NAME_BYTES), positive(in));
 	}
 
-	/** Reads a number that leaves room for calculations. */
+	/** Reads a non-negative number that is small enough not to overflow when added. */
 	private static long positive(ByteReader in) throws WireException {
 		return in.number() & Long.MAX_VALUE >>> 1;
 	}
 
 	/**
-	 * One process of a member.
+	 * One run of a member.
 	 *
 	 * @param member name of the member
-	 * @param run number of the process, higher for a later one
+	 * @param run the run ID, which is higher for a later run
 	 */
 	record Source(String member, long run) implements Comparable<Source> {
 
@@ -113,7 +113,7 @@ final class MessageLogFormat {
 	 * A message.
 	 *
 	 * @param source its sender
-	 * @param number its number, from one
+	 * @param number its sequence number, starting at one
 	 * @param ageNanos how long ago it was sent
 	 * @param content its bytes
 	 */
@@ -123,18 +123,18 @@ final class MessageLogFormat {
 	/**
 	 * The latest sequence number of a process.
 	 * 
-	 * @param source the process
+	 * @param source the run
 	 * @param last the number of its last message
 	 */
 	record Head(Source source, long last) {
 	}
 
 	/**
-	 * Which messages of a process another member knows.
+	 * The messages of one run that another member has received.
 	 *
-	 * @param complete it knows all up to this number, or has given them up
-	 * @param later further ones, in order
-	 * @param end the highest number of which it has heard
+	 * @param complete all messages up to this number were received or given up on
+	 * @param later the numbers received after a gap, in ascending order
+	 * @param end the highest number known to exist
 	 */
 	record State(long complete, long[] later, long end) {
 
@@ -147,7 +147,7 @@ final class MessageLogFormat {
 	/**
 	 * A decoded change.
 	 *
-	 * @param heads how far the messages reach
+	 * @param heads the last sequence number of each run
 	 * @param messages the messages
 	 */
 	record Decoded(List<Head> heads, List<Message> messages) {

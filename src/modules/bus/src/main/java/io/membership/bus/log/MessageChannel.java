@@ -1,10 +1,13 @@
-package io.membership.channel;
+package io.membership.bus.log;
 
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiFunction;
 
 import io.membership.Internal;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannel;
+import io.membership.channel.StateChannelConfig;
 import io.membership.runtime.Mailbox;
 import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.MemoryBudget;
@@ -12,12 +15,13 @@ import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends messages of any size up to 1 MiB to all other members that have the same channel
- * open. Small ones go directly to all members, or are gossiped, and large ones are sent
- * to each member by TCP. Messages missed in the last five minutes are recovered from
- * peers, as far as their {@link MemoryBudget} allows. Losses due to a longer outage or a
- * slow receiver are reported. Each message arrives once, in no particular order, and only
- * at members that had opened the channel before it was sent. Thread-safe.
+ * Sends messages of up to 1 MiB to all other members that have the same channel open.
+ * Small messages are sent directly or gossiped; large ones are sent to each member over
+ * TCP. Members repair each other's gaps from the last five minutes, within their
+ * {@link MemoryBudget}. A member that was unreachable for longer, or whose receiver was
+ * too slow, is notified of the loss. Each message is delivered at most once, in no
+ * particular order, and only to members that opened the channel before it was sent.
+ * Thread-safe.
  */
 @Internal
 public final class MessageChannel implements AutoCloseable {
@@ -41,12 +45,12 @@ public final class MessageChannel implements AutoCloseable {
 	}
 
 	/**
-	 * Opens a channel, whose receiver waits for {@link #resume()}.
+	 * Opens a channel. The receiver is not called until {@link #resume()}.
 	 * @param name name of the channel, the same on every member
 	 * @param self name of this member
 	 * @param runtime the event loop of this member
-	 * @param memory the memory of this member
-	 * @param figures counts the messages that wait for the receiver
+	 * @param memory the memory budget of this member
+	 * @param figures counts the messages queued for the receiver
 	 * @param channels opens channels of this member
 	 * @param receiver receives the messages of others
 	 * @return the channel
@@ -80,7 +84,7 @@ public final class MessageChannel implements AutoCloseable {
 	/**
 	 * Sends a message to all other members.
 	 * @param content the message; must not change
-	 * @throws IllegalArgumentException if it has more than 1 MiB
+	 * @throws IllegalArgumentException if it exceeds 1 MiB
 	 */
 	public void send(byte[] content) {
 		if (content.length > MessageLog.MAX_MESSAGE_BYTES) {
@@ -99,8 +103,7 @@ public final class MessageChannel implements AutoCloseable {
 	}
 
 	/**
-	 * Closes the channel on this member, and drops what waits for the receiver.
-	 * Idempotent.
+	 * Closes the channel on this member, and discards queued messages. Idempotent.
 	 */
 	@Override
 	public void close() {
@@ -120,9 +123,9 @@ public final class MessageChannel implements AutoCloseable {
 		void received(String member, byte[] content);
 
 		/**
-		 * Called when messages are lost for this member.
+		 * Called when messages can no longer be delivered to this member.
 		 * @param member the name of the sender, untrusted text
-		 * @param count how many are lost
+		 * @param count the number of lost messages
 		 */
 		void lost(String member, long count);
 

@@ -1,4 +1,4 @@
-package io.membership.channel;
+package io.membership.bus.log;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,10 +6,12 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-import io.membership.channel.MessageLogFormat.Head;
-import io.membership.channel.MessageLogFormat.Message;
-import io.membership.channel.MessageLogFormat.Source;
-import io.membership.channel.MessageLogFormat.State;
+import io.membership.bus.log.MessageLogFormat.Head;
+import io.membership.bus.log.MessageLogFormat.Message;
+import io.membership.bus.log.MessageLogFormat.Source;
+import io.membership.bus.log.MessageLogFormat.State;
+import io.membership.channel.ChannelMember;
+import io.membership.channel.ReplicatedState;
 import io.membership.runtime.MemoryBudget;
 import io.membership.wire.WireException;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +46,8 @@ final class MessageLog implements ReplicatedState {
 	/**
 	 * Creates an empty log.
 	 * @param self the name of this member
-	 * @param started the time of the wall clock in milliseconds, which distinguishes the
-	 * processes of one member
+	 * @param started the wall-clock time in milliseconds, which identifies this run of
+	 * the member
 	 * @param clock monotonic nanoseconds
 	 * @param memory the memory for messages and their numbers
 	 * @param receiver receives the messages of other members
@@ -76,14 +78,14 @@ final class MessageLog implements ReplicatedState {
 
 	@Override
 	public byte @Nullable [] merge(byte[] change) {
-		List<Message> news = new ArrayList<>();
+		List<Message> fresh = new ArrayList<>();
 		long now = this.clock.getAsLong();
 		MessageLogFormat.Decoded decoded = decode(change);
 		for (Message message : decoded.messages()) {
 			claimed(message.source(), message.number());
 			MessageStream stream = this.streams.of(message.source(), message.number() - 1);
 			if (stream != null && stream.take(message.number(), now)) {
-				news.add(message);
+				fresh.add(message);
 				this.kept.add(message, now);
 				if (now - message.ageNanos() - this.created >= 0) {
 					this.receiver.received(message.source().member(), message.content());
@@ -97,7 +99,7 @@ final class MessageLog implements ReplicatedState {
 				stream.extend(head.last(), now);
 			}
 		}
-		return news.isEmpty() ? null : MessageLogFormat.encode(List.of(), news);
+		return fresh.isEmpty() ? null : MessageLogFormat.encode(List.of(), fresh);
 	}
 
 	@Override
@@ -161,7 +163,7 @@ final class MessageLog implements ReplicatedState {
 		this.kept.clear();
 	}
 
-	/** Other members would refuse the messages of a replaced run in every exchange. */
+	/** Other members would reject the messages of a replaced run in every exchange. */
 	private Stream<Message> offered() {
 		return this.kept.all(this.clock.getAsLong())
 			.stream()

@@ -1,4 +1,4 @@
-package io.membership.channel;
+package io.membership.bus.log;
 
 import java.time.Duration;
 import java.util.List;
@@ -12,10 +12,10 @@ final class MessageStream {
 	/** Maximum number of messages tracked beyond a gap. */
 	static final int MAX_LATER = 10_000;
 
-	/** Memory that such a message takes. */
+	/** Estimated size of one tracked sequence number. */
 	static final int NUMBER_BYTES = 64;
 
-	/** How long a message may be missing. */
+	/** How long to wait for a missing message before reporting it lost. */
 	static final Duration PATIENCE = Duration.ofMinutes(2);
 
 	/** Messages up to this number were sent before this member knew of the stream. */
@@ -26,7 +26,7 @@ final class MessageStream {
 	/** All messages up to this number are known, or abandoned. */
 	private long complete;
 
-	/** The numbers of known messages behind a gap. */
+	/** The sequence numbers received after a gap. */
 	private final TreeSet<Long> later = new TreeSet<>();
 
 	/** The highest number that is known to exist. */
@@ -39,9 +39,9 @@ final class MessageStream {
 	private long skipped;
 
 	/**
-	 * Creates a stream of which nothing is known yet.
-	 * @param before the number of messages that are no loss if they are missing
-	 * @param memory the memory for the messages behind a gap
+	 * Creates an empty stream.
+	 * @param before the number of initial messages that do not count as lost
+	 * @param memory the memory for sequence numbers after a gap
 	 */
 	MessageStream(long before, MemoryBudget.Share memory) {
 		this.before = before;
@@ -97,7 +97,7 @@ final class MessageStream {
 
 	/**
 	 * Abandons messages that have been missing for too long.
-	 * @return how many are lost
+	 * @return the number of lost messages
 	 */
 	long giveUp(long now) {
 		if (this.complete != this.end && now - this.since >= PATIENCE.toNanos()) {
@@ -110,7 +110,7 @@ final class MessageStream {
 
 	/**
 	 * Abandons all missing messages and releases the memory.
-	 * @return how many are lost
+	 * @return the number of lost messages
 	 */
 	long giveUp() {
 		long from = Math.max(this.complete, this.before);

@@ -1,4 +1,4 @@
-package io.membership.channel;
+package io.membership.bus.log;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -11,10 +11,9 @@ import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
-import io.membership.channel.MessageLogFormat.Head;
-import io.membership.channel.MessageLogFormat.Message;
-import io.membership.channel.MessageLogFormat.Source;
-import io.membership.runtime.ManualRuntime;
+import io.membership.bus.log.MessageLogFormat.Head;
+import io.membership.bus.log.MessageLogFormat.Message;
+import io.membership.bus.log.MessageLogFormat.Source;
 import io.membership.runtime.MemoryBudget;
 import io.membership.testing.Allocations;
 import io.membership.testing.Draw;
@@ -33,7 +32,7 @@ class MessageLogFuzzTests {
 
 	private static final long START = Instant.EPOCH.toEpochMilli();
 
-	private final ManualRuntime runtime = new ManualRuntime();
+	private long now;
 
 	private MemoryBudget.Share memory = memory();
 
@@ -41,7 +40,7 @@ class MessageLogFuzzTests {
 		MessageLogFuzzTests tests = new MessageLogFuzzTests();
 		MessageLog log = tests.log("other");
 		log.add(new byte[3]);
-		log.merge(message("sick", 5, 10));
+		log.merge(message("hostile", 5, 10));
 		return Stream.of(log.snapshot(), log.digest());
 	}
 
@@ -64,8 +63,8 @@ class MessageLogFuzzTests {
 		Draw draw = new Draw(data);
 		MessageLog log = log("self");
 		for (int i = draw.between(0, 50); i > 0; i--) {
-			log.merge(message("sick", draw.between(1, 1L << 40), draw.between(0, 30_000)));
-			this.runtime.run(Duration.ofSeconds(draw.between(0, 100)));
+			log.merge(message("hostile", draw.between(1, 1L << 40), draw.between(0, 30_000)));
+			this.now += Duration.ofSeconds(draw.between(0, 100)).toNanos();
 			log.digest();
 			assertThat(this.memory.used()).isBetween(0L, this.memory.limit());
 		}
@@ -77,29 +76,28 @@ class MessageLogFuzzTests {
 	void numbersBehindGapsTakeNoMoreThanTheirShareOfTheMemory() {
 		MessageLog log = log("self");
 		for (int i = 1; i < 5000; i++) {
-			log.merge(message("sick", 2L * i, 0));
+			log.merge(message("hostile", 2L * i, 0));
 		}
 		assertThat(this.memory.used()).isBetween(this.memory.limit() / 2, this.memory.limit());
-		assertThat(log.merge(message("sick", 10_001, 0))).as("a later message").isNotNull();
+		assertThat(log.merge(message("hostile", 10_001, 0))).as("a later message").isNotNull();
 	}
 
 	private MessageLog log(String self) {
 		this.memory = memory();
-		MessageLog log = new MessageLog(self, START, this.runtime::nanoTime, this.memory,
-				new MessageChannel.Receiver() {
+		MessageLog log = new MessageLog(self, START, () -> this.now, this.memory, new MessageChannel.Receiver() {
 
-					@Override
-					public void received(String member, byte[] content) {
-						assertThat(member).isNotEqualTo(self);
-					}
+			@Override
+			public void received(String member, byte[] content) {
+				assertThat(member).isNotEqualTo(self);
+			}
 
-					@Override
-					public void lost(String member, long count) {
-						assertThat(count).isPositive();
-					}
+			@Override
+			public void lost(String member, long count) {
+				assertThat(count).isPositive();
+			}
 
-				});
-		for (String name : List.of("sick", "other")) {
+		});
+		for (String name : List.of("hostile", "other")) {
 			log.memberChanged(new ClusterMember(name, new InetSocketAddress("10.0.0.1", 7946), Map.of(),
 					MemberStatus.ALIVE, false, Instant.EPOCH, 1, new ProtocolVersions(1, 5, 2, 2, 5, 5), null), true);
 		}

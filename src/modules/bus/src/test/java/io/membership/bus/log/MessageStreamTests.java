@@ -1,4 +1,4 @@
-package io.membership.channel;
+package io.membership.bus.log;
 
 import io.membership.runtime.MemoryBudget;
 import org.junit.jupiter.api.Test;
