@@ -7,8 +7,8 @@ import io.membership.coordination.Quorum;
 import io.membership.gossip.Memberlist;
 import io.membership.spring.LocalNodes;
 import io.membership.spring.event.MembershipEventPublisher;
-import io.membership.spring.event.OwnerMethodPostProcessor;
 import io.membership.spring.event.ParentEvents;
+import io.membership.spring.event.internal.OwnerMethodPostProcessor;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;

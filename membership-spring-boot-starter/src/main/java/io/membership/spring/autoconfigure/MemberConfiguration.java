@@ -9,7 +9,7 @@ import io.membership.netty.NettyTransportFactory;
 import io.membership.runtime.TransportFactory;
 import io.membership.spring.Clusters;
 import io.membership.spring.autoconfigure.MembershipProperties.Protocol;
-import io.membership.spring.event.IgnoredHandlerMethods;
+import io.membership.spring.event.internal.IgnoredHandlerMethods;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;

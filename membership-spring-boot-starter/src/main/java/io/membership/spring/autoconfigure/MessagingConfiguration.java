@@ -6,7 +6,7 @@ import io.membership.spring.Clusters;
 import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.PayloadCodec;
 import io.membership.spring.Payloads;
-import io.membership.spring.event.HandlerMethodDispatcher;
+import io.membership.spring.event.internal.HandlerMethodDispatcher;
 import io.membership.spring.observation.MessageObserver;
 import io.membership.spring.reactive.ReactiveClusterTemplate;
 import reactor.core.publisher.Flux;

@@ -63,8 +63,11 @@ public abstract class ContextSubscriber
 		return paused;
 	}
 
-	/** Runs a query handler concurrently with other handlers. */
-	final void onQueryThread(Runnable handler) {
+	/**
+	 * Runs a query handler concurrently with other handlers.
+	 * @param handler the handler
+	 */
+	protected final void onQueryThread(Runnable handler) {
 		this.queryThreads.run(handler);
 	}
 

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.Internal;
 import io.membership.SafeText;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ReceivedQuery;
@@ -100,8 +101,12 @@ public final class QueryEvent extends ClusterApplicationEvent {
 		return respond(answer.getBytes(StandardCharsets.UTF_8));
 	}
 
-	/** The sender's trace context, if any. */
-	@Nullable String traceParent() {
+	/**
+	 * Returns the sender's trace context.
+	 * @return the W3C {@code traceparent}, or {@code null} if there is none
+	 */
+	@Internal
+	public @Nullable String traceParent() {
 		return this.query.traceParent().orElse(null);
 	}
 

@@ -2,6 +2,7 @@ package io.membership.spring.event;
 
 import java.nio.charset.StandardCharsets;
 
+import io.membership.Internal;
 import io.membership.SafeText;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
@@ -69,8 +70,12 @@ public final class UserEvent extends ClusterApplicationEvent {
 		return this.event.coalesce();
 	}
 
-	/** The sender's trace context, if any. */
-	@Nullable String traceParent() {
+	/**
+	 * Returns the sender's trace context.
+	 * @return the W3C {@code traceparent}, or {@code null} if there is none
+	 */
+	@Internal
+	public @Nullable String traceParent() {
 		return this.event.traceParent();
 	}
 

@@ -1,6 +1,6 @@
 package io.membership.spring.autoconfigure.diagnostics;
 
-import io.membership.spring.event.InvalidHandlerMethodException;
+import io.membership.spring.event.internal.InvalidHandlerMethodException;
 
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;

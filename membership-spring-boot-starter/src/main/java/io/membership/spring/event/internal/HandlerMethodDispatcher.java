@@ -1,4 +1,4 @@
-package io.membership.spring.event;
+package io.membership.spring.event.internal;
 
 import java.util.List;
 import java.util.Set;
@@ -6,7 +6,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-import io.membership.Internal;
 import io.membership.SafeText;
 import io.membership.catalog.ServiceDiscovery;
 import io.membership.cluster.Cluster;
@@ -16,6 +15,9 @@ import io.membership.spring.Clusters;
 import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.Payloads;
+import io.membership.spring.event.ContextSubscriber;
+import io.membership.spring.event.QueryEvent;
+import io.membership.spring.event.UserEvent;
 import io.membership.spring.observation.MessageObserver;
 import io.membership.spring.observation.ObservedMessageType;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +33,6 @@ import org.springframework.context.ConfigurableApplicationContext;
  * singletons have been created. User events are handled sequentially and in order, and
  * queries concurrently, so that a method can send queries.
  */
-@Internal
 public final class HandlerMethodDispatcher extends ContextSubscriber implements SmartInitializingSingleton {
 
 	private static final Logger logger = LoggerFactory.getLogger(HandlerMethodDispatcher.class);

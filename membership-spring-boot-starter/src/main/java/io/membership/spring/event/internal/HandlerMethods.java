@@ -1,4 +1,4 @@
-package io.membership.spring.event;
+package io.membership.spring.event.internal;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
@@ -19,6 +19,9 @@ import io.membership.spring.OnQuery;
 import io.membership.spring.OnServiceChange;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.Payloads;
+import io.membership.spring.event.QueryEvent;
+import io.membership.spring.event.ServiceEvent;
+import io.membership.spring.event.UserEvent;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;

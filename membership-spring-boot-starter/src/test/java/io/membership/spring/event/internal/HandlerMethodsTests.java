@@ -1,4 +1,4 @@
-package io.membership.spring.event;
+package io.membership.spring.event.internal;
 
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +12,7 @@ import io.membership.cluster.ClusterEvent;
 import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.Payloads;
+import io.membership.spring.event.UserEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

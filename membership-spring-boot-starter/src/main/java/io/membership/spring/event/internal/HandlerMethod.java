@@ -1,4 +1,4 @@
-package io.membership.spring.event;
+package io.membership.spring.event.internal;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 
 import io.membership.catalog.CatalogService;
 import io.membership.spring.Payloads;
+import io.membership.spring.event.ServiceEvent;
 import io.membership.spring.observation.MessageObserver.HandledMessage;
 import io.membership.spring.observation.ObservedMessageType;
 import org.jspecify.annotations.Nullable;

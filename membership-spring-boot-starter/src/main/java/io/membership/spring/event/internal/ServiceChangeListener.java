@@ -1,9 +1,11 @@
-package io.membership.spring.event;
+package io.membership.spring.event.internal;
 
 import java.util.List;
 
 import io.membership.SafeText;
 import io.membership.spring.Clusters;
+import io.membership.spring.event.NamedClusterEvent;
+import io.membership.spring.event.ServiceEvent;
 import io.membership.spring.observation.MessageObserver;
 import io.membership.spring.observation.ObservedMessageType;
 import org.slf4j.Logger;

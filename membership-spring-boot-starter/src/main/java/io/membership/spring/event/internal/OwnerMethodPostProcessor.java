@@ -1,4 +1,4 @@
-package io.membership.spring.event;
+package io.membership.spring.event.internal;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -10,7 +10,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-import io.membership.Internal;
 import io.membership.spring.LocalNodes;
 import io.membership.spring.OnOwner;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -31,7 +30,6 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  * Proxies beans to guard methods annotated with {@link OnOwner}. The proxy is created
  * before Spring looks for scheduled methods.
  */
-@Internal
 public final class OwnerMethodPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
 		implements SmartInitializingSingleton {
 

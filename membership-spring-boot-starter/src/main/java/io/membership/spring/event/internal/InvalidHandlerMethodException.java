@@ -1,11 +1,8 @@
-package io.membership.spring.event;
+package io.membership.spring.event.internal;
 
 import java.lang.reflect.Method;
 
-import io.membership.Internal;
-
 /** Thrown when an annotated handler method has an invalid signature or annotation. */
-@Internal
 public final class InvalidHandlerMethodException extends RuntimeException {
 
 	private final String action;

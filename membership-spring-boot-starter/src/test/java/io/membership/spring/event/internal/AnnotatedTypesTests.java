@@ -1,4 +1,4 @@
-package io.membership.spring.event;
+package io.membership.spring.event.internal;
 
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;

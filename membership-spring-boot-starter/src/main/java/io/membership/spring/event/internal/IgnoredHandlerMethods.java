@@ -1,10 +1,9 @@
-package io.membership.spring.event;
+package io.membership.spring.event.internal;
 
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Collectors;
 
-import io.membership.Internal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,7 +16,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
  * {@link io.membership.spring.OnQuery} or {@link io.membership.spring.OnServiceChange} if
  * the member speaks memberlist's protocol, which has no user events, queries or services.
  */
-@Internal
 public final class IgnoredHandlerMethods implements SmartInitializingSingleton, AopInfrastructureBean {
 
 	private static final Logger logger = LoggerFactory.getLogger(IgnoredHandlerMethods.class);
