@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The encrypted record: version byte, 12 bytes of nonce, ciphertext, 16 bytes of tag.
  * Version 0 pads the plaintext to a multiple of 16 as PKCS#7 does; version 1 does not.
  * Confined to one thread. Ciphers are reused while the keyring stays the same, and
- * initialised with a fresh random nonce for every record.
+ * initialized with a fresh random nonce for every record.
  */
 final class AesGcm {
 
@@ -41,7 +41,7 @@ final class AesGcm {
 		this.nonces = nonces;
 	}
 
-	/** Most bytes that a version adds to a plaintext, as memberlist counts them. */
+	/** Maximum overhead that a version adds to a plaintext, as memberlist counts it. */
 	static int overhead(int version) {
 		return HEADER + TAG + ((version == 0) ? BLOCK : 0);
 	}

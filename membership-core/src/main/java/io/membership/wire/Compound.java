@@ -5,7 +5,7 @@ import java.util.List;
 /** Several messages in one packet: a count, a table of lengths, and the parts. */
 final class Compound {
 
-	/** Most parts: the count is one byte. */
+	/** Maximum number of parts; the count is one byte. */
 	static final int MAX_PARTS = 255;
 
 	private static final int MAX_PART_BYTES = 0xffff;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One message of memberlist's protocol. Unsigned 32-bit numbers are held in a {@code
- * long}, addresses as the raw 4 or 16 bytes of the wire (not validated, not normalised),
+ * long}, addresses as the raw 4 or 16 bytes of the wire (not validated, not normalized),
  * names as received (untrusted text). The byte arrays belong to the record, do not modify
  * them. {@code null} bytes are nil on the wire, which differs from empty bytes.
  */
@@ -200,7 +200,7 @@ public sealed interface Message {
 		/** Bit for direct broadcast. */
 		public static final int DIRECT = 1;
 
-		/** Bit for connections that tell when a process ends. */
+		/** Bit for socket-based failure detection. */
 		public static final int EXIT_WATCH = 2;
 
 		/**

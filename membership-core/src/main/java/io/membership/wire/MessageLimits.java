@@ -3,10 +3,12 @@ package io.membership.wire;
 /** memberlist's limits for messages on streams. */
 final class MessageLimits {
 
-	/** Most nodes in a push/pull. */
+	/** Maximum number of nodes in a push/pull. */
 	static final int MAX_NODES = 1024 * 1024;
 
-	/** Most bytes of user state in a push/pull, and of a user message on a stream. */
+	/**
+	 * Maximum size of the user state in a push/pull, and of a user message on a stream.
+	 */
 	static final int MAX_USER_BYTES = 20 * 1024 * 1024;
 
 	private MessageLimits() {

@@ -46,9 +46,9 @@ public final class PacketCodec {
 	}
 
 	/**
-	 * Returns the most bytes that label and encryption add to a packet, as memberlist
-	 * counts them.
-	 * @return the current number of bytes; changes when encryption is switched on
+	 * Returns the maximum overhead that label and encryption add to a packet, as
+	 * memberlist counts them.
+	 * @return the current number of bytes; changes when encryption is enabled
 	 */
 	public int overhead() {
 		return this.label.header().length
@@ -57,7 +57,7 @@ public final class PacketCodec {
 
 	/**
 	 * Encodes messages into packets. One message is sent as it is, several as a compound,
-	 * and those that do not fit into one compound in further packets.
+	 * and those that do not fit into one compound in additional packets.
 	 * @param parts encoded messages: type byte and body each
 	 * @param crc whether to add a CRC; receivers before protocol 5 do not know it
 	 * @return the packets; none if there are no parts

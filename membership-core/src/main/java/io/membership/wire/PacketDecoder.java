@@ -149,7 +149,7 @@ final class PacketDecoder {
 	}
 
 	/**
-	 * Returns whether a packet looks encrypted although this member has no key, to tell
+	 * Returns whether a packet looks encrypted although this member has no key, to warn
 	 * an operator who forgot to set it. An encrypted packet has no type byte, but a
 	 * version byte that looks like the type of a ping, and then a nonce, which hardly
 	 * ever starts like the body of a ping.

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Lamport times use all 64 bits of a {@code long}: compare them with
  * {@link Long#compareUnsigned}, print them with {@link Long#toUnsignedString(long)}.
  * Unsigned 32-bit numbers are held in a {@code long}, addresses as the raw 4 or 16 bytes
- * of the wire (not validated, not normalised), names as received (untrusted text). Fields
+ * of the wire (not validated, not normalized), names as received (untrusted text). Fields
  * that an older sender omits are zero, empty or {@code null}. The byte arrays belong to
  * the record, do not modify them; decoded lists and maps are unmodifiable. {@code null}
  * bytes are nil on the wire, which differs from empty bytes.
@@ -35,10 +35,10 @@ public sealed interface SerfMessage {
 
 	/**
 	 * A node intends to leave, or another node declares that it has left.
-	 *
+	 * 
 	 * @param ltime time of the membership clock
 	 * @param node the node that leaves
-	 * @param prune whether to forget the node at once; {@code false} from old senders
+	 * @param prune whether to remove the node immediately; {@code false} from old senders
 	 */
 	record Leave(long ltime, String node, boolean prune) implements SerfMessage {
 
@@ -179,7 +179,7 @@ public sealed interface SerfMessage {
 			long flags, int relayFactor, long timeoutNanos, String name, byte @Nullable [] payload,
 			String traceParent) implements SerfMessage {
 
-		/** Flag: receivers acknowledge at once. */
+		/** Flag: receivers acknowledge immediately. */
 		public static final long FLAG_ACK = 1;
 
 		/** Flag: receivers do not gossip the query further. */
@@ -432,10 +432,10 @@ public sealed interface SerfMessage {
 	}
 
 	/**
-	 * A message to pass on to a third node. The relaying node should check that the third
+	 * A message to relay to a third node. The relaying node should check that the third
 	 * node is a member and the message is a reply: Serf itself relays any message to any
 	 * address.
-	 *
+	 * 
 	 * @param destAddr where to send it
 	 * @param destPort where to send it
 	 * @param destZone scope of a link-local address; otherwise empty

@@ -66,8 +66,7 @@ public interface SerfMessageHandler {
 	void keyResponse(SerfMessage.KeyResponse response);
 
 	/**
-	 * Handles a message to pass on.
-	 * @param relay the message
+	 * Handles a message to relay.
 	 */
 	void relay(SerfMessage.Relay relay);
 

@@ -27,7 +27,7 @@ enum SerfMessageType {
 	KEY_REQUEST,
 	/** Outcome of a key request; only in an answer. */
 	KEY_RESPONSE,
-	/** A message to pass on to a third node. */
+	/** A message to relay to a third node. */
 	RELAY;
 
 	private static final SerfMessageType[] BY_CODE = values();

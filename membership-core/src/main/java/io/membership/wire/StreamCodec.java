@@ -19,7 +19,7 @@ import io.membership.runtime.FrameScanner;
 @Internal
 public final class StreamCodec {
 
-	/** Most bytes of an encrypted record. */
+	/** Maximum size of an encrypted record. */
 	static final int MAX_ENCRYPTED_BYTES = 20 * 1024 * 1024;
 
 	/** Type byte and length in front of an encrypted record. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class Tags {
 
-	/** Most bytes of metadata. */
+	/** Maximum size of the metadata. */
 	public static final int MAX_BYTES = 512;
 
 	/** The only tag of old members. */

@@ -22,9 +22,6 @@ import io.membership.wire.Message;
  */
 public final class IndirectPinger {
 
-	/** First protocol version that answers pings on streams. */
-	private static final int STREAM_PING_SINCE = 3;
-
 	/** First protocol version that sends nacks. */
 	private static final int NACK_SINCE = 4;
 
@@ -44,11 +41,6 @@ public final class IndirectPinger {
 		this.pinger = pinger;
 		this.sender = sender;
 		this.streams = streams;
-	}
-
-	/** Returns whether the protocol version of a node supports TCP pings. */
-	public static boolean answersByStream(NodeRecord node) {
-		return node.versions().protocolMax() >= STREAM_PING_SINCE;
 	}
 
 	/**
@@ -84,7 +76,7 @@ public final class IndirectPinger {
 	 */
 	void pingByStream(NodeRecord target, long sequence, long timeoutNanos, Runnable answered, Runnable refused) {
 		MemberlistConfig config = this.context.config();
-		if (timeoutNanos <= 0 || !config.probe().tcpFallback() || !answersByStream(target)
+		if (timeoutNanos <= 0 || !config.probe().tcpFallback() || !target.supportsTcpPing()
 				|| config.probe().tcpFallbackDisabledFor().contains(target.name)) {
 			return;
 		}

@@ -9,7 +9,6 @@ import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.SafeText;
 import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.gossip.internal.probe.IndirectPinger;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.StateRepair;
 import io.membership.gossip.internal.table.AddressRules;
@@ -187,7 +186,7 @@ public final class NameClaims {
 
 	private void inquire(NodeRecord node) {
 		NameDispute dispute = node.openDispute();
-		if (dispute.claimInquiry || reclaimNanos() == 0 || !IndirectPinger.answersByStream(node)) {
+		if (dispute.claimInquiry || reclaimNanos() == 0 || !node.supportsTcpPing()) {
 			return;
 		}
 		dispute.claimInquiry = true;

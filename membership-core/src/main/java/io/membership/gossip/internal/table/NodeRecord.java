@@ -109,6 +109,11 @@ public final class NodeRecord implements Receiver {
 		return this.member.versions();
 	}
 
+	/** Returns whether it answers pings over TCP, which protocol version 3 introduced. */
+	public boolean supportsTcpPing() {
+		return versions().protocolMax() >= 3;
+	}
+
 	/** Returns whether it supports an extension: a bit of {@link Message.Alive}. */
 	public boolean understands(int extension) {
 		return (state().extensions() & extension) != 0;
