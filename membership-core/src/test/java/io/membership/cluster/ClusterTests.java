@@ -49,7 +49,7 @@ class ClusterTests extends ClusterScenario {
 	void aCrashedMemberFailsAndIsReapedAfterTheReconnectTimeout() {
 		form(3, (config) -> config.withMembers((members) -> members.withReconnectTimeout(Duration.ofMinutes(10))));
 		this.simulation.node(this.nodes.get(2).address()).crash();
-		expect(() -> this.nodes.get(0).stateOf("n2") == MemberStatus.FAILED, 60);
+		expect(() -> this.nodes.get(0).statusOf("n2") == MemberStatus.FAILED, 60);
 		run(9 * 60);
 		assertThat(this.nodes.get(0).cluster().member("n2")).isPresent();
 		run(3 * 60);
@@ -62,11 +62,11 @@ class ClusterTests extends ClusterScenario {
 	void aForcedLeaveTurnsAFailedMemberIntoALeftOneEverywhere() {
 		form(3);
 		this.simulation.node(this.nodes.get(2).address()).crash();
-		expect(() -> this.nodes.get(0).stateOf("n2") == MemberStatus.FAILED
-				&& this.nodes.get(1).stateOf("n2") == MemberStatus.FAILED, 60);
+		expect(() -> this.nodes.get(0).statusOf("n2") == MemberStatus.FAILED
+				&& this.nodes.get(1).statusOf("n2") == MemberStatus.FAILED, 60);
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
-		expect(() -> this.nodes.get(1).stateOf("n2") == MemberStatus.LEFT, 5);
-		assertThat(this.nodes.get(0).stateOf("n2")).isEqualTo(MemberStatus.LEFT);
+		expect(() -> this.nodes.get(1).statusOf("n2") == MemberStatus.LEFT, 5);
+		assertThat(this.nodes.get(0).statusOf("n2")).isEqualTo(MemberStatus.LEFT);
 	}
 
 	/**
@@ -76,10 +76,10 @@ class ClusterTests extends ClusterScenario {
 	void aRepeatedForcedLeaveIsAlsoNewsForAgentsThatAreOneAhead() {
 		form(3);
 		this.simulation.node(this.nodes.get(2).address()).crash();
-		expect(() -> this.nodes.get(0).stateOf("n2") == MemberStatus.FAILED
-				&& this.nodes.get(1).stateOf("n2") == MemberStatus.FAILED, 60);
+		expect(() -> this.nodes.get(0).statusOf("n2") == MemberStatus.FAILED
+				&& this.nodes.get(1).statusOf("n2") == MemberStatus.FAILED, 60);
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
-		expect(() -> this.nodes.get(1).stateOf("n2") == MemberStatus.LEFT, 5);
+		expect(() -> this.nodes.get(1).statusOf("n2") == MemberStatus.LEFT, 5);
 		long first = this.nodes.get(1).view("n2").orElseThrow().statusTime();
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
 		expect(() -> this.nodes.get(1).view("n2").orElseThrow().statusTime() > first + 1, 5);
@@ -89,8 +89,8 @@ class ClusterTests extends ClusterScenario {
 	void aForcedLeaveWithPruneForgetsAFailedMemberEverywhere() {
 		form(3);
 		this.simulation.node(this.nodes.get(2).address()).crash();
-		expect(() -> this.nodes.get(0).stateOf("n2") == MemberStatus.FAILED
-				&& this.nodes.get(1).stateOf("n2") == MemberStatus.FAILED, 60);
+		expect(() -> this.nodes.get(0).statusOf("n2") == MemberStatus.FAILED
+				&& this.nodes.get(1).statusOf("n2") == MemberStatus.FAILED, 60);
 		finish(this.nodes.get(0).cluster().forceLeave("n2", true));
 		expect(() -> this.nodes.get(0).cluster().member("n2").isEmpty()
 				&& this.nodes.get(1).cluster().member("n2").isEmpty(), 10);
@@ -158,11 +158,11 @@ class ClusterTests extends ClusterScenario {
 		List<String> seeds = List.of(this.nodes.get(0).joinAddress());
 		SimulatedMember again = start("n2", (config) -> config,
 				(config) -> config.withSeeds((join) -> join.withAddresses(seeds)));
-		expect(() -> this.nodes.get(1).stateOf("n2") == MemberStatus.ALIVE
+		expect(() -> this.nodes.get(1).statusOf("n2") == MemberStatus.ALIVE
 				&& this.nodes.get(1).view("n2").orElseThrow().statusTime() > left, 20);
 		run(120);
-		assertThat(this.nodes.get(0).stateOf("n2")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(again.stateOf("n2")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(this.nodes.get(0).statusOf("n2")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(again.statusOf("n2")).isEqualTo(MemberStatus.ALIVE);
 	}
 
 	@Test

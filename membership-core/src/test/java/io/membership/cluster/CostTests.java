@@ -77,7 +77,7 @@ class CostTests extends ClusterScenario {
 		Traffic before = this.simulation.network().traffic();
 		CompletableFuture<?> left = node(7).cluster().leave();
 		this.simulation.runFor(Duration.ofNanos(1_100_000));
-		assertThat(this.nodes).allMatch((node) -> node.stateOf("n7") == MemberStatus.LEFT);
+		assertThat(this.nodes).allMatch((node) -> node.statusOf("n7") == MemberStatus.LEFT);
 		run(2);
 		assertThat(left).isCompleted();
 		// the news, a ping and its ack; without the probes
@@ -113,7 +113,7 @@ class CostTests extends ClusterScenario {
 			world.simulation().network().silent(lost.address(), true);
 			lost.crash();
 			Duration start = world.simulation().now();
-			world.await(() -> all.stream().allMatch((node) -> node.stateOf("n1") == MemberStatus.FAILED),
+			world.await(() -> all.stream().allMatch((node) -> node.statusOf("n1") == MemberStatus.FAILED),
 					Duration.ofSeconds(30));
 			sum += world.simulation().now().minus(start).toMillis();
 		}

@@ -68,10 +68,10 @@ class DirectBroadcastTests extends ClusterScenario {
 		node(7).crash();
 		expect(() -> this.nodes.stream()
 			.filter((node) -> node != node(7))
-			.anyMatch((node) -> node.stateOf("n7") == MemberStatus.FAILED), 60);
+			.anyMatch((node) -> node.statusOf("n7") == MemberStatus.FAILED), 60);
 		this.simulation.runFor(Duration.ofMillis(20));
 		assertThat(this.nodes).filteredOn((node) -> node != node(7))
-			.allSatisfy((node) -> assertThat(node.stateOf("n7")).isEqualTo(MemberStatus.FAILED));
+			.allSatisfy((node) -> assertThat(node.statusOf("n7")).isEqualTo(MemberStatus.FAILED));
 		assertThat(node(0).cluster().memberlist().member("n7").orElseThrow().status()).isEqualTo(MemberStatus.FAILED);
 	}
 

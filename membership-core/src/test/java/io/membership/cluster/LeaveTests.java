@@ -57,7 +57,8 @@ class LeaveTests extends ClusterScenario {
 		form(members);
 		assertThat(timeToLeave(node(1))).isLessThan(TWO_ROUND_TRIPS);
 		node(1).cluster().shutdown();
-		assertThat(others(node(1))).allSatisfy((other) -> assertThat(other.stateOf("n1")).isEqualTo(MemberStatus.LEFT));
+		assertThat(others(node(1)))
+			.allSatisfy((other) -> assertThat(other.statusOf("n1")).isEqualTo(MemberStatus.LEFT));
 		run(60);
 		assertAllSawItLeave(node(1));
 	}
@@ -138,7 +139,7 @@ class LeaveTests extends ClusterScenario {
 			run(60);
 			for (SimulatedMember node : this.nodes) {
 				assertThat(node.changesOf("guest")).as(this.world::timeline).doesNotContain(MemberChange.FAILED);
-				assertThat(node.stateOf("guest")).as(this.world::timeline).isIn(null, MemberStatus.LEFT);
+				assertThat(node.statusOf("guest")).as(this.world::timeline).isIn(null, MemberStatus.LEFT);
 			}
 		}
 	}
@@ -186,7 +187,7 @@ class LeaveTests extends ClusterScenario {
 
 	private void assertAllSawItLeave(SimulatedMember gone) {
 		assertThat(others(gone)).allSatisfy((other) -> {
-			assertThat(other.stateOf(gone.name())).isEqualTo(MemberStatus.LEFT);
+			assertThat(other.statusOf(gone.name())).isEqualTo(MemberStatus.LEFT);
 			assertThat(other.changesOf(gone.name())).containsOnlyOnce(MemberChange.LEFT)
 				.doesNotContain(MemberChange.FAILED);
 		});

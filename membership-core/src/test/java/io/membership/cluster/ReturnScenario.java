@@ -81,7 +81,7 @@ final class ReturnScenario {
 				Duration.ofSeconds(60));
 		cluster.advance(Duration.ofSeconds(90));
 		for (SimulatedMember other : others) {
-			assertThat(other.stateOf(NAME)).as("%s\n%s", other, cluster.timeline()).isEqualTo(MemberStatus.ALIVE);
+			assertThat(other.statusOf(NAME)).as("%s\n%s", other, cluster.timeline()).isEqualTo(MemberStatus.ALIVE);
 			assertThat(told(other)).as("%s\n%s", other, cluster.timeline()).matches("((FAILED )?(LEFT )?JOINED )?");
 			other.clearEvents();
 		}

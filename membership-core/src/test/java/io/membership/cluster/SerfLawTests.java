@@ -163,7 +163,7 @@ class SerfLawTests {
 		}
 
 		boolean isEverywhere(String name, MemberStatus state) {
-			return this.nodes.stream().allMatch((node) -> node.stateOf(name) == state);
+			return this.nodes.stream().allMatch((node) -> node.statusOf(name) == state);
 		}
 
 	}

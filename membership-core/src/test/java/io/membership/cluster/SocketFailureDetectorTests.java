@@ -24,7 +24,7 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		run(10);
 		node(1).crash();
 		this.simulation.runFor(Duration.ofMillis(400));
-		assertThat(others(1)).allSatisfy((node) -> assertThat(node.stateOf("n1")).isEqualTo(MemberStatus.FAILED));
+		assertThat(others(1)).allSatisfy((node) -> assertThat(node.statusOf("n1")).isEqualTo(MemberStatus.FAILED));
 	}
 
 	@Test
@@ -64,8 +64,8 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		this.simulation.network().silent(node(1).address(), true);
 		node(1).crash();
 		run(2);
-		assertThat(others(1)).allSatisfy((node) -> assertThat(node.stateOf("n1")).isEqualTo(MemberStatus.ALIVE));
-		expect(() -> others(1).stream().allMatch((node) -> node.stateOf("n1") == MemberStatus.FAILED), 15);
+		assertThat(others(1)).allSatisfy((node) -> assertThat(node.statusOf("n1")).isEqualTo(MemberStatus.ALIVE));
+		expect(() -> others(1).stream().allMatch((node) -> node.statusOf("n1") == MemberStatus.FAILED), 15);
 	}
 
 	@Test
@@ -84,7 +84,7 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		List<SimulatedMember> others = others(1);
 		node(1).crash();
 		startAt("stranger", node(1).address(), (config) -> config);
-		expect(() -> others.stream().allMatch((node) -> node.stateOf("n1") == MemberStatus.FAILED), 15);
+		expect(() -> others.stream().allMatch((node) -> node.statusOf("n1") == MemberStatus.FAILED), 15);
 	}
 
 	@Test
@@ -95,8 +95,8 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		node(1).crash();
 		this.simulation.runFor(Duration.ofMillis(400));
 		this.simulation.network().silent(node(1).address(), false);
-		assertThat(others(1)).allMatch((node) -> node.stateOf("n1") == MemberStatus.ALIVE);
-		expect(() -> others(1).stream().allMatch((node) -> node.stateOf("n1") == MemberStatus.FAILED), 3);
+		assertThat(others(1)).allMatch((node) -> node.statusOf("n1") == MemberStatus.ALIVE);
+		expect(() -> others(1).stream().allMatch((node) -> node.statusOf("n1") == MemberStatus.FAILED), 3);
 	}
 
 	private List<SimulatedMember> others(int index) {

@@ -185,9 +185,7 @@ class AdversityTests {
 		SimulatedCluster stepping = Memberlists.cluster(23);
 		List<SimulatedMember> with = stepping.form(8);
 		for (int i = 0; i < 60; i++) {
-			stepping.simulation()
-				.node(with.get(i % 8).address())
-				.stepWallClock(Duration.ofDays((i % 2 == 0) ? 400L * i : -300L * i));
+			with.get(i % 8).faults().stepWallClock(Duration.ofDays((i % 2 == 0) ? 400L * i : -300L * i));
 			stepping.advance(Duration.ofSeconds(2));
 		}
 		assertThat(stepping.simulation().traceHash()).isEqualTo(still.simulation().traceHash());

@@ -185,7 +185,7 @@ class SeedProviderTests {
 	void anAnswerThatIsLateCountsTheNextTime() {
 		this.cluster.start("seed");
 		SimulatedMember member = start("member", () -> List.of("10.0.0.1:7946"));
-		this.cluster.simulation().node(member.address()).stickBlocking(Duration.ofMinutes(2));
+		member.faults().stickBlocking(Duration.ofMinutes(2));
 		this.cluster.advance(Duration.ofMinutes(1));
 		assertThat(this.calls.get()).isZero();
 		assertThat(warnings()).hasSize(1).first().asString().contains("no answer within 5 s");

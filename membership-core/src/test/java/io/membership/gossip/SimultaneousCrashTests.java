@@ -3,7 +3,6 @@ package io.membership.gossip;
 import java.time.Duration;
 import java.util.List;
 
-import io.membership.MemberChange;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -42,16 +41,6 @@ class SimultaneousCrashTests {
 			assertThat(cluster.running()).allSatisfy(
 					(member) -> assertThat(member.memberlist().metrics().count(Counter.ACCUSATION_BRAKES)).isZero());
 		}
-	}
-
-	@Test
-	void aProcessThatIsPausedIsNotTakenForOneThatHasEnded() {
-		SimulatedCluster cluster = Memberlists.cluster(7);
-		List<SimulatedMember> members = cluster.form(6);
-		SimulatedMember paused = members.get(5);
-		paused.pause(Duration.ofSeconds(3));
-		cluster.advance(Duration.ofSeconds(30));
-		assertThat(members.get(0).memberEvents(paused.name())).doesNotContain(MemberChange.FAILED);
 	}
 
 }

@@ -36,7 +36,7 @@ class SlowApplicationTests {
 		List<SimulatedMember> members = this.cluster.form(8);
 		this.cluster.advance(Duration.ofSeconds(1));
 		members.forEach(SimulatedMember::clearEvents);
-		this.cluster.simulation().node(members.get(2).address()).stickBlocking(Duration.ofMinutes(1));
+		members.get(2).faults().stickBlocking(Duration.ofMinutes(1));
 		this.cluster.advance(Duration.ofSeconds(10));
 		members.get(7).crash();
 		this.cluster.advance(Duration.ofSeconds(45));
@@ -181,7 +181,7 @@ class SlowApplicationTests {
 				Delegates.none().withEvents(told::add));
 		ScriptedPeer churn = ScriptedPeer.joined(this.cluster, "churn", a);
 		told.clear();
-		this.cluster.simulation().node(a.address()).stickBlocking(Duration.ofMinutes(1));
+		a.faults().stickBlocking(Duration.ofMinutes(1));
 		for (int i = 0; i < 4_000; i += 20) {
 			Message[] messages = new Message[42];
 			for (int j = 0; j < 20; j++) {
@@ -213,7 +213,7 @@ class SlowApplicationTests {
 				(config) -> Memberlists.quiet(config).withEventQueueCapacity(16));
 		ScriptedPeer peer = new ScriptedPeer(this.cluster, "peer");
 		this.cluster.advance(Duration.ofSeconds(1));
-		this.cluster.simulation().node(a.address()).stickBlocking(Duration.ofMinutes(1));
+		a.faults().stickBlocking(Duration.ofMinutes(1));
 		for (int i = 0; i < 50; i++) {
 			peer.tell(a, new Message.User(new byte[] { (byte) i }));
 		}

@@ -25,7 +25,7 @@ class FormerMembersTests extends ClusterScenario {
 		assertThat(memory.used()).isGreaterThan(800);
 		assertThat(finish(node(0).cluster().forget("n1"))).isTrue();
 		assertThat(memory.used()).isZero();
-		assertThat(node(0).stateOf("n1")).isNull();
+		assertThat(node(0).statusOf("n1")).isNull();
 		assertThat(node(0).cluster().coordinate("n1")).isEmpty();
 	}
 
@@ -34,7 +34,7 @@ class FormerMembersTests extends ClusterScenario {
 		form(2, (config) -> config.withMembers((members) -> members.withReconnectTimeout(Duration.ofSeconds(40))));
 		crashSecond();
 		run(39);
-		assertThat(node(0).stateOf("n1")).isEqualTo(MemberStatus.FAILED);
+		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.FAILED);
 		run(17);
 		assertThat(node(0).changesOf("n1")).endsWith(MemberChange.REAPED);
 	}
@@ -47,14 +47,14 @@ class FormerMembersTests extends ClusterScenario {
 		crashSecond();
 		run(seconds);
 		node(1).start();
-		expect(() -> node(0).stateOf("n1") == MemberStatus.ALIVE, 35);
+		expect(() -> node(0).statusOf("n1") == MemberStatus.ALIVE, 35);
 		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.FLAPS)).isEqualTo(flaps);
 		assertThat(node(0).cluster().memory().share(MemoryBudget.Use.FORMER_MEMBERS).used()).isZero();
 	}
 
 	private void crashSecond() {
 		node(1).crash();
-		expect(() -> node(0).stateOf("n1") == MemberStatus.FAILED, 20);
+		expect(() -> node(0).statusOf("n1") == MemberStatus.FAILED, 20);
 	}
 
 }

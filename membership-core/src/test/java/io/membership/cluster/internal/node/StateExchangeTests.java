@@ -73,9 +73,9 @@ class StateExchangeTests extends ClusterScenario {
 	@CsvSource({ "-1, FAILED", "0, LEFT", "3, LEFT" })
 	void aFailedMemberHasLeftIfTheLeaveIsNotOlderThanItsJoin(int later, MemberStatus expected) throws WireException {
 		node(1).crash();
-		expect(() -> node(0).stateOf("n1") == MemberStatus.FAILED, 20);
+		expect(() -> node(0).statusOf("n1") == MemberStatus.FAILED, 20);
 		exchange(stateOf("n1", later, true));
-		assertThat(node(0).stateOf("n1")).isEqualTo(expected);
+		assertThat(node(0).statusOf("n1")).isEqualTo(expected);
 		exchange(new byte[0]);
 		SerfMessage.PushPull own = (SerfMessage.PushPull) SerfCodec.decode(this.received);
 		assertThat(own.leftMembers().contains("n1")).isEqualTo(expected == MemberStatus.LEFT);
@@ -95,9 +95,9 @@ class StateExchangeTests extends ClusterScenario {
 		long time = node(0).view("n1").orElseThrow().statusTime();
 		finish(this.agent.sendReliable(node(0).address(),
 				SerfCodec.encode(new SerfMessage.Leave(time + 1, "n1", false))));
-		expect(() -> node(0).stateOf("n1") == MemberStatus.LEAVING, 1);
+		expect(() -> node(0).statusOf("n1") == MemberStatus.LEAVING, 1);
 		exchange(stateOf("n1", 1, false));
-		assertThat(node(0).stateOf("n1")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(node(0).view("n1").orElseThrow().statusTime()).isEqualTo(time + 2);
 	}
 

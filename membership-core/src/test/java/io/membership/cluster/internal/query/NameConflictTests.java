@@ -48,7 +48,7 @@ class NameConflictTests extends ClusterScenario {
 		assertThat(node(2).cluster().state()).isEqualTo(LifecycleState.ALIVE);
 		for (SimulatedMember node : List.of(node(0), node(1), node(3))) {
 			assertThat(node.view("n2").orElseThrow().address()).isEqualTo(node(2).address());
-			assertThat(node.stateOf("n2")).isEqualTo(MemberStatus.ALIVE);
+			assertThat(node.statusOf("n2")).isEqualTo(MemberStatus.ALIVE);
 			assertThat(node.changesOf("n2")).containsExactly(MemberChange.JOINED);
 		}
 		assertThat(failure(intruder.cluster().publish("deploy", bytes(""), false)))
@@ -103,7 +103,7 @@ class NameConflictTests extends ClusterScenario {
 		node(2).crash();
 		run(1800);
 		assertThat(intruder.cluster().state()).isEqualTo(LifecycleState.LEFT);
-		assertThat(node(0).stateOf("n2")).isEqualTo(MemberStatus.FAILED);
+		assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.FAILED);
 	}
 
 	@ParameterizedTest
@@ -126,7 +126,7 @@ class NameConflictTests extends ClusterScenario {
 	}
 
 	private static boolean sees(SimulatedMember node, SimulatedMember other) {
-		return node.stateOf(other.name()) == MemberStatus.ALIVE
+		return node.statusOf(other.name()) == MemberStatus.ALIVE
 				&& node.view(other.name()).orElseThrow().address().equals(other.address());
 	}
 

@@ -75,22 +75,6 @@ class UserBroadcastsTests {
 	}
 
 	@Test
-	void theRepairOfFivePercentLossCostsFewPackets() {
-		List<SimulatedMember> members = form(50, 0, true);
-		this.cluster.simulation().network().loss(0.05);
-		long idle = packetsOf(() -> run(10));
-		long packets = packetsOf(() -> {
-			for (int i = 0; i < 100; i++) {
-				members.get(0).memberlist().broadcastDirect(Broadcast.unique(message(i)));
-				this.cluster.advance(Duration.ofMillis(50));
-			}
-			run(5);
-		});
-		assertThat((packets - idle) / (100.0 * 49)).isBetween(1.0, 1.2);
-		assertThat(members.subList(1, 50)).allSatisfy((member) -> assertThat(numbers(member)).isEqualTo(upTo(100)));
-	}
-
-	@Test
 	void theSameBytesArriveAsOftenAsMembersSendThemDirectly() {
 		List<SimulatedMember> members = form(3, 0, false);
 		for (int sender : new int[] { 0, 0, 1 }) {

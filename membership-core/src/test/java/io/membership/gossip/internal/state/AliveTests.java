@@ -229,7 +229,7 @@ class AliveTests {
 				}));
 		this.b.tell(slow, this.b.alive(1));
 		assertThat(slow.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
-		this.cluster.simulation().node(slow.address()).stickBlocking(Duration.ofMinutes(10));
+		slow.faults().stickBlocking(Duration.ofMinutes(10));
 		this.b.tell(slow, this.witness.suspect("b", 1), this.b.alive(2));
 		assertThat(slow.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
 		// but what has changed is asked for
@@ -244,7 +244,7 @@ class AliveTests {
 	void aLeaveThatComesWhileTheVetoDelegateThinksIsNotLost() {
 		SimulatedMember slow = this.cluster.startMemberlist("slow", this.cluster.simulation().nextAddress(),
 				(config) -> config, Delegates.none().withAlive((member) -> null));
-		this.cluster.simulation().node(slow.address()).stickBlocking(Duration.ofSeconds(2));
+		slow.faults().stickBlocking(Duration.ofSeconds(2));
 		this.b.tell(slow, this.b.alive(1), this.b.dead("b", 1));
 		assertThat(slow.memberlist().member("b")).isEmpty();
 		this.cluster.advance(Duration.ofSeconds(3));

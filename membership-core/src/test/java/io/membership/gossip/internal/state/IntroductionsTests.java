@@ -112,7 +112,7 @@ class IntroductionsTests {
 		SimulatedMember late = this.cluster.start("late");
 		late.join(members.get(0));
 		this.cluster.await("the seed merges", () -> members.get(0).statusOf("late") != null, Duration.ofSeconds(1));
-		this.cluster.simulation().node(late.address()).stickBlocking(Duration.ofMillis(100));
+		late.faults().stickBlocking(Duration.ofMillis(100));
 		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(this.cluster.agreed()).isTrue();
 		assertThat(late.messages()).isEmpty();

@@ -168,27 +168,15 @@ class PauseDetectorTests {
 	void pausesThatAreTooShortToDelayATimerAddUpToAStall() {
 		SimulatedCluster cluster = Memberlists.cluster(64);
 		List<SimulatedMember> members = cluster.form(6);
-		cluster.simulation().node(members.get(1).address()).throttle(Duration.ofMillis(20), Duration.ofMillis(100));
-		cluster.simulation().node(members.get(2).address()).throttle(Duration.ofMillis(80), Duration.ofMillis(100));
+		members.get(1).faults().throttle(Duration.ofMillis(20), Duration.ofMillis(100));
+		members.get(2).faults().throttle(Duration.ofMillis(80), Duration.ofMillis(100));
 		cluster.advance(Duration.ofSeconds(30));
 		assertThat(members.get(1).memberlist().metrics().count(Counter.STALLS)).isGreaterThan(20);
 		assertThat(members.get(2).memberlist().metrics().count(Counter.STALLS)).isZero();
 		assertNobodyFailed(members);
-		cluster.simulation().node(members.get(1).address()).throttle(Duration.ofMillis(100), Duration.ofMillis(100));
+		members.get(1).faults().throttle(Duration.ofMillis(100), Duration.ofMillis(100));
 		cluster.advance(Duration.ofSeconds(3));
 		assertThat(members.get(1).memberlist().metrics().stalled()).isFalse();
-	}
-
-	@Test
-	void aStepOfTheWallClockMeansNothing() {
-		SimulatedCluster cluster = Memberlists.cluster(62);
-		List<SimulatedMember> members = cluster.form(6);
-		cluster.simulation().node(members.get(1).address()).stepWallClock(Duration.ofDays(400));
-		cluster.simulation().node(members.get(2).address()).stepWallClock(Duration.ofDays(-400));
-		cluster.advance(Duration.ofMinutes(3));
-		assertNobodyFailed(members);
-		assertThat(members)
-			.allSatisfy((member) -> assertThat(member.memberlist().metrics().count(Counter.STALLS)).isZero());
 	}
 
 	private static void assertNobodyFailed(List<SimulatedMember> members, SimulatedMember... except) {

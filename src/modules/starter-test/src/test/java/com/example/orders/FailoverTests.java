@@ -16,7 +16,7 @@ class FailoverTests {
 		cluster.loss(0.05);
 		cluster.member(3).crash();
 		cluster.awaitAgreement(Duration.ofMinutes(1));
-		assertThat(cluster.member(1).stateOf("member-3")).isEqualTo(MemberStatus.FAILED);
+		assertThat(cluster.member(1).statusOf("member-3")).isEqualTo(MemberStatus.FAILED);
 	}
 
 	@ClusterSimulation(seeds = 5)

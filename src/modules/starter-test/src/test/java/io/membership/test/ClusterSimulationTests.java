@@ -93,7 +93,7 @@ class ClusterSimulationTests {
 			ran.add(cluster.seed());
 			cluster.member(1).crash();
 			cluster.awaitAgreement(Duration.ofMinutes(1));
-			assertThat(cluster.member(2).stateOf("member-1")).isEqualTo(MemberStatus.FAILED);
+			assertThat(cluster.member(2).statusOf("member-1")).isEqualTo(MemberStatus.FAILED);
 			assertThat(cluster.seed()).isNotEqualTo(2);
 		}
 

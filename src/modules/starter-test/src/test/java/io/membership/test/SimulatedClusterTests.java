@@ -34,7 +34,7 @@ class SimulatedClusterTests {
 		SimulatedCluster cluster = SimulatedCluster.of(3).start();
 		cluster.member(3).stop();
 		cluster.awaitAgreement(MINUTE);
-		assertThat(cluster.member(1).stateOf("member-3")).isEqualTo(MemberStatus.LEFT);
+		assertThat(cluster.member(1).statusOf("member-3")).isEqualTo(MemberStatus.LEFT);
 		assertThat(cluster.member(1).changesOf("member-3")).containsExactly(MemberChange.JOINED, MemberChange.LEFT);
 	}
 
@@ -43,7 +43,7 @@ class SimulatedClusterTests {
 		SimulatedCluster cluster = SimulatedCluster.of(3).start();
 		cluster.member(3).crash();
 		cluster.awaitAgreement(MINUTE);
-		assertThat(cluster.member(1).stateOf("member-3")).isEqualTo(MemberStatus.FAILED);
+		assertThat(cluster.member(1).statusOf("member-3")).isEqualTo(MemberStatus.FAILED);
 		cluster.member(3).restart();
 		cluster.awaitAgreement(MINUTE);
 		assertThat(cluster.member(1).changesOf("member-3")).containsExactly(MemberChange.JOINED, MemberChange.FAILED,
@@ -103,7 +103,7 @@ class SimulatedClusterTests {
 		assertThat(cluster.member(1).changesOf("member-3")).containsExactly(MemberChange.JOINED);
 		cluster.member(3).pause(Duration.ofMinutes(2));
 		cluster.awaitAgreement(MINUTE);
-		assertThat(cluster.member(1).stateOf("member-3")).isEqualTo(MemberStatus.FAILED);
+		assertThat(cluster.member(1).statusOf("member-3")).isEqualTo(MemberStatus.FAILED);
 	}
 
 	@Test

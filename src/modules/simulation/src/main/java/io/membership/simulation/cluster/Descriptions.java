@@ -18,7 +18,7 @@ final class Descriptions {
 
 	static String of(Object entry) {
 		if (entry instanceof MemberEvent event) {
-			return "sees " + event.member().name() + " " + event.type().name().toLowerCase(Locale.ROOT);
+			return of(event.type(), event.member().name());
 		}
 		return (entry instanceof ClusterEvent event) ? of(event) : entry.toString();
 	}

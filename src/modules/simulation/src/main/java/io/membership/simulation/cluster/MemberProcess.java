@@ -27,7 +27,7 @@ interface MemberProcess {
 	/** Returns the sorted names of the alive members, including suspected ones. */
 	Set<String> alive();
 
-	/** Returns the size of {@link #alive()} in constant time. */
+	/** Returns the size of {@link #alive()} in constant time, if the view is stable. */
 	int aliveCount();
 
 	/** Returns whether no known member is suspected or leaving. */

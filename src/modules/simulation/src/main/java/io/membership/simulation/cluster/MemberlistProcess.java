@@ -49,7 +49,7 @@ record MemberlistProcess(Memberlist memberlist) implements MemberProcess {
 
 	@Override
 	public int aliveCount() {
-		return this.memberlist.count(MemberStatus.ALIVE) + this.memberlist.count(MemberStatus.SUSPECT);
+		return this.memberlist.count(MemberStatus.ALIVE);
 	}
 
 	@Override

@@ -421,17 +421,10 @@ public final class SimulatedMember {
 	 * @param other name of the member
 	 * @return the status, or {@code null} if this one does not know the member
 	 */
-	public @Nullable MemberStatus stateOf(String other) {
-		return view(other).map(ClusterMember::status).orElse(null);
-	}
-
-	/**
-	 * Returns the status of a member in the gossip layer of this one.
-	 * @param other name of the member
-	 * @return the status, or {@code null} if this one does not know the member
-	 */
 	public @Nullable MemberStatus statusOf(String other) {
-		return memberlist().member(other).map(Member::status).orElse(null);
+		Optional<MemberStatus> status = (this.process instanceof SerfProcess) ? view(other).map(ClusterMember::status)
+				: memberlist().member(other).map(Member::status);
+		return status.orElse(null);
 	}
 
 	/**

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** A cluster object that is started again after its shutdown. */
-class StartAgainTests extends ClusterScenario {
+class ClusterRestartTests extends ClusterScenario {
 
 	@Test
 	void aMemberThatStartsAgainIsAliveForAllWithTheTagsThatItHad() throws IOException {
@@ -28,7 +28,7 @@ class StartAgainTests extends ClusterScenario {
 		expect(() -> this.nodes.stream().allMatch((node) -> node.alive().size() == 4), 2);
 		run(60);
 		assertThat(this.nodes).allSatisfy((node) -> {
-			assertThat(node.stateOf("n1")).isEqualTo(MemberStatus.ALIVE);
+			assertThat(node.statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
 			assertThat(node.view("n1").orElseThrow().tags()).containsEntry("role", "web");
 		});
 	}
@@ -77,9 +77,10 @@ class StartAgainTests extends ClusterScenario {
 		form(3);
 		for (int i = 0; i < 5; i++) {
 			stop(node(1));
-			expect(() -> node(0).stateOf("n1") == MemberStatus.LEFT, 1);
+			expect(() -> node(0).statusOf("n1") == MemberStatus.LEFT, 1);
 			node(1).cluster().start();
-			expect(() -> node(0).stateOf("n1") == MemberStatus.ALIVE && node(2).stateOf("n1") == MemberStatus.ALIVE, 2);
+			expect(() -> node(0).statusOf("n1") == MemberStatus.ALIVE && node(2).statusOf("n1") == MemberStatus.ALIVE,
+					2);
 		}
 		run(30);
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.alive()).hasSize(3));
@@ -90,16 +91,16 @@ class StartAgainTests extends ClusterScenario {
 		SimulatedMember node = start("n0", (config) -> config);
 		run(5);
 		stop(node);
-		assertThat(node.stateOf("n0")).isEqualTo(MemberStatus.LEFT);
+		assertThat(node.statusOf("n0")).isEqualTo(MemberStatus.LEFT);
 		node.cluster().start();
-		assertThat(node.stateOf("n0")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(node.statusOf("n0")).isEqualTo(MemberStatus.ALIVE);
 	}
 
 	@Test
 	void aMemberKeepsTheTimeOfItsLeaveAndChargesItsFormerMembersAgain() throws IOException {
 		form(2);
 		stop(node(1));
-		expect(() -> node(0).stateOf("n1") == MemberStatus.LEFT, 1);
+		expect(() -> node(0).statusOf("n1") == MemberStatus.LEFT, 1);
 		stop(node(0));
 		long time = node(0).view("n0").orElseThrow().statusTime();
 		node(0).cluster().start();

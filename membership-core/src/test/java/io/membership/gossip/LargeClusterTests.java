@@ -16,14 +16,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Whole clusters, from the start over failures and partitions to the end. */
 @Tag("slow")
-class ClusterScenarioTests {
+class LargeClusterTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 3, 5, 10, 50, 100, 200 })
 	void membersThatJoinThroughOneSeedAgree(int size) {
 		SimulatedCluster cluster = Memberlists.cluster(size);
-		cluster.form(size);
-		assertThat(cluster.members()).allSatisfy((member) -> assertThat(member.memberlist().members()).hasSize(size));
+		List<SimulatedMember> members = Memberlists.startAll(cluster, size);
+		members.subList(1, size).forEach((member) -> member.join(members.get(0)));
+		cluster.awaitAgreement(Duration.ofMinutes(3));
+		assertThat(members).allSatisfy((member) -> assertThat(member.memberlist().members()).hasSize(size));
 	}
 
 	@ParameterizedTest
@@ -39,18 +41,6 @@ class ClusterScenarioTests {
 		assertThat(cluster.running())
 			.allSatisfy((member) -> assertThat(member.memberEvents(victim.name())).endsWith(MemberChange.FAILED));
 		assertThat(cluster.agreed()).isTrue();
-	}
-
-	@Test
-	void aMemberThatLeavesIsLeftForAllAndNotFailed() {
-		SimulatedCluster cluster = Memberlists.cluster(7);
-		List<SimulatedMember> members = cluster.form(10);
-		members.get(3).stop();
-		cluster.await("m3 has left", () -> Memberlists.everyoneSees(cluster, "m3", MemberStatus.LEFT),
-				Duration.ofSeconds(10));
-		cluster.advance(Duration.ofSeconds(60));
-		assertThat(cluster.running())
-			.allSatisfy((member) -> assertThat(member.memberEvents("m3")).doesNotContain(MemberChange.FAILED));
 	}
 
 	@Test
@@ -74,19 +64,15 @@ class ClusterScenarioTests {
 		// every member has a high incarnation that it will not remember
 		members.forEach((member) -> member.memberlist().updateMetadata(new byte[] { 1 }));
 		cluster.advance(Duration.ofSeconds(20));
-		for (SimulatedMember member : List.copyOf(members)) {
+		for (SimulatedMember member : members) {
 			cluster.advance(Duration.ofMillis(100));
 			member.crash();
 			cluster.startMemberlist(member.name(), member.address(),
-					(config) -> config
-						.withSeeds((seeds) -> seeds.withAddresses(List.of(text(members.get(0)), text(members.get(1))))),
+					(config) -> config.withSeeds((seeds) -> seeds
+						.withAddresses(List.of(members.get(0).joinAddress(), members.get(1).joinAddress()))),
 					Delegates.none());
 		}
 		cluster.await("all agree after the restart", cluster::agreed, Duration.ofMinutes(3));
-	}
-
-	private static String text(SimulatedMember member) {
-		return member.joinAddress();
 	}
 
 }

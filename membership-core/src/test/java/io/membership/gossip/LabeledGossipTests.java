@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Labels where gossip is concerned; the header itself is tested with the wire format. */
-class LabelledGossipTests {
+class LabeledGossipTests {
 
 	private final SimulatedCluster cluster = Memberlists.cluster(81);
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Who is a member, who is leaving, and who is forgotten when, in virtual time. */
-class MembershipTests extends ClusterScenario {
+class MemberLifecycleTests extends ClusterScenario {
 
 	@Test
 	void anIntentToLeaveThatOvertakesItsMemberIsAppliedWhenItJoins() {
@@ -29,7 +29,7 @@ class MembershipTests extends ClusterScenario {
 		// gossip alone, without an intent to join
 		finish(late.cluster().memberlist().join(List.of(node(0).joinAddress())));
 		expect(() -> node(0).cluster().member("late").isPresent(), 5);
-		assertThat(node(0).stateOf("late")).isEqualTo(MemberStatus.LEAVING);
+		assertThat(node(0).statusOf("late")).isEqualTo(MemberStatus.LEAVING);
 		assertThat(node(0).view("late").orElseThrow().statusTime()).isEqualTo(50);
 		assertThat(node(1).cluster().metrics().count(ClusterMetrics.Counter.INTENTS)).isPositive();
 	}
@@ -41,7 +41,7 @@ class MembershipTests extends ClusterScenario {
 		SimulatedMember late = start("late", (config) -> config);
 		finish(late.cluster().memberlist().join(List.of(node(0).joinAddress())));
 		expect(() -> node(0).cluster().member("late").isPresent(), 5);
-		assertThat(node(0).stateOf("late")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(node(0).statusOf("late")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(node(0).view("late").orElseThrow().statusTime()).isEqualTo(50);
 	}
 
@@ -57,8 +57,8 @@ class MembershipTests extends ClusterScenario {
 			finish(late.cluster().memberlist().join(List.of(node(0).joinAddress())));
 		}
 		expect(() -> node(0).cluster().members().size() == 4, 5);
-		assertThat(node(0).stateOf("a")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(node(0).stateOf("b")).isEqualTo(MemberStatus.LEAVING);
+		assertThat(node(0).statusOf("a")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(node(0).statusOf("b")).isEqualTo(MemberStatus.LEAVING);
 	}
 
 	@Test
@@ -69,7 +69,7 @@ class MembershipTests extends ClusterScenario {
 		inject(node(0), new SerfMessage.Leave(known, "n1", false));
 		inject(node(0), new SerfMessage.Join(known, "n1"));
 		run(5);
-		assertThat(node(0).stateOf("n1")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(node(0).view("n1").orElseThrow().statusTime()).isEqualTo(known);
 		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS)).isEqualTo(intents);
 	}
@@ -80,10 +80,10 @@ class MembershipTests extends ClusterScenario {
 		assertThat(node(0).cluster().members()).noneMatch(ClusterMember::suspect);
 		this.simulation.node(node(2).address()).crash();
 		expect(() -> node(0).view("n2").orElseThrow().suspect(), 30);
-		assertThat(node(0).stateOf("n2")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(node(0).view("n2").orElseThrow()).hasToString("n2@" + node(2).address().getAddress().getHostAddress()
 				+ ":" + node(2).address().getPort() + "[alive, suspect]");
-		expect(() -> node(0).stateOf("n2") == MemberStatus.FAILED, 60);
+		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED, 60);
 		assertThat(node(0).view("n2").orElseThrow().suspect()).isFalse();
 	}
 
@@ -92,11 +92,11 @@ class MembershipTests extends ClusterScenario {
 		form(3);
 		isolate(node(1));
 		inject(node(0), new SerfMessage.Leave(100, "n1", false));
-		assertThat(node(0).stateOf("n1")).isEqualTo(MemberStatus.LEAVING);
+		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.LEAVING);
 		inject(node(0), new SerfMessage.Join(99, "n1"));
-		assertThat(node(0).stateOf("n1")).isEqualTo(MemberStatus.LEAVING);
+		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.LEAVING);
 		inject(node(0), new SerfMessage.Join(101, "n1"));
-		assertThat(node(0).stateOf("n1")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
 	}
 
 	@ParameterizedTest
@@ -110,11 +110,11 @@ class MembershipTests extends ClusterScenario {
 		run(seconds);
 		this.simulation.network().heal();
 		run(180);
-		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.stateOf("n2")).isEqualTo(MemberStatus.ALIVE));
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.statusOf("n2")).isEqualTo(MemberStatus.ALIVE));
 		node(2).crash();
 		run(60);
 		assertThat(List.of(node(0), node(1), node(3)))
-			.allSatisfy((node) -> assertThat(node.stateOf("n2")).isEqualTo(MemberStatus.FAILED));
+			.allSatisfy((node) -> assertThat(node.statusOf("n2")).isEqualTo(MemberStatus.FAILED));
 	}
 
 	@Test
@@ -127,14 +127,15 @@ class MembershipTests extends ClusterScenario {
 		run(1);
 		this.simulation.network().heal();
 		run(40);
-		assertThat(node(0).stateOf("n1")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
 	}
 
 	@Test
 	void twoLeavesInTheWrongOrderAreNotPassedOnForEver() {
 		form(3);
 		this.simulation.node(node(2).address()).crash();
-		expect(() -> node(0).stateOf("n2") == MemberStatus.FAILED && node(1).stateOf("n2") == MemberStatus.FAILED, 60);
+		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED && node(1).statusOf("n2") == MemberStatus.FAILED,
+				60);
 		long before = node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS);
 		inject(node(0), new SerfMessage.Leave(101, "n2", false));
 		inject(node(0), new SerfMessage.Leave(100, "n2", false));
@@ -142,7 +143,7 @@ class MembershipTests extends ClusterScenario {
 		run(60);
 		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS) - before).isEqualTo(1);
 		for (SimulatedMember node : List.of(node(0), node(1))) {
-			assertThat(node.stateOf("n2")).isEqualTo(MemberStatus.LEFT);
+			assertThat(node.statusOf("n2")).isEqualTo(MemberStatus.LEFT);
 			assertThat(node.changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.FAILED,
 					MemberChange.LEFT);
 			assertThat(node.cluster().metrics().value(ClusterMetrics.Gauge.INTENT_QUEUE)).isZero();
@@ -157,7 +158,7 @@ class MembershipTests extends ClusterScenario {
 		inject(node(0), new SerfMessage.Leave(1L << 40, "n1", false));
 		inject(node(0), new SerfMessage.Leave(-1, "n1", false));
 		assertThat(time(node(0))).isEqualTo(1001);
-		assertThat(node(0).stateOf("n1")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED)).isEqualTo(2);
 	}
 
@@ -176,7 +177,7 @@ class MembershipTests extends ClusterScenario {
 		leave(node(2));
 		finish(node(0).cluster().forceLeave("n2", false));
 		run(5);
-		assertThat(node(1).stateOf("n2")).isEqualTo(MemberStatus.LEFT);
+		assertThat(node(1).statusOf("n2")).isEqualTo(MemberStatus.LEFT);
 		finish(node(0).cluster().forceLeave("n2", true));
 		expect(() -> node(0).cluster().member("n2").isEmpty() && node(1).cluster().member("n2").isEmpty(), 5);
 		run(1);
@@ -189,7 +190,7 @@ class MembershipTests extends ClusterScenario {
 		// with direct broadcast, a member is leaving and gone in one packet
 		form(3, (config) -> config, (config) -> config.withGossip((gossip) -> gossip.withDirect(false)));
 		CompletableFuture<?> left = node(2).cluster().leave();
-		expect(() -> node(0).stateOf("n2") == MemberStatus.LEAVING, 5);
+		expect(() -> node(0).statusOf("n2") == MemberStatus.LEAVING, 5);
 		node(0).cluster().forceLeave("n2", true);
 		finish(left);
 		node(2).cluster().shutdown();
@@ -204,7 +205,7 @@ class MembershipTests extends ClusterScenario {
 		node(0).cluster().forceLeave("n2", true);
 		run(60);
 		assertThat(this.nodes).allSatisfy((node) -> {
-			assertThat(node.stateOf("n2")).isEqualTo(MemberStatus.ALIVE);
+			assertThat(node.statusOf("n2")).isEqualTo(MemberStatus.ALIVE);
 			assertThat(node.changesOf("n2")).containsExactly(MemberChange.JOINED);
 		});
 	}
@@ -213,7 +214,7 @@ class MembershipTests extends ClusterScenario {
 	void aMemberDoesNotForceItselfToLeave() {
 		form(2);
 		assertThat(failure(node(0).cluster().forceLeave("n0", false))).isInstanceOf(IllegalArgumentException.class);
-		assertThat(node(1).stateOf("n0")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(node(1).statusOf("n0")).isEqualTo(MemberStatus.ALIVE);
 	}
 
 	@Test
@@ -221,9 +222,9 @@ class MembershipTests extends ClusterScenario {
 		form(3);
 		InetSocketAddress address = node(2).address();
 		this.simulation.node(address).crash();
-		expect(() -> node(0).stateOf("n2") == MemberStatus.FAILED, 60);
+		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED, 60);
 		startAt("n2", address, (config) -> config);
-		expect(() -> node(0).stateOf("n2") == MemberStatus.ALIVE && node(1).stateOf("n2") == MemberStatus.ALIVE, 300);
+		expect(() -> node(0).statusOf("n2") == MemberStatus.ALIVE && node(1).statusOf("n2") == MemberStatus.ALIVE, 300);
 		run(1);
 		assertThat(node(0).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.FAILED,
 				MemberChange.JOINED);
@@ -234,10 +235,10 @@ class MembershipTests extends ClusterScenario {
 		form(3);
 		InetSocketAddress address = node(2).address();
 		this.simulation.node(address).crash();
-		expect(() -> node(0).stateOf("n2") == MemberStatus.FAILED, 60);
+		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED, 60);
 		SimulatedMember back = startAt("n2", address, (config) -> config);
 		finish(back.join(node(0)));
-		expect(() -> node(0).stateOf("n2") == MemberStatus.ALIVE, 30);
+		expect(() -> node(0).statusOf("n2") == MemberStatus.ALIVE, 30);
 		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.FLAPS)).isEqualTo(1);
 	}
 
@@ -248,7 +249,7 @@ class MembershipTests extends ClusterScenario {
 		leave(node(2));
 		SimulatedMember back = startAt("n2", address, (config) -> config.withTags(Map.of("role", "bar")));
 		finish(back.join(node(0)));
-		expect(() -> node(1).stateOf("n2") == MemberStatus.ALIVE && back.cluster().members().size() == 3, 30);
+		expect(() -> node(1).statusOf("n2") == MemberStatus.ALIVE && back.cluster().members().size() == 3, 30);
 		run(5);
 		assertThat(node(1).view("n2").orElseThrow().tags()).containsExactly(Map.entry("role", "bar"));
 		assertThat(node(1).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.LEFT,
@@ -263,10 +264,10 @@ class MembershipTests extends ClusterScenario {
 		for (int i = 0; i < 3; i++) {
 			SimulatedMember guest = startAt("guest", address, (config) -> config);
 			finish(guest.join(node(0)));
-			expect(() -> node(1).stateOf("guest") == MemberStatus.ALIVE, 30);
+			expect(() -> node(1).statusOf("guest") == MemberStatus.ALIVE, 30);
 			run(2);
 			leave(guest);
-			expect(() -> node(1).stateOf("guest") == MemberStatus.LEFT, 30);
+			expect(() -> node(1).statusOf("guest") == MemberStatus.LEFT, 30);
 		}
 		assertThat(node(0).changesOf("guest")).hasSize(6);
 		assertThat(node(1).changesOf("guest")).hasSize(6);
@@ -278,7 +279,7 @@ class MembershipTests extends ClusterScenario {
 			.withReconnectTimeout(Duration.ofHours(1))));
 		leave(node(2));
 		run(4 * 60);
-		assertThat(node(0).stateOf("n2")).isEqualTo(MemberStatus.LEFT);
+		assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.LEFT);
 		run(2 * 60);
 		assertThat(node(0).cluster().member("n2")).isEmpty();
 		assertThat(node(0).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.LEFT,
@@ -294,7 +295,7 @@ class MembershipTests extends ClusterScenario {
 		form(3, (config) -> config.withMembers((members) -> members.withReconnectTimeoutOverride(byTag))
 			.withTags(Map.of("forget-after", "PT5M")));
 		this.simulation.node(node(2).address()).crash();
-		expect(() -> node(0).stateOf("n2") == MemberStatus.FAILED, 60);
+		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED, 60);
 		ClusterMember failed = node(0).view("n2").orElseThrow();
 		assertThat(Duration.between(failed.since(), failed.reapAt())).isEqualTo(Duration.ofMinutes(5));
 		run(4 * 60);
@@ -310,7 +311,7 @@ class MembershipTests extends ClusterScenario {
 				throw new IllegalStateException("provoked");
 			})));
 		this.simulation.node(node(2).address()).crash();
-		expect(() -> node(0).stateOf("n2") == MemberStatus.FAILED, 60);
+		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED, 60);
 		run(6 * 60);
 		assertThat(node(0).cluster().member("n2")).isEmpty();
 	}
@@ -319,10 +320,11 @@ class MembershipTests extends ClusterScenario {
 	void whoIsForcedToLeaveIsForgottenByTheTimeAtWhichItFailed() {
 		form(3, (config) -> config.withMembers((members) -> members.withTombstoneTimeout(Duration.ofMinutes(10))));
 		this.simulation.node(node(2).address()).crash();
-		expect(() -> node(0).stateOf("n2") == MemberStatus.FAILED && node(1).stateOf("n2") == MemberStatus.FAILED, 60);
+		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED && node(1).statusOf("n2") == MemberStatus.FAILED,
+				60);
 		run(8 * 60);
 		finish(node(0).cluster().forceLeave("n2", false));
-		assertThat(node(0).stateOf("n2")).isEqualTo(MemberStatus.LEFT);
+		assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.LEFT);
 		run(3 * 60);
 		assertThat(node(0).cluster().member("n2")).isEmpty();
 	}
@@ -331,7 +333,7 @@ class MembershipTests extends ClusterScenario {
 	void afterTheShutdownNobodyIsForgottenAnyMore() {
 		form(3, (config) -> config.withMembers((members) -> members.withReconnectTimeout(Duration.ofMinutes(5))));
 		this.simulation.node(node(2).address()).crash();
-		expect(() -> node(0).stateOf("n2") == MemberStatus.FAILED, 60);
+		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED, 60);
 		node(0).cluster().shutdown();
 		run(10 * 60);
 		assertThat(node(0).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.FAILED);

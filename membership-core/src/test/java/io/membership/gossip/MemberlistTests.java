@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Members that come, change, talk and go, as the application sees them. */
-class MembershipTests {
+class MemberlistTests {
 
 	private final SimulatedCluster cluster = Memberlists.cluster(13);
 
@@ -33,7 +33,7 @@ class MembershipTests {
 		assertThat(metrics.userBroadcastQueueDepth()).isEqualTo(2);
 		assertThat(metrics.broadcastQueueDepth()).as("with the announcement of itself").isEqualTo(3);
 		assertThat(metrics.broadcastQueueBytes()).isGreaterThan(300);
-		this.cluster.simulation().node(a.address()).stickBlocking(Duration.ofSeconds(10));
+		a.faults().stickBlocking(Duration.ofSeconds(10));
 		new ScriptedPeer(this.cluster, "peer").tell(a, new Message.User(new byte[3]));
 		assertThat(metrics.listeners().depth()).isPositive();
 		this.cluster.advance(Duration.ofSeconds(11));

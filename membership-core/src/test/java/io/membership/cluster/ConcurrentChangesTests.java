@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What a reader sees of the members while many come and go at the same moment. */
-class ManyAtOnceTests extends ClusterScenario {
+class ConcurrentChangesTests extends ClusterScenario {
 
 	private static final int MEMBERS = 20;
 
@@ -61,7 +61,7 @@ class ManyAtOnceTests extends ClusterScenario {
 				assertThat(names).doesNotHaveDuplicates().isSorted().hasSizeLessThanOrEqualTo(MEMBERS + 6);
 				String own = node.cluster().config().memberlist().name();
 				assertThat(names).contains(own);
-				assertThat(node.stateOf(own)).isEqualTo(MemberStatus.ALIVE);
+				assertThat(node.statusOf(own)).isEqualTo(MemberStatus.ALIVE);
 				assertThat(counts(node).stream().mapToInt(Integer::intValue).sum()).isLessThanOrEqualTo(names.size());
 			}
 		}

@@ -1,0 +1,84 @@
+package io.membership.simulation.cluster;
+
+import java.time.Duration;
+import java.util.List;
+
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
+import io.membership.gossip.Broadcast;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/** Tests {@link SimulatedCluster} with the Serf and memberlist protocols. */
+class SimulatedClusterProtocolTests {
+
+	private static final Duration LIMIT = Duration.ofMinutes(3);
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void membersAgreeAfterEachFault(boolean memberlist) {
+		SimulatedCluster cluster = start(memberlist);
+		SimulatedMember observer = cluster.member(1);
+		cluster.member(2).crash();
+		cluster.member(3).stop();
+		cluster.awaitAgreement(LIMIT);
+		assertThat(observer.statusOf("member-2")).isEqualTo(MemberStatus.FAILED);
+		assertThat(observer.statusOf("member-3")).isEqualTo(MemberStatus.LEFT);
+		cluster.member(2).restart();
+		cluster.awaitAgreement(LIMIT);
+		cluster.partition(observer, cluster.member(2));
+		cluster.awaitAgreement(LIMIT);
+		assertThat(observer.alive()).containsExactly("member-1", "member-2");
+		cluster.heal();
+		cluster.awaitAgreement(LIMIT);
+		assertThat(observer.alive()).containsExactly("member-1", "member-2", "member-4");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void membersAgreeAfterARefutedSuspicion(boolean memberlist) {
+		SimulatedCluster cluster = start(memberlist);
+		SimulatedMember paused = cluster.member(4);
+		paused.faults().pause();
+		cluster.await(() -> cluster.member(1).statusOf("member-4") == MemberStatus.SUSPECT, LIMIT);
+		assertThat(cluster.agreed()).isFalse();
+		paused.faults().resume();
+		cluster.awaitAgreement(LIMIT);
+		assertThat(cluster.timeline()).contains("no longer suspects member-4");
+	}
+
+	@Test
+	void plainMembersRecordEventsAndMessages() {
+		SimulatedCluster cluster = start(true);
+		cluster.member(1).memberlist().broadcastDirect(Broadcast.unique(new byte[] { 7 }));
+		cluster.advance(Duration.ofSeconds(1));
+		assertThat(cluster.member(2).messages()).containsExactly(new byte[] { 7 });
+		assertThat(cluster.member(2).memberEvents("member-1")).containsExactly(MemberChange.JOINED);
+	}
+
+	@Test
+	void methodsOfTheOtherProtocolFail() {
+		assertThatIllegalStateException().isThrownBy(start(true).member(1)::userEvents)
+			.withMessageContaining("requires Serf");
+		assertThatIllegalStateException().isThrownBy(start(false).member(1)::messages)
+			.withMessageContaining("requires memberlist");
+	}
+
+	@Test
+	void aMemberThatIsShutDownDirectlyIsNoLongerRunning() {
+		SimulatedCluster cluster = start(true);
+		List<SimulatedMember> others = cluster.members().subList(0, 3);
+		cluster.await(cluster.member(4).memberlist().shutdown());
+		assertThat(cluster.running()).isEqualTo(others);
+	}
+
+	private static SimulatedCluster start(boolean memberlist) {
+		SimulatedCluster.Builder builder = SimulatedCluster.of(4);
+		return (memberlist ? builder.memberlist() : builder).start();
+	}
+
+}
