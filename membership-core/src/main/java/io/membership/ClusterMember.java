@@ -4,7 +4,6 @@ import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.Map;
 
-import io.membership.channel.ChannelMember;
 import io.membership.channel.StateChannel;
 import io.membership.cluster.AnnouncedTags;
 import io.membership.gossip.Member;
@@ -28,14 +27,15 @@ import org.jspecify.annotations.Nullable;
  * @param versions its protocol versions; the delegate ones are Serf's
  * @param reapAt when it will be reaped; {@code null} while it is present, and with
  * memberlist's protocol
- * @param channels whether it supports {@linkplain StateChannel channels}
+ * @param channels whether it supports {@linkplain StateChannel channels}; always
+ * {@code true} with memberlist's protocol, which does not announce it
  * @param channelsSince when its run began, in milliseconds by its own clock, if it has
  * opened a channel in it; otherwise 0
  * @since 0.1.0
  */
 public record ClusterMember(String name, InetSocketAddress address, Map<String, String> tags, MemberStatus status,
 		boolean suspect, Instant since, long statusTime, ProtocolVersions versions, @Nullable Instant reapAt,
-		boolean channels, long channelsSince) implements ChannelMember {
+		boolean channels, long channelsSince) {
 
 	/** Copies the tags, and makes the status and the suspicion agree. */
 	public ClusterMember {
@@ -75,7 +75,7 @@ public record ClusterMember(String name, InetSocketAddress address, Map<String, 
 	 */
 	public static ClusterMember of(Member member) {
 		return new ClusterMember(member.name(), member.address(), Map.of(), member.status(),
-				member.status() == MemberStatus.SUSPECT, member.since(), 0, member.versions(), null);
+				member.status() == MemberStatus.SUSPECT, member.since(), 0, member.versions(), null, true, 0);
 	}
 
 	/**
@@ -84,6 +84,7 @@ public record ClusterMember(String name, InetSocketAddress address, Map<String, 
 	 * @param member the member as the gossip layer knows it
 	 * @return this member, suspected or not; unchanged if either has left or failed
 	 */
+	@Internal
 	public ClusterMember seenAs(Member member) {
 		if (!this.status.isPresent() || !member.status().isPresent()) {
 			return this;
@@ -94,17 +95,26 @@ public record ClusterMember(String name, InetSocketAddress address, Map<String, 
 				this.channels, this.channelsSince);
 	}
 
-	@Override
+	/**
+	 * Returns whether the member belongs to the cluster.
+	 * @return {@code true} unless it has failed or left
+	 */
 	public boolean isPresent() {
 		return this.status.isPresent();
 	}
 
-	@Override
+	/**
+	 * Returns whether the member left, gracefully or removed by an operator.
+	 * @return whether its status is {@link MemberStatus#LEFT}
+	 */
 	public boolean hasLeft() {
 		return this.status == MemberStatus.LEFT;
 	}
 
-	@Override
+	/**
+	 * Returns whether the member failed and is not forgotten yet.
+	 * @return whether its status is {@link MemberStatus#FAILED}
+	 */
 	public boolean hasFailed() {
 		return this.status == MemberStatus.FAILED;
 	}

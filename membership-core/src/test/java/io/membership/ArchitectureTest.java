@@ -96,6 +96,22 @@ class ArchitectureTest {
 		rule.check(classes);
 	}
 
+	/**
+	 * The types that both protocols share may name the API of the layers; nothing else
+	 * may.
+	 */
+	@Test
+	void theRootPackageDependsOnNoLayer() {
+		noClasses().that()
+			.resideInAPackage("io.membership")
+			.and()
+			.doNotBelongToAnyOf(Membership.class, ClusterMember.class)
+			.should()
+			.dependOnClassesThat()
+			.resideInAPackage("io.membership.*..")
+			.check(classes);
+	}
+
 	@Test
 	void thePackagesAreFreeOfCycles() {
 		slices().matching("io.membership.(*)..").should().beFreeOfCycles().allowEmptyShould(true).check(classes);

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.membership.ClusterMember;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class CapableMembers {
 
-	private final Map<String, ChannelMember> members = new LinkedHashMap<>();
+	private final Map<String, ClusterMember> members = new LinkedHashMap<>();
 
 	/**
 	 * Adds a member or replaces its earlier state.
 	 * @return whether the member is new
 	 */
-	boolean put(ChannelMember member) {
+	boolean put(ClusterMember member) {
 		return this.members.put(member.name(), member) == null;
 	}
 
@@ -31,7 +32,7 @@ final class CapableMembers {
 		return this.members.remove(name) != null;
 	}
 
-	@Nullable ChannelMember get(String name) {
+	@Nullable ClusterMember get(String name) {
 		return this.members.get(name);
 	}
 
@@ -40,7 +41,7 @@ final class CapableMembers {
 	}
 
 	/** Returns a copy, in the order in which the members appeared. */
-	List<ChannelMember> all() {
+	List<ClusterMember> all() {
 		return new ArrayList<>(this.members.values());
 	}
 

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
+import io.membership.ClusterMember;
 import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.runtime.LimitedExecutor;
 import io.membership.runtime.NodeRuntime;
@@ -29,7 +30,7 @@ final class Channel implements StateChannel {
 	private static final long MAX_WAITING_BYTES = 64L * 1024 * 1024;
 
 	/** A large change to send reliably, and its remaining recipients. */
-	private record Parcel(byte[] encoded, Deque<ChannelMember> receivers) {
+	private record Parcel(byte[] encoded, Deque<ClusterMember> receivers) {
 	}
 
 	private final NodeRuntime runtime;
@@ -161,7 +162,7 @@ final class Channel implements StateChannel {
 		this.unsentBytes = 0;
 	}
 
-	void memberChanged(ChannelMember member, boolean known) {
+	void memberChanged(ClusterMember member, boolean known) {
 		call(0, () -> this.state.memberChanged(member, known));
 	}
 
@@ -271,7 +272,7 @@ final class Channel implements StateChannel {
 			if (parcel == null) {
 				return;
 			}
-			ChannelMember receiver = parcel.receivers().remove();
+			ClusterMember receiver = parcel.receivers().remove();
 			if (parcel.receivers().isEmpty()) {
 				this.parcels.remove();
 				this.unsentBytes -= parcel.encoded().length;
@@ -291,7 +292,7 @@ final class Channel implements StateChannel {
 	}
 
 	/** Sends a message reliably to one member. */
-	void send(ChannelMember to, byte[] encoded, Runnable sent, Consumer<Throwable> failed) {
+	void send(ClusterMember to, byte[] encoded, Runnable sent, Consumer<Throwable> failed) {
 		this.metrics.add(Counter.RELIABLE_BYTES_SENT, encoded.length);
 		this.network.send(to.address(), encoded, sent, failed);
 	}

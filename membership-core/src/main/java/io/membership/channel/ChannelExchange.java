@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
+import io.membership.ClusterMember;
 import io.membership.channel.ChannelMessage.Difference;
 import io.membership.channel.ChannelMessage.Digest;
 import io.membership.channel.ChannelMessage.Summary;
@@ -179,8 +180,8 @@ final class ChannelExchange {
 	}
 
 	private void begin() {
-		ChannelMember peer = nextAhead();
-		List<ChannelMember> members = this.members.all();
+		ClusterMember peer = nextAhead();
+		List<ClusterMember> members = this.members.all();
 		if (members.isEmpty() || this.channel.isClosed()) {
 			return;
 		}
@@ -188,10 +189,10 @@ final class ChannelExchange {
 	}
 
 	/** Takes the next member that is still present and discards the others. */
-	private @Nullable ChannelMember nextAhead() {
+	private @Nullable ClusterMember nextAhead() {
 		Iterator<String> names = this.ahead.iterator();
 		while (names.hasNext()) {
-			ChannelMember member = this.members.get(names.next());
+			ClusterMember member = this.members.get(names.next());
 			names.remove();
 			if (member != null) {
 				return member;
@@ -200,7 +201,7 @@ final class ChannelExchange {
 		return null;
 	}
 
-	private void begin(ChannelMember peer) {
+	private void begin(ClusterMember peer) {
 		long exchange = this.runtime.random().nextLong();
 		remember(this.begun, exchange, peer.name());
 		this.channel.metrics().increment(Counter.EXCHANGES);
@@ -208,7 +209,7 @@ final class ChannelExchange {
 	}
 
 	private void compare(Summary summary) {
-		ChannelMember peer = this.members.get(summary.sender());
+		ClusterMember peer = this.members.get(summary.sender());
 		if (peer == null) {
 			return;
 		}
@@ -221,7 +222,7 @@ final class ChannelExchange {
 	}
 
 	private void tellDifference(Digest remote) {
-		ChannelMember peer = this.members.get(remote.sender());
+		ClusterMember peer = this.members.get(remote.sender());
 		if (peer == null) {
 			return;
 		}
@@ -234,7 +235,7 @@ final class ChannelExchange {
 		if (!take(remote.last() ? this.begun : this.answered, remote.exchange(), remote.sender())) {
 			return;
 		}
-		ChannelMember peer = this.members.get(remote.sender());
+		ClusterMember peer = this.members.get(remote.sender());
 		Runnable then = () -> {
 			if (!remote.last() && peer != null) {
 				difference(remote.digest(), (digest, difference) -> {
@@ -270,7 +271,7 @@ final class ChannelExchange {
 		});
 	}
 
-	private void send(ChannelMember to, ChannelMessage message) {
+	private void send(ClusterMember to, ChannelMessage message) {
 		byte[] encoded = ChannelMessage.encode(message);
 		if (encoded.length > this.channel.config().maxStateBytes()) {
 			this.channel.refused();

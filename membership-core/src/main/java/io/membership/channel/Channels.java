@@ -1,13 +1,14 @@
 package io.membership.channel;
 
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
+import io.membership.ClusterMember;
 import io.membership.Internal;
 import io.membership.runtime.NodeRuntime;
 import io.membership.wire.WireException;
@@ -28,7 +29,7 @@ public final class Channels {
 
 	private final ChannelNetwork network;
 
-	private final Supplier<? extends Collection<? extends ChannelMember>> known;
+	private final Supplier<List<ClusterMember>> known;
 
 	private final ChannelSupport support;
 
@@ -45,8 +46,8 @@ public final class Channels {
 	/** Names of the open channels. Any thread. */
 	private final Set<String> names = ConcurrentHashMap.newKeySet();
 
-	public Channels(String self, NodeRuntime runtime, ChannelNetwork network,
-			Supplier<? extends Collection<? extends ChannelMember>> known, ChannelSupport support) {
+	public Channels(String self, NodeRuntime runtime, ChannelNetwork network, Supplier<List<ClusterMember>> known,
+			ChannelSupport support) {
 		this.self = self;
 		this.runtime = runtime;
 		this.network = network;
@@ -95,7 +96,7 @@ public final class Channels {
 		return !this.lanes.isEmpty();
 	}
 
-	private boolean isCapable(ChannelMember member) {
+	private boolean isCapable(ClusterMember member) {
 		return member.isPresent() && member.channels() && !member.name().equals(this.self);
 	}
 
@@ -118,7 +119,7 @@ public final class Channels {
 	 * Called for a member that is new or has changed.
 	 * @param member the member as it is now
 	 */
-	public void changed(ChannelMember member) {
+	public void changed(ClusterMember member) {
 		if (member.name().equals(this.self)) {
 			this.support.announce();
 		}
@@ -138,7 +139,7 @@ public final class Channels {
 	 * Called for a member that was forgotten.
 	 * @param member its last state
 	 */
-	public void forgotten(ChannelMember member) {
+	public void forgotten(ClusterMember member) {
 		disappeared(member.name());
 		this.open.values().forEach((channel) -> channel.memberChanged(member, false));
 	}

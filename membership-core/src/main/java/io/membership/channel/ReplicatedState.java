@@ -1,5 +1,6 @@
 package io.membership.channel;
 
+import io.membership.ClusterMember;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,7 +65,7 @@ public interface ReplicatedState {
 	 * @param member the member as it is now
 	 * @param known {@code false} if it has just been forgotten
 	 */
-	default void memberChanged(ChannelMember member, boolean known) {
+	default void memberChanged(ClusterMember member, boolean known) {
 	}
 
 }

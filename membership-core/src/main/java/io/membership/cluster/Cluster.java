@@ -12,6 +12,7 @@ import java.util.concurrent.TimeoutException;
 
 import io.membership.ClusterMember;
 import io.membership.ConfigException;
+import io.membership.Membership;
 import io.membership.Subscription;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
@@ -21,8 +22,6 @@ import io.membership.cluster.internal.node.DefaultCluster;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
-import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.NodeRuntime;
 import io.membership.runtime.TransportFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-public interface Cluster extends AutoCloseable {
+public interface Cluster extends Membership {
 
 	/**
 	 * Creates a member without starting it. A listener that {@linkplain #subscribe
@@ -77,6 +76,7 @@ public interface Cluster extends AutoCloseable {
 	 * @throws ConfigException if the snapshot file cannot be read
 	 * @throws IllegalStateException if it is running, or its shutdown has not completed
 	 */
+	@Override
 	void start() throws IOException;
 
 	/**
@@ -91,7 +91,7 @@ public interface Cluster extends AutoCloseable {
 	/**
 	 * Returns all known members, including left and failed ones that are still
 	 * remembered.
-	 * @return a snapshot, sorted by name
+	 * @return a snapshot, sorted by name; the same as {@link #allMembers()}
 	 */
 	List<ClusterMember> members();
 
@@ -168,13 +168,6 @@ public interface Cluster extends AutoCloseable {
 	 * {@link IllegalArgumentException} for this member itself
 	 */
 	CompletableFuture<@Nullable Void> forceLeave(String name, boolean prune);
-
-	/**
-	 * Removes a failed or left member immediately, on this member only.
-	 * @param name its name
-	 * @return whether a member was removed
-	 */
-	CompletableFuture<Boolean> forget(String name);
 
 	/**
 	 * Returns the network coordinate of a member: this member's own, or the latest one
@@ -257,23 +250,8 @@ public interface Cluster extends AutoCloseable {
 	 * without tags, or already has an open channel of that name
 	 * @throws ConfigException if there is no room for the tag
 	 */
+	@Override
 	StateChannel channel(StateChannelConfig settings, ReplicatedState state);
-
-	/**
-	 * Returns the event loop, the clock and the randomness of this member, for layers
-	 * built on it.
-	 * @return the runtime
-	 * @throws IllegalStateException if this member was not started
-	 */
-	NodeRuntime runtime();
-
-	/**
-	 * Returns the memory budget for data received from peers, for layers built on this
-	 * member. Each run has a new budget.
-	 * @return the budget, which {@link io.membership.gossip.LimitsConfig#memory()} sizes
-	 * @throws IllegalStateException if this member was not started
-	 */
-	MemoryBudget memory();
 
 	/**
 	 * Returns the counters and gauges of this member.
@@ -288,16 +266,11 @@ public interface Cluster extends AutoCloseable {
 	ClusterConfig config();
 
 	/**
-	 * Returns the underlying gossip layer.
-	 * @return the member of the gossip cluster
-	 */
-	Memberlist memberlist();
-
-	/**
 	 * Stops this member without announcing a leave. First writes pending changes to the
 	 * snapshot, which may take a quarter of a second. Idempotent.
 	 * @return completes when the sockets are closed
 	 */
+	@Override
 	CompletableFuture<Void> shutdown();
 
 	/**
@@ -306,9 +279,5 @@ public interface Cluster extends AutoCloseable {
 	 * @param action the action; must not block
 	 */
 	void whenShutDown(Runnable action);
-
-	/** Shuts the member down and waits up to 5 s until its sockets are closed. */
-	@Override
-	void close();
 
 }

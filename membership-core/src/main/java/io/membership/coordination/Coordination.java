@@ -10,9 +10,8 @@ import java.util.function.Consumer;
 
 import io.membership.ClusterMember;
 import io.membership.ConfigException;
+import io.membership.Membership;
 import io.membership.Subscription;
-import io.membership.cluster.Cluster;
-import io.membership.gossip.Memberlist;
 import io.membership.runtime.Mailbox;
 import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.Subscribers;
@@ -33,7 +32,7 @@ public final class Coordination {
 
 	private static final int WAITING_EVENTS = 1000;
 
-	private final Vantage vantage;
+	private final Membership membership;
 
 	private final QuorumConfig config;
 
@@ -50,35 +49,24 @@ public final class Coordination {
 
 	private volatile @Nullable Poller poller;
 
-	private Coordination(Vantage vantage, QuorumConfig config) {
+	private Coordination(Membership membership, QuorumConfig config) {
 		config.check();
-		this.vantage = vantage;
+		this.membership = membership;
 		this.config = config;
-		this.owners = new Owners(vantage, this.quorum, this.watched, Map.of());
+		this.owners = new Owners(membership, this.quorum, this.watched, Map.of());
 		this.subscribers = new Subscribers<>(Mailbox.Limits.of(WAITING_EVENTS), new LatestState(), new MailboxMetrics(),
-				(work) -> vantage.runtime().blocking().execute(work), () -> vantage.runtime().nanoTime());
+				(work) -> membership.runtime().blocking().execute(work), () -> membership.runtime().nanoTime());
 	}
 
 	/**
-	 * Creates the coordination for a member that speaks Serf's protocol.
-	 * @param cluster the member
+	 * Creates the coordination for a member.
+	 * @param membership the member
 	 * @param config when the member has a quorum
 	 * @return the coordination, to be {@linkplain #start() started}
 	 * @throws ConfigException if a setting is invalid
 	 */
-	public static Coordination of(Cluster cluster, QuorumConfig config) {
-		return new Coordination(new Vantage.OfCluster(cluster), config);
-	}
-
-	/**
-	 * Creates the coordination for a member that speaks memberlist's protocol.
-	 * @param memberlist the member
-	 * @param config when the member has a quorum
-	 * @return the coordination, to be {@linkplain #start() started}
-	 * @throws ConfigException if a setting is invalid
-	 */
-	public static Coordination of(Memberlist memberlist, QuorumConfig config) {
-		return new Coordination(new Vantage.OfMemberlist(memberlist), config);
+	public static Coordination of(Membership membership, QuorumConfig config) {
+		return new Coordination(membership, config);
 	}
 
 	/**
@@ -87,7 +75,7 @@ public final class Coordination {
 	 * @throws IllegalStateException if the member was not started
 	 */
 	public void start() {
-		Poller started = new Poller(this.vantage, this.config, this.watched, this.offered, this.subscribers::tell);
+		Poller started = new Poller(this.membership, this.config, this.watched, this.offered, this.subscribers::tell);
 		this.poller = started;
 		started.start();
 	}
@@ -129,9 +117,10 @@ public final class Coordination {
 
 	private boolean isFirst(String key) {
 		Poller current = this.poller;
-		List<ClusterMember> able = (current != null)
-				? this.vantage.members().stream().filter((member) -> current.isOffered(member.name(), key)).toList()
-				: List.of();
+		List<ClusterMember> able = (current != null) ? this.membership.allMembers()
+			.stream()
+			.filter((member) -> current.isOffered(member.name(), key))
+			.toList() : List.of();
 		return new OwnedKey(key, Map.of()).owners(able, 1).stream().anyMatch(this.owners::isSelf);
 	}
 

@@ -9,7 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-import io.membership.channel.ChannelMember;
+import io.membership.ClusterMember;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.runtime.NodeRuntime;
@@ -176,7 +176,7 @@ final class OwnerCandidates implements ReplicatedState {
 	}
 
 	@Override
-	public void memberChanged(ChannelMember member, boolean known) {
+	public void memberChanged(ClusterMember member, boolean known) {
 		if (member.name().equals(this.self)) {
 			return;
 		}

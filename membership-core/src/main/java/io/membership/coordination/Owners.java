@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import io.membership.ClusterMember;
+import io.membership.Membership;
 import io.membership.Subscription;
 
 /**
@@ -19,7 +20,7 @@ import io.membership.Subscription;
  */
 public final class Owners {
 
-	private final Vantage vantage;
+	private final Membership membership;
 
 	private final Quorum quorum;
 
@@ -27,8 +28,8 @@ public final class Owners {
 
 	private final Map<String, String> tags;
 
-	Owners(Vantage vantage, Quorum quorum, WatchedKeys watched, Map<String, String> tags) {
-		this.vantage = vantage;
+	Owners(Membership membership, Quorum quorum, WatchedKeys watched, Map<String, String> tags) {
+		this.membership = membership;
 		this.quorum = quorum;
 		this.watched = watched;
 		this.tags = tags;
@@ -40,7 +41,7 @@ public final class Owners {
 	 * @return a view limited to those members
 	 */
 	public Owners withTags(Map<String, String> required) {
-		return new Owners(this.vantage, this.quorum, this.watched, Map.copyOf(required));
+		return new Owners(this.membership, this.quorum, this.watched, Map.copyOf(required));
 	}
 
 	/**
@@ -63,7 +64,8 @@ public final class Owners {
 		if (count < 0) {
 			throw new IllegalArgumentException("The number of owners is " + count + "; use 0 or more");
 		}
-		return this.quorum.isPresent() ? new OwnedKey(key, this.tags).owners(this.vantage.members(), count) : List.of();
+		return this.quorum.isPresent() ? new OwnedKey(key, this.tags).owners(this.membership.allMembers(), count)
+				: List.of();
 	}
 
 	/**
@@ -83,7 +85,7 @@ public final class Owners {
 	 * @return the oldest member that is alive; empty if there is none with the tags
 	 */
 	public Optional<ClusterMember> oldest() {
-		return oldest(this.vantage.members(), this.tags);
+		return oldest(this.membership.allMembers(), this.tags);
 	}
 
 	/**
@@ -98,7 +100,7 @@ public final class Owners {
 	}
 
 	boolean isSelf(ClusterMember member) {
-		return member.name().equals(this.vantage.memberlist().config().name());
+		return member.name().equals(this.membership.name());
 	}
 
 	static Optional<ClusterMember> oldest(List<ClusterMember> members, Map<String, String> tags) {

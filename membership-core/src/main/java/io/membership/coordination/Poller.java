@@ -1,13 +1,16 @@
 package io.membership.coordination;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
 import io.membership.ClusterMember;
 import io.membership.ConfigException;
+import io.membership.Membership;
 import io.membership.channel.StateChannelConfig;
+import io.membership.cluster.Cluster;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.runtime.NodeRuntime;
@@ -35,7 +38,7 @@ final class Poller {
 
 	private static final Logger logger = LoggerFactory.getLogger(Poller.class);
 
-	private final Vantage vantage;
+	private final Membership membership;
 
 	private final NodeRuntime runtime;
 
@@ -65,20 +68,29 @@ final class Poller {
 
 	private volatile Look last;
 
-	Poller(Vantage vantage, QuorumConfig config, WatchedKeys watched, Set<String> offered,
+	Poller(Membership membership, QuorumConfig config, WatchedKeys watched, Set<String> offered,
 			Consumer<CoordinationEvent> listener) {
-		this.vantage = vantage;
-		this.runtime = vantage.runtime();
+		this.membership = membership;
+		this.runtime = membership.runtime();
 		this.listener = listener;
 		this.owners = new OwnerTracker(watched);
 		this.offered = offered;
-		this.ownerCandidates = new OwnerCandidates(vantage.memberlist().config().name(), this.runtime);
+		this.ownerCandidates = new OwnerCandidates(membership.name(), this.runtime);
 		this.begin = this.runtime.nanoTime();
-		this.missing = new MissingMembers(vantage.remembered(), this.runtime.wallClock(), vantage.listsFailed(),
-				config.window());
-		this.patienceNanos = patience(vantage.memberlist().config());
+		this.missing = new MissingMembers((membership instanceof Cluster cluster) ? cluster.remembered() : Set.of(),
+				this.runtime.wallClock(), failedRetention(membership), config.window());
+		this.patienceNanos = patience(membership.memberlist().config());
 		this.quorum = new QuorumTracker(config, this.patienceNanos);
 		this.last = new Look(this.begin, QuorumStatus.UNKNOWN);
+	}
+
+	/** Returns how long a member is still listed after it has failed. */
+	private static Duration failedRetention(Membership membership) {
+		if (membership instanceof Cluster cluster) {
+			return cluster.config().members().reconnectTimeout();
+		}
+		MemberlistConfig config = membership.memberlist().config();
+		return Collections.max(List.of(config.members().deadMemberRetention(), config.gossip().toTheDeadTime()));
 	}
 
 	/**
@@ -100,7 +112,7 @@ final class Poller {
 	QuorumStatus status() {
 		Look seen = this.last;
 		boolean trusted = seen.quorum().state() != QuorumState.PRESENT
-				|| (this.runtime.nanoTime() - seen.at() <= this.patienceNanos && this.vantage.takesPart());
+				|| (this.runtime.nanoTime() - seen.at() <= this.patienceNanos && this.membership.isActive());
 		return trusted ? seen.quorum() : seen.quorum().with(QuorumState.LOST);
 	}
 
@@ -112,7 +124,7 @@ final class Poller {
 	private void look() {
 		this.runtime.schedule(Coordination.INTERVAL.toNanos(), this::look);
 		long now = this.runtime.nanoTime();
-		List<ClusterMember> members = this.vantage.members();
+		List<ClusterMember> members = this.membership.allMembers();
 		QuorumStatus before = this.last.quorum();
 		QuorumStatus status = this.quorum.look(now, sight(members));
 		this.last = new Look(now, status);
@@ -137,13 +149,13 @@ final class Poller {
 		try {
 			if (!this.ownerCandidates.isOpen()) {
 				this.ownerCandidates.channel(
-						this.vantage.channel(StateChannelConfig.of(CHANNEL).withEventLoop(), this.ownerCandidates));
+						this.membership.channel(StateChannelConfig.of(CHANNEL).withEventLoop(), this.ownerCandidates));
 			}
 			// the channel opens in a separate task
 			this.runtime.execute(() -> this.ownerCandidates.offer(this.offered));
 		}
 		catch (IllegalStateException | ConfigException ex) {
-			if (!this.refused && this.vantage.takesPart()) {
+			if (!this.refused && this.membership.isActive()) {
 				this.refused = true;
 				logger.atWarn()
 					.addKeyValue("reason", ex.getMessage())
@@ -168,7 +180,7 @@ final class Poller {
 
 	/** A member that leaves, and one that has just started, have nothing to report. */
 	private void log(QuorumState before, QuorumStatus status) {
-		if (status.state() == QuorumState.LOST && this.vantage.takesPart()) {
+		if (status.state() == QuorumState.LOST && this.membership.isActive()) {
 			logger.atWarn()
 				.addKeyValue("answering", status.answering())
 				.addKeyValue("required", status.required())
@@ -190,11 +202,11 @@ final class Poller {
 			expected += member.hasLeft() ? 0 : 1;
 		}
 		this.met |= answering > 1;
-		Memberlist memberlist = this.vantage.memberlist();
+		Memberlist memberlist = this.membership.memberlist();
 		boolean formed = this.met || (expected <= 1 && memberlist.config().seeds().isEmpty());
 		int worst = memberlist.config().probe().awarenessMaxMultiplier() - 1;
 		boolean doubts = expected > 1 && worst > 0 && memberlist.healthScore() >= worst;
-		return new QuorumTracker.Sight(answering, expected, formed, this.vantage.takesPart(), doubts);
+		return new QuorumTracker.Sight(answering, expected, formed, this.membership.isActive(), doubts);
 	}
 
 }

@@ -12,14 +12,13 @@ import java.util.function.Consumer;
 import io.membership.ConfigException;
 import io.membership.Keyring;
 import io.membership.MemberStatus;
+import io.membership.Membership;
 import io.membership.Subscription;
 import io.membership.channel.MemberChannelMetrics;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.gossip.internal.node.DefaultMemberlist;
-import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.NodeRuntime;
 import io.membership.runtime.TransportFactory;
 
 /**
@@ -38,7 +37,7 @@ import io.membership.runtime.TransportFactory;
  *
  * @since 0.1.0
  */
-public interface Memberlist extends AutoCloseable {
+public interface Memberlist extends Membership {
 
 	/**
 	 * Creates a member that is not started yet.
@@ -58,6 +57,7 @@ public interface Memberlist extends AutoCloseable {
 	 * @throws IOException if the address or port cannot be bound
 	 * @throws IllegalStateException if it is running, or its shutdown has not completed
 	 */
+	@Override
 	void start() throws IOException;
 
 	/**
@@ -83,13 +83,6 @@ public interface Memberlist extends AutoCloseable {
 	 * @return an immutable list in no particular order
 	 */
 	List<Member> members();
-
-	/**
-	 * Returns all known members, including failed and left ones that are still
-	 * remembered.
-	 * @return an immutable list in no particular order
-	 */
-	List<Member> allMembers();
 
 	/**
 	 * Counts the known members by status. Takes constant time.
@@ -142,22 +135,11 @@ public interface Memberlist extends AutoCloseable {
 	CompletableFuture<Void> leave(Duration timeout);
 
 	/**
-	 * Stops without notifying peers. Unless this member has left first, they will mark it
-	 * as failed. Idempotent.
-	 * @return completes when the sockets are closed
-	 */
-	CompletableFuture<Void> shutdown();
-
-	/**
 	 * Registers an action to run whenever this member shuts itself down because its event
 	 * loop has died or run out of memory, or an error has closed one of its sockets.
 	 * @param action receives the cause; must not block
 	 */
 	void whenFailed(Consumer<Throwable> action);
-
-	/** Shuts the member down and waits up to 5 s until its sockets are closed. */
-	@Override
-	void close();
 
 	/**
 	 * Pings a member once by UDP.
@@ -295,6 +277,7 @@ public interface Memberlist extends AutoCloseable {
 	 * @throws IllegalStateException if this member is not running, has an open channel of
 	 * that name, or speaks Serf's protocol, for which the cluster opens channels
 	 */
+	@Override
 	StateChannel channel(StateChannelConfig settings, ReplicatedState state);
 
 	/**
@@ -302,14 +285,6 @@ public interface Memberlist extends AutoCloseable {
 	 * @return the live metrics
 	 */
 	MemberChannelMetrics channelMetrics();
-
-	/**
-	 * Removes a failed or left member immediately, and stops trying to reach it.
-	 * @param name its name
-	 * @return {@code true} if it was removed; {@code false} if it is unknown or still
-	 * present
-	 */
-	CompletableFuture<Boolean> forget(String name);
 
 	/**
 	 * Sets the payload of the acks with which this member answers direct pings.
@@ -358,21 +333,5 @@ public interface Memberlist extends AutoCloseable {
 	 * @return the configuration
 	 */
 	MemberlistConfig config();
-
-	/**
-	 * Returns the event loop, the clock and the randomness of this member, for layers
-	 * built on it.
-	 * @return the runtime
-	 * @throws IllegalStateException if this member was not started
-	 */
-	NodeRuntime runtime();
-
-	/**
-	 * Returns the memory budget for data received from peers, for layers built on this
-	 * member. Each run has a new budget.
-	 * @return the budget, which {@link LimitsConfig#memory()} sizes
-	 * @throws IllegalStateException if this member was not started
-	 */
-	MemoryBudget memory();
 
 }

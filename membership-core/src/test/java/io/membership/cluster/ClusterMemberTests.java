@@ -39,7 +39,7 @@ class ClusterMemberTests {
 	@CsvSource({ "ALIVE, ALIVE, false", "SUSPECT, ALIVE, true", "FAILED, FAILED, false", "LEFT, LEFT, false" })
 	void aMemberOfMemberlistsProtocolIsDescribedWithoutTags(MemberStatus status, MemberStatus state, boolean suspect) {
 		assertThat(ClusterMember.of(gossip(status)))
-			.isEqualTo(new ClusterMember("a", ADDRESS, Map.of(), state, suspect, LATER, 0, VERSIONS, null));
+			.isEqualTo(new ClusterMember("a", ADDRESS, Map.of(), state, suspect, LATER, 0, VERSIONS, null, true, 0));
 	}
 
 	@ParameterizedTest

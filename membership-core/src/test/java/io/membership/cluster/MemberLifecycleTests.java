@@ -75,12 +75,12 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void aMemberThatIsSuspectedIsAliveAndSaysSoUntilItHasFailed() {
+	void aSuspectedMemberIsShownAsSuchUntilItHasFailed() {
 		form(3);
 		assertThat(node(0).cluster().members()).noneMatch(ClusterMember::suspect);
 		this.simulation.node(node(2).address()).crash();
 		expect(() -> node(0).view("n2").orElseThrow().suspect(), 30);
-		assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.SUSPECT);
 		assertThat(node(0).view("n2").orElseThrow()).hasToString("n2@" + node(2).address().getAddress().getHostAddress()
 				+ ":" + node(2).address().getPort() + "[alive, suspect]");
 		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED, 60);

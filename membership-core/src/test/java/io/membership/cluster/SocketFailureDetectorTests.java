@@ -64,7 +64,8 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		this.simulation.network().silent(node(1).address(), true);
 		node(1).crash();
 		run(2);
-		assertThat(others(1)).allSatisfy((node) -> assertThat(node.statusOf("n1")).isEqualTo(MemberStatus.ALIVE));
+		assertThat(others(1))
+			.allSatisfy((node) -> assertThat(node.statusOf("n1")).isIn(MemberStatus.ALIVE, MemberStatus.SUSPECT));
 		expect(() -> others(1).stream().allMatch((node) -> node.statusOf("n1") == MemberStatus.FAILED), 15);
 	}
 

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-import io.membership.channel.ChannelMember;
+import io.membership.ClusterMember;
 import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
@@ -137,7 +137,7 @@ class ChannelTests {
 		}
 
 		@Override
-		public void memberChanged(ChannelMember member, boolean known) {
+		public void memberChanged(ClusterMember member, boolean known) {
 			this.changes.add(member.name() + " "
 					+ (!known ? "forgotten" : member.hasFailed() ? "failed" : member.hasLeft() ? "left" : "present"));
 		}

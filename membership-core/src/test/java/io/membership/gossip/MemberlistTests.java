@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -65,7 +66,7 @@ class MemberlistTests {
 				Duration.ofSeconds(60));
 		assertThat(members.get(0).memberlist().members()).extracting(Member::name)
 			.containsExactlyInAnyOrder("m0", "m1");
-		assertThat(members.get(0).memberlist().allMembers()).extracting(Member::name)
+		assertThat(members.get(0).memberlist().allMembers()).extracting(ClusterMember::name)
 			.containsExactlyInAnyOrder("m0", "m1", "m2", "m3");
 		assertThat(members.get(0).memberlist().count(MemberStatus.FAILED)).isEqualTo(1);
 		assertThat(members.get(0).memberlist().count(MemberStatus.LEFT)).isEqualTo(1);

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.gossip.Broadcast;
@@ -78,7 +79,7 @@ final class JavaPeer implements Peer, EventDelegate, UserDelegate, ConflictDeleg
 		return this.memberlist.allMembers()
 			.stream()
 			.filter((member) -> member.status() == MemberStatus.ALIVE)
-			.map(Member::name)
+			.map(ClusterMember::name)
 			.sorted()
 			.toList();
 	}

@@ -32,7 +32,7 @@ public record LocalNodes(List<LocalNode> all) implements AopInfrastructureBean {
 	 * @return the local member as a collection
 	 */
 	public static LocalNodes of(Memberlist memberlist) {
-		return new LocalNodes(List.of(new LocalNode.OfMemberlist(memberlist)));
+		return new LocalNodes(List.of(new LocalNode(memberlist)));
 	}
 
 	/**
@@ -54,7 +54,7 @@ public record LocalNodes(List<LocalNode> all) implements AopInfrastructureBean {
 		return new LocalNodes(clusters.all()
 			.entrySet()
 			.stream()
-			.<LocalNode>map((entry) -> new LocalNode.OfCluster(entry.getKey(), entry.getValue(),
+			.<LocalNode>map((entry) -> new LocalNode(entry.getKey(), entry.getValue(),
 					Coordination.of(entry.getValue(), quorum.apply(entry.getKey()))))
 			.toList());
 	}

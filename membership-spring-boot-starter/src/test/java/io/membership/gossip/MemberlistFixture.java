@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.Subscription;
@@ -66,7 +68,9 @@ public final class MemberlistFixture {
 		given(memberlist.isEncrypted()).willReturn(config.isEncrypted());
 		given(memberlist.metrics()).willReturn(metrics);
 		given(memberlist.channelMetrics()).willReturn(new MemberChannelMetrics());
-		given(memberlist.allMembers()).willReturn(all);
+		given(memberlist.memberlist()).willReturn(memberlist);
+		given(memberlist.allMembers())
+			.willReturn(all.stream().map(ClusterMember::of).sorted(Comparator.comparing(ClusterMember::name)).toList());
 		given(memberlist.members()).willReturn(all.stream().filter((member) -> member.status().isPresent()).toList());
 		given(memberlist.localMember()).willReturn(members[0]);
 		Map<String, Member> byName = all.stream().collect(Collectors.toMap(Member::name, Function.identity()));

@@ -97,7 +97,8 @@ class MembershipLog {
 
 	/** Returns the members by status, for example {@code alive: a, b; failed: c}. */
 	private String overview() {
-		Map<String, List<String>> names = this.node.members()
+		Map<String, List<String>> names = this.node.membership()
+			.allMembers()
 			.stream()
 			.collect(Collectors.groupingBy(MembershipLog::status,
 					Collectors.mapping((member) -> SafeText.of(member.name()), Collectors.toList())));

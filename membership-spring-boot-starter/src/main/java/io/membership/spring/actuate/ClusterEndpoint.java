@@ -71,7 +71,8 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 		}
 		Set<String> statuses = StatusFilter.parse(status, STATUSES);
 		return ClusterDescriptor.of(node,
-				node.members()
+				node.membership()
+					.allMembers()
 					.stream()
 					.filter((member) -> statuses.contains(member.status().serfName())
 							|| (member.suspect() && statuses.contains(SUSPECT)))
@@ -112,7 +113,7 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 			return new ForgetDescriptor(Outcome.UNKNOWN, "There is no member with this name.");
 		}
 		if (!member.get().status().isPresent()
-				&& Waiting.of(node.forget(member.get().name()), "The member could not be forgotten")) {
+				&& Waiting.of(node.membership().forget(member.get().name()), "The member could not be forgotten")) {
 			return new ForgetDescriptor(Outcome.FORGOTTEN, "The member was forgotten.");
 		}
 		// looked up again, because it may have returned or been removed in the meantime

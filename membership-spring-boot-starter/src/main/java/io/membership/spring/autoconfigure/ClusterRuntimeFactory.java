@@ -123,15 +123,15 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 		if (this.beans.containsBean("membershipCluster")) {
 			refuseOccupiedDelegates();
 			Cluster cluster = createCluster(Clusters.PRIMARY, clusterConfig(), this.observers.orderedStream().toList());
-			return new LocalNode.OfCluster(Clusters.PRIMARY, cluster, Coordination.of(cluster, quorum));
+			return new LocalNode(Clusters.PRIMARY, cluster, Coordination.of(cluster, quorum));
 		}
 		if (this.beans.containsBean("membershipClusters")) {
 			Cluster cluster = this.beans.getBean(Cluster.class);
-			return new LocalNode.OfCluster(Clusters.PRIMARY, cluster, Coordination.of(cluster, quorum));
+			return new LocalNode(Clusters.PRIMARY, cluster, Coordination.of(cluster, quorum));
 		}
 		Memberlist memberlist = ClusterBeans.applicationBeanOr(this.beans, "membershipMemberlist", Memberlist.class,
 				this::createMemberlist);
-		return new LocalNode.OfMemberlist(memberlist, Coordination.of(memberlist, quorum));
+		return new LocalNode(Clusters.PRIMARY, memberlist, Coordination.of(memberlist, quorum));
 	}
 
 	ClusterRuntime additional(String name) {
@@ -150,7 +150,7 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 					new ClusterConfigMapper(from).map(customize(name, withSeedsAndTls(name, gossip, from, List.of()))));
 			Cluster cluster = createCluster(name, config,
 					ClusterBeans.ofAdditional(this.beans, GossipObserver.class, name));
-			return runtime(new LocalNode.OfCluster(name, cluster, Coordination.of(cluster, quorum(from))), from);
+			return runtime(new LocalNode(name, cluster, Coordination.of(cluster, quorum(from))), from);
 		});
 	}
 

@@ -108,7 +108,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		if (this.node.memberlist().config().seeds().provider() instanceof JoinDiscovery discovery) {
 			discovery.close();
 		}
-		return Futures.within(this.node.shutdown(), SHUTDOWN_LIMIT);
+		return Futures.within(this.node.membership().shutdown(), SHUTDOWN_LIMIT);
 	}
 
 	@Override

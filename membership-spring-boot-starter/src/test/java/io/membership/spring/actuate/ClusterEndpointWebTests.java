@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 import com.jayway.jsonpath.JsonPath;
+import io.membership.ClusterMember;
 import io.membership.Keyring;
 import io.membership.MemberStatus;
 import io.membership.gossip.Member;
@@ -116,7 +117,7 @@ class ClusterEndpointWebTests {
 	@Test
 	void aMemberOfAnyNameIsFound() throws Exception {
 		start(EXPOSED);
-		for (Member member : this.memberlist.allMembers()) {
+		for (ClusterMember member : this.memberlist.allMembers()) {
 			HttpResponse<String> response = get("/actuator/cluster/" + encode(member.name()));
 			assertThat(response.statusCode()).as(member.name()).isEqualTo(200);
 			assertThat(JsonPath.<String>read(response.body(), "$.name")).isEqualTo(member.name());

@@ -90,7 +90,8 @@ class MembershipEventPublisherTests {
 		}
 		delivered(MemberChange.values().length);
 		assertThat(this.received).hasExactlyElementsOfTypes(MemberJoinedEvent.class, MemberUpdatedEvent.class,
-				MemberLeftEvent.class, MemberFailedEvent.class, MemberSuspectedEvent.class, MemberRecoveredEvent.class);
+				MemberSuspectedEvent.class, MemberRecoveredEvent.class, MemberLeftEvent.class, MemberFailedEvent.class,
+				MemberReapedEvent.class);
 		assertThat(this.received).allSatisfy((event) -> {
 			assertThat(event).isInstanceOf(MembershipEvent.class);
 			assertThat(((MembershipEvent) event).getMember()).isEqualTo(ClusterMember.of(this.member));
@@ -101,8 +102,9 @@ class MembershipEventPublisherTests {
 
 	@Test
 	void anEventIsSafeToLog() {
-		assertThat(new MemberJoinedEvent(new LocalNode.OfMemberlist(this.memberlist), ClusterMember.of(this.member))
-			.toString()).startsWith("MemberJoinedEvent[").doesNotContain("\n");
+		assertThat(new MemberJoinedEvent(new LocalNode(this.memberlist), ClusterMember.of(this.member)).toString())
+			.startsWith("MemberJoinedEvent[")
+			.doesNotContain("\n");
 		assertThat(new UserMessageEvent(this.memberlist, "\nforged".getBytes(StandardCharsets.UTF_8)))
 			.hasToString("UserMessageEvent[7 bytes]");
 	}
@@ -201,8 +203,7 @@ class MembershipEventPublisherTests {
 			}
 			return mock(Subscription.class);
 		});
-		new MembershipEventPublisher(this.context,
-				() -> new LocalNodes(List.of(new LocalNode.OfCluster("primary", cluster))))
+		new MembershipEventPublisher(this.context, () -> new LocalNodes(List.of(new LocalNode(cluster))))
 			.afterSingletonsInstantiated();
 		this.context.addApplicationListener((ApplicationListener<MembershipEvent>) (event) -> {
 			throw new IllegalStateException("of the application");

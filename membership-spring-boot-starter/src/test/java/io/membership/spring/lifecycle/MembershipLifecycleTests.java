@@ -44,8 +44,7 @@ class MembershipLifecycleTests {
 	void theTransportStartsBeforeAndStopsAfterTheWebServer() {
 		assertThat(MembershipTransportLifecycle.PHASE)
 			.isLessThan(WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE)
-			.isEqualTo(new MembershipTransportLifecycle(new LocalNode.OfMemberlist(this.memberlist), Duration.ZERO, 2,
-					false)
+			.isEqualTo(new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false)
 				.getPhase());
 	}
 
@@ -53,19 +52,15 @@ class MembershipLifecycleTests {
 	void theLeaveIsAnnouncedBeforeAnythingStops() {
 		assertThat(MembershipLeaveLifecycle.PHASE).isGreaterThan(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE)
 			.isEqualTo(SmartLifecycle.DEFAULT_PHASE)
-			.isEqualTo(new MembershipLeaveLifecycle(new LocalNode.OfMemberlist(this.memberlist), Duration.ZERO)
-				.getPhase());
+			.isEqualTo(new MembershipLeaveLifecycle(new LocalNode(this.memberlist), Duration.ZERO).getPhase());
 	}
 
 	@Test
 	void aPausedTestContextStaysInTheCluster() {
 		assertThat(
-				new MembershipTransportLifecycle(new LocalNode.OfMemberlist(this.memberlist), Duration.ZERO, 2, false)
-					.isPauseable())
+				new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false).isPauseable())
 			.isFalse();
-		assertThat(
-				new MembershipLeaveLifecycle(new LocalNode.OfMemberlist(this.memberlist), Duration.ZERO).isPauseable())
-			.isFalse();
+		assertThat(new MembershipLeaveLifecycle(new LocalNode(this.memberlist), Duration.ZERO).isPauseable()).isFalse();
 	}
 
 	@Test
@@ -73,8 +68,7 @@ class MembershipLifecycleTests {
 		CompletableFuture<Void> left = new CompletableFuture<>();
 		given(this.memberlist.leave(Duration.ofSeconds(5))).willReturn(left);
 		CountDownLatch called = new CountDownLatch(1);
-		new MembershipLeaveLifecycle(new LocalNode.OfMemberlist(this.memberlist), Duration.ofSeconds(5))
-			.stop(called::countDown);
+		new MembershipLeaveLifecycle(new LocalNode(this.memberlist), Duration.ofSeconds(5)).stop(called::countDown);
 		assertThat(called.getCount()).isOne();
 		left.complete(null);
 		open(called, "the callback");
@@ -85,7 +79,7 @@ class MembershipLifecycleTests {
 		given(this.memberlist.leave(any())).willReturn(new CompletableFuture<>());
 		AtomicInteger calls = new AtomicInteger();
 		CountDownLatch called = new CountDownLatch(1);
-		new MembershipLeaveLifecycle(new LocalNode.OfMemberlist(this.memberlist), Duration.ofMillis(10)).stop(() -> {
+		new MembershipLeaveLifecycle(new LocalNode(this.memberlist), Duration.ofMillis(10)).stop(() -> {
 			calls.incrementAndGet();
 			called.countDown();
 		});
@@ -97,17 +91,17 @@ class MembershipLifecycleTests {
 	@Test
 	void theLeaveCallsBackWhenItFails() {
 		given(this.memberlist.leave(any())).willReturn(CompletableFuture.failedFuture(new TimeoutException()));
-		new MembershipLeaveLifecycle(new LocalNode.OfMemberlist(this.memberlist), Duration.ofSeconds(5)).stop();
+		new MembershipLeaveLifecycle(new LocalNode(this.memberlist), Duration.ofSeconds(5)).stop();
 		given(this.memberlist.leave(any())).willThrow(new IllegalStateException("not started"));
-		new MembershipLeaveLifecycle(new LocalNode.OfMemberlist(this.memberlist), Duration.ofSeconds(5)).stop();
+		new MembershipLeaveLifecycle(new LocalNode(this.memberlist), Duration.ofSeconds(5)).stop();
 	}
 
 	@Test
 	void theTransportCallsBackWhenTheShutdownFails(CapturedOutput output) {
 		given(this.memberlist.shutdown()).willReturn(CompletableFuture.failedFuture(new IOException("broken")));
-		new MembershipTransportLifecycle(new LocalNode.OfMemberlist(this.memberlist), Duration.ZERO, 2, false).stop();
+		new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false).stop();
 		given(this.memberlist.shutdown()).willThrow(new IllegalStateException("broken"));
-		new MembershipTransportLifecycle(new LocalNode.OfMemberlist(this.memberlist), Duration.ZERO, 2, false).stop();
+		new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false).stop();
 		assertThat(output).contains("did not shut down cleanly");
 	}
 
@@ -115,8 +109,8 @@ class MembershipLifecycleTests {
 	void aPortThatIsInUseIsAnErrorThatNamesIt() throws IOException {
 		willThrow(new BindException("Address already in use")).given(this.memberlist).start();
 		assertThatExceptionOfType(MembershipStartException.class)
-			.isThrownBy(new MembershipTransportLifecycle(new LocalNode.OfMemberlist(this.memberlist), Duration.ZERO, 2,
-					false)::start)
+			.isThrownBy(
+					new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false)::start)
 			.withMessageContaining(":7946: ")
 			.withMessageContaining("Address already in use")
 			.satisfies((ex) -> {
@@ -130,7 +124,7 @@ class MembershipLifecycleTests {
 		Memberlist joining = memberlist(
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withAddresses(List.of("seed"))));
 		given(joining.count(MemberStatus.ALIVE)).willReturn(1, 1, 2);
-		new MembershipTransportLifecycle(new LocalNode.OfMemberlist(joining), Duration.ofMinutes(2), 2, false).start();
+		new MembershipTransportLifecycle(new LocalNode(joining), Duration.ofMinutes(2), 2, false).start();
 		verify(joining).start();
 		assertThat(joining.count(MemberStatus.ALIVE)).isEqualTo(2);
 	}
@@ -139,7 +133,7 @@ class MembershipLifecycleTests {
 	void theStartGoesOnAloneWhenNobodyIsReachedInTime(CapturedOutput output) {
 		Memberlist joining = memberlist(
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withAddresses(List.of("seed\nforged"))));
-		new MembershipTransportLifecycle(new LocalNode.OfMemberlist(joining), Duration.ofMillis(30), 2, false).start();
+		new MembershipTransportLifecycle(new LocalNode(joining), Duration.ofMillis(30), 2, false).start();
 		assertThat(output).contains("continuing alone").doesNotContain("\nforged");
 	}
 
@@ -147,7 +141,7 @@ class MembershipLifecycleTests {
 	void aMemberThatOnlyAProviderLeadsToOthersWaitsToo(CapturedOutput output) {
 		Memberlist joining = memberlist(
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withProvider(() -> List.of("seed"))));
-		new MembershipTransportLifecycle(new LocalNode.OfMemberlist(joining), Duration.ofMillis(30), 2, false).start();
+		new MembershipTransportLifecycle(new LocalNode(joining), Duration.ofMillis(30), 2, false).start();
 		assertThat(output).contains("continuing alone");
 	}
 
@@ -161,7 +155,7 @@ class MembershipLifecycleTests {
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withProvider(discovery)));
 		given(joining.count(MemberStatus.ALIVE)).willAnswer((call) -> announced.get() ? 2 : 1);
 		given(joining.shutdown()).willReturn(CompletableFuture.completedFuture(null));
-		MembershipTransportLifecycle lifecycle = new MembershipTransportLifecycle(new LocalNode.OfMemberlist(joining),
+		MembershipTransportLifecycle lifecycle = new MembershipTransportLifecycle(new LocalNode(joining),
 				Duration.ofDays(1), 2, true);
 		lifecycle.start();
 		assertThat(joining.count(MemberStatus.ALIVE)).isEqualTo(2);
@@ -171,8 +165,7 @@ class MembershipLifecycleTests {
 
 	@Test
 	void aMemberWithoutSeedsDoesNotWait(CapturedOutput output) {
-		new MembershipTransportLifecycle(new LocalNode.OfMemberlist(this.memberlist), Duration.ofDays(1), 2, false)
-			.start();
+		new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ofDays(1), 2, false).start();
 		assertThat(output).doesNotContain("continuing alone");
 	}
 

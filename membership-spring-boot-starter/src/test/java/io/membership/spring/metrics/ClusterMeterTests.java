@@ -129,7 +129,7 @@ class ClusterMeterTests {
 
 	private static <R extends MeterRegistry> R bindGossip(R registry) {
 		Memberlist memberlist = MemberlistFixture.memberlist(MemberlistFixture.member("self", MemberStatus.ALIVE));
-		new GossipMeters(new LocalNode.OfMemberlist(memberlist), Tags.empty()).bindTo(registry);
+		new GossipMeters(new LocalNode(memberlist), Tags.empty()).bindTo(registry);
 		new ClusterTimers(Tags.empty()).bindTo(registry);
 		return registry;
 	}

@@ -91,7 +91,7 @@ class GossipMetersTests {
 					.withEncryption((encryption) -> encryption.withKeyring(Keyring.of(List.of(new byte[32])))),
 				this.self);
 		SimpleMeterRegistry registry = new SimpleMeterRegistry();
-		new GossipMeters(new LocalNode.OfMemberlist(encrypted), Tags.empty()).bindTo(registry);
+		new GossipMeters(new LocalNode(encrypted), Tags.empty()).bindTo(registry);
 		assertThat(registry.get("membership.encrypted").gauge().value()).isCloseTo(1, within(0.0));
 	}
 
@@ -103,7 +103,7 @@ class GossipMetersTests {
 		MeterRegistry few = bind(new SimpleMeterRegistry(), Tags.empty());
 		SimpleMeterRegistry crowded = new SimpleMeterRegistry();
 		Memberlist flooded = MemberlistFixture.memberlist(MemberlistConfig.lan("self"), many);
-		new GossipMeters(new LocalNode.OfMemberlist(flooded), Tags.empty()).bindTo(crowded);
+		new GossipMeters(new LocalNode(flooded), Tags.empty()).bindTo(crowded);
 		new ClusterTimers(Tags.empty()).bindTo(crowded);
 		new ClusterMeters(this.cluster, Tags.empty()).bindTo(crowded);
 		assertThat(crowded.getMeters()).hasSameSizeAs(few.getMeters());
@@ -120,7 +120,7 @@ class GossipMetersTests {
 	}
 
 	private <R extends MeterRegistry> R bind(R registry, Tags commonTags) {
-		new GossipMeters(new LocalNode.OfMemberlist(this.memberlist), commonTags).bindTo(registry);
+		new GossipMeters(new LocalNode(this.memberlist), commonTags).bindTo(registry);
 		new ClusterTimers(commonTags).bindTo(registry);
 		new ClusterMeters(this.cluster, commonTags).bindTo(registry);
 		return registry;

@@ -34,7 +34,7 @@ public final class MemberChanges {
 	/** Publishes the current state of a member without notifying the listeners. */
 	void show(MemberEntry member) {
 		this.view.put(member);
-		this.channels.changed(member);
+		this.channels.changed(member.toMember());
 	}
 
 	/** Publishes the current state of a member and notifies the listeners. */
@@ -54,7 +54,7 @@ public final class MemberChanges {
 		if (this.coordinates != null) {
 			this.coordinates.forget(last.name());
 		}
-		this.channels.forgotten(last);
+		this.channels.forgotten(last.toMember());
 		this.eventDispatcher.tell(new ClusterEvent.MembersChanged(MemberChange.REAPED, List.of(last.toMember())));
 	}
 

@@ -7,22 +7,20 @@ import java.util.Map;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.channel.ChannelMember;
 import io.membership.cluster.AnnouncedTags;
 import io.membership.gossip.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this layer adds to a member of gossip. Immutable, so the event loop, the channels
- * and readers on other threads share one entry.
+ * What this layer adds to a member of gossip. Immutable, so the event loop and readers on
+ * other threads share one entry.
  *
  * @param member the member at its latest join or update
  * @param announced its tags
  * @param status its state, with the details that few members need
  * @param statusTime Lamport time of the latest change of the state, unsigned
  */
-public record MemberEntry(Member member, AnnouncedTags announced, Status status,
-		long statusTime) implements ChannelMember {
+public record MemberEntry(Member member, AnnouncedTags announced, Status status, long statusTime) {
 
 	/** Returns the entry of a member that has joined. */
 	static MemberEntry alive(Member member, Map<String, String> tags, long statusTime) {
@@ -62,48 +60,40 @@ public record MemberEntry(Member member, AnnouncedTags announced, Status status,
 	}
 
 	/** Returns the member as readers see it. */
-	ClusterMember toMember() {
+	public ClusterMember toMember() {
 		Instant gone = this.status.gone();
 		return new ClusterMember(name(), address(), tags(), state(), false, (gone != null) ? gone : this.member.since(),
 				this.statusTime, this.member.versions(), this.status.reapAt(), channels(), channelsSince());
 	}
 
-	@Override
 	public String name() {
 		return this.member.name();
 	}
 
-	@Override
 	public InetSocketAddress address() {
 		return this.member.address();
 	}
 
-	@Override
 	public Map<String, String> tags() {
 		return this.announced.own();
 	}
 
-	@Override
 	public boolean channels() {
 		return this.announced.channels();
 	}
 
-	@Override
 	public long channelsSince() {
 		return this.announced.channelsSince();
 	}
 
-	@Override
 	public boolean isPresent() {
 		return state().isPresent();
 	}
 
-	@Override
 	public boolean hasLeft() {
 		return state() == MemberStatus.LEFT;
 	}
 
-	@Override
 	public boolean hasFailed() {
 		return state() == MemberStatus.FAILED;
 	}

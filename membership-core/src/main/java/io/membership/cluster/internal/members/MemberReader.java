@@ -44,7 +44,7 @@ public final class MemberReader {
 	public List<ClusterMember> all() {
 		// read first: a change while the list is built makes the next caller rebuild it
 		long version = this.view.version();
-		List<Member> ofGossip = this.memberlist.allMembers();
+		List<Member> ofGossip = this.memberlist.members();
 		Snapshot snapshot = this.latest.get();
 		if (snapshot == null || snapshot.version() != version || snapshot.ofGossip() != ofGossip) {
 			snapshot = new Snapshot(version, ofGossip, this.view.sorted().stream().map(this::seenByGossip).toList());

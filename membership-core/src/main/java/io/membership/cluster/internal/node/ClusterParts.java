@@ -129,8 +129,8 @@ final class ClusterParts {
 		EventDispatcher eventDispatcher = new EventDispatcher(this.snapshot, coalescing);
 
 		this.tags = new TagAnnouncer(context, memberlist, persistent.view(), persistent.tags());
-		this.channels = new Channels(context.name(), context.runtime(), gossip.channelNetwork(), persistent.view()::all,
-				this.tags);
+		this.channels = new Channels(context.name(), context.runtime(), gossip.channelNetwork(),
+				() -> persistent.view().all().stream().map(MemberEntry::toMember).toList(), this.tags);
 		this.coordinates = config.coordinates() ? new Coordinates(context.name(), context.runtime().random(),
 				memberlist::setAckPayload, context.metrics()) : null;
 		MemberChanges changes = new MemberChanges(persistent.view(), this.channels, this.coordinates, eventDispatcher);

@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import io.membership.ClusterMember;
+import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.channel.ReplicatedState;
@@ -128,6 +129,27 @@ public final class DefaultCluster implements Cluster {
 	@Override
 	public List<ClusterMember> members() {
 		return this.reader.all();
+	}
+
+	@Override
+	public List<ClusterMember> allMembers() {
+		return members();
+	}
+
+	@Override
+	public boolean isActive() {
+		return state() == LifecycleState.ALIVE && memberlist().isRunning();
+	}
+
+	@Override
+	public Subscription subscribeToMembers(BiConsumer<MemberChange, ClusterMember> listener) {
+		Subscription subscription = subscribePaused((event) -> {
+			if (event instanceof ClusterEvent.MembersChanged change) {
+				change.members().forEach((member) -> listener.accept(change.type(), member));
+			}
+		}, Set.of(ClusterEvent.MembersChanged.class));
+		subscription.resume();
+		return subscription;
 	}
 
 	@Override

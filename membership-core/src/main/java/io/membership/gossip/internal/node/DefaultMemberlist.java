@@ -5,13 +5,17 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
+import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.Keyring;
+import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.channel.MemberChannelMetrics;
@@ -23,6 +27,7 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Member;
+import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistListener;
@@ -101,8 +106,35 @@ public final class DefaultMemberlist implements Memberlist {
 	}
 
 	@Override
-	public List<Member> allMembers() {
-		return this.core.view().all();
+	public List<ClusterMember> allMembers() {
+		return this.core.view()
+			.all()
+			.stream()
+			.map(ClusterMember::of)
+			.sorted(Comparator.comparing(ClusterMember::name))
+			.toList();
+	}
+
+	@Override
+	public boolean isActive() {
+		return isRunning() && localMember().status().isPresent();
+	}
+
+	@Override
+	public Memberlist memberlist() {
+		return this;
+	}
+
+	@Override
+	public Subscription subscribeToMembers(BiConsumer<MemberChange, ClusterMember> listener) {
+		return subscribe(new MemberlistListener() {
+
+			@Override
+			public void memberEvent(MemberEvent event) {
+				listener.accept(event.type(), ClusterMember.of(event.member()));
+			}
+
+		});
 	}
 
 	@Override

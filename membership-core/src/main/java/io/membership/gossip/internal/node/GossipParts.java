@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.concurrent.Executor;
 
+import io.membership.ClusterMember;
 import io.membership.channel.ChannelNetwork;
 import io.membership.channel.ChannelSupport;
 import io.membership.channel.Channels;
@@ -66,7 +67,6 @@ import io.membership.gossip.internal.table.DelegateDispatcher;
 import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.LostMembers;
 import io.membership.gossip.internal.table.MemberCapacity;
-import io.membership.gossip.internal.table.MemberOfChannel;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.NodeContext;
@@ -231,7 +231,7 @@ public final class GossipParts {
 		this.channelNetwork = new MemberNetwork(this.context, this.streams, this.sender, this.broadcasts,
 				channelMetrics);
 		this.channels = layered ? null : new Channels(config.name(), runtime, this.channelNetwork,
-				() -> view.all().stream().map(MemberOfChannel::new).toList(), ChannelSupport.EVERY_MEMBER);
+				() -> view.all().stream().map(ClusterMember::of).toList(), ChannelSupport.EVERY_MEMBER);
 		this.table.onForgotten(this::forgotten);
 		this.delegateDispatcher = new DelegateDispatcher(this.context, delegates, subscribers, vetoes, this.channels);
 
@@ -382,7 +382,7 @@ public final class GossipParts {
 
 	private void forgotten(Member member) {
 		if (this.channels != null) {
-			this.channels.forgotten(new MemberOfChannel(member));
+			this.channels.forgotten(ClusterMember.of(member));
 		}
 	}
 

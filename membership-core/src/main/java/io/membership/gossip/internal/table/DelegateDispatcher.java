@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.channel.Channels;
@@ -76,7 +77,7 @@ public final class DelegateDispatcher {
 	/** Reports a change of a member. */
 	public void event(MemberChange type, Member member) {
 		if (this.channels != null) {
-			this.channels.changed(new MemberOfChannel(member));
+			this.channels.changed(ClusterMember.of(member));
 		}
 		Notice change = new Notice.Change(new MemberEvent(type, member));
 		if (this.delegates.events() != null) {

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
+import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
@@ -157,7 +158,8 @@ class StateMachineVectorTests {
 
 	private Map<String, String> nodes() {
 		Map<String, String> nodes = new TreeMap<>();
-		for (Member member : this.a.memberlist().allMembers()) {
+		for (ClusterMember known : this.a.memberlist().allMembers()) {
+			Member member = this.a.memberlist().member(known.name()).orElseThrow();
 			nodes.put(member.name(),
 					stateOf(member.status()) + " " + member.incarnation() + " "
 							+ member.address().getAddress().getHostAddress() + " "

@@ -38,7 +38,7 @@ class MembershipServiceRegistryTests {
 		.of(ServiceDefinition.of("stock", 8080).withId("stock-1"));
 
 	private final MembershipRegistration registration = new MembershipRegistration(() -> this.service,
-			new LocalNode.OfMemberlist(this.memberlist));
+			new LocalNode(this.memberlist));
 
 	@Test
 	void whatIsRegisteredIsAServiceOfThisMember() {
@@ -53,7 +53,7 @@ class MembershipServiceRegistryTests {
 	void anAddressThatNoCallerCanUseIsRefused() {
 		ServiceDefinition unusable = new ServiceDefinition("stock-1", "stock", "stock_1", 8080, List.of(), Map.of());
 		MembershipRegistration own = new MembershipRegistration(() -> ServiceRegistration.of(unusable),
-				new LocalNode.OfMemberlist(this.memberlist));
+				new LocalNode(this.memberlist));
 		assertThatIllegalArgumentException().isThrownBy(() -> this.registry.register(own))
 			.withMessageContaining("'stock_1' cannot be the host of a URL");
 		verifyNoMoreInteractions(this.services);
@@ -73,7 +73,7 @@ class MembershipServiceRegistryTests {
 		ServiceDefinition tagged = new ServiceDefinition("stock-1", "stock", "10.0.0.1", 8080, List.of("blue"),
 				Map.of());
 		MembershipRegistration own = new MembershipRegistration(() -> ServiceRegistration.of(tagged),
-				new LocalNode.OfMemberlist(this.memberlist));
+				new LocalNode(this.memberlist));
 		MembershipServiceInstance found = MembershipServiceInstance
 			.of(new CatalogInstance("self", tagged, HealthStatus.PASSING, false));
 		assertThat(own.getInstanceId()).isEqualTo(found.getInstanceId()).isEqualTo("self:stock-1");

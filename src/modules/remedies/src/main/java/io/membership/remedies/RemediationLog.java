@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
-import io.membership.channel.ChannelMember;
+import io.membership.ClusterMember;
 import io.membership.remedies.RemediationState.Phase;
 import org.jspecify.annotations.Nullable;
 
@@ -114,7 +114,7 @@ final class RemediationLog {
 	 * @param ready whether it passes its self-check
 	 */
 	void announce(String self, long since, boolean ready) {
-		ChannelMember member = this.store.member(self);
+		ClusterMember member = this.store.member(self);
 		StoreEntry entry = this.store.get(RemediationStore.ACTOR + self);
 		if (member != null) {
 			StoreValue.Actor actor = new StoreValue.Actor(member.channelsSince(), since, ready);
@@ -132,7 +132,7 @@ final class RemediationLog {
 		record Candidate(String name, StoreValue.Actor actor) {
 		}
 		List<Candidate> candidates = new ArrayList<>();
-		for (ChannelMember member : this.store.members()) {
+		for (ClusterMember member : this.store.members()) {
 			StoreEntry entry = this.store.get(RemediationStore.ACTOR + member.name());
 			if (entry != null && member.isPresent() && entry.value() instanceof StoreValue.Actor actor
 					&& actor.run() == member.channelsSince()) {

@@ -11,11 +11,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
+import io.membership.Membership;
 import io.membership.channel.StateChannel;
 import io.membership.coordination.Quorum;
 import io.membership.remedies.EscalationPolicy.Plan;
 import io.membership.remedies.RemediationState.Phase;
 import io.membership.remedies.RemedyEvent.Kind;
+import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +33,7 @@ final class RemediationLoop {
 	/** A limit is reported again only after it has been inactive for this long. */
 	private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
 
-	private final Site site;
+	private final Membership membership;
 
 	private final NodeRuntime runtime;
 
@@ -71,22 +73,23 @@ final class RemediationLoop {
 
 	private volatile RemedyStatus status;
 
-	RemediationLoop(Site site, Quorum quorum, RemedyConfig config, List<RegisteredRemedy> remedies,
+	RemediationLoop(Membership membership, Quorum quorum, RemedyConfig config, List<RegisteredRemedy> remedies,
 			Supplier<Set<String>> critical, Consumer<RemedyEvent> listener) {
-		this.site = site;
-		this.runtime = site.runtime();
+		this.membership = membership;
+		this.runtime = membership.runtime();
 		this.begin = this.runtime.wallClock().toEpochMilli();
 		this.config = config;
 		this.critical = critical;
 		long now = this.runtime.nanoTime();
-		this.store = new RemediationStore(this.runtime, site.memory(), this::changed);
+		this.store = new RemediationStore(this.runtime, membership.memory().share(MemoryBudget.Use.CHANNELS),
+				this::changed);
 		this.log = new RemediationLog(this.store);
-		this.reporter = new Reporter(site.self(), this.runtime, this.log, listener);
+		this.reporter = new Reporter(membership.name(), this.runtime, this.log, listener);
 		this.policy = new EscalationPolicy(config, remedies);
 		this.support = new SupportCache(this.runtime, remedies);
-		this.selfCheck = new SelfCheck(site.memberlist(), quorum, config, now);
+		this.selfCheck = new SelfCheck(membership.memberlist(), quorum, config, now);
 		this.limiter = new RemediationLimiter(config, now);
-		this.steps = new StepRunner(site.self(), this.runtime, config, this.log, this.reporter, this::isStillDue);
+		this.steps = new StepRunner(membership.name(), this.runtime, config, this.log, this.reporter, this::isStillDue);
 		this.local = new LocalRemediation(this.runtime, config.dryRun() ? List.of() : remedies);
 		this.status = RemedyStatus.unknown(config.dryRun());
 	}
@@ -119,7 +122,7 @@ final class RemediationLoop {
 
 	private void changed(String key, StoreValue value) {
 		if (value instanceof RemediationState state) {
-			if (key.equals(RemediationStore.REMEDIATION + this.site.self())) {
+			if (key.equals(RemediationStore.REMEDIATION + this.membership.name())) {
 				this.local.changed(state);
 			}
 			if (state.phase() == (this.config.dryRun() ? Phase.WAITING : Phase.ACTING)
@@ -135,18 +138,18 @@ final class RemediationLoop {
 		this.runtime.blocking().execute(() -> this.criticalMembers = this.critical.get());
 		observe(now);
 		String localProblem = this.selfCheck.check(now);
-		this.log.announce(this.site.self(), this.begin, localProblem == null);
+		this.log.announce(this.membership.name(), this.begin, localProblem == null);
 		List<UnhealthyMember> all = this.unhealthyMembers.inOrder();
 		this.support.retain(all.stream().map(UnhealthyMember::name).collect(Collectors.toSet()));
 		this.actor = all.isEmpty() ? "" : actor();
-		if (this.actor.equals(this.site.self()) && !this.steps.isActing()) {
+		if (this.actor.equals(this.membership.name()) && !this.steps.isActing()) {
 			act(all, localProblem, now);
 		}
 		publish();
 	}
 
 	private void observe(long now) {
-		this.unhealthyMembers.check(this.site.members().get(), this.criticalMembers, this.log.remediated(),
+		this.unhealthyMembers.check(this.membership.allMembers(), this.criticalMembers, this.log.remediated(),
 				this.log.lost(), now);
 		this.limiter.check(this.unhealthyMembers, now);
 	}

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-import io.membership.channel.ChannelMember;
+import io.membership.ClusterMember;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.runtime.MemoryBudget;
@@ -74,7 +74,7 @@ final class RemediationStore implements ReplicatedState {
 
 	private final StoreEntries entries;
 
-	private final Map<String, ChannelMember> members = new HashMap<>();
+	private final Map<String, ClusterMember> members = new HashMap<>();
 
 	/** Members that failed and were reaped during their remediation. */
 	private final Set<String> lost = new HashSet<>();
@@ -108,11 +108,11 @@ final class RemediationStore implements ReplicatedState {
 	}
 
 	/** Returns the members that have not been reaped. */
-	Collection<ChannelMember> members() {
+	Collection<ClusterMember> members() {
 		return this.members.values();
 	}
 
-	@Nullable ChannelMember member(String name) {
+	@Nullable ClusterMember member(String name) {
 		return this.members.get(name);
 	}
 
@@ -279,7 +279,7 @@ final class RemediationStore implements ReplicatedState {
 	}
 
 	@Override
-	public void memberChanged(ChannelMember member, boolean known) {
+	public void memberChanged(ClusterMember member, boolean known) {
 		String name = member.name();
 		if (known) {
 			this.members.put(name, member);

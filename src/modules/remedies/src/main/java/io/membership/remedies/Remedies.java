@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.membership.ConfigException;
+import io.membership.Membership;
 import io.membership.SafeText;
 import io.membership.Subscription;
 import io.membership.channel.StateChannel;
@@ -43,7 +44,7 @@ public final class Remedies {
 
 	private static final int WAITING_EVENTS = 1000;
 
-	private final Site site;
+	private final Membership membership;
 
 	private final Quorum quorum;
 
@@ -59,17 +60,17 @@ public final class Remedies {
 
 	private volatile @Nullable RemediationLoop loop;
 
-	private Remedies(Site site, Quorum quorum, RemedyConfig config, List<? extends Remedy> remedies,
+	private Remedies(Membership membership, Quorum quorum, RemedyConfig config, List<? extends Remedy> remedies,
 			Supplier<Set<String>> critical) {
 		config.check();
-		this.site = site;
+		this.membership = membership;
 		this.quorum = quorum;
 		this.config = config;
 		this.remedies = RegisteredRemedy.of(remedies);
 		this.critical = critical;
 		this.subscribers = new Subscribers<>(Mailbox.Limits.of(WAITING_EVENTS), Mailbox.Rule.independent(),
-				new MailboxMetrics(), (work) -> site.runtime().blocking().execute(work),
-				() -> site.runtime().nanoTime());
+				new MailboxMetrics(), (work) -> membership.runtime().blocking().execute(work),
+				() -> membership.runtime().nanoTime());
 	}
 
 	/**
@@ -85,7 +86,7 @@ public final class Remedies {
 	 */
 	public static Remedies of(Cluster cluster, Quorum quorum, RemedyConfig config, List<? extends Remedy> remedies,
 			Supplier<Set<String>> critical) {
-		return new Remedies(Site.of(cluster), quorum, config, remedies, critical);
+		return new Remedies(cluster, quorum, config, remedies, critical);
 	}
 
 	/**
@@ -100,7 +101,7 @@ public final class Remedies {
 	 */
 	public static Remedies of(Memberlist memberlist, Quorum quorum, RemedyConfig config,
 			List<? extends Remedy> remedies) {
-		return new Remedies(Site.of(memberlist), quorum, config, remedies, Set::of);
+		return new Remedies(memberlist, quorum, config, remedies, Set::of);
 	}
 
 	/**
@@ -109,13 +110,13 @@ public final class Remedies {
 	 * @throws IllegalStateException if the member was not started
 	 */
 	public void start() {
-		RemediationLoop started = new RemediationLoop(this.site, this.quorum, this.config, this.remedies, this.critical,
-				this::onEvent);
-		StateChannel channel = this.site.channel()
-			.apply(StateChannelConfig.of(this.config.dryRun() ? CHANNEL + "-dry-run" : CHANNEL).withEventLoop(),
-					started.store());
+		RemediationLoop started = new RemediationLoop(this.membership, this.quorum, this.config, this.remedies,
+				this.critical, this::onEvent);
+		StateChannel channel = this.membership.channel(
+				StateChannelConfig.of(this.config.dryRun() ? CHANNEL + "-dry-run" : CHANNEL).withEventLoop(),
+				started.store());
 		this.loop = started;
-		this.site.runtime().execute(() -> started.start(channel));
+		this.membership.runtime().execute(() -> started.start(channel));
 	}
 
 	private void onEvent(RemedyEvent event) {
@@ -152,9 +153,9 @@ public final class Remedies {
 			throw new IllegalStateException("Remedies have not been started");
 		}
 		CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
-		this.site.runtime().execute(() -> {
+		this.membership.runtime().execute(() -> {
 			current.order(kind, SafeText.of(reason));
-			this.site.runtime().blocking().execute(() -> done.complete(null));
+			this.membership.runtime().blocking().execute(() -> done.complete(null));
 		});
 		return done;
 	}

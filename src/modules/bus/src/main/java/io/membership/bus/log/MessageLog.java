@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
+import io.membership.ClusterMember;
 import io.membership.bus.log.MessageLogFormat.Head;
 import io.membership.bus.log.MessageLogFormat.Message;
 import io.membership.bus.log.MessageLogFormat.Source;
 import io.membership.bus.log.MessageLogFormat.State;
-import io.membership.channel.ChannelMember;
 import io.membership.channel.ReplicatedState;
 import io.membership.runtime.MemoryBudget;
 import io.membership.wire.WireException;
@@ -136,7 +136,7 @@ final class MessageLog implements ReplicatedState {
 	}
 
 	@Override
-	public void memberChanged(ChannelMember member, boolean known) {
+	public void memberChanged(ClusterMember member, boolean known) {
 		this.streams.memberChanged(member.name(), known);
 	}
 

@@ -64,7 +64,10 @@ record MemberlistProcess(Memberlist memberlist) implements MemberProcess {
 
 	@Override
 	public List<?> view() {
-		return this.memberlist.allMembers();
+		return this.memberlist.allMembers()
+			.stream()
+			.flatMap((member) -> this.memberlist.member(member.name()).stream())
+			.toList();
 	}
 
 }

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import io.membership.ClusterMember;
 import io.membership.SafeText;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.CatalogMetrics.Counter;
 import io.membership.catalog.ServiceEntry;
-import io.membership.channel.ChannelMember;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.runtime.MemoryBudget;
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * services.
  * <p>
  * A record is valid only for the run of the member that published it (see
- * {@link ChannelMember#channelsSince()}). Updates from an earlier run, or about a member
+ * {@link ClusterMember#channelsSince()}). Updates from an earlier run, or about a member
  * that has left, are rejected. Updates about an unknown member are buffered briefly,
  * because they can overtake its alive message.
  * <p>
@@ -75,7 +75,7 @@ public final class CatalogReplica implements ReplicatedState {
 
 	private final OwnerRecords records;
 
-	private final Map<String, ChannelMember> members = new HashMap<>();
+	private final Map<String, ClusterMember> members = new HashMap<>();
 
 	private final EarlyUpdates early;
 
@@ -138,11 +138,11 @@ public final class CatalogReplica implements ReplicatedState {
 		return this.records.get(owner);
 	}
 
-	@Nullable ChannelMember member(String name) {
+	@Nullable ClusterMember member(String name) {
 		return this.members.get(name);
 	}
 
-	Collection<ChannelMember> members() {
+	Collection<ClusterMember> members() {
 		return this.members.values();
 	}
 
@@ -212,7 +212,7 @@ public final class CatalogReplica implements ReplicatedState {
 			mergeOwn(update);
 			return;
 		}
-		ChannelMember owner = this.members.get(update.owner());
+		ClusterMember owner = this.members.get(update.owner());
 		if (owner != null && (owner.hasLeft() || isFromEarlierRun(update.epoch(), owner))) {
 			this.counters.accept(Counter.UPDATES_REFUSED);
 			return;
@@ -237,7 +237,7 @@ public final class CatalogReplica implements ReplicatedState {
 	}
 
 	/** Returns whether an epoch began before the current run of its owner. */
-	private static boolean isFromEarlierRun(long epoch, ChannelMember owner) {
+	private static boolean isFromEarlierRun(long epoch, ClusterMember owner) {
 		return epoch >>> EPOCH_SHIFT < owner.channelsSince();
 	}
 
@@ -292,10 +292,10 @@ public final class CatalogReplica implements ReplicatedState {
 	}
 
 	@Override
-	public void memberChanged(ChannelMember member, boolean known) {
+	public void memberChanged(ClusterMember member, boolean known) {
 		String name = member.name();
 		boolean wasAlone = isAlone();
-		ChannelMember before = known ? this.members.put(name, member) : this.members.remove(name);
+		ClusterMember before = known ? this.members.put(name, member) : this.members.remove(name);
 		if (wasAlone && !isAlone()) {
 			this.runtime.schedule(DISCOVERY_TIME.toNanos(), this::introduce);
 		}
@@ -334,7 +334,7 @@ public final class CatalogReplica implements ReplicatedState {
 		}
 	}
 
-	private void selfChanged(ChannelMember member) {
+	private void selfChanged(ClusterMember member) {
 		if (member.hasLeft()) {
 			// The leave reaches all members and removes the services too
 			this.broadcasts.runAll();
@@ -348,7 +348,7 @@ public final class CatalogReplica implements ReplicatedState {
 	}
 
 	/** Returns whether the record of a member comes from an earlier run. */
-	private boolean hasRestarted(@Nullable ChannelMember before, ChannelMember member) {
+	private boolean hasRestarted(@Nullable ClusterMember before, ClusterMember member) {
 		OwnerRecord record = this.records.get(member.name());
 		boolean clockSetBack = before != null && before.channelsSince() > member.channelsSince();
 		return record != null && (clockSetBack || isFromEarlierRun(record.epoch(), member));
@@ -358,7 +358,7 @@ public final class CatalogReplica implements ReplicatedState {
 	private List<OwnerRecord> compared() {
 		List<OwnerRecord> present = new ArrayList<>();
 		for (OwnerRecord record : this.records.all()) {
-			ChannelMember owner = this.members.get(record.owner());
+			ClusterMember owner = this.members.get(record.owner());
 			if (record == this.own || (owner != null && owner.isPresent())) {
 				present.add(record);
 			}
@@ -388,7 +388,7 @@ public final class CatalogReplica implements ReplicatedState {
 	 * left.
 	 */
 	public void whenSpread(Runnable then) {
-		ChannelMember member = this.members.get(this.self);
+		ClusterMember member = this.members.get(this.self);
 		if (member != null && member.hasLeft()) {
 			then.run();
 		}

@@ -17,12 +17,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
+import io.membership.ClusterMember;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceEntry;
-import io.membership.channel.ChannelMember;
 import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
@@ -106,7 +106,7 @@ public final class CatalogView {
 
 	/** Handles a change of an owner or its record. Confined to the event loop. */
 	public void changed(String owner) {
-		ChannelMember member = this.replica.member(owner);
+		ClusterMember member = this.replica.member(owner);
 		boolean failed = member != null && member.hasFailed();
 		if (failed) {
 			this.failedAt.putIfAbsent(owner, this.runtime.nanoTime());
@@ -171,7 +171,7 @@ public final class CatalogView {
 
 	private CatalogInstance instance(String owner, ServiceEntry entry) {
 		ServiceDefinition service = entry.service();
-		ChannelMember member = this.replica.member(owner);
+		ClusterMember member = this.replica.member(owner);
 		if (service.address().isEmpty() && member != null) {
 			service = service.withAddress(member.address().getAddress().getHostAddress());
 		}
@@ -251,7 +251,7 @@ public final class CatalogView {
 	/** Returns whether some member has failed and no other member is present. */
 	private boolean isAlone() {
 		boolean failed = false;
-		for (ChannelMember member : this.replica.members()) {
+		for (ClusterMember member : this.replica.members()) {
 			if (!member.name().equals(this.self)) {
 				if (member.isPresent()) {
 					return false;
