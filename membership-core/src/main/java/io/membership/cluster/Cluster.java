@@ -140,7 +140,7 @@ public interface Cluster extends Membership {
 	 * @param name its name
 	 * @param payload its payload
 	 * @param coalesce whether receivers may deliver only the latest event of that name
-	 * @param traceParent the W3C {@code traceparent} of the publishing span; {@code null}
+	 * @param traceParent the W3C traceparent header of the publishing span; {@code null}
 	 * for none. A malformed value is ignored, so that tracing never blocks an event
 	 * @return as {@link #publish(String, byte[], boolean)} does
 	 */

@@ -32,7 +32,7 @@ public sealed interface ClusterEvent {
 	 * @param name its name, untrusted text
 	 * @param payload its payload
 	 * @param coalesce whether only the latest event of that name is wanted
-	 * @param traceParent the W3C {@code traceparent} of the sender's span; {@code null}
+	 * @param traceParent the W3C traceparent header of the sender's span; {@code null}
 	 * if the sender does not trace, or the event arrived through push/pull
 	 */
 	record User(long time, String name, byte[] payload, boolean coalesce,

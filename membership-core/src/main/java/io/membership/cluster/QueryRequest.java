@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param relayFactor number of other members that also relay each answer, 0 to 255
  * @param timeout how long answers are accepted; {@code null} for a time that grows with
  * the cluster, see {@link Cluster#defaultQueryTimeout()}
- * @param traceParent the W3C {@code traceparent} of the querying span; {@code null} for
+ * @param traceParent the W3C traceparent header of the querying span; {@code null} for
  * none. A malformed value is ignored, so that tracing never blocks a query
  * @since 0.1.0
  */
@@ -103,7 +103,7 @@ public record QueryRequest(String name, byte[] payload, List<String> nodes, Map<
 	/**
 	 * Returns a copy with a trace context. Members that use this library receive it if it
 	 * fits within the query size limit.
-	 * @param span the W3C {@code traceparent} of the querying span; {@code null} for none
+	 * @param span the W3C traceparent header of the querying span; {@code null} for none
 	 * @return the copy
 	 */
 	public QueryRequest withTraceParent(@Nullable String span) {

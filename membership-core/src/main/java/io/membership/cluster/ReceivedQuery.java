@@ -51,7 +51,7 @@ public interface ReceivedQuery {
 
 	/**
 	 * Returns the sender's trace context.
-	 * @return the W3C {@code traceparent}; empty if the sender does not trace
+	 * @return the W3C traceparent header; empty if the sender does not trace
 	 */
 	default Optional<String> traceParent() {
 		return Optional.empty();

@@ -103,7 +103,7 @@ public final class QueryEvent extends ClusterApplicationEvent {
 
 	/**
 	 * Returns the sender's trace context.
-	 * @return the W3C {@code traceparent}, or {@code null} if there is none
+	 * @return the W3C traceparent header, or {@code null} if there is none
 	 */
 	@Internal
 	public @Nullable String traceParent() {

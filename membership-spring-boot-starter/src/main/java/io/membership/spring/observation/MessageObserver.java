@@ -26,7 +26,7 @@ public interface MessageObserver {
 	 * Observes a query until it accepts no more answers.
 	 * @param cluster name of the cluster within the application
 	 * @param name name of the query
-	 * @param send sends the query. Receives the W3C {@code traceparent} to send with it,
+	 * @param send sends the query. Receives the W3C traceparent header to send with it,
 	 * or {@code null} for none
 	 * @return the query
 	 */
@@ -38,7 +38,7 @@ public interface MessageObserver {
 	 * Observes a user event until it is sent.
 	 * @param cluster name of the cluster within the application
 	 * @param name name of the event
-	 * @param send sends the event. Receives the W3C {@code traceparent} to send with it,
+	 * @param send sends the event. Receives the W3C traceparent header to send with it,
 	 * or {@code null} for none
 	 * @return the result of {@code send}
 	 */
@@ -64,7 +64,7 @@ public interface MessageObserver {
 	 * @param cluster name of the cluster within the application
 	 * @param name name that the handler declares, or {@code null} if it takes all names
 	 * @param method the handler, as {@code Class.method}
-	 * @param traceParent the sender's W3C {@code traceparent}, or {@code null} for none
+	 * @param traceParent the sender's W3C traceparent header, or {@code null} for none
 	 */
 	record HandledMessage(ObservedMessageType type, String cluster, @Nullable String name, String method,
 			@Nullable String traceParent) {
