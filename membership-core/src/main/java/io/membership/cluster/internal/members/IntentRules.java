@@ -62,7 +62,7 @@ public final class IntentRules {
 		}
 		MemberEntry timed = entry.withStatusTime(leave.ltime(), true);
 		switch (entry.state()) {
-			case ALIVE, LEAVING -> {
+			case ALIVE, SUSPECT, LEAVING -> {
 				this.members.show(this.members.leaving(timed));
 				pruneIfWanted(leave,
 						this.context.config()

@@ -71,6 +71,7 @@ public final class MembershipMetricsAutoConfiguration {
 		}
 
 		/** Spring Boot does not bind the timers themselves if they need a qualifier. */
+		@SuppressWarnings("UnnecessaryMethodReference") // must not be a second observer
 		static MeterBinder timersBinder(ClusterTimers timers) {
 			return timers::bindTo;
 		}

@@ -40,8 +40,6 @@ final class SimulatedNode implements NodeRuntime {
 
 	final Traffic.Counter traffic;
 
-	private final Simulation simulation;
-
 	private final Timeline timeline;
 
 	private final LoopRandom random;
@@ -94,7 +92,6 @@ final class SimulatedNode implements NodeRuntime {
 	private long quotaToken;
 
 	SimulatedNode(Simulation simulation, InetSocketAddress address, int number, int socketBufferBytes) {
-		this.simulation = simulation;
 		this.timeline = simulation.timeline();
 		this.address = address;
 		this.number = number;
