@@ -115,7 +115,7 @@ class RemediationLimiterTests {
 		cluster.world.advance(MINUTE.multipliedBy(5));
 		assertThat(cluster.steps).containsExactly("isolate balancer member-3", "isolate pager member-3");
 		assertThat(cluster.events(Kind.HELD_BACK)).isNotEmpty()
-			.allSatisfy((event) -> assertThat(event.reason()).contains("one more may follow every 10m"));
+			.allSatisfy((event) -> assertThat(event.reason()).contains("one more step is allowed every 10m"));
 		cluster.world.advance(MINUTE.multipliedBy(8));
 		assertThat(cluster.steps).hasSize(3).endsWith("isolate mail member-3");
 	}
