@@ -6,14 +6,14 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
+import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The view of the gossip layer that channels need. Confined to the event loop, except for
  * {@link #maxMessageBytes()} and {@link #figures()}.
- *
- * @since 0.1.0
  */
+@Internal
 public interface ChannelNetwork {
 
 	/**

@@ -1,12 +1,5 @@
 package io.membership.cluster;
 
-import java.util.EnumMap;
-import java.util.Map;
-import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.function.IntSupplier;
-import java.util.function.ToIntFunction;
-
-import io.membership.Internal;
 import io.membership.MemberStatus;
 import io.membership.runtime.MailboxMetrics;
 
@@ -15,10 +8,10 @@ import io.membership.runtime.MailboxMetrics;
  *
  * @since 0.1.0
  */
-public final class ClusterMetrics {
+public interface ClusterMetrics {
 
 	/** The available counters. */
-	public enum Counter {
+	enum Counter {
 
 		/** User events received for the first time. */
 		USER_EVENTS,
@@ -66,7 +59,7 @@ public final class ClusterMetrics {
 	}
 
 	/** Values computed on each read. */
-	public enum Gauge {
+	enum Gauge {
 
 		/** Lamport time of the membership. */
 		MEMBER_TIME,
@@ -87,38 +80,19 @@ public final class ClusterMetrics {
 
 	}
 
-	private final AtomicLongArray counters = new AtomicLongArray(Counter.values().length);
-
-	private final AtomicLongArray gauges = new AtomicLongArray(Gauge.values().length);
-
-	private final Map<MemberStatus, IntSupplier> members = new EnumMap<>(MemberStatus.class);
-
-	private final MailboxMetrics listeners = new MailboxMetrics();
-
-	@Internal
-	public ClusterMetrics(ToIntFunction<MemberStatus> count) {
-		for (MemberStatus state : MemberStatus.values()) {
-			this.members.put(state, () -> count.applyAsInt(state));
-		}
-	}
-
 	/**
 	 * Returns the value of a counter.
 	 * @param counter the counter
 	 * @return the count since the start
 	 */
-	public long count(Counter counter) {
-		return this.counters.get(counter.ordinal());
-	}
+	long count(Counter counter);
 
 	/**
 	 * Returns the current value of a gauge.
 	 * @param gauge the gauge
 	 * @return the value; Lamport times are unsigned
 	 */
-	public long value(Gauge gauge) {
-		return this.gauges.get(gauge.ordinal());
-	}
+	long value(Gauge gauge);
 
 	/**
 	 * Returns the number of known members in a state. As in Serf, suspected members count
@@ -126,33 +100,13 @@ public final class ClusterMetrics {
 	 * @param state the state
 	 * @return the number of members
 	 */
-	public int members(MemberStatus state) {
-		IntSupplier count = this.members.get(state);
-		return (count != null) ? count.getAsInt() : 0;
-	}
+	int members(MemberStatus state);
 
 	/**
 	 * Returns the mailbox metrics of all listeners of this member, including those of its
 	 * services.
 	 * @return a live view of the metrics
 	 */
-	public MailboxMetrics listeners() {
-		return this.listeners;
-	}
-
-	@Internal
-	public void increment(Counter counter) {
-		add(counter, 1);
-	}
-
-	@Internal
-	public void add(Counter counter, long count) {
-		this.counters.addAndGet(counter.ordinal(), count);
-	}
-
-	@Internal
-	public void set(Gauge gauge, long value) {
-		this.gauges.set(gauge.ordinal(), value);
-	}
+	MailboxMetrics listeners();
 
 }

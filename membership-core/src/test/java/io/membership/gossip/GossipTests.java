@@ -11,6 +11,7 @@ import java.util.Set;
 import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.send.BroadcastQueues;
+import io.membership.gossip.internal.table.GossipCounters;
 import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.MemoryBudget;
 import io.membership.simulation.Traffic;
@@ -210,7 +211,7 @@ class GossipTests {
 	void theApplicationGetsItsShareOfFullPacketsAndNoMore() {
 		MemberlistConfig config = MemberlistConfig.lan("a").withGossip((gossip) -> gossip.withUserBroadcastShare(25));
 		BroadcastQueues queues = new BroadcastQueues(config, () -> 1000, () -> 100_000,
-				new MemberlistMetrics(0, new MailboxMetrics()), Runnable::run,
+				new GossipCounters(0, new MailboxMetrics()), Runnable::run,
 				new MemoryBudget(1L << 30).share(MemoryBudget.Use.BROADCASTS));
 		for (int i = 0; i < 5000; i++) {
 			queues.membership("n" + i,
@@ -233,7 +234,7 @@ class GossipTests {
 	void aBroadcastThatNeedsMoreThanTheShareOfOnePacketIsNotStarvedEither() {
 		MemberlistConfig config = MemberlistConfig.lan("a").withGossip((gossip) -> gossip.withUserBroadcastShare(10));
 		BroadcastQueues queues = new BroadcastQueues(config, () -> 1000, () -> 100_000,
-				new MemberlistMetrics(0, new MailboxMetrics()), Runnable::run,
+				new GossipCounters(0, new MailboxMetrics()), Runnable::run,
 				new MemoryBudget(1L << 30).share(MemoryBudget.Use.BROADCASTS));
 		queues.user().queue(user(1300), null, null);
 		for (int i = 0; i < 5000; i++) {

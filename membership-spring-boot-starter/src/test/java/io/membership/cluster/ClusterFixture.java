@@ -4,6 +4,7 @@ import java.util.Arrays;
 
 import io.membership.cluster.ClusterMetrics.Counter;
 import io.membership.cluster.ClusterMetrics.Gauge;
+import io.membership.cluster.internal.base.ClusterCounters;
 import io.membership.gossip.MemberlistConfig;
 
 /** A member that does not run, for tests of what is shown of it. */
@@ -20,8 +21,9 @@ public final class ClusterFixture {
 
 	/** Counts everything that can be counted once, and sets every gauge to one. */
 	public static void countEverything(Cluster cluster) {
-		Arrays.stream(Counter.values()).forEach(cluster.metrics()::increment);
-		Arrays.stream(Gauge.values()).forEach((gauge) -> cluster.metrics().set(gauge, 1));
+		ClusterCounters counters = (ClusterCounters) cluster.metrics();
+		Arrays.stream(Counter.values()).forEach(counters::increment);
+		Arrays.stream(Gauge.values()).forEach((gauge) -> counters.set(gauge, 1));
 	}
 
 }

@@ -22,6 +22,7 @@ import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.MemberlistMetrics.Direction;
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
 import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
+import io.membership.gossip.internal.table.GossipCounters;
 import io.membership.runtime.MailboxFixture;
 import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.NodeRuntime;
@@ -58,7 +59,7 @@ public final class MemberlistFixture {
 	public static Memberlist memberlist(MemberlistConfig config, Member... members) {
 		Memberlist memberlist = mock(Memberlist.class);
 		List<Member> all = List.of(members);
-		MemberlistMetrics metrics = new MemberlistMetrics(System.nanoTime(), new MailboxMetrics());
+		GossipCounters metrics = new GossipCounters(System.nanoTime(), new MailboxMetrics());
 		given(memberlist.isRunning()).willReturn(true);
 		NodeRuntime runtime = mock(NodeRuntime.class);
 		given(runtime.wallClock()).willReturn(Instant.EPOCH);
@@ -92,26 +93,26 @@ public final class MemberlistFixture {
 	}
 
 	public static void heartbeat(Memberlist memberlist, long nanoTime) {
-		memberlist.metrics().heartbeat(nanoTime);
+		((GossipCounters) memberlist.metrics()).heartbeat(nanoTime);
 	}
 
 	public static void stalled(Memberlist memberlist, long nanos) {
-		memberlist.metrics().stall(nanos);
-		memberlist.metrics().stalled(true);
+		((GossipCounters) memberlist.metrics()).stall(nanos);
+		((GossipCounters) memberlist.metrics()).stalled(true);
 	}
 
 	public static void healthScore(Memberlist memberlist, int score) {
-		memberlist.metrics().healthScore(score);
+		((GossipCounters) memberlist.metrics()).healthScore(score);
 		given(memberlist.healthScore()).willReturn(score);
 	}
 
 	public static void queues(Memberlist memberlist, int depth, long bytes, int userDepth) {
-		memberlist.metrics().queues(depth, bytes, userDepth);
+		((GossipCounters) memberlist.metrics()).queues(depth, bytes, userDepth);
 	}
 
 	/** Counts everything that can be counted once. */
 	public static void countEverything(Memberlist memberlist) {
-		MemberlistMetrics metrics = memberlist.metrics();
+		GossipCounters metrics = (GossipCounters) memberlist.metrics();
 		Arrays.stream(Counter.values()).forEach(metrics::increment);
 		Arrays.stream(ProbeOutcome.values()).forEach(metrics::increment);
 		Arrays.stream(SuspicionOutcome.values()).forEach(metrics::increment);

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
+import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +25,8 @@ import org.jspecify.annotations.Nullable;
  * that the whole cluster does not drift away.</li>
  * </ol>
  * The results equal those of Serf's client to the last bit.
- *
- * @since 0.1.0
  */
+@Internal
 public final class CoordinateClient {
 
 	private static final Duration MAX_ROUND_TRIP = Duration.ofSeconds(10);

@@ -15,7 +15,7 @@ public record Clocks(LamportClock member, LamportClock event, LamportClock query
 
 	/** Returns new clocks, which start at 1 as in Serf. */
 	public static Clocks create(ClusterContext context) {
-		ClusterMetrics metrics = context.metrics();
+		ClusterCounters metrics = context.metrics();
 		LongSupplier wallClock = () -> context.runtime().wallClock().toEpochMilli();
 		Runnable refused = () -> metrics.increment(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED);
 		Clocks clocks = new Clocks(new LamportClock(wallClock, refused), new LamportClock(wallClock, refused),
@@ -25,7 +25,7 @@ public record Clocks(LamportClock member, LamportClock event, LamportClock query
 	}
 
 	/** Publishes the times to readers on other threads. */
-	public void show(ClusterMetrics metrics) {
+	public void show(ClusterCounters metrics) {
 		metrics.set(ClusterMetrics.Gauge.MEMBER_TIME, this.member.time());
 		metrics.set(ClusterMetrics.Gauge.EVENT_TIME, this.event.time());
 		metrics.set(ClusterMetrics.Gauge.QUERY_TIME, this.query.time());

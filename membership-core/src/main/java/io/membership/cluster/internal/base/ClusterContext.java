@@ -3,7 +3,6 @@ package io.membership.cluster.internal.base;
 import java.time.Duration;
 
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterMetrics;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
 
@@ -15,7 +14,7 @@ import io.membership.runtime.NodeRuntime;
  * @param metrics counters and gauges
  * @param memory the memory budget
  */
-public record ClusterContext(ClusterConfig config, NodeRuntime runtime, ClusterMetrics metrics, MemoryBudget memory) {
+public record ClusterContext(ClusterConfig config, NodeRuntime runtime, ClusterCounters metrics, MemoryBudget memory) {
 
 	/** Returns the name of this member. */
 	public String name() {

@@ -30,14 +30,14 @@ public final class SerfBroadcastQueue {
 
 	private final IntSupplier maxBytes;
 
-	private final ClusterMetrics metrics;
+	private final ClusterCounters metrics;
 
 	private final ClusterMetrics.Gauge gauge;
 
 	private int waiting;
 
 	SerfBroadcastQueue(String name, BroadcastQueue lane, IntSupplier limit, IntSupplier maxBytes,
-			ClusterMetrics metrics, ClusterMetrics.Gauge gauge) {
+			ClusterCounters metrics, ClusterMetrics.Gauge gauge) {
 		this.name = name;
 		this.lane = lane;
 		this.limit = limit;

@@ -11,6 +11,7 @@ import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.coordinate.Coordinate;
 import io.membership.cluster.coordinate.CoordinateClient;
 import io.membership.cluster.coordinate.CoordinateConfig;
+import io.membership.cluster.internal.base.ClusterCounters;
 import io.membership.gossip.Member;
 import io.membership.wire.CoordinatePayload;
 import io.membership.wire.WireException;
@@ -34,9 +35,9 @@ public final class Coordinates {
 
 	private final Consumer<byte[]> ackPayload;
 
-	private final ClusterMetrics metrics;
+	private final ClusterCounters metrics;
 
-	public Coordinates(String self, RandomGenerator random, Consumer<byte[]> ackPayload, ClusterMetrics metrics) {
+	public Coordinates(String self, RandomGenerator random, Consumer<byte[]> ackPayload, ClusterCounters metrics) {
 		this.self = self;
 		this.own = new CoordinateClient(CoordinateConfig.defaults(), random);
 		this.ackPayload = ackPayload;

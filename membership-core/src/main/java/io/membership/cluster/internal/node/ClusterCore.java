@@ -6,10 +6,10 @@ import java.util.concurrent.CompletableFuture;
 
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.GossipHooks;
 import io.membership.cluster.LifecycleState;
 import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.internal.base.ClusterCounters;
 import io.membership.cluster.internal.base.ClusterSnapshot;
 import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.cluster.internal.base.LocalTags;
@@ -53,7 +53,7 @@ final class ClusterCore implements ProtocolLayer {
 
 	private final GossipHooks hooks;
 
-	private final ClusterMetrics metrics;
+	private final ClusterCounters metrics;
 
 	private final PersistentParts persistent;
 
@@ -72,7 +72,7 @@ final class ClusterCore implements ProtocolLayer {
 		this.config = config;
 		this.hooks = hooks;
 		ClusterView view = new ClusterView();
-		this.metrics = new ClusterMetrics(view::count);
+		this.metrics = new ClusterCounters(view::count);
 		Subscribers<ClusterEvent> subscribers = new Subscribers<>(
 				Mailbox.Limits.of(config.events().queueCapacity(), memory), new EventRule(), this.metrics.listeners(),
 				(work) -> running().listeners().execute(work), () -> running().context().now());
@@ -122,7 +122,7 @@ final class ClusterCore implements ProtocolLayer {
 		return this.persistent;
 	}
 
-	ClusterMetrics metrics() {
+	ClusterCounters metrics() {
 		return this.metrics;
 	}
 

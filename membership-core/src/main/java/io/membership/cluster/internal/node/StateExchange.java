@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import io.membership.MemberStatus;
 import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.internal.base.Clocks;
+import io.membership.cluster.internal.base.ClusterCounters;
 import io.membership.cluster.internal.base.LamportClock;
 import io.membership.cluster.internal.events.OutgoingEvents;
 import io.membership.cluster.internal.events.UserEvents;
@@ -27,7 +28,7 @@ final class StateExchange {
 
 	private static final Logger logger = LoggerFactory.getLogger(StateExchange.class);
 
-	private final ClusterMetrics metrics;
+	private final ClusterCounters metrics;
 
 	private final Clocks clocks;
 
@@ -51,7 +52,7 @@ final class StateExchange {
 	 */
 	private boolean joiningFirst;
 
-	StateExchange(ClusterMetrics metrics, Clocks clocks, Members members, IntentRules rules, UserEvents events,
+	StateExchange(ClusterCounters metrics, Clocks clocks, Members members, IntentRules rules, UserEvents events,
 			OutgoingEvents outgoing, Predicate<String> isClaimed) {
 		this.metrics = metrics;
 		this.clocks = clocks;

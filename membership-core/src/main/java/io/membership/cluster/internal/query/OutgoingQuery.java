@@ -19,6 +19,7 @@ import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
 import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.internal.base.ClusterCounters;
 import io.membership.runtime.LoopCalls;
 import io.membership.runtime.Mailbox;
 import io.membership.wire.SerfMessage;
@@ -49,7 +50,7 @@ final class OutgoingQuery implements PendingQuery {
 
 	private final Runnable onCancel;
 
-	private final ClusterMetrics metrics;
+	private final ClusterCounters metrics;
 
 	private final LoopCalls calls;
 

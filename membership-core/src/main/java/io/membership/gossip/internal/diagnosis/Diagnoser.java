@@ -12,11 +12,11 @@ import io.membership.Addresses;
 import io.membership.Keyring;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.state.LocalMember;
 import io.membership.gossip.internal.sync.Joiner;
 import io.membership.gossip.internal.sync.SeedSource;
+import io.membership.gossip.internal.table.GossipCounters;
 import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;
@@ -105,7 +105,7 @@ public final class Diagnoser {
 
 	private Diagnosis describe(List<SeedCheck.Seed> checked) {
 		MemberlistConfig config = this.context.config();
-		MemberlistMetrics metrics = this.context.metrics();
+		GossipCounters metrics = this.context.metrics();
 		Diagnosis.Self self = new Diagnosis.Self(config.name(), Addresses.format(this.local.bound()),
 				Addresses.format(this.local.advertised()), this.local.reason(), this.table.clusterSize());
 		Diagnosis.Condition condition = new Diagnosis.Condition(this.context.runtime().wallClock(),

@@ -21,12 +21,12 @@ import io.membership.gossip.JoinAddress;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistListener;
-import io.membership.gossip.MemberlistMetrics;
 import io.membership.gossip.MetadataDelegate;
 import io.membership.gossip.SeedProvider;
 import io.membership.gossip.internal.sync.EarlySeeds;
 import io.membership.gossip.internal.sync.Reconnector;
 import io.membership.gossip.internal.sync.SeedAddresses;
+import io.membership.gossip.internal.table.GossipCounters;
 import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.Notice;
@@ -117,7 +117,7 @@ public final class GossipCore {
 
 	private final Calls calls;
 
-	private final MemberlistMetrics metrics;
+	private final GossipCounters metrics;
 
 	private final MemberChannelMetrics channelMetrics = new MemberChannelMetrics();
 
@@ -146,7 +146,7 @@ public final class GossipCore {
 		this.layerCalls = new LoopCalls("Member '" + config.name() + "' is not running");
 		this.calls = new Calls(this.applicationCalls, this::parts);
 		MailboxMetrics listeners = (layer != null) ? layer.listeners() : new MailboxMetrics();
-		this.metrics = new MemberlistMetrics(0, listeners);
+		this.metrics = new GossipCounters(0, listeners);
 		this.subscribers = new Subscribers<>(Mailbox.Limits.of(config.eventQueueCapacity(), memory(config, transports)),
 				new Notice.Rule(), listeners, (work) -> parts().context.runtime().blocking().execute(work),
 				() -> parts().context.now());
@@ -357,7 +357,7 @@ public final class GossipCore {
 	}
 
 	/** Returns the member's metrics, which survive a restart. */
-	MemberlistMetrics metrics() {
+	GossipCounters metrics() {
 		return this.metrics;
 	}
 

@@ -14,7 +14,6 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.JoinAddress;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.diagnosis.Diagnoser;
 import io.membership.gossip.internal.diagnosis.EncryptionMonitor;
@@ -64,6 +63,7 @@ import io.membership.gossip.internal.sync.SeedSource;
 import io.membership.gossip.internal.sync.StateMerger;
 import io.membership.gossip.internal.table.AddressRules;
 import io.membership.gossip.internal.table.DelegateDispatcher;
+import io.membership.gossip.internal.table.GossipCounters;
 import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.LostMembers;
 import io.membership.gossip.internal.table.MemberCapacity;
@@ -199,7 +199,7 @@ public final class GossipParts {
 	 */
 	GossipParts(MemberlistConfig config, MemoryBudget memory, LocalAddress local, DetachableTransport transport,
 			Delegates delegates, Reconnector.@Nullable FirstJoin layer, MemberView view,
-			Subscribers<Notice> subscribers, MemberlistMetrics metrics, MemberChannelMetrics channelMetrics,
+			Subscribers<Notice> subscribers, GossipCounters metrics, MemberChannelMetrics channelMetrics,
 			JoinAddress.Resolver resolver, @Nullable GossipParts before) {
 		NodeRuntime runtime = transport.runtime();
 		boolean layered = layer != null;

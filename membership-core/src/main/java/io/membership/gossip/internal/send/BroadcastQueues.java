@@ -12,9 +12,9 @@ import io.membership.MemberStatus;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.TransmitLimitedQueue;
+import io.membership.gossip.internal.table.GossipCounters;
 import io.membership.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +73,7 @@ public final class BroadcastQueues {
 
 	private final int userShare;
 
-	private final MemberlistMetrics metrics;
+	private final GossipCounters metrics;
 
 	/** Notifies failed members that they are considered failed. */
 	private final TransmitLimitedQueue toTheDead;
@@ -101,7 +101,7 @@ public final class BroadcastQueues {
 	 * @param memory the memory for all queues
 	 */
 	public BroadcastQueues(MemberlistConfig config, IntSupplier nodes, IntSupplier maxMembership,
-			MemberlistMetrics metrics, Executor callbacks, MemoryBudget.Share memory) {
+			GossipCounters metrics, Executor callbacks, MemoryBudget.Share memory) {
 		this.memory = memory;
 		this.callbacks = callbacks;
 		int multiplier = config.gossip().retransmitMultiplier();

@@ -6,9 +6,9 @@ import java.util.Collection;
 import java.util.List;
 
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberlistMetrics;
 import io.membership.gossip.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.direct.DirectBroadcast;
+import io.membership.gossip.internal.table.GossipCounters;
 import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.runtime.Transport;
@@ -46,12 +46,12 @@ public final class PacketSender {
 
 	private final MemberView view;
 
-	private final MemberlistMetrics metrics;
+	private final GossipCounters metrics;
 
 	private final int packetSize;
 
 	public PacketSender(Transport transport, PacketCodec codec, BroadcastQueues broadcasts,
-			DirectBroadcast directBroadcast, MemberView view, MemberlistMetrics metrics, int packetSize) {
+			DirectBroadcast directBroadcast, MemberView view, GossipCounters metrics, int packetSize) {
 		this.transport = transport;
 		this.codec = codec;
 		this.broadcasts = broadcasts;

@@ -8,8 +8,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.membership.SafeText;
-import io.membership.gossip.MemberlistMetrics;
 import io.membership.gossip.MemberlistMetrics.Direction;
+import io.membership.gossip.internal.table.GossipCounters;
 import io.membership.runtime.FrameRefusedException;
 import io.membership.runtime.NodeRuntime;
 import io.membership.runtime.Transport;
@@ -53,9 +53,9 @@ public final class Streams {
 
 	private final StreamCodec codec;
 
-	private final MemberlistMetrics metrics;
+	private final GossipCounters metrics;
 
-	public Streams(Transport transport, StreamCodec codec, MemberlistMetrics metrics) {
+	public Streams(Transport transport, StreamCodec codec, GossipCounters metrics) {
 		this.transport = transport;
 		this.runtime = transport.runtime();
 		this.codec = codec;

@@ -1,6 +1,6 @@
 package io.membership.gossip.internal.state;
 
-import io.membership.gossip.MemberlistMetrics;
+import io.membership.gossip.internal.table.GossipCounters;
 
 /**
  * Lifeguard's local health score (section IV.A of the paper). It rises on signs of local
@@ -11,11 +11,11 @@ public final class Awareness {
 
 	private final int max;
 
-	private final MemberlistMetrics metrics;
+	private final GossipCounters metrics;
 
 	private int score;
 
-	public Awareness(int max, MemberlistMetrics metrics) {
+	public Awareness(int max, GossipCounters metrics) {
 		this.max = max;
 		this.metrics = metrics;
 	}

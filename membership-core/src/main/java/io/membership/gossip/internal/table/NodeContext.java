@@ -1,7 +1,6 @@
 package io.membership.gossip.internal.table;
 
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
 
@@ -16,7 +15,7 @@ import io.membership.runtime.NodeRuntime;
  * @param memory the memory budget
  * @param stalls schedules the timers of the protocol and measures how late they fire
  */
-public record NodeContext(MemberlistConfig config, NodeRuntime runtime, MemberlistMetrics metrics, Refusals refusals,
+public record NodeContext(MemberlistConfig config, NodeRuntime runtime, GossipCounters metrics, Refusals refusals,
 		MemoryBudget memory, PauseDetector stalls) {
 
 	/**
@@ -26,7 +25,7 @@ public record NodeContext(MemberlistConfig config, NodeRuntime runtime, Memberli
 	 * @param metrics its counters and gauges
 	 * @param memory the memory budget
 	 */
-	public static NodeContext create(MemberlistConfig config, NodeRuntime runtime, MemberlistMetrics metrics,
+	public static NodeContext create(MemberlistConfig config, NodeRuntime runtime, GossipCounters metrics,
 			MemoryBudget memory) {
 		metrics.begin(runtime.nanoTime());
 		return new NodeContext(config, runtime, metrics, new Refusals(config, runtime, metrics), memory,

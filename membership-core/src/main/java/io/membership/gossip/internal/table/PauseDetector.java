@@ -2,7 +2,6 @@ package io.membership.gossip.internal.table;
 
 import java.util.function.BooleanSupplier;
 
-import io.membership.gossip.MemberlistMetrics;
 import io.membership.runtime.NodeRuntime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +36,7 @@ public final class PauseDetector {
 
 	private final NodeRuntime runtime;
 
-	private final MemberlistMetrics metrics;
+	private final GossipCounters metrics;
 
 	private final long thresholdNanos;
 
@@ -53,7 +52,7 @@ public final class PauseDetector {
 
 	private long stalledMark;
 
-	PauseDetector(NodeRuntime runtime, MemberlistMetrics metrics, long probeTimeoutNanos) {
+	PauseDetector(NodeRuntime runtime, GossipCounters metrics, long probeTimeoutNanos) {
 		this.runtime = runtime;
 		this.metrics = metrics;
 		this.thresholdNanos = Math.max(MIN_THRESHOLD_NANOS, probeTimeoutNanos / 2);

@@ -10,7 +10,6 @@ import java.util.TreeMap;
 
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics;
 import io.membership.runtime.DropReason;
 import io.membership.runtime.NodeRuntime;
 import io.membership.runtime.RateLimit;
@@ -42,11 +41,11 @@ public final class Refusals {
 
 	private final NodeRuntime runtime;
 
-	private final MemberlistMetrics metrics;
+	private final GossipCounters metrics;
 
 	private final Map<DropReason, Peers> peers = new TreeMap<>((a, b) -> a.name().compareTo(b.name()));
 
-	Refusals(MemberlistConfig config, NodeRuntime runtime, MemberlistMetrics metrics) {
+	Refusals(MemberlistConfig config, NodeRuntime runtime, GossipCounters metrics) {
 		this.config = config;
 		this.runtime = runtime;
 		this.metrics = metrics;

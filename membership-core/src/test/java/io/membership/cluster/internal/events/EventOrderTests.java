@@ -10,6 +10,7 @@ import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterMetrics.Counter;
 import io.membership.cluster.ClusterScenario;
 import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.internal.base.ClusterCounters;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +27,7 @@ class EventOrderTests extends ClusterScenario {
 	private final Cluster cluster = this.node.cluster();
 
 	private final EventOrder order = new EventOrder(
-			new ClusterContext(this.cluster.config(), this.cluster.runtime(), this.cluster.metrics(),
+			new ClusterContext(this.cluster.config(), this.cluster.runtime(), (ClusterCounters) this.cluster.metrics(),
 					this.cluster.memory()),
 			this.questions::incrementAndGet, (event) -> this.delivered.add(event.time()));
 

@@ -1,6 +1,6 @@
 package io.membership.gossip.internal.state;
 
-import io.membership.gossip.MemberlistMetrics;
+import io.membership.gossip.internal.table.GossipCounters;
 import io.membership.runtime.MailboxMetrics;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The local health score of Lifeguard. */
 class AwarenessTests {
 
-	private final MemberlistMetrics metrics = new MemberlistMetrics(0, new MailboxMetrics());
+	private final GossipCounters metrics = new GossipCounters(0, new MailboxMetrics());
 
 	private final Awareness awareness = new Awareness(8, this.metrics);
 

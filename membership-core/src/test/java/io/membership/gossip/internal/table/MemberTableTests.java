@@ -16,7 +16,6 @@ import java.util.stream.IntStream;
 import io.membership.MemberStatus;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics;
 import io.membership.gossip.internal.direct.DirectBroadcast;
 import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.MemoryBudget;
@@ -43,7 +42,7 @@ class MemberTableTests {
 			MemberlistConfig.lan("self")
 				.withGossip((gossip) -> gossip.withToTheDeadTime(Duration.ofSeconds(30)))
 				.withMembers((members) -> members.withDeadMemberRetention(Duration.ofSeconds(30))),
-			this.runtime, new MemberlistMetrics(0, new MailboxMetrics()), new MemoryBudget(1L << 30));
+			this.runtime, new GossipCounters(0, new MailboxMetrics()), new MemoryBudget(1L << 30));
 
 	private final MemberTable table = new MemberTable(this.context, this.view,
 			new DirectBroadcast("self", this.runtime, null, new MemoryBudget(1 << 20)));

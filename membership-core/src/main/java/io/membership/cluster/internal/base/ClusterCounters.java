@@ -1,0 +1,63 @@
+package io.membership.cluster.internal.base;
+
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.IntSupplier;
+import java.util.function.ToIntFunction;
+
+import io.membership.MemberStatus;
+import io.membership.cluster.ClusterMetrics;
+import io.membership.runtime.MailboxMetrics;
+
+/** Records the measurements that applications read through {@link ClusterMetrics}. */
+public final class ClusterCounters implements ClusterMetrics {
+
+	private final AtomicLongArray counters = new AtomicLongArray(Counter.values().length);
+
+	private final AtomicLongArray gauges = new AtomicLongArray(Gauge.values().length);
+
+	private final Map<MemberStatus, IntSupplier> members = new EnumMap<>(MemberStatus.class);
+
+	private final MailboxMetrics listeners = new MailboxMetrics();
+
+	public ClusterCounters(ToIntFunction<MemberStatus> count) {
+		for (MemberStatus state : MemberStatus.values()) {
+			this.members.put(state, () -> count.applyAsInt(state));
+		}
+	}
+
+	@Override
+	public long count(Counter counter) {
+		return this.counters.get(counter.ordinal());
+	}
+
+	@Override
+	public long value(Gauge gauge) {
+		return this.gauges.get(gauge.ordinal());
+	}
+
+	@Override
+	public int members(MemberStatus state) {
+		IntSupplier count = this.members.get(state);
+		return (count != null) ? count.getAsInt() : 0;
+	}
+
+	@Override
+	public MailboxMetrics listeners() {
+		return this.listeners;
+	}
+
+	public void increment(Counter counter) {
+		add(counter, 1);
+	}
+
+	public void add(Counter counter, long count) {
+		this.counters.addAndGet(counter.ordinal(), count);
+	}
+
+	public void set(Gauge gauge, long value) {
+		this.gauges.set(gauge.ordinal(), value);
+	}
+
+}
