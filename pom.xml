@@ -386,6 +386,11 @@
 					<version>${spring-boot.version}</version>
 				</plugin>
 				<plugin>
+					<groupId>io.spring.javaformat</groupId>
+					<artifactId>spring-javaformat-maven-plugin</artifactId>
+					<version>0.0.48</version>
+				</plugin>
+				<plugin>
 					<groupId>org.cyclonedx</groupId>
 					<artifactId>cyclonedx-maven-plugin</artifactId>
 					<version>2.9.3</version>
@@ -408,6 +413,9 @@
 					<name>!skipTests</name>
 				</property>
 			</activation>
+			<modules>
+				<module>src/testing/style</module>
+			</modules>
 			<build>
 				<pluginManagement>
 					<plugins>
@@ -478,75 +486,6 @@
 											</excludes>
 										</bannedDependencies>
 									</rules>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-					<plugin>
-						<groupId>io.spring.javaformat</groupId>
-						<artifactId>spring-javaformat-maven-plugin</artifactId>
-						<version>0.0.48</version>
-						<executions>
-							<execution>
-								<phase>validate</phase>
-								<goals>
-									<goal>validate</goal>
-								</goals>
-							</execution>
-						</executions>
-					</plugin>
-					<!-- Requires Javadoc on each package and each public type and method, but for getters, setters and overrides.
-						The compiler's doclint checks its content. -->
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-checkstyle-plugin</artifactId>
-						<version>3.6.0</version>
-						<dependencies>
-							<dependency>
-								<groupId>com.puppycrawl.tools</groupId>
-								<artifactId>checkstyle</artifactId>
-								<version>${checkstyle.version}</version>
-							</dependency>
-						</dependencies>
-						<executions>
-							<execution>
-								<id>javadoc-is-there</id>
-								<phase>process-classes</phase>
-								<goals>
-									<goal>check</goal>
-								</goals>
-								<configuration>
-									<violationSeverity>warning</violationSeverity>
-									<logViolationsToConsole>true</logViolationsToConsole>
-									<sourceDirectories>
-										<sourceDirectory>${project.build.sourceDirectory}</sourceDirectory>
-									</sourceDirectories>
-									<includeResources>false</includeResources>
-									<checkstyleRules>
-										<module name="Checker">
-											<module name="JavadocPackage"/>
-											<!-- Methods in internal packages are public only to cross a package boundary. -->
-											<module name="SuppressionSingleFilter">
-												<property name="checks" value="MissingJavadocMethod"/>
-												<property name="files" value="[/\\]internal[/\\]"/>
-											</module>
-											<module name="TreeWalker">
-												<module name="MissingJavadocType">
-													<property name="scope" value="public"/>
-												</module>
-												<module name="MissingJavadocMethod">
-													<property name="scope" value="public"/>
-													<property name="allowMissingPropertyJavadoc" value="true"/>
-													<property name="allowedAnnotations" value="Override, Internal"/>
-													<property name="tokens" value="METHOD_DEF, CTOR_DEF, ANNOTATION_FIELD_DEF"/>
-												</module>
-												<module name="AvoidStarImport"/>
-												<module name="TodoComment">
-													<property name="format" value="TODO|FIXME|XXX"/>
-												</module>
-											</module>
-										</module>
-									</checkstyleRules>
 								</configuration>
 							</execution>
 						</executions>
