@@ -12,8 +12,8 @@ release=$(mktemp -d)
 trap 'rm -rf "$release"' EXIT
 git archive "$tag" | tar -x -C "$release"
 modules=()
-for module in membership-core src/modules/catalog membership-spring-boot-starter src/modules/starter-test src/modules/leadership src/modules/agent src/modules/bus src/modules/console src/modules/remedies; do
-  if [ -d "$release/$module" ]; then
+for module in membership-core membership-spring-boot-starter src/modules/*; do
+  if [ -d "$release/$module/src/main" ]; then
     modules+=("$module")
   fi
 done

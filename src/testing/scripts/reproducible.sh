@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
 
-published=(membership-core src/modules/catalog membership-spring-boot-starter src/modules/starter-test src/modules/leadership src/modules/agent src/modules/bus src/modules/console src/modules/remedies)
+published=(membership-core membership-spring-boot-starter src/modules/*)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 for build in first second; do

@@ -12,6 +12,7 @@ import io.membership.runtime.DropReason;
 import io.membership.runtime.FrameRefusedException;
 import io.membership.runtime.FrameScanner;
 import io.membership.testing.Allocations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -210,6 +211,7 @@ class StreamCodecTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theScannerLooksAtEveryByteOnce() throws FrameRefusedException {
 		// An unknown field with two million values, a kilobyte at a time: looking at all
 		// of it each time would be two billion values.
