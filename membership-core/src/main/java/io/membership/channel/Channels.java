@@ -46,6 +46,7 @@ public final class Channels {
 	/** Names of the open channels. Any thread. */
 	private final Set<String> names = ConcurrentHashMap.newKeySet();
 
+	/** Creates the channel registry of the member named {@code self}. */
 	public Channels(String self, NodeRuntime runtime, ChannelNetwork network, Supplier<List<ClusterMember>> known,
 			ChannelSupport support) {
 		this.self = self;

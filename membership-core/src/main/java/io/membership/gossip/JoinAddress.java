@@ -27,6 +27,7 @@ public record JoinAddress(String host, int port) {
 	@FunctionalInterface
 	public interface Resolver {
 
+		/** Returns all addresses of a host. */
 		InetAddress[] resolve(String host) throws UnknownHostException;
 
 	}

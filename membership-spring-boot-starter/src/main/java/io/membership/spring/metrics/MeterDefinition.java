@@ -74,10 +74,7 @@ public interface MeterDefinition {
 	 */
 	static MeterDefinition of(String name, Meter.Type type, @Nullable String unit, String description,
 			MeterTag... tags) {
-		record Definition(String meterName, Meter.Type type, @Nullable String unit, String description,
-				List<MeterTag> tags) implements MeterDefinition {
-		}
-		return new Definition(name, type, unit, description, List.of(tags));
+		return new SimpleMeterDefinition(name, type, unit, description, List.of(tags));
 	}
 
 }
