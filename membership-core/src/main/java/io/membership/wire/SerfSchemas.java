@@ -51,6 +51,7 @@ final class SerfSchemas {
 		out.struct().u64("LTime", join.ltime()).text("Node", join.node());
 	}
 
+	@SuppressWarnings("NullAway") // ignores nullable type arguments
 	static PushPull readPushPull(MsgpackReader in) throws WireException {
 		StructReader fields = in.struct();
 		return new PushPull(fields.u64("LTime"),

@@ -201,8 +201,9 @@ public final class StructReader {
 	 * @return the value, or {@code null} if it is missing or nil
 	 * @throws WireException if it has another type
 	 */
+	@SuppressWarnings("NullAway") // ignores nullable type arguments
 	public byte @Nullable [] bytes(String name) throws WireException {
-		return this.<byte @Nullable []>field(name, MsgpackReader::bytes, null);
+		return field(name, MsgpackReader::bytes, null);
 	}
 
 	/**
