@@ -7,6 +7,8 @@ import java.util.regex.Pattern;
 
 import io.membership.testing.TestProcess;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnJre;
+import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 
 import static io.membership.testing.Eventually.await;
@@ -17,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * loaded classes and allocated bytes in two fresh JVMs, so the result does not depend on
  * the load of the machine.
  */
+@EnabledOnJre(value = JRE.JAVA_17, disabledReason = "Other releases load more classes for the same work")
 class StartupCostTests {
 
 	/** Slightly above the measured 1,890. The goal of 1,700 is not met yet. */
