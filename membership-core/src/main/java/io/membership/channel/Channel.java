@@ -70,7 +70,7 @@ final class Channel implements StateChannel {
 			ReplicatedState state, Consumer<Channel> onClose) {
 		this.runtime = runtime;
 		this.network = network;
-		this.metrics = network.figures().of(config.name());
+		this.metrics = network.channelMetrics().of(config.name());
 		this.headerBytes = ChannelMessage.encode(new ChannelMessage.Change(config.name(), new byte[0])).length;
 		this.members = members;
 		this.config = config;

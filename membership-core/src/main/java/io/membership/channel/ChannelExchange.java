@@ -131,7 +131,7 @@ final class ChannelExchange {
 		else if (message instanceof Digest digest) {
 			if (take(this.begun, digest.exchange(), digest.sender())) {
 				this.channel.metrics().increment(Counter.EXCHANGES_DIFFERENT);
-				tellDifference(digest);
+				notifyDifference(digest);
 			}
 		}
 		else if (message instanceof Difference difference) {
@@ -221,7 +221,7 @@ final class ChannelExchange {
 		});
 	}
 
-	private void tellDifference(Digest remote) {
+	private void notifyDifference(Digest remote) {
 		ClusterMember peer = this.members.get(remote.sender());
 		if (peer == null) {
 			return;

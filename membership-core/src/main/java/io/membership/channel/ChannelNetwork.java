@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The view of the gossip layer that channels need. Confined to the event loop, except for
- * {@link #maxMessageBytes()} and {@link #figures()}.
+ * {@link #maxMessageBytes()} and {@link #channelMetrics()}.
  */
 @Internal
 public interface ChannelNetwork {
@@ -26,7 +26,7 @@ public interface ChannelNetwork {
 	 * Returns the metrics of the member's channels. Any thread.
 	 * @return the metrics
 	 */
-	MemberChannelMetrics figures();
+	MemberChannelMetrics channelMetrics();
 
 	/**
 	 * Sends a message by TCP.
@@ -46,7 +46,7 @@ public interface ChannelNetwork {
 	 * one; it limits the number of transmissions
 	 * @return a new queue
 	 */
-	Lane newLane(Predicate<String> audience, IntSupplier size);
+	Lane newQueue(Predicate<String> audience, IntSupplier size);
 
 	/** A queue of messages to gossip. */
 	interface Lane {

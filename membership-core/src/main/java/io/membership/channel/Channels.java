@@ -84,7 +84,7 @@ public final class Channels {
 			this.known.get().stream().filter(this::isCapable).forEach(this.capable::put);
 		}
 		this.open.put(channel.name(), channel);
-		channel.opened(this.lanes.computeIfAbsent(channel.name(), (name) -> newLane(channel)));
+		channel.opened(this.lanes.computeIfAbsent(channel.name(), (name) -> newQueue(channel)));
 		this.known.get().forEach((member) -> channel.memberChanged(member, true));
 		this.support.announce();
 		if (!this.capable.isEmpty()) {
@@ -101,8 +101,8 @@ public final class Channels {
 		return member.isPresent() && member.channels() && !member.name().equals(this.self);
 	}
 
-	private ChannelNetwork.Lane newLane(Channel channel) {
-		ChannelNetwork.Lane lane = this.network.newLane(this.capable::contains, () -> this.capable.size() + 1);
+	private ChannelNetwork.Lane newQueue(Channel channel) {
+		ChannelNetwork.Lane lane = this.network.newQueue(this.capable::contains, () -> this.capable.size() + 1);
 		channel.metrics().packetBytes(lane::transmittedBytes);
 		return lane;
 	}

@@ -11,18 +11,18 @@ import io.membership.Subscription;
 final class WatchedKeys {
 
 	/** How often each is watched. */
-	private final ConcurrentMap<OwnedKey, Integer> duties = new ConcurrentHashMap<>();
+	private final ConcurrentMap<OwnedKey, Integer> keys = new ConcurrentHashMap<>();
 
 	/** Keys for which a watch was added since the previous poll. */
 	private final Set<OwnedKey> news = ConcurrentHashMap.newKeySet();
 
 	Subscription add(OwnedKey ownedKey) {
 		this.news.add(ownedKey);
-		this.duties.merge(ownedKey, 1, Integer::sum);
+		this.keys.merge(ownedKey, 1, Integer::sum);
 		AtomicBoolean open = new AtomicBoolean(true);
 		return () -> {
 			if (open.compareAndSet(true, false)) {
-				this.duties.computeIfPresent(ownedKey, (key, count) -> (count > 1) ? count - 1 : null);
+				this.keys.computeIfPresent(ownedKey, (key, count) -> (count > 1) ? count - 1 : null);
 			}
 		};
 	}
@@ -33,7 +33,7 @@ final class WatchedKeys {
 	}
 
 	Set<OwnedKey> all() {
-		return this.duties.keySet();
+		return this.keys.keySet();
 	}
 
 }

@@ -77,7 +77,7 @@ final class LoopRuntime implements NodeRuntime {
 	}
 
 	@Override
-	public long heldUpNanos() {
+	public long pausedNanos() {
 		return PauseClock.ofThisThread();
 	}
 

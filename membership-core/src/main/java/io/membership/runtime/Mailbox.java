@@ -175,7 +175,7 @@ public final class Mailbox<E> {
 
 	private final Executor executor;
 
-	private final MailboxMetrics figures;
+	private final MailboxMetrics metrics;
 
 	private final LongSupplier clock;
 
@@ -199,17 +199,17 @@ public final class Mailbox<E> {
 	 * @param executor runs the deliveries; events are lost if it drops a task
 	 * @param limits limits for waiting events
 	 * @param rule merges or drops events when the mailbox is full
-	 * @param figures counts events; may be shared by several mailboxes
+	 * @param metrics counts events; may be shared by several mailboxes
 	 * @param clock monotonic time in nanoseconds
 	 */
 	public Mailbox(String name, Consumer<? super E> receiver, Executor executor, Limits limits, Rule<E> rule,
-			MailboxMetrics figures, LongSupplier clock) {
+			MailboxMetrics metrics, LongSupplier clock) {
 		this.name = name;
 		this.receiver = receiver;
 		this.executor = executor;
-		this.figures = figures;
+		this.metrics = metrics;
 		this.clock = clock;
-		this.queue = new MergingQueue<>(limits, rule, figures);
+		this.queue = new MergingQueue<>(limits, rule, metrics);
 	}
 
 	/**
@@ -283,7 +283,7 @@ public final class Mailbox<E> {
 	}
 
 	private void dropped(int count) {
-		long total = this.figures.dropped(count);
+		long total = this.metrics.dropped(count);
 		if (this.warnings.tryAcquire(this.clock.getAsLong())) {
 			logger.atWarn()
 				.addKeyValue("listener", this.name)
@@ -332,11 +332,11 @@ public final class Mailbox<E> {
 		catch (Throwable ex) {
 			failed(ex);
 		}
-		this.figures.delivered(1);
+		this.metrics.delivered(1);
 	}
 
 	private void failed(Throwable thrown) {
-		this.figures.failed(thrown);
+		this.metrics.failed(thrown);
 		logger.atWarn()
 			.setCause(thrown)
 			.addKeyValue("listener", this.name)

@@ -41,7 +41,7 @@ final class MergingQueue<E> {
 
 	private final Mailbox.Rule<E> rule;
 
-	private final MailboxMetrics figures;
+	private final MailboxMetrics metrics;
 
 	/** All waiting events, in order. */
 	private final Set<Slot<E>> queue = new LinkedHashSet<>();
@@ -55,12 +55,12 @@ final class MergingQueue<E> {
 	 * Creates an empty queue.
 	 * @param limits limits for waiting events
 	 * @param rule merges or drops events when the queue is full
-	 * @param figures counts waiting and merged events
+	 * @param metrics counts waiting and merged events
 	 */
-	MergingQueue(Mailbox.Limits limits, Mailbox.Rule<E> rule, MailboxMetrics figures) {
+	MergingQueue(Mailbox.Limits limits, Mailbox.Rule<E> rule, MailboxMetrics metrics) {
 		this.limits = limits;
 		this.rule = rule;
-		this.figures = figures;
+		this.metrics = metrics;
 	}
 
 	/**
@@ -100,7 +100,7 @@ final class MergingQueue<E> {
 	}
 
 	void clear() {
-		this.figures.waiting(-this.queue.size());
+		this.metrics.waiting(-this.queue.size());
 		this.queue.clear();
 		this.byKey.clear();
 		this.bytes = 0;
@@ -128,14 +128,14 @@ final class MergingQueue<E> {
 			add(event, key);
 			return true;
 		}
-		this.figures.merged(waiting.size());
+		this.metrics.merged(waiting.size());
 		while (waiting.size() > 1) {
 			remove(waiting.getLast());
 		}
 		Slot<E> oldest = waiting.getFirst();
 		E merged = this.rule.merge(oldest.first, event);
 		if (merged == null) {
-			this.figures.merged(1);
+			this.metrics.merged(1);
 			remove(oldest);
 			return true;
 		}
@@ -151,7 +151,7 @@ final class MergingQueue<E> {
 		Slot<E> slot = new Slot<>(key, event, this.rule.bytes(event));
 		this.queue.add(slot);
 		this.bytes += slot.bytes;
-		this.figures.waiting(1);
+		this.metrics.waiting(1);
 		if (key != null) {
 			this.byKey.computeIfAbsent(key, (added) -> new ArrayDeque<>(2)).add(slot);
 		}
@@ -160,7 +160,7 @@ final class MergingQueue<E> {
 	private void remove(Slot<E> slot) {
 		this.queue.remove(slot);
 		this.bytes -= slot.bytes;
-		this.figures.waiting(-1);
+		this.metrics.waiting(-1);
 		Deque<Slot<E>> ofKey = (slot.key != null) ? this.byKey.get(slot.key) : null;
 		if (ofKey != null) {
 			ofKey.remove(slot);

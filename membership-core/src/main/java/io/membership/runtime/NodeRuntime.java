@@ -71,7 +71,7 @@ public interface NodeRuntime {
 	 * by other processes. For use on the event loop only. Differences are meaningful.
 	 * @return nanoseconds; always 0 if the environment cannot measure it
 	 */
-	default long heldUpNanos() {
+	default long pausedNanos() {
 		return 0;
 	}
 

@@ -28,7 +28,7 @@ public final class Subscribers<E> {
 
 	private final Mailbox.Rule<E> rule;
 
-	private final MailboxMetrics figures;
+	private final MailboxMetrics metrics;
 
 	private final Executor executor;
 
@@ -38,15 +38,15 @@ public final class Subscribers<E> {
 	 * Creates an empty list.
 	 * @param limits limits for the events waiting for one listener
 	 * @param rule merges or drops events when a mailbox is full; stateless
-	 * @param figures counts the events of all listeners together
+	 * @param metrics counts the events of all listeners together
 	 * @param executor runs the listeners
 	 * @param clock monotonic time in nanoseconds
 	 */
-	public Subscribers(Mailbox.Limits limits, Mailbox.Rule<E> rule, MailboxMetrics figures, Executor executor,
+	public Subscribers(Mailbox.Limits limits, Mailbox.Rule<E> rule, MailboxMetrics metrics, Executor executor,
 			LongSupplier clock) {
 		this.limits = limits;
 		this.rule = rule;
-		this.figures = figures;
+		this.metrics = metrics;
 		this.executor = executor;
 		this.clock = clock;
 	}
@@ -71,7 +71,7 @@ public final class Subscribers<E> {
 	 * @return resumes and ends the subscription
 	 */
 	public Subscription add(String name, Consumer<? super E> listener, boolean paused, Predicate<? super E> wanted) {
-		Mailbox<E> mailbox = new Mailbox<>(name, listener, this.executor, this.limits, this.rule, this.figures,
+		Mailbox<E> mailbox = new Mailbox<>(name, listener, this.executor, this.limits, this.rule, this.metrics,
 				this.clock);
 		if (paused) {
 			mailbox.pause();

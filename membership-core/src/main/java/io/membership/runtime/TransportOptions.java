@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param streamTimeout limit for the whole life of an inbound stream
  * @param maxFrameBytes the transport refuses longer frames, even if the scanner accepts
  * them
- * @param maxInboundStreams inbound streams open at the same time; more are closed at once
+ * @param maxInboundStreams inbound streams open at the same time; more are closed
+ * immediately
  * @param maxInboundStreamsPerAddress the same, for one remote IP address
  * @param inboundByteBudget bytes of unfinished inbound and reply frames that may be
  * buffered at the same time over all streams; a stream that would exceed it is closed

@@ -55,7 +55,7 @@ final class NodeName {
 	 * @param name name of the member
 	 * @param configured the configured name, if there is one
 	 */
-	static void tellDefaults(String name, @Nullable String configured, Environment environment) {
+	static void logDefaults(String name, @Nullable String configured, Environment environment) {
 		boolean memberNamed = StringUtils.hasText(configured);
 		boolean serviceNamed = StringUtils.hasText(environment.getProperty("membership.services.registration.name"));
 		if (StringUtils.hasText(environment.getProperty(APPLICATION_NAME)) || (memberNamed && serviceNamed)) {

@@ -161,8 +161,8 @@ record ScopedTransports(ClusterScope scope, TransportFactory transports) impleme
 		}
 
 		@Override
-		public long heldUpNanos() {
-			return this.runtime.heldUpNanos();
+		public long pausedNanos() {
+			return this.runtime.pausedNanos();
 		}
 
 		@Override

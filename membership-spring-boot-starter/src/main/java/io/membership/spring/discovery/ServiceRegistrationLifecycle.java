@@ -38,7 +38,7 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 	 * Limits the wait, because an unreachable catalog must not delay the shutdown
 	 * indefinitely.
 	 */
-	private static final Duration TOLD_LIMIT = Duration.ofSeconds(3);
+	private static final Duration NOTIFY_TIMEOUT = Duration.ofSeconds(3);
 
 	private static final Logger logger = LoggerFactory.getLogger(ServiceRegistrationLifecycle.class);
 
@@ -149,11 +149,11 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 	private CompletableFuture<?> told() {
 		try {
 			return Futures
-				.within(CompletableFuture.allOf(this.services.whenSpread(), this.services.whenInSync()), TOLD_LIMIT)
+				.within(CompletableFuture.allOf(this.services.whenSpread(), this.services.whenInSync()), NOTIFY_TIMEOUT)
 				.exceptionally((failure) -> {
 					logger.warn(
 							"Could not notify all members and catalogs in time that this application is out of service. limit={}",
-							TOLD_LIMIT);
+							NOTIFY_TIMEOUT);
 					return null;
 				});
 		}

@@ -16,23 +16,23 @@ import org.springframework.aop.framework.AopInfrastructureBean;
  */
 public final class ChannelMeters implements MeterBinder, AopInfrastructureBean {
 
-	private final MemberChannelMetrics figures;
+	private final MemberChannelMetrics channelMetrics;
 
 	private final Tags commonTags;
 
 	/**
 	 * Creates the binder.
-	 * @param figures the metrics of the member's channels
+	 * @param channelMetrics the metrics of the member's channels
 	 * @param commonTags tags of every meter
 	 */
-	public ChannelMeters(MemberChannelMetrics figures, Tags commonTags) {
-		this.figures = figures;
+	public ChannelMeters(MemberChannelMetrics channelMetrics, Tags commonTags) {
+		this.channelMetrics = channelMetrics;
 		this.commonTags = commonTags;
 	}
 
 	@Override
 	public void bindTo(MeterRegistry registry) {
-		this.figures.subscribe((channel, metrics) -> {
+		this.channelMetrics.subscribe((channel, metrics) -> {
 			if (!channel.equals(ServiceDiscovery.CHANNEL)) {
 				bind(new MeterRegistrar(registry, this.commonTags.and("channel", channel)), metrics);
 			}

@@ -54,7 +54,7 @@ class NodeNameTests {
 
 	@Test
 	void namesThatAnyApplicationMayHaveAreToldOnce(CapturedOutput output) {
-		NodeName.tellDefaults("application-host-7946", null, new MockEnvironment());
+		NodeName.logDefaults("application-host-7946", null, new MockEnvironment());
 		assertThat(output)
 			.contains("spring.application.name is not set, so this member is called application-host-7946 "
 					+ "and its service is called application");
@@ -62,8 +62,8 @@ class NodeNameTests {
 
 	@Test
 	void configuredNamesAreNotTold(CapturedOutput output) {
-		NodeName.tellDefaults("orders-host-7946", null, this.environment);
-		NodeName.tellDefaults("mine", "mine",
+		NodeName.logDefaults("orders-host-7946", null, this.environment);
+		NodeName.logDefaults("mine", "mine",
 				new MockEnvironment().withProperty("membership.services.registration.name", "orders"));
 		assertThat(output).doesNotContain("spring.application.name");
 	}

@@ -27,11 +27,11 @@ public final class Broadcasts {
 		IntSupplier limit = () -> (limits.minDepth() > 0) ? Math.max(limits.minDepth(), 2 * members.getAsInt())
 				: limits.maxDepth();
 		// gossip drains its queues in the order of their creation
-		this.intents = new SerfBroadcastQueue("intent", gossip.newLane(), limit, maxBytes, context.metrics(),
+		this.intents = new SerfBroadcastQueue("intent", gossip.newQueue(), limit, maxBytes, context.metrics(),
 				ClusterMetrics.Gauge.INTENT_QUEUE);
-		this.queries = new SerfBroadcastQueue("query", gossip.newLane(), limit, maxBytes, context.metrics(),
+		this.queries = new SerfBroadcastQueue("query", gossip.newQueue(), limit, maxBytes, context.metrics(),
 				ClusterMetrics.Gauge.QUERY_QUEUE);
-		this.events = new SerfBroadcastQueue("event", gossip.newOrderedLane(), limit, maxBytes, context.metrics(),
+		this.events = new SerfBroadcastQueue("event", gossip.newOrderedQueue(), limit, maxBytes, context.metrics(),
 				ClusterMetrics.Gauge.EVENT_QUEUE);
 	}
 

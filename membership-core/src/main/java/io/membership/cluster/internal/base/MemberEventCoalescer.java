@@ -144,17 +144,17 @@ final class MemberEventCoalescer<M> {
 	private void tell(String name, Pending<M> changes, Map<MemberChange, List<M>> groups) {
 		Told<M> before = this.told.get(name);
 		switch (changes.last) {
-			case JOINED, UPDATED, SUSPECTED, RECOVERED -> tellPresent(name, changes, before, groups);
-			case LEFT, FAILED -> tellDeparted(name, changes, before, groups);
+			case JOINED, UPDATED, SUSPECTED, RECOVERED -> notifyPresent(name, changes, before, groups);
+			case LEFT, FAILED -> notifyDeparted(name, changes, before, groups);
 			case REAPED -> {
-				tellDeparted(name, changes, before, groups);
+				notifyDeparted(name, changes, before, groups);
 				add(groups, MemberChange.REAPED, changes.member);
 				this.told.remove(name);
 			}
 		}
 	}
 
-	private void tellPresent(String name, Pending<M> changes, @Nullable Told<M> before,
+	private void notifyPresent(String name, Pending<M> changes, @Nullable Told<M> before,
 			Map<MemberChange, List<M>> groups) {
 		MemberChange net = (changes.joined == null || isPresent(before)) ? MemberChange.UPDATED : MemberChange.JOINED;
 		if (net == MemberChange.JOINED || changes.updated || before == null
@@ -164,7 +164,7 @@ final class MemberEventCoalescer<M> {
 		this.told.put(name, new Told<>(MemberChange.JOINED, changes.member));
 	}
 
-	private void tellDeparted(String name, Pending<M> changes, @Nullable Told<M> before,
+	private void notifyDeparted(String name, Pending<M> changes, @Nullable Told<M> before,
 			Map<MemberChange, List<M>> groups) {
 		Told<M> departed = changes.departed;
 		if (before == null && changes.joined != null) {

@@ -106,9 +106,9 @@ public final class IntentRules {
 	/**
 	 * Returns whether {@link #merge} needs to see a time of a push/pull. Most repeat the
 	 * known time of a present member. For this member, or one that is gone, the same time
-	 * may come with the news of a leave.
+	 * may come with a leave.
 	 */
-	private boolean mayBeNews(String name, long time) {
+	private boolean mayBeNew(String name, long time) {
 		MemberEntry entry = this.members.get(name);
 		return entry == null || time != entry.statusTime() || !entry.isPresent()
 				|| entry.name().equals(this.context.name());
@@ -126,7 +126,7 @@ public final class IntentRules {
 		// not an immutable set: many names with one hash would make it slow
 		Set<String> left = new HashSet<>(remote.leftMembers());
 		remote.statusLtimes().forEach((name, time) -> {
-			if (!mayBeNews(name, time)) {
+			if (!mayBeNew(name, time)) {
 				return;
 			}
 			if (name.equals(this.context.name()) && this.lifecycle.isStaying()) {

@@ -61,7 +61,7 @@ public final class Intents {
 		SerfMessage.Join join = new SerfMessage.Join(this.clocks.member().time(), this.context.name());
 		this.rules.join(join);
 		byte[] encoded = SerfCodec.encode(join);
-		if (this.gossip.tellSponsor(encoded)) {
+		if (this.gossip.sendToSponsor(encoded)) {
 			this.entrusted = encoded;
 			this.context.after(SPONSOR_TIMEOUT, this::announceEntrusted);
 		}

@@ -69,7 +69,7 @@ public final class Diagnoser {
 	 */
 	public void start() {
 		if (!this.seeds.isEmpty()) {
-			this.context.stalls().after(PATIENCE.toNanos(), () -> {
+			this.context.pauses().after(PATIENCE.toNanos(), () -> {
 				if (isAlone() && !hasMetOthers()) {
 					diagnose(this::warn);
 				}

@@ -48,11 +48,11 @@ public final class EncryptionMonitor {
 	}
 
 	public void start() {
-		this.context.stalls().after(INTERVAL_NANOS, this::check);
+		this.context.pauses().after(INTERVAL_NANOS, this::check);
 	}
 
 	private void check() {
-		this.context.stalls().after(INTERVAL_NANOS, this::check);
+		this.context.pauses().after(INTERVAL_NANOS, this::check);
 		this.rounds++;
 		MemberlistConfig config = this.context.config();
 		Keyring keyring = config.encryption().keyring();

@@ -63,7 +63,7 @@ public final class SeedCheck {
 	}
 
 	void start() {
-		this.context.stalls().after(LIMIT.toNanos(), this::end);
+		this.context.pauses().after(LIMIT.toNanos(), this::end);
 		this.pending += this.seeds.size();
 		this.seeds.forEach(this::resolve);
 		answered();

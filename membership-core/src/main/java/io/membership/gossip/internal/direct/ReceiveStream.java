@@ -49,7 +49,7 @@ final class ReceiveStream {
 	private InetSocketAddress from;
 
 	/** A member that reported messages that this one lacks. */
-	private @Nullable InetSocketAddress teller;
+	private @Nullable InetSocketAddress reporter;
 
 	private long active;
 
@@ -142,7 +142,7 @@ final class ReceiveStream {
 	/** Compares the stream with the position that another member reports. */
 	void compare(InetSocketAddress other, Position position) {
 		if (position.next() > this.reorderBuffer.end()) {
-			this.teller = other;
+			this.reporter = other;
 			this.reorderBuffer.extend(position.next());
 		}
 		askIfIncomplete();
@@ -183,8 +183,8 @@ final class ReceiveStream {
 			return;
 		}
 		InetSocketAddress to = this.members.addressOf(this.stream.sender());
-		if (this.teller != null && (to == null || this.requests % 2 == 1) && this.members.hasAddress(this.teller)) {
-			to = this.teller;
+		if (this.reporter != null && (to == null || this.requests % 2 == 1) && this.members.hasAddress(this.reporter)) {
+			to = this.reporter;
 		}
 		if (to != null) {
 			this.network.send(List.of(to),

@@ -98,7 +98,7 @@ public final class Calls {
 	CompletableFuture<Void> leave(Duration timeout) {
 		return this.calls.call((result) -> {
 			parts().leaving.announce(() -> null, timeout.toNanos(), () -> result.complete(null));
-			parts().context.stalls()
+			parts().context.pauses()
 				.after(timeout.toNanos(), () -> result
 					.fail(new TimeoutException("not every member has acknowledged the leave within " + timeout)));
 		});

@@ -238,7 +238,7 @@ public final class GossipParts {
 		this.metadataQuestions = new LimitedExecutor(runtime.blocking(), 1);
 		BroadcastDelegate supplier = delegates.broadcasts();
 		this.supplied = (supplier != null) ? new SuppliedBroadcasts(this.context, this.table, supplier,
-				this.broadcasts.newOnceLane(), this.sender.maxMessageBytes()) : null;
+				this.broadcasts.newSendOnceQueue(), this.sender.maxMessageBytes()) : null;
 
 		// member state
 		this.acks = new AckHandlers(0);
@@ -246,8 +246,8 @@ public final class GossipParts {
 		this.nameOwnerCheck = new NameOwnerCheck(this.context, this.pinger,
 				new Streams(transport.network(), frames, metrics));
 		Awareness awareness = new Awareness(config.probe().awarenessMaxMultiplier(), metrics);
-		SuspicionLimiter brake = new SuspicionLimiter(config.suspicion().accusationShare());
-		Suspicions suspicions = new Suspicions(this.context, this.table, brake, this.pinger, this::catchUp,
+		SuspicionLimiter limiter = new SuspicionLimiter(config.suspicion().accusationShare());
+		Suspicions suspicions = new Suspicions(this.context, this.table, limiter, this.pinger, this::catchUp,
 				this::declareDead);
 		StateRepair stateRepair = new StateRepair(this.context, this.table, this.sender);
 		this.claims = new NameClaims(this.context, this.table, this.pinger, stateRepair, this.delegateDispatcher,
@@ -289,7 +289,7 @@ public final class GossipParts {
 		// probes and gossip
 		IndirectPinger indirectPinger = new IndirectPinger(this.context, this.table, this.pinger, this.sender,
 				this.streams);
-		SuspicionPolicy suspicionPolicy = new SuspicionPolicy(this.context, this.table, awareness, brake, suspicions,
+		SuspicionPolicy suspicionPolicy = new SuspicionPolicy(this.context, this.table, awareness, limiter, suspicions,
 				this.state, this.pushPull);
 		this.exits = new SocketFailureDetector(this.context, this.table, this.acks, this.pinger, indirectPinger,
 				this.sender, this.streams, suspicionPolicy);
@@ -319,7 +319,7 @@ public final class GossipParts {
 			this.former = null;
 		}
 		this.self.begin(metadata);
-		this.context.stalls().start();
+		this.context.pauses().start();
 		this.prober.start();
 		this.exits.start();
 		this.gossiper.start();

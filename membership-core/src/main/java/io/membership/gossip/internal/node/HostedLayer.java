@@ -70,13 +70,13 @@ final class HostedLayer implements GossipCore.Layer {
 		}
 
 		@Override
-		public BroadcastQueue newLane() {
-			return this.parts.broadcasts.newLane();
+		public BroadcastQueue newQueue() {
+			return this.parts.broadcasts.newQueue();
 		}
 
 		@Override
-		public BroadcastQueue newOrderedLane() {
-			return this.parts.broadcasts.newOrderedLane();
+		public BroadcastQueue newOrderedQueue() {
+			return this.parts.broadcasts.newOrderedQueue();
 		}
 
 		@Override
@@ -85,7 +85,7 @@ final class HostedLayer implements GossipCore.Layer {
 		}
 
 		@Override
-		public boolean tellSponsor(byte[] message) {
+		public boolean sendToSponsor(byte[] message) {
 			return this.parts.sponsor.tell(message);
 		}
 

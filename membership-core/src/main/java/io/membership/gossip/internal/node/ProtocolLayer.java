@@ -88,14 +88,14 @@ public interface ProtocolLayer {
 		 * {@link Memberlist#broadcast}.
 		 * @return a new queue, confined to the event loop
 		 */
-		BroadcastQueue newLane();
+		BroadcastQueue newQueue();
 
 		/**
 		 * Creates a queue for broadcasts that should arrive in order: among the least
 		 * transmitted, the oldest is sent first.
 		 * @return a new queue, confined to the event loop
 		 */
-		BroadcastQueue newOrderedLane();
+		BroadcastQueue newOrderedQueue();
 
 		/**
 		 * Returns the network that the layer's channels use.
@@ -109,10 +109,10 @@ public interface ProtocolLayer {
 		 * @param message a message that the sponsor should send to all members
 		 * @return whether there is a sponsor
 		 */
-		boolean tellSponsor(byte[] message);
+		boolean sendToSponsor(byte[] message);
 
 		/**
-		 * Ends the sponsorship of a member; see {@link #tellSponsor}.
+		 * Ends the sponsorship of a member; see {@link #sendToSponsor}.
 		 * @param name the name of the member
 		 * @return whether this member was its sponsor
 		 */

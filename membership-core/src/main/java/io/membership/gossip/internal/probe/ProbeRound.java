@@ -95,13 +95,13 @@ public final class ProbeRound {
 		this.sequence = acks.nextSequence();
 		this.start = context.now();
 		this.deadline = this.start + awareness.scale(context.config().probe().interval().toNanos());
-		this.stallMark = context.stalls().totalNanos();
+		this.stallMark = context.pauses().totalNanos();
 	}
 
 	/** Sends the direct ping and starts its timer. */
 	public void start() {
 		this.acks.register(this.sequence, this::acked, () -> this.receivedNacks++);
-		this.context.stalls()
+		this.context.pauses()
 			.afterUnless(this.context.config().probe().timeout().toNanos(), () -> this.done, this::askOthers);
 
 		this.pinger.send(this.target, this.sequence, (cause) -> askOthers());
@@ -128,7 +128,7 @@ public final class ProbeRound {
 			return;
 		}
 		this.indirect = true;
-		this.context.stalls().after(this.deadline - this.context.now(), this::timedOut);
+		this.context.pauses().after(this.deadline - this.context.now(), this::timedOut);
 		this.expectedNacks += this.indirectPinger.askOthers(this.target, this.sequence);
 		this.indirectPinger.pingByStream(this.target, this.sequence, this.deadline - this.context.now(),
 				() -> this.answeredByStream = true, this::refused);
@@ -141,7 +141,7 @@ public final class ProbeRound {
 		this.refused = true;
 		// the host responds promptly, so local health need not extend the probe
 		long end = this.start + this.context.config().probe().interval().toNanos();
-		this.context.stalls().after(end - this.context.now(), this::timedOut);
+		this.context.pauses().after(end - this.context.now(), this::timedOut);
 		this.observer.gone();
 		this.exits.refused(this.target);
 	}
@@ -162,7 +162,7 @@ public final class ProbeRound {
 			end(ProbeOutcome.TCP);
 			return;
 		}
-		if (this.context.config().suspicion().stallGuard() && this.context.stalls().totalNanos() != this.stallMark
+		if (this.context.config().suspicion().stallGuard() && this.context.pauses().totalNanos() != this.stallMark
 				&& this.target.voidProbes < MAX_VOID_PROBES) {
 			// this member was paused and may have missed the ack
 			this.target.voidProbes++;

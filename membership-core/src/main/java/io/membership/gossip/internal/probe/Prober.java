@@ -77,13 +77,13 @@ public final class Prober {
 		long interval = interval();
 		long stagger = this.context.runtime().random().nextLong(interval);
 		this.nextDue = this.context.now() + stagger;
-		this.context.stalls().after(stagger, this::tick);
+		this.context.pauses().after(stagger, this::tick);
 	}
 
 	private void tick() {
 		long now = this.context.now();
 		this.nextDue = Math.max(this.nextDue + interval(), now);
-		this.context.stalls().after(this.nextDue - now, this::tick);
+		this.context.pauses().after(this.nextDue - now, this::tick);
 		this.extraProbes = EXTRA_PROBES;
 		probeNext();
 	}

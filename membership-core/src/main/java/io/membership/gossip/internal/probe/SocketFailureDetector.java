@@ -119,12 +119,12 @@ public final class SocketFailureDetector {
 
 	public void start() {
 		if (this.context.config().probe().exitWatch()) {
-			this.context.stalls().after(this.context.config().probe().interval().toNanos(), this::tick);
+			this.context.pauses().after(this.context.config().probe().interval().toNanos(), this::tick);
 		}
 	}
 
 	private void tick() {
-		this.context.stalls().atNextMultiple(this.context.config().probe().interval().toNanos(), this::tick);
+		this.context.pauses().atNextMultiple(this.context.config().probe().interval().toNanos(), this::tick);
 		long now = this.context.now();
 		this.pauses.values().removeIf((until) -> now - until >= 0);
 		NodeRecord self = this.table.get(this.context.name());
@@ -133,7 +133,7 @@ public final class SocketFailureDetector {
 		}
 		if (this.tableVersion != this.table.version()) {
 			this.tableVersion = this.table.version();
-			this.toWatch = neighbours(self, false);
+			this.toWatch = neighbors(self, false);
 		}
 		for (NodeRecord node : this.toWatch) {
 			if (!this.watched.contains(node.name) && !this.pauses.containsKey(node.name)) {
@@ -147,7 +147,7 @@ public final class SocketFailureDetector {
 	 * @param after whether to return those after the node, which watch it, or those
 	 * before it
 	 */
-	private List<NodeRecord> neighbours(NodeRecord node, boolean after) {
+	private List<NodeRecord> neighbors(NodeRecord node, boolean after) {
 		int place = place(node);
 		Comparator<NodeRecord> distance = Comparator
 			.comparingLong(
@@ -212,7 +212,7 @@ public final class SocketFailureDetector {
 		Long before = this.lookedAfter.get(name);
 		boolean again = before != null
 				&& this.context.now() - before < this.context.config().probe().interval().toNanos();
-		if (!again && neighbours(node, true).stream().anyMatch((watcher) -> this.context.isSelf(watcher.name))) {
+		if (!again && neighbors(node, true).stream().anyMatch((watcher) -> this.context.isSelf(watcher.name))) {
 			look(node);
 		}
 	}
@@ -292,7 +292,7 @@ public final class SocketFailureDetector {
 			SocketFailureDetector.this.acks.register(this.sequence, (payload) -> this.answered = true);
 			SocketFailureDetector.this.pinger.send(this.node, this.sequence, null);
 			connect();
-			SocketFailureDetector.this.context.stalls().after(timeout(), this::end);
+			SocketFailureDetector.this.context.pauses().after(timeout(), this::end);
 		}
 
 		private long timeout() {
@@ -308,7 +308,7 @@ public final class SocketFailureDetector {
 			this.refusals++;
 			if (this.refusals == 1) {
 				SocketFailureDetector.this.indirectPinger.askOthers(this.node, this.sequence);
-				SocketFailureDetector.this.context.stalls().after(timeout() / LOOKS_PER_TIMEOUT, this::connect);
+				SocketFailureDetector.this.context.pauses().after(timeout() / LOOKS_PER_TIMEOUT, this::connect);
 			}
 			else if (!this.answered && isPresent(this.node) && this.node.isAt(this.address)
 					&& this.node.incarnation() == this.incarnation) {
@@ -319,7 +319,7 @@ public final class SocketFailureDetector {
 		private void accuse() {
 			Message.Suspect suspect = new Message.Suspect(this.incarnation, this.node.name,
 					SocketFailureDetector.this.context.name());
-			List<NodeRecord> watchers = neighbours(this.node, true);
+			List<NodeRecord> watchers = neighbors(this.node, true);
 			SocketFailureDetector.this.suspicionPolicy.ended(this.node, this.incarnation);
 			for (NodeRecord watcher : watchers) {
 				if (!SocketFailureDetector.this.context.isSelf(watcher.name)) {

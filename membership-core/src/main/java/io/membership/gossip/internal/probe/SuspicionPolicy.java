@@ -35,7 +35,7 @@ public final class SuspicionPolicy {
 
 	private final Awareness awareness;
 
-	private final SuspicionLimiter brake;
+	private final SuspicionLimiter limiter;
 
 	private final Suspicions suspicions;
 
@@ -43,12 +43,12 @@ public final class SuspicionPolicy {
 
 	private final PushPull pushPull;
 
-	public SuspicionPolicy(NodeContext context, MemberTable table, Awareness awareness, SuspicionLimiter brake,
+	public SuspicionPolicy(NodeContext context, MemberTable table, Awareness awareness, SuspicionLimiter limiter,
 			Suspicions suspicions, StateMachine state, PushPull pushPull) {
 		this.context = context;
 		this.table = table;
 		this.awareness = awareness;
-		this.brake = brake;
+		this.limiter = limiter;
 		this.suspicions = suspicions;
 		this.state = state;
 		this.pushPull = pushPull;
@@ -57,7 +57,7 @@ public final class SuspicionPolicy {
 	/** Records an answered probe. */
 	void answered() {
 		this.awareness.apply(-1);
-		this.brake.answered(this.table.clusterSize());
+		this.limiter.answered(this.table.clusterSize());
 	}
 
 	/** Records a probe that is void because the local member was paused. */
@@ -74,9 +74,9 @@ public final class SuspicionPolicy {
 	void unanswered(NodeRecord target, long incarnation, int missing) {
 		this.awareness.apply(missing);
 		long now = this.context.now();
-		boolean held = this.brake.remaining(now) > 0;
+		boolean held = this.limiter.remaining(now) > 0;
 		if (missing > 0 && isAlone(target)
-				&& !this.brake.allows(this.table.clusterSize(), now, this.suspicions.longestTimeout())) {
+				&& !this.limiter.allows(this.table.clusterSize(), now, this.suspicions.longestTimeout())) {
 			this.context.metrics().increment(Counter.ACCUSATIONS_SUPPRESSED);
 			if (!held) {
 				doubt(target);

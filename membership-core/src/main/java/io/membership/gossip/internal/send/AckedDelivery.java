@@ -85,14 +85,14 @@ public final class AckedDelivery {
 		private void start(long limitNanos) {
 			next();
 			if (!this.ended) {
-				AckedDelivery.this.context.stalls().after(limitNanos, this::end);
+				AckedDelivery.this.context.pauses().after(limitNanos, this::end);
 				repeatLater();
 			}
 		}
 
 		private void repeatLater() {
 			long delay = AckedDelivery.this.context.config().probe().timeout().toNanos() / REPEATS_PER_TIMEOUT;
-			AckedDelivery.this.context.stalls().after(delay, () -> {
+			AckedDelivery.this.context.pauses().after(delay, () -> {
 				if (!this.ended) {
 					this.open.clear();
 					next();

@@ -57,7 +57,7 @@ public final class BroadcastQueues {
 	}
 
 	/** Half of the memory divided by the usual number of queues. */
-	private static final int LANES_IN_MEMORY = 10;
+	private static final int QUEUES_IN_MEMORY = 10;
 
 	private final TransmitLimitedQueue membership;
 
@@ -149,30 +149,30 @@ public final class BroadcastQueues {
 	 * Creates a queue that is drained before that of {@link #user}, and whose oldest
 	 * broadcasts go first.
 	 */
-	TransmitLimitedQueue newOrderedLane() {
-		return newLane(TransmitLimitedQueue.oldestFirst(this.nodes, this.config.gossip().retransmitMultiplier(),
-				this.config.gossip()::maxBroadcasts, laneMemory()), null);
+	TransmitLimitedQueue newOrderedQueue() {
+		return newQueue(TransmitLimitedQueue.oldestFirst(this.nodes, this.config.gossip().retransmitMultiplier(),
+				this.config.gossip()::maxBroadcasts, queueMemory()), null);
 	}
 
 	/** Creates a queue for broadcasts to some members; {@code null} for all. */
-	TransmitLimitedQueue newLane(@Nullable Predicate<Member> audience, IntSupplier size) {
-		return newLane(newQueue(size, this.config.gossip().retransmitMultiplier(), Runnable::run), audience);
+	TransmitLimitedQueue newQueue(@Nullable Predicate<Member> audience, IntSupplier size) {
+		return newQueue(newQueue(size, this.config.gossip().retransmitMultiplier(), Runnable::run), audience);
 	}
 
 	/** Creates a queue that transmits each broadcast once. */
-	TransmitLimitedQueue newOnceLane() {
-		return newLane(newQueue(() -> 1, 1, Runnable::run), null);
+	TransmitLimitedQueue newSendOnceQueue() {
+		return newQueue(newQueue(() -> 1, 1, Runnable::run), null);
 	}
 
 	/**
 	 * Creates a queue for broadcasts of the application to some members. Any thread may
 	 * use it, like that of {@link #user}.
 	 */
-	TransmitLimitedQueue newUserLane(Predicate<Member> audience) {
-		return newLane(newQueue(this.nodes, this.config.gossip().retransmitMultiplier(), this.callbacks), audience);
+	TransmitLimitedQueue newUserQueue(Predicate<Member> audience) {
+		return newQueue(newQueue(this.nodes, this.config.gossip().retransmitMultiplier(), this.callbacks), audience);
 	}
 
-	private TransmitLimitedQueue newLane(TransmitLimitedQueue queue, @Nullable Predicate<Member> audience) {
+	private TransmitLimitedQueue newQueue(TransmitLimitedQueue queue, @Nullable Predicate<Member> audience) {
 		add(new Lane(Turn.PARTS, queue, audience));
 		return queue;
 	}
@@ -273,12 +273,13 @@ public final class BroadcastQueues {
 	}
 
 	private TransmitLimitedQueue newQueue(IntSupplier size, int multiplier, Executor callbacks) {
-		return new TransmitLimitedQueue(size, multiplier, this.config.gossip()::maxBroadcasts, laneMemory(), callbacks);
+		return new TransmitLimitedQueue(size, multiplier, this.config.gossip()::maxBroadcasts, queueMemory(),
+				callbacks);
 	}
 
 	/** The non-membership queues share the other half of the memory. */
-	private long laneMemory() {
-		return this.memory.limit() / LANES_IN_MEMORY;
+	private long queueMemory() {
+		return this.memory.limit() / QUEUES_IN_MEMORY;
 	}
 
 	private int userSize() {

@@ -68,7 +68,7 @@ public final class BroadcastRouter {
 		this.queues = queues;
 		this.directBroadcast = directBroadcast;
 		this.table = table;
-		this.joinRetransmitter = new JoinRetransmitter(context.stalls(), (encoded) -> broadcastDirect(encoded, null));
+		this.joinRetransmitter = new JoinRetransmitter(context.pauses(), (encoded) -> broadcastDirect(encoded, null));
 		this.enabled = context.config().gossip().direct();
 	}
 
@@ -218,23 +218,23 @@ public final class BroadcastRouter {
 	}
 
 	/** Creates a queue that is drained before the application's broadcasts. */
-	public BroadcastQueue newLane() {
-		return laneOf(this.queues.newLane(null, this.table::clusterSize));
+	public BroadcastQueue newQueue() {
+		return laneOf(this.queues.newQueue(null, this.table::clusterSize));
 	}
 
-	/** Like {@link #newLane()}, but sends the oldest broadcasts first. */
-	public BroadcastQueue newOrderedLane() {
-		return laneOf(this.queues.newOrderedLane());
+	/** Like {@link #newQueue()}, but sends the oldest broadcasts first. */
+	public BroadcastQueue newOrderedQueue() {
+		return laneOf(this.queues.newOrderedQueue());
 	}
 
-	/** Like {@link #newLane()}, but for broadcasts that go only to some members. */
-	BroadcastQueue newLane(Predicate<Member> audience, IntSupplier size) {
-		return laneOf(this.queues.newLane(audience, size));
+	/** Like {@link #newQueue()}, but for broadcasts that go only to some members. */
+	BroadcastQueue newQueue(Predicate<Member> audience, IntSupplier size) {
+		return laneOf(this.queues.newQueue(audience, size));
 	}
 
-	/** Like {@link #newLane()}, but transmits each broadcast only once. */
-	public BroadcastQueue newOnceLane() {
-		return laneOf(this.queues.newOnceLane());
+	/** Like {@link #newQueue()}, but transmits each broadcast only once. */
+	public BroadcastQueue newSendOnceQueue() {
+		return laneOf(this.queues.newSendOnceQueue());
 	}
 
 	private BroadcastQueue laneOf(TransmitLimitedQueue queue) {

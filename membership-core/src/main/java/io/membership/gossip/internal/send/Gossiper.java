@@ -114,7 +114,7 @@ public final class Gossiper {
 	}
 
 	private void tickAfter(long nanos) {
-		this.context.stalls().after(nanos, this::tick);
+		this.context.pauses().after(nanos, this::tick);
 		this.ticking = true;
 	}
 

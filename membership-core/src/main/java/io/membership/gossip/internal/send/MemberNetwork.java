@@ -22,15 +22,15 @@ public final class MemberNetwork implements ChannelNetwork {
 
 	private final BroadcastRouter broadcasts;
 
-	private final MemberChannelMetrics figures;
+	private final MemberChannelMetrics channelMetrics;
 
 	public MemberNetwork(NodeContext context, Streams streams, PacketSender sender, BroadcastRouter broadcasts,
-			MemberChannelMetrics figures) {
+			MemberChannelMetrics channelMetrics) {
 		this.context = context;
 		this.streams = streams;
 		this.sender = sender;
 		this.broadcasts = broadcasts;
-		this.figures = figures;
+		this.channelMetrics = channelMetrics;
 	}
 
 	@Override
@@ -39,8 +39,8 @@ public final class MemberNetwork implements ChannelNetwork {
 	}
 
 	@Override
-	public MemberChannelMetrics figures() {
-		return this.figures;
+	public MemberChannelMetrics channelMetrics() {
+		return this.channelMetrics;
 	}
 
 	@Override
@@ -50,8 +50,8 @@ public final class MemberNetwork implements ChannelNetwork {
 	}
 
 	@Override
-	public Lane newLane(Predicate<String> audience, IntSupplier size) {
-		return this.broadcasts.newLane((member) -> audience.test(member.name()), size);
+	public Lane newQueue(Predicate<String> audience, IntSupplier size) {
+		return this.broadcasts.newQueue((member) -> audience.test(member.name()), size);
 	}
 
 }

@@ -95,7 +95,7 @@ public final class Pinger {
 		long sequence = this.acks.nextSequence();
 		this.acks.register(sequence, acked);
 		send.accept(sequence);
-		this.context.stalls().after(this.context.config().probe().timeout().toNanos(), () -> {
+		this.context.pauses().after(this.context.config().probe().timeout().toNanos(), () -> {
 			if (this.acks.remove(sequence)) {
 				timedOut.run();
 			}

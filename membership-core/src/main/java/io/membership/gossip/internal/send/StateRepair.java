@@ -33,7 +33,7 @@ public final class StateRepair {
 	 * only for a while (memberlist issue 311) and never to nodes that left, so the victim
 	 * of a forged leave would never find out.
 	 */
-	public void tellTheDead(NodeRecord node) {
+	public void notifyGoneNode(NodeRecord node) {
 		tell(node, deadOf(node, this.context.name()));
 	}
 
@@ -42,7 +42,7 @@ public final class StateRepair {
 	 * member as the accuser, so a node that has already refuted resends its refutation
 	 * here.
 	 */
-	public void tellTheReturned(NodeRecord node) {
+	public void notifyReturnedNode(NodeRecord node) {
 		tell(node, new Message.Suspect(node.incarnation(), node.name, this.context.name()));
 	}
 
@@ -50,7 +50,7 @@ public final class StateRepair {
 	 * Resends a refutation to a member whose suspicion was already refuted. That member
 	 * missed the refutation, and its suspicion would otherwise expire.
 	 */
-	public void tellTheAccuser(NodeRecord self, String from, boolean leaving) {
+	public void notifyAccuser(NodeRecord self, String from, boolean leaving) {
 		NodeRecord accuser = this.table.get(from);
 		if (accuser != null && accuser.status().isPresent() && accuser != self && !leaving) {
 			tell(accuser, aliveOf(self));
@@ -63,7 +63,7 @@ public final class StateRepair {
 	 * missed the restart would keep its old metadata. If the local view is wrong, the
 	 * node responds with a higher incarnation.
 	 */
-	public void tellTheOwner(NodeRecord node) {
+	public void notifyOwner(NodeRecord node) {
 		tell(node, aliveOf(node));
 	}
 
@@ -71,7 +71,7 @@ public final class StateRepair {
 	 * Forces the new owner of a name to raise its incarnation above the former owner's.
 	 * Until it does, this member ignores suspicions about it, even valid ones.
 	 */
-	public void tellTheSuccessor(NodeRecord node) {
+	public void notifyNewOwner(NodeRecord node) {
 		long former = (node.dispute() != null) ? node.dispute().formerIncarnation : -1;
 		if (node.incarnation() <= former && !Incarnations.isReserved(former)) {
 			send(node, new Message.Suspect(former, node.name, this.context.name()));

@@ -59,7 +59,7 @@ public final class SuppliedBroadcasts {
 	}
 
 	public void start() {
-		this.context.stalls().after(this.context.config().gossip().interval().toNanos(), this::tick);
+		this.context.pauses().after(this.context.config().gossip().interval().toNanos(), this::tick);
 	}
 
 	private void tick() {

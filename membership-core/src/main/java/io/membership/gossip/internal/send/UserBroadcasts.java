@@ -68,7 +68,7 @@ public final class UserBroadcasts {
 		this.router = router;
 		this.directBroadcast = directBroadcast;
 		this.callbacks = callbacks;
-		this.toTheRest = queues.newUserLane((member) -> member.status().isPresent() && !router.reaches(member.name()));
+		this.toTheRest = queues.newUserQueue((member) -> member.status().isPresent() && !router.reaches(member.name()));
 	}
 
 	/**
@@ -161,7 +161,7 @@ public final class UserBroadcasts {
 	private void sweepLater() {
 		if (!this.sweeping) {
 			this.sweeping = true;
-			this.context.stalls().after(SWEEP_INTERVAL.toNanos(), this::sweep);
+			this.context.pauses().after(SWEEP_INTERVAL.toNanos(), this::sweep);
 		}
 	}
 

@@ -282,7 +282,7 @@ public final class AddressValidator {
 	}
 
 	private void tickLater() {
-		this.context.stalls().after(this.context.config().probe().timeout().toNanos(), this::tick);
+		this.context.pauses().after(this.context.config().probe().timeout().toNanos(), this::tick);
 	}
 
 	private void tick() {

@@ -58,7 +58,7 @@ public final class NameClaims {
 
 	private final DelegateDispatcher delegateDispatcher;
 
-	private final NameOwnerCheck inquiry;
+	private final NameOwnerCheck ownerCheck;
 
 	private final Consumer<Message.Dead> verdict;
 
@@ -68,14 +68,14 @@ public final class NameClaims {
 	private @Nullable NodeRecord silent;
 
 	public NameClaims(NodeContext context, MemberTable table, Pinger pinger, StateRepair stateRepair,
-			DelegateDispatcher delegateDispatcher, NameOwnerCheck inquiry, Consumer<Message.Dead> verdict,
+			DelegateDispatcher delegateDispatcher, NameOwnerCheck ownerCheck, Consumer<Message.Dead> verdict,
 			Consumer<Message.Alive> retry) {
 		this.context = context;
 		this.table = table;
 		this.pinger = pinger;
 		this.stateRepair = stateRepair;
 		this.delegateDispatcher = delegateDispatcher;
-		this.inquiry = inquiry;
+		this.ownerCheck = ownerCheck;
 		this.verdict = verdict;
 		this.retry = retry;
 	}
@@ -140,13 +140,13 @@ public final class NameClaims {
 		}
 		if (answered) {
 			// a live owner refutes; one that has left will soon be silent
-			this.stateRepair.tellTheDead(node);
-			honourLater(node, reclaimNanos());
+			this.stateRepair.notifyGoneNode(node);
+			grantLater(node, reclaimNanos());
 			return;
 		}
 		if (dispute.claimWithdrawn) {
 			// the leave may have overtaken this claim, so the claimant has to answer
-			honour(node);
+			grant(node);
 			return;
 		}
 		dispute.claim = null;
@@ -186,18 +186,18 @@ public final class NameClaims {
 
 	private void inquire(NodeRecord node) {
 		NameDispute dispute = node.openDispute();
-		if (dispute.claimInquiry || reclaimNanos() == 0 || !node.supportsTcpPing()) {
+		if (dispute.ownerCheckPending || reclaimNanos() == 0 || !node.supportsTcpPing()) {
 			return;
 		}
-		dispute.claimInquiry = true;
+		dispute.ownerCheckPending = true;
 		InetSocketAddress known = node.address();
 		this.pinger.ping(node, (answered) -> {
 			if (answered) {
-				dispute.claimInquiry = false;
+				dispute.ownerCheckPending = false;
 				return;
 			}
-			this.inquiry.ask(node.name, known, (answer) -> {
-				dispute.claimInquiry = false;
+			this.ownerCheck.ask(node.name, known, (answer) -> {
+				dispute.ownerCheckPending = false;
 				if (answer == NameOwnerCheck.Answer.NO && this.table.get(node.name) == node && node.isAt(known)) {
 					vacate(node);
 				}
@@ -210,14 +210,14 @@ public final class NameClaims {
 		if (node.status().isPresent()) {
 			this.verdict.accept(new Message.Dead(node.incarnation(), node.name, this.context.name()));
 		}
-		honour(node);
+		grant(node);
 	}
 
 	/** Schedules granting a pending claim to the name of a departed node. */
 	void gone(NodeRecord node) {
 		if (node.claim() != null && !node.status().isPresent() && reclaimNanos() > 0) {
 			long since = this.context.now() - node.statusChangedNanos;
-			honourLater(node, isReclaimable(node) ? 0 : reclaimNanos() - since + 1_000_000);
+			grantLater(node, isReclaimable(node) ? 0 : reclaimNanos() - since + 1_000_000);
 		}
 	}
 
@@ -233,18 +233,18 @@ public final class NameClaims {
 		}
 	}
 
-	private void honourLater(NodeRecord node, long delayNanos) {
+	private void grantLater(NodeRecord node, long delayNanos) {
 		NameDispute dispute = node.openDispute();
 		if (!dispute.claimWaits) {
 			dispute.claimWaits = true;
-			this.context.stalls().after(delayNanos, () -> {
+			this.context.pauses().after(delayNanos, () -> {
 				dispute.claimWaits = false;
-				honour(node);
+				grant(node);
 			});
 		}
 	}
 
-	private void honour(NodeRecord node) {
+	private void grant(NodeRecord node) {
 		Message.Alive claim = node.claim();
 		if (claim == null || this.table.get(node.name) != node || !isReclaimable(node)) {
 			return;
@@ -261,7 +261,7 @@ public final class NameClaims {
 				dispute.claimWithdrawn = false;
 				this.retry.accept(claim);
 			}
-		}, (silence) -> honourLater(node, reclaimNanos()));
+		}, (silence) -> grantLater(node, reclaimNanos()));
 	}
 
 	private long reclaimNanos() {

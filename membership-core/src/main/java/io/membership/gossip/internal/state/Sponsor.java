@@ -60,7 +60,7 @@ public final class Sponsor {
 		}
 		Message.Alive arrival = StateRepair.aliveOf(self);
 		if (this.broadcasts.withdraw(self.name, MessageCodec.encode(arrival))) {
-			this.context.stalls().after(PATIENCE.toNanos(), () -> {
+			this.context.pauses().after(PATIENCE.toNanos(), () -> {
 				// later updates about this member must stay in the queue
 				if (!this.announced && self.incarnation() == arrival.incarnation() && self.status().isPresent()) {
 					this.broadcasts.gossip(self.name, arrival);

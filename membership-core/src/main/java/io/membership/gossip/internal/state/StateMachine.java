@@ -121,11 +121,11 @@ public final class StateMachine {
 			this.transitions.alive(node, alive, address);
 			this.introductions.spread(node, alive);
 			if (reclaimed) {
-				this.stateRepair.tellTheSuccessor(node);
+				this.stateRepair.notifyNewOwner(node);
 			}
 		}
 		else if (!node.status().isPresent()) {
-			this.stateRepair.tellTheDead(node);
+			this.stateRepair.notifyGoneNode(node);
 		}
 		else if (alive.incarnation() == node.incarnation() && node.state().extensions() == 0
 				&& alive.extensions() != 0) {
@@ -133,7 +133,7 @@ public final class StateMachine {
 			this.transitions.extend(node, alive.extensions());
 		}
 		else if (alive.incarnation() == node.incarnation() && !node.isDescribedBy(alive)) {
-			this.stateRepair.tellTheOwner(node);
+			this.stateRepair.notifyOwner(node);
 		}
 	}
 
@@ -189,7 +189,7 @@ public final class StateMachine {
 		this.transitions.gone(node, dead);
 		// An unhealthy member's verdict is often wrong. Gossip is slow enough for the
 		// refutation to overtake it.
-		if (this.context.isSelf(dead.from()) && !isUnwell()) {
+		if (this.context.isSelf(dead.from()) && !isUnhealthy()) {
 			this.broadcasts.announce(node.name, dead, null);
 		}
 		else {
@@ -207,10 +207,10 @@ public final class StateMachine {
 			return;
 		}
 		if (!node.status().isPresent()) {
-			this.stateRepair.tellTheReturned(node);
+			this.stateRepair.notifyReturnedNode(node);
 		}
 		else if (isOfFormerOwner(name, node.incarnation()) && node.isCorrectionDue(this.context)) {
-			this.stateRepair.tellTheSuccessor(node);
+			this.stateRepair.notifyNewOwner(node);
 		}
 	}
 
@@ -227,7 +227,7 @@ public final class StateMachine {
 	}
 
 	/** Whether local health is worse than one failed probe would explain. */
-	private boolean isUnwell() {
+	private boolean isUnhealthy() {
 		return this.context.metrics().healthScore() > Math.max(1, this.context.config().probe().indirectChecks());
 	}
 
@@ -240,7 +240,7 @@ public final class StateMachine {
 		}
 		NodeRecord node = this.table.get(name);
 		if (node != null && incarnation < node.incarnation() && this.context.isSelf(name)) {
-			this.stateRepair.tellTheAccuser(node, from, this.self.isLeaving());
+			this.stateRepair.notifyAccuser(node, from, this.self.isLeaving());
 		}
 		if (node == null || incarnation < node.incarnation()) {
 			return null;

@@ -32,7 +32,7 @@ public final class Suspicions {
 
 	private final MemberTable table;
 
-	private final SuspicionLimiter brake;
+	private final SuspicionLimiter limiter;
 
 	private final Pinger pinger;
 
@@ -40,11 +40,11 @@ public final class Suspicions {
 
 	private final Consumer<Message.Dead> verdict;
 
-	public Suspicions(NodeContext context, MemberTable table, SuspicionLimiter brake, Pinger pinger, Runnable catchUp,
+	public Suspicions(NodeContext context, MemberTable table, SuspicionLimiter limiter, Pinger pinger, Runnable catchUp,
 			Consumer<Message.Dead> verdict) {
 		this.context = context;
 		this.table = table;
-		this.brake = brake;
+		this.limiter = limiter;
 		this.pinger = pinger;
 		this.catchUp = catchUp;
 		this.verdict = verdict;
@@ -55,7 +55,7 @@ public final class Suspicions {
 		MemberlistConfig config = this.context.config();
 		int wanted = Formulas.wantedConfirmations(config.suspicion().multiplier(), this.table.clusterSize());
 		Suspicion suspicion = new Suspicion(from, wanted, shortestTimeout(), longestTimeout(), this.context.now(),
-				this.context.stalls().totalNanos());
+				this.context.pauses().totalNanos());
 		node.startSuspicion(suspicion);
 		this.context.metrics().increment(SuspicionOutcome.STARTED);
 		arm(node, suspicion);
@@ -140,7 +140,7 @@ public final class Suspicions {
 	}
 
 	private void watch(NodeRecord node, Suspicion suspicion) {
-		this.context.stalls().after(this.context.config().probe().timeout().toNanos(), () -> {
+		this.context.pauses().after(this.context.config().probe().timeout().toNanos(), () -> {
 			if (node.suspicion() != suspicion) {
 				return;
 			}
@@ -173,7 +173,7 @@ public final class Suspicions {
 	}
 
 	private void arm(NodeRecord node, Suspicion suspicion) {
-		this.context.stalls().after(suspicion.remaining(this.context.now()), () -> expire(node, suspicion));
+		this.context.pauses().after(suspicion.remaining(this.context.now()), () -> expire(node, suspicion));
 	}
 
 	private void expire(NodeRecord node, Suspicion suspicion) {
@@ -181,16 +181,16 @@ public final class Suspicions {
 		if (node.suspicion() != suspicion || suspicion.remaining(this.context.now()) > 0) {
 			return;
 		}
-		long held = suspicion.isOnlyOf(this.context.name()) ? this.brake.remaining(this.context.now()) : 0;
+		long held = suspicion.isOnlyOf(this.context.name()) ? this.limiter.remaining(this.context.now()) : 0;
 		boolean guarded = this.context.config().suspicion().stallGuard();
-		if (guarded && suspicion.extendForStalls(this.context.stalls().totalNanos())) {
+		if (guarded && suspicion.extendForStalls(this.context.pauses().totalNanos())) {
 			this.context.metrics().increment(Counter.ACCUSATIONS_SUPPRESSED);
 			this.catchUp.run();
 			arm(node, suspicion);
 		}
 		else if (held > 0) {
 			suspicion.requireFreshProbe();
-			this.context.stalls().after(held, () -> expire(node, suspicion));
+			this.context.pauses().after(held, () -> expire(node, suspicion));
 		}
 		else if (guarded && suspicion.takeFreshProbeNeeded()) {
 			probeOnceMore(node, suspicion);

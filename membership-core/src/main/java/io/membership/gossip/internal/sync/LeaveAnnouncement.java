@@ -106,7 +106,7 @@ public final class LeaveAnnouncement {
 		Runnable confirm = () -> this.delivery.send(messages, limitNanos, this::told);
 		if (direct) {
 			// the direct broadcast must not wait behind these packets
-			this.context.stalls().after(Math.min(HEAD_START_NANOS, limitNanos / STEPS), confirm);
+			this.context.pauses().after(Math.min(HEAD_START_NANOS, limitNanos / STEPS), confirm);
 		}
 		else {
 			confirm.run();
@@ -128,7 +128,7 @@ public final class LeaveAnnouncement {
 			once.run();
 		}
 		else if (!once.done) {
-			this.context.stalls().after(nanos, once);
+			this.context.pauses().after(nanos, once);
 		}
 	}
 

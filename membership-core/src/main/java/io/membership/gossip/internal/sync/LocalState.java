@@ -81,7 +81,7 @@ public final class LocalState {
 		if (!this.layered) {
 			// only the token: the timer outlives the exchange, and would keep its states
 			long timeout = this.context.config().pushPull().userStateTimeout().toNanos();
-			this.context.stalls().after(timeout, () -> answer((request) -> request.token() == token, this.previous));
+			this.context.pauses().after(timeout, () -> answer((request) -> request.token() == token, this.previous));
 		}
 		ask(this.user, join);
 	}

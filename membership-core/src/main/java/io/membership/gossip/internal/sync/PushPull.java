@@ -123,7 +123,7 @@ public final class PushPull {
 	public void start() {
 		long interval = this.context.config().pushPull().interval().toNanos();
 		if (interval > 0) {
-			this.context.stalls().after(this.context.runtime().random().nextLong(interval), this::tick);
+			this.context.pauses().after(this.context.runtime().random().nextLong(interval), this::tick);
 		}
 	}
 
@@ -168,7 +168,7 @@ public final class PushPull {
 	private void afterIntroductions(long join, int postponements) {
 		int before = this.sponsor.introduced();
 		long delay = AFTER_JOIN_NANOS + this.context.runtime().random().nextLong(AFTER_JOIN_NANOS);
-		this.context.stalls().after(delay, () -> {
+		this.context.pauses().after(delay, () -> {
 			if (join != this.joins) {
 				// the exchange after a later join serves this one, too
 				return;
@@ -184,7 +184,7 @@ public final class PushPull {
 
 	private void inBurst(int known, int exchanges) {
 		long pause = Formulas.pushPullInterval(BURST_NANOS, this.table.clusterSize());
-		this.context.stalls().after(pause / 2 + this.context.runtime().random().nextLong(pause), () -> {
+		this.context.pauses().after(pause / 2 + this.context.runtime().random().nextLong(pause), () -> {
 			int size = this.sponsor.sizeWithoutIntroduced();
 			if (size > known && exchanges > 0) {
 				exchangeWithRandom(1);
@@ -287,7 +287,7 @@ public final class PushPull {
 	private void tick() {
 		long interval = Formulas.pushPullInterval(this.context.config().pushPull().interval().toNanos(),
 				this.table.clusterSize());
-		this.context.stalls().after(interval, this::tick);
+		this.context.pauses().after(interval, this::tick);
 		exchangeWithRandom(1);
 	}
 

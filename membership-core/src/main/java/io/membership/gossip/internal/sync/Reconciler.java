@@ -42,7 +42,7 @@ public final class Reconciler {
 			return;
 		}
 		long delay = DELAY_NANOS / 2 + this.context.runtime().random().nextLong(DELAY_NANOS);
-		this.context.stalls().after(delay, () -> {
+		this.context.pauses().after(delay, () -> {
 			if (!this.self.isLeaving()) {
 				exchange(address);
 			}

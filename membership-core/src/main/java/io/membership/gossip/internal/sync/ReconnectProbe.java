@@ -72,7 +72,7 @@ public final class ReconnectProbe {
 
 	private void scheduleNext() {
 		long wait = INTERVAL_NANOS / 2 + this.context.runtime().random().nextLong(INTERVAL_NANOS);
-		this.context.stalls().after(wait, this::round);
+		this.context.pauses().after(wait, this::round);
 	}
 
 	private void round() {
@@ -105,11 +105,11 @@ public final class ReconnectProbe {
 		if (!this.returning) {
 			this.returning = true;
 			long wait = TOGETHER_NANOS + this.context.runtime().random().nextLong(TOGETHER_NANOS);
-			this.context.stalls().after(wait, this::tellTheMissed);
+			this.context.pauses().after(wait, this::notifyMissing);
 		}
 	}
 
-	private void tellTheMissed() {
+	private void notifyMissing() {
 		this.returning = false;
 		if (this.joins.isClosed()) {
 			return;
@@ -117,7 +117,7 @@ public final class ReconnectProbe {
 		for (LostMembers.Lost member : this.lost.next(MISSED)) {
 			NodeRecord node = this.table.get(member.name());
 			if (node != null && !node.status().isPresent()) {
-				this.stateRepair.tellTheDead(node);
+				this.stateRepair.notifyGoneNode(node);
 			}
 		}
 	}

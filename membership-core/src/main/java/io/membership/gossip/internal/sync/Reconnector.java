@@ -234,7 +234,7 @@ public final class Reconnector {
 		}
 		Object planned = new Object();
 		this.timer = planned;
-		this.context.stalls().after(wait, () -> {
+		this.context.pauses().after(wait, () -> {
 			if (this.timer == planned) {
 				this.timer = null;
 				round();

@@ -137,7 +137,7 @@ public final class SeedSource {
 		}
 		SeedProvider asked = this.provider;
 		this.question.<Said>ask(() -> ask(asked), this::answered);
-		this.context.stalls().after(PATIENCE.toNanos(), () -> {
+		this.context.pauses().after(PATIENCE.toNanos(), () -> {
 			if (mine == this.token && this.waiting != null) {
 				warn("no answer within " + PATIENCE.toSeconds() + " s");
 				answer(List.of());

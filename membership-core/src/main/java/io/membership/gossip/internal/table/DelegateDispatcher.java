@@ -66,7 +66,7 @@ public final class DelegateDispatcher {
 				Mailbox.Limits.of(context.config().eventQueueCapacity(), context.memory()), new Notice.Rule(),
 				context.metrics().listeners(), context::now);
 		this.channels = channels;
-		this.outlet = (channels == null) ? this::tellLayer : this.application::put;
+		this.outlet = (channels == null) ? this::notifyLayer : this.application::put;
 	}
 
 	/** Returns the level for changes of members; a layer logs them itself. */
@@ -175,7 +175,7 @@ public final class DelegateDispatcher {
 	 * Calls the upper layer and catches its exceptions, so that they cannot affect
 	 * gossip.
 	 */
-	private void tellLayer(Notice notice) {
+	private void notifyLayer(Notice notice) {
 		try {
 			deliver(notice);
 		}

@@ -27,7 +27,7 @@ public final class NameDispute {
 	public boolean claimInCheck;
 
 	/** Whether the known address is being asked for the name. */
-	public boolean claimInquiry;
+	public boolean ownerCheckPending;
 
 	/** Whether it is proven that the node is not at the known address any more. */
 	public boolean vacant;

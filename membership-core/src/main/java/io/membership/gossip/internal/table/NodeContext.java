@@ -13,10 +13,10 @@ import io.membership.runtime.NodeRuntime;
  * @param metrics its counters and gauges
  * @param refusals counts inbound traffic that it drops, and logs its senders
  * @param memory the memory budget
- * @param stalls schedules the timers of the protocol and measures how late they fire
+ * @param pauses schedules the timers of the protocol and measures how late they fire
  */
 public record NodeContext(MemberlistConfig config, NodeRuntime runtime, GossipCounters metrics, Refusals refusals,
-		MemoryBudget memory, PauseDetector stalls) {
+		MemoryBudget memory, PauseDetector pauses) {
 
 	/**
 	 * Creates the context of a member that runs on a runtime.

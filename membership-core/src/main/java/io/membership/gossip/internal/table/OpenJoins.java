@@ -80,7 +80,7 @@ public final class OpenJoins {
 		}
 		long left = this.settledAt - this.context.now();
 		if (left > 0) {
-			this.context.stalls().after(left, this::whenSettled);
+			this.context.pauses().after(left, this::whenSettled);
 		}
 		else {
 			this.ended = null;

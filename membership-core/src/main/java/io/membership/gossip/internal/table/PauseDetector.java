@@ -48,7 +48,7 @@ public final class PauseDetector {
 
 	private long windowStart;
 
-	private long heldUpMark;
+	private long pausedMark;
 
 	private long stalledMark;
 
@@ -62,7 +62,7 @@ public final class PauseDetector {
 	/** Starts the heartbeat. */
 	public void start() {
 		this.windowStart = this.runtime.nanoTime();
-		this.heldUpMark = this.runtime.heldUpNanos();
+		this.pausedMark = this.runtime.pausedNanos();
 		atNextMultiple(HEARTBEAT_NANOS, this::beat);
 	}
 
@@ -125,13 +125,13 @@ public final class PauseDetector {
 		if (Math.floorDiv(now, WINDOW_NANOS) == Math.floorDiv(this.windowStart, WINDOW_NANOS)) {
 			return;
 		}
-		long heldUp = this.runtime.heldUpNanos();
-		long unnoticed = Math.min(elapsed, heldUp - this.heldUpMark) - (this.totalNanos - this.stalledMark);
+		long heldUp = this.runtime.pausedNanos();
+		long unnoticed = Math.min(elapsed, heldUp - this.pausedMark) - (this.totalNanos - this.stalledMark);
 		if (unnoticed > Math.max(this.thresholdNanos, elapsed / 2)) {
 			stalled(unnoticed);
 		}
 		this.windowStart = now;
-		this.heldUpMark = heldUp;
+		this.pausedMark = heldUp;
 		this.stalledMark = this.totalNanos;
 	}
 

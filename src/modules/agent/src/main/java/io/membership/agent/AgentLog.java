@@ -10,10 +10,10 @@ import java.util.function.Consumer;
 import io.membership.Subscription;
 
 /**
- * Keeps the latest lines of the application's log in the form of a Serf agent's, and
- * feeds live watchers: the source of {@code serf monitor}. An appender of the logging
- * system calls {@link #append}, which costs the logging thread no more than passing the
- * line to the watchers. Thread-safe.
+ * Keeps the latest lines of the application's log in the format of a Serf agent, and
+ * streams them to {@code serf monitor} clients. An appender of the logging system calls
+ * {@link #append}, which costs the logging thread no more than passing the line to the
+ * watchers. Thread-safe.
  *
  * @since 0.1.0
  */

@@ -6,8 +6,8 @@ import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 
 /**
- * Finds out which clients count as one for limits. That is an IPv4 address, and for IPv6
- * the first 64 bits, as a client can choose the other half freely.
+ * Groups clients for rate limits: by IPv4 address, or by the first 64 bits of an IPv6
+ * address, since a client can choose the rest freely.
  */
 final class ClientNetwork {
 

@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Logs what clients do wrong. Each kind of problem is a warning once a minute, whatever
- * the number of clients, and is logged at DEBUG in between. Thread-safe.
+ * Logs client errors. Each kind is logged as a warning at most once a minute across all
+ * clients, and at DEBUG in between. Thread-safe.
  */
 final class ClientProblems {
 

@@ -70,8 +70,7 @@ final class ClusterCommands {
 	}
 
 	/**
-	 * Runs on a thread that neither the end of the server nor that of the application
-	 * stops.
+	 * Runs on a thread that outlives both the server and the application context.
 	 */
 	private void left() {
 		Thread thread = new Thread(this.context.application()::left, "membership-rpc-left");

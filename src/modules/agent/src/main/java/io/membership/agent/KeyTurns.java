@@ -11,16 +11,16 @@ import java.util.concurrent.TimeUnit;
 import io.netty.channel.Channel;
 
 /**
- * Slows down an address that has presented too many wrong keys: its further keys, the
- * correct one included, are compared one after the other, one in each {@link #PACE}, over
- * all its connections. A client that does not wait for its turn learns nothing. Confined
- * to the event loop.
+ * Throttles an address that has presented too many wrong keys: its subsequent keys,
+ * including the correct one, are checked sequentially, one per {@link #PACE}, across all
+ * its connections. A client that disconnects before its turn learns nothing. Confined to
+ * the event loop.
  */
 final class KeyTurns {
 
 	/**
 	 * Short enough that a client with the correct key gets its turn before its connection
-	 * times out, even if all other places of its address wait, too.
+	 * times out, even if all other connections from its address are waiting.
 	 */
 	static final Duration PACE = Duration.ofMillis(125);
 
@@ -36,7 +36,7 @@ final class KeyTurns {
 		this.wrongKeys = wrongKeys;
 	}
 
-	/** Returns whether a client may have its key compared at once. */
+	/** Returns whether a client's key may be checked immediately. */
 	boolean isFree(SocketAddress client) {
 		return !this.waiting.containsKey(ClientNetwork.of(client)) && !this.wrongKeys.areTooMany(client);
 	}

@@ -35,7 +35,7 @@ final class RecordPump {
 		this.problems = problems;
 	}
 
-	/** Creates a buffer of the usual capacity. */
+	/** Creates a buffer with the default capacity. */
 	RecordBuffer buffer(long seq) {
 		return buffer(seq, this.limits.bufferedRecords());
 	}

@@ -7,10 +7,10 @@ package io.membership.agent;
  * @param log the log
  * @param application the application that contains the server
  * @param config the settings
- * @param tags serialised changes of the tags
+ * @param tags serializes tag changes
  * @param wrongKeys counts of wrong keys by address
  * @param turns the keys that wait because their address has presented too many wrong ones
- * @param problems logs what clients do wrong
+ * @param problems logs client errors
  */
 record RpcContext(RpcTarget target, AgentLog log, RpcApplication application, RpcServerConfig config, TagChanges tags,
 		WrongKeys wrongKeys, KeyTurns turns, ClientProblems problems) {

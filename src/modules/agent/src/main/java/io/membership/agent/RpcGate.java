@@ -8,8 +8,8 @@ import java.security.MessageDigest;
 import io.membership.wire.Sha256;
 
 /**
- * Guards a connection: a client must shake hands and authenticate before any other
- * command.
+ * Guards a connection: a client must complete the handshake and authenticate before any
+ * other command.
  */
 final class RpcGate {
 

@@ -8,12 +8,11 @@ import java.util.function.Predicate;
 import io.netty.channel.Channel;
 
 /**
- * Limits the connections, in all and by address. A client that has authenticated keeps
- * its place. If all places are taken, a new connection gets that of a client that has
- * presented a wrong key, or else of one that has not presented any; the oldest one first.
- * A client whose first key waits to be compared keeps its place, too: otherwise strangers
- * that connect again and again would disconnect a client with the correct key before its
- * turn. Confined to the event loop.
+ * Limits connections, in total and per address. Authenticated clients are never evicted.
+ * At the limit, a new connection evicts the oldest client that has presented a wrong key,
+ * or else the oldest that has presented none. A client whose first key is waiting to be
+ * checked is not evicted either; otherwise unknown peers could reconnect repeatedly to
+ * push out a client with the correct key. Confined to the event loop.
  */
 final class RpcPlaces {
 
@@ -30,10 +29,10 @@ final class RpcPlaces {
 	}
 
 	/**
-	 * Gives a place to a new connection.
+	 * Admits a new connection.
 	 * @param channel the connection
 	 * @param session its session
-	 * @return {@code false} if there is none
+	 * @return {@code false} if the limit is reached
 	 */
 	boolean take(Channel channel, RpcSession session) {
 		SocketAddress client = channel.remoteAddress();
@@ -59,7 +58,7 @@ final class RpcPlaces {
 	}
 
 	private boolean displace(Predicate<Channel> candidates) {
-		return displace(candidates, RpcSession::isGuessing) || displace(candidates, RpcSession::isIdleStranger);
+		return displace(candidates, RpcSession::isGuessing) || displace(candidates, RpcSession::isIdleUnauthenticated);
 	}
 
 	/** Closes the oldest connection of such a client, if there is one. */

@@ -71,17 +71,17 @@ public record RpcServerConfig(InetSocketAddress address, @Nullable String authKe
 
 	/**
 	 * Limits for clients.
-	 *
+	 * 
 	 * @param connections number of open connections
 	 * @param connectionsPerAddress number of open connections from one IP address
 	 * @param requestBytes largest header or body of a request
-	 * @param strangerRequestBytes largest header or body before authentication
+	 * @param unauthenticatedRequestBytes largest header or body before authentication
 	 * @param streams number of streams, and number of queries, of one connection at a
 	 * time
 	 * @param bufferedRecords number of records that one stream buffers for a slow client;
-	 * further records are dropped
+	 * excess records are dropped
 	 * @param bufferedBytes number of bytes that all streams of a connection buffer
-	 * @param strangerTimeout time from connecting to the end of handshake and
+	 * @param authenticationTimeout time from connecting to the end of handshake and
 	 * authentication
 	 * @param requestTimeout time from the first byte of a request to its last
 	 * @param stallTimeout time without progress in sending after which the server closes
@@ -92,9 +92,10 @@ public record RpcServerConfig(InetSocketAddress address, @Nullable String authKe
 	 * /64 network) within a minute, after which each further wrong key closes its
 	 * connection
 	 */
-	public record Limits(int connections, int connectionsPerAddress, int requestBytes, int strangerRequestBytes,
-			int streams, int bufferedRecords, int bufferedBytes, Duration strangerTimeout, Duration requestTimeout,
-			Duration stallTimeout, Duration failureDelay, int failures, int failuresPerAddress) {
+	public record Limits(int connections, int connectionsPerAddress, int requestBytes, int unauthenticatedRequestBytes,
+			int streams, int bufferedRecords, int bufferedBytes, Duration authenticationTimeout,
+			Duration requestTimeout, Duration stallTimeout, Duration failureDelay, int failures,
+			int failuresPerAddress) {
 
 		/** Far above the needs of tools. */
 		public static final Limits DEFAULT = new Limits(128, 64, 256 * 1024, 4096, 64, 512, 4 * 1024 * 1024,

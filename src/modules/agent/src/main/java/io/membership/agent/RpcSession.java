@@ -52,7 +52,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 
 	private boolean ended;
 
-	private @Nullable Future<?> strangerTimer;
+	private @Nullable Future<?> authenticationTimer;
 
 	private @Nullable Future<?> requestTimer;
 
@@ -72,7 +72,8 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 		logger.atDebug()
 			.addKeyValue("client", Addresses.format(this.channel.remoteAddress()))
 			.log("Client has connected");
-		this.strangerTimer = after(this.limits.strangerTimeout(), "has not authenticated in time and is disconnected");
+		this.authenticationTimer = after(this.limits.authenticationTimeout(),
+				"has not authenticated in time and is disconnected");
 	}
 
 	@Override
@@ -95,8 +96,8 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 	private void process() {
 		try {
 			while (!this.ended && !this.busy && this.channel.isWritable()) {
-				byte[] value = this.framer
-					.next(this.gate.isPassed() ? this.limits.requestBytes() : this.limits.strangerRequestBytes());
+				byte[] value = this.framer.next(
+						this.gate.isPassed() ? this.limits.requestBytes() : this.limits.unauthenticatedRequestBytes());
 				if (value == null) {
 					break;
 				}
@@ -162,8 +163,8 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 			return this.commands.execute(command, seq, body);
 		}
 		catch (IllegalArgumentException | IllegalStateException ex) {
-			// The cluster refuses at once: too large, or no longer running. Reply with a
-			// body, as a client that expects one would wait for ever.
+			// The cluster rejects it immediately (too large, or no longer running). Reply
+			// with a body, because a client that expects one would wait forever.
 			String message = RpcReply.message(ex);
 			return (command.isLook() ? RpcReply.fatal(message) : RpcReply.error(message)).now();
 		}
@@ -200,10 +201,10 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 			.schedule(() -> finish(seq, reply), this.limits.failureDelay().toNanos(), TimeUnit.NANOSECONDS);
 	}
 
-	/** Lets the client stay as long as it likes once it may use all commands. */
+	/** Removes the authentication deadline once the client is authenticated. */
 	private void welcome() {
 		if (this.gate.isPassed()) {
-			this.strangerTimer = cancel(this.strangerTimer);
+			this.authenticationTimer = cancel(this.authenticationTimer);
 		}
 	}
 
@@ -213,7 +214,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 	}
 
 	/** Returns whether the client has not presented a key yet. */
-	boolean isIdleStranger() {
+	boolean isIdleUnauthenticated() {
 		return !this.gate.isPassed() && !this.busy;
 	}
 
@@ -288,7 +289,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 	@Override
 	public void channelInactive(ChannelHandlerContext handler) {
 		this.ended = true;
-		this.strangerTimer = cancel(this.strangerTimer);
+		this.authenticationTimer = cancel(this.authenticationTimer);
 		this.requestTimer = cancel(this.requestTimer);
 		this.stallTimer = cancel(this.stallTimer);
 		this.commands.close();

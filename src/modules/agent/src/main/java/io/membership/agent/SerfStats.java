@@ -9,7 +9,7 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.ClusterMetrics.Gauge;
 
-/** The figures that {@code serf info} shows of Serf: names and texts as Serf has them. */
+/** The Serf statistics that {@code serf info} shows, with Serf's names and formats. */
 final class SerfStats {
 
 	private SerfStats() {

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Changes some of the tags. Serialises changes, so that concurrent clients do not undo
+ * Changes some of the tags. Serializes changes, so that concurrent clients do not undo
  * each other's. Thread-safe.
  */
 final class TagChanges {

@@ -87,7 +87,7 @@ final class SimulatedNode implements NodeRuntime {
 
 	private long nanosPerEvent;
 
-	private long heldUpNanos;
+	private long pausedNanos;
 
 	private long quotaToken;
 
@@ -167,8 +167,8 @@ final class SimulatedNode implements NodeRuntime {
 	}
 
 	@Override
-	public long heldUpNanos() {
-		return this.heldUpNanos;
+	public long pausedNanos() {
+		return this.pausedNanos;
 	}
 
 	@Override
@@ -329,7 +329,7 @@ final class SimulatedNode implements NodeRuntime {
 			this.timeline.push(this.timeline.in(running), Timeline.TASK, () -> {
 				if (!this.dead && token == this.quotaToken) {
 					pause(held);
-					this.heldUpNanos += held;
+					this.pausedNanos += held;
 					this.timeline.push(this.timeline.in(held), Timeline.TASK, () -> endOfQuota(running, period, token));
 				}
 			});

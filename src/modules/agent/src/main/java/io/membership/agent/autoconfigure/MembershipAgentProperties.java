@@ -27,13 +27,13 @@ public record MembershipAgentProperties(@NestedConfigurationProperty @DefaultVal
 
 	/**
 	 * Discovery of members by multicast DNS.
-	 *
+	 * 
 	 * @param mdns Name under which the members of one network find each other by
 	 * multicast DNS, as with the discover option of the serf agent. The network must
 	 * forward multicast, which clouds and containers often do not. Requires Serf's
 	 * protocol.
-	 * @param mdnsInterface Network interface for multicast DNS. All interfaces unless
-	 * set. Set it on a machine with several networks.
+	 * @param mdnsInterface Network interface for multicast DNS. Defaults to all
+	 * interfaces. Set it on a machine with several networks.
 	 */
 	public record Seeds(@Nullable String mdns, @Nullable String mdnsInterface) {
 

@@ -3,7 +3,7 @@ package io.membership.agent.autoconfigure;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Reports the remedy if the RPC server's address or port cannot be bound. */
+/** Analyzes a failure to bind the RPC server's address or port. */
 final class RpcStartFailureAnalyzer extends AbstractFailureAnalyzer<RpcStartException> {
 
 	@Override

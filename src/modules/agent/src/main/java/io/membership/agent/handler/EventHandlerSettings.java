@@ -35,7 +35,7 @@ public record EventHandlerSettings(boolean shell, Duration timeout, int concurre
 	public EventHandlerSettings {
 		if (timeout.isZero() || timeout.isNegative()) {
 			throw new IllegalArgumentException(
-					"The time-out of event handlers is " + timeout + "; use a positive duration, for example 30s");
+					"The timeout of event handlers is " + timeout + "; use a positive duration, for example 30s");
 		}
 		if (concurrency < 1 || concurrency > 256) {
 			throw new IllegalArgumentException(

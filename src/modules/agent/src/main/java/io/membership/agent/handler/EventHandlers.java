@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  * Runs programs on events of the cluster, as the {@code serf} agent does: with {@code
  * SERF_EVENT}, {@code SERF_SELF_NAME}, {@code SERF_SELF_ROLE}, {@code SERF_TAG_*}, {@code
  * SERF_USER_EVENT}, {@code SERF_USER_LTIME}, {@code SERF_QUERY_NAME} and {@code
- * SERF_QUERY_LTIME} in the environment; the members, one a line, or the payload on
+ * SERF_QUERY_LTIME} in the environment; the members, one per line, or the payload on
  * standard input; and the standard output of a successful run as the answer to a query.
  * <p>
  * Unlike Serf, programs run without a shell unless
- * {@linkplain EventHandlerSettings#shell() configured}; a time-out kills a program
+ * {@linkplain EventHandlerSettings#shell() configured}; a timeout kills a program
  * together with its descendants; standard error is not part of an answer; answers are
  * never truncated; and programs get only a {@linkplain EventHandlerSettings#environment()
  * few} variables of this process. They inherit its working directory.

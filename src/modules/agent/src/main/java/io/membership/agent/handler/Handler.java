@@ -26,8 +26,8 @@ final class Handler {
 	private static final int MAX_LINES = 100;
 
 	/**
-	 * A run to come.
-	 *
+	 * A pending run.
+	 * 
 	 * @param invocation the input of the program
 	 * @param earlier completes when the earlier handlers of the event have run
 	 * @param ended completed after the run
@@ -75,7 +75,7 @@ final class Handler {
 	}
 
 	/**
-	 * Runs the program for an event when its turn has come.
+	 * Queues a run of the program for an event.
 	 * @param invocation the input of the program
 	 * @param earlier completes when the earlier handlers of the event have run
 	 * @return completes when this handler has run, too, or does not run

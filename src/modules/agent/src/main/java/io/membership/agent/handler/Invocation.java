@@ -67,9 +67,9 @@ record Invocation(String label, Map<String, String> environment, byte[] input, @
 	}
 
 	/**
-	 * Describes a step of a remedy.
+	 * Describes a remediation step.
 	 * @param step name of the step
-	 * @param member the sick member
+	 * @param member the unhealthy member
 	 * @param selfName name of this member
 	 */
 	static Invocation ofRemedy(String step, ClusterMember member, String selfName) {

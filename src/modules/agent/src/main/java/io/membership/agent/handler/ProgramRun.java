@@ -60,7 +60,7 @@ final class ProgramRun {
 		return new ProgramRun(builder.start());
 	}
 
-	/** Waits for the end of the program, and kills it at the time-out. */
+	/** Waits for the program to exit, and kills it on timeout. */
 	Result await(byte[] input, Duration timeout) throws InterruptedException {
 		Tail output = new Tail();
 		Tail errors = new Tail();

@@ -11,8 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The little of DNS messages (RFC 1035) that finding a service by multicast (RFC 6762,
- * RFC 6763) takes: a question, and of answers the service and address records.
+ * The subset of DNS messages (RFC 1035) that mDNS service discovery (RFC 6762, RFC 6763)
+ * needs: a question, and the service and address records of a response.
  *
  * @param services the SRV records
  * @param addresses the A and AAAA records
@@ -134,7 +134,7 @@ record DnsMessage(List<Service> services, List<Address> addresses) {
 		in.position(end);
 	}
 
-	/** A name, whose end may stand elsewhere in the message, but only before it. */
+	/** Reads a name, which may end in a compression pointer to an earlier offset. */
 	private static String name(ByteBuffer in) {
 		StringBuilder name = new StringBuilder();
 		int back = -1;
@@ -146,7 +146,7 @@ record DnsMessage(List<Service> services, List<Address> addresses) {
 			}
 			if ((length & POINTER) == POINTER) {
 				int target = (length & ~POINTER) << 8 | in.get() & 0xff;
-				// Pointers only ever lead further back, so that they come to an end.
+				// Pointers must lead backward, which guarantees termination.
 				if (target >= before) {
 					throw new IllegalArgumentException("pointer " + target + " at " + before);
 				}

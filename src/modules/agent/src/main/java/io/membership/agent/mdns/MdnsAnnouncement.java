@@ -12,7 +12,7 @@ import javax.jmdns.ServiceInfo;
 
 import org.jspecify.annotations.Nullable;
 
-/** Tells by multicast DNS that this member is there, until it is closed. */
+/** Announces this member by multicast DNS until it is closed. */
 final class MdnsAnnouncement implements AutoCloseable {
 
 	/** As Serf's agents have them. */
@@ -30,8 +30,8 @@ final class MdnsAnnouncement implements AutoCloseable {
 	}
 
 	/**
-	 * Announces the member under a host name of its own, since another program may
-	 * already announce the machine's name with other addresses. Blocks briefly.
+	 * Announces the member under a dedicated host name, since another program may already
+	 * announce the machine's name with other addresses. Blocks briefly.
 	 */
 	static MdnsAnnouncement start(String cluster, String node, InetSocketAddress advertised,
 			@Nullable NetworkInterface where) throws IOException {

@@ -25,14 +25,14 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Members of one network that find each other by multicast DNS, together with Serf's
- * agents that are started with {@code -discover NAME}: the service
- * {@code _serf_NAME._tcp.local.}, one instance for each member.
+ * Discovers members on the local network by multicast DNS, including Serf agents started
+ * with {@code -discover NAME}. Uses the service {@code _serf_NAME._tcp.local.}, one
+ * instance for each member.
  * <p>
- * As a {@link SeedProvider} it asks each time it is asked; {@link #announce} lets the
+ * As a {@link SeedProvider} it sends a query on every call; {@link #announce} lets the
  * others find this member. Any host on the network may answer and be joined, so encrypt a
- * cluster that relies on this. Multicast that does not work is a warning; announcing is
- * then tried again with each question. Thread-safe.
+ * cluster that relies on this. If multicast does not work, a warning is logged and the
+ * announcement is retried with each query. Thread-safe.
  *
  * @since 0.1.0
  */
@@ -46,7 +46,7 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 	/** Saying goodbye to the network must not hold up the end for longer. */
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
-	/** DNS labels, of which the first stands behind {@code _serf_}. */
+	/** DNS labels, the first of which follows {@code _serf_}. */
 	private static final Pattern CLUSTER = Pattern.compile("[A-Za-z0-9_-]{1,57}(\\.[A-Za-z0-9_-]{1,63})*");
 
 	/** So long that the name of an instance, which is the member's, fits beside it. */
@@ -80,11 +80,11 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 	}
 
 	/**
-	 * Creates it; nothing is sent yet.
+	 * Creates an instance without sending anything.
 	 * @param cluster name under which the members find each other: letters, digits,
 	 * dashes and underscores, with dots between words
 	 * @param interfaceName network interface to use, such as {@code eth0}; {@code null}
-	 * for all that have multicast, but for loopback
+	 * for all that support multicast, except loopback
 	 * @throws IllegalArgumentException if the name of the cluster is invalid
 	 */
 	public MdnsDiscovery(String cluster, @Nullable String interfaceName) {
@@ -166,8 +166,8 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 	}
 
 	/**
-	 * Tells the others that this member is no longer there, and stops asking. Waits a few
-	 * seconds at most. Idempotent.
+	 * Withdraws the announcement and stops querying. Waits at most a few seconds.
+	 * Idempotent.
 	 */
 	@Override
 	public void close() {

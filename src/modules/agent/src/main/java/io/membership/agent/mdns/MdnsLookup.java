@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends one multicast query for the instances of a service, as Serf's agents do, from a
- * port of its own that receives the answers. (Serf's agents answer to the sender only;
+ * dedicated port that receives the answers. (Serf's agents answer to the sender only;
  * asked from the port of multicast DNS, which several programs of a machine share, the
  * answer may reach another program.)
  */
@@ -37,7 +37,7 @@ final class MdnsLookup {
 
 	private static final int MAX_PACKET = 9000;
 
-	/** A flood of answers ends here. */
+	/** Maximum number of responses that are read. */
 	private static final int MAX_PACKETS = 4096;
 
 	private static final long LOOKUP_MILLIS = 1000;
@@ -54,7 +54,8 @@ final class MdnsLookup {
 	}
 
 	/**
-	 * Asks, and gathers answers until none came for a moment. Blocks for up to a second.
+	 * Sends the query and collects responses until they stop arriving. Blocks for up to a
+	 * second.
 	 * @param interfaces where to ask
 	 * @throws IOException if the question could be sent nowhere
 	 */

@@ -50,18 +50,18 @@ public final class MessageChannel implements AutoCloseable {
 	 * @param self name of this member
 	 * @param runtime the event loop of this member
 	 * @param memory the memory budget of this member
-	 * @param figures counts the messages queued for the receiver
+	 * @param metrics counts the messages queued for the receiver
 	 * @param channels opens channels of this member
 	 * @param receiver receives the messages of others
 	 * @return the channel
 	 */
 	public static MessageChannel open(String name, String self, NodeRuntime runtime, MemoryBudget memory,
-			MailboxMetrics figures, BiFunction<StateChannelConfig, ReplicatedState, StateChannel> channels,
+			MailboxMetrics metrics, BiFunction<StateChannelConfig, ReplicatedState, StateChannel> channels,
 			Receiver receiver) {
 		Losses losses = new Losses();
 		Mailbox<Delivery> mailbox = new Mailbox<>(receiver.getClass().getName(),
 				(delivery) -> losses.deliver(delivery, receiver), (work) -> runtime.blocking().execute(work),
-				Mailbox.Limits.of(WAITING_MESSAGES, memory), losses, figures, runtime::nanoTime);
+				Mailbox.Limits.of(WAITING_MESSAGES, memory), losses, metrics, runtime::nanoTime);
 		mailbox.pause();
 		MessageLog log = new MessageLog(self, runtime.wallClock().toEpochMilli(), runtime::nanoTime,
 				memory.share(MemoryBudget.Use.CHANNELS), new Receiver() {

@@ -45,7 +45,7 @@ public final class EventTimeline {
 	/**
 	 * Adds a line.
 	 * @param who a member, or another part of the simulation
-	 * @param what an event that the member was told of, or text
+	 * @param what an event that the member received, or text
 	 */
 	public void add(String who, Object what) {
 		if (this.lines.size() == this.maxLines) {

@@ -99,7 +99,7 @@ public final class SimulatedCluster {
 	}
 
 	/**
-	 * Creates and starts one more member with settings of its own, without joining it.
+	 * Creates and starts one more member with custom settings, without joining it.
 	 * @param name its name
 	 * @param more changes the settings of the cluster
 	 * @return the member
@@ -410,7 +410,7 @@ public final class SimulatedCluster {
 	}
 
 	/**
-	 * Returns what happened so far: what the test did, and what each member was told.
+	 * Returns what happened so far: what the test did, and what each member received.
 	 * @return the latest 500 lines, each with its virtual time
 	 */
 	public String timeline() {

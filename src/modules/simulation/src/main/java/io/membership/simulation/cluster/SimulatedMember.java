@@ -381,7 +381,7 @@ public final class SimulatedMember {
 	}
 
 	/**
-	 * Returns the changes of another member that this one was told of.
+	 * Returns the changes of another member that this one has seen.
 	 * @param other name of the other member
 	 * @return the kinds of the changes in order
 	 */

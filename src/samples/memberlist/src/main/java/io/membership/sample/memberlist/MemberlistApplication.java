@@ -55,13 +55,13 @@ public final class MemberlistApplication {
 		}));
 	}
 
-	/** Tells the others that this member leaves, so they do not consider it failed. */
+	/** Announces that this member is leaving, so they do not consider it failed. */
 	private static void leave(Memberlist memberlist) {
 		try (memberlist) {
 			memberlist.leave(LEAVE_TIMEOUT).join();
 		}
 		catch (CompletionException ex) {
-			System.err.println("The others were not told: " + ex.getCause());
+			System.err.println("The other members were not notified: " + ex.getCause());
 		}
 	}
 
