@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
  * memberlist's protocol
  * @param channels whether it supports {@linkplain StateChannel channels}; always
  * {@code true} with memberlist's protocol, which does not announce it
- * @param channelsSince when its run began, in milliseconds by its own clock, if it has
- * opened a channel in it; otherwise 0
+ * @param runId its {@linkplain Membership#runId() run id} if it has opened a channel in
+ * this run; otherwise 0, as always with memberlist's protocol. Untrusted
  * @since 0.1.0
  */
 public record ClusterMember(String name, InetSocketAddress address, Map<String, String> tags, MemberStatus status,
 		boolean suspect, Instant since, long statusTime, ProtocolVersions versions, @Nullable Instant reapAt,
-		boolean channels, long channelsSince) {
+		boolean channels, long runId) {
 
 	/** Copies the tags, and makes the status and the suspicion agree. */
 	public ClusterMember {
@@ -64,7 +64,7 @@ public record ClusterMember(String name, InetSocketAddress address, Map<String, 
 	private ClusterMember(String name, InetSocketAddress address, MemberStatus status, boolean suspect, Instant since,
 			long statusTime, ProtocolVersions versions, @Nullable Instant reapAt, AnnouncedTags tags) {
 		this(name, address, tags.own(), status, suspect, since, statusTime, versions, reapAt, tags.channels(),
-				tags.channelsSince());
+				tags.runId());
 	}
 
 	/**
@@ -92,7 +92,7 @@ public record ClusterMember(String name, InetSocketAddress address, Map<String, 
 		return new ClusterMember(this.name, this.address, this.tags,
 				(this.status == MemberStatus.SUSPECT) ? MemberStatus.ALIVE : this.status,
 				member.status() == MemberStatus.SUSPECT, member.since(), this.statusTime, this.versions, this.reapAt,
-				this.channels, this.channelsSince);
+				this.channels, this.runId);
 	}
 
 	/**

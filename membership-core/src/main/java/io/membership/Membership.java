@@ -44,6 +44,17 @@ public interface Membership extends AutoCloseable {
 	boolean isActive();
 
 	/**
+	 * Returns the id of the current run, which is assigned at each start. A later run has
+	 * a larger id, unless the clock was set back. Other members see it as
+	 * {@link ClusterMember#runId()}.
+	 * @return the time of the start in epoch milliseconds, at least 1
+	 * @throws IllegalStateException if this member was not started
+	 */
+	default long runId() {
+		return memberlist().runId();
+	}
+
+	/**
 	 * Returns all known members, including the local one, and failed and left ones that
 	 * are still remembered.
 	 * @return an immutable snapshot, sorted by name

@@ -19,10 +19,10 @@ import org.slf4j.LoggerFactory;
  *
  * @param own the tags of the application, sorted by name
  * @param channels whether the member supports channels
- * @param channelsSince when its run began, if it has opened a channel in it; otherwise 0
+ * @param runId its run id, if it has opened a channel in this run; otherwise 0
  */
 @Internal
-public record AnnouncedTags(Map<String, String> own, boolean channels, long channelsSince) {
+public record AnnouncedTags(Map<String, String> own, boolean channels, long runId) {
 
 	private static final Logger logger = LoggerFactory.getLogger(AnnouncedTags.class);
 
@@ -58,10 +58,10 @@ public record AnnouncedTags(Map<String, String> own, boolean channels, long chan
 
 	/**
 	 * Returns the value of the tag that announces channel support.
-	 * @param since when its run began; negative if it has closed them all
+	 * @param runId the run id; negated if the member has closed all its channels
 	 */
-	public static String channelsTag(long since) {
-		return Long.toString(since, TIME_RADIX);
+	public static String channelsTag(long runId) {
+		return Long.toString(runId, TIME_RADIX);
 	}
 
 	/** Returns an immutable copy, sorted by name. */

@@ -66,6 +66,8 @@ final class OwnerCandidates implements ReplicatedState {
 
 	private final String self;
 
+	private final long runId;
+
 	private final NodeRuntime runtime;
 
 	private final Map<String, Offer> offers = new ConcurrentSkipListMap<>();
@@ -75,8 +77,9 @@ final class OwnerCandidates implements ReplicatedState {
 
 	private @Nullable StateChannel channel;
 
-	OwnerCandidates(String self, NodeRuntime runtime) {
+	OwnerCandidates(String self, long runId, NodeRuntime runtime) {
 		this.self = self;
+		this.runId = runId;
 		this.runtime = runtime;
 	}
 
@@ -100,7 +103,7 @@ final class OwnerCandidates implements ReplicatedState {
 		keys.forEach((key) -> hashes.add(hash(key)));
 		Offer before = this.offers.get(this.self);
 		if (before == null || !before.keys().equals(hashes)) {
-			tell(new Offer((before != null) ? before.run() : this.runtime.wallClock().toEpochMilli(), hashes));
+			tell(new Offer((before != null) ? before.run() : this.runId, hashes));
 		}
 	}
 

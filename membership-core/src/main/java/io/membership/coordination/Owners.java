@@ -111,7 +111,7 @@ public final class Owners {
 	}
 
 	private static long start(ClusterMember member) {
-		return (member.channelsSince() > 0) ? member.channelsSince() : Long.MAX_VALUE;
+		return (member.runId() > 0) ? member.runId() : Long.MAX_VALUE;
 	}
 
 }

@@ -75,7 +75,7 @@ final class Poller {
 		this.listener = listener;
 		this.owners = new OwnerTracker(watched);
 		this.offered = offered;
-		this.ownerCandidates = new OwnerCandidates(membership.name(), this.runtime);
+		this.ownerCandidates = new OwnerCandidates(membership.name(), membership.runId(), this.runtime);
 		this.begin = this.runtime.nanoTime();
 		this.missing = new MissingMembers((membership instanceof Cluster cluster) ? cluster.remembered() : Set.of(),
 				this.runtime.wallClock(), failedRetention(membership), config.window());

@@ -66,6 +66,9 @@ public interface Memberlist extends Membership {
 	 */
 	boolean isRunning();
 
+	@Override
+	long runId();
+
 	/**
 	 * Joins the cluster through known addresses, and exchanges the full state with each
 	 * of them. Host names are resolved, and every resolved address is tried.

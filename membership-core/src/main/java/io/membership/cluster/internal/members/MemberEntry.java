@@ -63,7 +63,7 @@ public record MemberEntry(Member member, AnnouncedTags announced, Status status,
 	public ClusterMember toMember() {
 		Instant gone = this.status.gone();
 		return new ClusterMember(name(), address(), tags(), state(), false, (gone != null) ? gone : this.member.since(),
-				this.statusTime, this.member.versions(), this.status.reapAt(), channels(), channelsSince());
+				this.statusTime, this.member.versions(), this.status.reapAt(), channels(), runId());
 	}
 
 	public String name() {
@@ -82,8 +82,8 @@ public record MemberEntry(Member member, AnnouncedTags announced, Status status,
 		return this.announced.channels();
 	}
 
-	public long channelsSince() {
-		return this.announced.channelsSince();
+	public long runId() {
+		return this.announced.runId();
 	}
 
 	public boolean isPresent() {

@@ -41,13 +41,12 @@ public final class TagAnnouncer implements ChannelSupport {
 	 */
 	private final Object announcing = new Object();
 
-	/** When this run began, by the wall clock. */
-	private final long since;
+	private final long runId;
 
 	/**
-	 * The start time of this run if a channel is open, negative if all have been closed,
-	 * and 0 if none was opened. Peers can thus distinguish a member that closed its
-	 * channels from one that restarted without any.
+	 * The run id if a channel is open, negative if all have been closed, and 0 if none
+	 * was opened. Peers can thus distinguish a member that closed its channels from one
+	 * that restarted without any.
 	 */
 	private volatile long channels;
 
@@ -56,7 +55,7 @@ public final class TagAnnouncer implements ChannelSupport {
 		this.memberlist = memberlist;
 		this.view = view;
 		this.tags = tags;
-		this.since = Math.max(1, context.runtime().wallClock().toEpochMilli());
+		this.runId = memberlist.runId();
 	}
 
 	/** Changes the tags set by the application, see {@link Cluster#updateTags(Map)}. */
@@ -76,23 +75,23 @@ public final class TagAnnouncer implements ChannelSupport {
 					+ " or higher, but it is set to " + protocol);
 		}
 		// the longer of both values
-		encode(withTag(this.tags.get(), -this.since));
+		encode(withTag(this.tags.get(), -this.runId));
 	}
 
 	@Override
 	public void want(boolean wanted) {
 		if (wanted) {
-			this.channels = this.since;
+			this.channels = this.runId;
 		}
 		else if (this.channels != 0) {
-			this.channels = -this.since;
+			this.channels = -this.runId;
 		}
 	}
 
 	@Override
 	public void announce() {
 		MemberEntry self = this.view.get(this.context.name());
-		if (self == null || (self.channels() ? self.channelsSince() : -self.channelsSince()) == this.channels) {
+		if (self == null || (self.channels() ? self.runId() : -self.runId()) == this.channels) {
 			return;
 		}
 		try {

@@ -288,6 +288,11 @@ public final class DefaultMemberlist implements Memberlist {
 	}
 
 	@Override
+	public long runId() {
+		return this.core.parts().context.runId();
+	}
+
+	@Override
 	public MemoryBudget memory() {
 		return this.core.parts().context.memory();
 	}

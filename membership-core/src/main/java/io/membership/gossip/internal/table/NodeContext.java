@@ -14,9 +14,10 @@ import io.membership.runtime.NodeRuntime;
  * @param refusals counts inbound traffic that it drops, and logs its senders
  * @param memory the memory budget
  * @param pauses schedules the timers of the protocol and measures how late they fire
+ * @param runId the id of this run, see {@link io.membership.Membership#runId()}
  */
 public record NodeContext(MemberlistConfig config, NodeRuntime runtime, GossipCounters metrics, Refusals refusals,
-		MemoryBudget memory, PauseDetector pauses) {
+		MemoryBudget memory, PauseDetector pauses, long runId) {
 
 	/**
 	 * Creates the context of a member that runs on a runtime.
@@ -29,7 +30,8 @@ public record NodeContext(MemberlistConfig config, NodeRuntime runtime, GossipCo
 			MemoryBudget memory) {
 		metrics.begin(runtime.nanoTime());
 		return new NodeContext(config, runtime, metrics, new Refusals(config, runtime, metrics), memory,
-				new PauseDetector(runtime, metrics, config.probe().timeout().toNanos()));
+				new PauseDetector(runtime, metrics, config.probe().timeout().toNanos()),
+				Math.max(1, runtime.wallClock().toEpochMilli()));
 	}
 
 	/** Returns the name of the local member. */

@@ -117,7 +117,7 @@ final class RemediationLog {
 		ClusterMember member = this.store.member(self);
 		StoreEntry entry = this.store.get(RemediationStore.ACTOR + self);
 		if (member != null) {
-			StoreValue.Actor actor = new StoreValue.Actor(member.channelsSince(), since, ready);
+			StoreValue.Actor actor = new StoreValue.Actor(member.runId(), since, ready);
 			if (entry == null || !entry.value().equals(actor)) {
 				this.store.put(RemediationStore.ACTOR + self, 1, actor, null);
 			}
@@ -135,7 +135,7 @@ final class RemediationLog {
 		for (ClusterMember member : this.store.members()) {
 			StoreEntry entry = this.store.get(RemediationStore.ACTOR + member.name());
 			if (entry != null && member.isPresent() && entry.value() instanceof StoreValue.Actor actor
-					&& actor.run() == member.channelsSince()) {
+					&& actor.run() == member.runId()) {
 				candidates.add(new Candidate(member.name(), actor));
 			}
 		}

@@ -35,7 +35,7 @@ interface StoreValue {
 	 * A candidate for the acting member.
 	 *
 	 * @param run identifies the run of the member; see
-	 * {@link io.membership.ClusterMember#channelsSince()}
+	 * {@link io.membership.ClusterMember#runId()}
 	 * @param since when its remediation loop started, in epoch milliseconds
 	 * @param ready whether it passes its self-check
 	 */

@@ -29,9 +29,9 @@ import org.slf4j.LoggerFactory;
  * services.
  * <p>
  * A record is valid only for the run of the member that published it (see
- * {@link ClusterMember#channelsSince()}). Updates from an earlier run, or about a member
- * that has left, are rejected. Updates about an unknown member are buffered briefly,
- * because they can overtake its alive message.
+ * {@link ClusterMember#runId()}). Updates from an earlier run, or about a member that has
+ * left, are rejected. Updates about an unknown member are buffered briefly, because they
+ * can overtake its alive message.
  * <p>
  * Anti-entropy covers only the records of present members, since every replica should
  * have those. The record of a failed member is kept in case it returns. Confined to the
@@ -217,7 +217,7 @@ public final class CatalogReplica implements ReplicatedState {
 			this.counters.accept(Counter.UPDATES_REFUSED);
 			return;
 		}
-		if (owner == null || owner.channelsSince() == 0) {
+		if (owner == null || owner.runId() == 0) {
 			this.early.add(update, isSmall(encode(update)), this.runtime.nanoTime());
 			return;
 		}
@@ -238,7 +238,7 @@ public final class CatalogReplica implements ReplicatedState {
 
 	/** Returns whether an epoch began before the current run of its owner. */
 	private static boolean isFromEarlierRun(long epoch, ClusterMember owner) {
-		return epoch >>> EPOCH_SHIFT < owner.channelsSince();
+		return epoch >>> EPOCH_SHIFT < owner.runId();
 	}
 
 	/**
@@ -305,13 +305,13 @@ public final class CatalogReplica implements ReplicatedState {
 		else if (!known || member.hasLeft()) {
 			this.records.remove(name);
 		}
-		else if (member.channelsSince() == 0 || hasRestarted(before, member)) {
-			this.records.suspend(name, (before != null) ? before.channelsSince() : 0);
+		else if (member.runId() == 0 || hasRestarted(before, member)) {
+			this.records.suspend(name, (before != null) ? before.runId() : 0);
 		}
 		else {
-			this.records.resume(name, member.channelsSince());
+			this.records.resume(name, member.runId());
 		}
-		if (known && member.channelsSince() > 0 && this.early.take(name, this::merge)) {
+		if (known && member.runId() > 0 && this.early.take(name, this::merge)) {
 			exchangeSoon(name);
 		}
 		this.changed.accept(name);
@@ -320,7 +320,7 @@ public final class CatalogReplica implements ReplicatedState {
 	private boolean isAlone() {
 		return this.members.values()
 			.stream()
-			.noneMatch((other) -> other.isPresent() && other.channelsSince() > 0 && !other.name().equals(this.self));
+			.noneMatch((other) -> other.isPresent() && other.runId() > 0 && !other.name().equals(this.self));
 	}
 
 	/**
@@ -342,7 +342,7 @@ public final class CatalogReplica implements ReplicatedState {
 		else if (isFromEarlierRun(this.own.epoch(), member)) {
 			// the clock was set back after the start
 			this.counters.accept(Counter.OWN_SUPERSEDED);
-			this.own.supersede(member.channelsSince() << EPOCH_SHIFT);
+			this.own.supersede(member.runId() << EPOCH_SHIFT);
 			broadcast(this.self, encode(this.own.whole()));
 		}
 	}
@@ -350,7 +350,7 @@ public final class CatalogReplica implements ReplicatedState {
 	/** Returns whether the record of a member comes from an earlier run. */
 	private boolean hasRestarted(@Nullable ClusterMember before, ClusterMember member) {
 		OwnerRecord record = this.records.get(member.name());
-		boolean clockSetBack = before != null && before.channelsSince() > member.channelsSince();
+		boolean clockSetBack = before != null && before.runId() > member.runId();
 		return record != null && (clockSetBack || isFromEarlierRun(record.epoch(), member));
 	}
 
