@@ -1,11 +1,8 @@
+<!-- Spring Boot's default output: the interop tests read the logs of the applications that they start. -->
 <configuration>
-	<appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender">
-		<encoder>
-			<pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{20} %msg %kvp%n%ex{3}</pattern>
-		</encoder>
-	</appender>
-	<logger name="io.membership" level="${membership.test.log:-WARN}"/>
-	<root level="WARN">
+	<include resource="org/springframework/boot/logging/logback/defaults.xml"/>
+	<include resource="org/springframework/boot/logging/logback/console-appender.xml"/>
+	<root level="INFO">
 		<appender-ref ref="CONSOLE"/>
 	</root>
 </configuration>
