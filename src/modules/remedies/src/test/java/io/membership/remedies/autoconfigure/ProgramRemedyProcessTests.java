@@ -118,6 +118,8 @@ class ProgramRemedyProcessTests {
 			Map<String, Object> all = new LinkedHashMap<>(super.properties());
 			all.put("membership.node-name", name());
 			all.put("membership.profile", "local");
+			// logback-test.xml would hide the line that signals readiness
+			all.put("logging.level.io.membership", "info");
 			all.put("membership.join", ProgramRemedyProcessTests.this.applications.get(0).address());
 			all.put("management.endpoints.web.exposure.include", "cluster,clusterremedies,metrics");
 			all.put("membership.quorum.grace", "1s");
