@@ -13,7 +13,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 http_port=${HTTP_PORT:-8081}
 gossip_port=${GOSSIP_PORT:-7946}
-java_opts=${JAVA_OPTS:--Xmx96m -XX:+UseSerialGC -XX:TieredStopAtLevel=1}
+java_opts=${JAVA_OPTS:--Xmx96m -XX:MetaspaceSize=128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1}
 jar=sample-app/target/sample-app.jar
 members=3
 pids=()
