@@ -19,6 +19,7 @@ import io.membership.coordination.Owners;
 import io.membership.coordination.Quorum;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.leadership.Leadership;
 import io.membership.runtime.TransportFactory;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.Clusters;
@@ -63,7 +64,7 @@ class MockedBeansTests {
 			MemberlistConfig.class, ClusterConfig.class, TransportFactory.class, PayloadCodec.class, Payloads.class,
 			ServiceDiscovery.class, ServiceCatalog.class, LocalServices.class, CatalogConfig.class, AgentLog.class,
 			ClusterEndpoint.class, ClusterHealthIndicator.class, ClusterInfoContributor.class, ServiceRegistry.class,
-			Registration.class, DiscoveryClient.class, Quorum.class, Owners.class })
+			Registration.class, DiscoveryClient.class, Quorum.class, Owners.class, Leadership.class })
 	class AllAtOnce {
 
 		@Autowired
@@ -89,6 +90,8 @@ class MockedBeansTests {
 						&& !type.getSimpleName().matches(".*Runtimes?"))
 				.filter((type) -> Modifier.isPublic(type.getModifiers()))
 				.filter((type) -> !INTERNAL.contains(type.getPackageName()))
+				.filter((type) -> !type.getName().startsWith("io.membership.leadership.")
+						|| Leadership.class.isAssignableFrom(type))
 				.filter((type) -> !OperationInvokerAdvisor.class.isAssignableFrom(type)
 						&& !HandlerExceptionResolver.class.isAssignableFrom(type))
 				.filter((type) -> mocked.stream().noneMatch((mock) -> mock.isAssignableFrom(type)))
