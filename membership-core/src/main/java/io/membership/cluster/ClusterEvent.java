@@ -27,13 +27,13 @@ public sealed interface ClusterEvent {
 
 	/**
 	 * A user event arrived.
-	 * 
+	 *
 	 * @param time its Lamport time, unsigned
 	 * @param name its name, untrusted text
 	 * @param payload its payload
 	 * @param coalesce whether only the latest event of that name is wanted
-	 * @param traceParent the W3C traceparent header of the sender's span; {@code null}
-	 * if the sender does not trace, or the event arrived through push/pull
+	 * @param traceParent the W3C traceparent header of the sender's span; {@code null} if
+	 * the sender does not trace, or the event arrived through push/pull
 	 */
 	record User(long time, String name, byte[] payload, boolean coalesce,
 			@Nullable String traceParent) implements ClusterEvent {
@@ -63,7 +63,7 @@ public sealed interface ClusterEvent {
 	/**
 	 * Another node uses this member's name, and the cluster has voted on which of the two
 	 * is the real one.
-	 * 
+	 *
 	 * @param name the name
 	 * @param other address of the other node
 	 * @param votes number of members that answered
