@@ -12,6 +12,7 @@ import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.handler.IgnoreErrorsBindHandler;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.NativeDetector;
 import org.springframework.core.env.Environment;
@@ -109,7 +110,9 @@ final class OptionalModules implements BeanFactoryPostProcessor, AopInfrastructu
 	}
 
 	private Map<String, String> propertiesUnder(String prefix) {
-		return this.binder.bind(prefix, Bindable.mapOf(String.class, String.class)).orElseGet(Map::of);
+		// skips values that are not text, such as an empty map
+		return this.binder.bind(prefix, Bindable.mapOf(String.class, String.class), new IgnoreErrorsBindHandler())
+			.orElseGet(Map::of);
 	}
 
 	private boolean is(String property, String value) {

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.membership.ConfigException;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +59,15 @@ class OptionalModulesTests {
 		assertThatNoException().isThrownBy(() -> check(properties));
 	}
 
+	@Test
+	void aValueThatIsNotTextIsIgnored() {
+		// the result of {"membership":{"tags":{}}} in SPRING_APPLICATION_JSON
+		MockEnvironment environment = new MockEnvironment().withProperty("membership.tags", Map.of());
+		assertThatNoException().isThrownBy(() -> check(environment));
+		environment.setProperty("membership.rpc.enabled", true);
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> check(environment));
+	}
+
 	private static void check(String properties) {
 		MockEnvironment environment = new MockEnvironment();
 		Map<String, Object> variables = new HashMap<>();
@@ -73,6 +83,10 @@ class OptionalModulesTests {
 		environment.getPropertySources()
 			.addLast(new SystemEnvironmentPropertySource(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME,
 					variables));
+		check(environment);
+	}
+
+	private static void check(MockEnvironment environment) {
 		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
 		beans.setBeanClassLoader(new FilteredClassLoader("io.membership"));
 		new OptionalModules(environment).postProcessBeanFactory(beans);
