@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.membership.ConfigException;
 
@@ -77,8 +78,8 @@ final class OptionalModules implements BeanFactoryPostProcessor, AopInfrastructu
 			Matcher matcher = pattern.matcher(name);
 			if (matcher.matches() && !value.isBlank()) {
 				String cluster = matcher.group(1);
-				if (!is("membership." + cluster + "enabled", "false")
-						&& !is("membership." + cluster + feature + ".enabled", "false")) {
+				if (!isOff("membership." + cluster + "enabled")
+						&& !isOff("membership." + cluster + feature + ".enabled")) {
 					throw module.missing(cluster + feature + matcher.group(2).replaceAll("\\.(\\d+)$", "[$1]"), "it");
 				}
 			}
@@ -93,7 +94,7 @@ final class OptionalModules implements BeanFactoryPostProcessor, AopInfrastructu
 			}
 			return;
 		}
-		if (is(prefix + ".access", "none") || is(prefix + ".enabled", "false")) {
+		if (is(prefix + ".access", "none") || isOff(prefix + ".enabled")) {
 			return;
 		}
 		String subject = "the endpoint '" + id + "'";
@@ -113,6 +114,10 @@ final class OptionalModules implements BeanFactoryPostProcessor, AopInfrastructu
 		// skips values that are not text, such as an empty map
 		return this.binder.bind(prefix, Bindable.mapOf(String.class, String.class), new IgnoreErrorsBindHandler())
 			.orElseGet(Map::of);
+	}
+
+	private boolean isOff(String property) {
+		return Stream.of("false", "off", "no", "0").anyMatch((value) -> is(property, value));
 	}
 
 	private boolean is(String property, String value) {

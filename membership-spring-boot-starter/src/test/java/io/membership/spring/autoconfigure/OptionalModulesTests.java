@@ -50,8 +50,8 @@ class OptionalModulesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "membership.rpc.enabled=false membership.rpc.address=127.0.0.1:7373",
-			"MEMBERSHIP_REMOTE_EVENTS_ENABLED=false", "membership.seeds.mdns=", "membership.tags.rpc=yes",
-			"membership.clusters.rpc.tags.remedies=yes",
+			"MEMBERSHIP_REMOTE_EVENTS_ENABLED=false", "MEMBERSHIP_RPC_ENABLED=0", "membership.rpc.enabled=off",
+			"membership.seeds.mdns=", "membership.tags.rpc=yes", "membership.clusters.rpc.tags.remedies=yes",
 			"membership.clusters.wan.enabled=false membership.clusters.wan.seeds.mdns=shop",
 			"management.endpoints.web.exposure.include=*", "management.endpoint.clusterevents.access=unrestricted",
 			"management.endpoints.web.exposure.include=clusterconsole management.endpoint.clusterconsole.access=none" })
