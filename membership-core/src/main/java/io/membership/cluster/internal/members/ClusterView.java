@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.Member;
@@ -49,12 +50,18 @@ public final class ClusterView {
 	}
 
 	public @Nullable MemberEntry get(String name) {
-		return this.members.get(name.toString());
+		return this.members.get(name);
 	}
 
 	/** Returns a copy, in the order in which the members became known. */
 	public Collection<MemberEntry> all() {
 		return List.copyOf(this.members.values());
+	}
+
+	boolean anyMatch(Predicate<MemberEntry> condition) {
+		synchronized (this.members) {
+			return this.members.values().stream().anyMatch(condition);
+		}
 	}
 
 	int size() {

@@ -79,7 +79,7 @@ public final class Members {
 
 	/** Returns whether any member but the local one is alive or leaving. */
 	public boolean hasOthers() {
-		return all().stream().anyMatch((entry) -> entry.isPresent() && !entry.name().equals(this.context.name()));
+		return this.entries.anyMatch((entry) -> entry.isPresent() && !entry.name().equals(this.context.name()));
 	}
 
 	/**

@@ -1,8 +1,8 @@
 package io.membership.gossip.internal.send;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -14,6 +14,7 @@ import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.RecentMap;
 import io.membership.runtime.Guarded;
 import io.membership.runtime.RateLimit;
+import io.membership.wire.Sha256;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +56,7 @@ public final class UserBroadcasts {
 	private final TransmitLimitedQueue toTheRest;
 
 	/** Arrival times of the messages that all members receive, by hash. */
-	private final Guarded<Map<UUID, Long>> arrivals = new Guarded<>(new RecentMap<>(MAX_ARRIVALS));
+	private final Guarded<Map<ByteBuffer, Long>> arrivals = new Guarded<>(new RecentMap<>(MAX_ARRIVALS));
 
 	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(1));
 
@@ -77,7 +78,7 @@ public final class UserBroadcasts {
 	 * event loop.
 	 */
 	public void gossip(byte[] encoded, Broadcast broadcast) {
-		UUID hash = UUID.nameUUIDFromBytes(encoded);
+		ByteBuffer hash = ByteBuffer.wrap(Sha256.of(encoded));
 		if (this.arrivals.with((arrived) -> arrived.remove(hash) != null)) {
 			invalidate(broadcast);
 			finish(QueuedBroadcast.of(encoded, broadcast).finished);
@@ -145,7 +146,7 @@ public final class UserBroadcasts {
 	 */
 	public void arrived(byte[] encoded) {
 		if (this.router.reachesAll()) {
-			UUID hash = UUID.nameUUIDFromBytes(encoded);
+			ByteBuffer hash = ByteBuffer.wrap(Sha256.of(encoded));
 			long now = this.context.now();
 			this.arrivals.with((arrived) -> arrived.put(hash, now) != null);
 			sweepLater();
