@@ -39,7 +39,7 @@ class AspectTests {
 	void anAspectThatCannotApplyIsNamedWithWhatToDo(CapturedOutput output) {
 		assertThatThrownBy(() -> run(Everything.class));
 		assertThat(output).contains("APPLICATION FAILED TO START")
-			.contains("An aspect applies to io.membership.cluster.Cluster")
+			.contains("An aspect applies to io.membership.cluster.")
 			.contains("within(com.example..*)");
 	}
 

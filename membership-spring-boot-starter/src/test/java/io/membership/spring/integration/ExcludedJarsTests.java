@@ -45,7 +45,7 @@ class ExcludedJarsTests {
 	@Test
 	@Tag("slow")
 	void withoutActuatorHealthAndMetersAreThere() throws Exception {
-		assertThat(beansWithout(ACTUATOR)).contains("Memberlist", "ClusterHealthIndicator", "GossipMeters")
+		assertThat(beansWithout(ACTUATOR)).contains("DefaultMemberlist", "ClusterHealthIndicator", "GossipMeters")
 			.doesNotContain("ClusterEndpoint", "ClusterEndpointWebExtension", "ClusterInfoContributor");
 	}
 
@@ -53,28 +53,28 @@ class ExcludedJarsTests {
 	@Tag("slow")
 	void withoutActuatorsAutoConfigurationHealthAndMetersAreThere() throws Exception {
 		assertThat(beansWithout("spring-boot-actuator-autoconfigure.*"))
-			.contains("Memberlist", "ClusterHealthIndicator", "GossipMeters")
+			.contains("DefaultMemberlist", "ClusterHealthIndicator", "GossipMeters")
 			.doesNotContain("ClusterEndpoint", "ClusterInfoContributor");
 	}
 
 	@Test
 	@Tag("slow")
 	void withoutHealthTheEndpointAndMetersAreThere() throws Exception {
-		assertThat(beansWithout(HEALTH)).contains("Memberlist", "ClusterEndpoint", "GossipMeters")
+		assertThat(beansWithout(HEALTH)).contains("DefaultMemberlist", "ClusterEndpoint", "GossipMeters")
 			.doesNotContain("ClusterHealthIndicator");
 	}
 
 	@Test
 	@Tag("slow")
 	void withoutMicrometerTheEndpointAndHealthAreThere() throws Exception {
-		assertThat(beansWithout(MICROMETER)).contains("Memberlist", "ClusterEndpoint", "ClusterHealthIndicator")
+		assertThat(beansWithout(MICROMETER)).contains("DefaultMemberlist", "ClusterEndpoint", "ClusterHealthIndicator")
 			.doesNotContain("GossipMeters", "ClusterTimers");
 	}
 
 	@Test
 	void withoutAnyOfThemTheMemberRuns() throws Exception {
 		assertThat(beansWithout(String.join("|", ACTUATOR, HEALTH, MICROMETER)))
-			.contains("Memberlist", "Cluster", "MembershipEventPublisher")
+			.contains("DefaultMemberlist", "DefaultCluster", "MembershipEventPublisher")
 			.noneMatch((bean) -> bean.matches("Cluster.*(Endpoint|Indicator|Contributor|Meters|Timers).*"));
 	}
 
