@@ -4,7 +4,6 @@ import io.membership.cluster.Cluster;
 import io.membership.test.ClusterEvents;
 import io.membership.test.MembershipTest;
 import io.membership.test.TestCluster;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -38,7 +37,6 @@ class ClusterTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void theApplicationIsInTheSmallerPart() {
 		this.cluster.partition("member-1", "member-2");
 		this.cluster.awaitAgreement();
