@@ -13,6 +13,7 @@ import java.util.concurrent.Executors;
 import io.membership.interop.MixedReturnScenario.Departure;
 import io.membership.netty.NettyTransportFactory;
 import io.membership.testing.RequiresProgram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * hour.
  */
 @RequiresProgram("serf")
+@Tag("slow")
 class ReturnInteropTests {
 
 	private static final int PARALLEL = 8;

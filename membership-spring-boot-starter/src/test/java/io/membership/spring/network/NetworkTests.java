@@ -18,6 +18,7 @@ import io.membership.testing.VirtualHost;
 import io.membership.testing.VirtualNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * addresses, and each reaches every other by UDP and calls its service.
  */
 @RequiresVirtualNetwork
+@Tag("slow")
 class NetworkTests {
 
 	private static final String STARTED = " Started NetworkApplication in ";

@@ -7,6 +7,7 @@ import java.util.Map;
 import io.membership.testing.MemberProcess;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.SerfAgent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** How agents and applications see each other leave, fail and be forgotten. */
 @RequiresProgram("serf")
 @ExtendWith(MixedClusterExtension.class)
+@Tag("slow")
 class DepartureInteropTests {
 
 	private final MixedCluster cluster;

@@ -7,6 +7,7 @@ import io.membership.testing.PrivateNetwork;
 import io.membership.testing.ProgramResult;
 import io.membership.testing.Requirement;
 import io.membership.testing.RequiresProgram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
  * multicast DNS in a {@link PrivateNetwork}.
  */
 @RequiresProgram("serf")
+@Tag("slow")
 class DiscoveryInteropTests {
 
 	@Test
