@@ -43,6 +43,8 @@ public final class Mailbox<E> {
 	/** Number of events after which a task yields to the executor's other tasks. */
 	private static final int BATCH = 64;
 
+	private static final Duration STUCK = Duration.ofSeconds(5);
+
 	private static final Duration WARN_INTERVAL = Duration.ofSeconds(30);
 
 	/**
@@ -193,6 +195,13 @@ public final class Mailbox<E> {
 	private boolean closed;
 
 	/**
+	 * Whether the receiver has taken an event since {@link #isBacklogged()} last checked.
+	 */
+	private boolean progressed;
+
+	private long progressNanos;
+
+	/**
 	 * Creates an empty mailbox that is not paused.
 	 * @param name name of the receiver, for the log
 	 * @param receiver called with each event on the executor
@@ -274,6 +283,24 @@ public final class Mailbox<E> {
 		}
 	}
 
+	/**
+	 * Returns whether the producer should wait: the mailbox is half full, and its
+	 * receiver has taken an event in the last five seconds. A receiver that is stuck for
+	 * longer must not block the others, so its mailbox overflows instead.
+	 * @return whether to apply back pressure
+	 */
+	public boolean isBacklogged() {
+		long now = this.clock.getAsLong();
+		synchronized (this.queue) {
+			boolean halfFull = this.queue.isHalfFull();
+			if (!halfFull || this.progressed) {
+				this.progressed = false;
+				this.progressNanos = now;
+			}
+			return halfFull && now - this.progressNanos < STUCK.toNanos();
+		}
+	}
+
 	private boolean isToBeScheduled() {
 		if (this.scheduled || this.paused || this.queue.isEmpty()) {
 			return false;
@@ -321,6 +348,7 @@ public final class Mailbox<E> {
 		synchronized (this.queue) {
 			E next = this.paused ? null : this.queue.poll();
 			this.scheduled = next != null;
+			this.progressed |= next != null;
 			return next;
 		}
 	}

@@ -90,6 +90,11 @@ final class MergingQueue<E> {
 		return oldest.event;
 	}
 
+	/** Returns whether half of the capacity is used, in events or in bytes. */
+	boolean isHalfFull() {
+		return this.queue.size() > this.limits.events() / 2 || this.bytes > this.limits.bytes() / 2;
+	}
+
 	boolean isEmpty() {
 		return this.queue.isEmpty();
 	}

@@ -106,4 +106,17 @@ public final class Subscribers<E> {
 		}
 	}
 
+	/**
+	 * Returns whether any listener {@linkplain Mailbox#isBacklogged() is backlogged}.
+	 * @return whether to apply back pressure
+	 */
+	public boolean isBacklogged() {
+		for (Subscriber<E> subscriber : this.subscribers) {
+			if (subscriber.mailbox().isBacklogged()) {
+				return true;
+			}
+		}
+		return false;
+	}
+
 }

@@ -193,15 +193,24 @@ public sealed interface Message {
 	 * current
 	 * @param extensions bits for what the node understands beyond memberlist's protocol;
 	 * members that know no extensions skip the field
+	 * @param run the id of the node's current run; 0 if the node or a relay does not
+	 * support extensions
 	 */
 	record Alive(long incarnation, String node, byte @Nullable [] addr, int port, byte @Nullable [] meta,
-			byte @Nullable [] vsn, int extensions) implements Message {
+			byte @Nullable [] vsn, int extensions, long run) implements Message {
 
-		/** Bit for direct broadcast. */
-		public static final int DIRECT = 1;
+		/**
+		 * Capability: receives membership updates and user messages by direct broadcast.
+		 */
+		public static final int DIRECT = 4;
 
-		/** Bit for socket-based failure detection. */
-		public static final int EXIT_WATCH = 2;
+		/** Capability: socket-based failure detection. */
+		public static final int EXIT_WATCH = 8;
+
+		/**
+		 * Capability: topics, channels and requests. Every member of this library has it.
+		 */
+		public static final int TOPICS = 16;
 
 		/**
 		 * Creates a message about a node without extensions.
@@ -214,7 +223,7 @@ public sealed interface Message {
 		 */
 		public Alive(long incarnation, String node, byte @Nullable [] addr, int port, byte @Nullable [] meta,
 				byte @Nullable [] vsn) {
-			this(incarnation, node, addr, port, meta, vsn, 0);
+			this(incarnation, node, addr, port, meta, vsn, 0, 0);
 		}
 
 		@Override
@@ -245,6 +254,50 @@ public sealed interface Message {
 		@Override
 		public void accept(MessageHandler handler) {
 			handler.user(this);
+		}
+
+	}
+
+	/**
+	 * A message of this library's protocol extensions. Sent only to members that announce
+	 * the capability for its kind, because memberlist logs an error for an unknown type.
+	 *
+	 * @param kind selects the extension
+	 * @param body the bytes, whose format depends on the kind
+	 */
+	record Extension(Kind kind, byte[] body) implements Message {
+
+		@Override
+		public MessageType type() {
+			return MessageType.EXTENSION;
+		}
+
+		@Override
+		public void accept(MessageHandler handler) {
+			handler.extension(this);
+		}
+
+		/**
+		 * The kinds of extension messages. The ordinal is the byte on the wire, so the
+		 * list is append-only.
+		 */
+		public enum Kind {
+
+			/** Direct broadcast: a segment of a stream. Packets only. */
+			SEGMENT,
+
+			/** Direct broadcast: the status of a receiver. Packets only. */
+			STATUS,
+
+			/** Anti-entropy of a state channel. Streams only. */
+			CHANNEL,
+
+			/** Opens a connection for socket-based failure detection. Streams only. */
+			WATCH,
+
+			/** A request to Serf's layer, or its response. Streams only. */
+			REQUEST
+
 		}
 
 	}
@@ -282,9 +335,10 @@ public sealed interface Message {
 	 * newer senders
 	 * @param vsn its six version bytes
 	 * @param extensions as in {@link Alive}
+	 * @param run as in {@link Alive}
 	 */
 	record NodeState(String name, byte @Nullable [] addr, int port, byte @Nullable [] meta, long incarnation, int state,
-			byte @Nullable [] vsn, int extensions) {
+			byte @Nullable [] vsn, int extensions, long run) {
 
 		/**
 		 * Creates the state of a node without extensions.
@@ -298,7 +352,7 @@ public sealed interface Message {
 		 */
 		public NodeState(String name, byte @Nullable [] addr, int port, byte @Nullable [] meta, long incarnation,
 				int state, byte @Nullable [] vsn) {
-			this(name, addr, port, meta, incarnation, state, vsn, 0);
+			this(name, addr, port, meta, incarnation, state, vsn, 0, 0);
 		}
 
 		/**
@@ -309,7 +363,7 @@ public sealed interface Message {
 		 */
 		public NodeState with(int newState, long newIncarnation) {
 			return new NodeState(this.name, this.addr, this.port, this.meta, newIncarnation, newState, this.vsn,
-					this.extensions);
+					this.extensions, this.run);
 		}
 
 		/**
@@ -325,8 +379,9 @@ public sealed interface Message {
 		@Override
 		public boolean equals(Object other) {
 			return other instanceof NodeState that && this.incarnation == that.incarnation && this.state == that.state
-					&& hasAddressOf(that) && this.extensions == that.extensions && this.name.equals(that.name)
-					&& Arrays.equals(this.meta, that.meta) && Arrays.equals(this.vsn, that.vsn);
+					&& hasAddressOf(that) && this.extensions == that.extensions && this.run == that.run
+					&& this.name.equals(that.name) && Arrays.equals(this.meta, that.meta)
+					&& Arrays.equals(this.vsn, that.vsn);
 		}
 
 		@Override

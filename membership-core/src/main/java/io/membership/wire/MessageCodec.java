@@ -16,6 +16,8 @@ import io.membership.wire.msgpack.MsgpackWriter;
 @Internal
 public final class MessageCodec {
 
+	private static final List<Message.Extension.Kind> KINDS = List.of(Message.Extension.Kind.values());
+
 	private MessageCodec() {
 	}
 
@@ -38,6 +40,7 @@ public final class MessageCodec {
 			case ALIVE -> MessageSchemas.writeAlive(out, (Message.Alive) message);
 			case DEAD -> MessageSchemas.writeDead(out, (Message.Dead) message);
 			case USER -> out.raw(((Message.User) message).payload());
+			case EXTENSION -> out.raw(bytesOf((Message.Extension) message));
 			case PUSH_PULL, ERROR, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
 				throw new IllegalArgumentException("A " + type + " message has no packet form");
 		}
@@ -65,6 +68,7 @@ public final class MessageCodec {
 			case ALIVE -> MessageSchemas.readAlive(in);
 			case DEAD -> MessageSchemas.readDead(in);
 			case USER -> new Message.User(in.raw(in.remaining()));
+			case EXTENSION -> readExtension(in, in.remaining());
 			case PUSH_PULL, ERROR, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC -> throw notLegal(type);
 		};
 	}
@@ -84,6 +88,7 @@ public final class MessageCodec {
 			case ACK -> MessageSchemas.writeAck(out, (Message.Ack) message);
 			case ERROR -> MessageSchemas.writeErrorReply(out, (Message.ErrorReply) message);
 			case USER -> writeUser(out, ((Message.User) message).payload());
+			case EXTENSION -> writeUser(out, bytesOf((Message.Extension) message));
 			case PUSH_PULL -> writePushPull(out, (Message.PushPull) message);
 			case INDIRECT_PING, NACK, SUSPECT, ALIVE, DEAD, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
 				throw new IllegalArgumentException("A " + type + " message has no stream form");
@@ -108,6 +113,7 @@ public final class MessageCodec {
 			case ACK -> MessageSchemas.readAck(in);
 			case ERROR -> MessageSchemas.readErrorReply(in);
 			case USER -> new Message.User(in.raw(readUserLength(in)));
+			case EXTENSION -> readExtension(in, readUserLength(in));
 			case PUSH_PULL -> readPushPull(in);
 			case INDIRECT_PING, NACK, SUSPECT, ALIVE, DEAD, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
 				throw notLegal(type);
@@ -124,6 +130,24 @@ public final class MessageCodec {
 		out.struct()
 			.i64("UserMsgLen", MessageLimits.sent("User message", payload.length, MessageLimits.MAX_USER_BYTES));
 		out.raw(payload);
+	}
+
+	private static byte[] bytesOf(Message.Extension extension) {
+		byte[] bytes = new byte[1 + extension.body().length];
+		bytes[0] = (byte) extension.kind().ordinal();
+		System.arraycopy(extension.body(), 0, bytes, 1, extension.body().length);
+		return bytes;
+	}
+
+	private static Message.Extension readExtension(MsgpackReader in, int length) throws WireException {
+		if (length == 0) {
+			throw new WireException(WireDrop.MALFORMED, "extension message without a kind");
+		}
+		int kind = in.raw(1)[0] & 0xff;
+		if (kind >= KINDS.size()) {
+			throw new WireException(WireDrop.UNKNOWN_TYPE, "unknown kind of extension message " + kind);
+		}
+		return new Message.Extension(KINDS.get(kind), in.raw(length - 1));
 	}
 
 	private static Message.PushPull readPushPull(MsgpackReader in) throws WireException {

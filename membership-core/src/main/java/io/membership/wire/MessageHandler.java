@@ -71,4 +71,10 @@ public interface MessageHandler {
 	 */
 	void pushPull(Message.PushPull pushPull);
 
+	/**
+	 * Handles an extension message.
+	 * @param extension the message
+	 */
+	void extension(Message.Extension extension);
+
 }

@@ -15,8 +15,8 @@ import io.membership.wire.msgpack.StructReader;
 
 /**
  * Lists the fields of memberlist's messages. Fields are read in the order in which
- * memberlist declares them, and written in alphabetical order. "Ext" is an extension of
- * this library, which memberlist ignores.
+ * memberlist declares them, and written in alphabetical order. "Ext" and "Run" are
+ * extensions of this library, which memberlist ignores.
  */
 final class MessageSchemas {
 
@@ -98,7 +98,7 @@ final class MessageSchemas {
 	static Alive readAlive(MsgpackReader in) throws WireException {
 		StructReader fields = in.struct();
 		return new Alive(fields.u32("Incarnation"), fields.text("Node"), fields.bytes("Addr"), fields.u16("Port"),
-				fields.bytes("Meta"), fields.bytes("Vsn"), fields.u16("Ext"));
+				fields.bytes("Meta"), fields.bytes("Vsn"), fields.u16("Ext"), fields.u64("Run"));
 	}
 
 	static void writeAlive(MsgpackWriter out, Alive alive) {
@@ -109,6 +109,7 @@ final class MessageSchemas {
 			.bytes("Meta", alive.meta())
 			.text("Node", alive.node())
 			.u16("Port", alive.port())
+			.optionalU64("Run", alive.run())
 			.bytes("Vsn", alive.vsn());
 	}
 
@@ -124,7 +125,8 @@ final class MessageSchemas {
 	static NodeState readNodeState(MsgpackReader in) throws WireException {
 		StructReader fields = in.struct();
 		return new NodeState(fields.text("Name"), fields.bytes("Addr"), fields.u16("Port"), fields.bytes("Meta"),
-				fields.u32("Incarnation"), fields.i32("State"), fields.bytes("Vsn"), fields.u16("Ext"));
+				fields.u32("Incarnation"), fields.i32("State"), fields.bytes("Vsn"), fields.u16("Ext"),
+				fields.u64("Run"));
 	}
 
 	static void writeNodeState(MsgpackWriter out, NodeState node) {
@@ -135,6 +137,7 @@ final class MessageSchemas {
 			.bytes("Meta", node.meta())
 			.text("Name", node.name())
 			.u16("Port", node.port())
+			.optionalU64("Run", node.run())
 			.i64("State", node.state())
 			.bytes("Vsn", node.vsn());
 	}

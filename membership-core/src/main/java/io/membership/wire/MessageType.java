@@ -36,10 +36,16 @@ public enum MessageType {
 	/** CRC-32 over the following bytes; packets only. */
 	HAS_CRC,
 	/** Error reply; streams only. */
-	ERROR;
+	ERROR,
+
+	/** A message of this library's protocol extensions. */
+	EXTENSION;
 
 	/** First byte of a label header; not a message type. */
 	public static final int LABEL = 244;
+
+	/** Far from the numbers of memberlist, which counts up from 0. */
+	private static final int EXTENSION_CODE = 192;
 
 	private static final MessageType[] BY_CODE = values();
 
@@ -48,7 +54,7 @@ public enum MessageType {
 	 * @return the type byte
 	 */
 	public int code() {
-		return ordinal();
+		return (this == EXTENSION) ? EXTENSION_CODE : ordinal();
 	}
 
 	/**
@@ -69,7 +75,10 @@ public enum MessageType {
 	 * @return the type, or {@code null} if there is none
 	 */
 	public static @Nullable MessageType ofCode(int code) {
-		return (code >= 0 && code < BY_CODE.length) ? BY_CODE[code] : null;
+		if (code == EXTENSION_CODE) {
+			return EXTENSION;
+		}
+		return (code >= 0 && code < EXTENSION.ordinal()) ? BY_CODE[code] : null;
 	}
 
 }

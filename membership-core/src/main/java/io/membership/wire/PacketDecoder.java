@@ -137,7 +137,7 @@ final class PacketDecoder {
 	 */
 	private static boolean looksPlain(byte[] packet, int off) {
 		if (packet[off] != MessageType.PING.code() && packet[off] != MessageType.INDIRECT_PING.code()) {
-			return MessageType.ofCode(packet[off]) != null;
+			return MessageType.ofCode(packet[off] & 0xff) != null;
 		}
 		try {
 			MessageCodec.decode(packet, off, packet.length - off);

@@ -107,8 +107,10 @@ public final class StreamCodec {
 
 	/** Returns whether a message type can be the innermost one of a frame. */
 	static boolean isLegal(int type, boolean reply) {
-		return type == MessageType.PUSH_PULL.code() || type == MessageType.USER.code() || (reply
-				? type == MessageType.ACK.code() || type == MessageType.ERROR.code() : type == MessageType.PING.code());
+		return type == MessageType.PUSH_PULL.code() || type == MessageType.USER.code()
+				|| (type & 0xff) == MessageType.EXTENSION.code()
+				|| (reply ? type == MessageType.ACK.code() || type == MessageType.ERROR.code()
+						: type == MessageType.PING.code());
 	}
 
 	private byte[] body(Message message) {

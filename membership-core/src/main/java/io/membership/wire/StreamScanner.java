@@ -74,7 +74,7 @@ final class StreamScanner implements FrameScanner {
 		if ((type & 0xff) == MessageType.LABEL) {
 			throw Label.doubled();
 		}
-		MessageType known = MessageType.ofCode(type);
+		MessageType known = MessageType.ofCode(type & 0xff);
 		boolean layer = known == MessageType.ENCRYPT || known == MessageType.COMPRESS;
 		if (known == null || !(layer || StreamCodec.isLegal(type, this.label == null))) {
 			throw StreamCodec.unknownType(type);
@@ -94,7 +94,7 @@ final class StreamScanner implements FrameScanner {
 		boolean large = known == MessageType.COMPRESS;
 		start(large ? this.settings.maxStreamDecompressedBytes() : MAX_SMALL);
 		this.part = switch (known) {
-			case USER -> Part.USER_HEADER;
+			case USER, EXTENSION -> Part.USER_HEADER;
 			case PUSH_PULL -> Part.PUSH_PULL_HEADER;
 			default -> Part.BODY;
 		};

@@ -40,18 +40,19 @@ class MemberTests {
 	/** An exchange skips an entry that equals the known one. */
 	@Test
 	void statesAreEqualOnlyIfAllTheirFieldsAre() {
-		NodeState state = new NodeState("a", bytes(1), 1, bytes(1), 1, 1, bytes(1), 1);
-		NodeState same = new NodeState("a", bytes(1), 1, bytes(1), 1, 1, bytes(1), 1);
+		NodeState state = new NodeState("a", bytes(1), 1, bytes(1), 1, 1, bytes(1), 1, 1);
+		NodeState same = new NodeState("a", bytes(1), 1, bytes(1), 1, 1, bytes(1), 1, 1);
 		assertThat(state).isEqualTo(same)
 			.hasSameHashCodeAs(same)
-			.isNotIn(List.of(new NodeState("b", bytes(1), 1, bytes(1), 1, 1, bytes(1), 1),
-					new NodeState("a", bytes(2), 1, bytes(1), 1, 1, bytes(1), 1),
-					new NodeState("a", bytes(1), 2, bytes(1), 1, 1, bytes(1), 1),
-					new NodeState("a", bytes(1), 1, bytes(2), 1, 1, bytes(1), 1),
-					new NodeState("a", bytes(1), 1, bytes(1), 2, 1, bytes(1), 1),
-					new NodeState("a", bytes(1), 1, bytes(1), 1, 2, bytes(1), 1),
-					new NodeState("a", bytes(1), 1, bytes(1), 1, 1, bytes(2), 1),
-					new NodeState("a", bytes(1), 1, bytes(1), 1, 1, bytes(1), 2)));
+			.isNotIn(List.of(new NodeState("b", bytes(1), 1, bytes(1), 1, 1, bytes(1), 1, 1),
+					new NodeState("a", bytes(2), 1, bytes(1), 1, 1, bytes(1), 1, 1),
+					new NodeState("a", bytes(1), 2, bytes(1), 1, 1, bytes(1), 1, 1),
+					new NodeState("a", bytes(1), 1, bytes(2), 1, 1, bytes(1), 1, 1),
+					new NodeState("a", bytes(1), 1, bytes(1), 2, 1, bytes(1), 1, 1),
+					new NodeState("a", bytes(1), 1, bytes(1), 1, 2, bytes(1), 1, 1),
+					new NodeState("a", bytes(1), 1, bytes(1), 1, 1, bytes(2), 1, 1),
+					new NodeState("a", bytes(1), 1, bytes(1), 1, 1, bytes(1), 2, 1),
+					new NodeState("a", bytes(1), 1, bytes(1), 1, 1, bytes(1), 1, 2)));
 	}
 
 	private static Member memberAt(InetSocketAddress address) {

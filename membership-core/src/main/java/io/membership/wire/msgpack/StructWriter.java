@@ -131,6 +131,16 @@ public final class StructWriter {
 	}
 
 	/**
+	 * Writes an unsigned 64-bit field, unless it is 0.
+	 * @param name name of the field
+	 * @param value its value
+	 * @return this
+	 */
+	public StructWriter optionalU64(String name, long value) {
+		return (value != 0) ? u64(name, value) : this;
+	}
+
+	/**
 	 * Writes an unsigned 16-bit integer unless it is zero.
 	 * @param name the name of the field
 	 * @param value the value

@@ -185,6 +185,11 @@ final class InboundPackets {
 		}
 
 		@Override
+		public void extension(Message.Extension extension) {
+			dropped(WireDrop.UNKNOWN_TYPE);
+		}
+
+		@Override
 		public void pushPull(Message.PushPull state) {
 			dropped(WireDrop.UNKNOWN_TYPE);
 		}

@@ -111,6 +111,9 @@ final class InboundRequests {
 		if (message instanceof Message.PushPull state) {
 			return state.userState().length + (long) NODE_BYTES * state.nodes().size();
 		}
+		if (message instanceof Message.Extension extension) {
+			return extension.body().length;
+		}
 		return (message instanceof Message.User user) ? user.payload().length : 0;
 	}
 
@@ -187,14 +190,6 @@ final class InboundRequests {
 
 		@Override
 		public void user(Message.User user) {
-			if (SocketFailureDetector.isRequest(user.payload())
-					&& InboundRequests.this.exits.hold(this.from, user.payload(), this.reply)) {
-				return;
-			}
-			if (InboundRequests.this.layerRequests.isRequest(user.payload())) {
-				answer(user.payload());
-				return;
-			}
 			this.reply.close();
 			// memberlist does not deliver an empty message on a stream either
 			if (user.payload().length > 0) {
@@ -202,10 +197,25 @@ final class InboundRequests {
 			}
 		}
 
+		@Override
+		public void extension(Message.Extension extension) {
+			switch (extension.kind()) {
+				case WATCH -> watch(extension.body());
+				case REQUEST -> answer(extension.body());
+				case CHANNEL, SEGMENT, STATUS -> refuse();
+			}
+		}
+
+		private void watch(byte[] request) {
+			if (!InboundRequests.this.exits.hold(this.from, request, this.reply)) {
+				this.reply.close();
+			}
+		}
+
 		private void answer(byte[] request) {
 			byte[] answer = InboundRequests.this.layerRequests.answer(request);
 			if (answer != null) {
-				send(this.reply, new Message.User(answer));
+				send(this.reply, new Message.Extension(Message.Extension.Kind.REQUEST, answer));
 			}
 			else {
 				this.reply.close();

@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -65,9 +64,6 @@ public final class SocketFailureDetector {
 	private static final int LOOKS_PER_TIMEOUT = 5;
 
 	private static final int REMEMBERED = 256;
-
-	/** Prefix of the request for a monitoring connection; a name follows. */
-	private static final byte[] REQUEST = { (byte) 0xc7, 1 };
 
 	private final NodeContext context;
 
@@ -176,8 +172,8 @@ public final class SocketFailureDetector {
 	private void watch(NodeRecord node) {
 		this.watched.add(node.name);
 		InetSocketAddress address = node.address();
-		this.streams.exchange(address, new Message.User(request(this.context.name())), KEPT,
-				new Streams.ReplyHandler() {
+		this.streams.exchange(address, new Message.Extension(Message.Extension.Kind.WATCH,
+				this.context.name().getBytes(StandardCharsets.UTF_8)), KEPT, new Streams.ReplyHandler() {
 
 					@Override
 					public void replied(Message reply) {
@@ -235,24 +231,12 @@ public final class SocketFailureDetector {
 		return node.status().isPresent() && this.table.get(node.name) == node;
 	}
 
-	/** Returns whether a user message requests a monitoring connection. */
-	public static boolean isRequest(byte[] message) {
-		return message.length > REQUEST.length && Arrays.equals(message, 0, REQUEST.length, REQUEST, 0, REQUEST.length);
-	}
-
-	private static byte[] request(String name) {
-		byte[] text = name.getBytes(StandardCharsets.UTF_8);
-		byte[] request = Arrays.copyOf(REQUEST, REQUEST.length + text.length);
-		System.arraycopy(text, 0, request, REQUEST.length, text.length);
-		return request;
-	}
-
 	/**
 	 * Keeps the connection of a member that watches this one open.
 	 * @return whether the message came from a member that may do so
 	 */
 	public boolean hold(InetSocketAddress from, byte[] message, FrameReply connection) {
-		String name = new String(message, REQUEST.length, message.length - REQUEST.length, StandardCharsets.UTF_8);
+		String name = new String(message, StandardCharsets.UTF_8);
 		NodeRecord watcher = this.table.get(name);
 		if (watcher == null || !watcher.status().isPresent()
 				|| !watcher.address().getAddress().equals(from.getAddress())) {

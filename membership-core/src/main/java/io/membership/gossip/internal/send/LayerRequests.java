@@ -2,7 +2,6 @@ package io.membership.gossip.internal.send;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -16,9 +15,6 @@ import org.jspecify.annotations.Nullable;
  * library. Confined to the event loop.
  */
 public final class LayerRequests {
-
-	/** Prefix of a request; the layer's payload follows. */
-	private static final byte[] PREFIX = { (byte) 0xc8, 1 };
 
 	private final NodeContext context;
 
@@ -36,18 +32,16 @@ public final class LayerRequests {
 	}
 
 	public void send(InetSocketAddress to, byte[] request, Consumer<byte[]> answer, Consumer<IOException> failed) {
-		byte[] message = Arrays.copyOf(PREFIX, PREFIX.length + request.length);
-		System.arraycopy(request, 0, message, PREFIX.length, request.length);
-		this.streams.exchange(to, new Message.User(message), this.context.config().transport().tcpTimeout(),
-				new Streams.ReplyHandler() {
+		this.streams.exchange(to, new Message.Extension(Message.Extension.Kind.REQUEST, request),
+				this.context.config().transport().tcpTimeout(), new Streams.ReplyHandler() {
 
 					@Override
 					public void replied(Message reply) {
-						if (reply instanceof Message.User user) {
-							answer.accept(user.payload());
+						if (reply instanceof Message.Extension response) {
+							answer.accept(response.body());
 						}
 						else {
-							failed(new IOException("expected a user message, got " + reply.type()));
+							failed(new IOException("expected an extension message, got " + reply.type()));
 						}
 					}
 
@@ -59,16 +53,9 @@ public final class LayerRequests {
 				});
 	}
 
-	/** Returns whether a message is a request to the layer of this member. */
-	public boolean isRequest(byte[] message) {
-		return this.handler != null && message.length >= PREFIX.length
-				&& Arrays.equals(message, 0, PREFIX.length, PREFIX, 0, PREFIX.length);
-	}
-
 	/** Returns the answer to a request; {@code null} for none. */
 	public byte @Nullable [] answer(byte[] request) {
-		return (this.handler != null) ? this.handler.apply(Arrays.copyOfRange(request, PREFIX.length, request.length))
-				: null;
+		return (this.handler != null) ? this.handler.apply(request) : null;
 	}
 
 }

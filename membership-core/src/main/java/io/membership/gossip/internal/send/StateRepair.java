@@ -82,7 +82,7 @@ public final class StateRepair {
 	public static Message.Alive aliveOf(NodeRecord node) {
 		Message.NodeState state = node.state();
 		return new Message.Alive(state.incarnation(), state.name(), state.addr(), state.port(), state.meta(),
-				state.vsn(), state.extensions());
+				state.vsn(), state.extensions(), state.run());
 	}
 
 	/** Creates the dead message with which a member reports a node that is gone. */

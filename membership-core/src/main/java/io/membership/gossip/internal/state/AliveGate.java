@@ -118,7 +118,7 @@ public final class AliveGate {
 	/** Converts a push/pull entry to the equivalent alive message. */
 	static Message.Alive aliveOf(Message.NodeState node) {
 		return new Message.Alive(node.incarnation(), node.name(), node.addr(), node.port(), node.meta(), node.vsn(),
-				node.extensions());
+				node.extensions(), node.run());
 	}
 
 	/** Runs an action for a node after all of its pending messages. */

@@ -95,13 +95,14 @@ public final class LocalMember {
 		}
 		this.incarnation = Incarnations.after(this.incarnation);
 		Message.Alive alive = new Message.Alive(this.incarnation, this.context.name(), this.local.ip(),
-				this.local.port(), (metadata.length > 0) ? metadata : null, this.versions.toWire(), extensions());
+				this.local.port(), (metadata.length > 0) ? metadata : null, this.versions.toWire(), extensions(),
+				this.context.runId());
 		this.broadcasts.announce(self.name, alive, null);
 		this.transitions.alive(self, alive, this.local.advertised());
 	}
 
 	private int extensions() {
-		return (this.context.config().gossip().direct() ? Message.Alive.DIRECT : 0)
+		return Message.Alive.TOPICS | (this.context.config().gossip().direct() ? Message.Alive.DIRECT : 0)
 				| (this.context.config().probe().exitWatch() ? Message.Alive.EXIT_WATCH : 0);
 	}
 

@@ -127,10 +127,9 @@ public final class StateMachine {
 		else if (!node.status().isPresent()) {
 			this.stateRepair.notifyGoneNode(node);
 		}
-		else if (alive.incarnation() == node.incarnation() && node.state().extensions() == 0
-				&& alive.extensions() != 0) {
-			// the first message was relayed by a member that drops this field
-			this.transitions.extend(node, alive.extensions());
+		else if (alive.incarnation() == node.incarnation() && node.state().run() == 0 && alive.run() != 0) {
+			// the first message was relayed by a member that drops these fields
+			this.transitions.extend(node, alive);
 		}
 		else if (alive.incarnation() == node.incarnation() && !node.isDescribedBy(alive)) {
 			this.stateRepair.notifyOwner(node);

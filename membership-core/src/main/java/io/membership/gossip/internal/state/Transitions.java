@@ -126,14 +126,14 @@ public final class Transitions {
 			vsn = node.state().vsn();
 		}
 		return new Message.NodeState(node.name, address.getAddress().getAddress(), address.getPort(), alive.meta(),
-				alive.incarnation(), StatusCodes.memberlist(MemberStatus.ALIVE), vsn, alive.extensions());
+				alive.incarnation(), StatusCodes.memberlist(MemberStatus.ALIVE), vsn, alive.extensions(), alive.run());
 	}
 
 	/** Records the extensions of a present node whose first message lacked them. */
-	void extend(NodeRecord node, int extensions) {
+	void extend(NodeRecord node, Message.Alive alive) {
 		Message.NodeState known = node.state();
 		change(node, new Message.NodeState(known.name(), known.addr(), known.port(), known.meta(), known.incarnation(),
-				known.state(), known.vsn(), extensions));
+				known.state(), known.vsn(), alive.extensions(), alive.run()));
 		this.table.publish(node, node.status());
 	}
 

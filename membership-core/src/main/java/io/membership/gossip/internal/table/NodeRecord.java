@@ -206,10 +206,14 @@ public final class NodeRecord implements Receiver {
 		return this.dispute != null && this.dispute.vacant;
 	}
 
-	/** Returns whether a message has the metadata and versions that are known. */
+	/**
+	 * Returns whether a message has the known metadata, versions and, if both have one,
+	 * run.
+	 */
 	public boolean isDescribedBy(Message.Alive alive) {
 		return Arrays.equals(WireBytes.orEmpty(alive.meta()), WireBytes.orEmpty(state().meta()))
-				&& Arrays.equals(alive.vsn(), state().vsn());
+				&& Arrays.equals(alive.vsn(), state().vsn())
+				&& (alive.run() == state().run() || alive.run() == 0 || state().run() == 0);
 	}
 
 	/**

@@ -29,24 +29,14 @@ class SocketFailureDetectorFuzzTests {
 	private final Deque<Connection> open = new ArrayDeque<>();
 
 	static Stream<byte[]> requests() {
-		return Stream.of("watcher", "a", "stranger")
-			.map((name) -> ("\u0001" + name).getBytes(StandardCharsets.UTF_8))
-			.map((text) -> {
-				byte[] request = new byte[text.length + 1];
-				request[0] = (byte) 0xc7;
-				System.arraycopy(text, 0, request, 1, text.length);
-				return request;
-			});
+		return Stream.of("watcher", "a", "stranger").map((name) -> name.getBytes(StandardCharsets.UTF_8));
 	}
 
 	@MethodSource("requests")
 	@Property
 	void onlyMembersKeepConnectionsAndOnlyAFew(byte[] request) {
-		if (!SocketFailureDetector.isRequest(request)) {
-			return;
-		}
 		SocketFailureDetector exits = ((DefaultMemberlist) this.member.memberlist()).core().parts().exits;
-		String name = new String(request, 2, request.length - 2, StandardCharsets.UTF_8);
+		String name = new String(request, StandardCharsets.UTF_8);
 		InetSocketAddress stranger = new InetSocketAddress("10.250.0.1", 7946);
 		assertThat(exits.hold(stranger, request, new Connection())).isFalse();
 		boolean held = exits.hold(this.watcher.address, request, new Connection());

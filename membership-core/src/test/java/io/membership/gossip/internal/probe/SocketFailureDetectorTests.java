@@ -81,12 +81,12 @@ class SocketFailureDetectorTests {
 		SimulatedMember a = this.cluster.start("a");
 		ScriptedPeer b = new ScriptedPeer(this.cluster, "b");
 		b.tell(a, new Message.Alive(1, "b", b.address.getAddress().getAddress(), b.address.getPort(), null,
-				ScriptedPeer.VSN, Message.Alive.EXIT_WATCH));
+				ScriptedPeer.VSN, Message.Alive.EXIT_WATCH, 1));
 		ScriptedPeer plain = ScriptedPeer.joined(this.cluster, "plain", a);
 		this.cluster.advance(Duration.ofSeconds(70));
-		assertThat(b.heard(Message.User.class)).hasSize(3)
-			.allMatch((user) -> SocketFailureDetector.isRequest(user.payload()));
-		assertThat(plain.heard(Message.User.class)).isEmpty();
+		assertThat(b.heard(Message.Extension.class)).hasSize(3)
+			.allMatch((request) -> request.kind() == Message.Extension.Kind.WATCH);
+		assertThat(plain.heard(Message.Extension.class)).isEmpty();
 		assertThat(a.memberEvents("b")).containsExactly(MemberChange.JOINED);
 	}
 

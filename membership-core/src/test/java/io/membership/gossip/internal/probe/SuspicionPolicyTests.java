@@ -181,7 +181,7 @@ class SuspicionPolicyTests {
 		this.b.acks = false;
 		SimulatedMember moved = this.cluster.start("b");
 		this.c.tell(this.a, new Message.Alive(1, "b", moved.address().getAddress().getAddress(),
-				moved.address().getPort(), null, this.b.alive(1).vsn(), 0));
+				moved.address().getPort(), null, this.b.alive(1).vsn()));
 		this.cluster.advance(Duration.ofMillis(700));
 		long incarnation = moved.memberlist().member("b").orElseThrow().incarnation();
 		moved.crash();

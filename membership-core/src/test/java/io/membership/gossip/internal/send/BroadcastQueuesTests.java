@@ -67,7 +67,7 @@ class BroadcastQueuesTests {
 		byte[] refutation = MessageCodec
 			.encode(new Message.Alive(2, accused.name(), accused.address().getAddress().getAddress(),
 					accused.address().getPort(), null, accused.memberlist().localMember().versions().toWire(),
-					Message.Alive.DIRECT | Message.Alive.EXIT_WATCH));
+					Message.Alive.DIRECT | Message.Alive.EXIT_WATCH, accused.memberlist().runId()));
 		Message copy = new Message.User(new ByteWriter().u8(0xc6).u8(1).u8(5).bytes(refutation).toByteArray());
 
 		stranger.send(accused.address(), copy);

@@ -187,7 +187,7 @@ class IntroductionsTests {
 		returning.heard.clear();
 
 		returning.tell(seed, new Message.Alive(2, "returning", returning.address.getAddress().getAddress(),
-				returning.address.getPort(), null, ScriptedPeer.VSN, Message.Alive.DIRECT));
+				returning.address.getPort(), null, ScriptedPeer.VSN, Message.Alive.DIRECT, 1));
 
 		assertThat(seed.statusOf("returning")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(returning.heard(Message.User.class,

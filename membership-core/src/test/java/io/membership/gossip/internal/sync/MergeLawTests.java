@@ -134,13 +134,13 @@ class MergeLawTests {
 			default -> draw.u32();
 		};
 		return new Message.NodeState(name, address.getAddress().getAddress(), address.getPort(), draw.bytes(20),
-				incarnation, draw.between(0, 3), draw.oneOf(VERSIONS), draw.oneOf(EXTENSIONS));
+				incarnation, draw.between(0, 3), draw.oneOf(VERSIONS), draw.oneOf(EXTENSIONS), draw.between(0, 2));
 	}
 
 	private static Message message(Message.NodeState state) {
 		return switch (state.state()) {
 			case 0 -> new Message.Alive(state.incarnation(), state.name(), state.addr(), state.port(), state.meta(),
-					state.vsn(), state.extensions());
+					state.vsn(), state.extensions(), state.run());
 			case 1 -> new Message.Suspect(state.incarnation(), state.name(), "liar");
 			case 2 -> new Message.Dead(state.incarnation(), state.name(), "liar");
 			default -> new Message.Dead(state.incarnation(), state.name(), state.name());
