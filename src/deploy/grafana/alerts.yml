@@ -81,7 +81,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} reaches other members by TCP but not by UDP"
-          description: A firewall or proxy probably lets only TCP through. Gossip needs both on the same port.
+          description: A firewall or proxy probably lets only TCP through. Gossip needs both on the same port. With packets=tcp, a firewall drops open connections.
 
       - alert: MembershipUnhealthy
         expr: membership_health_score > 3

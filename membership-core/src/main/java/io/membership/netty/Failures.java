@@ -9,8 +9,8 @@ import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 import javax.net.ssl.SSLException;
 
@@ -24,14 +24,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates exceptions with consistent messages that name the address and the reason.
+ * Callers classify them by type only, because the operating system localizes its
+ * messages.
  */
 final class Failures {
 
-	/** Messages of operating systems, without the names of system calls. */
-	private static final List<String> REASONS = List.of("Address already in use", "Cannot assign requested address",
-			"Permission denied", "Address family not supported by protocol", "Connection refused",
-			"Connection reset by peer", "Connection reset", "Broken pipe", "No route to host", "Network is unreachable",
-			"Host is unreachable", "Too many open files");
+	private static final Pattern SYSTEM_CALL = Pattern.compile("^\\w+\\(\\.\\.\\)[^:]*: ");
 
 	private Failures() {
 	}
@@ -42,11 +40,18 @@ final class Failures {
 				cause);
 	}
 
+	/** Returns a {@link ConnectException} only if the host refused the connection. */
 	static IOException connect(InetSocketAddress to, @Nullable Throwable cause) {
 		if (cause instanceof FrameRefusedException refusal) {
 			return refusal;
 		}
-		return because(new ConnectException("cannot connect to " + Addresses.format(to) + ": " + reason(cause)), cause);
+		String message = "cannot connect to " + Addresses.format(to) + ": " + reason(cause);
+		if (cause instanceof NoRouteToHostException) {
+			return because(new NoRouteToHostException(message), cause);
+		}
+		return because(
+				(cause instanceof ConnectException) ? new ConnectException(message) : new SocketException(message),
+				cause);
 	}
 
 	static IOException broken(InetSocketAddress peer, @Nullable Throwable cause) {
@@ -61,12 +66,13 @@ final class Failures {
 
 	/** The TLS handshake has failed, or the connection ended before it did. */
 	static FrameRefusedException tls(InetSocketAddress peer, @Nullable Throwable cause) {
-		boolean plain = cause instanceof NotSslRecordException || !(cause instanceof SSLException);
-		return because(
-				new FrameRefusedException(plain ? TransportDrop.NOT_ENCRYPTED : TransportDrop.TLS_REFUSED,
-						"no TLS connection with " + Addresses.format(peer) + ": " + (plain
-								? "it answers without TLS, or closes the connection" : SafeText.of(reason(cause)))),
-				cause);
+		String prefix = "no TLS connection with " + Addresses.format(peer) + ": ";
+		if (cause instanceof SSLException && !(cause instanceof NotSslRecordException)) {
+			return because(new FrameRefusedException(TransportDrop.TLS_REFUSED,
+					prefix + SafeText.of(String.valueOf(cause.getMessage()))), cause);
+		}
+		return because(new FrameRefusedException(TransportDrop.NOT_ENCRYPTED,
+				prefix + "it answers without TLS, or closes the connection"), cause);
 	}
 
 	static EOFException ended(InetSocketAddress peer, String before) {
@@ -85,21 +91,21 @@ final class Failures {
 		return failure;
 	}
 
+	/** Returns the system's message for display, without what Netty adds around it. */
 	private static String reason(@Nullable Throwable cause) {
-		String message = (cause != null) ? cause.getMessage() : null;
 		if (cause instanceof NoRouteToHostException) {
 			// Netty's native transport gives it no message
 			return "no route to host";
 		}
-		if (message == null) {
-			return (cause != null) ? cause.getClass().getSimpleName() : "unknown";
+		if (cause == null) {
+			return "unknown";
 		}
-		for (String reason : REASONS) {
-			if (message.contains(reason)) {
-				return reason.toLowerCase(Locale.ROOT);
-			}
-		}
-		return message;
+		// Netty wraps a connection error to append the address, and prepends the system
+		// call
+		Throwable original = (cause instanceof SocketException && cause.getCause() != null) ? cause.getCause() : cause;
+		String message = original.getMessage();
+		return (message != null) ? SYSTEM_CALL.matcher(message).replaceFirst("").toLowerCase(Locale.ROOT)
+				: original.getClass().getSimpleName();
 	}
 
 }

@@ -9,6 +9,7 @@ import io.membership.runtime.FrameRefusedException;
 import io.membership.runtime.TransportDrop;
 import io.membership.runtime.TransportHandler;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -107,6 +108,9 @@ final class FramedConnection extends ChannelInboundHandlerAdapter {
 			closeWhenQuiet();
 		}
 		this.quiet = false;
+		if (frame.wantsAck() && this.channel.isWritable()) {
+			this.channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[] { 1 }));
+		}
 		// the connection's source port is not the peer's listening port
 		InetSocketAddress sender = (frame.port() != 0) ? new InetSocketAddress(this.from.getAddress(), frame.port())
 				: this.from;

@@ -153,6 +153,11 @@ final class NettyTransport implements Transport {
 	}
 
 	@Override
+	public void reconnect(InetSocketAddress peer) {
+		this.packets.reconnect(peer);
+	}
+
+	@Override
 	public void sendFrame(InetSocketAddress to, byte[] frame, Duration timeout, ExchangeCallback callback) {
 		open(to, frame, timeout, null, callback);
 	}

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 
 import io.membership.Addresses;
 import io.membership.runtime.Transport.FailureCallback;
+import io.membership.runtime.TransportDrop;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
@@ -21,6 +22,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A connection that carries packets to one peer. Packets that the peer does not accept in
  * time are queued; on overflow the oldest are dropped, since newer ones are more useful.
+ * <p>
+ * TCP retransmits for many minutes on a connection that a firewall has forgotten. So one
+ * packet a second at most requests an acknowledgment, and the connection is closed if a
+ * peer that has acknowledged before stops doing so. The next packet opens a new one.
  */
 final class PacketConnection extends ChannelInboundHandlerAdapter {
 
@@ -32,6 +37,11 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 
 	/** How long packets fail fast after a failed connection attempt. */
 	private static final long REST = TimeUnit.SECONDS.toNanos(1);
+
+	/** Minimum time between two requests for an acknowledgment. */
+	private static final long ACK_INTERVAL = TimeUnit.SECONDS.toNanos(1);
+
+	private static final long ACK_TIMEOUT = TimeUnit.SECONDS.toNanos(2);
 
 	/** How long an unused connection stays open. */
 	private static final long UNUSED = TimeUnit.MINUTES.toNanos(10);
@@ -57,6 +67,14 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 
 	private int waitingBytes;
 
+	private long ackRequested;
+
+	/** Runs while an acknowledgment is outstanding. */
+	private TimerQueue.@Nullable Timer ackTimer;
+
+	/** Whether the peer has ever acknowledged. Alertmanager never does. */
+	private boolean acknowledged;
+
 	private boolean used;
 
 	private boolean ready;
@@ -80,6 +98,7 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 		this.streams = streams;
 		this.whenClosed = whenClosed;
 		this.opened = streams.runtime().nanoTime();
+		this.ackRequested = this.opened - ACK_INTERVAL;
 		this.timer = streams.timers()
 			.schedule(CONNECT, () -> close(new IOException("no connection to " + Addresses.format(peer) + " in time")));
 	}
@@ -143,7 +162,7 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 		boolean written = false;
 		while (!this.waiting.isEmpty() && connection.isWritable()) {
 			Waiting next = take();
-			connection.write(PacketFrames.packet(this.bound, next.packet)).addListener((result) -> {
+			connection.write(PacketFrames.packet(this.bound, next.packet, requestAck())).addListener((result) -> {
 				if (!result.isSuccess()) {
 					fail(next, result.cause());
 				}
@@ -152,6 +171,38 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 		}
 		if (written) {
 			connection.flush();
+		}
+	}
+
+	/**
+	 * Returns whether the next packet requests an acknowledgment, and starts the timer if
+	 * so.
+	 */
+	private boolean requestAck() {
+		long now = this.streams.runtime().nanoTime();
+		if (this.ackTimer != null || now - this.ackRequested < ACK_INTERVAL) {
+			return false;
+		}
+		this.ackRequested = now;
+		this.ackTimer = this.streams.timers().schedule(ACK_TIMEOUT, () -> {
+			if (this.acknowledged) {
+				stalled();
+			}
+		});
+		return true;
+	}
+
+	/** Closes the connection after a failed probe, unless acknowledgments monitor it. */
+	void unanswered() {
+		if (!this.acknowledged) {
+			stalled();
+		}
+	}
+
+	private void stalled() {
+		if (this.ready) {
+			close(new IOException("the connection to " + Addresses.format(this.peer) + " makes no progress"));
+			this.streams.boundary().dropped(TransportDrop.CONNECTION_STALLED, this.peer);
 		}
 	}
 
@@ -177,10 +228,15 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 		}
 	}
 
-	/** Peers send nothing on this connection. */
+	/** Peers send only acknowledgments on this connection. */
 	@Override
 	public void channelRead(ChannelHandlerContext context, Object message) {
 		ReferenceCountUtil.release(message);
+		this.acknowledged = true;
+		if (this.ackTimer != null) {
+			this.ackTimer.cancel();
+			this.ackTimer = null;
+		}
 	}
 
 	@Override

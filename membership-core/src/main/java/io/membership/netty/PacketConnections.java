@@ -74,6 +74,14 @@ final class PacketConnections implements PacketOutput {
 		}
 	}
 
+	@Override
+	public void reconnect(InetSocketAddress peer) {
+		PacketConnection connection = this.open.get(AddressFamilies.normalize(peer));
+		if (connection != null) {
+			connection.unanswered();
+		}
+	}
+
 	private void closed(PacketConnection connection) {
 		this.open.remove(connection.peer(), connection);
 	}

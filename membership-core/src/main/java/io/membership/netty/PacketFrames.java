@@ -35,6 +35,9 @@ final class PacketFrames {
 
 	private static final int PACKET_FIELD = 4;
 
+	/** An extension that Alertmanager skips: asks the receiver to write one byte back. */
+	private static final int ACK_FIELD = 15;
+
 	/** The value of the field "kind"; a stream has none, because its value is zero. */
 	private static final int PACKET_KIND = 1;
 
@@ -64,14 +67,18 @@ final class PacketFrames {
 	 * Returns the frame of a packet.
 	 * @param from the address that the sender is bound to
 	 * @param packet the packet
+	 * @param wantsAck whether to request an acknowledgment
 	 * @return a new buffer
 	 */
-	static ByteBuf packet(InetSocketAddress from, byte[] packet) {
+	static ByteBuf packet(InetSocketAddress from, byte[] packet, boolean wantsAck) {
 		ByteBuf frame = Unpooled.buffer(packet.length + 64).writeIntLE(0);
 		writeBytes(frame, VERSION_FIELD, VERSION);
 		frame.writeByte(KIND_FIELD << 3 | VARINT).writeByte(PACKET_KIND);
 		writeBytes(frame, FROM_FIELD, Addresses.formatWithoutScope(from).getBytes(StandardCharsets.US_ASCII));
 		writeBytes(frame, PACKET_FIELD, packet);
+		if (wantsAck) {
+			frame.writeByte(ACK_FIELD << 3 | VARINT).writeByte(1);
+		}
 		return withLength(frame);
 	}
 
@@ -100,6 +107,7 @@ final class PacketFrames {
 		byte[] from = {};
 		byte[] packet = {};
 		long kind = 0;
+		boolean wantsAck = false;
 		try {
 			while (message.isReadable()) {
 				long tag = readVarint(message);
@@ -108,6 +116,7 @@ final class PacketFrames {
 				if (type == VARINT) {
 					long value = readVarint(message);
 					kind = (field == KIND_FIELD) ? value : kind;
+					wantsAck |= field == ACK_FIELD && value == 1;
 				}
 				else if (type == BYTES) {
 					ByteBuf value = message.readSlice(Math.toIntExact(readVarint(message)));
@@ -134,7 +143,7 @@ final class PacketFrames {
 		if (!Arrays.equals(version, VERSION) || kind > PACKET_KIND) {
 			throw malformed("unknown version or kind");
 		}
-		return new Frame(kind != PACKET_KIND, port(from), packet);
+		return new Frame(kind != PACKET_KIND, port(from), packet, wantsAck);
 	}
 
 	private static long readVarint(ByteBuf message) throws FrameRefusedException {
@@ -179,8 +188,9 @@ final class PacketFrames {
 	 * @param isStream whether an ordinary stream follows on the connection
 	 * @param port the port that the sender is bound to; 0 if it names none
 	 * @param packet the packet; empty for a stream
+	 * @param wantsAck whether the sender requests an acknowledgment
 	 */
-	record Frame(boolean isStream, int port, byte[] packet) {
+	record Frame(boolean isStream, int port, byte[] packet, boolean wantsAck) {
 	}
 
 }

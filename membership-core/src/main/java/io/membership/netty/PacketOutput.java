@@ -2,6 +2,7 @@ package io.membership.netty;
 
 import java.net.InetSocketAddress;
 
+import io.membership.runtime.Transport;
 import io.membership.runtime.Transport.FailureCallback;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,10 @@ interface PacketOutput {
 	 * to that peer must not be reused.
 	 */
 	void unreachable(InetSocketAddress peer);
+
+	/** Implements {@link Transport#reconnect}. */
+	default void reconnect(InetSocketAddress peer) {
+	}
 
 	/** Closes the connections that it has opened. */
 	void close();

@@ -56,6 +56,15 @@ public interface Transport {
 	void sendPacket(InetSocketAddress to, byte[] packet, @Nullable FailureCallback onFailure);
 
 	/**
+	 * Reports that a peer is alive but did not answer a packet. A transport that sends
+	 * packets on a connection replaces it, unless it knows that the connection makes
+	 * progress.
+	 * @param peer the peer
+	 */
+	default void reconnect(InetSocketAddress peer) {
+	}
+
+	/**
 	 * Connects, writes one frame, and closes.
 	 * @param to the destination
 	 * @param frame the whole frame
@@ -112,8 +121,9 @@ public interface Transport {
 		void completed(byte[] reply);
 
 		/**
-		 * The operation failed: connection refused or reset, timeout, reply refused by
-		 * the scanner, or the peer closed before a complete reply had arrived
+		 * The operation failed: connection refused (a {@link java.net.ConnectException},
+		 * which no other failure is) or reset, timeout, reply refused by the scanner, or
+		 * the peer closed before a complete reply had arrived
 		 * ({@link java.io.EOFException}).
 		 * @param cause the cause
 		 */

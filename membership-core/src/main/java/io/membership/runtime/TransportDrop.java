@@ -1,7 +1,7 @@
 package io.membership.runtime;
 
 /**
- * Reasons why a transport drops inbound traffic.
+ * Reasons why a transport drops traffic.
  *
  * @since 0.1.0
  */
@@ -17,6 +17,9 @@ public enum TransportDrop implements DropReason {
 	STREAM_TIMEOUT,
 	/** An inbound stream ended before its frame was complete. */
 	STREAM_ENDED,
+	/** A connection that carries packets to a peer made no progress and was replaced. */
+	CONNECTION_STALLED,
+
 	/** A peer speaks no TLS, but this member does. */
 	NOT_ENCRYPTED,
 	/** A peer speaks TLS, but this member does not. */

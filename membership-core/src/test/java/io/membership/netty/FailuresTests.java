@@ -1,11 +1,16 @@
 package io.membership.netty;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
+import java.net.SocketException;
+import java.util.List;
 import java.util.stream.Stream;
 
+import io.membership.gossip.internal.send.Streams;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -29,6 +34,19 @@ class FailuresTests {
 	void aHostWithoutARouteIsNamedWithThisReason(IOException cause) {
 		assertThat(Failures.connect(TARGET, cause)).hasMessage("cannot connect to 10.0.0.1:7946: no route to host")
 			.hasCause(cause);
+	}
+
+	@Test
+	void aRefusalIsRecognizedInAnyLanguage() {
+		assertThat(Failures.connect(TARGET, new ConnectException("Verbindungsaufbau abgelehnt")))
+			.matches(Streams::isRefusal);
+	}
+
+	@Test
+	void otherErrorsAreNoRefusalsWhateverTheirMessage() {
+		assertThat(List.of(new NoRouteToHostException("refused"), new SocketException("refused"),
+				new BindException("refused")))
+			.noneMatch((cause) -> Streams.isRefusal(Failures.connect(TARGET, cause)));
 	}
 
 }

@@ -127,6 +127,56 @@ class PacketsByTcpTests extends AllSockets {
 	}
 
 	@Test
+	@Tag("slow")
+	void aConnectionIsReplacedWhenItsAcknowledgmentsStop() throws IOException {
+		TestNode a = node(false);
+		try (ServerSocket server = new ServerSocket(0, 50, TestNode.LOOPBACK.getAddress())) {
+			server.setSoTimeout((int) Eventually.LIMIT.toMillis());
+			InetSocketAddress to = (InetSocketAddress) server.getLocalSocketAddress();
+			a.send(to, new byte[] { 1 });
+			try (Socket first = server.accept()) {
+				assertThat(first.getInputStream().readNBytes(4)).hasSize(4);
+				first.getOutputStream().write(1);
+				await("the stall").until(() -> {
+					a.send(to, new byte[] { 2 });
+					return a.drops.contains(TransportDrop.CONNECTION_STALLED);
+				});
+				a.send(to, new byte[] { 3 });
+				try (Socket second = server.accept()) {
+					assertThat(second.getInputStream().readNBytes(4)).hasSize(4);
+				}
+			}
+		}
+	}
+
+	@Test
+	void onlyAPacketThatRequestsItIsAcknowledged() throws IOException {
+		try (Socket peer = node(false).connect()) {
+			peer.getOutputStream().write(bytes(packet()));
+			peer.getOutputStream().write(bytes(PacketFrames.packet(TestNode.LOOPBACK, new byte[] { 1 }, true)));
+			assertThat(peer.getInputStream().read()).isOne();
+			peer.shutdownOutput();
+			assertThat(peer.getInputStream().readAllBytes()).isEmpty();
+		}
+	}
+
+	@Test
+	void aConnectionWithoutAcknowledgmentsIsReplacedAfterAFailedProbe() throws IOException {
+		TestNode a = node(false);
+		try (ServerSocket server = new ServerSocket(0, 50, TestNode.LOOPBACK.getAddress())) {
+			InetSocketAddress to = (InetSocketAddress) server.getLocalSocketAddress();
+			a.send(to, new byte[] { 1 });
+			try (Socket packets = server.accept()) {
+				packets.setSoTimeout((int) Eventually.LIMIT.toMillis());
+				assertThat(packets.getInputStream().readNBytes(4)).hasSize(4);
+				a.onLoop(() -> a.transport.reconnect(to));
+				assertThat(packets.getInputStream().readAllBytes()).isNotEmpty();
+				assertThat(a.drops).containsExactly(TransportDrop.CONNECTION_STALLED);
+			}
+		}
+	}
+
+	@Test
 	void connectionsWithPacketsDoNotUseUpTheStreams() throws IOException {
 		TestNode b = node(false);
 		List<TestNode> many = new ArrayList<>();
@@ -206,7 +256,7 @@ class PacketsByTcpTests extends AllSockets {
 	}
 
 	private static ByteBuf packet() {
-		return PacketFrames.packet(TestNode.LOOPBACK, new byte[] { 1 });
+		return PacketFrames.packet(TestNode.LOOPBACK, new byte[] { 1 }, false);
 	}
 
 	private static byte[] bytes(ByteBuf buffer) {

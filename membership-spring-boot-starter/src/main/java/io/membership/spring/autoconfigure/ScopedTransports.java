@@ -63,6 +63,11 @@ record ScopedTransports(ClusterScope scope, TransportFactory transports) impleme
 		}
 
 		@Override
+		public void reconnect(InetSocketAddress peer) {
+			this.transport.reconnect(peer);
+		}
+
+		@Override
 		public void sendFrame(InetSocketAddress to, byte[] frame, Duration timeout, ExchangeCallback callback) {
 			this.transport.sendFrame(to, frame, timeout, new ScopedCallback(this.scope, callback));
 		}

@@ -2,6 +2,7 @@ package io.membership.gossip.internal.diagnosis;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -108,7 +109,7 @@ public final class Findings {
 			return new Diagnosis.Finding(address + " answers by UDP, but not by TCP.",
 					"Let TCP pass between the members in both directions.");
 		}
-		if (failure instanceof ConnectException) {
+		if (failure instanceof ConnectException || failure instanceof NoRouteToHostException) {
 			return new Diagnosis.Finding("There is no member at " + address + ": " + failure.getMessage() + ".",
 					"Start it, or correct its address in membership.join.");
 		}

@@ -66,6 +66,11 @@ final class DetachableTransport implements Transport {
 	}
 
 	@Override
+	public void reconnect(InetSocketAddress peer) {
+		this.network.reconnect(peer);
+	}
+
+	@Override
 	public void sendFrame(InetSocketAddress to, byte[] frame, Duration timeout, ExchangeCallback callback) {
 		if (this.detached) {
 			refuse(callback);

@@ -101,4 +101,9 @@ public final class IndirectPinger {
 		});
 	}
 
+	/** Called if only the second phase got an answer, so the direct path may be stuck. */
+	void reconnect(NodeRecord target) {
+		this.streams.reconnect(target.address());
+	}
+
 }

@@ -12,6 +12,7 @@ import io.membership.gossip.internal.state.Awareness;
 import io.membership.gossip.internal.table.DelegateDispatcher;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.runtime.PacketProtocol;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -115,6 +116,7 @@ public final class ProbeRound {
 		this.target.confirmed = true;
 		this.target.voidProbes = 0;
 		if (this.indirect) {
+			this.indirectPinger.reconnect(this.target);
 			end(ProbeOutcome.INDIRECT);
 			return;
 		}
@@ -158,7 +160,8 @@ public final class ProbeRound {
 		}
 		if (this.answeredByStream) {
 			this.target.confirmed = true;
-			warnOfUdp();
+			this.indirectPinger.reconnect(this.target);
+			warnOfMissingPackets();
 			end(ProbeOutcome.TCP);
 			return;
 		}
@@ -181,14 +184,17 @@ public final class ProbeRound {
 		}
 	}
 
-	private void warnOfUdp() {
+	private void warnOfMissingPackets() {
 		if (!this.target.isUdpWarningDue(this.context)) {
 			return;
 		}
 		logger.atWarn()
 			.addKeyValue("member", SafeText.of(this.target.name))
 			.addKeyValue("address", Addresses.format(this.target.address()))
-			.log("Member {} answers by TCP but not by UDP; check the network's rules for UDP", this.target.describe());
+			.log((this.context.config().transport().packets() == PacketProtocol.TCP)
+					? "Member {} answers on a new connection but not on the open ones; check for firewalls that drop connections"
+					: "Member {} answers by TCP but not by UDP; check the network's rules for UDP",
+					this.target.describe());
 	}
 
 	private void end(ProbeOutcome outcome) {

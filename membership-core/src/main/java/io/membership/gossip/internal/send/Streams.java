@@ -78,11 +78,16 @@ public final class Streams {
 				new Callback(() -> true, failed, (reply) -> sent.run())));
 	}
 
+	/** Has the transport replace its packet connection to a peer, if it uses one. */
+	public void reconnect(InetSocketAddress peer) {
+		this.transport.reconnect(peer);
+	}
+
 	/**
 	 * Returns whether a request failed because no process is listening at the address.
 	 */
 	public static boolean isRefusal(IOException cause) {
-		return cause instanceof ConnectException && String.valueOf(cause.getMessage()).contains("refused");
+		return cause instanceof ConnectException;
 	}
 
 	private void encode(Message message, Consumer<IOException> failed, Consumer<byte[]> encoded) {

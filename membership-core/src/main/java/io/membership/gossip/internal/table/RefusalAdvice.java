@@ -63,6 +63,9 @@ public final class RefusalAdvice {
 			entry(TransportDrop.STREAM_LIMIT,
 					new Diagnosis.Finding("opens more connections than this member takes",
 							"Raise membership.transport.max-inbound-streams and max-inbound-streams-per-address.")),
+			entry(TransportDrop.CONNECTION_STALLED,
+					new Diagnosis.Finding("stopped receiving on an open connection, which was replaced",
+							"Unless that member was paused or has failed, check for firewalls that drop connections.")),
 			entry(TransportDrop.BYTE_BUDGET, new Diagnosis.Finding("sends more than this member has memory for",
 					"Raise membership.limits.memory and TransportConfig.inboundByteBudget.")));
 

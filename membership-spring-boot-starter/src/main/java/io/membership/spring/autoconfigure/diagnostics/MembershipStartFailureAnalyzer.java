@@ -1,6 +1,9 @@
 package io.membership.spring.autoconfigure.diagnostics;
 
-import java.util.Locale;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 
 import io.membership.spring.lifecycle.MembershipStartException;
 
@@ -10,22 +13,37 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 /** Analyzes a failure to bind the address or port. */
 final class MembershipStartFailureAnalyzer extends AbstractFailureAnalyzer<MembershipStartException> {
 
+	private static final int FIRST_UNPRIVILEGED_PORT = 1024;
+
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, MembershipStartException cause) {
 		return new FailureAnalysis(cause.getMessage(), action(cause), cause);
 	}
 
 	private static String action(MembershipStartException cause) {
-		String reason = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
-		if (reason.contains("cannot assign") || reason.contains("can't assign")) {
+		if (!isLocal(cause.address())) {
 			return "Set membership.bind-address to an address of this machine. If other members reach it by a different "
 					+ "address, set that one as membership.advertise-address.";
 		}
-		if (reason.contains("in use")) {
+		if (cause.port() >= FIRST_UNPRIVILEGED_PORT && cause.getCause() instanceof BindException) {
 			return "Stop the process that uses port " + cause.port()
 					+ ", or set membership.bind-port to another port; 0 picks a free one.";
 		}
 		return "Check membership.bind-address and membership.bind-port.";
+	}
+
+	/**
+	 * Tries to bind the address, because the message of the failure depends on the
+	 * locale.
+	 */
+	private static boolean isLocal(String address) {
+		try (Socket socket = new Socket()) {
+			socket.bind(new InetSocketAddress(address, 0));
+			return true;
+		}
+		catch (IOException ex) {
+			return !(ex instanceof BindException);
+		}
 	}
 
 }

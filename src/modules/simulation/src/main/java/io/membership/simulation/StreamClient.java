@@ -2,6 +2,7 @@ package io.membership.simulation;
 
 import java.io.EOFException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
@@ -54,7 +55,7 @@ final class StreamClient implements StreamEnd, SimulatedStream.SynAnswer {
 			return;
 		}
 		if (this.stream.toServer().unreachable()) {
-			node.execute(() -> fail(new ConnectException("no route to " + this.stream.remote)));
+			node.execute(() -> fail(new NoRouteToHostException("no route to " + this.stream.remote)));
 			return;
 		}
 		node.schedule(timeout.toNanos(),

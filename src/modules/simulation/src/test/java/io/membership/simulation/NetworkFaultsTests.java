@@ -137,7 +137,7 @@ class NetworkFaultsTests {
 		this.a.exchange(this.b.address(), "q", SECOND);
 		this.simulation.runFor(SECOND);
 		assertThat(this.a.log).containsExactlyInAnyOrder("send failed NoRouteToHostException",
-				"failed ConnectException");
+				"failed NoRouteToHostException");
 	}
 
 	@Test

@@ -1,8 +1,8 @@
 package io.membership.test;
 
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -94,7 +94,8 @@ final class SeparableTransports implements TransportFactory, AutoCloseable {
 		}
 
 		private void refuse(InetSocketAddress to, ExchangeCallback callback) {
-			runtime().execute(() -> callback.failed(new ConnectException("the test has separated it from " + to)));
+			runtime()
+				.execute(() -> callback.failed(new NoRouteToHostException("the test has separated it from " + to)));
 		}
 
 		@Override
