@@ -6,16 +6,12 @@ import io.membership.Records;
 import io.membership.SettingRules;
 
 /**
- * Retention and reconnection of members that failed or left.
+ * Retention of members that failed or left.
  *
  * @param reapInterval time between checks for members that have been gone long enough to
  * be reaped. Lower it only if the other timeouts are that short, for example in tests
- * @param reconnectInterval time between attempts to reach a failed member again. Lower it
- * to bring members back sooner after an outage; each attempt opens a connection. In a
- * cluster with few failed members, a member skips most attempts
- * @param reconnectTimeout time after which a failed member is reaped and no longer
- * contacted. Lower it to a few minutes where members come back under new names, as pods
- * of a Deployment do; a member that was gone for longer must join again
+ * @param reconnectTimeout time after which a failed member is reaped. Lower it to a few
+ * minutes where members come back under new names, as pods of a Deployment do
  * @param tombstoneTimeout time after which a member that left is reaped. Lower it to a
  * few minutes where members come back under new names, as pods of a Deployment do; until
  * then the member stays listed
@@ -30,22 +26,16 @@ import io.membership.SettingRules;
  * @param reconnectTimeoutOverride overrides the reconnect timeout for individual members
  * @since 0.1.0
  */
-public record MembersConfig(Duration reapInterval, Duration reconnectInterval, Duration reconnectTimeout,
-		Duration tombstoneTimeout, Duration recentIntentTimeout, Duration flapTimeout, boolean nameConflictResolution,
+public record MembersConfig(Duration reapInterval, Duration reconnectTimeout, Duration tombstoneTimeout,
+		Duration recentIntentTimeout, Duration flapTimeout, boolean nameConflictResolution,
 		ReconnectTimeoutOverride reconnectTimeoutOverride) {
 
-	static final MembersConfig DEFAULT = new MembersConfig(Duration.ofSeconds(15), Duration.ofSeconds(30),
-			Duration.ofHours(24), Duration.ofHours(24), Duration.ofMinutes(5), Duration.ofSeconds(60), true,
-			ReconnectTimeoutOverride.NONE);
+	static final MembersConfig DEFAULT = new MembersConfig(Duration.ofSeconds(15), Duration.ofHours(24),
+			Duration.ofHours(24), Duration.ofMinutes(5), Duration.ofSeconds(60), true, ReconnectTimeoutOverride.NONE);
 
 	/** Returns a copy with another {@link #reapInterval()}. */
 	public MembersConfig withReapInterval(Duration value) {
 		return Records.with(this, "reapInterval", value);
-	}
-
-	/** Returns a copy with another {@link #reconnectInterval()}. */
-	public MembersConfig withReconnectInterval(Duration value) {
-		return Records.with(this, "reconnectInterval", value);
 	}
 
 	/** Returns a copy with another {@link #reconnectTimeout()}. */
@@ -81,7 +71,6 @@ public record MembersConfig(Duration reapInterval, Duration reconnectInterval, D
 	/** Checks the settings. */
 	void check() {
 		SettingRules.positive("MembersConfig.reapInterval", this.reapInterval);
-		SettingRules.positive("MembersConfig.reconnectInterval", this.reconnectInterval);
 		SettingRules.positive("members.reconnect-timeout", this.reconnectTimeout);
 		SettingRules.positive("members.tombstone-timeout", this.tombstoneTimeout);
 		SettingRules.positive("MembersConfig.recentIntentTimeout", this.recentIntentTimeout);

@@ -9,7 +9,7 @@ import io.membership.runtime.DropReason;
  */
 public enum GossipDrop implements DropReason {
 
-	/** A ping is addressed to another node. */
+	/** A ping or a packet is addressed to another node. */
 	WRONG_NODE,
 	/**
 	 * A peer asks to send something to an address that is neither a member's nor allowed.
@@ -19,6 +19,12 @@ public enum GossipDrop implements DropReason {
 	ADDRESS_NOT_ALLOWED,
 	/** A node announced by an unknown peer does not respond at its address. */
 	NOT_CONFIRMED,
+	/**
+	 * An address of a member now belongs to another node, which may be in another
+	 * cluster.
+	 */
+	ADDRESS_REUSED,
+
 	/** A member's metadata is over 512 bytes. */
 	METADATA_TOO_LARGE,
 	/** A member's name is empty or over its limit. */

@@ -77,10 +77,9 @@ public record SeedsConfig(List<String> addresses, @Nullable SeedProvider provide
 	 * @param maxDelay longest delay between attempts while no member has been reached.
 	 * Lower it to join sooner after a long outage of the seeds; raise it to reduce the
 	 * load on DNS
-	 * @param interval time between attempts to reach seeds and lost members once the
-	 * member has joined, with jitter. Partitions of up to an hour heal sooner, because
-	 * lost members are also pinged every few seconds. Lower it to heal longer ones
-	 * sooner. Each attempt resolves the seeds again and tries a few addresses
+	 * @param interval time between attempts to reach seeds once the member has joined,
+	 * with jitter. Lost members are tried every few seconds regardless. Each attempt
+	 * resolves the seeds again
 	 */
 	public record Retry(boolean enabled, Duration initialDelay, Duration maxDelay, Duration interval) {
 

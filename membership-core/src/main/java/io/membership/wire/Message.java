@@ -296,7 +296,10 @@ public sealed interface Message {
 			WATCH,
 
 			/** A request to Serf's layer, or its response. Streams only. */
-			REQUEST
+			REQUEST,
+
+			/** Names the recipient of the messages that follow it. Packets only. */
+			RECIPIENT
 
 		}
 

@@ -49,7 +49,6 @@ class ClusterConfigTests {
 				leave("LeaveConfig.broadcastTimeout", (leave) -> leave.withBroadcastTimeout(Duration.ZERO)),
 				leave("LeaveConfig.propagateDelay", (leave) -> leave.withPropagateDelay(NEGATIVE)),
 				members("MembersConfig.reapInterval", (members) -> members.withReapInterval(Duration.ZERO)),
-				members("MembersConfig.reconnectInterval", (members) -> members.withReconnectInterval(Duration.ZERO)),
 				members("members.reconnect-timeout", (members) -> members.withReconnectTimeout(NEGATIVE)),
 				members("members.tombstone-timeout", (members) -> members.withTombstoneTimeout(NEGATIVE)),
 				members("MembersConfig.recentIntentTimeout",

@@ -90,7 +90,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param pushPull Exchange of the full state with a random member, which repairs what
  * gossip missed.
  * @param transport Packets and streams: timeouts, accepted addresses and limits.
- * @param members Retention and reconnection of members that failed or left.
+ * @param members Retention of members that failed or left.
  * @param limits Limits for data from other nodes.
  * @param events User events, and how events reach the listeners.
  * @param queries Limits and timeouts of queries.

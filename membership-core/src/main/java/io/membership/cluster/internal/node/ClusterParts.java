@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.membership.channel.Channels;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterMetrics.Counter;
@@ -19,7 +21,6 @@ import io.membership.cluster.internal.events.EventOrder;
 import io.membership.cluster.internal.events.OutgoingEvents;
 import io.membership.cluster.internal.events.UserEvents;
 import io.membership.cluster.internal.members.Coordinates;
-import io.membership.cluster.internal.members.FailedMemberReconnector;
 import io.membership.cluster.internal.members.IntentBuffer;
 import io.membership.cluster.internal.members.IntentRules;
 import io.membership.cluster.internal.members.Intents;
@@ -44,7 +45,6 @@ import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.node.ProtocolLayer;
 import io.membership.runtime.LoopCalls;
 import io.membership.runtime.MemoryBudget;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The composition root of Serf's layer: builds the parts of a running member in order and
@@ -98,10 +98,6 @@ final class ClusterParts {
 	private final Departures departures;
 
 	private final Reaper reaper;
-
-	private final FailedMemberReconnector failedMemberReconnector;
-
-	private final SnapshotRejoin rejoin;
 
 	/**
 	 * Builds the parts; none of them runs before {@link #start()}.
@@ -173,9 +169,6 @@ final class ClusterParts {
 		this.arrivals = new Arrivals(context, lifecycle, memberlist, this.exchange, this.intents, calls);
 		this.departures = new Departures(context, lifecycle, gossip, this.intents, this.outgoing, calls);
 		this.reaper = new Reaper(context, this.members);
-		this.failedMemberReconnector = new FailedMemberReconnector(context, lifecycle, this.members, memberlist);
-		this.rejoin = new SnapshotRejoin(context.runtime(), this.snapshot.others(context.name()).values(),
-				(address) -> memberlist.join(List.of(address)), lifecycle::isStaying);
 	}
 
 	/** Starts the periodic tasks. Event loop only. */
@@ -197,11 +190,9 @@ final class ClusterParts {
 		}
 		this.reaper.start();
 		this.broadcasts.start();
-		this.failedMemberReconnector.start();
 		this.exchange.newcomer(!this.restarted && !config.events().replayOnJoin()
 				&& this.snapshot.others(this.context.name()).isEmpty());
 		this.snapshot.others(this.context.name()).forEach(this.gossip::lookFor);
-		this.rejoin.start();
 	}
 
 	ClusterContext context() {

@@ -2,24 +2,24 @@ package io.membership.gossip.internal.diagnosis;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
+import org.jspecify.annotations.Nullable;
+
 import io.membership.Addresses;
 import io.membership.SafeText;
 import io.membership.gossip.Diagnosis;
-import io.membership.gossip.JoinAddress;
 import io.membership.gossip.PingTimeoutException;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.Streams;
+import io.membership.gossip.internal.sync.SeedResolver;
 import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.wire.Message;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves all seeds and concurrently pings each address over UDP and TCP. Single use.
@@ -70,25 +70,13 @@ public final class SeedCheck {
 	}
 
 	private void resolve(Seed seed) {
-		this.context.runtime().blocking().execute(() -> {
-			List<Target> found = new ArrayList<>();
-			String error = null;
-			try {
-				for (InetSocketAddress address : JoinAddress
-					.parse(seed.text, this.context.config().network().seedPort())
-					.resolve(this.tools.resolver())) {
-					found.add(new Target(address, this.local.isReachedBy(address)));
-				}
-			}
-			catch (UnknownHostException ex) {
-				error = "the host name is unknown";
-			}
-			catch (IllegalArgumentException ex) {
-				error = SafeText.of(ex.getMessage());
-			}
-			String problem = error;
-			this.context.runtime().execute(() -> resolved(seed, found, problem));
-		});
+		this.tools.resolver().resolve(seed.text).thenAcceptAsync((lookup) -> {
+			List<Target> found = lookup.addresses()
+				.stream()
+				.map((address) -> new Target(address, this.local.isReachedBy(address)))
+				.toList();
+			this.context.runtime().execute(() -> resolved(seed, found, lookup.error()));
+		}, this.context.runtime().blocking());
 	}
 
 	private void resolved(Seed seed, List<Target> found, @Nullable String error) {
@@ -161,7 +149,7 @@ public final class SeedCheck {
 	 * @param pinger pings by UDP
 	 * @param streams pings by TCP
 	 */
-	public record Tools(JoinAddress.Resolver resolver, Pinger pinger, Streams streams) {
+	public record Tools(SeedResolver resolver, Pinger pinger, Streams streams) {
 
 	}
 

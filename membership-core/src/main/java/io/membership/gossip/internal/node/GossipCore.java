@@ -11,6 +11,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.Subscription;
@@ -22,10 +26,8 @@ import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistListener;
 import io.membership.gossip.MetadataDelegate;
-import io.membership.gossip.SeedProvider;
-import io.membership.gossip.internal.sync.EarlySeeds;
 import io.membership.gossip.internal.sync.Reconnector;
-import io.membership.gossip.internal.sync.SeedAddresses;
+import io.membership.gossip.internal.sync.SeedResolver;
 import io.membership.gossip.internal.table.GossipCounters;
 import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.MemberView;
@@ -42,9 +44,6 @@ import io.membership.runtime.Subscribers;
 import io.membership.runtime.Transport;
 import io.membership.runtime.TransportFactory;
 import io.membership.runtime.TransportOptions;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Starts and stops one member, any number of times. Each start creates new
@@ -210,15 +209,13 @@ public final class GossipCore {
 	}
 
 	private void start(DetachableTransport transport, byte @Nullable [] provided) throws UnknownHostException {
-		SeedProvider provider = this.config.seeds().provider();
-		EarlySeeds early = (provider != null) ? new EarlySeeds(provider) : null;
+		SeedResolver seeds = new SeedResolver(this.config, this.resolver, transport.runtime().blocking());
 		LocalAddress local = LocalAddress.choose(this.config.network(), transport.boundAddress(),
-				transport.hostNetwork(), () -> seedAddresses(transport, early));
+				transport.hostNetwork(), seeds::resolveAtStartup);
 		MemoryBudget memory = memory(this.config, this.transports);
 		this.metrics.memory(memory);
-		GossipParts started = new GossipParts(this.config.withSeeds((seeds) -> seeds.withProvider(early)), memory,
-				local, transport, this.delegates, this.layer, this.view, this.subscribers, this.metrics,
-				this.channelMetrics, this.resolver, this.parts);
+		GossipParts started = new GossipParts(this.config, memory, local, transport, this.delegates, this.layer,
+				this.view, this.subscribers, this.metrics, this.channelMetrics, seeds, this.parts);
 		this.parts = started;
 		NodeRuntime runtime = transport.runtime();
 		this.applicationCalls.open(runtime, new LimitedExecutor(runtime.blocking(), COMPLETION_THREADS));
@@ -246,11 +243,6 @@ public final class GossipCore {
 	/** Each run has a new budget, which is first charged with the inherited state. */
 	private static MemoryBudget memory(MemberlistConfig config, TransportFactory transports) {
 		return MemoryBudget.of(config.limits().memory(), transports.maxMemory());
-	}
-
-	private List<InetSocketAddress> seedAddresses(Transport transport, @Nullable EarlySeeds early) {
-		return new SeedAddresses(this.resolver, transport.runtime().blocking()).resolve(this.config.seeds().addresses(),
-				early, this.config.network().seedPort());
 	}
 
 	/** Runs as the first task on the event loop. */

@@ -4,6 +4,8 @@ import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.concurrent.Executor;
 
+import org.jspecify.annotations.Nullable;
+
 import io.membership.ClusterMember;
 import io.membership.channel.ChannelNetwork;
 import io.membership.channel.ChannelSupport;
@@ -11,7 +13,6 @@ import io.membership.channel.Channels;
 import io.membership.channel.MemberChannelMetrics;
 import io.membership.gossip.BroadcastDelegate;
 import io.membership.gossip.Delegates;
-import io.membership.gossip.JoinAddress;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistMetrics.Counter;
@@ -56,9 +57,8 @@ import io.membership.gossip.internal.sync.Joiner;
 import io.membership.gossip.internal.sync.LeaveAnnouncement;
 import io.membership.gossip.internal.sync.LocalState;
 import io.membership.gossip.internal.sync.PushPull;
-import io.membership.gossip.internal.sync.Reconciler;
-import io.membership.gossip.internal.sync.ReconnectProbe;
 import io.membership.gossip.internal.sync.Reconnector;
+import io.membership.gossip.internal.sync.SeedResolver;
 import io.membership.gossip.internal.sync.SeedSource;
 import io.membership.gossip.internal.sync.StateMerger;
 import io.membership.gossip.internal.table.AddressRules;
@@ -81,7 +81,6 @@ import io.membership.wire.CodecSettings;
 import io.membership.wire.Message;
 import io.membership.wire.PacketCodec;
 import io.membership.wire.StreamCodec;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The composition root of the gossip layer: builds the parts of one member from the
@@ -160,8 +159,6 @@ public final class GossipParts {
 
 	final Reconnector reconnector;
 
-	final ReconnectProbe returns;
-
 	final Diagnoser diagnoser;
 
 	public final SocketFailureDetector exits;
@@ -200,7 +197,7 @@ public final class GossipParts {
 	GossipParts(MemberlistConfig config, MemoryBudget memory, LocalAddress local, DetachableTransport transport,
 			Delegates delegates, Reconnector.@Nullable FirstJoin layer, MemberView view,
 			Subscribers<Notice> subscribers, GossipCounters metrics, MemberChannelMetrics channelMetrics,
-			JoinAddress.Resolver resolver, @Nullable GossipParts before) {
+			SeedResolver resolver, @Nullable GossipParts before) {
 		NodeRuntime runtime = transport.runtime();
 		boolean layered = layer != null;
 		this.context = NodeContext.create(config, runtime, metrics, memory);
@@ -275,14 +272,12 @@ public final class GossipParts {
 				this.context, this.table, this.streams, localState, new StateMerger(this.context, this.table, gate,
 						addressValidator, aliveValidator, this.introductions, this.delegateDispatcher),
 				this.sponsor, this.delegateDispatcher);
-		Reconciler reconciler = new Reconciler(this.context, this.self, this.pushPull);
-		this.joiner = new Joiner(this.context, local, resolver, this.pushPull, reconciler, joins, this.self::introduce);
+		this.joiner = new Joiner(this.context, local, resolver, this.pushPull, this.lost, joins, this.self::introduce);
 		this.leaving = new LeaveAnnouncement(this.context, joins, this.self, this.broadcasts,
 				new AckedDelivery(this.context, this.table, this.acks, this.pinger, this.sender));
-		SeedSource seeds = new SeedSource(this.context);
-		this.reconnector = new Reconnector(this.context, this.table, joins, seeds, this.joiner, this.lost, layer);
-		this.returns = new ReconnectProbe(this.context, this.table, joins, this.lost, this.pinger, this.joiner,
-				stateRepair);
+		SeedSource seeds = new SeedSource(this.context, resolver);
+		this.reconnector = new Reconnector(this.context, this.table, joins, seeds, this.joiner, this.lost, stateRepair,
+				layer);
 		this.diagnoser = new Diagnoser(this.context, local, this.table, this.self, seeds, this.joiner,
 				new SeedCheck.Tools(resolver, this.pinger, this.streams));
 
@@ -328,7 +323,6 @@ public final class GossipParts {
 		}
 		this.pushPull.start();
 		this.reconnector.start();
-		this.returns.start();
 		this.diagnoser.start();
 		this.encryptionMonitor.start();
 	}

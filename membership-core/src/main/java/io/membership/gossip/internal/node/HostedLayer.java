@@ -110,7 +110,7 @@ final class HostedLayer implements GossipCore.Layer {
 			JoinAddress parsed = JoinAddress.parse(address, this.parts.context.config().network().seedPort());
 			InetAddress ip = Addresses.literal(parsed.host());
 			if (ip != null) {
-				this.parts.lost.lookFor(name, new InetSocketAddress(ip, parsed.port()));
+				this.parts.reconnector.rejoin(name, new InetSocketAddress(ip, parsed.port()));
 			}
 		}
 

@@ -2,13 +2,17 @@ package io.membership.gossip.internal.node;
 
 import java.net.InetSocketAddress;
 
+import org.jspecify.annotations.Nullable;
+
 import io.membership.Addresses;
+import io.membership.gossip.GossipDrop;
 import io.membership.gossip.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.direct.DirectBroadcast;
 import io.membership.gossip.internal.probe.PingResponder;
 import io.membership.gossip.internal.probe.SocketFailureDetector;
 import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.BroadcastRouter;
+import io.membership.gossip.internal.send.Recipient;
 import io.membership.gossip.internal.send.UserBroadcasts;
 import io.membership.gossip.internal.state.AddressValidator;
 import io.membership.gossip.internal.state.AliveGate;
@@ -22,7 +26,6 @@ import io.membership.wire.MessageHandler;
 import io.membership.wire.PacketCodec;
 import io.membership.wire.WireDrop;
 import io.membership.wire.WireException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes packets and dispatches each message to its handler. Malformed packets are
@@ -112,6 +115,9 @@ final class InboundPackets {
 
 		private final InetSocketAddress from;
 
+		/** Whether the packet is meant for a former owner of this member's address. */
+		private boolean misdirected;
+
 		Packet(InetSocketAddress from) {
 			this.from = from;
 		}
@@ -119,7 +125,13 @@ final class InboundPackets {
 		@Override
 		public void message(Message message) {
 			InboundPackets.this.context.metrics().messageReceived(message.type());
-			message.accept(this);
+			if (!this.misdirected && Recipient.isOtherThan(InboundPackets.this.context.name(), message)) {
+				this.misdirected = true;
+				dropped(GossipDrop.WRONG_NODE);
+			}
+			if (!this.misdirected) {
+				message.accept(this);
+			}
 		}
 
 		@Override
@@ -186,7 +198,9 @@ final class InboundPackets {
 
 		@Override
 		public void extension(Message.Extension extension) {
-			dropped(WireDrop.UNKNOWN_TYPE);
+			if (extension.kind() != Message.Extension.Kind.RECIPIENT) {
+				dropped(WireDrop.UNKNOWN_TYPE);
+			}
 		}
 
 		@Override

@@ -141,7 +141,8 @@ public interface ProtocolLayer {
 		@Nullable InetSocketAddress replyAddress(byte @Nullable [] address, int port);
 
 		/**
-		 * Tries to reconnect to a member known from an earlier run, as if it had failed.
+		 * Adds a member of a snapshot, to rejoin through it. Call it when the layer
+		 * starts.
 		 * @param name its name
 		 * @param address IP address and port, as {@code host:port}
 		 */

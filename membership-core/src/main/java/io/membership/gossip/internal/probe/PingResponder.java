@@ -3,16 +3,18 @@ package io.membership.gossip.internal.probe;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
+import org.jspecify.annotations.Nullable;
+
 import io.membership.gossip.GossipDrop;
 import io.membership.gossip.internal.send.PacketSender;
 import io.membership.gossip.internal.send.Pinger;
+import io.membership.gossip.internal.send.Recipient;
 import io.membership.gossip.internal.state.AddressValidator;
 import io.membership.gossip.internal.state.StateMachine;
 import io.membership.gossip.internal.table.AddressRules;
 import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.wire.Message;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Responds to pings and performs indirect pings for other members. Confined to the event
@@ -56,18 +58,18 @@ public final class PingResponder {
 		this.ackPayload = (payload.length == 0) ? null : payload;
 	}
 
-	/** Answers a ping. */
+	/** Answers a ping that is meant for this member. */
 	public void ping(InetSocketAddress from, Message.Ping ping) {
-		if (!isMeant(ping.node())) {
-			this.context.metrics().increment(GossipDrop.WRONG_NODE);
-			return;
-		}
 		// if the requested reply address is not allowed, reply to the source address
 		InetSocketAddress wished = replyAddress(from, ping.sourceAddr(), ping.sourcePort());
-		this.sender.send((wished != null) ? wished : from, new Message.Ack(ping.seqNo(), this.ackPayload), null);
+		this.sender.reply((wished != null) ? wished : from, ping.sourceNode(),
+				new Message.Ack(ping.seqNo(), this.ackPayload));
 		if (wished != null && !ping.sourceNode().isEmpty()) {
 			this.state.heardFrom(ping.sourceNode(), wished);
-			this.addressValidator.heardFrom(ping.sourceNode(), wished);
+			// a node that does not know this member by name may be in another cluster
+			if (!ping.node().isEmpty()) {
+				this.addressValidator.heardFrom(ping.sourceNode(), wished);
+			}
 		}
 	}
 
@@ -84,9 +86,10 @@ public final class PingResponder {
 		}
 		this.pinger.awaitAck(
 				(sequence) -> this.sender.send(target, this.pinger.newPing(sequence, request.node()), null),
-				(payload) -> this.sender.send(requester, new Message.Ack(request.seqNo(), null), null), () -> {
+				(payload) -> this.sender.reply(requester, request.sourceNode(), new Message.Ack(request.seqNo(), null)),
+				() -> {
 					if (request.nack()) {
-						this.sender.send(requester, new Message.Nack(request.seqNo()), null);
+						this.sender.reply(requester, request.sourceNode(), new Message.Nack(request.seqNo()));
 					}
 				});
 	}
@@ -95,15 +98,11 @@ public final class PingResponder {
 	 * Creates the answer to a ping on a stream; {@code null} if it is for another node.
 	 */
 	public Message.@Nullable Ack streamPing(Message.Ping ping) {
-		if (!isMeant(ping.node())) {
+		if (Recipient.isOtherThan(this.context.name(), ping)) {
 			this.context.metrics().increment(GossipDrop.WRONG_NODE);
 			return null;
 		}
 		return new Message.Ack(ping.seqNo(), null);
-	}
-
-	private boolean isMeant(String node) {
-		return node.isEmpty() || this.context.isSelf(node);
 	}
 
 	/** Returns the reply address, or {@code null} if replying is not allowed. */

@@ -29,6 +29,9 @@ public final class PacketSender {
 	/** Length of each part of a compound packet. */
 	private static final int COMPOUND_PART = 2;
 
+	/** Space that every packet reserves for its header and its {@link Recipient}. */
+	private static final int HEADER = COMPOUND_HEADER + COMPOUND_PART + Recipient.BYTES;
+
 	private static final int CRC_BYTES = 5;
 
 	private static final int MESSAGE_TYPE = 1;
@@ -63,27 +66,46 @@ public final class PacketSender {
 
 	/** Sends one message to a known node, with as many broadcasts as fit beside it. */
 	public void send(NodeRecord to, Message message, Transport.@Nullable FailureCallback onFailure) {
-		send(to.address(), this.view.get(to.name), message, onFailure);
+		Member target = this.view.get(to.name);
+		List<byte[]> parts = withBroadcasts(message, target);
+		// a ping names its recipient itself
+		sendEncoded(to.address(), (message instanceof Message.Ping) ? parts : addressed(target, parts), false,
+				onFailure);
 	}
 
 	/** Sends one message to an address, with as many broadcasts as fit beside it. */
 	public void send(InetSocketAddress to, Message message, Transport.@Nullable FailureCallback onFailure) {
-		send(to, null, message, onFailure);
+		sendEncoded(to, withBroadcasts(message, null), false, onFailure);
 	}
 
-	private void send(InetSocketAddress to, @Nullable Member target, Message message,
-			Transport.@Nullable FailureCallback onFailure) {
+	/** Sends a response to the named node, with as many broadcasts as fit beside it. */
+	public void reply(InetSocketAddress to, String name, Message message) {
+		List<byte[]> parts = withBroadcasts(message, null);
+		sendEncoded(to, (parts.size() > 1) ? addressed(this.view.get(name), parts) : parts, false, null);
+	}
+
+	private List<byte[]> withBroadcasts(Message message, @Nullable Member target) {
 		byte[] encoded = MessageCodec.encode(message);
-		int free = this.packetSize - encoded.length - COMPOUND_HEADER - COMPOUND_PART - this.codec.overhead();
+		int free = this.packetSize - encoded.length - HEADER - COMPOUND_PART - this.codec.overhead();
 		List<byte[]> parts = new ArrayList<>();
 		parts.add(encoded);
 		parts.addAll(fill(free, target, true));
-		sendEncoded(to, parts, false, onFailure);
+		return parts;
+	}
+
+	/** Prepends the {@link Recipient} if the target supports it. */
+	private static List<byte[]> addressed(@Nullable Member target, List<byte[]> parts) {
+		if (target == null || (target.state().extensions() & Message.Alive.TOPICS) == 0) {
+			return parts;
+		}
+		List<byte[]> all = new ArrayList<>(parts);
+		all.add(0, Recipient.encode(target.name()));
+		return all;
 	}
 
 	/** Sends messages to a known node as they are, without broadcasts. */
 	public void sendAlone(NodeRecord to, List<byte[]> parts, Transport.@Nullable FailureCallback onFailure) {
-		sendEncoded(to.address(), parts, knowsCrc(to), onFailure);
+		sendEncoded(to.address(), addressed(this.view.get(to.name), parts), knowsCrc(to), onFailure);
 	}
 
 	/** Sends an encoded message to an address, without broadcasts. */
@@ -112,12 +134,12 @@ public final class PacketSender {
 	 */
 	boolean gossip(NodeRecord to, boolean counts) {
 		boolean crc = knowsCrc(to);
-		int free = this.packetSize - COMPOUND_HEADER - this.codec.overhead() - (crc ? CRC_BYTES : 0);
+		int free = this.packetSize - HEADER - this.codec.overhead() - (crc ? CRC_BYTES : 0);
 		List<byte[]> parts = fill(free, this.view.get(to.name), counts);
 		if (parts.isEmpty()) {
 			return false;
 		}
-		sendEncoded(to.address(), parts, crc, null);
+		sendEncoded(to.address(), addressed(this.view.get(to.name), parts), crc, null);
 		return true;
 	}
 
@@ -136,7 +158,7 @@ public final class PacketSender {
 
 	/** Returns the size of the largest user message that fits into a packet. */
 	public int maxMessageBytes() {
-		return this.packetSize - COMPOUND_HEADER - COMPOUND_PART - this.codec.overhead() - CRC_BYTES - MESSAGE_TYPE;
+		return this.packetSize - HEADER - COMPOUND_PART - this.codec.overhead() - CRC_BYTES - MESSAGE_TYPE;
 	}
 
 	/** Whether a node supports packets with a CRC. */

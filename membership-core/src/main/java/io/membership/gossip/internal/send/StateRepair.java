@@ -1,5 +1,7 @@
 package io.membership.gossip.internal.send;
 
+import java.util.List;
+
 import io.membership.MemberStatus;
 import io.membership.gossip.internal.table.Incarnations;
 import io.membership.gossip.internal.table.MemberTable;
@@ -98,7 +100,7 @@ public final class StateRepair {
 	}
 
 	private void send(NodeRecord node, Message message) {
-		this.sender.sendAlone(node.address(), MessageCodec.encode(message), PacketSender.knowsCrc(node), null);
+		this.sender.sendAlone(node, List.of(MessageCodec.encode(message)), null);
 	}
 
 }

@@ -3,23 +3,28 @@ package io.membership.gossip.internal.sync;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import io.membership.Addresses;
 import io.membership.MemberStatus;
+import io.membership.gossip.GossipDrop;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.state.Sponsor;
+import io.membership.gossip.internal.table.AddressRules;
 import io.membership.gossip.internal.table.DelegateDispatcher;
 import io.membership.gossip.internal.table.Formulas;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.runtime.FrameRefusedException;
 import io.membership.runtime.RateLimit;
 import io.membership.runtime.TransportDrop;
 import io.membership.wire.Message;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Exchanges the full state with another member: each side sends its state and merges the
@@ -193,6 +198,15 @@ public final class PushPull {
 		});
 	}
 
+	/**
+	 * Requests the state of a node without sending the local one, so that neither side
+	 * merges anything. Go members answer this like any other push/pull.
+	 */
+	void peek(InetSocketAddress address, Streams.ReplyHandler handler) {
+		this.streams.exchange(address, new Message.PushPull(false, List.of(), new byte[0]),
+				this.context.config().transport().tcpTimeout(), handler);
+	}
+
 	/** Exchanges the state with a node. */
 	public void exchange(InetSocketAddress with, boolean join, Outcome outcome) {
 		long start = this.context.now();
@@ -206,7 +220,11 @@ public final class PushPull {
 
 					@Override
 					public void replied(Message reply) {
-						if (reply instanceof Message.PushPull remote) {
+						if (!join && reply instanceof Message.PushPull remote
+								&& refuseIfForeign(remote, Addresses.format(with))) {
+							failed(new IOException("the node has no member in common with this cluster"));
+						}
+						else if (reply instanceof Message.PushPull remote) {
 							PushPull.this.merger.merge(remote,
 									new StateMerger.Source(with, true, state.nodes().size() == 1), join,
 									measured(start, outcome), () -> {
@@ -230,13 +248,19 @@ public final class PushPull {
 	 * @param from the address of its connection
 	 * @param remote the state of that node
 	 * @param answer receives the reply to send
-	 * @param refused called instead when too many exchanges run at the same time
+	 * @param refused called instead when too many exchanges run at the same time, or the
+	 * node is in another cluster
 	 * @param done called when the state of that node is not needed any more, perhaps more
 	 * than once
 	 */
 	public void respond(InetSocketAddress from, Message.PushPull remote, Consumer<Message.PushPull> answer,
 			Runnable refused, Runnable done) {
 		String peer = from.getAddress().getHostAddress();
+		if (!remote.join() && refuseIfForeign(remote, peer)) {
+			refused.run();
+			done.run();
+			return;
+		}
 		if (this.inbound >= MAX_INBOUND) {
 			this.context.refusals().dropped(TransportDrop.STREAM_LIMIT, peer);
 			refused.run();
@@ -270,6 +294,27 @@ public final class PushPull {
 				}
 			}
 		});
+	}
+
+	/**
+	 * Only a join may connect two clusters. A state that has an address in common with
+	 * the local one, but no member, comes from another cluster to which that address was
+	 * reassigned.
+	 */
+	private boolean refuseIfForeign(Message.PushPull remote, String peer) {
+		boolean foreign = false;
+		for (Message.NodeState node : remote.nodes()) {
+			InetSocketAddress address = AddressRules.ofWire(node.addr(), node.port());
+			NodeRecord known = this.table.get(node.name());
+			if (known != null && known.isAt(address)) {
+				return false;
+			}
+			foreign |= address != null && this.table.knowsSocket(address);
+		}
+		if (foreign) {
+			this.context.refusals().dropped(GossipDrop.ADDRESS_REUSED, peer);
+		}
+		return foreign;
 	}
 
 	private void refused(String peer, IOException cause) {

@@ -2,39 +2,46 @@ package io.membership.gossip.internal.sync;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
-import io.membership.Addresses;
-import io.membership.SafeText;
-import io.membership.gossip.JoinResult;
-import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.gossip.SeedsConfig;
-import io.membership.gossip.internal.table.LostMembers;
-import io.membership.gossip.internal.table.MemberTable;
-import io.membership.gossip.internal.table.NodeContext;
-import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.gossip.internal.table.OpenJoins;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
+import io.membership.Addresses;
+import io.membership.gossip.JoinResult;
+import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.SeedsConfig;
+import io.membership.gossip.internal.send.StateRepair;
+import io.membership.gossip.internal.table.LostMembers;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.gossip.internal.table.OpenJoins;
+
 /**
- * Joins the configured seeds in the background for as long as the member runs, so that a
- * partition of any length heals and the start order of members does not matter. (In
- * memberlist, two halves that have forgotten each other never merge; see its issue 222.)
+ * Joins seeds, lost members and the members of a snapshot in the background for as long
+ * as the member runs, so that a partition of any length heals and the start order of
+ * members does not matter. (In memberlist, two halves that have forgotten each other
+ * never merge; see its issue 222.)
  * <p>
  * Until a seed is reached, all seeds are retried with a jittered delay that backs off
  * once the other members have had time to start. After that, seeds are resolved again at
- * long intervals, and addresses that belong to no live member are contacted, along with
- * some lost members. Intervals are shorter for a while after the last seed has gone,
- * because a restarted seed knows only the other seeds. Confined to the event loop.
+ * long intervals, and addresses that belong to no live member are contacted. Intervals
+ * are shorter for a while after the last seed has gone, because a restarted seed knows
+ * only the other seeds.
+ * <p>
+ * Each side of a partition tries about {@value #PER_ROUND} lost members per round in
+ * total, regardless of its size, because a single exchange merges two sides. Confined to
+ * the event loop.
  */
 public final class Reconnector {
 
@@ -57,7 +64,16 @@ public final class Reconnector {
 
 	private static final int KNOWN = 3;
 
-	private static final int MAX_REASONS = 5;
+	private static final int PER_ROUND = 3;
+
+	/** Members that were lost long ago are tried in one of this many rounds. */
+	private static final int ROUNDS_PER_OLD_LOSS = 3;
+
+	/** Number of missing members that are notified after a merge. */
+	private static final int MISSED = 8;
+
+	/** Time for gossip to bring back all members that return together. */
+	private static final long TOGETHER_NANOS = 2_000_000_000L;
 
 	/** Backoff is minimal while the other members may still be starting. */
 	private static final long EAGER_NANOS = 30_000_000_000L;
@@ -65,7 +81,7 @@ public final class Reconnector {
 	/** How long a seed is expected to return after the last one has gone. */
 	private static final long EXPECTED_NANOS = Duration.ofMinutes(10).toNanos();
 
-	/** Interval of the rounds during that time, in a small cluster. */
+	/** Interval for lost members, and for such a seed in a small cluster. */
 	private static final long SHORT_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
 
 	/** In a cluster above this size, each member waits longer in proportion. */
@@ -83,13 +99,20 @@ public final class Reconnector {
 
 	private final LostMembers lost;
 
+	private final StateRepair stateRepair;
+
 	private final @Nullable FirstJoin listener;
+
+	/** The members of the snapshot that have not been tried yet. */
+	private final List<Map.Entry<InetSocketAddress, String>> snapshot = new ArrayList<>();
 
 	private long delay;
 
 	private boolean joined;
 
 	private boolean warned;
+
+	private boolean returning;
 
 	private boolean toldAlone;
 
@@ -104,22 +127,36 @@ public final class Reconnector {
 	private @Nullable Object timer;
 
 	public Reconnector(NodeContext context, MemberTable table, OpenJoins joins, SeedSource seeds, Joiner joiner,
-			LostMembers lost, @Nullable FirstJoin listener) {
+			LostMembers lost, StateRepair stateRepair, @Nullable FirstJoin listener) {
 		this.context = context;
 		this.table = table;
 		this.joins = joins;
 		this.seeds = seeds;
 		this.joiner = joiner;
 		this.lost = lost;
+		this.stateRepair = stateRepair;
 		this.listener = listener;
 		this.delay = context.config().seeds().retry().initialDelay().toNanos();
 		this.startedAt = context.now();
 		this.seedExpectedUntil = this.startedAt;
 	}
 
-	/** Starts the first join, or the periodic rounds if there is no seed. */
+	/** Adds a member of a snapshot. Called before {@link #start()}. */
+	public void rejoin(String name, InetSocketAddress address) {
+		this.snapshot.add(Map.entry(address, name));
+		this.lost.lookFor(name, address);
+	}
+
+	/** Starts the first join and the periodic rounds. */
 	public void start() {
 		this.lost.onGone(this::gone);
+		if (!this.snapshot.isEmpty()) {
+			joinSnapshot();
+		}
+		if (this.context.config().seeds().retry().enabled()) {
+			this.lost.onReturn(this::returned);
+			scheduleLost();
+		}
 		if (this.seeds.isEmpty() && known().isEmpty()) {
 			this.joined = true;
 			scheduleNext();
@@ -134,22 +171,36 @@ public final class Reconnector {
 				if (this.listener != null) {
 					this.listener.joining();
 				}
-				Set<String> all = new LinkedHashSet<>(addresses);
-				all.addAll(known());
-				this.joiner.resolve(all, (resolved, failures) -> {
-					this.seedAddresses = resolved;
-					this.joiner.exchangeAll(resolved, failures, this::firstJoinEnded);
+				this.joiner.resolve(addresses, (targets, failures) -> {
+					this.seedAddresses = Set.copyOf(targets.keySet());
+					known().forEach((node) -> targets.putIfAbsent(node.address(), node.name));
+					this.joiner.exchangeAll(targets, failures, this::firstJoinEnded);
 				});
 			}
 		});
 	}
 
 	/** Returns a few members known from the previous run. */
-	private List<String> known() {
-		return this.table.random(KNOWN, (node) -> node.status().isPresent() && !this.context.isSelf(node.name))
-			.stream()
-			.map((node) -> Addresses.format(node.address()))
-			.toList();
+	private List<NodeRecord> known() {
+		return this.table.random(KNOWN, (node) -> node.status().isPresent() && !this.context.isSelf(node.name));
+	}
+
+	/** Tries the members of the snapshot in random order until one is reached. */
+	private void joinSnapshot() {
+		Map.Entry<InetSocketAddress, String> member = this.snapshot
+			.remove(this.context.runtime().random().nextInt(this.snapshot.size()));
+		this.joiner.exchangeAll(Map.ofEntries(member), new LinkedHashMap<>(), (attempt) -> {
+			if (attempt.through() != null) {
+				this.snapshot.clear();
+				logger.atInfo().log("Joined the cluster of the snapshot through {}", Addresses.format(member.getKey()));
+			}
+			else if (this.snapshot.isEmpty()) {
+				logger.atWarn().log("None of the members of the snapshot can be reached");
+			}
+			else if (!this.joins.isClosed()) {
+				joinSnapshot();
+			}
+		});
 	}
 
 	private void firstJoinEnded(Joiner.Attempt attempt) {
@@ -165,14 +216,16 @@ public final class Reconnector {
 		// host names and providers that resolve only to this member, or to nothing, may
 		// soon resolve to more
 		this.joined = result.reached() > 0 || (onlySelf && !this.seeds.isChanging());
-		tell(result, attempt.through(), onlySelf);
+		log(attempt, onlySelf);
 		if (this.joined) {
 			this.delay = this.context.config().seeds().retry().initialDelay().toNanos();
 		}
 		scheduleNext();
 	}
 
-	private void tell(JoinResult result, @Nullable InetSocketAddress through, boolean onlySelf) {
+	private void log(Joiner.Attempt attempt, boolean onlySelf) {
+		JoinResult result = attempt.result();
+		InetSocketAddress through = attempt.through();
 		if (through != null) {
 			logger.atInfo()
 				.addKeyValue("reached", result.reached())
@@ -194,7 +247,7 @@ public final class Reconnector {
 			// others may still be starting; the diagnosis follows if they are not
 			logger.atLevel(again ? Level.INFO : Level.WARN)
 				.addKeyValue("failed", result.failures().size())
-				.log("No seed was reached yet: {}", reasons(result.failures()));
+				.log("No seed was reached yet: {}", attempt.reasons());
 		}
 	}
 
@@ -202,21 +255,6 @@ public final class Reconnector {
 	private boolean isNameTaken() {
 		NodeRecord self = this.table.get(this.context.name());
 		return self != null && self.dispute() != null && self.dispute().conflictReported;
-	}
-
-	/** Formats the failures as one line of bounded length that is safe to log. */
-	private static String reasons(Map<String, String> failures) {
-		String first = failures.entrySet()
-			.stream()
-			.limit(MAX_REASONS)
-			.map((failure) -> reason(SafeText.of(failure.getKey()), failure.getValue()))
-			.collect(Collectors.joining("; "));
-		return (failures.size() > MAX_REASONS) ? first + "; and " + (failures.size() - MAX_REASONS) + " more" : first;
-	}
-
-	/** Most reasons name the address already. */
-	private static String reason(String address, String failure) {
-		return failure.contains(address) ? failure : address + ": " + failure;
 	}
 
 	private void scheduleNext() {
@@ -232,6 +270,10 @@ public final class Reconnector {
 			wait = this.delay / 10 + this.context.runtime().random().nextLong(this.delay);
 			this.delay = Math.min(this.delay * 2, longestDelay());
 		}
+		scheduleSeeds(wait);
+	}
+
+	private void scheduleSeeds(long wait) {
 		Object planned = new Object();
 		this.timer = planned;
 		this.context.pauses().after(wait, () -> {
@@ -278,29 +320,68 @@ public final class Reconnector {
 			return;
 		}
 		this.joined = true;
-		this.seeds.seeds((addresses) -> this.joiner.resolve(addresses, (resolved, failures) -> rejoin(resolved)));
+		this.seeds.seeds((addresses) -> this.joiner.resolve(addresses, (targets, failures) -> {
+			this.seedAddresses = Set.copyOf(targets.keySet());
+			targets.keySet().removeAll(this.table.presentAddresses());
+			reconnect(targets, (attempt) -> scheduleNext());
+		}));
 	}
 
-	private void rejoin(Set<InetSocketAddress> resolved) {
-		if (this.joins.isClosed()) {
-			return;
+	private void scheduleLost() {
+		this.context.pauses().after(jitter(SHORT_INTERVAL_NANOS), () -> {
+			if (!this.joins.isClosed()) {
+				tryLost();
+				scheduleLost();
+			}
+		});
+	}
+
+	private void tryLost() {
+		RandomGenerator random = this.context.runtime().random();
+		int count = (int) ((double) PER_ROUND / this.table.clusterSize() + random.nextDouble());
+		Map<InetSocketAddress, String> targets = new LinkedHashMap<>();
+		this.lost.next(count, true).forEach((member) -> targets.put(member.address(), member.name()));
+		if (random.nextInt(ROUNDS_PER_OLD_LOSS) == 0) {
+			this.lost.next(count, false).forEach((member) -> targets.putIfAbsent(member.address(), member.name()));
 		}
-		this.seedAddresses = resolved;
-		Set<InetSocketAddress> wanted = new LinkedHashSet<>(resolved);
-		wanted.removeAll(this.table.presentAddresses());
-		wanted.addAll(this.lost.draw());
-		if (wanted.isEmpty()) {
-			scheduleNext();
-			return;
+		reconnect(targets, (attempt) -> {
+			// the seeds may lead to the new node: a deployment can rename all of them
+			if (attempt.reused() && this.timer != null) {
+				scheduleSeeds(0);
+			}
+		});
+	}
+
+	/**
+	 * After a merge, notifies a few members that are still missing that they are
+	 * considered dead, in case their gossip was missed. Those that are alive refute.
+	 */
+	private void returned() {
+		if (!this.returning) {
+			this.returning = true;
+			this.context.pauses().after(jitter(TOGETHER_NANOS), () -> {
+				this.returning = false;
+				for (LostMembers.Lost member : this.lost.next(MISSED, true)) {
+					NodeRecord node = this.table.get(member.name());
+					if (node != null && !this.joins.isClosed()) {
+						this.stateRepair.notifyGoneNode(node);
+					}
+				}
+			});
 		}
-		this.context.metrics().increment(Counter.REJOIN_ATTEMPTS);
-		this.joiner.exchangeAll(wanted, new LinkedHashMap<>(), (attempt) -> {
+	}
+
+	private void reconnect(Map<InetSocketAddress, String> targets, Consumer<Joiner.Attempt> done) {
+		if (!targets.isEmpty()) {
+			this.context.metrics().increment(Counter.REJOIN_ATTEMPTS);
+		}
+		this.joiner.exchangeAll(targets, new LinkedHashMap<>(), (attempt) -> {
 			if (attempt.news()) {
 				logger.atInfo()
 					.addKeyValue("reached", attempt.result().reached())
 					.log("Reached lost parts of the cluster again");
 			}
-			scheduleNext();
+			done.accept(attempt);
 		});
 	}
 

@@ -49,6 +49,8 @@ public final class SeedSource {
 
 	private final NodeContext context;
 
+	private final SeedResolver resolver;
+
 	private final List<String> fixed;
 
 	private final @Nullable SeedProvider provider;
@@ -71,7 +73,8 @@ public final class SeedSource {
 
 	private boolean warned;
 
-	public SeedSource(NodeContext context) {
+	public SeedSource(NodeContext context, SeedResolver resolver) {
+		this.resolver = resolver;
 		this.context = context;
 		this.fixed = context.config().seeds().addresses();
 		this.provider = context.config().seeds().provider();
@@ -146,11 +149,11 @@ public final class SeedSource {
 	}
 
 	/** Runs off the event loop. A provider error must never stop the retries. */
-	private static Said ask(SeedProvider asked) {
+	private Said ask(SeedProvider asked) {
 		List<String> said = new ArrayList<>();
 		String problem = null;
 		try {
-			for (String address : asked.seeds()) {
+			for (String address : this.resolver.discover(asked)) {
 				if (address != null && !address.isBlank() && address.length() <= MAX_ADDRESS_LENGTH) {
 					said.add(address);
 				}

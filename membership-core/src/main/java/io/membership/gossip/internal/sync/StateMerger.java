@@ -160,7 +160,7 @@ public final class StateMerger {
 		return known == null || !known.isAliveAs(entry);
 	}
 
-	private static boolean isPresent(Message.NodeState node) {
+	static boolean isPresent(Message.NodeState node) {
 		return node.state() < StatusCodes.memberlist(MemberStatus.FAILED);
 	}
 

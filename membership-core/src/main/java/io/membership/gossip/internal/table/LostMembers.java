@@ -4,32 +4,24 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 import io.membership.MemberStatus;
-import io.membership.gossip.internal.sync.ReconnectProbe;
-import io.membership.gossip.internal.sync.Reconnector;
 
 /**
  * Remembers the addresses of failed members until they return, leave or are forgotten, so
- * that the {@link ReconnectProbe} and the {@link Reconnector} can reconnect to them after
- * a partition. Confined to the event loop.
+ * that this member can reconnect to them after a partition. Confined to the event loop.
  */
 public final class LostMembers {
 
 	/** Maximum number of entries; the oldest are evicted first. */
 	private static final int MAX_LOST = 1024;
 
-	/** Approximate number of lost members that the whole cluster contacts per round. */
-	private static final int PER_ROUND = 3;
-
-	/** How long after its loss a member is pinged. */
-	private static final long PINGED_NANOS = Duration.ofHours(1).toNanos();
+	/** How long a loss counts as recent. */
+	private static final long RECENT_NANOS = Duration.ofHours(1).toNanos();
 
 	private final NodeContext context;
 
@@ -89,49 +81,26 @@ public final class LostMembers {
 		this.lost.remove(name);
 	}
 
-	/** Whether a member is a reconnect target. */
-	public boolean isLost(String name) {
-		return this.lost.containsKey(name);
-	}
-
 	/**
-	 * Returns the recently lost members that were pinged least recently.
+	 * Returns the lost members that were tried least recently, except those whose address
+	 * a present member has now.
 	 * @param count the maximum number
+	 * @param recent whether to choose among the losses of the last hour or the older ones
 	 */
-	public List<Lost> next(int count) {
+	public List<Lost> next(int count, boolean recent) {
 		if (count == 0 || this.lost.isEmpty()) {
 			return List.of();
 		}
 		long now = this.context.now();
-		List<Lost> next = reachable().filter((one) -> now - one.since < PINGED_NANOS)
-			.sorted(Comparator.comparingLong((one) -> one.pinged - now))
+		Set<InetSocketAddress> present = this.table.presentAddresses();
+		List<Lost> next = this.lost.values()
+			.stream()
+			.filter((one) -> (now - one.since < RECENT_NANOS) == recent && !present.contains(one.address))
+			.sorted(Comparator.comparingLong((one) -> one.tried - now))
 			.limit(count)
 			.toList();
 		next.forEach((one) -> this.lost.put(one.name, new Lost(one.name, one.address, one.since, now)));
 		return next;
-	}
-
-	/**
-	 * Samples a few lost members, so that the cluster as a whole does not overwhelm them.
-	 */
-	public Set<InetSocketAddress> draw() {
-		Set<InetSocketAddress> some = new LinkedHashSet<>();
-		if (this.lost.isEmpty()) {
-			return some;
-		}
-		List<InetSocketAddress> all = reachable().map(Lost::address).toList();
-		double share = (double) PER_ROUND * all.size() / this.table.clusterSize();
-		int count = (int) share + ((this.context.runtime().random().nextDouble() < share - (int) share) ? 1 : 0);
-		for (int i = 0; i < Math.min(count, PER_ROUND) && !all.isEmpty(); i++) {
-			some.add(all.get(this.context.runtime().random().nextInt(all.size())));
-		}
-		return some;
-	}
-
-	/** The lost members, without those whose address another member has now. */
-	private Stream<Lost> reachable() {
-		Set<InetSocketAddress> present = this.table.presentAddresses();
-		return this.lost.values().stream().filter((one) -> !present.contains(one.address));
 	}
 
 	/**
@@ -140,9 +109,9 @@ public final class LostMembers {
 	 * @param name its name
 	 * @param address where it was, or may be
 	 * @param since when it was lost
-	 * @param pinged when it was pinged last, or lost
+	 * @param tried when it was last tried, or lost
 	 */
-	public record Lost(String name, InetSocketAddress address, long since, long pinged) {
+	public record Lost(String name, InetSocketAddress address, long since, long tried) {
 
 	}
 

@@ -45,6 +45,9 @@ public final class RefusalAdvice {
 							"Compare membership.protocol and membership.versions of both members.")),
 			entry(GossipDrop.METADATA_TOO_LARGE,
 					new Diagnosis.Finding("has more than 512 bytes of tags or metadata", "Shorten them there.")),
+			entry(GossipDrop.ADDRESS_REUSED, new Diagnosis.Finding(
+					"has no member in common with this cluster, so its state is not merged",
+					"An address was probably reassigned. If clusters share a network, give each its own membership.cluster-name.")),
 			entry(GossipDrop.MEMBER_LIMIT,
 					new Diagnosis.Finding("does not fit into the list of members", "Raise membership.members.max.")),
 			entry(GossipDrop.MEMORY_LIMIT,

@@ -157,7 +157,7 @@ class ClusterSnapshotTests {
 
 	@Test
 	void thoseOfTheSnapshotAreTriedOneByOneUntilOneAnswers() throws IOException {
-		SimulatedMember alive = this.world.start("alive", (config) -> config);
+		SimulatedMember alive = this.world.start("slash/ed", (config) -> config);
 		StringBuilder text = new StringBuilder(
 				"alive: me 10.9.9.9:1\nalive: slash/ed " + alive.joinAddress() + "\ngarbage\n\0\0\nalive: torn 10.");
 		for (int i = 0; i < 5; i++) {

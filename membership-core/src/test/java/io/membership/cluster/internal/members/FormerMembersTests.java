@@ -42,8 +42,7 @@ class FormerMembersTests extends ClusterScenario {
 	@ParameterizedTest
 	@CsvSource({ "10, 1", "70, 0" })
 	void aFailedMemberIsReconnectedAndAQuickReturnCountsAsAFlap(int seconds, int flaps) {
-		form(2, (config) -> config,
-				(config) -> config.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withEnabled(false))));
+		form(2, (config) -> config, (config) -> config);
 		crashSecond();
 		run(seconds);
 		node(1).start();

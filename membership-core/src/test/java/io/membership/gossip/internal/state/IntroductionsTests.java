@@ -6,6 +6,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
@@ -16,11 +22,6 @@ import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -116,15 +117,6 @@ class IntroductionsTests {
 		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(this.cluster.agreed()).isTrue();
 		assertThat(late.messages()).isEmpty();
-	}
-
-	@Test
-	void membersSoonFindASeedThatReturnsUnderAnotherName() {
-		List<SimulatedMember> members = this.cluster.form(3);
-		members.get(0).crash();
-		this.cluster.advance(Duration.ofSeconds(10));
-		this.cluster.startMemberlist("renamed", members.get(0).address(), (config) -> config, Delegates.none());
-		this.cluster.await("the others join the new seed", this.cluster::agreed, Duration.ofSeconds(15));
 	}
 
 	@Test

@@ -48,13 +48,6 @@ class PushPullTests {
 	}
 
 	@Test
-	void aJoinIsRepeatedFourTimesIfTheSidesDisagreeAboutAMember() {
-		join(ScriptedPeer.joined(this.cluster, "disputed", this.a).entry(0, MemberStatus.FAILED));
-		this.cluster.advance(Duration.ofSeconds(20));
-		assertThat(exchanges(true)).isEqualTo(1 + 4);
-	}
-
-	@Test
 	void aMemberExchangesOnceInEachInterval() {
 		SimulatedMember b = this.cluster.startMemberlist("b",
 				(config) -> config.withPushPull((pushPull) -> pushPull.withInterval(Duration.ofSeconds(10))));

@@ -1,12 +1,15 @@
 package io.membership.gossip.internal.sync;
 
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
+import java.util.function.LongSupplier;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.membership.ConfigException;
 import io.membership.MemberStatus;
@@ -18,11 +21,6 @@ import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -146,25 +144,24 @@ class ReconnectorTests {
 	}
 
 	@Test
-	void theMembersOfOnePartTogetherSendFewPingsToThoseThatTheyHaveLost() {
+	void theMembersOfOnePartTogetherMakeFewAttemptsToReachThoseThatTheyHaveLost() {
 		List<SimulatedMember> members = this.cluster.form(40);
 		List<SimulatedMember> left = members.subList(0, 20);
 		this.cluster.partition(List.of(left, members.subList(20, 40)));
 		this.cluster.advance(Duration.ofMinutes(5));
-		Set<InetSocketAddress> here = left.stream().map((member) -> member.address()).collect(Collectors.toSet());
-		AtomicInteger crossing = new AtomicInteger();
-		this.cluster.simulation().network().observe((from, to, packet, outcome) -> {
-			if (here.contains(from) && !here.contains(to)) {
-				crossing.incrementAndGet();
-			}
-		});
-		this.cluster.advance(Duration.ofMinutes(10));
 		// 3 in each round of 5 seconds
-		assertThat(crossing.get()).isBetween(180, 540);
+		assertThat(attemptsInTenMinutes(left)).isBetween(300L, 420L);
 		this.cluster.advance(Duration.ofMinutes(50));
-		crossing.set(0);
+		assertThat(attemptsInTenMinutes(left)).as("an hour later").isBetween(80L, 160L);
+	}
+
+	private long attemptsInTenMinutes(List<SimulatedMember> members) {
+		LongSupplier attempts = () -> members.stream()
+			.mapToLong((member) -> member.memberlist().metrics().count(Counter.REJOIN_ATTEMPTS))
+			.sum();
+		long before = attempts.getAsLong();
 		this.cluster.advance(Duration.ofMinutes(10));
-		assertThat(crossing).as("pings to members that were lost an hour ago").hasValue(0);
+		return attempts.getAsLong() - before;
 	}
 
 	@Test

@@ -11,7 +11,11 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.Member;
@@ -22,10 +26,6 @@ import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
 import io.membership.wire.Message;
 import io.membership.wire.StatusCodes;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -204,23 +204,23 @@ class MemberTableTests {
 	}
 
 	@Test
-	void lostMembersTakeTurnsForAnHour() {
+	void lostMembersTakeTurnsAndCountAsRecentForAnHour() {
 		LostMembers lost = lose(3);
 		List<String> pinged = new ArrayList<>();
 		for (int round = 0; round < 4; round++) {
 			this.runtime.now += SECOND;
-			lost.next(1).forEach((member) -> pinged.add(member.name()));
+			lost.next(1, true).forEach((member) -> pinged.add(member.name()));
 		}
 		assertThat(pinged).containsExactly("lost0", "lost1", "lost2", "lost0");
 		this.runtime.now = 3600 * SECOND;
-		assertThat(lost.next(1)).isEmpty();
+		assertThat(lost.next(1, true)).isEmpty();
+		assertThat(lost.next(1, false)).extracting(LostMembers.Lost::name).containsExactly("lost1");
 	}
 
 	@Test
 	void onlyTheLatestLostMembersAreRemembered() {
 		LostMembers lost = lose(1025);
-		assertThat(lost.isLost("lost0")).isFalse();
-		assertThat(lost.isLost("lost1")).isTrue();
+		assertThat(lost.next(2000, true)).extracting(LostMembers.Lost::name).hasSize(1024).doesNotContain("lost0");
 	}
 
 	@Test
@@ -232,14 +232,6 @@ class MemberTableTests {
 			lost.returned(name);
 		}
 		assertThat(reported).containsExactly("lost0");
-	}
-
-	@Test
-	void allMembersTogetherContactEachLostOneThreeTimesARound() {
-		fill(30);
-		LostMembers lost = lose(2);
-		int contacts = IntStream.range(0, 100 * 30).map((draw) -> lost.draw().size()).sum();
-		assertThat(contacts / 100.0).isBetween(5.4, 6.6);
 	}
 
 	private LostMembers lose(int count) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Retention and reconnection of members that failed or left.
+ * Retention of members that failed or left.
  *
  * @param max Maximum size of the member table, including failed and left members. These
  * are evicted early to make room; new members are rejected once all entries are live
@@ -23,10 +23,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * listed for this time: raise it to see them for longer, at the cost of memory. With
  * Serf's protocol, reconnect-timeout and tombstone-timeout decide that, and the default
  * suits nearly every cluster.
- * @param reconnectTimeout Time after which a failed member is reaped and no longer
- * contacted. Lower it to a few minutes where members come back under new names, as pods
- * of a Deployment do; a member that was gone for longer must join again. Requires Serf's
- * protocol, like the following properties of this group.
+ * @param reconnectTimeout Time after which a failed member is reaped. Lower it to a few
+ * minutes where members come back under new names, as pods of a Deployment do. Requires
+ * Serf's protocol, like the following properties of this group.
  * @param tombstoneTimeout Time after which a member that left is reaped. Lower it to a
  * few minutes where members come back under new names, as pods of a Deployment do; until
  * then the member stays listed.

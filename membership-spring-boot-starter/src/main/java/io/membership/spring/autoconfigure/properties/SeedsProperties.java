@@ -43,10 +43,9 @@ public record SeedsProperties(@DefaultValue List<String> dns, @DefaultValue List
 	 * @param maxDelay Maximum delay between attempts while no member has been reached.
 	 * Lower it to join sooner after a long outage of the seeds; raise it to reduce the
 	 * load on DNS.
-	 * @param interval Time between attempts to reach seeds and lost members once the
-	 * member has joined, with jitter. Partitions of up to an hour heal sooner, because
-	 * lost members are also pinged every few seconds. Lower it to heal longer ones
-	 * sooner. Each attempt resolves the seeds again and tries a few addresses.
+	 * @param interval Time between attempts to reach seeds once the member has joined,
+	 * with jitter. Lost members are tried every few seconds regardless. Each attempt
+	 * resolves the seeds again.
 	 */
 	public record Retry(@DefaultValue("true") boolean enabled, @DefaultValue("1s") Duration initialDelay,
 			@DefaultValue("60s") Duration maxDelay, @Nullable Duration interval) {

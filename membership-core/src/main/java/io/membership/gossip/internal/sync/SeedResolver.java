@@ -1,0 +1,152 @@
+package io.membership.gossip.internal.sync;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.membership.Addresses;
+import io.membership.SafeText;
+import io.membership.gossip.JoinAddress;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.SeedProvider;
+import io.membership.runtime.Futures;
+
+/**
+ * Resolves seeds to socket addresses for joins, for the diagnosis and for the choice of
+ * the advertise address. Host names are resolved concurrently and off the event loop.
+ * Thread-safe.
+ */
+public final class SeedResolver {
+
+	/** How long the provider and the name server can delay startup. */
+	private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(1);
+
+	private static final Logger logger = LoggerFactory.getLogger(SeedResolver.class);
+
+	private final MemberlistConfig config;
+
+	private final JoinAddress.Resolver resolver;
+
+	private final Executor blocking;
+
+	/** The provider call that was made during startup, until the first join takes it. */
+	private final AtomicReference<@Nullable FutureTask<List<String>>> startupCall = new AtomicReference<>();
+
+	public SeedResolver(MemberlistConfig config, JoinAddress.Resolver resolver, Executor blocking) {
+		this.config = config;
+		this.resolver = resolver;
+		this.blocking = blocking;
+	}
+
+	/**
+	 * Resolves one seed. The future never fails, and may complete on any thread.
+	 * @param seed see {@link JoinAddress}
+	 */
+	public CompletableFuture<Lookup> resolve(String seed) {
+		try {
+			JoinAddress address = JoinAddress.parse(seed, this.config.network().seedPort());
+			InetAddress literal = Addresses.literal(address.host());
+			return (literal != null)
+					? CompletableFuture.completedFuture(
+							new Lookup(seed, List.of(new InetSocketAddress(literal, address.port())), null))
+					: CompletableFuture.supplyAsync(() -> lookUp(seed, address), this.blocking);
+		}
+		catch (IllegalArgumentException ex) {
+			return CompletableFuture.completedFuture(new Lookup(seed, List.of(), SafeText.of(ex.getMessage())));
+		}
+	}
+
+	private Lookup lookUp(String seed, JoinAddress address) {
+		try {
+			return new Lookup(seed, address.resolve(this.resolver), null);
+		}
+		catch (UnknownHostException | RuntimeException ex) {
+			logger.atDebug().setCause(ex).log("A seed cannot be resolved");
+			return new Lookup(seed, List.of(), "the host name is unknown");
+		}
+	}
+
+	/** Resolves seeds; the results are in the same order. */
+	CompletableFuture<List<Lookup>> resolveAll(Collection<String> seeds) {
+		return resolveAll(seeds, new ArrayList<>());
+	}
+
+	private CompletableFuture<List<Lookup>> resolveAll(Collection<String> seeds,
+			List<CompletableFuture<Lookup>> lookups) {
+		seeds.forEach((seed) -> lookups.add(resolve(seed)));
+		return CompletableFuture.allOf(lookups.toArray(CompletableFuture[]::new))
+			.thenApply((done) -> lookups.stream().map(CompletableFuture::join).toList());
+	}
+
+	/**
+	 * Resolves the configured and discovered seeds before the member starts, because its
+	 * advertise address depends on the route to them. Blocks for at most a second, and
+	 * leaves it to the first join to report failures.
+	 * @return the addresses resolved by then, those of the provider last
+	 */
+	public List<InetSocketAddress> resolveAtStartup() {
+		List<CompletableFuture<Lookup>> lookups = new CopyOnWriteArrayList<>();
+		CompletableFuture<?> all = resolveAll(this.config.seeds().addresses(), lookups);
+		SeedProvider provider = this.config.seeds().provider();
+		if (provider != null) {
+			FutureTask<List<String>> call = new FutureTask<>(provider::seeds);
+			this.startupCall.set(call);
+			all = CompletableFuture.runAsync(call, this.blocking)
+				.thenCompose((done) -> resolveAll(resultOf(call), lookups));
+		}
+		Futures.await(all, STARTUP_TIMEOUT);
+		return lookups.stream()
+			.filter(CompletableFuture::isDone)
+			.flatMap((lookup) -> lookup.join().addresses().stream())
+			.toList();
+	}
+
+	private static List<String> resultOf(FutureTask<List<String>> call) {
+		try {
+			return call.get().stream().limit(SeedSource.MAX_PROVIDED).toList();
+		}
+		catch (Exception ex) {
+			return List.of();
+		}
+	}
+
+	/**
+	 * Calls the provider, or waits for the call made during startup: a provider may be
+	 * slow and must not be called concurrently. Blocks.
+	 */
+	List<String> discover(SeedProvider provider) throws Exception {
+		FutureTask<List<String>> call = this.startupCall.getAndSet(null);
+		try {
+			return (call != null) ? call.get() : provider.seeds();
+		}
+		catch (ExecutionException ex) {
+			throw (ex.getCause() instanceof Exception cause) ? cause : ex;
+		}
+	}
+
+	/**
+	 * The result of resolving a seed.
+	 *
+	 * @param seed the seed as it is configured
+	 * @param addresses its addresses
+	 * @param error why it has none, or {@code null}
+	 */
+	public record Lookup(String seed, List<InetSocketAddress> addresses, @Nullable String error) {
+
+	}
+
+}
