@@ -31,16 +31,20 @@ import org.jspecify.annotations.Nullable;
  * {@code true} with memberlist's protocol, which does not announce it
  * @param runId its {@linkplain Membership#runId() run id} if it has opened a channel in
  * this run; otherwise 0, as always with memberlist's protocol. Untrusted
+ * @param failureConfirmed whether it has failed and its process is
+ * {@linkplain Member#failureConfirmed() known to have exited}. Otherwise a failed member
+ * was only silent, and may still be running
  * @since 0.1.0
  */
 public record ClusterMember(String name, InetSocketAddress address, Map<String, String> tags, MemberStatus status,
 		boolean suspect, Instant since, long statusTime, ProtocolVersions versions, @Nullable Instant reapAt,
-		boolean channels, long runId) {
+		boolean channels, long runId, boolean failureConfirmed) {
 
 	/** Copies the tags, and makes the status and the suspicion agree. */
 	public ClusterMember {
 		tags = AnnouncedTags.sorted(tags);
 		suspect |= status == MemberStatus.SUSPECT;
+		failureConfirmed &= status == MemberStatus.FAILED;
 		status = (suspect && status == MemberStatus.ALIVE) ? MemberStatus.SUSPECT : status;
 	}
 
@@ -64,7 +68,7 @@ public record ClusterMember(String name, InetSocketAddress address, Map<String, 
 	private ClusterMember(String name, InetSocketAddress address, MemberStatus status, boolean suspect, Instant since,
 			long statusTime, ProtocolVersions versions, @Nullable Instant reapAt, AnnouncedTags tags) {
 		this(name, address, tags.own(), status, suspect, since, statusTime, versions, reapAt, tags.channels(),
-				tags.runId());
+				tags.runId(), false);
 	}
 
 	/**
@@ -75,7 +79,8 @@ public record ClusterMember(String name, InetSocketAddress address, Map<String, 
 	 */
 	public static ClusterMember of(Member member) {
 		return new ClusterMember(member.name(), member.address(), Map.of(), member.status(),
-				member.status() == MemberStatus.SUSPECT, member.since(), 0, member.versions(), null, true, 0);
+				member.status() == MemberStatus.SUSPECT, member.since(), 0, member.versions(), null, true, 0,
+				member.failureConfirmed());
 	}
 
 	/**
@@ -92,7 +97,7 @@ public record ClusterMember(String name, InetSocketAddress address, Map<String, 
 		return new ClusterMember(this.name, this.address, this.tags,
 				(this.status == MemberStatus.SUSPECT) ? MemberStatus.ALIVE : this.status,
 				member.status() == MemberStatus.SUSPECT, member.since(), this.statusTime, this.versions, this.reapAt,
-				this.channels, this.runId);
+				this.channels, this.runId, false);
 	}
 
 	/**

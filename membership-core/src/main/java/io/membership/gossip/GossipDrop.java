@@ -35,6 +35,12 @@ public enum GossipDrop implements DropReason {
 	MEMORY_LIMIT,
 	/** An incarnation is in the range that is reserved to prevent overflow. */
 	INCARNATION_RESERVED,
+	/** A request to watch this member's process is malformed or names another member. */
+	WATCH_REFUSED,
+
+	/** The connections for watching a live member's process cannot be opened. */
+	WATCH_FAILED,
+
 	/** The queue for the application's listeners is full. */
 	APPLICATION_QUEUE_FULL
 

@@ -100,6 +100,17 @@ public final class Member {
 	}
 
 	/**
+	 * Returns whether the member has failed and its process is known to have exited, or
+	 * to have shut the member down without leaving. Otherwise a failed member was only
+	 * silent, and may still be running. A failure can be confirmed after it was reported.
+	 * @return whether the failure is confirmed; {@code false} unless the status is
+	 * {@link MemberStatus#FAILED}
+	 */
+	public boolean failureConfirmed() {
+		return this.state.exited() && status() == MemberStatus.FAILED;
+	}
+
+	/**
 	 * Returns the metadata that the member advertises, up to 512 bytes.
 	 * @return a copy of the bytes; empty if there is none
 	 */
@@ -148,9 +159,9 @@ public final class Member {
 	@Override
 	public boolean equals(Object other) {
 		return other instanceof Member that && name().equals(that.name()) && address().equals(that.address())
-				&& status() == that.status() && incarnation() == that.incarnation()
-				&& this.versions.equals(that.versions) && this.since.equals(that.since)
-				&& Arrays.equals(metadata(), that.metadata());
+				&& status() == that.status() && failureConfirmed() == that.failureConfirmed()
+				&& incarnation() == that.incarnation() && this.versions.equals(that.versions)
+				&& this.since.equals(that.since) && Arrays.equals(metadata(), that.metadata());
 	}
 
 	@Override

@@ -163,7 +163,7 @@ final class FramedConnection extends ChannelInboundHandlerAdapter {
 	private void becomeStream(ChannelHandlerContext context) {
 		this.deadline.cancel();
 		ChannelPipeline pipeline = context.pipeline();
-		pipeline.addLast(new InboundStream(this.channel, this.streams, this.handler));
+		pipeline.addLast(new InboundStream(this.channel, this.streams, this.handler, this.acceptor));
 		pipeline.remove(this);
 		pipeline.remove(this.decoder);
 	}

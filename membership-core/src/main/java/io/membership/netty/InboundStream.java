@@ -9,10 +9,12 @@ import io.membership.runtime.FrameRefusedException;
 import io.membership.runtime.TransportDrop;
 import io.membership.runtime.TransportHandler;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,8 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 
 	private final TransportHandler handler;
 
+	private final StreamAcceptor acceptor;
+
 	private final InetSocketAddress from;
 
 	private final TimerQueue.Timer deadline;
@@ -52,7 +56,8 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 	/** Charged to the budget until the stream has ended. */
 	private int replyBytes;
 
-	InboundStream(Channel channel, StreamContext streams, TransportHandler handler) {
+	InboundStream(Channel channel, StreamContext streams, TransportHandler handler, StreamAcceptor acceptor) {
+		this.acceptor = acceptor;
 		this.streams = streams;
 		this.handler = handler;
 		this.channel = channel;
@@ -145,12 +150,32 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 	}
 
 	@Override
-	public void hold() {
-		if (this.state == State.ANSWERING) {
-			this.state = State.HELD;
-			this.deadline.cancel();
-			releaseBuffer();
+	public void hold(byte[] frame, boolean resetOnExit) {
+		Channel open = this.channel;
+		if (this.state != State.ANSWERING || open == null) {
+			return;
 		}
+		if (!this.acceptor.keep(open)) {
+			drop(TransportDrop.STREAM_LIMIT);
+			return;
+		}
+		this.state = State.HELD;
+		this.deadline.cancel();
+		releaseBuffer();
+		if (resetOnExit) {
+			open.config().setOption(ChannelOption.SO_LINGER, 0);
+		}
+		open.writeAndFlush(Unpooled.wrappedBuffer(frame));
+	}
+
+	/**
+	 * Closes a connection when the transport is closed. A held stream ends as if the
+	 * process had exited, so without the closing message of TLS.
+	 */
+	static ChannelFuture abandon(Channel connection) {
+		InboundStream stream = connection.pipeline().get(InboundStream.class);
+		return (stream != null && stream.state == State.HELD) ? connection.pipeline().firstContext().close()
+				: connection.close();
 	}
 
 	private void releaseBuffer() {
@@ -245,6 +270,7 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 		if (this.state == State.ENDED) {
 			return;
 		}
+		boolean held = this.state == State.HELD;
 		this.state = State.ENDED;
 		this.deadline.cancel();
 		if (this.linger != null) {
@@ -255,9 +281,14 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 		this.writer = null;
 		Channel open = this.channel;
 		this.channel = null;
-		if (open != null) {
-			open.close();
+		if (open == null) {
+			return;
 		}
+		if (held && open.isOpen()) {
+			// only an exit may reset the connection
+			open.config().setOption(ChannelOption.SO_LINGER, -1);
+		}
+		open.close();
 	}
 
 	private enum State {

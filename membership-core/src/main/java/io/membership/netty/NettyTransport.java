@@ -141,7 +141,7 @@ final class NettyTransport implements Transport {
 				.addLast(decoder, new FramedConnection(stream, decoder, this.streams, receiver, this.acceptor));
 		}
 		else {
-			stream.pipeline().addLast(new InboundStream(stream, this.streams, receiver));
+			stream.pipeline().addLast(new InboundStream(stream, this.streams, receiver, this.acceptor));
 		}
 	}
 
@@ -253,7 +253,7 @@ final class NettyTransport implements Transport {
 
 	private static CompletableFuture<Void> close(Channel channel) {
 		CompletableFuture<Void> closed = new CompletableFuture<>();
-		channel.close().addListener((future) -> closed.complete(null));
+		InboundStream.abandon(channel).addListener((future) -> closed.complete(null));
 		return closed;
 	}
 

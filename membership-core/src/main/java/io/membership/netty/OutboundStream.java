@@ -2,6 +2,7 @@ package io.membership.netty;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A stream opened by this member: connects, writes one frame, reads the reply if one is
- * expected, and closes, all within one timeout. The callback is called exactly once.
+ * expected, and closes, all within one timeout. The callback is called exactly once, and
+ * may keep the stream open after the reply.
  */
 final class OutboundStream extends ChannelInboundHandlerAdapter {
 
@@ -170,10 +172,17 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 		finally {
 			ReferenceCountUtil.release(message);
 		}
-		if (frame != null) {
-			end();
-			complete(frame);
+		if (frame == null) {
+			return;
 		}
+		if (this.callback.keepOpen(this::end)) {
+			this.state = State.HELD;
+			this.reply.release();
+		}
+		else {
+			end();
+		}
+		complete(frame);
 	}
 
 	@Override
@@ -229,7 +238,17 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 	}
 
 	private void fail(IOException cause) {
+		boolean held = this.state == State.HELD;
 		end();
+		if (held) {
+			try {
+				// an idle connection has no socket error other than a reset
+				this.callback.closed(cause instanceof SocketException && cause.getCause() instanceof IOException);
+			}
+			catch (Throwable ex) {
+				this.streams.boundary().caught(Boundary.Part.CALLBACK, ex);
+			}
+		}
 		if (!this.settled) {
 			this.settled = true;
 			try {
@@ -273,7 +292,7 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 
 	private enum State {
 
-		CONNECTING, WRITING, READING, LINGERING, ENDED
+		CONNECTING, WRITING, READING, HELD, LINGERING, ENDED
 
 	}
 

@@ -80,7 +80,8 @@ final class StreamAcceptor extends ChannelInboundHandlerAdapter {
 	}
 
 	/**
-	 * Stops counting a connection as a stream, because it carries packets and stays open.
+	 * Stops counting a connection as a stream, because it carries packets or is held, and
+	 * stays open.
 	 * @return whether there is room for it
 	 */
 	boolean keep(Channel connection) {

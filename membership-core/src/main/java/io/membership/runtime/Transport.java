@@ -115,6 +115,26 @@ public interface Transport {
 		}
 
 		/**
+		 * Called when a reply has arrived, before {@link #completed}. A stream that is
+		 * kept open has no timeout.
+		 * @param close closes the stream if it is kept open; must be called on the event
+		 * loop
+		 * @return whether to keep the stream open
+		 * @see TransportHandler.FrameReply#hold
+		 */
+		default boolean keepOpen(Runnable close) {
+			return false;
+		}
+
+		/**
+		 * Called when the peer or the network has ended a stream that was kept open.
+		 * @param reset whether it was aborted (TCP's RST) rather than closed in order
+		 * (FIN)
+		 */
+		default void closed(boolean reset) {
+		}
+
+		/**
 		 * The operation succeeded.
 		 * @param reply the reply frame; empty for {@link Transport#sendFrame}
 		 */

@@ -62,10 +62,15 @@ public interface TransportHandler {
 		void close();
 
 		/**
-		 * Keeps the stream open beyond the stream timeout, until it is answered or closed
-		 * by either side.
+		 * Writes the reply frame and keeps the stream open, without a timeout, until
+		 * either side closes it. A transport that cannot do so closes the stream.
+		 * @param frame the whole frame, a few bytes long
+		 * @param resetOnExit whether the stream is aborted (TCP's RST) rather than closed
+		 * in order (FIN) if the process exits or the transport is closed. In all other
+		 * cases it is closed in order
 		 */
-		default void hold() {
+		default void hold(byte[] frame, boolean resetOnExit) {
+			close();
 		}
 
 	}

@@ -166,8 +166,20 @@ public sealed interface Message {
 	 * @param node the dead node
 	 * @param from the node that declares it dead; equal to {@code node} for a graceful
 	 * leave
+	 * @param exited the run of the node whose process is known to have exited; 0 if the
+	 * node was only silent
 	 */
-	record Dead(long incarnation, String node, String from) implements Message {
+	record Dead(long incarnation, String node, String from, long exited) implements Message {
+
+		/**
+		 * Creates a message without evidence of a process exit.
+		 * @param incarnation incarnation of the dead node
+		 * @param node the dead node
+		 * @param from the node that declares it dead
+		 */
+		public Dead(long incarnation, String node, String from) {
+			this(incarnation, node, from, 0);
+		}
 
 		@Override
 		public MessageType type() {
@@ -205,7 +217,7 @@ public sealed interface Message {
 		public static final int DIRECT = 4;
 
 		/** Capability: socket-based failure detection. */
-		public static final int EXIT_WATCH = 8;
+		public static final int EXIT_WATCH = 64;
 
 		/**
 		 * Capability: topics, channels and requests. Every member of this library has it.
@@ -339,9 +351,28 @@ public sealed interface Message {
 	 * @param vsn its six version bytes
 	 * @param extensions as in {@link Alive}
 	 * @param run as in {@link Alive}
+	 * @param exited whether it is dead and the process of this run is known to have
+	 * exited
 	 */
 	record NodeState(String name, byte @Nullable [] addr, int port, byte @Nullable [] meta, long incarnation, int state,
-			byte @Nullable [] vsn, int extensions, long run) {
+			byte @Nullable [] vsn, int extensions, long run, boolean exited) {
+
+		/**
+		 * Creates the state of a node that is not known to have exited.
+		 * @param name name of the node
+		 * @param addr its address
+		 * @param port its port
+		 * @param meta its metadata
+		 * @param incarnation its incarnation
+		 * @param state its state
+		 * @param vsn its version bytes
+		 * @param extensions its capabilities
+		 * @param run its run
+		 */
+		public NodeState(String name, byte @Nullable [] addr, int port, byte @Nullable [] meta, long incarnation,
+				int state, byte @Nullable [] vsn, int extensions, long run) {
+			this(name, addr, port, meta, incarnation, state, vsn, extensions, run, false);
+		}
 
 		/**
 		 * Creates the state of a node without extensions.
@@ -366,7 +397,17 @@ public sealed interface Message {
 		 */
 		public NodeState with(int newState, long newIncarnation) {
 			return new NodeState(this.name, this.addr, this.port, this.meta, newIncarnation, newState, this.vsn,
-					this.extensions, this.run);
+					this.extensions, this.run, false);
+		}
+
+		/**
+		 * Returns a copy whose process is known to have exited.
+		 * @param exitedRun the run of that process
+		 * @return the copy
+		 */
+		public NodeState withExit(long exitedRun) {
+			return new NodeState(this.name, this.addr, this.port, this.meta, this.incarnation, this.state, this.vsn,
+					this.extensions, exitedRun, true);
 		}
 
 		/**
@@ -383,7 +424,7 @@ public sealed interface Message {
 		public boolean equals(Object other) {
 			return other instanceof NodeState that && this.incarnation == that.incarnation && this.state == that.state
 					&& hasAddressOf(that) && this.extensions == that.extensions && this.run == that.run
-					&& this.name.equals(that.name) && Arrays.equals(this.meta, that.meta)
+					&& this.exited == that.exited && this.name.equals(that.name) && Arrays.equals(this.meta, that.meta)
 					&& Arrays.equals(this.vsn, that.vsn);
 		}
 

@@ -15,8 +15,8 @@ import io.membership.wire.msgpack.StructReader;
 
 /**
  * Lists the fields of memberlist's messages. Fields are read in the order in which
- * memberlist declares them, and written in alphabetical order. "Ext" and "Run" are
- * extensions of this library, which memberlist ignores.
+ * memberlist declares them, and written in alphabetical order. "Exited", "Ext" and "Run"
+ * are extensions of this library, which memberlist ignores.
  */
 final class MessageSchemas {
 
@@ -88,11 +88,15 @@ final class MessageSchemas {
 
 	static Dead readDead(MsgpackReader in) throws WireException {
 		StructReader fields = in.struct();
-		return new Dead(fields.u32("Incarnation"), fields.text("Node"), fields.text("From"));
+		return new Dead(fields.u32("Incarnation"), fields.text("Node"), fields.text("From"), fields.u64("Exited"));
 	}
 
 	static void writeDead(MsgpackWriter out, Dead dead) {
-		out.struct().text("From", dead.from()).u32("Incarnation", dead.incarnation()).text("Node", dead.node());
+		out.struct()
+			.optionalU64("Exited", dead.exited())
+			.text("From", dead.from())
+			.u32("Incarnation", dead.incarnation())
+			.text("Node", dead.node());
 	}
 
 	static Alive readAlive(MsgpackReader in) throws WireException {
@@ -126,12 +130,13 @@ final class MessageSchemas {
 		StructReader fields = in.struct();
 		return new NodeState(fields.text("Name"), fields.bytes("Addr"), fields.u16("Port"), fields.bytes("Meta"),
 				fields.u32("Incarnation"), fields.i32("State"), fields.bytes("Vsn"), fields.u16("Ext"),
-				fields.u64("Run"));
+				fields.u64("Run"), fields.u64("Exited") != 0);
 	}
 
 	static void writeNodeState(MsgpackWriter out, NodeState node) {
 		out.struct()
 			.bytes("Addr", node.addr())
+			.optionalU64("Exited", node.exited() ? node.run() : 0)
 			.optionalU16("Ext", node.extensions())
 			.u32("Incarnation", node.incarnation())
 			.bytes("Meta", node.meta())

@@ -30,7 +30,7 @@ class ClusterMemberTests {
 	void tagsAreAnImmutableSortedCopy() {
 		Map<String, String> source = new HashMap<>(Map.of("zone", "a", "role", "web", "", "b"));
 		ClusterMember member = new ClusterMember("a", ADDRESS, source, MemberStatus.ALIVE, false, LATER, 0, VERSIONS,
-				null, false, 0);
+				null, false, 0, false);
 		source.clear();
 		assertThat(member.tags()).isUnmodifiable().hasToString("{=b, role=web, zone=a}");
 	}
@@ -38,8 +38,8 @@ class ClusterMemberTests {
 	@ParameterizedTest
 	@CsvSource({ "ALIVE, ALIVE, false", "SUSPECT, ALIVE, true", "FAILED, FAILED, false", "LEFT, LEFT, false" })
 	void aMemberOfMemberlistsProtocolIsDescribedWithoutTags(MemberStatus status, MemberStatus state, boolean suspect) {
-		assertThat(ClusterMember.of(gossip(status)))
-			.isEqualTo(new ClusterMember("a", ADDRESS, Map.of(), state, suspect, LATER, 0, VERSIONS, null, true, 0));
+		assertThat(ClusterMember.of(gossip(status))).isEqualTo(
+				new ClusterMember("a", ADDRESS, Map.of(), state, suspect, LATER, 0, VERSIONS, null, true, 0, false));
 	}
 
 	@ParameterizedTest

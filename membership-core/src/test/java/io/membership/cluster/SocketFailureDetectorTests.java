@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.simulation.LinkConditions;
@@ -24,7 +25,23 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		run(10);
 		node(1).crash();
 		this.simulation.runFor(Duration.ofMillis(400));
-		assertThat(others(1)).allSatisfy((node) -> assertThat(node.statusOf("n1")).isEqualTo(MemberStatus.FAILED));
+		assertThat(others(1)).allSatisfy((node) -> assertThat(node.cluster().member("n1")).get()
+			.returns(MemberStatus.FAILED, ClusterMember::status)
+			.returns(true, ClusterMember::failureConfirmed));
+	}
+
+	@Test
+	void aFailureThatIsConfirmedLaterChangesTheMemberWithoutASecondEvent() {
+		form(3);
+		run(10);
+		this.simulation.network().partition(List.of(node(0).address()));
+		node(1).crash();
+		expect(() -> node(0).statusOf("n1") == MemberStatus.FAILED, 60);
+		assertThat(node(0).cluster().member("n1")).get().returns(false, ClusterMember::failureConfirmed);
+		this.simulation.network().heal();
+		finish(node(0).join(node(2)));
+		assertThat(node(0).cluster().member("n1")).get().returns(true, ClusterMember::failureConfirmed);
+		assertThat(node(0).changesOf("n1")).containsOnlyOnce(MemberChange.FAILED);
 	}
 
 	@Test
@@ -33,7 +50,8 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		run(10);
 		List<SimulatedMember> killed = List.copyOf(this.nodes.subList(5, 10));
 		killed.forEach(SimulatedMember::crash);
-		expect(() -> this.nodes.subList(0, 5).stream().allMatch((node) -> node.alive().size() == 5), 5);
+		this.simulation.runFor(Duration.ofMillis(400));
+		assertThat(this.nodes.subList(0, 5)).allMatch((node) -> node.alive().size() == 5);
 	}
 
 	@Test
@@ -67,6 +85,8 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		assertThat(others(1))
 			.allSatisfy((node) -> assertThat(node.statusOf("n1")).isIn(MemberStatus.ALIVE, MemberStatus.SUSPECT));
 		expect(() -> others(1).stream().allMatch((node) -> node.statusOf("n1") == MemberStatus.FAILED), 15);
+		assertThat(others(1)).allSatisfy((node) -> assertThat(node.cluster().member("n1")).get()
+			.returns(false, ClusterMember::failureConfirmed));
 	}
 
 	@Test
@@ -89,7 +109,7 @@ class SocketFailureDetectorTests extends ClusterScenario {
 	}
 
 	@Test
-	void aProcessWhoseConnectionsStayHalfOpenIsFoundByTheNextProbe() {
+	void aProcessWhoseConnectionsStayHalfOpenFailsBySuspicion() {
 		form(5);
 		run(10);
 		this.simulation.network().silent(node(1).address(), true);
@@ -97,7 +117,7 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		this.simulation.runFor(Duration.ofMillis(400));
 		this.simulation.network().silent(node(1).address(), false);
 		assertThat(others(1)).allMatch((node) -> node.statusOf("n1") == MemberStatus.ALIVE);
-		expect(() -> others(1).stream().allMatch((node) -> node.statusOf("n1") == MemberStatus.FAILED), 3);
+		expect(() -> others(1).stream().allMatch((node) -> node.statusOf("n1") == MemberStatus.FAILED), 8);
 	}
 
 	private List<SimulatedMember> others(int index) {

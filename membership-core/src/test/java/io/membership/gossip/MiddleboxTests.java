@@ -13,6 +13,8 @@ import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,6 +30,49 @@ class MiddleboxTests {
 	private final SimulatedMember victim = this.members.get(5);
 
 	private final List<SimulatedMember> others = this.members.subList(0, 5);
+
+	@ParameterizedTest
+	@EnumSource(Outage.class)
+	void anOutageShorterThanTheShortestSuspicionIsNoFailure(Outage outage) {
+		for (int millis : List.of(200, 2000, 3000, 3900, 3900, 3900)) {
+			this.cluster.advance(Duration.ofSeconds(10));
+			for (SimulatedMember other : this.others) {
+				this.network.middleboxes().reject(other.address(), this.victim.address());
+				this.network.middleboxes().reject(this.victim.address(), other.address());
+			}
+			this.network.inbound(this.victim.address(), LinkConditions.GOOD.withPacketsBlocked());
+			this.network.outbound(this.victim.address(), LinkConditions.GOOD.withPacketsBlocked());
+			if (outage == Outage.RESETTING_FIREWALL) {
+				this.network.middleboxes().resetConnections(this.victim.address());
+			}
+			else if (outage == Outage.RESTARTING_SIDECAR) {
+				this.network.middleboxes().closeConnections(this.victim.address());
+			}
+			this.cluster.advance(Duration.ofMillis(millis));
+			this.network.middleboxes().clear();
+			this.network.inbound(this.victim.address(), null);
+			this.network.outbound(this.victim.address(), null);
+		}
+		this.cluster.advance(Duration.ofSeconds(10));
+		for (SimulatedMember member : this.members) {
+			assertThat(this.members).allSatisfy(
+					(other) -> assertThat(other.memberEvents(member.name())).doesNotContain(MemberChange.FAILED));
+		}
+		this.victim.crash();
+		expectVerdict(this.victim, Duration.ofMillis(400));
+	}
+
+	@Test
+	void anExitIsKnownImmediatelyIfAllSourceAddressesAreTranslated() {
+		for (int i = 0; i < this.members.size(); i++) {
+			this.network.middleboxes()
+				.translate(this.members.get(i).address(), new InetSocketAddress("10.9.9." + (i + 1), 40_000));
+		}
+		// replaces the connections that were opened before
+		this.cluster.advance(Duration.ofMinutes(6));
+		this.victim.crash();
+		expectVerdict(this.victim, Duration.ofMillis(400));
+	}
 
 	@Test
 	void aMemberThatRejectsAllConnectionsStaysAliveByItsPackets() {
@@ -71,7 +116,7 @@ class MiddleboxTests {
 	}
 
 	@Test
-	void aProbeFindsAnEndThatForgottenConnectionsDoNotPassOn() {
+	void anExitThatForgottenConnectionsDoNotPassOnIsDetectedBySuspicion() {
 		this.cluster.advance(Duration.ofSeconds(5));
 		this.network.middleboxes().forgetConnections(this.victim.address());
 		this.cluster.advance(Duration.ofSeconds(30));
@@ -80,25 +125,21 @@ class MiddleboxTests {
 		this.cluster.advance(Duration.ofMillis(400));
 
 		assertNeverAccused(this.victim);
-		// a suspicion alone takes four seconds
-		expectVerdict(this.victim, Duration.ofSeconds(3));
+		expectVerdict(this.victim, Duration.ofSeconds(8));
 	}
 
 	@Test
-	void anotherProgramOnThePortDelaysTheVerdictButDoesNotPreventIt() {
+	void anotherProgramOnThePortDoesNotDelayTheVerdict() {
 		this.cluster.advance(Duration.ofSeconds(5));
 
 		this.victim.crash();
 		this.cluster.startMemberlist("stranger", this.victim.address(), (config) -> config.withLabel("another"),
 				Delegates.none());
-		this.cluster.advance(Duration.ofMillis(400));
-
-		assertNeverAccused(this.victim);
-		expectVerdict(this.victim, Duration.ofSeconds(15));
+		expectVerdict(this.victim, Duration.ofMillis(400));
 	}
 
 	@Test
-	void aRestartBetweenTheTwoLooksIsNoFailure() {
+	void anImmediateRestartIsNoFailure() {
 		this.cluster.advance(Duration.ofSeconds(5));
 
 		this.victim.crash();
@@ -119,6 +160,12 @@ class MiddleboxTests {
 		this.cluster.await("all know of the end",
 				() -> this.others.stream().allMatch((other) -> other.statusOf(member.name()) == MemberStatus.FAILED),
 				within);
+	}
+
+	enum Outage {
+
+		REJECTING_FIREWALL, RESETTING_FIREWALL, RESTARTING_SIDECAR
+
 	}
 
 }

@@ -13,8 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Faults that could mislead the exit watch. */
 final class Exits {
 
-	/** A member does not watch another one for 30 s after their connection has ended. */
-	private static final Duration UNTIL_WATCHED = Duration.ofSeconds(32);
+	/** Covers the longest backoff after a connection of a watch has failed. */
+	private static final Duration UNTIL_WATCHED = Duration.ofSeconds(8);
 
 	/** A suspicion alone takes four seconds. */
 	private static final Duration WITHOUT_SUSPICION = Duration.ofSeconds(3);

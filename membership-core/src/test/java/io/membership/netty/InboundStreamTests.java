@@ -96,11 +96,12 @@ class InboundStreamTests extends AllSockets {
 		TestNode node = new TestNode(this.factory).start();
 		AtomicReference<FrameReply> reply = new AtomicReference<>();
 		node.onFrame = (frame, answer) -> {
-			answer.hold();
+			answer.hold(new byte[] { 7 }, true);
 			reply.set(answer);
 		};
 		try (Socket socket = node.connect()) {
 			socket.getOutputStream().write(TestFrames.frame(10));
+			assertThat(socket.getInputStream().read()).isEqualTo(7);
 			socket.shutdownOutput();
 			assertThat(socket.getInputStream().read()).isEqualTo(-1);
 		}

@@ -4,14 +4,12 @@ import java.io.IOException;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 
 import io.membership.Addresses;
 import io.membership.runtime.FrameRefusedException;
 import io.membership.runtime.PacketProtocol;
 import io.membership.runtime.TlsEngines;
 import io.membership.runtime.TransportDrop;
-import io.membership.runtime.TransportHandler.FrameReply;
 import io.membership.runtime.TransportOptions;
 import io.membership.testing.Eventually;
 import io.membership.testing.TestCertificates;
@@ -102,22 +100,6 @@ class StreamTlsTests extends AllSockets {
 		TestNode anonymous = node(TestTls.enginesWithoutCertificate());
 		expectRefusal(anonymous, member, TransportDrop.TLS_REFUSED, "certificate");
 		assertThat(member.frames).isEmpty();
-	}
-
-	@Test
-	void aHeldStreamShowsThatThePeerHasGone() throws IOException {
-		TestNode a = node(TestTls.engines(TestCertificates.MEMBER));
-		TestNode b = node(TestTls.engines(TestCertificates.MEMBER));
-		AtomicReference<FrameReply> held = new AtomicReference<>();
-		b.onFrame = (frame, reply) -> {
-			reply.hold();
-			held.set(reply);
-		};
-		Outcome outcome = a.exchange(b.address(), TestFrames.frame(1), TestNode.TIMEOUT);
-		await("the frame").until(() -> held.get() != null);
-		assertThat(outcome.isSettled()).isFalse();
-		b.close();
-		assertThat(outcome.failure()).isInstanceOf(IOException.class);
 	}
 
 	@Test

@@ -22,6 +22,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param status alive, leaving, left or failed
  * @param suspect whether it did not answer a probe and has not refuted yet; a suspected
  * member still counts as alive
+ * @param failureConfirmed whether its process is known to have exited, if it has failed;
+ * otherwise it was only silent
  * @param since when its status last changed, by the local member's clock
  * @param incarnation its incarnation, as long as gossip remembers it
  * @param protocol version of the gossip protocol that it speaks
@@ -38,11 +40,11 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * round-trip times in seconds
  * @since 0.1.0
  */
-public record MemberDescriptor(String name, String address, String status, boolean suspect, Instant since,
-		@Nullable Long incarnation, int protocol, @Nullable String metadata, @Nullable String metadataEncoding,
-		@Nullable Map<String, String> tags, @Nullable Long lamportTime, @Nullable Integer serfProtocol,
-		@Nullable Instant reapAt, @Nullable Double rttMillis,
-		@Nullable List<Double> coordinate) implements OperationResponseBody {
+public record MemberDescriptor(String name, String address, String status, boolean suspect,
+		@Nullable Boolean failureConfirmed, Instant since, @Nullable Long incarnation, int protocol,
+		@Nullable String metadata, @Nullable String metadataEncoding, @Nullable Map<String, String> tags,
+		@Nullable Long lamportTime, @Nullable Integer serfProtocol, @Nullable Instant reapAt,
+		@Nullable Double rttMillis, @Nullable List<Double> coordinate) implements OperationResponseBody {
 
 	private static final double NANOS_PER_MILLI = 1e6;
 
@@ -55,17 +57,19 @@ public record MemberDescriptor(String name, String address, String status, boole
 	static MemberDescriptor of(LocalNode node, ClusterMember member, TagSanitizer sanitizer) {
 		Member gossip = node.memberlist().member(member.name()).orElse(null);
 		Long incarnation = (gossip != null) ? gossip.incarnation() : null;
+		Boolean confirmed = member.hasFailed() ? member.failureConfirmed() : null;
 		int protocol = member.versions().protocolCurrent();
 		if (node.cluster().isEmpty()) {
 			PayloadText metadata = (gossip != null) ? PayloadText.of(gossip.metadata()) : null;
 			return new MemberDescriptor(member.name(), Addresses.format(member.address()), member.status().serfName(),
-					member.suspect(), member.since(), incarnation, protocol,
+					member.suspect(), confirmed, member.since(), incarnation, protocol,
 					(metadata != null) ? metadata.text() : null, (metadata != null) ? metadata.encoding() : null, null,
 					null, null, null, null, null);
 		}
 		return new MemberDescriptor(member.name(), Addresses.format(member.address()), member.status().serfName(),
-				member.suspect(), member.since(), incarnation, protocol, null, null, sanitizer.sanitize(member.tags()),
-				member.statusTime(), member.versions().delegateCurrent(), member.reapAt(),
+				member.suspect(), confirmed, member.since(), incarnation, protocol, null, null,
+				sanitizer.sanitize(member.tags()), member.statusTime(), member.versions().delegateCurrent(),
+				member.reapAt(),
 				node.roundTrip(member.name()).map((time) -> time.toNanos() / NANOS_PER_MILLI).orElse(null), null);
 	}
 
@@ -75,9 +79,9 @@ public record MemberDescriptor(String name, String address, String status, boole
 			.flatMap((cluster) -> cluster.coordinate(this.name))
 			.map((known) -> DoubleStream.of(known.vector()).boxed().toList())
 			.orElse(null);
-		return new MemberDescriptor(this.name, this.address, this.status, this.suspect, this.since, this.incarnation,
-				this.protocol, this.metadata, this.metadataEncoding, this.tags, this.lamportTime, this.serfProtocol,
-				this.reapAt, this.rttMillis, vector);
+		return new MemberDescriptor(this.name, this.address, this.status, this.suspect, this.failureConfirmed,
+				this.since, this.incarnation, this.protocol, this.metadata, this.metadataEncoding, this.tags,
+				this.lamportTime, this.serfProtocol, this.reapAt, this.rttMillis, vector);
 	}
 
 }

@@ -93,6 +93,16 @@ record ScopedTransports(ClusterScope scope, TransportFactory transports) impleme
 		}
 
 		@Override
+		public boolean keepOpen(Runnable close) {
+			return this.callback.keepOpen(close);
+		}
+
+		@Override
+		public void closed(boolean reset) {
+			this.scope.run(() -> this.callback.closed(reset));
+		}
+
+		@Override
 		public void completed(byte[] reply) {
 			this.scope.run(() -> this.callback.completed(reply));
 		}

@@ -4,7 +4,8 @@ import io.membership.ClusterMember;
 import io.membership.spring.LocalNode;
 
 /**
- * Published when a member has failed: it was suspected and did not refute in time.
+ * Published when a member has failed: its process has exited, or it was suspected and did
+ * not refute in time.
  *
  * @since 0.1.0
  */
@@ -17,6 +18,17 @@ public final class MemberFailedEvent extends MembershipEvent {
 	 */
 	public MemberFailedEvent(LocalNode source, ClusterMember member) {
 		super(source, member);
+	}
+
+	/**
+	 * Returns whether the member's process is known to have exited. Otherwise the member
+	 * was only silent, and may still be running behind a partition or in a long pause. A
+	 * later confirmation changes the member, but publishes no second event.
+	 * @return whether the failure is confirmed
+	 * @see ClusterMember#failureConfirmed()
+	 */
+	public boolean isConfirmed() {
+		return getMember().failureConfirmed();
 	}
 
 }

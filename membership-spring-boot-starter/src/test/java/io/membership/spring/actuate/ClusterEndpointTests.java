@@ -86,7 +86,7 @@ class ClusterEndpointTests {
 	@Test
 	void aMemberIsShownWithAllThatIsKnownOfIt() {
 		assertThat(this.endpoint.member(null, "b")).isEqualTo(new MemberDescriptor("b", "10.0.0.1:7946", "failed",
-				false, MemberlistFixture.SINCE, 7L, 2, "", "text", null, null, null, null, null, null));
+				false, false, MemberlistFixture.SINCE, 7L, 2, "", "text", null, null, null, null, null, null));
 	}
 
 	@Test

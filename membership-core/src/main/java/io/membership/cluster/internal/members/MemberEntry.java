@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * What this layer adds to a member of gossip. Immutable, so the event loop and readers on
  * other threads share one entry.
  *
- * @param member the member at its latest join or update
+ * @param member the member at its latest join, update or confirmed failure
  * @param announced its tags
  * @param status its state, with the details that few members need
  * @param statusTime Lamport time of the latest change of the state, unsigned
@@ -47,6 +47,11 @@ public record MemberEntry(Member member, AnnouncedTags announced, Status status,
 		return with(new Status(state, this.status.leaveTime(), now, wallClock, null), this.statusTime);
 	}
 
+	/** Returns a copy that records whether gossip has confirmed the failure. */
+	MemberEntry confirmedBy(Member failed) {
+		return failed.failureConfirmed() ? new MemberEntry(failed, this.announced, this.status, this.statusTime) : this;
+	}
+
 	/** Returns a copy with the time at which the member will be reaped. */
 	MemberEntry reapedAfter(Duration timeout) {
 		Instant gone = this.status.gone();
@@ -63,7 +68,8 @@ public record MemberEntry(Member member, AnnouncedTags announced, Status status,
 	public ClusterMember toMember() {
 		Instant gone = this.status.gone();
 		return new ClusterMember(name(), address(), tags(), state(), false, (gone != null) ? gone : this.member.since(),
-				this.statusTime, this.member.versions(), this.status.reapAt(), channels(), runId());
+				this.statusTime, this.member.versions(), this.status.reapAt(), channels(), runId(),
+				this.member.failureConfirmed());
 	}
 
 	public String name() {

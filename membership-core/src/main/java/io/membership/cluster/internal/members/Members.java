@@ -123,14 +123,22 @@ public final class Members {
 	/** Applies a leave or failure reported by gossip. */
 	public void gone(Member member) {
 		MemberEntry entry = this.entries.get(member.name());
-		if (entry == null || !entry.isPresent()) {
+		if (entry == null) {
+			return;
+		}
+		if (!entry.isPresent()) {
+			if (member.failureConfirmed()) {
+				show(entry.confirmedBy(member));
+			}
 			return;
 		}
 		// a member that announced its own departure has not failed, even if that message
 		// overtakes its leave intent
 		boolean left = entry.state() == MemberStatus.LEAVING || member.status() == MemberStatus.LEFT;
-		changed(entry.gone(left ? MemberStatus.LEFT : MemberStatus.FAILED, this.context.now(),
-				this.context.runtime().wallClock()), left ? MemberChange.LEFT : MemberChange.FAILED);
+		changed(entry.confirmedBy(member)
+			.gone(left ? MemberStatus.LEFT : MemberStatus.FAILED, this.context.now(),
+					this.context.runtime().wallClock()),
+				left ? MemberChange.LEFT : MemberChange.FAILED);
 		remember(entry);
 	}
 

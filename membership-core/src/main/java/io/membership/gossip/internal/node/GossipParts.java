@@ -286,11 +286,10 @@ public final class GossipParts {
 				this.streams);
 		SuspicionPolicy suspicionPolicy = new SuspicionPolicy(this.context, this.table, awareness, limiter, suspicions,
 				this.state, this.pushPull);
-		this.exits = new SocketFailureDetector(this.context, this.table, this.acks, this.pinger, indirectPinger,
-				this.sender, this.streams, suspicionPolicy);
+		this.exits = new SocketFailureDetector(this.context, this.table, this.pinger, this.streams, this::declareDead);
 		this.prober = new Prober(this.context, this.table,
 				(target, observer) -> new ProbeRound(this.context, this.acks, this.pinger, indirectPinger, awareness,
-						suspicionPolicy, this.exits, this.delegateDispatcher, target, observer)
+						suspicionPolicy, this.delegateDispatcher, target, observer)
 					.start());
 		this.pings = new PingResponder(this.context, local, this.addressRules, this.sender, this.pinger, this.state,
 				addressValidator);
@@ -299,7 +298,7 @@ public final class GossipParts {
 		this.layerRequests = new LayerRequests(this.context, this.streams);
 		this.packets = new InboundPackets(this.context, packetCodec, this.acks, this.pings, this.addressRules, gate,
 				addressValidator, this.delegateDispatcher, this.directBroadcast, this.broadcasts,
-				layered ? null : this.userBroadcasts, this.exits);
+				layered ? null : this.userBroadcasts);
 		this.inbound = new Inbound(this.context.refusals(), frames, this.packets, new InboundRequests(this.context,
 				frames, this.pings, this.pushPull, this.delegateDispatcher, this.exits, this.layerRequests));
 	}
@@ -316,7 +315,7 @@ public final class GossipParts {
 		this.self.begin(metadata);
 		this.context.pauses().start();
 		this.prober.start();
-		this.exits.start();
+
 		this.gossiper.start();
 		if (this.supplied != null) {
 			this.supplied.start();

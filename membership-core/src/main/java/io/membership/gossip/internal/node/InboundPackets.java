@@ -9,7 +9,6 @@ import io.membership.gossip.GossipDrop;
 import io.membership.gossip.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.direct.DirectBroadcast;
 import io.membership.gossip.internal.probe.PingResponder;
-import io.membership.gossip.internal.probe.SocketFailureDetector;
 import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.BroadcastRouter;
 import io.membership.gossip.internal.send.Recipient;
@@ -59,12 +58,10 @@ final class InboundPackets {
 	 */
 	private final @Nullable UserBroadcasts relays;
 
-	private final SocketFailureDetector exits;
-
 	InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, PingResponder pings,
 			AddressRules addressRules, AliveGate gate, AddressValidator addressValidator,
 			DelegateDispatcher delegateDispatcher, DirectBroadcast directBroadcast, BroadcastRouter broadcasts,
-			@Nullable UserBroadcasts relays, SocketFailureDetector exits) {
+			@Nullable UserBroadcasts relays) {
 		this.context = context;
 		this.codec = codec;
 		this.acks = acks;
@@ -76,7 +73,7 @@ final class InboundPackets {
 		this.directBroadcast = directBroadcast;
 		this.broadcasts = broadcasts;
 		this.relays = relays;
-		this.exits = exits;
+
 	}
 
 	/** Handles all messages of a packet. */
@@ -167,7 +164,7 @@ final class InboundPackets {
 		@Override
 		public void suspect(Message.Suspect suspect) {
 			InboundPackets.this.gate.suspect(suspect);
-			InboundPackets.this.exits.accused(suspect.node());
+
 		}
 
 		@Override

@@ -207,9 +207,7 @@ final class InboundRequests {
 		}
 
 		private void watch(byte[] request) {
-			if (!InboundRequests.this.exits.hold(this.from, request, this.reply)) {
-				this.reply.close();
-			}
+			InboundRequests.this.exits.accept(this.from, request, this.reply, InboundRequests.this.codec);
 		}
 
 		private void answer(byte[] request) {

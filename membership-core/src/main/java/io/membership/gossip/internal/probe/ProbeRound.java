@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
  * local member is probably isolated, and its health score rises (Lifeguard, section
  * IV.A). Confined to the event loop.
  * <p>
- * If the member's host refuses the TCP connection, the process has exited. The probe then
- * ends after one interval, regardless of local health.
+ * If the member's host refuses the TCP connection, the process has probably exited. The
+ * probe then ends after one interval, regardless of local health.
  */
 public final class ProbeRound {
 
@@ -46,8 +46,6 @@ public final class ProbeRound {
 	private final IndirectPinger indirectPinger;
 
 	private final SuspicionPolicy suspicionPolicy;
-
-	private final SocketFailureDetector exits;
 
 	private final DelegateDispatcher delegateDispatcher;
 
@@ -80,14 +78,14 @@ public final class ProbeRound {
 	private int receivedNacks;
 
 	public ProbeRound(NodeContext context, AckHandlers acks, Pinger pinger, IndirectPinger indirectPinger,
-			Awareness awareness, SuspicionPolicy suspicionPolicy, SocketFailureDetector exits,
-			DelegateDispatcher delegateDispatcher, NodeRecord target, Prober.Observer observer) {
+			Awareness awareness, SuspicionPolicy suspicionPolicy, DelegateDispatcher delegateDispatcher,
+			NodeRecord target, Prober.Observer observer) {
 		this.context = context;
 		this.acks = acks;
 		this.pinger = pinger;
 		this.indirectPinger = indirectPinger;
 		this.suspicionPolicy = suspicionPolicy;
-		this.exits = exits;
+
 		this.delegateDispatcher = delegateDispatcher;
 		this.target = target;
 		this.observer = observer;
@@ -145,7 +143,7 @@ public final class ProbeRound {
 		long end = this.start + this.context.config().probe().interval().toNanos();
 		this.context.pauses().after(end - this.context.now(), this::timedOut);
 		this.observer.gone();
-		this.exits.refused(this.target);
+
 	}
 
 	private void timedOut() {

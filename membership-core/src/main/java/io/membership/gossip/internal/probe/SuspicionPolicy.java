@@ -89,23 +89,15 @@ public final class SuspicionPolicy {
 	}
 
 	/**
-	 * Suspects a member whose host refuses connections: its process has exited, and the
-	 * refusal proves that the local network works.
+	 * Suspects a member whose host refuses connections. The refusal proves that the local
+	 * network works, but not that the process has exited, because a firewall can send it
+	 * too.
 	 * @param incarnation the incarnation that was probed
 	 */
 	void gone(NodeRecord target, long incarnation) {
 		this.state.suspect(new Message.Suspect(incarnation, target.name, this.context.name()));
 		this.suspicions.corroborate(target);
-	}
-
-	/**
-	 * Suspects a member whose process has verifiably exited. It is declared failed as
-	 * soon as one peer confirms, without waiting for the timeout.
-	 * @param incarnation the incarnation that was checked
-	 */
-	void ended(NodeRecord target, long incarnation) {
-		this.state.suspect(new Message.Suspect(incarnation, target.name, this.context.name()));
-		this.suspicions.prove(target);
+		this.suspicions.watch(target);
 	}
 
 	private boolean isAlone(NodeRecord target) {

@@ -90,7 +90,8 @@ public final class StateRepair {
 	/** Creates the dead message with which a member reports a node that is gone. */
 	public static Message.Dead deadOf(NodeRecord node, String reporter) {
 		return new Message.Dead(node.incarnation(), node.name,
-				(node.status() == MemberStatus.LEFT) ? node.name : reporter);
+				(node.status() == MemberStatus.LEFT) ? node.name : reporter,
+				node.state().exited() ? node.state().run() : 0);
 	}
 
 	private void tell(NodeRecord node, Message message) {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.membership.SafeText;
@@ -15,6 +14,7 @@ import io.membership.runtime.NodeRuntime;
 import io.membership.runtime.Transport;
 import io.membership.wire.Message;
 import io.membership.wire.StreamCodec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends messages on streams. Confined to the event loop, but encodes and decodes on other
@@ -31,6 +31,17 @@ public final class Streams {
 		 */
 		default boolean connected() {
 			return true;
+		}
+
+		/** See {@link Transport.ExchangeCallback#keepOpen}. */
+		default boolean keepOpen(Runnable close) {
+			return false;
+		}
+
+		/**
+		 * See {@link Transport.ExchangeCallback#closed}. May precede {@link #replied}.
+		 */
+		default void closed(boolean reset) {
 		}
 
 		/**
@@ -65,7 +76,7 @@ public final class Streams {
 	/** Sends a request and waits for the reply. */
 	public void exchange(InetSocketAddress to, Message request, Duration timeout, ReplyHandler handler) {
 		encode(request, handler::failed, (frame) -> this.transport.exchange(to, frame, timeout,
-				new Callback(handler::connected, handler::failed, (reply) -> {
+				new Callback(handler, handler::failed, (reply) -> {
 					this.metrics.stream(Direction.IN, reply.length);
 					decode(reply, handler);
 				})));
@@ -75,7 +86,7 @@ public final class Streams {
 	public void send(InetSocketAddress to, Message message, Duration timeout, Runnable sent,
 			Consumer<IOException> failed) {
 		encode(message, failed, (frame) -> this.transport.sendFrame(to, frame, timeout,
-				new Callback(() -> true, failed, (reply) -> sent.run())));
+				new Callback(null, failed, (reply) -> sent.run())));
 	}
 
 	/** Has the transport replace its packet connection to a peer, if it uses one. */
@@ -129,12 +140,24 @@ public final class Streams {
 		});
 	}
 
-	private record Callback(BooleanSupplier onConnection, Consumer<IOException> onFailure,
+	private record Callback(@Nullable ReplyHandler handler, Consumer<IOException> onFailure,
 			Consumer<byte[]> onReply) implements Transport.ExchangeCallback {
 
 		@Override
 		public boolean connected() {
-			return this.onConnection.getAsBoolean();
+			return this.handler == null || this.handler.connected();
+		}
+
+		@Override
+		public boolean keepOpen(Runnable close) {
+			return this.handler != null && this.handler.keepOpen(close);
+		}
+
+		@Override
+		public void closed(boolean reset) {
+			if (this.handler != null) {
+				this.handler.closed(reset);
+			}
 		}
 
 		@Override

@@ -164,6 +164,9 @@ public final class StateMachine {
 		NodeRecord node = this.table.get(entry.name());
 		if (node != null && entry.incarnation() >= node.incarnation()
 				&& node.isAt(AddressRules.ofWire(entry.addr(), entry.port()))) {
+			if (entry.exited() && entry.run() == node.state().run() && !this.context.isSelf(node.name)) {
+				dead(new Message.Dead(entry.incarnation(), node.name, this.context.name(), entry.run()));
+			}
 			this.suspicions.failedElsewhere(node);
 		}
 	}
@@ -176,6 +179,9 @@ public final class StateMachine {
 			return;
 		}
 		if (!node.status().isPresent()) {
+			if (this.transitions.confirm(node, dead)) {
+				spread(node, dead);
+			}
 			return;
 		}
 		if (this.context.isSelf(node.name)) {
@@ -186,9 +192,13 @@ public final class StateMachine {
 			return;
 		}
 		this.transitions.gone(node, dead);
+		spread(node, dead);
+	}
+
+	private void spread(NodeRecord node, Message.Dead dead) {
 		// An unhealthy member's verdict is often wrong. Gossip is slow enough for the
 		// refutation to overtake it.
-		if (this.context.isSelf(dead.from()) && !isUnhealthy()) {
+		if (this.context.isSelf(dead.from()) && (dead.exited() != 0 || !isUnhealthy())) {
 			this.broadcasts.announce(node.name, dead, null);
 		}
 		else {

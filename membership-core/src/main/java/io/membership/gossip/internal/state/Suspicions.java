@@ -71,32 +71,10 @@ public final class Suspicions {
 			return false;
 		}
 		boolean counts = suspicion.confirm(from);
-		if (suspicion.isProven(this.table.othersCount())) {
-			// after the suspicion itself, which the caller may gossip
-			this.context.runtime().execute(() -> conclude(node, suspicion));
-		}
-		else if (counts) {
+		if (counts) {
 			arm(node, suspicion);
 		}
 		return counts;
-	}
-
-	/**
-	 * Records local evidence that a suspect's process has exited. It is declared dead as
-	 * soon as another member suspects it too.
-	 */
-	public void prove(NodeRecord node) {
-		Suspicion suspicion = node.suspicion();
-		if (suspicion != null) {
-			suspicion.prove();
-			suspicion.corroborate();
-			if (suspicion.isProven(this.table.othersCount())) {
-				conclude(node, suspicion);
-			}
-			else {
-				arm(node, suspicion);
-			}
-		}
 	}
 
 	private void conclude(NodeRecord node, Suspicion suspicion) {

@@ -157,6 +157,7 @@ public final class Transitions {
 		}
 		boolean left = dead.node().equals(dead.from());
 		change(node, left ? MemberStatus.LEFT : MemberStatus.FAILED, dead.incarnation());
+		recordExit(node, dead);
 		publish(node, before, left ? MemberChange.LEFT : MemberChange.FAILED);
 		this.lost.gone(node);
 		this.table.trimGone();
@@ -165,7 +166,30 @@ public final class Transitions {
 			.addKeyValue("member", SafeText.of(node.name))
 			.addKeyValue("address", Addresses.format(node.address()))
 			.addKeyValue("from", SafeText.of(dead.from()))
+			.addKeyValue("confirmed", node.state().exited())
 			.log(left ? "Member {} has left" : "Member {} has failed", node.describe());
+	}
+
+	/**
+	 * Confirms an earlier failure, without a second event.
+	 * @return whether the message was the first confirmation
+	 */
+	boolean confirm(NodeRecord node, Message.Dead dead) {
+		boolean first = recordExit(node, dead);
+		if (first) {
+			this.delegateDispatcher.confirmed(this.table.publish(node, node.status()));
+		}
+		return first;
+	}
+
+	private boolean recordExit(NodeRecord node, Message.Dead dead) {
+		Message.NodeState known = node.state();
+		boolean applies = dead.exited() != 0 && (known.run() == 0 || known.run() == dead.exited())
+				&& node.status() == MemberStatus.FAILED && !known.exited();
+		if (applies) {
+			change(node, known.withExit(dead.exited()));
+		}
+		return applies;
 	}
 
 	/** Evicts a node to make room, and reports it as failed. */

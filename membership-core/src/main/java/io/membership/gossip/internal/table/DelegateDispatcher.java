@@ -86,6 +86,16 @@ public final class DelegateDispatcher {
 		this.subscribers.tell(change);
 	}
 
+	/** Reports that a failure has been confirmed later. Listeners get no second event. */
+	public void confirmed(Member member) {
+		if (this.channels != null) {
+			this.channels.changed(ClusterMember.of(member));
+		}
+		else {
+			this.outlet.accept(new Notice.Change(new MemberEvent(MemberChange.FAILED, member)));
+		}
+	}
+
 	/** Runs an application callback that takes no data. Thread-safe. */
 	public void callback(Runnable callback) {
 		this.application.put(new Notice.Call(callback, 0));

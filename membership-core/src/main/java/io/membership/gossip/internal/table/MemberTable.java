@@ -64,6 +64,9 @@ public final class MemberTable {
 	private Consumer<Member> onForgotten = (member) -> {
 	};
 
+	private Runnable onPublished = () -> {
+	};
+
 	private int present;
 
 	/**
@@ -81,6 +84,11 @@ public final class MemberTable {
 	/** Sets the listener that receives the last state of each removed node. */
 	public void onForgotten(Consumer<Member> listener) {
 		this.onForgotten = listener;
+	}
+
+	/** Sets the listener that runs after each published change. */
+	public void onPublished(Runnable listener) {
+		this.onPublished = listener;
 	}
 
 	public @Nullable NodeRecord get(String name) {
@@ -239,6 +247,7 @@ public final class MemberTable {
 		reach(node);
 		Member member = node.member();
 		this.view.put(member);
+		this.onPublished.run();
 		return member;
 	}
 

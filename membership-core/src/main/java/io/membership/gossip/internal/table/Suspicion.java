@@ -31,8 +31,6 @@ public final class Suspicion {
 
 	private boolean freshProbeNeeded;
 
-	private boolean proven;
-
 	private boolean watched;
 
 	private boolean reprieved;
@@ -63,21 +61,6 @@ public final class Suspicion {
 	/** Records evidence that is equivalent to full confirmation. */
 	public void corroborate() {
 		this.confirmations = this.wanted;
-	}
-
-	/** Records local evidence that the process has exited. */
-	public void prove() {
-		this.proven = true;
-	}
-
-	/**
-	 * Returns whether the process exit was observed locally and another member suspects
-	 * the node too.
-	 * @param others the number of other present members; if the suspect is the only one,
-	 * no second member can confirm
-	 */
-	public boolean isProven(int others) {
-		return this.proven && (this.accusers.size() > 1 || others <= 1);
 	}
 
 	/** Returns whether one member is the only accuser. */

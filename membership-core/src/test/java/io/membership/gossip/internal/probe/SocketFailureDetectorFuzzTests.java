@@ -1,18 +1,20 @@
 package io.membership.gossip.internal.probe;
 
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.stream.Stream;
 
+import io.membership.Keyring;
+import io.membership.gossip.GossipDrop;
 import io.membership.gossip.Memberlists;
-import io.membership.gossip.ScriptedPeer;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.runtime.TransportHandler.FrameReply;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Property;
+import io.membership.wire.CodecSettings;
+import io.membership.wire.StreamCodec;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,36 +26,40 @@ class SocketFailureDetectorFuzzTests {
 
 	private final SimulatedMember member = this.cluster.start("a");
 
-	private final ScriptedPeer watcher = ScriptedPeer.joined(this.cluster, "watcher", this.member);
+	private final StreamCodec codec = new StreamCodec(new CodecSettings("", false, Keyring.empty(), true, true, false,
+			2, CodecSettings.DEFAULT_MAX_PACKET_DECOMPRESSED_BYTES,
+			CodecSettings.DEFAULT_MAX_STREAM_DECOMPRESSED_BYTES));
 
 	private final Deque<Connection> open = new ArrayDeque<>();
 
 	static Stream<byte[]> requests() {
-		return Stream.of("watcher", "a", "stranger").map((name) -> name.getBytes(StandardCharsets.UTF_8));
+		return Stream.of(ExitWatch.request("a", true), ExitWatch.request("a", false), ExitWatch.request("b", true));
 	}
 
 	@MethodSource("requests")
 	@Property
-	void onlyMembersKeepConnectionsAndOnlyAFew(byte[] request) {
+	void onlyRequestsForThisMemberKeepConnectionsAndOnlyAFew(byte[] request) {
 		SocketFailureDetector exits = ((DefaultMemberlist) this.member.memberlist()).core().parts().exits;
-		String name = new String(request, StandardCharsets.UTF_8);
-		InetSocketAddress stranger = new InetSocketAddress("10.250.0.1", 7946);
-		assertThat(exits.hold(stranger, request, new Connection())).isFalse();
-		boolean held = exits.hold(this.watcher.address, request, new Connection());
-		assertThat(held).isEqualTo(name.equals("watcher"));
+		long refused = this.member.memberlist().metrics().drops(GossipDrop.WATCH_REFUSED);
+		boolean valid = request.length == 2 && (request[0] == 0 || request[0] == 1) && request[1] == 'a';
+		Connection connection = new Connection();
+		exits.accept(new InetSocketAddress("10.250.0.1", 7946), request, connection, this.codec);
+		assertThat(this.open.contains(connection)).isEqualTo(valid);
+		assertThat(this.member.memberlist().metrics().drops(GossipDrop.WATCH_REFUSED) - refused)
+			.isEqualTo(valid ? 0 : 1);
 		assertThat(this.open).hasSizeLessThanOrEqualTo(SocketFailureDetector.MAX_HELD);
 	}
 
 	private final class Connection implements FrameReply {
 
 		@Override
-		public void hold() {
+		public void hold(byte[] frame, boolean resetOnExit) {
 			SocketFailureDetectorFuzzTests.this.open.add(this);
 		}
 
 		@Override
 		public void send(byte[] frame) {
-			throw new AssertionError("a watcher expects no answer");
+			throw new AssertionError("a reply would close the connection");
 		}
 
 		@Override

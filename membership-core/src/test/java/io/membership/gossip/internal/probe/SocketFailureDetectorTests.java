@@ -5,7 +5,8 @@ import java.util.List;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.gossip.Delegates;
+import io.membership.gossip.GossipDrop;
+import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistMetrics;
 import io.membership.gossip.MemberlistMetrics.Direction;
 import io.membership.gossip.Memberlists;
@@ -14,6 +15,8 @@ import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,14 +27,13 @@ class SocketFailureDetectorTests {
 			(config) -> Memberlists.unassisted(config).withTransport((transport) -> transport.withStrictSource(true)));
 
 	@Test
-	void eachMemberKeepsTwoConnectionsAndRenewsThemEveryFiveMinutes() {
-		List<SimulatedMember> members = settled(5);
+	void eachMemberWatchesAFewOthersAndRenewsTheConnectionsEveryThreeMinutes() {
+		List<SimulatedMember> members = settled(8);
 		MemberlistMetrics metrics = members.get(0).memberlist().metrics();
 		long opened = metrics.streams(Direction.OUT);
-		long accepted = metrics.streams(Direction.IN);
-		this.cluster.advance(Duration.ofSeconds(305));
-		assertThat(metrics.streams(Direction.OUT) - opened).isEqualTo(SocketFailureDetector.WATCHERS);
-		assertThat(metrics.streams(Direction.IN) - accepted).isEqualTo(SocketFailureDetector.WATCHERS);
+		this.cluster.advance(Duration.ofSeconds(180));
+		assertThat(metrics.streams(Direction.OUT) - opened).as("two requests and two replies for each neighbor")
+			.isEqualTo(4 * SocketFailureDetector.WATCHERS);
 	}
 
 	@Test
@@ -42,52 +44,87 @@ class SocketFailureDetectorTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 50, 2000 })
+	void eachRunOfACrashLoopIsWatchedFromItsFirstSecond(int downMillis) {
+		List<SimulatedMember> members = settled(8);
+		SimulatedMember looping = members.get(7);
+		looping.crash();
+		for (int run = 0; run < 10; run++) {
+			this.cluster.advance(Duration.ofMillis(downMillis));
+			looping.start().join(members.get(0));
+			this.cluster.advance(Duration.ofSeconds(1));
+			crashAndExpectTheVerdict(looping);
+		}
+	}
+
 	@Test
-	void aMemberThatHasReturnedIsWatchedAgain() {
+	void aRunThatReplacesAnotherUnnoticedIsWatched() {
 		List<SimulatedMember> members = settled(4);
-		crashAndExpectTheVerdict(members.get(3));
-		SimulatedMember returned = this.cluster.startMemberlist("m3", members.get(3).address(), (config) -> config,
-				Delegates.none());
-		returned.join(members.get(0));
-		this.cluster.advance(Duration.ofSeconds(32));
-		crashAndExpectTheVerdict(returned);
-	}
-
-	@Test
-	void aMemberThatHasLeftStillWaitsForASecondAccuser() {
-		List<SimulatedMember> members = settled(3);
-		SimulatedMember left = members.get(0);
-		this.cluster.await(left.memberlist().leave(Duration.ofSeconds(1)));
-		members.get(1).pause(Duration.ofSeconds(2));
-		members.get(2).crash();
+		members.get(3).crash();
+		members.get(3).start().join(members.get(0));
 		this.cluster.advance(Duration.ofSeconds(1));
-		assertThat(left.statusOf("m2")).isEqualTo(MemberStatus.SUSPECT);
-	}
-
-	/** A NAT that has dropped a connection does not pass on its end either. */
-	@Test
-	void aWatcherWithoutAConnectionLooksWhenAnotherMemberAccuses() {
-		List<SimulatedMember> members = settled(2);
-		SimulatedMember late = this.cluster.start("late");
-		late.join(members.get(0));
-		this.cluster.advance(Duration.ofMillis(20));
-		members.get(1).crash();
-		this.cluster.await("two looks, one after the other",
-				() -> Memberlists.everyoneSees(this.cluster, "m1", MemberStatus.FAILED), Duration.ofMillis(250));
+		crashAndExpectTheVerdict(members.get(3));
 	}
 
 	@Test
-	void aMemberThatClosesTheConnectionButAnswersIsLeftAloneForAWhile() {
+	void aWatcherThatWasPausedDuringARestartDoesNotAccuseTheNewRun() {
+		List<SimulatedMember> members = settled(4);
+		members.get(1).pause(Duration.ofSeconds(2));
+		members.get(3).crash();
+		members.get(3).start().join(members.get(0));
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(members.subList(0, 3))
+			.allSatisfy((member) -> assertThat(member.memberEvents("m3")).doesNotContain(MemberChange.FAILED));
+	}
+
+	@Test
+	void aLiveMemberThatCannotBeWatchedIsReportedAndRetriedWithBackoff() {
 		SimulatedMember a = this.cluster.start("a");
 		ScriptedPeer b = new ScriptedPeer(this.cluster, "b");
 		b.tell(a, new Message.Alive(1, "b", b.address.getAddress().getAddress(), b.address.getPort(), null,
 				ScriptedPeer.VSN, Message.Alive.EXIT_WATCH, 1));
 		ScriptedPeer plain = ScriptedPeer.joined(this.cluster, "plain", a);
 		this.cluster.advance(Duration.ofSeconds(70));
-		assertThat(b.heard(Message.Extension.class)).hasSize(3)
-			.allMatch((request) -> request.kind() == Message.Extension.Kind.WATCH);
+		assertThat(b.heard(Message.Extension.class)).hasSizeBetween(20, 32);
 		assertThat(plain.heard(Message.Extension.class)).isEmpty();
 		assertThat(a.memberEvents("b")).containsExactly(MemberChange.JOINED);
+		assertThat(a.memberlist().metrics().drops(GossipDrop.WATCH_FAILED)).isPositive();
+		assertThat(this.cluster.await(a.memberlist().diagnose()).findings())
+			.anyMatch((finding) -> finding.problem().contains("cannot be watched"));
+	}
+
+	@Test
+	void aMemberThatMissedTheVerdictLearnsOfTheExitByPushPull() {
+		List<SimulatedMember> members = settled(4);
+		SimulatedMember isolated = members.get(0);
+		this.cluster.simulation().network().partition(List.of(isolated.address()));
+		members.get(3).crash();
+		this.cluster.advance(Duration.ofMinutes(1));
+		assertThat(isolated.memberlist().member("m3")).get()
+			.returns(MemberStatus.FAILED, Member::status)
+			.returns(false, Member::failureConfirmed);
+		this.cluster.simulation().network().heal();
+		this.cluster.await(isolated.join(members.get(1)));
+		assertThat(isolated.memberlist().member("m3")).get().returns(true, Member::failureConfirmed);
+		assertThat(isolated.memberEvents("m3")).containsOnlyOnce(MemberChange.FAILED);
+	}
+
+	@Test
+	void theExitOfAnotherRunConfirmsNothing() {
+		SimulatedMember a = this.cluster.start("a");
+		ScriptedPeer b = new ScriptedPeer(this.cluster, "b");
+		b.tell(a, new Message.Alive(1, "b", b.address.getAddress().getAddress(), b.address.getPort(), null,
+				ScriptedPeer.VSN, 0, 8));
+		b.tell(a, new Message.Dead(1, "b", "c", 7));
+		assertThat(a.memberlist().member("b")).get().returns(false, Member::failureConfirmed);
+		b.tell(a, new Message.Dead(1, "b", "c", 8));
+		assertThat(a.memberlist().member("b")).get().returns(true, Member::failureConfirmed);
+		b.tell(a, b.alive(2));
+		b.tell(a, b.suspect("b", 2), new Message.Dead(2, "b", "c"));
+		assertThat(a.memberlist().member("b")).get()
+			.returns(MemberStatus.FAILED, Member::status)
+			.returns(false, Member::failureConfirmed);
 	}
 
 	private List<SimulatedMember> settled(int size) {
@@ -100,10 +137,13 @@ class SocketFailureDetectorTests {
 		member.crash();
 		this.cluster.advance(Duration.ofMillis(90));
 		assertThat(Memberlists.everyoneSees(this.cluster, member.name(), MemberStatus.ALIVE))
-			.as("before the second look")
+			.as("while a restarted process may still answer")
 			.isTrue();
 		this.cluster.advance(Duration.ofMillis(30));
-		assertThat(Memberlists.everyoneSees(this.cluster, member.name(), MemberStatus.FAILED)).as("after it").isTrue();
+		assertThat(this.cluster.running())
+			.allSatisfy((other) -> assertThat(other.memberlist().member(member.name())).get()
+				.returns(MemberStatus.FAILED, Member::status)
+				.returns(true, Member::failureConfirmed));
 	}
 
 }

@@ -29,9 +29,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * this limit. Raise it on overloaded hosts to avoid false suspicions; such a member then
  * detects failures more slowly. 1 disables the slowdown.
  * @param exitWatch Whether to use socket-based failure detection, which immediately
- * detects a process exit because the peer's host closes and refuses connections. Set it
- * to false if a firewall between members sometimes rejects connections instead of
- * dropping packets.
+ * detects a process exit from the way the peer's host ends two idle connections. Set it
+ * to false to save these connections; failures then take seconds to detect and are never
+ * confirmed.
  * @since 0.1.0
  */
 public record ProbeProperties(@Nullable Duration interval, @Nullable Duration timeout, @Nullable Integer indirectChecks,

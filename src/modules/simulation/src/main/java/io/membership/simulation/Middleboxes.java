@@ -27,7 +27,10 @@ public final class Middleboxes {
 	/** How often the connections of each address were forgotten. */
 	private final Map<InetSocketAddress, Integer> generations = new HashMap<>();
 
-	Middleboxes() {
+	private final Simulation simulation;
+
+	Middleboxes(Simulation simulation) {
+		this.simulation = simulation;
 	}
 
 	/**
@@ -58,6 +61,31 @@ public final class Middleboxes {
 	 */
 	public void forgetConnections(InetSocketAddress node) {
 		this.generations.merge(node, 1, Integer::sum);
+	}
+
+	/**
+	 * Resets the open connections of a node, as some firewalls do when they reload their
+	 * rules.
+	 * @param node the address of the node
+	 */
+	public void resetConnections(InetSocketAddress node) {
+		cut(node, true);
+	}
+
+	/**
+	 * Closes the open connections of a node in order, as a sidecar proxy does when it
+	 * exits.
+	 * @param node the address of the node
+	 */
+	public void closeConnections(InetSocketAddress node) {
+		cut(node, false);
+	}
+
+	private void cut(InetSocketAddress node, boolean reset) {
+		SimulatedTransport transport = this.simulation.boundAt(node);
+		if (transport != null) {
+			transport.cutStreams(reset);
+		}
 	}
 
 	/** Ends all rejections and translations. Forgotten connections stay so. */

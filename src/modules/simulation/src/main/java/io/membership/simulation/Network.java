@@ -33,7 +33,7 @@ public final class Network {
 
 	private final LinkTable links = new LinkTable();
 
-	private final Middleboxes middleboxes = new Middleboxes();
+	private final Middleboxes middleboxes;
 
 	private final Set<InetSocketAddress> silent = new HashSet<>();
 
@@ -46,6 +46,7 @@ public final class Network {
 	Network(Simulation simulation) {
 		this.simulation = simulation;
 		this.timeline = simulation.timeline();
+		this.middleboxes = new Middleboxes(simulation);
 	}
 
 	/**

@@ -210,6 +210,10 @@ final class SimulatedTransport implements Transport {
 		this.openStreams.remove(end);
 	}
 
+	void cutStreams(boolean reset) {
+		List.copyOf(this.openStreams).forEach((end) -> end.cut(reset));
+	}
+
 	/** Whether nothing of any stream is left. */
 	boolean hasNoStreams() {
 		return this.openStreams.isEmpty() && this.streamsInbound == 0 && this.inboundStreams.isEmpty()

@@ -1,6 +1,7 @@
 package io.membership.simulation;
 
 import java.io.EOFException;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
@@ -35,6 +36,9 @@ final class StreamClient implements StreamEnd, SimulatedStream.SynAnswer {
 	private boolean writing;
 
 	private boolean written;
+
+	/** Whether the stream stays open after its reply. */
+	private boolean held;
 
 	StreamClient(SimulatedTransport transport, SimulatedStream stream, byte[] request, boolean wantsReply,
 			ExchangeCallback callback) {
@@ -138,6 +142,7 @@ final class StreamClient implements StreamEnd, SimulatedStream.SynAnswer {
 			byte[] frame = this.reply.add(chunk);
 			if (frame != null) {
 				this.transport.node().traffic.frameReceived(frame.length);
+				this.held = this.callback.keepOpen(this::letGo);
 				complete(frame);
 			}
 		}
@@ -152,12 +157,40 @@ final class StreamClient implements StreamEnd, SimulatedStream.SynAnswer {
 
 	/** The server's end of the data arrives. */
 	void endArrives() {
-		receive(() -> fail(new EOFException(this.stream.remote + " closed the stream before a whole reply")));
+		receive(() -> ended(new EOFException(this.stream.remote + " closed the stream before a whole reply")));
 	}
 
 	/** The server's host says that the connection is gone. */
 	void resetArrives() {
-		receive(() -> fail(new SocketException("connection reset by " + this.stream.remote)));
+		receive(() -> ended(new SocketException("connection reset by " + this.stream.remote)));
+	}
+
+	private void ended(IOException cause) {
+		if (this.held) {
+			letGo();
+			this.callback.closed(cause instanceof SocketException);
+		}
+		else {
+			fail(cause);
+		}
+	}
+
+	private void letGo() {
+		if (this.held) {
+			this.held = false;
+			finish();
+			endData();
+		}
+	}
+
+	@Override
+	public void cut(boolean reset) {
+		if (reset) {
+			resetArrives();
+		}
+		else {
+			endArrives();
+		}
 	}
 
 	private void receive(Runnable work) {
@@ -188,7 +221,7 @@ final class StreamClient implements StreamEnd, SimulatedStream.SynAnswer {
 
 	private void finish() {
 		this.done = true;
-		if (!this.writing || this.written) {
+		if (!this.held && (!this.writing || this.written)) {
 			this.transport.closed(this);
 		}
 		if (this.reply != null) {
@@ -198,12 +231,14 @@ final class StreamClient implements StreamEnd, SimulatedStream.SynAnswer {
 
 	@Override
 	public void transportCloses() {
+		letGo();
 		this.transport.guard(() -> fail(new ClosedChannelException()));
 	}
 
 	@Override
 	public void hostCrashes() {
-		boolean open = !this.done;
+		boolean open = !this.done || this.held;
+		this.held = false;
 		this.done = true;
 		if (!this.stream.simulation.network().refuses(this.transport.boundAddress())) {
 			this.stream.vanish(true);
@@ -230,7 +265,7 @@ final class StreamClient implements StreamEnd, SimulatedStream.SynAnswer {
 		@Override
 		public void endArrives() {
 			givenUp();
-			if (StreamClient.this.done) {
+			if (StreamClient.this.done && !StreamClient.this.held) {
 				this.peer.endArrives();
 			}
 		}
@@ -238,7 +273,7 @@ final class StreamClient implements StreamEnd, SimulatedStream.SynAnswer {
 		@Override
 		public void givenUp() {
 			StreamClient.this.written = true;
-			if (StreamClient.this.done) {
+			if (StreamClient.this.done && !StreamClient.this.held) {
 				StreamClient.this.transport.closed(StreamClient.this);
 			}
 		}

@@ -9,4 +9,7 @@ interface StreamEnd {
 	/** The process is gone; nothing may be called on its loop any more. */
 	void hostCrashes();
 
+	/** A middlebox ends the stream, by a reset or in order. */
+	void cut(boolean reset);
+
 }

@@ -34,6 +34,8 @@ final class StreamServer implements StreamEnd, FrameReply {
 
 	private boolean held;
 
+	private boolean resetOnExit;
+
 	private boolean closed;
 
 	StreamServer(SimulatedTransport transport, SimulatedStream stream, StreamClient client) {
@@ -171,8 +173,15 @@ final class StreamServer implements StreamEnd, FrameReply {
 	}
 
 	@Override
-	public void hold() {
+	public void hold(byte[] frame, boolean resetOnExit) {
+		if (this.closed) {
+			return;
+		}
 		this.held = true;
+		this.resetOnExit = resetOnExit;
+		releaseLimits();
+		this.transport.node().traffic.frameSent(frame.length);
+		this.stream.carry(false, () -> this.client.dataArrives(frame));
 	}
 
 	private void answer() {
@@ -193,19 +202,28 @@ final class StreamServer implements StreamEnd, FrameReply {
 	}
 
 	private void closeStream() {
+		closeStream(false);
+	}
+
+	private void closeStream(boolean reset) {
 		if (!this.closed) {
 			release();
 			this.transport.closed(this);
-			this.stream.carry(false, this.client::endArrives);
+			this.stream.carry(false, reset ? this.client::resetArrives : this.client::endArrives);
 		}
 	}
 
 	private void release() {
 		this.closed = true;
+		releaseLimits();
+	}
+
+	private void releaseLimits() {
 		if (this.request != null) {
 			this.request.release();
 		}
 		if (this.accepted) {
+			this.accepted = false;
 			this.transport.releaseInbound(from());
 		}
 	}
@@ -220,7 +238,12 @@ final class StreamServer implements StreamEnd, FrameReply {
 
 	@Override
 	public void transportCloses() {
-		closeStream();
+		closeStream(this.resetOnExit);
+	}
+
+	@Override
+	public void cut(boolean reset) {
+		this.client.cut(reset);
 	}
 
 	@Override
@@ -231,7 +254,10 @@ final class StreamServer implements StreamEnd, FrameReply {
 			this.stream.vanish(false);
 		}
 		else if (open) {
-			this.stream.carry(false, this.client::resetArrives);
+			// a kernel closes an idle socket in order, unless it has a linger time of
+			// zero
+			this.stream.carry(false,
+					(this.held && !this.resetOnExit) ? this.client::endArrives : this.client::resetArrives);
 		}
 	}
 

@@ -89,6 +89,16 @@ final class CountingTransports implements TransportFactory {
 				}
 
 				@Override
+				public boolean keepOpen(Runnable close) {
+					return callback.keepOpen(close);
+				}
+
+				@Override
+				public void closed(boolean reset) {
+					callback.closed(reset);
+				}
+
+				@Override
 				public void completed(byte[] reply) {
 					count(reply);
 					callback.completed(reply);

@@ -109,7 +109,7 @@ final class ConsoleStub implements AutoCloseable {
 				: "10.20." + number / 250 + "." + (number % 250 + 1) + ":7946";
 		double angle = number * 2.4;
 		double distance = 0.0004 + (number % 9) * 0.0011;
-		return new MemberDescriptor(name, address, status, suspect && !failed,
+		return new MemberDescriptor(name, address, status, suspect && !failed, failed ? false : null,
 				Instant.now().minusSeconds(47L * number * number), (long) number, 2, null, null,
 				new TreeMap<>(Map.of("role", (number % 3 == 0) ? "stock" : "shop", "zone",
 						"eu-central-1" + "abc".charAt(number % 3), "version", "2026.11." + number % 4)),
