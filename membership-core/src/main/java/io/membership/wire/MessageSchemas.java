@@ -20,6 +20,9 @@ import io.membership.wire.msgpack.StructReader;
  */
 final class MessageSchemas {
 
+	/** Shared, because an empty entry takes only one byte on the wire. */
+	private static final NodeState EMPTY_NODE = new NodeState("", null, 0, null, 0, 0, null);
+
 	private MessageSchemas() {
 	}
 
@@ -128,6 +131,9 @@ final class MessageSchemas {
 
 	static NodeState readNodeState(MsgpackReader in) throws WireException {
 		StructReader fields = in.struct();
+		if (fields == StructReader.EMPTY) {
+			return EMPTY_NODE;
+		}
 		return new NodeState(fields.text("Name"), fields.bytes("Addr"), fields.u16("Port"), fields.bytes("Meta"),
 				fields.u32("Incarnation"), fields.i32("State"), fields.bytes("Vsn"), fields.u16("Ext"),
 				fields.u64("Run"), fields.u64("Exited") != 0);

@@ -78,6 +78,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	void aSuspectedMemberIsShownAsSuchUntilItHasFailed() {
 		form(3);
 		assertThat(node(0).cluster().members()).noneMatch(ClusterMember::suspect);
+		this.simulation.network().silent(node(2).address(), true);
 		this.simulation.node(node(2).address()).crash();
 		expect(() -> node(0).view("n2").orElseThrow().suspect(), 30);
 		assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.SUSPECT);

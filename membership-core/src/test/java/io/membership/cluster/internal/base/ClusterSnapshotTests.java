@@ -125,6 +125,8 @@ class ClusterSnapshotTests {
 		this.world.await(three.get(2).cluster().leave());
 		this.world.await(three.get(2).cluster().shutdown());
 		assertThat(Files.readString(this.path)).endsWith("leave\n");
+		// answers to its last packets would reveal the cluster to the new run
+		this.world.advance(Duration.ofSeconds(1));
 		SimulatedMember again = three.get(2).start();
 		this.world.advance(Duration.ofSeconds(60));
 		assertThat(again.alive()).hasSize(1);
