@@ -8,6 +8,7 @@ import java.util.function.BiConsumer;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
+import io.membership.channel.Topics;
 import io.membership.gossip.Memberlist;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
@@ -79,6 +80,28 @@ public interface Membership extends AutoCloseable {
 	 * of that name
 	 */
 	StateChannel channel(StateChannelConfig settings, ReplicatedState state);
+
+	/**
+	 * Waits until all present members that run this library have acknowledged the
+	 * broadcasts sent so far: user events, queries, direct broadcasts, channel changes
+	 * and membership updates. A member acknowledges a message when it has queued it for
+	 * its listeners. An unresponsive member delays the result until it is declared
+	 * failed. Gossip is not acknowledged.
+	 * @return completes then; fails with an {@link IllegalStateException} if this member
+	 * stops first
+	 */
+	CompletableFuture<Void> flush();
+
+	/**
+	 * Returns the topics of the current run, for modules built on this member. They are
+	 * confined to the event loop.
+	 * @return the topics
+	 * @throws IllegalStateException if this member was not started
+	 */
+	@Internal
+	default Topics topics() {
+		return memberlist().topics();
+	}
 
 	/**
 	 * Forgets a failed or left member immediately and stops trying to reach it. Affects

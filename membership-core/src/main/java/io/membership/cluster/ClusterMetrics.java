@@ -33,7 +33,7 @@ public interface ClusterMetrics {
 		COORDINATES_REJECTED,
 		/** Messages with a Lamport time that is implausibly far ahead. */
 		CLOCK_JUMPS_REFUSED,
-		/** User events that were dropped because they were too old on arrival. */
+		/** User events that gossip did not deliver before they were too old. */
 		EVENTS_TOO_OLD,
 		/**
 		 * Local user events that were rejected because the send queue was full, or were
@@ -41,9 +41,10 @@ public interface ClusterMetrics {
 		 */
 		EVENTS_NOT_SENT,
 		/**
-		 * Failed state exchanges that should have delivered a burst of user events.
+		 * Queries that were not run, because their deadline had passed or too many were
+		 * waiting.
 		 */
-		EVENT_HANDOVERS_FAILED,
+		QUERIES_SKIPPED,
 		/** Serf messages that could not be decoded. */
 		UNDECODABLE,
 		/**

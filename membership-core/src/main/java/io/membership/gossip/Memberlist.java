@@ -212,10 +212,6 @@ public interface Memberlist extends Membership {
 	 * message, to a few peers; to reach a larger cluster, each receiver must relay it by
 	 * calling this method. {@link #broadcastDirect} reaches all members sooner and with
 	 * fewer packets.
-	 * <p>
-	 * If all members received the same bytes by direct broadcast within about the last
-	 * five seconds, the first call with those bytes is treated as a relay: the broadcast
-	 * replaces queued ones and finishes, but is not transmitted.
 	 * @param broadcast the message; its methods are invoked on the calling thread
 	 * @throws IllegalArgumentException if it is longer than {@link #maxBroadcastBytes()}
 	 * @throws IllegalStateException if this member is not running
@@ -230,42 +226,38 @@ public interface Memberlist extends Membership {
 	int maxBroadcastBytes();
 
 	/**
-	 * Sends a new message to all live members. Never blocks.
+	 * Sends a new message to all present members. Never blocks.
 	 * <p>
 	 * Each member that supports {@linkplain GossipConfig#direct() direct broadcast}
-	 * receives the message directly and requests a retransmission if the packet is lost.
-	 * It receives this member's messages once and in order, unless it is unreachable for
-	 * several seconds, is low on memory, has known this member for less than two seconds,
-	 * has seen it leave, or receives more than 4,096 later messages before a lost one.
-	 * Other members, such as Go's memberlist, receive the message by gossip. Gossip can
-	 * deliver duplicates, even to members that already received the message directly.
+	 * receives this member's messages once and in order, through
+	 * {@link MemberlistListener#directMessage}, or is notified of their loss through
+	 * {@link MemberlistListener#messagesLost}. If this member crashes, the receivers
+	 * relay its last messages to each other. The application must not relay them.
 	 * <p>
-	 * This method falls back to {@link #broadcast}, and so reaches only a few members, if
-	 * direct broadcast is disabled or too many messages are pending (4 MiB, or less on a
-	 * small heap). The latter is logged as a warning. A fast sender should wait for
-	 * {@link Broadcast#finished()} after each batch.
+	 * Other members, such as Go's memberlist, receive a message by gossip if it is no
+	 * longer than {@link #maxBroadcastBytes()}. Gossip can lose, duplicate and reorder
+	 * messages. If direct broadcast is disabled, this method is equivalent to
+	 * {@link #broadcast}.
 	 * <p>
-	 * Call this method only where a message originates. Receivers do not need to relay
-	 * it; one that does so for the sake of Go members must use {@link #broadcast}, or
-	 * every receiver would send to all others.
-	 * <p>
-	 * The broadcast replaces the queued gossip that it invalidates. Once the event loop
-	 * has queued its own gossip, a later broadcast can cancel that gossip, but not the
-	 * direct delivery. {@link Broadcast#finished()} is called off the event loop when the
-	 * message has been sent and its gossip, if any, has completed.
+	 * The broadcast replaces the queued gossip that it invalidates. A later broadcast can
+	 * cancel its gossip, but not the direct delivery.
 	 * @param broadcast the message; its methods are invoked on the calling thread
+	 * @return completes, like {@link Broadcast#finished()}, when the message has been
+	 * sent and its gossip, if any, has ended. That takes longer while receivers are slow,
+	 * so a fast sender should wait for it after each batch. Fails with an
+	 * {@link IllegalStateException} if too many messages are waiting: 32 MiB, or a
+	 * quarter of the memory budget
 	 * @throws IllegalArgumentException if it is longer than {@link #maxDirectBytes()}
 	 * @throws IllegalStateException if this member is not running
+	 * @see #flush()
 	 */
-	void broadcastDirect(Broadcast broadcast);
+	CompletableFuture<Void> broadcastDirect(Broadcast broadcast);
 
 	/**
-	 * Returns the size of the largest message that fits into a {@link #broadcastDirect}
-	 * with the current settings. It is less than {@link #maxBroadcastBytes()}, because
-	 * the packet also carries a sequence number and the name of this member.
+	 * Returns the size of the largest message that {@link #broadcastDirect} accepts: 1
+	 * MiB, unless direct broadcast is disabled.
 	 * @return the number of bytes
 	 * @throws IllegalStateException if this member was not started
-	 * @since 0.1.0
 	 */
 	int maxDirectBytes();
 

@@ -91,10 +91,23 @@ public interface MemberlistMetrics {
 		REJOIN_ATTEMPTS,
 		/** Claims of a known member's name by another address. */
 		NAME_CONFLICTS,
+		/** Direct broadcasts that this member has missed for good. */
+		DIRECT_BROADCASTS_LOST,
+
+		/** Packets of direct broadcast that this member sent again. */
+		DIRECT_RETRANSMITS,
+
+		/** Direct broadcasts that were refused because the send queue was full. */
+		DIRECT_REFUSED,
+
+		/** Direct broadcasts that a member had not acknowledged when this one stopped. */
+		DIRECT_ABANDONED,
+
 		/**
-		 * Direct broadcasts that were not received despite retransmission requests.
+		 * Time in nanoseconds during which direct broadcasts waited for receivers, summed
+		 * over all topics.
 		 */
-		DIRECT_BROADCASTS_LOST
+		DIRECT_BACK_PRESSURE_NANOS
 
 	}
 
@@ -179,6 +192,13 @@ public interface MemberlistMetrics {
 	 * @return the score
 	 */
 	int healthScore();
+
+	/**
+	 * Returns how many present members are reached only by gossip, because they or this
+	 * member lack direct broadcast.
+	 * @return the number of members
+	 */
+	int gossipOnlyMembers();
 
 	/**
 	 * Returns the number of queued membership and user broadcasts.

@@ -175,12 +175,6 @@ public final class TransmitLimitedQueue {
 		change(BroadcastTiers::clear);
 	}
 
-	/** Removes the broadcast of a name if it has this message. Returns whether it did. */
-	@Internal
-	public boolean withdraw(String name, byte[] encoded) {
-		return this.size > 0 && change((queued) -> queued.withdraw(name, encoded));
-	}
-
 	/**
 	 * Takes the broadcasts for one packet. Each call counts as one transmission of the
 	 * returned broadcasts.

@@ -35,16 +35,25 @@ public final class MemoryBudget {
 		 */
 		ANSWERS(4),
 		/** Broadcasts that wait to be gossiped. */
-		BROADCASTS(8),
+		BROADCASTS(5),
+		/** Direct broadcasts of this member that may have to be retransmitted. */
+		DIRECT_SEND(3),
+
+		/** Received direct broadcasts that wait for an earlier one or for a listener. */
+		DIRECT_REORDER(2),
+
+		/** Large direct broadcasts whose fragments are arriving. */
+		DIRECT_REASSEMBLY(3),
+
 		/**
-		 * Direct broadcasts held for retransmission or reordering.
+		 * Delivered direct broadcasts that this member relays if their sender crashes.
 		 */
-		DIRECT(5),
+		DIRECT_RELAY(2),
 		/**
 		 * State of this library's own channels: messages retained for members that missed
 		 * them, sequence numbers received out of order, and remediation state.
 		 */
-		CHANNELS(5),
+		CHANNELS(3),
 		/**
 		 * Messages on streams, once while they arrive and once while they are handled.
 		 */

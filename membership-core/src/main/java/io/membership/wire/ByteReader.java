@@ -83,7 +83,16 @@ public final class ByteReader {
 	 * @throws WireException if they are missing, or more
 	 */
 	public byte[] bytes(int max) throws WireException {
-		int length = count(max);
+		return raw(count(max));
+	}
+
+	/**
+	 * Reads bytes that are not preceded by their number.
+	 * @param length the number of bytes
+	 * @return the bytes
+	 * @throws WireException if they are missing
+	 */
+	public byte[] raw(int length) throws WireException {
 		if (length > this.buf.length - this.position) {
 			throw malformed("truncated");
 		}

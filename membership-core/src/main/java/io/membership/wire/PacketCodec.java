@@ -68,6 +68,15 @@ public final class PacketCodec {
 	}
 
 	/**
+	 * Encodes one message into a packet with a CRC, without compression.
+	 * @param message the encoded message: type byte and body
+	 * @return the packet
+	 */
+	public byte[] encodeUncompressed(byte[] message) {
+		return this.encoder.wrap(message, true);
+	}
+
+	/**
 	 * Decodes a packet. Never throws because of its content: reports unusable parts as
 	 * dropped, and still delivers the messages around them.
 	 * @param packet the whole datagram

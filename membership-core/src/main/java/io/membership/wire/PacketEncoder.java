@@ -47,6 +47,11 @@ final class PacketEncoder {
 			byte[] compressed = this.compression.compressIfShorter(message);
 			body = (compressed != null) ? compressed : message;
 		}
+		return wrap(body, crc);
+	}
+
+	/** Adds the CRC, the encryption and the label. */
+	byte[] wrap(byte[] body, boolean crc) {
 		byte[] header = this.label.header();
 		if (!this.settings.encryptsOutgoing()) {
 			return (crc || header.length != 0) ? checked(header, body, crc) : body;

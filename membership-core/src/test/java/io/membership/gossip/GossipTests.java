@@ -214,9 +214,9 @@ class GossipTests {
 				new GossipCounters(0, new MailboxMetrics()), Runnable::run,
 				new MemoryBudget(1L << 30).share(MemoryBudget.Use.BROADCASTS));
 		for (int i = 0; i < 5000; i++) {
-			queues.membership("n" + i,
-					MessageCodec.encode(new Message.Alive(1, "n" + i, new byte[4], 7946, new byte[100], new byte[6])),
-					null);
+			queues.membership()
+				.queue(MessageCodec.encode(
+						new Message.Alive(1, "n" + i, new byte[4], 7946, new byte[100], new byte[6])), "n" + i, null);
 			queues.user().queue(user(150), null, null);
 		}
 		long users = 0;
@@ -238,9 +238,9 @@ class GossipTests {
 				new MemoryBudget(1L << 30).share(MemoryBudget.Use.BROADCASTS));
 		queues.user().queue(user(1300), null, null);
 		for (int i = 0; i < 5000; i++) {
-			queues.membership("n" + i,
-					MessageCodec.encode(new Message.Alive(1, "n" + i, new byte[4], 7946, new byte[100], new byte[6])),
-					null);
+			queues.membership()
+				.queue(MessageCodec.encode(
+						new Message.Alive(1, "n" + i, new byte[4], 7946, new byte[100], new byte[6])), "n" + i, null);
 		}
 		boolean sent = false;
 		for (int packet = 0; packet < 20; packet++) {

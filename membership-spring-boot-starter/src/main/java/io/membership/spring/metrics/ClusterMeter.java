@@ -192,10 +192,9 @@ public enum ClusterMeter implements MeterDefinition {
 					+ "have reached this member, and own user events that were not sent because too many waited.",
 			MeterTag.of("reason", "clock_jump", "undecodable", "reply_refused", "too_old", "not_sent")),
 
-	/** Failed handovers of user events. */
-	FAILED_HANDOVERS("membership.user.events.failed.handovers", Meter.Type.COUNTER, "handovers",
-			"State exchanges that failed and should have brought a burst of user events to a member, which may miss "
-					+ "some of them."),
+	/** Queries that were not run. */
+	QUERIES_SKIPPED("membership.queries.skipped", Meter.Type.COUNTER, "queries",
+			"Queries that were not run, because their deadline had passed or too many were waiting."),
 
 	/** Entries of Serf's queues. */
 	SERF_QUEUE_DEPTH("membership.serf.queue.depth", Meter.Type.GAUGE, null,

@@ -50,7 +50,7 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 		counter(registry, ClusterMeter.SERF_DROPS, Tags.of("reason", "reply_refused"), Counter.REPLIES_REFUSED);
 		counter(registry, ClusterMeter.SERF_DROPS, Tags.of("reason", "too_old"), Counter.EVENTS_TOO_OLD);
 		counter(registry, ClusterMeter.SERF_DROPS, Tags.of("reason", "not_sent"), Counter.EVENTS_NOT_SENT);
-		counter(registry, ClusterMeter.FAILED_HANDOVERS, Tags.empty(), Counter.EVENT_HANDOVERS_FAILED);
+		counter(registry, ClusterMeter.QUERIES_SKIPPED, Tags.empty(), Counter.QUERIES_SKIPPED);
 		counter(registry, ClusterMeter.COORDINATES_REJECTED, Tags.empty(), Counter.COORDINATES_REJECTED);
 		counter(registry, ClusterMeter.SNAPSHOT_ERRORS, Tags.empty(), Counter.SNAPSHOT_ERRORS);
 		function(registry, ClusterMeter.COORDINATE_RESETS, Tags.empty(),

@@ -6,6 +6,7 @@ import java.util.function.IntSupplier;
 
 import io.membership.cluster.ClusterMetrics;
 import io.membership.gossip.internal.send.BroadcastQueue;
+import io.membership.gossip.internal.table.Origin;
 import io.membership.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,8 +34,6 @@ public final class SerfBroadcastQueue {
 	private final ClusterCounters metrics;
 
 	private final ClusterMetrics.Gauge gauge;
-
-	private int waiting;
 
 	SerfBroadcastQueue(String name, BroadcastQueue lane, IntSupplier limit, IntSupplier maxBytes,
 			ClusterCounters metrics, ClusterMetrics.Gauge gauge) {
@@ -67,54 +66,31 @@ public final class SerfBroadcastQueue {
 	}
 
 	/**
-	 * Sends a message of this member to all others: directly if all support that,
-	 * otherwise by gossip.
+	 * Disseminates a message. One that is larger than a packet, which a member with
+	 * larger packets may have sent, is not relayed.
 	 * @param encoded the bytes
-	 * @param finished called when it has been sent or gossiped, or was dropped
+	 * @param finished called when it has been sent and its gossip has ended
+	 * @return {@code false} if a local message was refused because the queue is full
 	 */
-	public void announce(byte[] encoded, @Nullable Runnable finished) {
-		if (!broadcastDirect(encoded, finished)) {
-			queue(encoded, finished);
-		}
-	}
-
-	/**
-	 * Sends a message of this member directly to all others.
-	 * @param encoded the bytes
-	 * @param sent called when it has been sent
-	 * @return whether all members support direct broadcast
-	 */
-	public boolean broadcastDirect(byte[] encoded, @Nullable Runnable sent) {
-		return this.lane.broadcastDirect(encoded, sent);
-	}
-
-	/**
-	 * Queues a message. Drops one that is larger than a packet, which a member with
-	 * larger packets may have sent.
-	 * @param encoded the bytes
-	 * @param finished called when it has been gossiped or dropped
-	 */
-	public void queue(byte[] encoded, @Nullable Runnable finished) {
-		if (!fits(encoded)) {
+	public boolean spread(byte[] encoded, Origin origin, @Nullable Runnable finished) {
+		if (origin != Origin.LOCAL && !fits(encoded)) {
 			logger.atDebug()
 				.addKeyValue("queue", this.name)
 				.addKeyValue("bytes", encoded.length)
 				.log("A message is larger than a packet and is not passed on");
-			if (finished != null) {
-				finished.run();
-			}
-			return;
+			return true;
 		}
-		this.waiting++;
-		this.lane.queue(encoded, () -> {
-			this.waiting--;
+		boolean accepted = this.lane.spread(encoded, origin, () -> {
 			show();
 			if (finished != null) {
 				finished.run();
 			}
 		});
-		this.lane.prune(this.limit.getAsInt());
+		if (this.lane.size() > 0) {
+			this.lane.prune(this.limit.getAsInt());
+		}
 		show();
+		return accepted;
 	}
 
 	/**
@@ -123,7 +99,7 @@ public final class SerfBroadcastQueue {
 	 */
 	public void queueFew(List<byte[]> encoded) {
 		if (encoded.stream().mapToInt((message) -> message.length).sum() <= this.maxBytes.getAsInt()) {
-			encoded.forEach((message) -> queue(message, null));
+			encoded.forEach((message) -> spread(message, Origin.GOSSIP, null));
 		}
 	}
 
@@ -134,18 +110,18 @@ public final class SerfBroadcastQueue {
 	boolean check(int depthWarning, long now) {
 		// the limit shrinks with the cluster
 		this.lane.prune(this.limit.getAsInt());
-		if (this.waiting < depthWarning || !this.warnings.tryAcquire(now)) {
+		if (this.lane.size() < depthWarning || !this.warnings.tryAcquire(now)) {
 			return false;
 		}
 		logger.atWarn()
 			.addKeyValue("queue", this.name)
-			.addKeyValue("depth", this.waiting)
-			.log("The {} queue has {} broadcasts waiting to be gossiped", this.name, this.waiting);
+			.addKeyValue("depth", this.lane.size())
+			.log("The {} queue has {} broadcasts waiting to be gossiped", this.name, this.lane.size());
 		return true;
 	}
 
 	private void show() {
-		this.metrics.set(this.gauge, this.waiting);
+		this.metrics.set(this.gauge, this.lane.size());
 	}
 
 }

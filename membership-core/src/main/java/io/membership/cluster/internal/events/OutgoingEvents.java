@@ -5,12 +5,15 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.IntSupplier;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
 
+import io.membership.MemberStatus;
 import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.LamportBuffer;
-import io.membership.cluster.internal.base.SerfBroadcastQueue;
+import io.membership.cluster.internal.members.Members;
+import io.membership.gossip.internal.node.ProtocolLayer;
 import io.membership.runtime.LoopCalls;
 import io.membership.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
@@ -18,15 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends this member's user events no faster than the others can receive them. Confined to
- * the event loop.
+ * Sends this member's user events no faster than all members can receive them. Confined
+ * to the event loop.
  * <p>
- * A receiver rejects an event that is older than its buffer of Lamport times (512 in
- * Serf). An event therefore gets its time only when it is released, in publication order,
- * and the number of events in flight is limited. A released event is gossiped if it fits
- * into one packet together with those still being gossiped; any more would make the queue
- * grow. The rest wait for an {@link EventHandover}, or are gossiped as well if the
- * cluster is too large for that.
+ * An event gets its Lamport time when it is released, and only a few released events may
+ * wait for room in the send buffer or for the end of their gossip. That passes on the
+ * back pressure of direct broadcast, and keeps gossip within the Lamport buffer of Serf
+ * agents, which reject an event that is 512 times old.
  */
 public final class OutgoingEvents {
 
@@ -38,72 +39,41 @@ public final class OutgoingEvents {
 	 */
 	private static final int SHARE = 4;
 
-	/** How long a handover waits for more events. */
-	private static final Duration COLLECT = Duration.ofMillis(20);
-
-	/** Minimum time between handovers, unless too many events are in flight. */
-	private static final Duration PAUSE = Duration.ofMillis(500);
-
-	private static final Duration WARN_INTERVAL = Duration.ofMinutes(1);
-
-	/**
-	 * A queued event.
-	 * 
-	 * @param result completed on release; {@code null} if the event was already released
-	 * while this member was alone
-	 */
-	private record Draft(EventContent content, LoopCalls.@Nullable Result<@Nullable Void> result) {
-	}
+	/** How often to check whether the local listeners have caught up. */
+	private static final Duration POLL = Duration.ofMillis(2);
 
 	private final ClusterContext context;
 
+	private final ProtocolLayer.Context gossip;
+
 	private final UserEvents events;
 
-	private final SerfBroadcastQueue gossip;
+	private final Members members;
 
-	private final EventHandover handover;
-
-	private final IntSupplier packetRoom;
+	private final BooleanSupplier backlogged;
 
 	/** Maximum number of events in flight. */
 	private final int window;
 
-	private final RateLimit warnings = new RateLimit(WARN_INTERVAL);
+	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(1));
 
 	private final Deque<Draft> waiting = new ArrayDeque<>();
 
-	/** Recent events that no other member has received, in order. */
-	private final Deque<Draft> unheard = new ArrayDeque<>();
+	/** Recent events that were published before there was another member, in order. */
+	private final Deque<EventContent> unsent = new ArrayDeque<>();
 
-	private final List<Runnable> whenEmpty = new ArrayList<>();
+	private int inFlight;
 
-	/** Events about to be sent by direct broadcast. */
-	private int sending;
+	private boolean scheduled;
 
-	/** Events that gossip still transmits. */
-	private int gossiped;
-
-	private int gossipedBytes;
-
-	/** Released events that the next handover takes. */
-	private int collected;
-
-	/** Events in the current handover. */
-	private int handedOver;
-
-	private boolean timed;
-
-	private long lastHandover;
-
-	public OutgoingEvents(ClusterContext context, UserEvents events, SerfBroadcastQueue gossip, EventHandover handover,
-			IntSupplier packetRoom) {
+	public OutgoingEvents(ClusterContext context, ProtocolLayer.Context gossip, UserEvents events, Members members,
+			BooleanSupplier backlogged) {
 		this.context = context;
-		this.events = events;
 		this.gossip = gossip;
-		this.handover = handover;
-		this.packetRoom = packetRoom;
+		this.events = events;
+		this.members = members;
+		this.backlogged = backlogged;
 		this.window = Math.max(1, Math.min(LamportBuffer.DEFAULT_SIZE, context.config().events().buffer()) / SHARE);
-		this.lastHandover = context.now() - PAUSE.toNanos();
 	}
 
 	/**
@@ -112,36 +82,25 @@ public final class OutgoingEvents {
 	 * queue is full
 	 */
 	public void publish(EventContent content, LoopCalls.Result<@Nullable Void> result) {
-		int capacity = this.context.config().events().queueCapacity();
-		if (this.waiting.size() >= capacity) {
-			refuse(capacity, result);
+		if (this.waiting.size() >= this.context.config().events().queueCapacity()) {
+			refuse(result);
 			return;
 		}
-		this.waiting.add(new Draft(content, result));
+		this.waiting.add(new Draft(content, result, new ArrayList<>(0)));
 		advance();
 	}
 
 	/**
-	 * Runs an action once the queue is empty.
-	 * @param action runs immediately or later
-	 * @param limit timeout after which it runs regardless
+	 * Runs an action when all members have acknowledged the events and other broadcasts
+	 * so far.
 	 */
-	public void whenEmpty(Runnable action, Duration limit) {
-		if (isEmpty()) {
-			action.run();
-			return;
+	public void flush(Runnable acknowledged) {
+		if (this.waiting.isEmpty()) {
+			this.gossip.flush(acknowledged);
 		}
-		this.whenEmpty.add(action);
-		this.context.after(limit, () -> {
-			if (this.whenEmpty.remove(action)) {
-				action.run();
-			}
-		});
-		advance();
-	}
-
-	private boolean isEmpty() {
-		return this.waiting.isEmpty() && this.collected == 0 && this.handedOver == 0;
+		else {
+			this.waiting.getLast().flushes().add(acknowledged);
+		}
 	}
 
 	/**
@@ -150,14 +109,11 @@ public final class OutgoingEvents {
 	 * the old one.
 	 */
 	public void met() {
-		if (this.unheard.isEmpty()) {
-			return;
-		}
-		while (!this.unheard.isEmpty()) {
-			this.waiting.addFirst(this.unheard.removeLast());
+		while (!this.unsent.isEmpty()) {
+			this.waiting.addFirst(new Draft(this.unsent.removeLast(), null, new ArrayList<>(0)));
 		}
 		// after the others have become members
-		this.context.runtime().execute(this::advance);
+		advanceAfter(Duration.ZERO);
 	}
 
 	/** Abandons the queued events. Their futures fail on shutdown. */
@@ -170,116 +126,88 @@ public final class OutgoingEvents {
 		}
 	}
 
-	private void refuse(int capacity, LoopCalls.Result<@Nullable Void> result) {
+	private void refuse(LoopCalls.@Nullable Result<@Nullable Void> result) {
 		this.context.metrics().increment(ClusterMetrics.Counter.EVENTS_NOT_SENT);
-		String problem = "User event refused: " + capacity
+		String problem = "User event refused: " + this.waiting.size()
 				+ " events wait to be sent, the limit of membership.events.queue-capacity. "
 				+ "Wait for the futures of earlier events before you publish more, or raise the limit";
 		if (this.warnings.tryAcquire(this.context.now())) {
-			logger.atWarn().addKeyValue("waiting", capacity).log("{}", problem);
+			logger.atWarn().addKeyValue("waiting", this.waiting.size()).log("{}", problem);
 		}
-		result.fail(new IllegalStateException(problem));
+		if (result != null) {
+			result.fail(new IllegalStateException(problem));
+		}
 	}
 
 	private void advance() {
-		while (!this.waiting.isEmpty()
-				&& this.sending + this.gossiped + this.collected + this.handedOver < this.window) {
-			release(this.waiting.remove());
-		}
-		if (this.collected > 0 && this.handedOver == 0) {
-			planHandover();
-		}
-		if (isEmpty()) {
-			List<Runnable> actions = List.copyOf(this.whenEmpty);
-			this.whenEmpty.clear();
-			actions.forEach(Runnable::run);
-		}
-	}
-
-	private void release(Draft draft) {
-		LoopCalls.Result<@Nullable Void> result = draft.result();
-		if (result == null) {
-			if (this.handover.isAlone()) {
-				keep(draft);
+		while (!this.waiting.isEmpty() && this.inFlight < this.window) {
+			if (this.backlogged.getAsBoolean()) {
+				advanceAfter(POLL);
+				return;
 			}
-			else {
-				share(this.events.renew(draft.content()));
-			}
-			return;
-		}
-		try {
-			if (this.handover.isAlone()) {
-				this.events.deliverHere(draft.content());
-				keep(new Draft(draft.content(), null));
-			}
-			else {
-				share(this.events.release(draft.content()));
-			}
-			result.complete(null);
-		}
-		catch (IllegalArgumentException ex) {
-			result.fail(ex);
+			Draft draft = this.waiting.remove();
+			release(draft.content(), draft.result());
+			draft.flushes().forEach(this.gossip::flush);
 		}
 	}
 
-	private void keep(Draft draft) {
-		this.unheard.add(draft);
-		if (this.unheard.size() > LamportBuffer.DEFAULT_SIZE) {
-			this.unheard.remove();
-		}
-	}
-
-	private void share(byte[] encoded) {
-		this.sending++;
-		if (this.gossip.broadcastDirect(encoded, this::sent)) {
-			return;
-		}
-		this.sending--;
-		boolean inOrder = this.collected == 0 && this.handedOver == 0;
-		boolean fits = this.gossipedBytes + encoded.length <= this.packetRoom.getAsInt();
-		if (this.handover.isFeasible() && !(inOrder && fits)) {
-			this.collected++;
-			return;
-		}
-		this.gossiped++;
-		this.gossipedBytes += encoded.length;
-		this.gossip.queue(encoded, () -> {
-			this.gossiped--;
-			this.gossipedBytes -= encoded.length;
-			this.context.runtime().execute(this::advance);
-		});
-	}
-
-	private void sent() {
-		this.sending--;
-		this.context.runtime().execute(this::advance);
-	}
-
-	private void planHandover() {
-		if (!this.waiting.isEmpty() || !this.whenEmpty.isEmpty()) {
-			handOver();
-		}
-		else if (!this.timed) {
-			this.timed = true;
-			long sinceLast = this.context.now() - this.lastHandover;
-			long delay = Math.max(COLLECT.toNanos(), PAUSE.toNanos() - sinceLast);
-			this.context.after(Duration.ofNanos(delay), () -> {
-				this.timed = false;
-				if (this.collected > 0 && this.handedOver == 0) {
-					handOver();
-				}
+	private void advanceAfter(Duration delay) {
+		if (!this.scheduled && !this.waiting.isEmpty()) {
+			this.scheduled = true;
+			this.context.after(delay, () -> {
+				this.scheduled = false;
+				advance();
 			});
 		}
 	}
 
-	private void handOver() {
-		this.lastHandover = this.context.now();
-		this.handedOver = this.collected;
-		this.collected = 0;
-		this.handover.begin(() -> {
-			this.handedOver = 0;
-			advance();
-		});
+	private void release(EventContent content, LoopCalls.@Nullable Result<@Nullable Void> result) {
+		try {
+			// direct broadcast retains events for a failed member
+			if (!this.members.hasOthers() && this.members.in(MemberStatus.FAILED).isEmpty()) {
+				if (result != null) {
+					this.events.deliverHere(content);
+				}
+				keep(content);
+			}
+			else if (this.events.send(content, result != null, this::finished)) {
+				this.inFlight++;
+			}
+			else {
+				refuse(result);
+				return;
+			}
+			if (result != null) {
+				result.complete(null);
+			}
+		}
+		catch (IllegalArgumentException ex) {
+			Objects.requireNonNull(result).fail(ex);
+		}
+	}
+
+	private void keep(EventContent content) {
+		this.unsent.add(content);
+		if (this.unsent.size() > LamportBuffer.DEFAULT_SIZE) {
+			this.unsent.remove();
+		}
+	}
+
+	private void finished() {
+		this.inFlight--;
+		advanceAfter(Duration.ZERO);
+	}
+
+	/**
+	 * A queued event.
+	 *
+	 * @param content the event
+	 * @param result completed on release; {@code null} if the event was already delivered
+	 * while this member was alone
+	 * @param flushes the calls of {@link #flush} that followed it
+	 */
+	private record Draft(EventContent content, LoopCalls.@Nullable Result<@Nullable Void> result,
+			List<Runnable> flushes) {
 	}
 
 }

@@ -2,9 +2,12 @@ package io.membership.cluster.internal.events;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.TreeSet;
 
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
@@ -15,17 +18,26 @@ import io.membership.cluster.internal.base.Broadcasts;
 import io.membership.cluster.internal.base.Clocks;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.LamportBuffer;
+import io.membership.cluster.internal.members.Members;
+import io.membership.gossip.MemberlistMetrics;
+import io.membership.gossip.internal.table.Origin;
 import io.membership.runtime.MemoryBudget;
+import io.membership.runtime.RateLimit;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
 import io.membership.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Handles user events: relays them, and delivers each once as long as it is not older
- * than the buffer. Confined to the event loop.
+ * Stamps, deduplicates, relays and delivers user events. Gossip and push/pull deliver an
+ * event once if it is not older than the Lamport buffer; a direct broadcast is delivered
+ * whatever its time. Confined to the event loop.
  */
 public final class UserEvents {
+
+	private static final Logger logger = LoggerFactory.getLogger(UserEvents.class);
 
 	/** Identifies an event among those of the same time: name and payload. */
 	private record Key(String name, ByteBuffer payload) {
@@ -38,7 +50,19 @@ public final class UserEvents {
 
 	private final Broadcasts broadcasts;
 
-	private final EventOrder order;
+	private final Members members;
+
+	private final GossipCopies copies;
+
+	private final MemberlistMetrics gossip;
+
+	/** The times from {@link #checked} on for which an event has arrived. */
+	private final NavigableSet<Long> times = new TreeSet<>(Long::compareUnsigned);
+
+	/** The first time that has not been checked for a missing event. */
+	private long checked;
+
+	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(1));
 
 	private final LamportBuffer<Key, SerfMessage.Event> buffer;
 
@@ -48,42 +72,54 @@ public final class UserEvents {
 	/** Whether this member has exchanged its state in this run. */
 	private boolean settled;
 
-	public UserEvents(ClusterContext context, Clocks clocks, Broadcasts broadcasts, EventOrder order) {
+	public UserEvents(ClusterContext context, Clocks clocks, Broadcasts broadcasts, Members members,
+			GossipCopies copies, MemberlistMetrics gossip) {
 		this.context = context;
 		this.clocks = clocks;
 		this.broadcasts = broadcasts;
-		this.order = order;
+		this.members = members;
+		this.copies = copies;
+		this.gossip = gossip;
 		// a restarted member has already seen the earlier events
-		this.order.startAt(clocks.event().time());
+		this.checked = clocks.event().time();
 		this.buffer = new LamportBuffer<>(clocks.event(), context.config().events().buffer(),
 				(event) -> 2 * event.name().length() + WireBytes.orEmpty(event.payload()).length,
 				context.memory().share(MemoryBudget.Use.EVENTS));
 	}
 
 	/**
-	 * Gives an event of this member its time, and delivers it to this member.
-	 * @return its bytes for the others
+	 * Gives an event of this member its time, and sends it to the others.
+	 * @param here whether to deliver it to this member, too
+	 * @param finished called when it has been sent and gossiped
+	 * @return {@code false} if the queue is full
 	 * @throws IllegalArgumentException if it is too large
 	 */
-	byte[] release(EventContent content) {
+	boolean send(EventContent content, boolean here, Runnable finished) {
 		SerfMessage.UserEvent event = next(content);
-		byte[] encoded = encode(event);
+		if (!this.broadcasts.events().spread(here ? encode(event) : encoded(event), Origin.LOCAL, finished)) {
+			return false;
+		}
 		this.clocks.event().increment();
-		deliver(event);
+		remember(event);
+		if (here) {
+			this.copies.local(toEvent(event));
+		}
 		this.clocks.show(this.context.metrics());
-		return encoded;
+		return true;
 	}
 
 	/**
 	 * Delivers an event of this member to this member only. The others get it with
-	 * {@link #renew}, once there are any.
+	 * {@link #send}, once there are any.
 	 * @throws IllegalArgumentException if it is too large
 	 */
 	void deliverHere(EventContent content) {
 		SerfMessage.UserEvent event = next(content);
 		encode(event);
 		this.clocks.event().increment();
-		arrived(event, content.payload());
+		this.times.add(event.ltime());
+		countMissing();
+		this.copies.local(toEvent(event));
 		this.clocks.show(this.context.metrics());
 	}
 
@@ -114,20 +150,6 @@ public final class UserEvents {
 	}
 
 	/**
-	 * Gives an event of this member a new time, without delivering it to this member
-	 * again.
-	 * @return its bytes for the others
-	 */
-	byte[] renew(EventContent content) {
-		SerfMessage.UserEvent event = next(content);
-		this.clocks.event().increment();
-		if (remember(event, content.payload())) {
-			this.order.deliveredBefore(event.ltime());
-		}
-		return encoded(event);
-	}
-
-	/**
 	 * Rejects an event that is too large before it is encoded, so that the caller is
 	 * notified immediately.
 	 */
@@ -143,47 +165,86 @@ public final class UserEvents {
 	 * Handles a received event.
 	 * @param message its bytes, which are relayed unchanged if it is new
 	 */
-	public void receive(SerfMessage.UserEvent event, byte[] message) {
-		if (deliver(event)) {
-			this.broadcasts.events().queue(message, null);
+	public void receive(SerfMessage.UserEvent event, byte[] message, Origin origin) {
+		if (isOversized(event)) {
+			return;
+		}
+		boolean unseen = remember(event);
+		if (origin == Origin.DIRECT) {
+			this.copies.direct(toEvent(event));
+		}
+		else if (unseen) {
+			copy(event);
+		}
+		if (unseen) {
+			this.broadcasts.events().spread(message, origin, null);
 		}
 	}
 
 	/**
-	 * Delivers an event unless it is old or was delivered before.
-	 * @return whether it is new
+	 * No member can be configured to send that much, and the buffer would retain it for a
+	 * long time.
 	 */
-	private boolean deliver(SerfMessage.UserEvent event) {
-		byte[] payload = WireBytes.orEmpty(event.payload());
-		if (event.name().length() + payload.length > EventsConfig.SANE_SIZE_LIMIT) {
-			// no member can be configured to send that much, and the buffer would retain
-			// it for a long time
-			return false;
+	private boolean isOversized(SerfMessage.UserEvent event) {
+		boolean oversized = event.name().length()
+				+ WireBytes.orEmpty(event.payload()).length > EventsConfig.SANE_SIZE_LIMIT;
+		if (oversized) {
+			this.context.metrics().increment(ClusterMetrics.Counter.UNDECODABLE);
 		}
-		if (!remember(event, payload)) {
-			return false;
-		}
-		arrived(event, payload);
-		return true;
+		return oversized;
 	}
 
-	private void arrived(SerfMessage.UserEvent event, byte[] payload) {
-		this.context.metrics().increment(ClusterMetrics.Counter.USER_EVENTS);
-		if (this.joined || this.settled) {
-			this.order.tooOldBefore(this.buffer.floor());
-		}
-		else {
-			// the event has overtaken the state of the seed; earlier ones are not lost
-			this.order.startAt(this.buffer.floor());
-		}
-		this.order.arrived(new ClusterEvent.User(event.ltime(), event.name(), payload, event.coalesce(),
-				TraceParent.orNull(event.traceParent())));
+	private void copy(SerfMessage.UserEvent event) {
+		boolean hasDirectPeers = this.members.presentCount() - 1 > this.gossip.gossipOnlyMembers();
+		this.copies.copy(toEvent(event), this.settled && hasDirectPeers);
 	}
 
-	/** Returns whether an event is new. */
-	private boolean remember(SerfMessage.UserEvent event, byte[] payload) {
-		return this.buffer.offer(event.ltime(), new Key(event.name(), ByteBuffer.wrap(payload)),
+	private static ClusterEvent.User toEvent(SerfMessage.UserEvent event) {
+		return new ClusterEvent.User(event.ltime(), event.name(), WireBytes.orEmpty(event.payload()), event.coalesce(),
+				TraceParent.orNull(event.traceParent()));
+	}
+
+	/** Adds an event to the Lamport buffer, and returns whether it is new there. */
+	private boolean remember(SerfMessage.UserEvent event) {
+		boolean unseen = this.buffer.offer(event.ltime(),
+				new Key(event.name(), ByteBuffer.wrap(WireBytes.orEmpty(event.payload()))),
 				new SerfMessage.Event(event.name(), event.payload())) == LamportBuffer.Verdict.NEW;
+		if (unseen) {
+			this.times.add(event.ltime());
+		}
+		countMissing();
+		return unseen;
+	}
+
+	/**
+	 * Counts the times that leave the buffer without an event. Every time has one, and
+	 * gossip cannot deliver it anymore.
+	 */
+	private void countMissing() {
+		long missing = skipTo(this.buffer.floor());
+		if (missing > 0 && (this.joined || this.settled) && this.gossip.gossipOnlyMembers() > 0) {
+			this.context.metrics().add(ClusterMetrics.Counter.EVENTS_TOO_OLD, missing);
+			long total = this.context.metrics().count(ClusterMetrics.Counter.EVENTS_TOO_OLD);
+			if (this.warnings.tryAcquire(this.context.now())) {
+				logger.atWarn()
+					.addKeyValue("lost", total)
+					.log("User events did not reach this member before they were too old: {} so far. This member was cut off, or others publish faster than the cluster gossips. Raise membership.events.buffer to keep more events",
+							total);
+			}
+		}
+	}
+
+	/**
+	 * Stops expecting the events before a time, and returns how many of those times had
+	 * none.
+	 */
+	private long skipTo(long time) {
+		long missing = (Long.compareUnsigned(time, this.checked) > 0) ? time - this.checked : 0;
+		for (; !this.times.isEmpty() && Long.compareUnsigned(this.times.first(), time) < 0; this.times.pollFirst()) {
+			missing -= (Long.compareUnsigned(this.times.first(), this.checked) >= 0) ? 1 : 0;
+		}
+		this.checked = (Long.compareUnsigned(time, this.checked) > 0) ? time : this.checked;
+		return missing;
 	}
 
 	/** Returns the events for a push/pull: always the whole buffer, as Serf expects. */
@@ -201,7 +262,7 @@ public final class UserEvents {
 	/** Marks all events before a time as old, as recorded by a snapshot. */
 	public void ignoreBefore(long time) {
 		this.buffer.ignoreBefore(time);
-		this.order.startAt(time);
+		skipTo(time);
 		this.joined = Long.compareUnsigned(time, 1) > 0;
 	}
 
@@ -219,20 +280,21 @@ public final class UserEvents {
 		long start = ignore ? remote.eventLtime() : earliest(remote);
 		// a later time is one that the clock has refused
 		if ((ignore || first) && Long.compareUnsigned(start, this.clocks.event().time()) <= 0) {
-			this.order.startAt(start);
+			skipTo(start);
 			if (ignore) {
 				this.buffer.ignoreBefore(start);
 			}
 		}
 		this.joined |= join;
-		this.order.tooOldBefore(this.buffer.floor());
+		countMissing();
 		List<byte[]> missed = new ArrayList<>();
 		for (SerfMessage.EventSlot slot : remote.events()) {
 			if (slot != null) {
 				for (SerfMessage.Event event : slot.events()) {
 					SerfMessage.UserEvent one = new SerfMessage.UserEvent(slot.ltime(), event.name(), event.payload(),
 							false);
-					if (deliver(one)) {
+					if (!isOversized(one) && remember(one)) {
+						copy(one);
 						missed.add(SerfCodec.encode(one));
 					}
 				}

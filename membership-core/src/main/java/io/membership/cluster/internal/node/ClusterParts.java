@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
-import org.jspecify.annotations.Nullable;
-
 import io.membership.channel.Channels;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterMetrics.Counter;
@@ -16,8 +14,7 @@ import io.membership.cluster.internal.base.ClusterSnapshot;
 import io.membership.cluster.internal.base.EventCoalescing;
 import io.membership.cluster.internal.base.EventDispatcher;
 import io.membership.cluster.internal.base.Lifecycle;
-import io.membership.cluster.internal.events.EventHandover;
-import io.membership.cluster.internal.events.EventOrder;
+import io.membership.cluster.internal.events.GossipCopies;
 import io.membership.cluster.internal.events.OutgoingEvents;
 import io.membership.cluster.internal.events.UserEvents;
 import io.membership.cluster.internal.members.Coordinates;
@@ -45,6 +42,7 @@ import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.node.ProtocolLayer;
 import io.membership.runtime.LoopCalls;
 import io.membership.runtime.MemoryBudget;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The composition root of Serf's layer: builds the parts of a running member in order and
@@ -136,11 +134,14 @@ final class ClusterParts {
 		IntentRules rules = new IntentRules(context, this.clocks.member(), lifecycle, this.members, early,
 				this::refute);
 		this.broadcasts = new Broadcasts(context, gossip, () -> this.members.size(), memberlist::maxBroadcastBytes);
-		this.intents = new Intents(context, gossip, this.clocks, this.members, rules, this.broadcasts, this.snapshot);
-		this.events = new UserEvents(context, this.clocks, this.broadcasts,
-				new EventOrder(context, gossip::catchUp, eventDispatcher::tell));
-		this.outgoing = new OutgoingEvents(context, this.events, this.broadcasts.events(),
-				new EventHandover(context, gossip, this.members), memberlist::maxBroadcastBytes);
+		this.intents = new Intents(context, this.clocks, this.members, rules, this.broadcasts, this.snapshot);
+		this.events = new UserEvents(context, this.clocks, this.broadcasts, this.members,
+				new GossipCopies(context, gossip.broadcasts()::isCaughtUp, (event) -> {
+					context.metrics().increment(Counter.USER_EVENTS);
+					eventDispatcher.tell(event);
+				}), memberlist.metrics());
+		this.outgoing = new OutgoingEvents(context, gossip, this.events, this.members,
+				persistent.subscribers()::isBacklogged);
 
 		PendingQueries pending = new PendingQueries(context.name(), new LargeAnswers(context, gossip, this.members));
 		Claimants claimants = new Claimants(context::now);
@@ -162,7 +163,8 @@ final class ClusterParts {
 			.register(config.queries().responseSizeLimit(),
 					(operation, handler) -> this.queryReceiver.handle(operation, handler::accept));
 		this.inbox = new Inbox(context, this.clocks, this.channels, this.intents, this.events, pending,
-				this.queryReceiver, replies);
+				this.queryReceiver, replies, persistent.subscribers(), eventDispatcher);
+		gossip.receiveBroadcasts(this.inbox);
 
 		this.exchange = new StateExchange(context.metrics(), this.clocks, this.members, rules, this.events,
 				this.outgoing, gossip::isClaimed);

@@ -39,6 +39,7 @@ import io.membership.cluster.internal.events.UserEvents;
 import io.membership.cluster.internal.members.Coordinates;
 import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.MemberReader;
+import io.membership.cluster.internal.query.IncomingQuery;
 import io.membership.cluster.internal.query.KeyRounds;
 import io.membership.cluster.internal.query.QueryTimeout;
 import io.membership.cluster.internal.query.RefusedQuery;
@@ -173,6 +174,11 @@ public final class DefaultCluster implements Cluster {
 	}
 
 	@Override
+	public CompletableFuture<Void> flush() {
+		return call((parts, result) -> parts.outgoing().flush(() -> result.complete(null)));
+	}
+
+	@Override
 	public CompletableFuture<@Nullable Void> publish(String name, byte[] payload, boolean coalesce) {
 		return publish(name, payload, coalesce, null);
 	}
@@ -236,7 +242,7 @@ public final class DefaultCluster implements Cluster {
 	public Subscription subscribePaused(ClusterListener listener, Set<Class<? extends ClusterEvent>> kinds) {
 		return this.core.persistent()
 			.subscribers()
-			.add(listener.getClass().getName(), listener::clusterEvent, true,
+			.add(listener.getClass().getName(), (event) -> deliver(event, listener), true,
 					(event) -> kinds.contains(event.getClass()));
 	}
 
@@ -330,7 +336,18 @@ public final class DefaultCluster implements Cluster {
 	}
 
 	private Subscription subscribe(ClusterListener listener, boolean paused) {
-		return this.core.persistent().subscribers().add(listener.getClass().getName(), listener::clusterEvent, paused);
+		return this.core.persistent()
+			.subscribers()
+			.add(listener.getClass().getName(), (event) -> deliver(event, listener), paused);
+	}
+
+	/** A query can expire while it waits in the mailbox. */
+	private static void deliver(ClusterEvent event, ClusterListener listener) {
+		boolean expired = event instanceof ClusterEvent.Query query && query.query() instanceof IncomingQuery incoming
+				&& incoming.expire();
+		if (!expired) {
+			listener.clusterEvent(event);
+		}
 	}
 
 	private LoopCalls calls() {

@@ -3,6 +3,7 @@ package io.membership.cluster.internal.node;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.LifecycleState;
@@ -60,10 +61,15 @@ final class Departures {
 				this.lifecycle.change(LifecycleState.LEAVING, LifecycleState.LEFT);
 				result.complete(null);
 			};
-			this.events.whenEmpty(() -> {
-				this.gossip.leave(this.intents::leave, limit, left);
-				this.context.after(limit, left);
-			}, this.context.config().leave().broadcastTimeout());
+			AtomicBoolean begun = new AtomicBoolean();
+			Runnable leave = () -> {
+				if (!begun.getAndSet(true)) {
+					this.gossip.leave(this.intents::leave, limit, left);
+					this.context.after(limit, left);
+				}
+			};
+			this.context.after(this.context.config().leave().broadcastTimeout(), leave);
+			this.events.flush(leave);
 		});
 	}
 

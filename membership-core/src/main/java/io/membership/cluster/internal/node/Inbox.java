@@ -1,14 +1,19 @@
 package io.membership.cluster.internal.node;
 
 import io.membership.channel.Channels;
+import io.membership.channel.Topic;
+import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.internal.base.Clocks;
 import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.internal.base.EventDispatcher;
 import io.membership.cluster.internal.events.UserEvents;
 import io.membership.cluster.internal.members.Intents;
 import io.membership.cluster.internal.query.PendingQueries;
 import io.membership.cluster.internal.query.QueryReceiver;
 import io.membership.cluster.internal.query.Replies;
+import io.membership.gossip.internal.table.Origin;
+import io.membership.runtime.Subscribers;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
 import io.membership.wire.SerfMessageHandler;
@@ -20,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Decodes messages of other members and dispatches each to its handler. Handlers relay
  * messages unchanged, byte for byte. Confined to the event loop.
  */
-final class Inbox {
+final class Inbox implements Topic.Listener {
 
 	private static final Logger logger = LoggerFactory.getLogger(Inbox.class);
 
@@ -40,8 +45,15 @@ final class Inbox {
 
 	private final Replies replies;
 
+	private final Subscribers<ClusterEvent> subscribers;
+
+	private final EventDispatcher dispatcher;
+
 	Inbox(ClusterContext context, Clocks clocks, Channels channels, Intents intents, UserEvents events,
-			PendingQueries pending, QueryReceiver queries, Replies replies) {
+			PendingQueries pending, QueryReceiver queries, Replies replies, Subscribers<ClusterEvent> subscribers,
+			EventDispatcher dispatcher) {
+		this.subscribers = subscribers;
+		this.dispatcher = dispatcher;
 		this.context = context;
 		this.clocks = clocks;
 		this.channels = channels;
@@ -58,8 +70,27 @@ final class Inbox {
 			this.channels.receive(message);
 			return;
 		}
+		dispatch(message, Origin.GOSSIP, 0);
+	}
+
+	@Override
+	public void message(Topic.Delivery message) {
+		dispatch(message.payload(), Origin.DIRECT, message.ageNanos());
+	}
+
+	@Override
+	public void lost(String sender, long count) {
+		this.dispatcher.tell(new ClusterEvent.MessagesLost(sender, count));
+	}
+
+	@Override
+	public boolean isReady() {
+		return this.queries.isReady() && !this.subscribers.isBacklogged();
+	}
+
+	private void dispatch(byte[] message, Origin origin, long ageNanos) {
 		try {
-			SerfCodec.decode(message).accept(new Dispatch(message));
+			SerfCodec.decode(message).accept(new Dispatch(message, origin, ageNanos));
 			this.clocks.show(this.context.metrics());
 		}
 		catch (WireException ex) {
@@ -77,28 +108,34 @@ final class Inbox {
 
 		private final byte[] bytes;
 
-		Dispatch(byte[] bytes) {
+		private final Origin origin;
+
+		private final long ageNanos;
+
+		Dispatch(byte[] bytes, Origin origin, long ageNanos) {
+			this.origin = origin;
+			this.ageNanos = ageNanos;
 			this.bytes = bytes;
 		}
 
 		@Override
 		public void leave(SerfMessage.Leave leave) {
-			Inbox.this.intents.receive(leave, this.bytes);
+			Inbox.this.intents.receive(leave, this.bytes, this.origin);
 		}
 
 		@Override
 		public void join(SerfMessage.Join join) {
-			Inbox.this.intents.receive(join, this.bytes);
+			Inbox.this.intents.receive(join, this.bytes, this.origin);
 		}
 
 		@Override
 		public void userEvent(SerfMessage.UserEvent event) {
-			Inbox.this.events.receive(event, this.bytes);
+			Inbox.this.events.receive(event, this.bytes, this.origin);
 		}
 
 		@Override
 		public void query(SerfMessage.Query query) {
-			Inbox.this.queries.receive(query, this.bytes);
+			Inbox.this.queries.receive(query, this.bytes, this.origin, this.ageNanos);
 		}
 
 		@Override

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.membership.SafeText;
+import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.QueryLimits;
 import io.membership.cluster.ReceivedQuery;
 import io.membership.cluster.TraceParent;
@@ -14,9 +15,14 @@ import io.membership.cluster.keys.KeyQuery;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** A received query that this member can answer. Thread-safe. */
 public final class IncomingQuery implements ReceivedQuery, KeyQuery {
+
+	private static final Logger logger = LoggerFactory.getLogger(IncomingQuery.class);
 
 	/** Prefix of Serf's errors, which mention keys for every query. */
 	private static final String REFUSED = "failed to respond to key query: ";
@@ -37,17 +43,39 @@ public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 
 	private final AtomicBoolean answered = new AtomicBoolean();
 
-	IncomingQuery(ClusterContext context, Replies replies, OfferedAnswers offered, SerfMessage.Query message) {
+	IncomingQuery(ClusterContext context, Replies replies, OfferedAnswers offered, SerfMessage.Query message,
+			long ageNanos) {
 		this.context = context;
 		this.replies = replies;
 		this.offered = offered;
 		this.message = message;
-		this.received = context.now();
+		this.received = context.now() - ageNanos;
 		this.timeout = Math.max(0, Math.min(message.timeoutNanos(), MAX_TIME.toNanos()));
 	}
 
 	SerfMessage.Query message() {
 		return this.message;
+	}
+
+	/**
+	 * Returns whether the deadline has passed, in which case the query is reported as
+	 * skipped and must not run.
+	 */
+	public boolean expire() {
+		boolean expired = remaining().isZero();
+		if (expired) {
+			skip("its deadline has passed");
+		}
+		return expired;
+	}
+
+	void skip(String reason) {
+		this.context.metrics().increment(ClusterMetrics.Counter.QUERIES_SKIPPED);
+		// logs the first, second, fourth and so on, which keeps a flood out of the log
+		long skipped = this.context.metrics().count(ClusterMetrics.Counter.QUERIES_SKIPPED);
+		logger.atLevel((Long.bitCount(skipped) == 1) ? Level.WARN : Level.DEBUG)
+			.addKeyValue("skipped", skipped)
+			.log("{} is skipped because {} ({} skipped so far)", this, reason, skipped);
 	}
 
 	/** Size of the query in bytes. */

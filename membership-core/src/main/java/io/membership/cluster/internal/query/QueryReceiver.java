@@ -1,6 +1,7 @@
 package io.membership.cluster.internal.query;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 
@@ -14,6 +15,8 @@ import io.membership.cluster.internal.base.EventDispatcher;
 import io.membership.cluster.internal.base.LamportBuffer;
 import io.membership.cluster.internal.base.LamportClock;
 import io.membership.cluster.internal.base.LocalTags;
+import io.membership.gossip.internal.table.Origin;
+import io.membership.gossip.internal.table.RecentMap;
 import io.membership.runtime.LimitedExecutor;
 import io.membership.runtime.MemoryBudget;
 import io.membership.wire.SerfCodec;
@@ -56,6 +59,9 @@ public final class QueryReceiver {
 	/** Matches tags off the event loop, because expressions take time. */
 	private final Executor matcher;
 
+	/** The recent queries that arrived by gossip, and may still arrive directly. */
+	private final Map<List<Long>, Boolean> gossiped = new RecentMap<>(4096);
+
 	private int matching;
 
 	public QueryReceiver(ClusterContext context, LamportClock clock, LocalTags tags, Broadcasts broadcasts,
@@ -88,30 +94,56 @@ public final class QueryReceiver {
 		this.seen.ignoreBefore(time);
 	}
 
-	/** Handles a query from the network or of this member itself. */
-	public void receive(SerfMessage.Query query, byte[] encoded) {
-		LamportBuffer.Verdict verdict = this.seen.offer(query.ltime(), query.id(), Boolean.TRUE);
-		if (verdict != LamportBuffer.Verdict.NEW) {
-			return;
+	/**
+	 * Handles a query from the network or of this member itself.
+	 * @param ageNanos how long it is known to have been on its way
+	 * @return {@code false} if a local query was refused because the queue is full
+	 */
+	public boolean receive(SerfMessage.Query query, byte[] encoded, Origin origin, long ageNanos) {
+		if (!isNew(query, origin)) {
+			return true;
+		}
+		IncomingQuery incoming = new IncomingQuery(this.context, this.replies, this.offered, query, ageNanos);
+		if (ageNanos > 0 && incoming.expire()) {
+			return true;
+		}
+		if (!query.noBroadcast() && !this.broadcasts.queries().spread(encoded, origin, null)) {
+			return false;
 		}
 		this.context.metrics().increment(ClusterMetrics.Counter.QUERIES);
-		if (!query.noBroadcast()) {
-			if (query.sourceNode().equals(this.context.name())) {
-				this.broadcasts.queries().announce(encoded, null);
-			}
-			else {
-				this.broadcasts.queries().queue(encoded, null);
-			}
+		filter(incoming, QueryFilters.decode(query.filters(), this.context.name()));
+		return true;
+	}
+
+	/** Returns whether another query can be filtered. */
+	public boolean isReady() {
+		return this.matching < MAX_MATCHING;
+	}
+
+	/**
+	 * A direct broadcast is new whatever its Lamport time, unless gossip has overtaken
+	 * it.
+	 */
+	private boolean isNew(SerfMessage.Query query, Origin origin) {
+		LamportBuffer.Verdict verdict = this.seen.offer(query.ltime(), query.id(), Boolean.TRUE);
+		List<Long> key = List.of(query.ltime(), query.id());
+		if (origin == Origin.DIRECT) {
+			return this.gossiped.remove(key) == null;
 		}
-		QueryFilters filters = QueryFilters.decode(query.filters(), this.context.name());
-		IncomingQuery incoming = new IncomingQuery(this.context, this.replies, this.offered, query);
+		if (origin == Origin.GOSSIP && verdict == LamportBuffer.Verdict.NEW) {
+			this.gossiped.put(key, Boolean.TRUE);
+		}
+		return verdict == LamportBuffer.Verdict.NEW;
+	}
+
+	private void filter(IncomingQuery incoming, QueryFilters filters) {
 		if (!filters.named()) {
 			return;
 		}
 		if (filters.tags().isEmpty()) {
 			matched(incoming);
 		}
-		else if (this.matching < MAX_MATCHING) {
+		else if (isReady()) {
 			this.matching++;
 			Map<String, String> own = this.tags.get();
 			this.matcher.execute(() -> {
@@ -123,6 +155,9 @@ public final class QueryReceiver {
 					}
 				});
 			});
+		}
+		else {
+			incoming.skip("too many queries are waiting for their tag filters");
 		}
 	}
 

@@ -13,13 +13,14 @@ import io.membership.cluster.internal.base.Clocks;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.members.Members;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.table.Origin;
 import io.membership.runtime.LoopCalls;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
 
 /**
- * Sends the queries of this member: gossips them to all members like user events, ordered
- * by a separate Lamport clock.
+ * Sends the queries of this member: broadcasts them to all members like user events,
+ * ordered by a separate Lamport clock.
  */
 public final class QuerySender {
 
@@ -119,7 +120,11 @@ public final class QuerySender {
 		query.sending(message.ltime(), id, this.members.presentCount());
 		this.pending.add(query);
 		this.context.after(timeout, () -> this.pending.close(query));
-		this.receiver.receive(message, encoded);
+		if (!this.receiver.receive(message, encoded, Origin.LOCAL, 0)) {
+			query.refuse(new IllegalStateException(
+					"Query refused: too many bytes are waiting for slower members. Send fewer queries at a time"));
+			this.pending.close(query);
+		}
 		this.clocks.show(this.context.metrics());
 	}
 

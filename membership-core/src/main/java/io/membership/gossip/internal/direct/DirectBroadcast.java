@@ -1,307 +1,197 @@
 package io.membership.gossip.internal.direct;
 
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.Internal;
-import io.membership.gossip.internal.direct.DirectMessage.Copies;
+import io.membership.MemberStatus;
+import io.membership.channel.Topic;
+import io.membership.channel.Topics;
 import io.membership.gossip.internal.direct.DirectMessage.Data;
-import io.membership.gossip.internal.direct.DirectMessage.Digest;
-import io.membership.gossip.internal.direct.DirectMessage.Limits;
-import io.membership.gossip.internal.direct.DirectMessage.Nack;
-import io.membership.gossip.internal.direct.DirectMessage.Position;
-import io.membership.gossip.internal.direct.DirectMessage.Relayed;
-import io.membership.gossip.internal.direct.DirectMessage.Stream;
+import io.membership.gossip.internal.direct.DirectMessage.Route;
+import io.membership.gossip.internal.direct.DirectMessage.Status;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
-import io.membership.wire.WireDrop;
+import io.membership.wire.Message;
 import io.membership.wire.WireException;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Sends messages to all members that support direct broadcast, using one packet per
- * member and one hop (two above 256 members). A receiver detects a gap from a later
- * message or from any member's digest, and asks the sender to retransmit. Confined to the
- * event loop.
- * <p>
- * This is NACK-based reliable delivery as in RFC 3208 (PGM), over unicast. Messages from
- * one sender arrive in order. A duplicate packet is dropped while the first copy is in
- * the {@link RetransmitBuffer}, so duplicates are rare.
+ * Reliable, ordered, flow-controlled broadcast over unicast packets, between the members
+ * that run this library. Follows the member table, and dispatches packets to the streams
+ * of the {@linkplain Topic topics}. Confined to the event loop.
+ *
+ * @see LocalTopic
+ * @see ReceiveStream
+ * @see StreamRelay
  */
-@Internal
-public final class DirectBroadcast {
+public final class DirectBroadcast implements Topics {
 
-	/** Number of streams retained per sender. */
-	private static final int RUNS = 2;
+	/** The topic of membership updates and Serf's intents. */
+	public static final String MEMBERS = "_members";
 
-	private static final int SPARE_STREAMS = 16;
+	/**
+	 * The topic of user events, queries and the broadcasts of a memberlist application.
+	 */
+	public static final String MESSAGES = "_messages";
 
-	private final String self;
+	/**
+	 * Maximum number of streams of one run. Each topic has one, unless packets are
+	 * forged.
+	 */
+	private static final int MAX_STREAMS = 128;
 
-	private final NodeRuntime runtime;
+	private final Peers peers;
 
-	private final DirectNetwork network;
+	private final Map<String, LocalTopic> topics = new LinkedHashMap<>();
 
-	private final Receivers receivers = new Receivers();
+	public DirectBroadcast(String name, long run, NodeRuntime runtime, DirectNetwork network, MemoryBudget memory) {
+		this.peers = new Peers(Peer.idOf(name, run), runtime, network, memory);
+	}
 
-	private final SendStream sendStream;
-
-	/** Streams of other members, least recently used first. */
-	private final Map<Stream, ReceiveStream> incoming = new LinkedHashMap<>(16, 0.75f, true);
-
-	/** The packets of other members. */
-	private final RetransmitBuffer retransmitBuffer;
-
-	private final MemoryBudget.Share memory;
-
-	public DirectBroadcast(String self, NodeRuntime runtime, DirectNetwork network, MemoryBudget memory) {
-		this.self = self;
-		this.runtime = runtime;
-		this.network = network;
-		this.memory = memory.share(MemoryBudget.Use.DIRECT);
-		this.retransmitBuffer = new RetransmitBuffer(this.memory);
-		this.sendStream = new SendStream(self, runtime, network, this.receivers, this.memory);
+	@Override
+	public Topic open(String name, Topic.Kind kind, Topic.Listener listener) {
+		if (name.length() > DirectMessage.MAX_TOPIC || !StandardCharsets.US_ASCII.newEncoder().canEncode(name)) {
+			throw new IllegalArgumentException(
+					"Topic '" + name + "' must have at most " + DirectMessage.MAX_TOPIC + " ASCII characters");
+		}
+		LocalTopic topic = this.topics.computeIfAbsent(name, (key) -> new LocalTopic(this.peers, name, kind));
+		if (topic.listener != null) {
+			throw new IllegalStateException("Topic '" + name + "' is already open");
+		}
+		topic.listener = listener;
+		return topic;
 	}
 
 	/**
-	 * Adds or updates a member that supports direct broadcast.
+	 * Runs a callback when all present members have acknowledged the messages queued on
+	 * all topics.
 	 */
-	public void add(Receiver receiver) {
-		if (!receiver.name().equals(this.self)) {
-			this.receivers.put(receiver);
+	public void flush(Runnable acknowledged) {
+		flush(List.copyOf(this.topics.values()).iterator(), acknowledged);
+	}
+
+	private void flush(Iterator<LocalTopic> remaining, Runnable acknowledged) {
+		if (remaining.hasNext()) {
+			remaining.next().flush(() -> flush(remaining, acknowledged));
+		}
+		else {
+			acknowledged.run();
 		}
 	}
 
 	/**
-	 * Removes a member that is gone or no longer supports direct broadcast.
+	 * Logs and counts the messages that a present member has not acknowledged when this
+	 * one stops.
 	 */
-	public void remove(String name) {
-		this.receivers.remove(name);
+	public void stop() {
+		this.topics.values().forEach(LocalTopic::stop);
 	}
 
 	/**
-	 * Returns whether a member is a receiver.
+	 * Follows a change of another member.
+	 * @param state its state; without a run, it is treated as unreachable
 	 */
-	public boolean reaches(String name) {
-		return this.receivers.contains(name);
-	}
-
-	/**
-	 * Returns the number of receivers, excluding the local member.
-	 */
-	public int receivers() {
-		return this.receivers.size();
-	}
-
-	/**
-	 * Queues a message for sending. Messages queued in the same turn of the event loop
-	 * share packets.
-	 * @param message the bytes; must not change
-	 * @param sent called on the event loop when the message has been sent; {@code null}
-	 * for no call
-	 * @return whether it will be sent; {@code false} if there are no receivers, it does
-	 * not fit into a packet, or the queue is full
-	 */
-	public boolean send(byte[] message, @Nullable Runnable sent) {
-		return this.sendStream.send(message, sent);
-	}
-
-	/**
-	 * Returns the size of the largest message that {@link #send} accepts. Any thread may
-	 * call it.
-	 * @return the number of bytes
-	 */
-	public int maxMessageBytes() {
-		return this.sendStream.maxMessageBytes();
-	}
-
-	/**
-	 * Sends one member the messages that all others already have, marked as a direct
-	 * broadcast. Lost packets are not retransmitted.
-	 * @param name the name of the member; nothing is sent unless it was added
-	 * @param messages the messages, each of which fits into a packet
-	 */
-	public void sendCopies(String name, List<byte[]> messages) {
-		InetSocketAddress to = this.receivers.addressOf(name);
-		if (to != null) {
-			this.sendStream.sendCopies(to, messages);
+	public void update(Message.NodeState state, InetSocketAddress address, MemberStatus status) {
+		Peer known = this.peers.latest(state.name());
+		if (state.run() == 0 || (state.extensions() & Message.Alive.TOPICS) == 0) {
+			if (known != null && known.status.isPresent()) {
+				change(known, MemberStatus.FAILED);
+			}
+			return;
+		}
+		long id = Peer.idOf(state.name(), state.run());
+		if (known != null && known.id != id) {
+			change(known, MemberStatus.LEFT);
+		}
+		if (status.isPresent() || (known != null && known.id == id)) {
+			Peer peer = this.peers.add(state.name(), id, address);
+			peer.address = address;
+			peer.capabilities = state.extensions();
+			change(peer, status);
 		}
 	}
 
-	/**
-	 * Returns a digest of recently active streams, to be piggybacked on another packet.
-	 * @param room bytes that are free
-	 * @return the message, or {@code null} if there is nothing to report or no room
-	 */
-	public byte @Nullable [] digest(int room) {
-		forgetQuietStreams();
-		List<Position> positions = new ArrayList<>();
-		long now = this.runtime.nanoTime();
-		this.incoming.forEach((stream, received) -> {
-			Long first = received.isReported(now) ? this.retransmitBuffer.first(stream, now) : null;
-			if (first != null) {
-				positions.add(new Position(stream, first, received.end()));
-			}
-		});
-		Position own = this.sendStream.position();
-		if (own != null) {
-			positions.add(own);
+	private void change(Peer peer, MemberStatus status) {
+		if (peer.status == status) {
+			return;
 		}
-		List<Position> latest = positions;
-		while (!latest.isEmpty()) {
-			byte[] encoded = DirectMessage.encode(new Digest(latest));
-			if (encoded.length <= room) {
-				return encoded;
-			}
-			latest = latest.subList((latest.size() + 1) / 2, latest.size());
+		this.peers.setStatus(peer, status);
+		this.topics.values().forEach((topic) -> topic.update(peer));
+		if (status != MemberStatus.ALIVE) {
+			// listeners must not run while the member table changes
+			this.peers.runtime.execute(() -> lostContact(peer));
 		}
-		return null;
 	}
 
-	/**
-	 * Returns whether a memberlist user message starts like a direct broadcast message.
-	 */
-	public static boolean isMessage(byte[] message) {
-		return DirectMessage.isOne(message);
-	}
-
-	/**
-	 * Handles a user message that belongs to direct broadcast.
-	 * @param from the address that it came from
-	 * @param message the message
-	 * @param trusted whether that is the address of a member. An unknown peer can only
-	 * introduce itself: its messages are delivered, but not buffered or retransmitted
-	 * @throws WireException if it cannot be decoded
-	 */
-	public void receive(InetSocketAddress from, byte[] message, boolean trusted) throws WireException {
-		DirectMessage decoded = DirectMessage.decode(message);
-		if (decoded instanceof Relayed relayed) {
-			if (!(DirectMessage.decode(relayed.data()) instanceof Data data)) {
-				throw new WireException(WireDrop.UNKNOWN_TYPE, "only messages can be passed on");
-			}
-			if (!trusted) {
-				deliver(from, data.parts());
-			}
-			else if (receive(from, data, relayed.data())) {
-				this.sendStream.passOn(relayed);
+	private void lostContact(Peer peer) {
+		for (Peer sender : List.copyOf(this.peers.all())) {
+			if (!sender.streams.isEmpty()) {
+				List.copyOf(sender.streams.values()).forEach((stream) -> stream.relay.changed(peer));
 			}
 		}
-		else if (decoded instanceof Data data) {
-			if (trusted) {
-				receive(from, data, message);
-			}
-			else {
-				deliver(from, data.parts());
-			}
-		}
-		else if (decoded instanceof Copies copies) {
-			deliver(from, copies.parts());
-		}
-		else if (trusted) {
-			manage(from, decoded);
-		}
-	}
-
-	private void manage(InetSocketAddress from, DirectMessage message) {
-		if (message instanceof Nack nack) {
-			repeat(nack);
-		}
-		else if (message instanceof Limits limits) {
-			ReceiveStream known = this.incoming.get(limits.stream());
-			if (known != null) {
-				known.limit(limits);
-			}
-		}
-		else if (message instanceof Digest digest) {
-			digest.positions().forEach((position) -> compare(from, position));
+		List.copyOf(peer.streams.values()).forEach(ReceiveStream::advance);
+		Peer evicted = this.peers.evict();
+		if (evicted != null) {
+			evicted.status = MemberStatus.LEFT;
+			this.topics.values().forEach((topic) -> topic.update(evicted));
+			evicted.streams.values().forEach(ReceiveStream::close);
 		}
 	}
 
 	/**
-	 * Returns whether this packet has not been seen before.
+	 * Handles a packet. One from or to an unknown run is ignored: its sender retransmits
+	 * until the member tables agree.
+	 * @param address the source address
+	 * @throws WireException if it is malformed
 	 */
-	private boolean receive(InetSocketAddress from, Data data, byte[] packet) {
-		ReceiveStream stream = this.incoming.get(data.stream());
+	public void receive(InetSocketAddress address, Message.Extension packet) throws WireException {
+		DirectMessage message = DirectMessage.decode(packet);
+		Route route = message.route();
+		Peer from = this.peers.get(route.from());
+		if (from != null && route.to() == this.peers.self) {
+			from.knowsUs = true;
+			if (message instanceof Data data) {
+				receive(from, address, data);
+			}
+			else if (message instanceof Status status) {
+				receive(from, status);
+			}
+		}
+		else if (from != null && route.via() == this.peers.self) {
+			this.peers.send(message);
+		}
+	}
+
+	private void receive(Peer from, InetSocketAddress address, Data data) throws WireException {
+		Peer sender = this.peers.get(data.stream().sender());
+		if (sender == null) {
+			return;
+		}
+		ReceiveStream stream = sender.streams.get(data.stream());
 		if (stream == null) {
-			long missed = isNew(data.stream().sender()) ? 0
-					: Math.min(data.recent(), ReorderBuffer.WINDOW - data.parts().size());
-			stream = remember(data.stream(), Math.max(1, data.first() - missed), from);
-		}
-		if (stream != null) {
-			if (stream.isPast(data) && this.retransmitBuffer.contains(data.stream(), data.first(), packet)) {
-				// Sequence numbers alone prove nothing, because a forged packet may have
-				// used them.
-				return false;
-			}
-			// the name of the stream that is known already, not the copy in this packet
-			boolean first = this.retransmitBuffer.keep(stream.stream(), data.first(), data.parts().size(), packet,
-					this.runtime.nanoTime());
-			stream.receive(from, data);
-			return first;
-		}
-		deliver(from, data.parts());
-		return true;
-	}
-
-	private void deliver(InetSocketAddress from, List<byte[]> parts) {
-		parts.forEach((part) -> this.network.deliver(from, part));
-	}
-
-	private void repeat(Nack nack) {
-		InetSocketAddress to = this.receivers.addressOf(nack.receiver());
-		if (this.sendStream.isOwn(nack.stream())) {
-			this.sendStream.repeat(nack);
-		}
-		else if (to != null) {
-			this.sendStream.repeat(nack, this.retransmitBuffer, to);
-		}
-	}
-
-	private void compare(InetSocketAddress from, Position position) {
-		ReceiveStream stream = this.incoming.get(position.stream());
-		if (stream == null) {
-			long next = isNew(position.stream().sender()) ? position.next() : position.first();
-			stream = remember(position.stream(), next, from);
-		}
-		if (stream != null) {
-			stream.compare(from, position);
-		}
-	}
-
-	/** A new member's earlier messages may not have been addressed to this member. */
-	private boolean isNew(String sender) {
-		return this.receivers.isNew(sender, this.runtime.nanoTime());
-	}
-
-	/**
-	 * Starts receiving a stream if its sender supports direct broadcast.
-	 */
-	private @Nullable ReceiveStream remember(Stream stream, long next, InetSocketAddress from) {
-		if (!reaches(stream.sender())) {
-			return null;
-		}
-		forgetQuietStreams();
-		if (this.incoming.size() >= RUNS * receivers() + SPARE_STREAMS) {
-			ReceiveStream oldest = this.incoming.remove(this.incoming.keySet().iterator().next());
-			if (oldest != null) {
+			if (sender.streams.size() >= MAX_STREAMS) {
+				ReceiveStream oldest = sender.streams.values().iterator().next();
+				sender.streams.remove(oldest.id);
 				oldest.close();
 			}
+			stream = new ReceiveStream(this.peers, this.topics::get, sender, data);
+			sender.streams.put(data.stream(), stream);
 		}
-		ReceiveStream created = new ReceiveStream(this.self, this.runtime, this.network, this.receivers, stream, next,
-				this.memory, from);
-		this.incoming.put(stream, created);
-		return created;
+		stream.receive(from, address, data);
 	}
 
-	/** Senders report how many messages came before, so idle streams need no state. */
-	private void forgetQuietStreams() {
-		long now = this.runtime.nanoTime();
-		this.retransmitBuffer.forget(now);
-		this.incoming.values()
-			.removeIf((known) -> known.isComplete() && now - known.active() > RetransmitBuffer.KEPT.toNanos());
+	private void receive(Peer from, Status status) {
+		LocalTopic topic = this.topics.get(status.stream().topic());
+		Peer sender = this.peers.get(status.stream().sender());
+		ReceiveStream relayed = (sender != null) ? sender.streams.get(status.stream()) : null;
+		SendStream stream = (topic != null) ? topic.streamOf(status.stream()) : null;
+		stream = (relayed != null) ? relayed.relay.sending() : stream;
+		if (stream != null) {
+			stream.receive(from, status);
+		}
 	}
 
 }

@@ -1,42 +1,39 @@
 package io.membership.gossip.internal.direct;
 
 import java.net.InetSocketAddress;
-import java.util.Collection;
 
-import io.membership.Internal;
+import io.membership.gossip.MemberlistMetrics;
+import io.membership.wire.Message;
 
 /**
  * The view of the gossip layer that direct broadcast needs. Confined to the event loop.
  */
-@Internal
 public interface DirectNetwork {
 
 	/**
-	 * Returns the size of the largest message that fits into a packet. Any thread may
-	 * call it.
+	 * Returns the size of the largest message that fits into a packet.
 	 * @return the number of bytes
 	 */
 	int maxMessageBytes();
 
 	/**
-	 * Sends one packet with a message to each of the given addresses.
-	 * @param to the addresses
-	 * @param message the bytes
+	 * Sends one packet.
+	 * @param to the address of a member
+	 * @param message the message
 	 */
-	void send(Collection<InetSocketAddress> to, byte[] message);
+	void send(InetSocketAddress to, Message.Extension message);
 
 	/**
-	 * Delivers a message of another member. In rare cases it arrives twice.
-	 * @param from the address of the member that has sent the message; of the packet, if
-	 * that member is unknown
-	 * @param message the bytes that were given to {@link DirectBroadcast#send}
+	 * Sends the alive message of the local member to a peer that may not know its run.
+	 * @param to the address of the peer
 	 */
-	void deliver(InetSocketAddress from, byte[] message);
+	void introduce(InetSocketAddress to);
 
 	/**
-	 * Called when messages are permanently lost.
-	 * @param count how many
+	 * Adds to a counter of the member.
+	 * @param counter the counter
+	 * @param amount the amount
 	 */
-	void lost(long count);
+	void count(MemberlistMetrics.Counter counter, long amount);
 
 }

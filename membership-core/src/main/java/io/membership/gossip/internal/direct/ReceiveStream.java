@@ -2,202 +2,326 @@ package io.membership.gossip.internal.direct;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.List;
-import java.util.Objects;
-import java.util.stream.IntStream;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
 
+import io.membership.MemberStatus;
+import io.membership.channel.Topic;
 import io.membership.gossip.internal.direct.DirectMessage.Data;
-import io.membership.gossip.internal.direct.DirectMessage.Limits;
-import io.membership.gossip.internal.direct.DirectMessage.Nack;
 import io.membership.gossip.internal.direct.DirectMessage.Position;
-import io.membership.gossip.internal.direct.DirectMessage.Stream;
+import io.membership.gossip.internal.direct.DirectMessage.Range;
+import io.membership.gossip.internal.direct.DirectMessage.Segment;
+import io.membership.gossip.internal.direct.DirectMessage.Status;
+import io.membership.gossip.internal.direct.DirectMessage.StreamId;
 import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.NodeRuntime;
+import io.membership.wire.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives one stream from another member and sends NACKs for missing messages,
- * alternating between the sender and the member that reported them. Confined to the event
- * loop.
+ * Receives one stream: restores the order of its segments, delivers the messages as fast
+ * as the listener takes them, acknowledges them, and reports those that the sender no
+ * longer has. Segments may come from the sender or from a member that
+ * {@linkplain StreamRelay relays} them. Confined to the event loop.
  */
 final class ReceiveStream {
 
+	/** How long an acknowledgment waits for more segments. */
+	static final long ACK_DELAY_NANOS = Duration.ofMillis(5).toNanos();
+
+	/** Silence after which an incomplete stream releases its memory. */
+	static final long EXPIRY_NANOS = Duration.ofSeconds(30).toNanos();
+
+	private static final long MIN_POLL_NANOS = Duration.ofMillis(1).toNanos();
+
+	private static final long MAX_POLL_NANOS = Duration.ofMillis(64).toNanos();
+
+	final StreamId id;
+
+	final Peer sender;
+
+	final StreamRelay relay;
+
+	private final Peers peers;
+
+	private final Function<String, @Nullable LocalTopic> topics;
+
+	private final MemoryBudget.Share memory;
+
+	private final Reassembler reassembler;
+
+	/** The segments that have arrived but are not delivered. */
+	private final Map<Long, Held> held = new HashMap<>(2);
+
+	/** The undelivered messages of the current segment. */
+	private final Deque<byte[]> messages = new ArrayDeque<>(1);
+
+	private final Alarm alarm;
+
+	/** The segment that those messages end in. */
+	private @Nullable Held current;
+
+	/** The position after the segments that were extracted or skipped. */
+	private Position position;
+
+	/** The segments before this position will not be retransmitted. */
+	private Position floor;
+
+	private Position end;
+
 	/**
-	 * Delays before successive NACKs for the same gap. At 20% packet loss, all twelve
-	 * fail for one gap in 200,000.
+	 * The member that gets the acknowledgments, and the forwarder and stamp of its latest
+	 * packet.
 	 */
-	private static final List<Duration> PATIENCE = IntStream.of(5, 50, 50, 100, 100, 100, 200, 200, 200, 200, 400, 400)
-		.mapToObj(Duration::ofMillis)
-		.toList();
+	private Peer source;
 
-	/** How long a stream is reported to others after its last message. */
-	private static final Duration REPORTED = Duration.ofSeconds(5);
+	private long via;
 
-	private final String self;
+	private long echo;
 
-	private final NodeRuntime runtime;
+	private long heard;
 
-	private final DirectNetwork network;
+	private @Nullable Long acknowledgeAt;
 
-	private final Receivers members;
+	private long pollNanos = MIN_POLL_NANOS;
 
-	private final Stream stream;
+	/** The topic that counts this stream as not caught up. */
+	private @Nullable LocalTopic countedBy;
 
-	private final ReorderBuffer reorderBuffer;
+	ReceiveStream(Peers peers, Function<String, @Nullable LocalTopic> topics, Peer sender, Data first) {
+		this.peers = peers;
+		this.topics = topics;
+		this.sender = sender;
+		this.source = sender;
+		this.id = first.stream();
+		this.memory = peers.memory.share(MemoryBudget.Use.DIRECT_REORDER);
+		this.reassembler = new Reassembler(peers.memory.share(MemoryBudget.Use.DIRECT_REASSEMBLY));
+		// starting before the floor makes the first delivery count the evicted messages
+		this.position = new Position(-1, first.range().start());
+		this.floor = first.range().first();
+		this.end = this.floor;
+		this.alarm = new Alarm(peers.runtime, this::advance);
+		this.relay = new StreamRelay(peers, this, first.range().start());
+	}
 
-	/** The address of the sender; if that is gone, the source of the latest packet. */
-	private InetSocketAddress from;
+	void receive(Peer from, InetSocketAddress address, Data data) throws WireException {
+		Segment segment = data.segment();
+		Reassembler.Content content = (segment != null) ? Reassembler.parse(segment.payload()) : null;
+		if (from != this.source && this.acknowledgeAt != null) {
+			acknowledge(false);
+		}
+		long now = this.peers.now();
+		this.echo = (from == this.source) ? Math.max(this.echo, data.stamp()) : data.stamp();
+		this.source = from;
+		this.via = data.route().via();
+		this.heard = now;
+		Range range = data.range();
+		this.end = later(this.end, range.end());
+		// a live sender may still have what a relay lacks
+		if (from == this.sender || this.sender.status != MemberStatus.ALIVE) {
+			this.floor = later(this.floor, range.first());
+		}
+		boolean gap = segment != null && segment.number() > this.position.segment() + this.held.size()
+				&& this.position.segment() >= 0;
+		if (segment != null && content != null) {
+			long created = now - Math.min(segment.ageMillis(), Integer.MAX_VALUE) * 1_000_000;
+			hold(segment.number(), new Held(segment.payload(), content, address, created));
+			acknowledgeBy(now + ACK_DELAY_NANOS);
+		}
+		if (data.reply() || gap) {
+			acknowledgeBy(now);
+		}
+		advance();
+		this.relay.heard(from, range);
+	}
 
-	/** A member that reported messages that this one lacks. */
-	private @Nullable InetSocketAddress reporter;
+	private void hold(long number, Held segment) {
+		long first = Math.max(this.position.segment(), this.floor.segment());
+		boolean inWindow = number >= this.position.segment() && number < first + SendWindow.MAX_SIZE;
+		// the next segment is always accepted, so that a full budget cannot block the
+		// stream
+		boolean fits = number == first || this.memory.used() + segment.bytes() <= this.memory.limit();
+		if (inWindow && fits && this.held.size() < 2 * SendWindow.MAX_SIZE
+				&& this.held.putIfAbsent(number, segment) == null) {
+			this.memory.add(segment.bytes());
+		}
+	}
 
-	private long active;
+	/** Delivers what is possible, acknowledges if that is due, and sets the alarm. */
+	void advance() {
+		long now = this.peers.now();
+		boolean expired = now - this.heard >= EXPIRY_NANOS;
+		if (expired && !isCaughtUp()) {
+			expire();
+		}
+		long before = progress();
+		boolean blocked = !deliver(now);
+		if (progress() != before) {
+			this.pollNanos = MIN_POLL_NANOS;
+			acknowledgeBy(now + ACK_DELAY_NANOS);
+		}
+		if (this.acknowledgeAt != null && now - this.acknowledgeAt >= 0) {
+			acknowledge(false);
+		}
+		if (this.acknowledgeAt != null) {
+			this.alarm.at(this.acknowledgeAt);
+		}
+		if (blocked) {
+			this.alarm.at(now + this.pollNanos);
+			this.pollNanos = Math.min(MAX_POLL_NANOS, 2 * this.pollNanos);
+		}
+		else if (!expired && !isCaughtUp()) {
+			this.alarm.at(this.heard + EXPIRY_NANOS);
+		}
+		count((blocked || (!expired && !isCaughtUp() && this.sender.status.isPresent()))
+				? this.topics.apply(this.id.topic()) : null);
+	}
 
-	/** Until when digests mention this stream. */
-	private long reportedUntil;
+	/** Returns whether everything that has arrived in order was delivered. */
+	private boolean deliver(long now) {
+		LocalTopic topic = this.topics.apply(this.id.topic());
+		while (true) {
+			Topic.Listener listener = (topic != null) ? topic.listener : null;
+			Held segment = this.current;
+			Held next = this.held.get(this.position.segment());
+			if (segment != null && !this.messages.isEmpty()) {
+				if (listener != null && !listener.isReady()) {
+					return false;
+				}
+				byte[] message = this.messages.remove();
+				if (listener != null) {
+					listener.message(
+							new Topic.Delivery(this.sender.name, segment.source(), message, now - segment.created()));
+				}
+			}
+			else if (next != null) {
+				if (!this.reassembler.accepts(next.content())) {
+					return false;
+				}
+				extract(next);
+			}
+			else if (this.position.segment() < this.floor.segment()) {
+				skipToFloor();
+			}
+			else {
+				this.current = null;
+				return true;
+			}
+		}
+	}
 
-	private int requests;
+	private void extract(Held segment) {
+		this.held.remove(this.position.segment());
+		this.memory.add(-segment.bytes());
+		this.current = segment;
+		int begun = segment.content().begun();
+		this.relay.retain(this.position, segment.payload(), segment.created(), begun);
+		this.position = new Position(this.position.segment() + 1, this.position.messages() + begun);
+		lost(this.reassembler.add(segment.content(), this.messages::add));
+	}
 
-	/** The first missing message at the latest request. */
-	private long wanted;
-
-	/** The end of the stream at the first of these requests. */
-	private long wantedUntil;
-
-	private boolean asking;
+	private void skipToFloor() {
+		long count = Math.max(0, this.floor.messages() - this.position.messages()) + this.reassembler.discard();
+		this.position = this.floor;
+		releaseBefore(this.floor.segment());
+		lost(count);
+	}
 
 	/**
-	 * Starts receiving a stream.
-	 * @param self the name of this member
-	 * @param runtime the event loop
-	 * @param network sends requests and receives the messages
-	 * @param members knows the address of the sender
-	 * @param stream the stream
-	 * @param next the number of the first message to receive
-	 * @param memory budget of the reorder buffer
-	 * @param from the address from which the stream was first seen
+	 * Releases the memory of a silent stream. If its sender is gone, the missing messages
+	 * are lost.
 	 */
-	ReceiveStream(String self, NodeRuntime runtime, DirectNetwork network, Receivers members, Stream stream, long next,
-			MemoryBudget.Share memory, InetSocketAddress from) {
-		this.self = self;
-		this.runtime = runtime;
-		this.network = network;
-		this.members = members;
-		this.stream = stream;
-		this.from = from;
-		this.reorderBuffer = new ReorderBuffer(next, memory, (message) -> network.deliver(this.from, message));
-		this.active = runtime.nanoTime();
-		this.reportedUntil = this.active;
+	private void expire() {
+		if (this.messages.isEmpty() && !this.held.containsKey(this.position.segment())) {
+			releaseBefore(Long.MAX_VALUE);
+			lost(this.reassembler.discard());
+			if (!this.sender.status.isPresent()) {
+				this.floor = later(this.floor, this.end);
+			}
+		}
 	}
 
-	Stream stream() {
-		return this.stream;
-	}
-
-	/** Whether nothing is missing. */
-	boolean isComplete() {
-		return this.reorderBuffer.isComplete();
-	}
-
-	/** Delivers all buffered messages and stops sending NACKs. */
+	/** Ends the stream, and reports its undelivered messages as lost. */
 	void close() {
-		lost(this.reorderBuffer.giveUp(end()));
+		long count = this.messages.size();
+		this.messages.clear();
+		this.floor = later(this.floor, this.end);
+		releaseBefore(Long.MAX_VALUE);
+		lost(count);
+		skipToFloor();
+		count(null);
+		this.relay.close();
 	}
 
-	/** Returns the time at which the latest messages arrived. */
-	long active() {
-		return this.active;
-	}
-
-	/** Returns whether digests mention this stream. */
-	boolean isReported(long now) {
-		return now - this.reportedUntil < 0;
-	}
-
-	/** Returns the number after the last message that is known. */
-	long end() {
-		return this.reorderBuffer.end();
-	}
-
-	/** Returns whether none of the packet's sequence numbers is still expected. */
-	boolean isPast(Data data) {
-		return data.first() + data.parts().size() <= this.reorderBuffer.next();
-	}
-
-	void receive(InetSocketAddress sender, Data data) {
-		this.active = this.runtime.nanoTime();
-		this.from = Objects.requireNonNullElse(this.members.addressOf(this.stream.sender()), sender);
-		// Only new messages count. If retransmissions did, members would keep reporting
-		// old messages long after the sender has dropped them.
-		if (data.first() + data.parts().size() > end()) {
-			this.reportedUntil = this.active + REPORTED.toNanos();
-		}
-		long number = data.first();
-		for (byte[] part : data.parts()) {
-			this.reorderBuffer.arrive(number++, part);
-		}
-		askIfIncomplete();
-	}
-
-	/** Compares the stream with the position that another member reports. */
-	void compare(InetSocketAddress other, Position position) {
-		if (position.next() > this.reorderBuffer.end()) {
-			this.reporter = other;
-			this.reorderBuffer.extend(position.next());
-		}
-		askIfIncomplete();
-	}
-
-	/** Applies the range that the sender can still retransmit. */
-	void limit(Limits limits) {
-		lost(this.reorderBuffer.limit(limits.first(), limits.next()));
-	}
-
-	private void askIfIncomplete() {
-		if (!this.asking && !this.reorderBuffer.isComplete()) {
-			this.asking = true;
-			beginRequests();
-			this.runtime.schedule(PATIENCE.get(0).toNanos(), this::ask);
-		}
-	}
-
-	private void beginRequests() {
-		this.requests = 0;
-		this.wanted = this.reorderBuffer.next();
-		this.wantedUntil = end();
-	}
-
-	private void ask() {
-		if (this.reorderBuffer.isComplete()) {
-			this.asking = false;
-			return;
-		}
-		if (this.reorderBuffer.next() != this.wanted) {
-			beginRequests();
-		}
-		if (this.requests == PATIENCE.size()) {
-			this.asking = false;
-			// a later gap has not used all its NACKs yet
-			lost(this.reorderBuffer.giveUp(this.wantedUntil));
-			askIfIncomplete();
-			return;
-		}
-		InetSocketAddress to = this.members.addressOf(this.stream.sender());
-		if (this.reporter != null && (to == null || this.requests % 2 == 1) && this.members.hasAddress(this.reporter)) {
-			to = this.reporter;
-		}
-		if (to != null) {
-			this.network.send(List.of(to),
-					DirectMessage.encode(new Nack(this.self, this.stream, this.reorderBuffer.missing())));
-		}
-		this.requests++;
-		this.runtime.schedule(PATIENCE.get(Math.min(this.requests, PATIENCE.size() - 1)).toNanos(), this::ask);
+	private void releaseBefore(long number) {
+		this.held.entrySet().removeIf((entry) -> {
+			boolean old = entry.getKey() < number;
+			this.memory.add(old ? -entry.getValue().bytes() : 0);
+			return old;
+		});
 	}
 
 	private void lost(long count) {
-		if (count > 0) {
-			this.network.lost(count);
+		LocalTopic topic = this.topics.apply(this.id.topic());
+		if (count > 0 && topic != null) {
+			topic.lost(this.sender.name, count);
 		}
+	}
+
+	private boolean isCaughtUp() {
+		return this.position.segment() >= this.end.segment() && this.messages.isEmpty() && this.held.isEmpty()
+				&& this.reassembler.isIdle();
+	}
+
+	private void count(@Nullable LocalTopic topic) {
+		if (this.countedBy != null) {
+			this.countedBy.streamsBehind--;
+		}
+		if (topic != null) {
+			topic.streamsBehind++;
+		}
+		this.countedBy = topic;
+	}
+
+	/** Returns a number that grows with each delivered message and segment. */
+	private long progress() {
+		return this.position.segment() + this.position.messages() - this.messages.size();
+	}
+
+	private void acknowledgeBy(long nanos) {
+		if (this.acknowledgeAt == null || nanos - this.acknowledgeAt < 0) {
+			this.acknowledgeAt = nanos;
+		}
+	}
+
+	/**
+	 * Sends the status to the source of the latest packet.
+	 * @param reply whether to ask for a heartbeat
+	 */
+	void acknowledge(boolean reply) {
+		this.acknowledgeAt = null;
+		long next = this.position.segment() - (this.messages.isEmpty() ? 0 : 1);
+		long received = this.messages.isEmpty() ? 0 : 1;
+		for (long number : this.held.keySet()) {
+			received |= (number - next < Long.SIZE) ? 1L << (number - next) : 0;
+		}
+		long delivered = Math.max(0, this.position.messages() - this.messages.size());
+		this.peers.send(new Status(this.peers.route(this.source, this.via), this.id, reply, this.echo, next, received,
+				delivered));
+	}
+
+	private static Position later(Position one, Position other) {
+		return (other.segment() > one.segment()) ? other : one;
+	}
+
+	private record Held(byte[] payload, Reassembler.Content content, InetSocketAddress source, long created) {
+
+		int bytes() {
+			return SegmentBuffer.ENTRY_BYTES + 2 * this.payload.length + 24 * this.content.begun();
+		}
+
 	}
 
 }

@@ -1,257 +1,288 @@
 package io.membership.gossip.internal.direct;
 
-import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 
-import io.membership.gossip.internal.direct.DirectMessage.Copies;
-import io.membership.gossip.internal.direct.DirectMessage.Data;
-import io.membership.gossip.internal.direct.DirectMessage.Limits;
-import io.membership.gossip.internal.direct.DirectMessage.Nack;
 import io.membership.gossip.internal.direct.DirectMessage.Position;
-import io.membership.gossip.internal.direct.DirectMessage.Relayed;
-import io.membership.gossip.internal.direct.DirectMessage.Stream;
-import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.NodeRuntime;
+import io.membership.gossip.internal.direct.DirectMessage.Status;
+import io.membership.gossip.internal.direct.DirectMessage.StreamId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends paced packets to other members: batches of local messages, relayed packets and
- * retransmissions. Confined to the event loop.
+ * Sends a buffer of segments to many receivers, each through its own {@link SendWindow},
+ * and tracks which segments are stable: acknowledged by all present receivers. It serves
+ * the local member's topics and the relay of a crashed member's stream. Confined to the
+ * event loop.
  */
 final class SendStream {
 
-	/** Maximum total size of queued messages. */
-	private static final int MAX_WAITING_BYTES = 4 * 1024 * 1024;
+	/**
+	 * Packets after which the stream yields, so that the event loop can read
+	 * acknowledgments.
+	 */
+	private static final int BURST = 256;
 
-	/** Maximum number of packets queued for relaying. */
-	private static final int MAX_RELAYED = 4096;
+	private static final long YIELD_NANOS = 200_000;
 
-	/** Packets per second; a message takes one packet per receiver. */
-	private static final int RATE = 50_000;
+	/** Idle time before the watchers are notified that everything is stable. */
+	private static final long STABLE_DELAY_NANOS = Duration.ofMillis(100).toNanos();
 
-	/** Retransmitted packets per second, limited because NACKs can be forged. */
-	private static final int REPEAT_RATE = 5000;
+	final StreamId id;
 
-	/** Maximum number of packets retransmitted for one NACK. */
-	private static final int MAX_REPEATED = 64;
+	final SegmentBuffer buffer;
+
+	final Alarm alarm;
+
+	private final Peers peers;
+
+	private final Runnable refill;
+
+	private final Map<Peer, SendWindow> windows = new LinkedHashMap<>();
+
+	/** The windows of present receivers with unacknowledged segments. */
+	private final Set<SendWindow> open = new LinkedHashSet<>();
+
+	/** The open windows that may have something to send. */
+	private final Set<SendWindow> ready = new LinkedHashSet<>();
+
+	private final Deque<Waiter> waiters = new ArrayDeque<>();
 
 	/**
-	 * Packet overhead in bytes, including the relay header but not the sender's name.
+	 * An open window that is furthest behind; {@code null} if it has to be determined.
 	 */
-	private static final int HEADER_BYTES = 56;
+	private @Nullable SendWindow slowest;
 
-	/** Bytes of the length before each message. */
-	private static final int PART_BYTES = 3;
+	/** The highest limit of any window. */
+	private long demand;
 
-	/** Estimated overhead of a queued message, in bytes. */
-	private static final int MESSAGE_BYTES = 100;
+	private long appended;
 
-	private record Message(byte[] bytes, @Nullable Runnable sent) {
-	}
+	/** The end of the stream when the watchers were last notified. */
+	private long announced;
 
-	private final String self;
+	/** The end of the stream when all receivers were last notified. */
+	private long announcedToAll;
 
-	private final NodeRuntime runtime;
+	private boolean scheduled;
 
-	private final DirectNetwork network;
-
-	private final Receivers receivers;
-
-	private final MemoryBudget.Share memory;
-
-	private final BroadcastTree tree;
-
-	private final RetransmitBuffer retransmitBuffer;
-
-	private final Pacer pacer;
-
-	private final Pacer repeats;
-
-	private final Deque<Message> waiting = new ArrayDeque<>();
-
-	/** Packets of other members to pass on. They go first. */
-	private final Deque<Relayed> relayed = new ArrayDeque<>();
-
-	private long waitingBytes;
-
-	/** Set with the first message, because a constructor may run off the event loop. */
-	private @Nullable Stream stream;
-
-	/** Sequence number of the first queued message. */
-	private long next = 1;
-
-	private boolean planned;
-
-	SendStream(String self, NodeRuntime runtime, DirectNetwork network, Receivers receivers,
-			MemoryBudget.Share memory) {
-		this.self = self;
-		this.runtime = runtime;
-		this.network = network;
-		this.receivers = receivers;
-		this.memory = memory;
-		this.tree = new BroadcastTree(self, network, receivers);
-		this.retransmitBuffer = new RetransmitBuffer(memory);
-		this.pacer = new Pacer(RATE, runtime.nanoTime());
-		this.repeats = new Pacer(REPEAT_RATE, runtime.nanoTime());
+	/**
+	 * Creates a stream without receivers.
+	 * @param refill called before each transmission, to append and remove segments
+	 */
+	SendStream(Peers peers, StreamId id, SegmentBuffer buffer, Runnable refill) {
+		this.peers = peers;
+		this.id = id;
+		this.buffer = buffer;
+		this.refill = refill;
+		this.appended = peers.now();
+		this.alarm = new Alarm(peers.runtime, () -> {
+			this.ready.addAll(this.open);
+			transmit();
+		});
 	}
 
 	/**
-	 * Queues a message for all receivers.
-	 * @param sent called on the event loop when it has been sent; {@code null} for no
-	 * call
-	 * @return whether it will be sent; {@code false} if there are no receivers, it is too
-	 * large, or the queue is full
+	 * Adds a receiver unless it is known, and suspends or resumes it according to its
+	 * status.
 	 */
-	boolean send(byte[] message, @Nullable Runnable sent) {
-		if (this.receivers.size() == 0 || message.length > maxMessageBytes()
-				|| this.waitingBytes + message.length > MAX_WAITING_BYTES
-				|| !this.memory.take(MESSAGE_BYTES + message.length)) {
-			return false;
+	void update(Peer peer, long startMessage, Position first) {
+		SendWindow window = this.windows.computeIfAbsent(peer,
+				(key) -> new SendWindow(this.peers, this, peer, startMessage, first));
+		if (peer.status.isPresent()) {
+			open(window);
 		}
-		this.waiting.add(new Message(message, sent));
-		this.waitingBytes += message.length;
-		plan();
-		return true;
+		else {
+			close(window);
+		}
+		schedule();
 	}
 
-	/** Returns the size of the largest message. Any thread. */
-	int maxMessageBytes() {
-		return room() - PART_BYTES;
+	void remove(Peer peer) {
+		SendWindow window = this.windows.remove(peer);
+		if (window != null) {
+			close(window);
+			schedule();
+		}
 	}
 
-	/** Sends messages to one member immediately, in as many packets as they need. */
-	void sendCopies(InetSocketAddress to, List<byte[]> messages) {
-		int from = 0;
-		while (from < messages.size()) {
-			int until = from + 1;
-			int free = room() - PART_BYTES - messages.get(from).length;
-			while (until < messages.size() && PART_BYTES + messages.get(until).length <= free
-					&& until - from < DirectMessage.MAX_ENTRIES) {
-				free -= PART_BYTES + messages.get(until++).length;
+	/** Returns the first segment that a receiver has not acknowledged. */
+	long acknowledgedBy(Peer peer) {
+		SendWindow window = this.windows.get(peer);
+		return (window != null) ? window.acknowledged() : Long.MAX_VALUE;
+	}
+
+	/**
+	 * Starts sending the segments that were appended to the buffer, to the watchers
+	 * first.
+	 */
+	void appended() {
+		this.appended = this.peers.now();
+		for (boolean watchers : new boolean[] { true, false }) {
+			for (SendWindow window : this.windows.values()) {
+				if (window.peer.status.isPresent() && this.peers.watches(window.peer.id, this.id) == watchers) {
+					open(window);
+				}
 			}
-			this.network.send(List.of(to), DirectMessage.encode(new Copies(messages.subList(from, until))));
-			from = until;
 		}
-	}
-
-	private void plan() {
-		if (!this.planned) {
-			this.planned = true;
-			// after everything else of this turn, so that its messages share packets
-			this.runtime.execute(this::flush);
-		}
-	}
-
-	/** Returns the range of recent messages, or {@code null} if there are none. */
-	@Nullable Position position() {
-		Long first = (this.stream != null) ? this.retransmitBuffer.first(this.stream, this.runtime.nanoTime()) : null;
-		return (first != null) ? new Position(stream(), first, this.next) : null;
-	}
-
-	/** Whether a stream is the local member's. */
-	boolean isOwn(Stream other) {
-		return other.equals(this.stream);
 	}
 
 	/**
-	 * Relays another member's packet. If the queue is full, receivers must request it.
+	 * Returns the end of the segments that the fastest receiver can take. Messages beyond
+	 * it wait and share segments.
 	 */
-	void passOn(Relayed packet) {
-		if (this.relayed.size() < MAX_RELAYED && this.memory.take(packet.data().length)) {
-			this.relayed.add(packet);
-			plan();
+	long demand() {
+		long now = this.peers.now();
+		long end = this.buffer.end().segment();
+		if (this.demand <= end && this.open.stream().allMatch((window) -> window.isStalled(now))) {
+			this.demand = end + SendWindow.MIN_SIZE;
 		}
+		return this.demand;
 	}
 
-	/** Retransmits local messages in response to a NACK. */
-	void repeat(Nack nack) {
-		InetSocketAddress to = this.receivers.addressOf(nack.receiver());
-		if (to == null || !this.repeats.allows(this.runtime.nanoTime())) {
+	/** Returns the first segment that a present receiver has not acknowledged. */
+	long stable() {
+		if (this.slowest == null) {
+			for (SendWindow window : this.open) {
+				if (this.slowest == null || window.acknowledged() <= this.slowest.acknowledged()) {
+					this.slowest = window;
+				}
+			}
+		}
+		return (this.slowest != null) ? this.slowest.acknowledged() : this.buffer.end().segment();
+	}
+
+	/** Like {@link #stable()}, but ignores stalled receivers. */
+	long needed() {
+		long now = this.peers.now();
+		return this.open.stream()
+			.filter((window) -> !window.isStalled(now))
+			.mapToLong(SendWindow::acknowledged)
+			.min()
+			.orElse(this.buffer.end().segment());
+	}
+
+	/**
+	 * Runs a callback when the current segments are stable, and notifies all receivers of
+	 * that.
+	 */
+	void whenStable(Runnable callback) {
+		this.waiters.add(new Waiter(this.buffer.end().segment(), callback));
+		schedule();
+	}
+
+	boolean isAwaited() {
+		return !this.waiters.isEmpty();
+	}
+
+	void receive(Peer from, Status status) {
+		SendWindow window = this.windows.get(from);
+		if (window == null) {
 			return;
 		}
-		Long kept = this.retransmitBuffer.first(nack.stream(), this.runtime.nanoTime());
-		repeat(nack, this.retransmitBuffer, to);
-		long first = (kept != null) ? kept : this.next;
-		boolean all = nack.missing()
-			.stream()
-			.allMatch((range) -> range.first() >= first && range.first() + range.count() <= this.next);
-		if (!all) {
-			this.network.send(List.of(to), DirectMessage.encode(new Limits(nack.stream(), first, this.next)));
+		window.receive(status, this.peers.now());
+		this.demand = Math.max(this.demand, window.limit());
+		if (window == this.slowest) {
+			this.slowest = null;
+		}
+		if (window.acknowledged() == this.buffer.end().segment()) {
+			close(window);
+		}
+		else if (this.open.contains(window)) {
+			this.ready.add(window);
+		}
+		schedule();
+	}
+
+	/**
+	 * Transmits after the other tasks of this turn, so that their messages share packets.
+	 */
+	void schedule() {
+		if (!this.scheduled) {
+			this.scheduled = true;
+			this.peers.runtime.execute(this::scheduledTransmit);
 		}
 	}
 
-	/** Retransmits packets from a buffer, subject to the rate limit. */
-	void repeat(Nack nack, RetransmitBuffer from, InetSocketAddress to) {
-		long now = this.runtime.nanoTime();
-		if (this.repeats.allows(now)) {
-			List<byte[]> packets = from.find(nack.stream(), nack.missing(), MAX_REPEATED);
-			packets.forEach((packet) -> this.network.send(List.of(to), packet));
-			this.repeats.sent(packets.size(), now);
-		}
+	/** Stops sending. */
+	void cancel() {
+		List.copyOf(this.windows.keySet()).forEach(this::remove);
 	}
 
-	private void flush() {
-		this.planned = false;
-		List<Runnable> sent = new ArrayList<>();
-		while (hasMore() && this.pacer.allows(this.runtime.nanoTime())) {
-			Relayed packet = this.relayed.poll();
-			if (packet != null) {
-				this.memory.add(-packet.data().length);
-				long now = this.runtime.nanoTime();
-				this.pacer.sent(this.tree.passOn(packet.data(), packet.arc(), now), now);
+	private void open(SendWindow window) {
+		if (window.acknowledged() < this.buffer.end().segment()) {
+			if (this.open.add(window)) {
+				window.restart(this.peers.now());
+				this.slowest = null;
 			}
-			else {
-				flushPacket(sent);
+			this.ready.add(window);
+		}
+	}
+
+	private void close(SendWindow window) {
+		this.open.remove(window);
+		this.ready.remove(window);
+		if (window == this.slowest) {
+			this.slowest = null;
+		}
+	}
+
+	private void scheduledTransmit() {
+		this.scheduled = false;
+		transmit();
+	}
+
+	private void transmit() {
+		this.refill.run();
+		int packets = 0;
+		for (Iterator<SendWindow> next = this.ready.iterator(); next.hasNext() && packets < BURST;) {
+			packets += next.next().transmit(this.peers.now());
+			next.remove();
+		}
+		if (!this.ready.isEmpty() && !this.scheduled) {
+			this.scheduled = true;
+			this.peers.runtime.schedule(YIELD_NANOS, this::scheduledTransmit);
+		}
+		announceStable();
+	}
+
+	/** Notifies receivers that they need not relay the segments that they hold. */
+	private void announceStable() {
+		long end = this.buffer.end().segment();
+		long due = this.appended + STABLE_DELAY_NANOS;
+		boolean idle = this.open.isEmpty();
+		if (idle && isAwaited() && this.announcedToAll < end) {
+			this.announcedToAll = end;
+			announce((peer) -> true);
+		}
+		else if (idle && this.announced < end && this.peers.now() - due >= 0) {
+			announce((peer) -> this.peers.watches(peer.id, this.id));
+		}
+		else if (idle && this.announced < end) {
+			this.alarm.at(due);
+		}
+		while (isAwaited() && this.waiters.getFirst().segment() <= stable()) {
+			this.waiters.remove().callback().run();
+		}
+	}
+
+	private void announce(Predicate<Peer> audience) {
+		this.announced = this.buffer.end().segment();
+		for (SendWindow window : this.windows.values()) {
+			if (window.peer.status.isPresent() && audience.test(window.peer)) {
+				window.heartbeat(window.peer.via(this.peers.now()));
 			}
 		}
-		if (hasMore()) {
-			this.planned = true;
-			this.runtime.schedule(this.pacer.delay(this.runtime.nanoTime()), this::flush);
-		}
-		sent.forEach(Runnable::run);
 	}
 
-	private boolean hasMore() {
-		return !this.relayed.isEmpty() || !this.waiting.isEmpty();
-	}
-
-	private void flushPacket(List<Runnable> sent) {
-		long now = this.runtime.nanoTime();
-		List<byte[]> parts = new ArrayList<>();
-		int free = room();
-		Message message = this.waiting.peek();
-		while (message != null && message.bytes().length + PART_BYTES <= free
-				&& parts.size() < DirectMessage.MAX_ENTRIES) {
-			this.waiting.remove();
-			this.waitingBytes -= message.bytes().length;
-			this.memory.add(-MESSAGE_BYTES - message.bytes().length);
-			free -= message.bytes().length + PART_BYTES;
-			parts.add(message.bytes());
-			if (message.sent() != null) {
-				sent.add(message.sent());
-			}
-			message = this.waiting.peek();
-		}
-		Long kept = this.retransmitBuffer.first(stream(), now);
-		int recent = (kept != null) ? (int) (this.next - kept) : 0;
-		byte[] packet = DirectMessage.encode(new Data(stream(), this.next, recent, parts));
-		this.retransmitBuffer.keep(stream(), this.next, parts.size(), packet, now);
-		this.next += parts.size();
-		this.pacer.sent(this.tree.send(packet, now), now);
-	}
-
-	private Stream stream() {
-		if (this.stream == null) {
-			this.stream = new Stream(this.self, this.runtime.random().nextLong(1L << 32));
-		}
-		return this.stream;
-	}
-
-	private int room() {
-		return this.network.maxMessageBytes() - HEADER_BYTES - this.self.length() * 3;
+	private record Waiter(long segment, Runnable callback) {
 	}
 
 }

@@ -16,8 +16,8 @@ import io.membership.gossip.JoinResult;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.send.PacketSender;
 import io.membership.gossip.internal.send.QueuedBroadcast;
-import io.membership.gossip.internal.send.UserBroadcasts;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.gossip.internal.table.Origin;
 import io.membership.runtime.LoopCalls;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
@@ -32,6 +32,8 @@ public final class Calls {
 
 	/** Largest UDP payload, minus the overhead of labels, encryption and CRC. */
 	private static final int MAX_PACKET_MESSAGE = 65507 - 512;
+
+	private static final int MAX_DIRECT_MESSAGE = 1024 * 1024;
 
 	private final LoopCalls calls;
 
@@ -97,7 +99,7 @@ public final class Calls {
 
 	CompletableFuture<Void> leave(Duration timeout) {
 		return this.calls.call((result) -> {
-			parts().leaving.announce(() -> null, timeout.toNanos(), () -> result.complete(null));
+			parts().leaving.announce(parts().directBroadcast::flush, timeout.toNanos(), () -> result.complete(null));
 			parts().context.pauses()
 				.after(timeout.toNanos(), () -> result
 					.fail(new TimeoutException("not every member has acknowledged the leave within " + timeout)));
@@ -146,16 +148,29 @@ public final class Calls {
 	void broadcast(Broadcast broadcast) {
 		byte[] encoded = encode(broadcast, this::maxBroadcastBytes);
 		GossipParts running = parts();
-		running.userBroadcasts.gossip(encoded, broadcast);
+		running.broadcasts.invalidate(broadcast);
+		running.queues.user().queue(encoded, broadcast);
 		this.calls.run(running.queues::queued);
 	}
 
 	/** Evaluates a broadcast on the calling thread, then sends it on the event loop. */
-	void broadcastDirect(Broadcast broadcast) {
-		QueuedBroadcast item = QueuedBroadcast.of(encode(broadcast, this::maxDirectBytes), broadcast);
-		UserBroadcasts broadcasts = parts().userBroadcasts;
-		broadcasts.invalidate(broadcast);
-		this.calls.run(() -> broadcasts.broadcastDirect(item));
+	CompletableFuture<Void> broadcastDirect(Broadcast broadcast) {
+		byte[] encoded = encode(broadcast, this::maxDirectBytes);
+		GossipParts running = parts();
+		running.broadcasts.invalidate(broadcast);
+		QueuedBroadcast item = QueuedBroadcast.of(encoded, broadcast);
+		return this.calls.call((result) -> {
+			Runnable finished = () -> result.complete(null);
+			if (!running.broadcasts.broadcast(item.then(running.delegateDispatcher::callback, finished),
+					Origin.LOCAL)) {
+				result.fail(new IllegalStateException(
+						"Broadcast refused: too many bytes are waiting for slower members. Wait for the futures of earlier broadcasts before sending more"));
+			}
+		});
+	}
+
+	CompletableFuture<Void> flush() {
+		return this.calls.call((result) -> parts().directBroadcast.flush(() -> result.complete(null)));
 	}
 
 	private byte[] encode(Broadcast broadcast, IntSupplier limit) {
@@ -164,8 +179,8 @@ public final class Calls {
 		}
 		byte[] message = broadcast.message();
 		if (message.length > limit.getAsInt()) {
-			throw new IllegalArgumentException("A broadcast of " + message.length
-					+ " bytes does not fit into a packet (" + limit.getAsInt() + " bytes); send it reliably");
+			throw new IllegalArgumentException("A broadcast of " + message.length + " bytes exceeds the limit of "
+					+ limit.getAsInt() + " bytes; send it reliably");
 		}
 		return MessageCodec.encode(new Message.User(message.clone()));
 	}
@@ -175,8 +190,7 @@ public final class Calls {
 	}
 
 	int maxDirectBytes() {
-		// one byte is the type of a user message
-		return parts().directBroadcast.maxMessageBytes() - 1;
+		return parts().context.config().gossip().direct() ? MAX_DIRECT_MESSAGE : maxBroadcastBytes();
 	}
 
 	CompletableFuture<Boolean> forget(String name) {

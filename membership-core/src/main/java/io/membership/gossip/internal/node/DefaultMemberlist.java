@@ -22,6 +22,7 @@ import io.membership.channel.MemberChannelMetrics;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
+import io.membership.channel.Topics;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Diagnosis;
@@ -223,8 +224,18 @@ public final class DefaultMemberlist implements Memberlist {
 	}
 
 	@Override
-	public void broadcastDirect(Broadcast broadcast) {
-		this.calls.broadcastDirect(broadcast);
+	public CompletableFuture<Void> broadcastDirect(Broadcast broadcast) {
+		return this.calls.broadcastDirect(broadcast);
+	}
+
+	@Override
+	public CompletableFuture<Void> flush() {
+		return this.calls.flush();
+	}
+
+	@Override
+	public Topics topics() {
+		return this.core.parts().directBroadcast;
 	}
 
 	@Override

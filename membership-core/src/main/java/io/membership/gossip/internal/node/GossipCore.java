@@ -11,10 +11,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.Subscription;
@@ -44,6 +40,9 @@ import io.membership.runtime.Subscribers;
 import io.membership.runtime.Transport;
 import io.membership.runtime.TransportFactory;
 import io.membership.runtime.TransportOptions;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts and stops one member, any number of times. Each start creates new
@@ -286,7 +285,15 @@ public final class GossipCore {
 			}
 			else if (notice instanceof Notice.Message message) {
 				// each listener owns its copy
-				listener.message(message.payload().clone());
+				if (message.sender() != null) {
+					listener.directMessage(message.sender(), message.payload().clone());
+				}
+				else {
+					listener.message(message.payload().clone());
+				}
+			}
+			else if (notice instanceof Notice.Loss loss) {
+				listener.messagesLost(loss.sender(), loss.count());
 			}
 		}, paused);
 	}
@@ -315,7 +322,10 @@ public final class GossipCore {
 		if (current.closing.compareAndSet(false, true)) {
 			this.applicationCalls.refuse();
 			this.layerCalls.refuse();
-			current.bound.thenCompose(Transport::close).whenComplete((ok, failure) -> {
+			current.bound.thenCompose((transport) -> {
+				transport.runtime().execute(parts().directBroadcast::stop);
+				return transport.close();
+			}).whenComplete((ok, failure) -> {
 				logger.atInfo()
 					.addKeyValue("member", this.config.name())
 					.log("Cluster member {} stopped", this.config.name());

@@ -1,16 +1,14 @@
 package io.membership.gossip.internal.node;
 
 import java.net.InetSocketAddress;
-import java.util.Collection;
 import java.util.concurrent.Executor;
-
-import org.jspecify.annotations.Nullable;
 
 import io.membership.ClusterMember;
 import io.membership.channel.ChannelNetwork;
 import io.membership.channel.ChannelSupport;
 import io.membership.channel.Channels;
 import io.membership.channel.MemberChannelMetrics;
+import io.membership.channel.Topic;
 import io.membership.gossip.BroadcastDelegate;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
@@ -28,9 +26,8 @@ import io.membership.gossip.internal.probe.Prober;
 import io.membership.gossip.internal.probe.SocketFailureDetector;
 import io.membership.gossip.internal.probe.SuspicionPolicy;
 import io.membership.gossip.internal.send.AckHandlers;
-import io.membership.gossip.internal.send.AckedDelivery;
 import io.membership.gossip.internal.send.BroadcastQueues;
-import io.membership.gossip.internal.send.BroadcastRouter;
+import io.membership.gossip.internal.send.Disseminator;
 import io.membership.gossip.internal.send.Gossiper;
 import io.membership.gossip.internal.send.LayerRequests;
 import io.membership.gossip.internal.send.MemberNetwork;
@@ -39,16 +36,13 @@ import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.StateRepair;
 import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.send.SuppliedBroadcasts;
-import io.membership.gossip.internal.send.UserBroadcasts;
 import io.membership.gossip.internal.state.AddressValidator;
 import io.membership.gossip.internal.state.AliveGate;
 import io.membership.gossip.internal.state.AliveValidator;
 import io.membership.gossip.internal.state.Awareness;
-import io.membership.gossip.internal.state.Introductions;
 import io.membership.gossip.internal.state.LocalMember;
 import io.membership.gossip.internal.state.NameClaims;
 import io.membership.gossip.internal.state.NameOwnerCheck;
-import io.membership.gossip.internal.state.Sponsor;
 import io.membership.gossip.internal.state.StateMachine;
 import io.membership.gossip.internal.state.SuspicionLimiter;
 import io.membership.gossip.internal.state.Suspicions;
@@ -72,6 +66,7 @@ import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.Notice;
 import io.membership.gossip.internal.table.OpenJoins;
+import io.membership.gossip.internal.table.Origin;
 import io.membership.gossip.internal.table.Vetoes;
 import io.membership.runtime.LimitedExecutor;
 import io.membership.runtime.MemoryBudget;
@@ -81,6 +76,7 @@ import io.membership.wire.CodecSettings;
 import io.membership.wire.Message;
 import io.membership.wire.PacketCodec;
 import io.membership.wire.StreamCodec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The composition root of the gossip layer: builds the parts of one member from the
@@ -113,9 +109,16 @@ public final class GossipParts {
 
 	final BroadcastQueues queues;
 
-	final BroadcastRouter broadcasts;
+	final Disseminator broadcasts;
 
-	final UserBroadcasts userBroadcasts;
+	/**
+	 * Receives the direct broadcasts of the upper layer; {@code null} if there is none.
+	 */
+	Topic.@Nullable Listener layerBroadcasts;
+
+	final AddressValidator addressValidator;
+
+	private final StateRepair stateRepair;
 
 	final PacketSender sender;
 
@@ -145,10 +148,6 @@ public final class GossipParts {
 
 	final LocalMember self;
 
-	final Sponsor sponsor;
-
-	final Introductions introductions;
-
 	final StateMachine state;
 
 	final LeaveAnnouncement leaving;
@@ -173,8 +172,6 @@ public final class GossipParts {
 	final Gossiper gossiper;
 
 	final EncryptionMonitor encryptionMonitor;
-
-	private final InboundPackets packets;
 
 	public final Inbound inbound;
 
@@ -203,7 +200,8 @@ public final class GossipParts {
 		this.context = NodeContext.create(config, runtime, metrics, memory);
 		this.local = local;
 		this.transport = transport;
-		this.directBroadcast = new DirectBroadcast(config.name(), runtime, new DirectPackets(), memory);
+		this.directBroadcast = new DirectBroadcast(config.name(), this.context.runId(), runtime, new DirectPackets(),
+				memory);
 		this.table = new MemberTable(this.context, view, this.directBroadcast);
 		this.former = (before != null) ? before.table : null;
 
@@ -213,11 +211,10 @@ public final class GossipParts {
 		StreamCodec frames = new StreamCodec(settings);
 		this.queues = new BroadcastQueues(config, this.table::clusterSize, () -> 2 * config.members().max(), metrics,
 				this::callBack, memory.share(MemoryBudget.Use.BROADCASTS));
-		this.broadcasts = new BroadcastRouter(this.context, this.queues, this.directBroadcast, this.table);
-		this.userBroadcasts = new UserBroadcasts(this.context, this.queues, this.broadcasts, this.directBroadcast,
-				this::callBack);
-		this.sender = new PacketSender(transport, packetCodec, this.queues, this.directBroadcast, view, metrics,
+		this.sender = new PacketSender(transport, packetCodec, this.queues, view, metrics,
 				config.gossip().udpBufferSize());
+		this.broadcasts = new Disseminator(this.context, this.table, this.queues, this.sender::maxMessageBytes,
+				this.directBroadcast, new InboundBroadcasts(this, true), new InboundBroadcasts(this, false));
 		this.streams = new Streams(transport, frames, metrics);
 		OpenJoins joins = new OpenJoins(this.context);
 		this.addressRules = new AddressRules(config.transport().cidrsAllowed(), () -> isStrict(config), this.table,
@@ -225,8 +222,7 @@ public final class GossipParts {
 
 		// the application
 		Vetoes vetoes = new Vetoes(this.context, new LimitedExecutor(runtime.blocking(), VETO_THREADS));
-		this.channelNetwork = new MemberNetwork(this.context, this.streams, this.sender, this.broadcasts,
-				channelMetrics);
+		this.channelNetwork = new MemberNetwork(this.context, this.streams, this.sender, this.queues, channelMetrics);
 		this.channels = layered ? null : new Channels(config.name(), runtime, this.channelNetwork,
 				() -> view.all().stream().map(ClusterMember::of).toList(), ChannelSupport.EVERY_MEMBER);
 		this.table.onForgotten(this::forgotten);
@@ -234,8 +230,9 @@ public final class GossipParts {
 
 		this.metadataQuestions = new LimitedExecutor(runtime.blocking(), 1);
 		BroadcastDelegate supplier = delegates.broadcasts();
-		this.supplied = (supplier != null) ? new SuppliedBroadcasts(this.context, this.table, supplier,
-				this.broadcasts.newSendOnceQueue(), this.sender.maxMessageBytes()) : null;
+		this.supplied = (supplier != null)
+				? new SuppliedBroadcasts(this.context, this.table, supplier, this.queues, this.sender.maxMessageBytes())
+				: null;
 
 		// member state
 		this.acks = new AckHandlers(0);
@@ -246,8 +243,8 @@ public final class GossipParts {
 		SuspicionLimiter limiter = new SuspicionLimiter(config.suspicion().accusationShare());
 		Suspicions suspicions = new Suspicions(this.context, this.table, limiter, this.pinger, this::catchUp,
 				this::declareDead);
-		StateRepair stateRepair = new StateRepair(this.context, this.table, this.sender);
-		this.claims = new NameClaims(this.context, this.table, this.pinger, stateRepair, this.delegateDispatcher,
+		this.stateRepair = new StateRepair(this.context, this.table, this.sender);
+		this.claims = new NameClaims(this.context, this.table, this.pinger, this.stateRepair, this.delegateDispatcher,
 				this.nameOwnerCheck, this::declareDead, this::retryClaim);
 		this.lost = new LostMembers(this.context, this.table);
 		Transitions transitions = new Transitions(this.context, local, this.table, suspicions, this.claims, this.lost,
@@ -257,27 +254,23 @@ public final class GossipParts {
 		MemberCapacity room = new MemberCapacity(this.context, this.table, transitions::evict);
 		AliveValidator aliveValidator = new AliveValidator(this.context, this.table, this.addressRules, room,
 				this::ask);
-		this.sponsor = new Sponsor(this.context, this.table, this.broadcasts, this.sender);
-		this.introductions = new Introductions(this.context, this.table, this.broadcasts, this.directBroadcast,
-				this.sponsor);
 		this.state = new StateMachine(this.context, local, this.table, this.broadcasts, suspicions, this.claims,
-				stateRepair, room, aliveValidator, transitions, this.self, this.introductions);
+				this.stateRepair, room, aliveValidator, transitions, this.self);
 		AliveGate gate = new AliveGate(this.context, local, this.table, vetoes, delegates.alive(), this.state);
 
-		AddressValidator addressValidator = new AddressValidator(this.context, this.table, this.addressRules, local,
-				this.acks, this.pinger, this.sender, gate, this.sponsor, this::ask);
+		this.addressValidator = new AddressValidator(this.context, this.table, this.addressRules, local, this.acks,
+				this.pinger, this.sender, gate, this::ask);
 		// full state synchronization
 		LocalState localState = new LocalState(this.context, this.table, this.claims, delegates.user(), layered);
 		this.pushPull = new PushPull(
 				this.context, this.table, this.streams, localState, new StateMerger(this.context, this.table, gate,
-						addressValidator, aliveValidator, this.introductions, this.delegateDispatcher),
-				this.sponsor, this.delegateDispatcher);
+						this.addressValidator, aliveValidator, this.broadcasts, this.delegateDispatcher),
+				this.delegateDispatcher);
 		this.joiner = new Joiner(this.context, local, resolver, this.pushPull, this.lost, joins, this.self::introduce);
-		this.leaving = new LeaveAnnouncement(this.context, joins, this.self, this.broadcasts,
-				new AckedDelivery(this.context, this.table, this.acks, this.pinger, this.sender));
+		this.leaving = new LeaveAnnouncement(this.context, joins, this.self, this.broadcasts, this.table);
 		SeedSource seeds = new SeedSource(this.context, resolver);
-		this.reconnector = new Reconnector(this.context, this.table, joins, seeds, this.joiner, this.lost, stateRepair,
-				layer);
+		this.reconnector = new Reconnector(this.context, this.table, joins, seeds, this.joiner, this.lost,
+				this.stateRepair, layer);
 		this.diagnoser = new Diagnoser(this.context, local, this.table, this.self, seeds, this.joiner,
 				new SeedCheck.Tools(resolver, this.pinger, this.streams));
 
@@ -292,15 +285,14 @@ public final class GossipParts {
 						suspicionPolicy, this.delegateDispatcher, target, observer)
 					.start());
 		this.pings = new PingResponder(this.context, local, this.addressRules, this.sender, this.pinger, this.state,
-				addressValidator);
+				this.addressValidator);
 		this.gossiper = new Gossiper(this.context, this.table, view, this.queues, this.sender);
 		this.encryptionMonitor = new EncryptionMonitor(this.context, this.table, EncryptionMonitor.WARN_AT);
 		this.layerRequests = new LayerRequests(this.context, this.streams);
-		this.packets = new InboundPackets(this.context, packetCodec, this.acks, this.pings, this.addressRules, gate,
-				addressValidator, this.delegateDispatcher, this.directBroadcast, this.broadcasts,
-				layered ? null : this.userBroadcasts);
-		this.inbound = new Inbound(this.context.refusals(), frames, this.packets, new InboundRequests(this.context,
-				frames, this.pings, this.pushPull, this.delegateDispatcher, this.exits, this.layerRequests));
+		InboundPackets packets = new InboundPackets(this.context, packetCodec, this.acks, this.pings, this.addressRules,
+				gate, this.addressValidator, this.delegateDispatcher, this.directBroadcast);
+		this.inbound = new Inbound(this.context.refusals(), frames, packets, new InboundRequests(this.context, frames,
+				this.pings, this.pushPull, this.delegateDispatcher, this.exits, this.layerRequests));
 	}
 
 	/**
@@ -356,19 +348,18 @@ public final class GossipParts {
 		}
 
 		@Override
-		public void send(Collection<InetSocketAddress> to, byte[] message) {
-			GossipParts.this.sender.sendAlone(to, message);
+		public void send(InetSocketAddress to, Message.Extension message) {
+			GossipParts.this.sender.sendExtension(to, message);
 		}
 
 		@Override
-		public void deliver(InetSocketAddress from, byte[] message) {
-			GossipParts.this.packets.covered(from, message);
+		public void introduce(InetSocketAddress to) {
+			GossipParts.this.stateRepair.introduce(to);
 		}
 
 		@Override
-		public void lost(long count) {
-			GossipParts.this.context.metrics().add(Counter.DIRECT_BROADCASTS_LOST, count);
-			catchUp();
+		public void count(Counter counter, long amount) {
+			GossipParts.this.context.metrics().add(counter, amount);
 		}
 
 	}
@@ -388,11 +379,11 @@ public final class GossipParts {
 	}
 
 	private void declareDead(Message.Dead dead) {
-		this.state.dead(dead);
+		this.state.dead(dead, Origin.LOCAL);
 	}
 
 	private void retryClaim(Message.Alive alive) {
-		this.state.alive(alive);
+		this.state.alive(alive, Origin.GOSSIP);
 	}
 
 }

@@ -6,21 +6,19 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 import io.membership.Addresses;
 import io.membership.channel.ChannelNetwork;
+import io.membership.channel.Topic;
 import io.membership.gossip.JoinAddress;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
-import io.membership.gossip.internal.send.BroadcastQueue;
+import io.membership.gossip.internal.send.Disseminator;
 import io.membership.gossip.internal.state.NameOwnerCheck;
-import io.membership.gossip.internal.sync.PushPull;
 import io.membership.gossip.internal.table.AddressRules;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.MemoryBudget;
-import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,13 +68,18 @@ final class HostedLayer implements GossipCore.Layer {
 		}
 
 		@Override
-		public BroadcastQueue newQueue() {
-			return this.parts.broadcasts.newQueue();
+		public Disseminator broadcasts() {
+			return this.parts.broadcasts;
 		}
 
 		@Override
-		public BroadcastQueue newOrderedQueue() {
-			return this.parts.broadcasts.newOrderedQueue();
+		public void receiveBroadcasts(Topic.Listener listener) {
+			this.parts.layerBroadcasts = listener;
+		}
+
+		@Override
+		public void flush(Runnable acknowledged) {
+			this.parts.directBroadcast.flush(acknowledged);
 		}
 
 		@Override
@@ -85,18 +88,8 @@ final class HostedLayer implements GossipCore.Layer {
 		}
 
 		@Override
-		public boolean sendToSponsor(byte[] message) {
-			return this.parts.sponsor.tell(message);
-		}
-
-		@Override
-		public boolean endSponsorship(String name) {
-			return this.parts.introductions.endSponsorship(name);
-		}
-
-		@Override
-		public void leave(Supplier<byte[]> farewell, Duration limit, Runnable told) {
-			this.parts.leaving.announce(() -> new Message.User(farewell.get()), limit.toNanos(), told);
+		public void leave(Consumer<Runnable> farewell, Duration limit, Runnable done) {
+			this.parts.leaving.announce(farewell, limit.toNanos(), done);
 		}
 
 		@Override
@@ -132,23 +125,6 @@ final class HostedLayer implements GossipCore.Layer {
 		}
 
 		@Override
-		public void exchangeState(Member member, Consumer<@Nullable IOException> ended) {
-			this.parts.pushPull.exchange(member.address(), false, new PushPull.Outcome() {
-
-				@Override
-				public void succeeded(PushPull.Merged merged) {
-					ended.accept(null);
-				}
-
-				@Override
-				public void failed(IOException cause) {
-					ended.accept(cause);
-				}
-
-			});
-		}
-
-		@Override
 		public void request(Member member, byte[] request, Consumer<byte[]> answer, Consumer<IOException> failed) {
 			this.parts.layerRequests.send(member.address(), request, answer, failed);
 		}
@@ -156,11 +132,6 @@ final class HostedLayer implements GossipCore.Layer {
 		@Override
 		public void answerRequests(Function<byte[], byte @Nullable []> handler) {
 			this.parts.layerRequests.answerWith(handler);
-		}
-
-		@Override
-		public void catchUp() {
-			this.parts.pushPull.now(1);
 		}
 
 	}

@@ -2,25 +2,21 @@ package io.membership.gossip.internal.node;
 
 import java.net.InetSocketAddress;
 
-import org.jspecify.annotations.Nullable;
-
 import io.membership.Addresses;
 import io.membership.gossip.GossipDrop;
 import io.membership.gossip.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.direct.DirectBroadcast;
 import io.membership.gossip.internal.probe.PingResponder;
 import io.membership.gossip.internal.send.AckHandlers;
-import io.membership.gossip.internal.send.BroadcastRouter;
 import io.membership.gossip.internal.send.Recipient;
-import io.membership.gossip.internal.send.UserBroadcasts;
 import io.membership.gossip.internal.state.AddressValidator;
 import io.membership.gossip.internal.state.AliveGate;
 import io.membership.gossip.internal.table.AddressRules;
 import io.membership.gossip.internal.table.DelegateDispatcher;
 import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.Origin;
 import io.membership.runtime.DropReason;
 import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
 import io.membership.wire.MessageHandler;
 import io.membership.wire.PacketCodec;
 import io.membership.wire.WireDrop;
@@ -50,18 +46,9 @@ final class InboundPackets {
 
 	private final DirectBroadcast directBroadcast;
 
-	private final BroadcastRouter broadcasts;
-
-	/**
-	 * Records user messages received by direct broadcast; {@code null} with an upper
-	 * layer.
-	 */
-	private final @Nullable UserBroadcasts relays;
-
 	InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, PingResponder pings,
 			AddressRules addressRules, AliveGate gate, AddressValidator addressValidator,
-			DelegateDispatcher delegateDispatcher, DirectBroadcast directBroadcast, BroadcastRouter broadcasts,
-			@Nullable UserBroadcasts relays) {
+			DelegateDispatcher delegateDispatcher, DirectBroadcast directBroadcast) {
 		this.context = context;
 		this.codec = codec;
 		this.acks = acks;
@@ -71,8 +58,6 @@ final class InboundPackets {
 		this.addressValidator = addressValidator;
 		this.delegateDispatcher = delegateDispatcher;
 		this.directBroadcast = directBroadcast;
-		this.broadcasts = broadcasts;
-		this.relays = relays;
 
 	}
 
@@ -80,31 +65,6 @@ final class InboundPackets {
 	void packet(InetSocketAddress from, byte[] packet) {
 		this.context.metrics().packet(Direction.IN, packet.length);
 		this.codec.decode(packet, new Packet(from));
-	}
-
-	/**
-	 * Handles a message received by direct broadcast, which carries only new updates.
-	 */
-	void covered(InetSocketAddress from, byte[] message) {
-		Packet packet = new Packet(from);
-		try {
-			Message decoded = MessageCodec.decode(message, 0, message.length);
-			boolean news = decoded instanceof Message.Alive || decoded instanceof Message.Dead
-					|| (decoded instanceof Message.User user && !DirectBroadcast.isMessage(user.payload()));
-			if (news) {
-				boolean trusted = this.addressRules.isVouchedBy(from);
-				if (trusted && this.relays != null && decoded instanceof Message.User) {
-					this.relays.arrived(message);
-				}
-				this.broadcasts.handleCovered(decoded, message, trusted, () -> packet.message(decoded));
-			}
-			else {
-				packet.dropped(WireDrop.NESTING);
-			}
-		}
-		catch (WireException ex) {
-			packet.dropped(ex.reason());
-		}
 	}
 
 	/** Handles the messages of one packet. */
@@ -158,7 +118,7 @@ final class InboundPackets {
 
 		@Override
 		public void alive(Message.Alive alive) {
-			InboundPackets.this.addressValidator.alive(this.from, alive);
+			InboundPackets.this.addressValidator.alive(this.from, alive, Origin.GOSSIP);
 		}
 
 		@Override
@@ -169,34 +129,24 @@ final class InboundPackets {
 
 		@Override
 		public void dead(Message.Dead dead) {
-			InboundPackets.this.addressValidator.dead(dead);
+			InboundPackets.this.addressValidator.dead(dead, Origin.GOSSIP);
 		}
 
 		@Override
 		public void user(Message.User user) {
-			if (!DirectBroadcast.isMessage(user.payload())) {
-				InboundPackets.this.delegateDispatcher.userMessage(user.payload());
-				return;
-			}
-			try {
-				InboundPackets.this.directBroadcast.receive(this.from, user.payload(),
-						InboundPackets.this.addressRules.isVouchedBy(this.from));
-			}
-			catch (WireException ex) {
-				if (InboundPackets.this.directBroadcast.receivers() == 0) {
-					// a Go member's application message may start with the same bytes
-					InboundPackets.this.delegateDispatcher.userMessage(user.payload());
-				}
-				else {
-					dropped(ex.reason());
-				}
-			}
+			InboundPackets.this.delegateDispatcher.userMessage(user.payload());
 		}
 
 		@Override
 		public void extension(Message.Extension extension) {
-			if (extension.kind() != Message.Extension.Kind.RECIPIENT) {
-				dropped(WireDrop.UNKNOWN_TYPE);
+			try {
+				switch (extension.kind()) {
+					case SEGMENT, STATUS -> InboundPackets.this.directBroadcast.receive(this.from, extension);
+					case CHANNEL, WATCH, REQUEST -> dropped(WireDrop.UNKNOWN_TYPE);
+				}
+			}
+			catch (WireException ex) {
+				dropped(ex.reason());
 			}
 		}
 

@@ -5,14 +5,14 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 import io.membership.channel.ChannelNetwork;
+import io.membership.channel.Topic;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.TransportConfig;
-import io.membership.gossip.internal.send.BroadcastQueue;
+import io.membership.gossip.internal.send.Disseminator;
 import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
@@ -83,19 +83,25 @@ public interface ProtocolLayer {
 		MemoryBudget memory();
 
 		/**
-		 * Creates a queue for broadcasts of the layer. Queues are drained in the order of
-		 * their creation, after membership and before the broadcasts of
+		 * Returns the factory of the layer's broadcast queues. Gossip drains them in the
+		 * order of their creation, after membership and before the broadcasts of
 		 * {@link Memberlist#broadcast}.
-		 * @return a new queue, confined to the event loop
+		 * @return the disseminator, confined to the event loop
 		 */
-		BroadcastQueue newQueue();
+		Disseminator broadcasts();
 
 		/**
-		 * Creates a queue for broadcasts that should arrive in order: among the least
-		 * transmitted, the oldest is sent first.
-		 * @return a new queue, confined to the event loop
+		 * Sets the receiver of the layer's direct broadcasts.
+		 * @param listener gets the payloads of the user messages
 		 */
-		BroadcastQueue newOrderedQueue();
+		void receiveBroadcasts(Topic.Listener listener);
+
+		/**
+		 * Runs a callback when all members have acknowledged the direct broadcasts so
+		 * far.
+		 * @param acknowledged called on the event loop
+		 */
+		void flush(Runnable acknowledged);
 
 		/**
 		 * Returns the network that the layer's channels use.
@@ -104,30 +110,14 @@ public interface ProtocolLayer {
 		ChannelNetwork channelNetwork();
 
 		/**
-		 * Sends a message, in one packet, to the sponsor of this member: the seed that
-		 * introduces it to the cluster. Works once, after the first join.
-		 * @param message a message that the sponsor should send to all members
-		 * @return whether there is a sponsor
-		 */
-		boolean sendToSponsor(byte[] message);
-
-		/**
-		 * Ends the sponsorship of a member; see {@link #sendToSponsor}.
-		 * @param name the name of the member
-		 * @return whether this member was its sponsor
-		 */
-		boolean endSponsorship(String name);
-
-		/**
 		 * Leaves the cluster. Waits for pending joins that have made this member known,
-		 * then sends every other member the layer's leave message followed by the
-		 * gossip-level leave, so that they arrive in that order.
-		 * @param farewell creates the layer's leave message once no join is pending
-		 * @param limit how long to retransmit to members that do not respond
-		 * @param told called on the event loop when every other member has acknowledged
-		 * the leave; never called if the limit expires first
+		 * then lets the layer announce its leave, and then announces the gossip-level
+		 * leave.
+		 * @param farewell sends the layer's leave message, and then runs its argument
+		 * @param limit the time after which the layer stops waiting
+		 * @param done called on the event loop when the other members have been notified
 		 */
-		void leave(Supplier<byte[]> farewell, Duration limit, Runnable told);
+		void leave(Consumer<Runnable> farewell, Duration limit, Runnable done);
 
 		/**
 		 * Returns the reply address of a message if this member may send to it. If
@@ -173,15 +163,6 @@ public interface ProtocolLayer {
 		void askForOwnName(InetSocketAddress address, Consumer<Boolean> answer);
 
 		/**
-		 * Exchanges the full state with a member, as push/pull does at intervals. The
-		 * state that this member sends is collected after this call.
-		 * @param member the member
-		 * @param ended called on the event loop with {@code null} when the other side has
-		 * the state, or with the cause of the failure
-		 */
-		void exchangeState(Member member, Consumer<@Nullable IOException> ended);
-
-		/**
 		 * Sends a request to the same layer of a member by TCP.
 		 * @param member the member; it must run this library
 		 * @param request the request
@@ -196,12 +177,6 @@ public interface ProtocolLayer {
 		 * returns the answer, or {@code null} for none
 		 */
 		void answerRequests(Function<byte[], byte @Nullable []> handler);
-
-		/**
-		 * Exchanges the full state with a random member, to catch up on missed updates.
-		 * Does nothing if such an exchange began less than a second ago.
-		 */
-		void catchUp();
 
 	}
 

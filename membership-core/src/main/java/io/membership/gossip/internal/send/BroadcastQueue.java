@@ -1,81 +1,121 @@
 package io.membership.gossip.internal.send;
 
-import java.util.function.BiPredicate;
-import java.util.function.Predicate;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.membership.channel.ChannelNetwork;
+import io.membership.channel.Topic;
+import io.membership.gossip.Broadcast;
 import io.membership.gossip.TransmitLimitedQueue;
-import io.membership.gossip.internal.node.ProtocolLayer;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.Origin;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue for the broadcasts of the upper layer or a channel. Confined to the event loop.
+ * Disseminates one class of messages according to their {@link Origin}: on a topic to the
+ * members that support direct broadcast, and by gossip to each member that does not.
+ * Confined to the event loop, except for {@link #invalidate}.
  */
-public final class BroadcastQueue implements ChannelNetwork.Lane {
+public final class BroadcastQueue {
 
-	private final TransmitLimitedQueue queue;
+	/**
+	 * Average number of receivers that gossip a direct broadcast, for each gossip-only
+	 * member.
+	 */
+	private static final int RELAYS = 3;
 
-	private final Predicate<byte[]> covered;
+	private final NodeContext context;
 
-	private final BiPredicate<byte[], @Nullable Runnable> direct;
+	private final MemberTable table;
+
+	private final @Nullable Topic topic;
+
+	private final TransmitLimitedQueue toAll;
+
+	private final TransmitLimitedQueue toGossipOnly;
 
 	private final Runnable onQueued;
 
+	BroadcastQueue(NodeContext context, MemberTable table, @Nullable Topic topic, TransmitLimitedQueue toAll,
+			BroadcastQueues queues) {
+		this.context = context;
+		this.table = table;
+		this.topic = topic;
+		this.toAll = toAll;
+		this.toGossipOnly = queues.newGossipOnlyQueue();
+		this.onQueued = queues::queued;
+	}
+
 	/**
-	 * Creates a queue.
-	 * @param queue holds its broadcasts
-	 * @param covered whether a received message arrived by direct broadcast
-	 * @param direct sends a message to all members, if all support direct broadcast
-	 * @param onQueued called when something was queued
+	 * Disseminates a user message.
+	 * @param finished as in {@link #spread(QueuedBroadcast, Origin)}
 	 */
-	BroadcastQueue(TransmitLimitedQueue queue, Predicate<byte[]> covered,
-			BiPredicate<byte[], @Nullable Runnable> direct, Runnable onQueued) {
-		this.queue = queue;
-		this.covered = covered;
-		this.direct = direct;
-		this.onQueued = onQueued;
+	public boolean spread(byte[] payload, Origin origin, @Nullable Runnable finished) {
+		return spread(new QueuedBroadcast(MessageCodec.encode(new Message.User(payload)), null, null, finished),
+				origin);
 	}
 
-	@Override
-	public boolean broadcastDirect(byte[] message, @Nullable Runnable sent) {
-		return this.direct.test(MessageCodec.encode(new Message.User(message)), sent);
-	}
-
-	@Override
-	public void queue(byte[] message, @Nullable Runnable finished) {
-		byte[] encoded = MessageCodec.encode(new Message.User(message));
-		if (!this.covered.test(encoded)) {
-			this.queue.queue(encoded, null, finished);
-			this.onQueued.run();
+	/**
+	 * Disseminates an encoded message. Its callback runs when it is in the send buffer of
+	 * the topic, and its gossip has ended.
+	 * @return {@code false} if the topic's queue is full; nothing is sent then
+	 */
+	public boolean spread(QueuedBroadcast broadcast, Origin origin) {
+		if (this.topic == null || origin == Origin.GOSSIP) {
+			gossip(this.toAll, broadcast);
+			return true;
 		}
-		else if (finished != null) {
+		int gossipOnly = this.table.gossipOnlyCount();
+		int others = this.table.othersCount();
+		boolean gossip = gossipOnly > 0
+				&& (origin == Origin.LOCAL || this.context.runtime().random().nextInt(others) < RELAYS * gossipOnly);
+		Runnable finished = (gossip && origin == Origin.LOCAL) ? onSecondCall(broadcast.finished) : broadcast.finished;
+		if (origin == Origin.LOCAL && !this.topic.send(broadcast.message, finished)) {
+			return false;
+		}
+		if (gossip) {
+			gossip(this.toGossipOnly,
+					new QueuedBroadcast(broadcast.message, broadcast.name, broadcast.custom, finished));
+		}
+		else if (origin == Origin.DIRECT && finished != null) {
 			finished.run();
 		}
+		return true;
 	}
 
-	@Override
-	public void queue(byte[] message, String name, @Nullable Runnable finished) {
-		this.queue.queue(MessageCodec.encode(new Message.User(message)), name, finished);
+	private void gossip(TransmitLimitedQueue queue, QueuedBroadcast broadcast) {
+		queue.add(broadcast);
 		this.onQueued.run();
 	}
 
-	@Override
-	public long transmittedBytes() {
-		return this.queue.transmittedBytes();
-	}
-
-	@Override
-	public void prune(int max) {
-		this.queue.prune(max);
+	private static @Nullable Runnable onSecondCall(@Nullable Runnable callback) {
+		AtomicBoolean called = new AtomicBoolean();
+		return (callback == null) ? null : () -> {
+			if (called.getAndSet(true)) {
+				callback.run();
+			}
+		};
 	}
 
 	/**
-	 * Returns the number of queued broadcasts.
+	 * Drops the queued gossip that a broadcast supersedes. Runs application code, so it
+	 * must be called off the event loop.
 	 */
+	public void invalidate(Broadcast broadcast) {
+		this.toAll.invalidate(broadcast);
+		this.toGossipOnly.invalidate(broadcast);
+	}
+
+	/** Drops the most transmitted messages that exceed a limit. */
+	public void prune(int max) {
+		this.toAll.prune(max);
+		this.toGossipOnly.prune(max);
+	}
+
+	/** Returns the number of messages that wait to be gossiped. */
 	public int size() {
-		return this.queue.size();
+		return this.toAll.size() + this.toGossipOnly.size();
 	}
 
 }

@@ -15,12 +15,13 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.TransmitLimitedQueue;
 import io.membership.gossip.internal.table.GossipCounters;
+import io.membership.gossip.internal.table.MemberTable;
 import io.membership.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Queues membership and application broadcasts, and divides each packet between them.
- * {@link BroadcastRouter} decides which messages need gossip.
+ * {@link BroadcastQueue} decides which messages need gossip.
  * <p>
  * Membership has priority, but cannot starve the application: the application earns
  * credit with every packet, and once it has enough for its next message, that space is
@@ -67,6 +68,8 @@ public final class BroadcastQueues {
 	/** The non-membership queues, in the order in which they are drained. */
 	private final List<Lane> lanes = new ArrayList<>();
 
+	private final List<TransmitLimitedQueue> gossipOnly = new ArrayList<>();
+
 	private final IntSupplier nodes;
 
 	private final MemberlistConfig config;
@@ -79,8 +82,6 @@ public final class BroadcastQueues {
 	private final TransmitLimitedQueue toTheDead;
 
 	private final MemoryBudget.Share memory;
-
-	private final Executor callbacks;
 
 	private Runnable onQueued = () -> {
 	};
@@ -103,7 +104,7 @@ public final class BroadcastQueues {
 	public BroadcastQueues(MemberlistConfig config, IntSupplier nodes, IntSupplier maxMembership,
 			GossipCounters metrics, Executor callbacks, MemoryBudget.Share memory) {
 		this.memory = memory;
-		this.callbacks = callbacks;
+
 		int multiplier = config.gossip().retransmitMultiplier();
 		this.membership = new TransmitLimitedQueue(nodes, multiplier, maxMembership, memory.limit() / 2, Runnable::run);
 		this.nodes = nodes;
@@ -121,10 +122,9 @@ public final class BroadcastQueues {
 		this.onQueued = listener;
 	}
 
-	/** Queues a message about a node. It replaces an older one about the same node. */
-	public void membership(String node, byte[] encoded, @Nullable Runnable finished) {
-		this.membership.queue(encoded, node, finished);
-		queued();
+	/** Returns the queue of the membership updates. */
+	public TransmitLimitedQueue membership() {
+		return this.membership;
 	}
 
 	/** Queues a message about a node that goes only to failed members. */
@@ -133,25 +133,31 @@ public final class BroadcastQueues {
 		queued();
 	}
 
-	/**
-	 * Stops the gossip of a message about a node.
-	 * @return whether it was still queued
-	 */
-	boolean withdraw(String node, byte[] encoded) {
-		boolean queued = this.membership.withdraw(node, encoded);
-		if (queued) {
-			report();
-		}
-		return queued;
+	/** Creates a queue that is drained before that of {@link #user}. */
+	TransmitLimitedQueue newQueue(boolean oldestFirst) {
+		return newQueue(oldestFirst ? newOrderedQueue()
+				: newQueue(this.nodes, this.config.gossip().retransmitMultiplier(), Runnable::run), null);
+	}
+
+	private TransmitLimitedQueue newOrderedQueue() {
+		return TransmitLimitedQueue.oldestFirst(this.nodes, this.config.gossip().retransmitMultiplier(),
+				this.config.gossip()::maxBroadcasts, queueMemory());
+	}
+
+	/** Creates a queue for the members that lack direct broadcast. */
+	TransmitLimitedQueue newGossipOnlyQueue() {
+		TransmitLimitedQueue queue = newQueue(newOrderedQueue(), MemberTable::isGossipOnly);
+		this.gossipOnly.add(queue);
+		return queue;
 	}
 
 	/**
-	 * Creates a queue that is drained before that of {@link #user}, and whose oldest
-	 * broadcasts go first.
+	 * Ends the gossip for the members that lack direct broadcast, when the last one is
+	 * gone.
 	 */
-	TransmitLimitedQueue newOrderedQueue() {
-		return newQueue(TransmitLimitedQueue.oldestFirst(this.nodes, this.config.gossip().retransmitMultiplier(),
-				this.config.gossip()::maxBroadcasts, queueMemory()), null);
+	void clearGossipOnly() {
+		this.gossipOnly.forEach(TransmitLimitedQueue::clear);
+		report();
 	}
 
 	/** Creates a queue for broadcasts to some members; {@code null} for all. */
@@ -160,16 +166,8 @@ public final class BroadcastQueues {
 	}
 
 	/** Creates a queue that transmits each broadcast once. */
-	TransmitLimitedQueue newSendOnceQueue() {
+	public TransmitLimitedQueue newSendOnceQueue() {
 		return newQueue(newQueue(() -> 1, 1, Runnable::run), null);
-	}
-
-	/**
-	 * Creates a queue for broadcasts of the application to some members. Any thread may
-	 * use it, like that of {@link #user}.
-	 */
-	TransmitLimitedQueue newUserQueue(Predicate<Member> audience) {
-		return newQueue(newQueue(this.nodes, this.config.gossip().retransmitMultiplier(), this.callbacks), audience);
 	}
 
 	private TransmitLimitedQueue newQueue(TransmitLimitedQueue queue, @Nullable Predicate<Member> audience) {

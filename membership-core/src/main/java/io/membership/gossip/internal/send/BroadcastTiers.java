@@ -1,7 +1,6 @@
 package io.membership.gossip.internal.send;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -156,16 +155,6 @@ public final class BroadcastTiers {
 			}
 		}
 		return taken;
-	}
-
-	/** Removes the item of a name if it has this message. Returns whether it did. */
-	public boolean withdraw(String name, byte[] message) {
-		QueuedBroadcast item = this.byName.get(name);
-		if (item == null || !Arrays.equals(item.message, message)) {
-			return false;
-		}
-		finish(item);
-		return true;
 	}
 
 	/** Returns the item of a name, if there is one. */

@@ -102,6 +102,9 @@ public final class Gossiper {
 
 	private void tick() {
 		this.phase = this.context.now();
+		if (this.table.gossipOnlyCount() == 0) {
+			this.queues.clearGossipOnly();
+		}
 		long pause = pause();
 		if (pause == interval()) {
 			this.earlyRounds = Math.min(MAX_EARLY_ROUNDS, this.earlyRounds + 1);

@@ -8,8 +8,11 @@ import java.util.function.Predicate;
 
 import io.membership.channel.ChannelNetwork;
 import io.membership.channel.MemberChannelMetrics;
+import io.membership.gossip.TransmitLimitedQueue;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
+import org.jspecify.annotations.Nullable;
 
 /** Carries the messages of channels in packets and on streams of the member. */
 public final class MemberNetwork implements ChannelNetwork {
@@ -20,11 +23,11 @@ public final class MemberNetwork implements ChannelNetwork {
 
 	private final PacketSender sender;
 
-	private final BroadcastRouter broadcasts;
+	private final BroadcastQueues broadcasts;
 
 	private final MemberChannelMetrics channelMetrics;
 
-	public MemberNetwork(NodeContext context, Streams streams, PacketSender sender, BroadcastRouter broadcasts,
+	public MemberNetwork(NodeContext context, Streams streams, PacketSender sender, BroadcastQueues broadcasts,
 			MemberChannelMetrics channelMetrics) {
 		this.context = context;
 		this.streams = streams;
@@ -51,7 +54,35 @@ public final class MemberNetwork implements ChannelNetwork {
 
 	@Override
 	public Lane newQueue(Predicate<String> audience, IntSupplier size) {
-		return this.broadcasts.newQueue((member) -> audience.test(member.name()), size);
+		TransmitLimitedQueue queue = this.broadcasts.newQueue((member) -> audience.test(member.name()), size);
+		return new Lane() {
+			@Override
+			public boolean broadcastDirect(byte[] message, @Nullable Runnable sent) {
+				return false;
+			}
+
+			@Override
+			public void queue(byte[] message, @Nullable Runnable finished) {
+				queue.queue(MessageCodec.encode(new Message.User(message)), null, finished);
+				MemberNetwork.this.broadcasts.queued();
+			}
+
+			@Override
+			public void queue(byte[] message, String name, @Nullable Runnable finished) {
+				queue.queue(MessageCodec.encode(new Message.User(message)), name, finished);
+				MemberNetwork.this.broadcasts.queued();
+			}
+
+			@Override
+			public long transmittedBytes() {
+				return queue.transmittedBytes();
+			}
+
+			@Override
+			public void prune(int max) {
+				queue.prune(max);
+			}
+		};
 	}
 
 }

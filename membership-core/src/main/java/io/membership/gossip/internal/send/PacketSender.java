@@ -2,12 +2,10 @@ package io.membership.gossip.internal.send;
 
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistMetrics.Direction;
-import io.membership.gossip.internal.direct.DirectBroadcast;
 import io.membership.gossip.internal.table.GossipCounters;
 import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.NodeRecord;
@@ -45,20 +43,18 @@ public final class PacketSender {
 
 	private final BroadcastQueues broadcasts;
 
-	private final DirectBroadcast directBroadcast;
-
 	private final MemberView view;
 
 	private final GossipCounters metrics;
 
 	private final int packetSize;
 
-	public PacketSender(Transport transport, PacketCodec codec, BroadcastQueues broadcasts,
-			DirectBroadcast directBroadcast, MemberView view, GossipCounters metrics, int packetSize) {
+	public PacketSender(Transport transport, PacketCodec codec, BroadcastQueues broadcasts, MemberView view,
+			GossipCounters metrics, int packetSize) {
 		this.transport = transport;
 		this.codec = codec;
 		this.broadcasts = broadcasts;
-		this.directBroadcast = directBroadcast;
+
 		this.view = view;
 		this.metrics = metrics;
 		this.packetSize = packetSize;
@@ -89,7 +85,7 @@ public final class PacketSender {
 		int free = this.packetSize - encoded.length - HEADER - COMPOUND_PART - this.codec.overhead();
 		List<byte[]> parts = new ArrayList<>();
 		parts.add(encoded);
-		parts.addAll(fill(free, target, true));
+		parts.addAll(this.broadcasts.take(COMPOUND_PART, free, target, true));
 		return parts;
 	}
 
@@ -115,16 +111,13 @@ public final class PacketSender {
 	}
 
 	/**
-	 * Sends a user message to each of the given members, all of which support the CRC.
+	 * Sends an extension message. It is not compressed: the attempt would cost more than
+	 * sending it.
 	 */
-	public void sendAlone(Collection<InetSocketAddress> to, byte[] message) {
-		List<byte[]> packets = this.codec.encode(List.of(MessageCodec.encode(new Message.User(message))), true);
-		for (byte[] packet : packets) {
-			for (InetSocketAddress address : to) {
-				this.metrics.packet(Direction.OUT, packet.length);
-				this.transport.sendPacket(address, packet, null);
-			}
-		}
+	public void sendExtension(InetSocketAddress to, Message.Extension message) {
+		byte[] packet = this.codec.encodeUncompressed(MessageCodec.encode(message));
+		this.metrics.packet(Direction.OUT, packet.length);
+		this.transport.sendPacket(to, packet, null);
 	}
 
 	/**
@@ -135,25 +128,12 @@ public final class PacketSender {
 	boolean gossip(NodeRecord to, boolean counts) {
 		boolean crc = knowsCrc(to);
 		int free = this.packetSize - HEADER - this.codec.overhead() - (crc ? CRC_BYTES : 0);
-		List<byte[]> parts = fill(free, this.view.get(to.name), counts);
+		List<byte[]> parts = this.broadcasts.take(COMPOUND_PART, free, this.view.get(to.name), counts);
 		if (parts.isEmpty()) {
 			return false;
 		}
 		sendEncoded(to.address(), addressed(this.view.get(to.name), parts), crc, null);
 		return true;
-	}
-
-	/** Returns broadcasts for the free space of a packet, and a digest if that fits. */
-	private List<byte[]> fill(int free, @Nullable Member target, boolean counts) {
-		List<byte[]> parts = this.broadcasts.take(COMPOUND_PART, free, target, counts);
-		if (target != null && this.directBroadcast.reaches(target.name())) {
-			int left = free - BroadcastQueues.bytesOf(parts, COMPOUND_PART);
-			byte[] digest = this.directBroadcast.digest(left - COMPOUND_PART - MESSAGE_TYPE);
-			if (digest != null) {
-				parts.add(MessageCodec.encode(new Message.User(digest)));
-			}
-		}
-		return parts;
 	}
 
 	/** Returns the size of the largest user message that fits into a packet. */

@@ -1,5 +1,6 @@
 package io.membership.gossip.internal.send;
 
+import java.net.InetSocketAddress;
 import java.util.List;
 
 import io.membership.MemberStatus;
@@ -36,7 +37,7 @@ public final class StateRepair {
 	 * of a forged leave would never find out.
 	 */
 	public void notifyGoneNode(NodeRecord node) {
-		tell(node, deadOf(node, this.context.name()));
+		sendIfDue(node, deadOf(node, this.context.name()));
 	}
 
 	/**
@@ -45,7 +46,7 @@ public final class StateRepair {
 	 * here.
 	 */
 	public void notifyReturnedNode(NodeRecord node) {
-		tell(node, new Message.Suspect(node.incarnation(), node.name, this.context.name()));
+		sendIfDue(node, new Message.Suspect(node.incarnation(), node.name, this.context.name()));
 	}
 
 	/**
@@ -55,7 +56,7 @@ public final class StateRepair {
 	public void notifyAccuser(NodeRecord self, String from, boolean leaving) {
 		NodeRecord accuser = this.table.get(from);
 		if (accuser != null && accuser.status().isPresent() && accuser != self && !leaving) {
-			tell(accuser, aliveOf(self));
+			sendIfDue(accuser, aliveOf(self));
 		}
 	}
 
@@ -66,7 +67,7 @@ public final class StateRepair {
 	 * node responds with a higher incarnation.
 	 */
 	public void notifyOwner(NodeRecord node) {
-		tell(node, aliveOf(node));
+		sendIfDue(node, aliveOf(node));
 	}
 
 	/**
@@ -77,6 +78,16 @@ public final class StateRepair {
 		long former = (node.dispute() != null) ? node.dispute().formerIncarnation : -1;
 		if (node.incarnation() <= former && !Incarnations.isReserved(former)) {
 			send(node, new Message.Suspect(former, node.name, this.context.name()));
+		}
+	}
+
+	/**
+	 * Sends the alive message of the local member to a node that may not know its run.
+	 */
+	public void introduce(InetSocketAddress address) {
+		NodeRecord self = this.table.get(this.context.name());
+		if (self != null && self.status().isPresent()) {
+			this.sender.sendAlone(address, MessageCodec.encode(aliveOf(self)), true, null);
 		}
 	}
 
@@ -94,7 +105,7 @@ public final class StateRepair {
 				node.state().exited() ? node.state().run() : 0);
 	}
 
-	private void tell(NodeRecord node, Message message) {
+	private void sendIfDue(NodeRecord node, Message message) {
 		if (node.isCorrectionDue(this.context)) {
 			send(node, message);
 		}

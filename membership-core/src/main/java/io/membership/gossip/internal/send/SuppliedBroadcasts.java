@@ -8,10 +8,13 @@ import java.util.List;
 
 import io.membership.gossip.BroadcastDelegate;
 import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.TransmitLimitedQueue;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.runtime.AsyncCall;
 import io.membership.runtime.RateLimit;
+import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +42,9 @@ public final class SuppliedBroadcasts {
 	private final AsyncCall question;
 
 	/** Transmits each message once. */
-	private final BroadcastQueue lane;
+	private final TransmitLimitedQueue lane;
+
+	private final BroadcastQueues queues;
 
 	private final int limit;
 
@@ -48,13 +53,14 @@ public final class SuppliedBroadcasts {
 
 	private final RateLimit warnings = new RateLimit(WARN_INTERVAL);
 
-	public SuppliedBroadcasts(NodeContext context, MemberTable table, BroadcastDelegate delegate, BroadcastQueue lane,
-			int maxMessageBytes) {
+	public SuppliedBroadcasts(NodeContext context, MemberTable table, BroadcastDelegate delegate,
+			BroadcastQueues queues, int maxMessageBytes) {
 		this.context = context;
 		this.table = table;
 		this.delegate = delegate;
 		this.question = new AsyncCall(context.runtime(), context.runtime().blocking());
-		this.lane = lane;
+		this.queues = queues;
+		this.lane = queues.newSendOnceQueue();
 		this.limit = maxMessageBytes + OVERHEAD;
 	}
 
@@ -113,7 +119,10 @@ public final class SuppliedBroadcasts {
 	/** Queues the next batch once the previous one has been sent. */
 	private void next() {
 		while (this.lane.size() == 0 && !this.answers.isEmpty()) {
-			this.answers.remove().forEach((message) -> this.lane.queue(message, this::next));
+			this.answers.remove()
+				.forEach(
+						(message) -> this.lane.queue(MessageCodec.encode(new Message.User(message)), null, this::next));
+			this.queues.queued();
 		}
 	}
 

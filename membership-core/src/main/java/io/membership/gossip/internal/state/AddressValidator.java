@@ -22,6 +22,7 @@ import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.MessageChecks;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.gossip.internal.table.Origin;
 import io.membership.gossip.internal.table.VersionRules;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
@@ -69,9 +70,12 @@ public final class AddressValidator {
 
 		private final long sequence;
 
+		private Origin origin;
+
 		private int rounds;
 
-		private Newcomer(Message.@Nullable Alive alive, long sequence) {
+		private Newcomer(Message.@Nullable Alive alive, Origin origin, long sequence) {
+			this.origin = origin;
 			this.alive = alive;
 			this.sequence = sequence;
 		}
@@ -94,8 +98,6 @@ public final class AddressValidator {
 
 	private final AliveGate gate;
 
-	private final Sponsor sponsor;
-
 	private final Consumer<InetSocketAddress> asking;
 
 	private final ProtocolVersions versions;
@@ -114,8 +116,7 @@ public final class AddressValidator {
 	private boolean ticking;
 
 	public AddressValidator(NodeContext context, MemberTable table, AddressRules addressRules, LocalAddress local,
-			AckHandlers acks, Pinger pinger, PacketSender sender, AliveGate gate, Sponsor sponsor,
-			Consumer<InetSocketAddress> asking) {
+			AckHandlers acks, Pinger pinger, PacketSender sender, AliveGate gate, Consumer<InetSocketAddress> asking) {
 		this.context = context;
 		this.table = table;
 		this.addressRules = addressRules;
@@ -124,7 +125,7 @@ public final class AddressValidator {
 		this.pinger = pinger;
 		this.sender = sender;
 		this.gate = gate;
-		this.sponsor = sponsor;
+
 		this.asking = asking;
 		this.versions = VersionRules.announced(context.config());
 		this.windowStart = context.now();
@@ -134,19 +135,17 @@ public final class AddressValidator {
 	 * Handles an alive message of a packet.
 	 * @param from the source of the packet
 	 */
-	public void alive(InetSocketAddress from, Message.Alive alive) {
+	public void alive(InetSocketAddress from, Message.Alive alive, Origin origin) {
 		if (this.addressRules.isVouchedBy(from)) {
-			int known = this.table.size();
-			this.gate.alive(alive);
-			this.sponsor.heard(from, alive, this.table.size() > known);
+			this.gate.alive(alive, origin);
 		}
 		else {
-			hearsay(alive);
+			validate(alive, origin);
 		}
 	}
 
 	/** Handles a dead message, which cancels the pending validation of that node. */
-	public void dead(Message.Dead dead) {
+	public void dead(Message.Dead dead, Origin origin) {
 		if (!this.waiting.isEmpty() && dead.from().equals(dead.node())) {
 			this.waiting.entrySet().removeIf((entry) -> {
 				Message.Alive alive = entry.getValue().alive;
@@ -155,7 +154,7 @@ public final class AddressValidator {
 				return left && this.acks.remove(entry.getValue().sequence);
 			});
 		}
-		this.gate.dead(dead);
+		this.gate.dead(dead, origin);
 	}
 
 	/**
@@ -164,13 +163,13 @@ public final class AddressValidator {
 	 */
 	@SuppressWarnings("ReferenceEquality")
 	public // the speaker is an entry of the same list
-	void merge(Message.@Nullable NodeState speaker, Message.NodeState node) {
+	void merge(Message.@Nullable NodeState speaker, Message.NodeState node, Origin origin) {
 		if (node.state() != StatusCodes.memberlist(MemberStatus.ALIVE) || !this.addressRules.isStrict()
 				|| node == speaker) {
-			this.gate.merge(node);
+			this.gate.merge(node, origin);
 		}
 		else {
-			hearsay(AliveGate.aliveOf(node));
+			validate(AliveGate.aliveOf(node), origin);
 		}
 	}
 
@@ -180,7 +179,7 @@ public final class AddressValidator {
 	 */
 	public void heardFrom(String name, InetSocketAddress address) {
 		if (isMissed(name, address) && !MessageChecks.isTooLong(name)) {
-			hold(new Key(name, address), null);
+			hold(new Key(name, address), null, Origin.GOSSIP);
 		}
 	}
 
@@ -209,24 +208,25 @@ public final class AddressValidator {
 		return named != null && address.equals(named.getAddress());
 	}
 
-	private void hearsay(Message.Alive alive) {
+	private void validate(Message.Alive alive, Origin origin) {
 		NodeRecord known = this.table.get(alive.node());
 		InetSocketAddress address = this.local.ofMember(alive, this.context.config());
 		if (address == null || (known != null && known.isAt(address)) || this.context.isSelf(alive.node())
 				|| alive.incarnation() == 0 || !this.addressRules.isMemberAllowed(address.getAddress())
 				|| MessageChecks.problemOf(alive, this.versions) != null) {
 			// nothing new, or refused there
-			this.gate.alive(alive);
+			this.gate.alive(alive, origin);
 			return;
 		}
-		hold(new Key(alive.node(), address), alive);
+		hold(new Key(alive.node(), address), alive, origin);
 	}
 
-	private void hold(Key key, Message.@Nullable Alive alive) {
+	private void hold(Key key, Message.@Nullable Alive alive, Origin origin) {
 		Newcomer known = this.waiting.get(key);
 		if (known != null) {
 			if (alive != null && (known.alive == null || alive.incarnation() > known.alive.incarnation())) {
 				known.alive = alive;
+				known.origin = origin;
 			}
 			return;
 		}
@@ -236,7 +236,7 @@ public final class AddressValidator {
 			oldest.remove();
 			this.context.metrics().increment(GossipDrop.NOT_CONFIRMED);
 		}
-		Newcomer newcomer = new Newcomer(alive, this.acks.randomSequence(this.context.runtime().random()));
+		Newcomer newcomer = new Newcomer(alive, origin, this.acks.randomSequence(this.context.runtime().random()));
 		this.waiting.put(key, newcomer);
 		this.acks.register(newcomer.sequence, (payload) -> answered(key, newcomer));
 		ping(key, newcomer);
@@ -250,7 +250,7 @@ public final class AddressValidator {
 		this.waiting.remove(key, newcomer);
 		this.pingsOfHost.computeIfPresent(key.address().getAddress(), (host, count) -> (count > 1) ? count - 1 : null);
 		if (newcomer.alive != null) {
-			this.gate.alive(newcomer.alive);
+			this.gate.alive(newcomer.alive, newcomer.origin);
 			NodeRecord node = this.table.get(key.name());
 			if (node != null && node.isAt(key.address())) {
 				node.confirmed = true;

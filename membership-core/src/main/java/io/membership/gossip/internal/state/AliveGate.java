@@ -18,6 +18,7 @@ import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.gossip.internal.table.Origin;
 import io.membership.gossip.internal.table.VersionRules;
 import io.membership.gossip.internal.table.Vetoes;
 import io.membership.wire.Message;
@@ -70,16 +71,16 @@ public final class AliveGate {
 	}
 
 	/** Applies an alive message, unless the delegate vetoes it. */
-	void alive(Message.Alive alive) {
+	void alive(Message.Alive alive, Origin origin) {
 		AliveDelegate asked = this.delegate;
 		if (asked == null || changesNothing(alive)) {
-			this.state.alive(alive);
+			this.state.alive(alive, origin);
 		}
 		else if (this.behind.containsKey(alive.node())) {
-			inOrder(alive.node(), () -> alive(alive));
+			inOrder(alive.node(), () -> alive(alive, origin));
 		}
 		else {
-			ask(asked, alive);
+			ask(asked, alive, origin);
 		}
 	}
 
@@ -93,24 +94,24 @@ public final class AliveGate {
 	}
 
 	/** Applies a dead message, unless it is about a former owner of the name. */
-	void dead(Message.Dead dead) {
+	void dead(Message.Dead dead, Origin origin) {
 		inOrder(dead.node(), () -> {
 			if (!this.state.isOfFormerOwner(dead.node(), dead.incarnation())) {
-				this.state.dead(dead);
+				this.state.dead(dead, origin);
 			}
 		});
 	}
 
 	/** Applies one push/pull entry. */
-	public void merge(Message.NodeState node) {
+	public void merge(Message.NodeState node, Origin origin) {
 		if (node.state() == StatusCodes.memberlist(MemberStatus.FAILED)) {
 			inOrder(node.name(), () -> this.state.failedElsewhere(node));
 		}
 		switch (node.state()) {
-			case 0 -> alive(aliveOf(node));
+			case 0 -> alive(aliveOf(node), origin);
 			// a dead node may not know yet and gets its chance to refute
 			case 1, 2 -> suspect(new Message.Suspect(node.incarnation(), node.name(), this.context.name()));
-			case 3 -> dead(new Message.Dead(node.incarnation(), node.name(), node.name()));
+			case 3 -> dead(new Message.Dead(node.incarnation(), node.name(), node.name()), origin);
 			default -> this.context.metrics().increment(WireDrop.MALFORMED);
 		}
 	}
@@ -135,7 +136,7 @@ public final class AliveGate {
 		}
 	}
 
-	private void ask(AliveDelegate asked, Message.Alive alive) {
+	private void ask(AliveDelegate asked, Message.Alive alive, Origin origin) {
 		Member member = memberOf(alive);
 		if (member == null) {
 			return;
@@ -149,7 +150,7 @@ public final class AliveGate {
 		this.vetoes.ask(() -> asked.vetoAlive(member), (veto) -> {
 			this.waiting--;
 			if (veto == null) {
-				this.state.alive(alive);
+				this.state.alive(alive, origin);
 			}
 			else {
 				logger.atDebug().addKeyValue("member", member).addKeyValue("reason", veto).log("Member vetoed");

@@ -5,7 +5,7 @@ import java.util.List;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.gossip.internal.send.BroadcastRouter;
+import io.membership.gossip.internal.send.Disseminator;
 import io.membership.gossip.internal.send.StateRepair;
 import io.membership.gossip.internal.table.Incarnations;
 import io.membership.gossip.internal.table.LocalAddress;
@@ -13,6 +13,7 @@ import io.membership.gossip.internal.table.LostMembers;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.gossip.internal.table.Origin;
 import io.membership.gossip.internal.table.VersionRules;
 import io.membership.wire.Message;
 import io.membership.wire.WireBytes;
@@ -31,7 +32,7 @@ public final class LocalMember {
 
 	private final MemberTable table;
 
-	private final BroadcastRouter broadcasts;
+	private final Disseminator broadcasts;
 
 	private final Awareness awareness;
 
@@ -47,7 +48,7 @@ public final class LocalMember {
 
 	private boolean leaving;
 
-	public LocalMember(NodeContext context, LocalAddress local, MemberTable table, BroadcastRouter broadcasts,
+	public LocalMember(NodeContext context, LocalAddress local, MemberTable table, Disseminator broadcasts,
 			Awareness awareness, Suspicions suspicions, LostMembers lost, Transitions transitions) {
 		this.context = context;
 		this.local = local;
@@ -97,7 +98,9 @@ public final class LocalMember {
 		Message.Alive alive = new Message.Alive(this.incarnation, this.context.name(), this.local.ip(),
 				this.local.port(), (metadata.length > 0) ? metadata : null, this.versions.toWire(), extensions(),
 				this.context.runId());
-		this.broadcasts.announce(self.name, alive, null);
+		// a member that is alone gossips its arrival after its join, in case the seed
+		// fails to announce it
+		this.broadcasts.update(self.name, alive, (this.table.othersCount() > 0) ? Origin.LOCAL : Origin.GOSSIP, null);
 		this.transitions.alive(self, alive, this.local.advertised());
 	}
 
@@ -113,26 +116,24 @@ public final class LocalMember {
 	public void introduce() {
 		NodeRecord self = this.table.get(this.context.name());
 		if (self != null && !this.leaving) {
-			this.broadcasts.broadcastDirect(StateRepair.aliveOf(self));
+			this.broadcasts.update(self.name, StateRepair.aliveOf(self), Origin.LOCAL, null);
 		}
 	}
 
 	/**
 	 * Marks this member as left.
-	 * @param gossiped called when that has been gossiped
-	 * @return the leave message; {@code null} if this member is gone already
+	 * @param sent called when that has been sent and gossiped
 	 */
-	public Message.@Nullable Dead leave(Runnable gossiped) {
+	public void leave(Runnable sent) {
 		this.leaving = true;
 		NodeRecord self = this.table.get(this.context.name());
 		if (self == null || !self.status().isPresent()) {
-			return null;
+			sent.run();
+			return;
 		}
 		Message.Dead dead = new Message.Dead(self.incarnation(), self.name, self.name);
-		this.broadcasts.broadcastDirect(dead);
-		this.broadcasts.membership(self.name, dead, gossiped);
+		this.broadcasts.update(self.name, dead, Origin.LOCAL, sent);
 		this.transitions.gone(self, dead);
-		return dead;
 	}
 
 	/** Checks an alive message about the local member against its actual state. */
@@ -151,7 +152,7 @@ public final class LocalMember {
 		self.incarnation(this.incarnation);
 		this.context.metrics().increment(Counter.REFUTATIONS);
 		this.awareness.apply(1);
-		this.broadcasts.membership(self.name, StateRepair.aliveOf(self), null);
+		this.broadcasts.update(self.name, StateRepair.aliveOf(self), Origin.GOSSIP, null);
 		this.table.publish(self, self.status());
 	}
 

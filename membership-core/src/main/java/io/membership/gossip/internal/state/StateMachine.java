@@ -6,8 +6,9 @@ import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.SafeText;
+import io.membership.Timings;
 import io.membership.gossip.GossipDrop;
-import io.membership.gossip.internal.send.BroadcastRouter;
+import io.membership.gossip.internal.send.Disseminator;
 import io.membership.gossip.internal.send.StateRepair;
 import io.membership.gossip.internal.table.AddressRules;
 import io.membership.gossip.internal.table.Incarnations;
@@ -18,6 +19,7 @@ import io.membership.gossip.internal.table.MessageChecks;
 import io.membership.gossip.internal.table.NameDispute;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.gossip.internal.table.Origin;
 import io.membership.gossip.internal.table.VersionRules;
 import io.membership.runtime.DropReason;
 import io.membership.wire.Message;
@@ -40,7 +42,7 @@ public final class StateMachine {
 
 	private final MemberTable table;
 
-	private final BroadcastRouter broadcasts;
+	private final Disseminator broadcasts;
 
 	private final Suspicions suspicions;
 
@@ -56,13 +58,14 @@ public final class StateMachine {
 
 	private final LocalMember self;
 
-	private final Introductions introductions;
-
 	private final ProtocolVersions versions;
 
-	public StateMachine(NodeContext context, LocalAddress local, MemberTable table, BroadcastRouter broadcasts,
+	/** When this member last announced the arrival of another. */
+	private long announcedJoin;
+
+	public StateMachine(NodeContext context, LocalAddress local, MemberTable table, Disseminator broadcasts,
 			Suspicions suspicions, NameClaims claims, StateRepair stateRepair, MemberCapacity room,
-			AliveValidator aliveValidator, Transitions transitions, LocalMember self, Introductions introductions) {
+			AliveValidator aliveValidator, Transitions transitions, LocalMember self) {
 		this.context = context;
 		this.local = local;
 		this.table = table;
@@ -74,12 +77,12 @@ public final class StateMachine {
 		this.aliveValidator = aliveValidator;
 		this.transitions = transitions;
 		this.self = self;
-		this.introductions = introductions;
+		this.announcedJoin = context.now() - Timings.INTRODUCTION.toNanos();
 		this.versions = VersionRules.announced(context.config());
 	}
 
 	/** Applies an alive message. */
-	public void alive(Message.Alive alive) {
+	public void alive(Message.Alive alive, Origin origin) {
 		boolean own = this.context.isSelf(alive.node());
 		if (own && this.self.isLeaving()) {
 			return;
@@ -118,8 +121,9 @@ public final class StateMachine {
 			this.self.alive(node, alive);
 		}
 		else if (reclaimed || alive.incarnation() > node.incarnation()) {
+			long knownRun = node.state().run();
 			this.transitions.alive(node, alive, address);
-			this.introductions.spread(node, alive);
+			spread(node, alive, origin, knownRun);
 			if (reclaimed) {
 				this.stateRepair.notifyNewOwner(node);
 			}
@@ -130,9 +134,23 @@ public final class StateMachine {
 		else if (alive.incarnation() == node.incarnation() && node.state().run() == 0 && alive.run() != 0) {
 			// the first message was relayed by a member that drops these fields
 			this.transitions.extend(node, alive);
+			spread(node, alive, origin, 0);
 		}
 		else if (alive.incarnation() == node.incarnation() && !node.isDescribedBy(alive)) {
 			this.stateRepair.notifyOwner(node);
+		}
+	}
+
+	private void spread(NodeRecord node, Message.Alive alive, Origin origin, long knownRun) {
+		this.broadcasts.update(node.name, alive, origin, null);
+		if (origin == Origin.LOCAL) {
+			this.announcedJoin = this.context.now();
+		}
+		else if (origin == Origin.GOSSIP && alive.run() != knownRun && alive.run() != 0
+				&& this.table.gossipOnlyCount() > 0) {
+			// it may have joined through a member that drops the capabilities from the
+			// state
+			this.stateRepair.introduce(node.address());
 		}
 	}
 
@@ -144,7 +162,7 @@ public final class StateMachine {
 		}
 		if (node.suspicion() != null) {
 			if (this.suspicions.confirm(node, suspect.from())) {
-				this.broadcasts.membership(node.name, suspect, null);
+				this.broadcasts.update(node.name, suspect, Origin.GOSSIP, null);
 			}
 			return;
 		}
@@ -155,7 +173,7 @@ public final class StateMachine {
 			this.self.refute(node, suspect.incarnation());
 			return;
 		}
-		this.broadcasts.membership(node.name, suspect, null);
+		this.broadcasts.update(node.name, suspect, Origin.GOSSIP, null);
 		this.transitions.suspect(node, suspect);
 	}
 
@@ -165,14 +183,14 @@ public final class StateMachine {
 		if (node != null && entry.incarnation() >= node.incarnation()
 				&& node.isAt(AddressRules.ofWire(entry.addr(), entry.port()))) {
 			if (entry.exited() && entry.run() == node.state().run() && !this.context.isSelf(node.name)) {
-				dead(new Message.Dead(entry.incarnation(), node.name, this.context.name(), entry.run()));
+				dead(new Message.Dead(entry.incarnation(), node.name, this.context.name(), entry.run()), Origin.GOSSIP);
 			}
 			this.suspicions.failedElsewhere(node);
 		}
 	}
 
 	/** Applies a dead message: the node has failed, or left if it says so itself. */
-	public void dead(Message.Dead dead) {
+	public void dead(Message.Dead dead, Origin origin) {
 		this.claims.left(dead);
 		NodeRecord node = accused(dead.node(), dead.incarnation(), dead.from());
 		if (node == null) {
@@ -180,7 +198,7 @@ public final class StateMachine {
 		}
 		if (!node.status().isPresent()) {
 			if (this.transitions.confirm(node, dead)) {
-				spread(node, dead);
+				this.broadcasts.update(node.name, dead, originOf(dead, origin), null);
 			}
 			return;
 		}
@@ -192,18 +210,18 @@ public final class StateMachine {
 			return;
 		}
 		this.transitions.gone(node, dead);
-		spread(node, dead);
+		this.broadcasts.update(node.name, dead, originOf(dead, origin), null);
 	}
 
-	private void spread(NodeRecord node, Message.Dead dead) {
+	private Origin originOf(Message.Dead dead, Origin received) {
+		if (dead.node().equals(dead.from())) {
+			// the member may have left before it learned of the latest arrivals
+			boolean overlaps = this.context.now() - this.announcedJoin < Timings.INTRODUCTION.toNanos();
+			return (overlaps && received == Origin.DIRECT) ? Origin.LOCAL : received;
+		}
 		// An unhealthy member's verdict is often wrong. Gossip is slow enough for the
 		// refutation to overtake it.
-		if (this.context.isSelf(dead.from()) && (dead.exited() != 0 || !isUnhealthy())) {
-			this.broadcasts.announce(node.name, dead, null);
-		}
-		else {
-			this.introductions.spread(node, dead);
-		}
+		return (received == Origin.LOCAL && dead.exited() == 0 && isUnhealthy()) ? Origin.GOSSIP : received;
 	}
 
 	/**

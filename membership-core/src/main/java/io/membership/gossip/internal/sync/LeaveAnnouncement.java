@@ -3,27 +3,21 @@ package io.membership.gossip.internal.sync;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
-import io.membership.gossip.internal.send.AckedDelivery;
-import io.membership.gossip.internal.send.BroadcastRouter;
+import io.membership.gossip.internal.send.Disseminator;
 import io.membership.gossip.internal.state.LocalMember;
+import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.OpenJoins;
-import io.membership.wire.Message;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Announces, once, that this member is leaving. Every member is notified directly and
- * acknowledges, so a leave takes two round trips instead of several gossip rounds; gossip
- * reaches those that do not respond. If all members support direct broadcast, they know
- * even before the first acknowledgment. Confined to the event loop.
+ * Announces, once, that this member is leaving, and waits until the members that support
+ * direct broadcast have acknowledged that and the gossip for the others has ended.
+ * Confined to the event loop.
  */
 public final class LeaveAnnouncement {
 
 	private static final int STEPS = 3;
-
-	private static final long HEAD_START_NANOS = 1_000_000;
 
 	private final NodeContext context;
 
@@ -31,90 +25,66 @@ public final class LeaveAnnouncement {
 
 	private final LocalMember self;
 
-	private final BroadcastRouter broadcasts;
+	private final Disseminator broadcasts;
 
-	private final AckedDelivery delivery;
+	private final MemberTable table;
 
 	/** Callbacks to run once the other members have been notified. */
 	private final List<Runnable> waiting = new ArrayList<>();
 
 	private boolean begun;
 
-	private boolean told;
+	private boolean done;
 
-	public LeaveAnnouncement(NodeContext context, OpenJoins joins, LocalMember self, BroadcastRouter broadcasts,
-			AckedDelivery delivery) {
+	public LeaveAnnouncement(NodeContext context, OpenJoins joins, LocalMember self, Disseminator broadcasts,
+			MemberTable table) {
 		this.context = context;
 		this.joins = joins;
 		this.self = self;
 		this.broadcasts = broadcasts;
-		this.delivery = delivery;
+		this.table = table;
 	}
 
 	/**
 	 * Starts the announcement unless it has already started: waits for pending joins,
-	 * sends all members the upper layer's leave message, and then the gossip-level leave.
-	 * Each step gets a third of the time; unresponsive members delay neither the next
-	 * step nor each other.
-	 * @param farewell creates the message that each member must receive before the leave,
-	 * or {@code null}; called once no join is pending
-	 * @param limitNanos time after which retransmission stops
-	 * @param then called when every live member has acknowledged the leave or, without an
-	 * upper layer's message, when its gossip has finished; immediately if there are no
-	 * other members
+	 * runs the previous step of the caller, and sends the leave. The first two steps each
+	 * get a third of the time.
+	 * @param before sends what each member must receive before the leave, and then runs
+	 * its argument
+	 * @param limitNanos the time after which the caller stops waiting
+	 * @param then called when the other members have been notified; immediately if there
+	 * are none
 	 */
-	public void announce(Supplier<Message.@Nullable User> farewell, long limitNanos, Runnable then) {
-		if (this.told) {
+	public void announce(Consumer<Runnable> before, long limitNanos, Runnable then) {
+		if (this.done) {
 			then.run();
 			return;
 		}
 		this.waiting.add(then);
-		if (this.begun) {
-			return;
-		}
-		this.begun = true;
-		long step = limitNanos / STEPS;
-		within(step, this.joins::close, () -> {
-			Message.User last = farewell.get();
-			if (last == null) {
-				leave(List.of(), limitNanos);
-			}
-			else if (this.broadcasts.broadcastDirect(last)) {
-				// direct broadcast keeps the order, so the next step need not wait
-				leave(List.of(last), limitNanos);
-			}
-			else {
-				within(step, (next) -> this.delivery.send(List.of(last), step, next),
-						() -> leave(List.of(last), limitNanos));
-			}
-		});
-	}
-
-	private void leave(List<Message> farewell, long limitNanos) {
-		boolean direct = this.broadcasts.reachesAll();
-		// an upper layer sets its own limit for unresponsive members
-		Message.Dead dead = this.self.leave(farewell.isEmpty() ? this::told : () -> {
-		});
-		if (dead == null) {
-			told();
-			return;
-		}
-		List<Message> messages = new ArrayList<>(farewell);
-		messages.add(dead);
-		// a busy memberlist processes its queued messages newest first
-		messages.addAll(farewell);
-		Runnable confirm = () -> this.delivery.send(messages, limitNanos, this::told);
-		if (direct) {
-			// the direct broadcast must not wait behind these packets
-			this.context.pauses().after(Math.min(HEAD_START_NANOS, limitNanos / STEPS), confirm);
-		}
-		else {
-			confirm.run();
+		if (!this.begun) {
+			this.begun = true;
+			long step = limitNanos / STEPS;
+			within(step, this.joins::close, () -> within(step, before, this::leave));
 		}
 	}
 
-	private void told() {
-		this.told = true;
+	private void leave() {
+		this.self.leave(() -> this.broadcasts.whenUpdatesAcknowledged(this::done));
+		finishWhenAlone();
+	}
+
+	/** Gossip never ends once there is nobody to receive it. */
+	private void finishWhenAlone() {
+		if (this.table.othersCount() == 0) {
+			done();
+		}
+		else if (!this.done) {
+			this.context.pauses().after(this.context.config().gossip().interval().toNanos(), this::finishWhenAlone);
+		}
+	}
+
+	private void done() {
+		this.done = true;
 		List<Runnable> callbacks = List.copyOf(this.waiting);
 		this.waiting.clear();
 		callbacks.forEach(Runnable::run);

@@ -6,15 +6,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.gossip.GossipDrop;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.send.Streams;
-import io.membership.gossip.internal.state.Sponsor;
 import io.membership.gossip.internal.table.AddressRules;
 import io.membership.gossip.internal.table.DelegateDispatcher;
 import io.membership.gossip.internal.table.Formulas;
@@ -25,6 +21,8 @@ import io.membership.runtime.FrameRefusedException;
 import io.membership.runtime.RateLimit;
 import io.membership.runtime.TransportDrop;
 import io.membership.wire.Message;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Exchanges the full state with another member: each side sends its state and merges the
@@ -81,17 +79,6 @@ public final class PushPull {
 
 	private static final long AFTER_JOIN_NANOS = 1_000_000_000L;
 
-	/** Number of arrivals that postpones the exchange after a join. */
-	private static final int CROWD = 16;
-
-	private static final int MAX_POSTPONEMENTS = 3;
-
-	/** Delay between exchanges during a burst of joins in a small cluster. */
-	private static final long BURST_NANOS = 200_000_000L;
-
-	/** Maximum number of exchanges during a burst of joins. */
-	private static final int MAX_IN_BURST = 5;
-
 	private final NodeContext context;
 
 	private final MemberTable table;
@@ -101,8 +88,6 @@ public final class PushPull {
 	private final LocalState localState;
 
 	private final StateMerger merger;
-
-	private final Sponsor sponsor;
 
 	private final DelegateDispatcher delegateDispatcher;
 
@@ -115,13 +100,13 @@ public final class PushPull {
 	private final RateLimit questions = new RateLimit(Duration.ofSeconds(1));
 
 	public PushPull(NodeContext context, MemberTable table, Streams streams, LocalState localState, StateMerger merger,
-			Sponsor sponsor, DelegateDispatcher delegateDispatcher) {
+			DelegateDispatcher delegateDispatcher) {
 		this.context = context;
 		this.table = table;
 		this.streams = streams;
 		this.localState = localState;
 		this.merger = merger;
-		this.sponsor = sponsor;
+
 		this.delegateDispatcher = delegateDispatcher;
 	}
 
@@ -155,47 +140,17 @@ public final class PushPull {
 	}
 
 	/**
-	 * Repeats the exchange shortly after a join. When many members join concurrently,
-	 * each knows few peers and stops gossiping an update early, so anything missed would
-	 * have to wait for the next periodic exchange. A member that learns of new peers in
-	 * the meantime, other than from its sponsor, therefore keeps exchanging state until
-	 * no more appear.
+	 * Repeats the exchange shortly after the latest join, which catches up on the changes
+	 * that overlapped it.
 	 */
 	void afterJoin() {
-		afterIntroductions(++this.joins, MAX_POSTPONEMENTS);
-		inBurst(this.sponsor.sizeWithoutIntroduced(), MAX_IN_BURST);
-	}
-
-	/**
-	 * Postpones the exchange while the sponsor is announcing many members, because the
-	 * state would be stale immediately.
-	 */
-	private void afterIntroductions(long join, int postponements) {
-		int before = this.sponsor.introduced();
-		long delay = AFTER_JOIN_NANOS + this.context.runtime().random().nextLong(AFTER_JOIN_NANOS);
-		this.context.pauses().after(delay, () -> {
-			if (join != this.joins) {
-				// the exchange after a later join serves this one, too
-				return;
-			}
-			if (postponements > 0 && this.sponsor.introduced() - before >= CROWD) {
-				afterIntroductions(join, postponements - 1);
-			}
-			else {
-				exchangeWithRandom(1);
-			}
-		});
-	}
-
-	private void inBurst(int known, int exchanges) {
-		long pause = Formulas.pushPullInterval(BURST_NANOS, this.table.clusterSize());
-		this.context.pauses().after(pause / 2 + this.context.runtime().random().nextLong(pause), () -> {
-			int size = this.sponsor.sizeWithoutIntroduced();
-			if (size > known && exchanges > 0) {
-				exchangeWithRandom(1);
-				inBurst(size, exchanges - 1);
-			}
-		});
+		long join = ++this.joins;
+		this.context.pauses()
+			.after(AFTER_JOIN_NANOS + this.context.runtime().random().nextLong(AFTER_JOIN_NANOS), () -> {
+				if (join == this.joins) {
+					exchangeWithRandom(1);
+				}
+			});
 	}
 
 	/**

@@ -4,19 +4,23 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 import io.membership.MemberStatus;
 import io.membership.SafeText;
 import io.membership.gossip.Member;
+import io.membership.gossip.internal.send.Disseminator;
+import io.membership.gossip.internal.send.StateRepair;
 import io.membership.gossip.internal.state.AddressValidator;
 import io.membership.gossip.internal.state.AliveGate;
 import io.membership.gossip.internal.state.AliveValidator;
-import io.membership.gossip.internal.state.Introductions;
 import io.membership.gossip.internal.table.AddressRules;
 import io.membership.gossip.internal.table.DelegateDispatcher;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.gossip.internal.table.Origin;
 import io.membership.gossip.internal.table.VersionRules;
 import io.membership.wire.Message;
 import io.membership.wire.StatusCodes;
@@ -53,18 +57,18 @@ public final class StateMerger {
 
 	private final AliveValidator aliveValidator;
 
-	private final Introductions introductions;
+	private final Disseminator broadcasts;
 
 	private final DelegateDispatcher delegateDispatcher;
 
 	public StateMerger(NodeContext context, MemberTable table, AliveGate gate, AddressValidator addressValidator,
-			AliveValidator aliveValidator, Introductions introductions, DelegateDispatcher delegateDispatcher) {
+			AliveValidator aliveValidator, Disseminator broadcasts, DelegateDispatcher delegateDispatcher) {
 		this.context = context;
 		this.table = table;
 		this.gate = gate;
 		this.addressValidator = addressValidator;
 		this.aliveValidator = aliveValidator;
-		this.introductions = introductions;
+		this.broadcasts = broadcasts;
 		this.delegateDispatcher = delegateDispatcher;
 	}
 
@@ -105,16 +109,16 @@ public final class StateMerger {
 	private void apply(Message.PushPull remote, Source source, boolean join, PushPull.Outcome outcome) {
 		List<Message.NodeState> different = remote.nodes().stream().filter(this::differs).toList();
 		PushPull.Merged merged = compare(remote.nodes(), different, source);
-		if (join && !source.asked()) {
-			this.introductions.expect(remote.nodes());
+		Origin origin = join ? Origin.LOCAL : Origin.GOSSIP;
+		if (join && source.alone() && this.table.othersCount() == 0) {
+			// the seed's cluster already has this state
+			origin = Origin.DIRECT;
 		}
-		if (join && source.alone()) {
-			this.introductions.learn(source.address(), remote.nodes(), merged.newcomer(),
-					() -> mergeNodes(remote.nodes(), different, source));
+		else if (join && source.alone()) {
+			origin = Origin.GOSSIP;
+			gossipAllBut(remote.nodes());
 		}
-		else {
-			mergeNodes(remote.nodes(), different, source);
-		}
+		mergeNodes(remote.nodes(), different, source, origin);
 		if (remote.userState().length > 0) {
 			this.delegateDispatcher.mergeUserState(remote.userState(), join);
 		}
@@ -137,13 +141,14 @@ public final class StateMerger {
 		return new PushPull.Merged(disagreement, news, onlySelf, newcomer);
 	}
 
-	private void mergeNodes(List<Message.NodeState> nodes, List<Message.NodeState> different, Source source) {
+	private void mergeNodes(List<Message.NodeState> nodes, List<Message.NodeState> different, Source source,
+			Origin origin) {
 		if (different.isEmpty()) {
 			return;
 		}
 		if (!source.asked()) {
 			Message.NodeState speaker = AddressValidator.speakerOf(source.address().getAddress(), nodes);
-			different.forEach((node) -> this.addressValidator.merge(speaker, node));
+			different.forEach((node) -> this.addressValidator.merge(speaker, node, origin));
 			return;
 		}
 		for (Message.NodeState node : different) {
@@ -151,7 +156,20 @@ public final class StateMerger {
 					&& !this.context.isSelf(node.name())) {
 				this.aliveValidator.introduce(node);
 			}
-			this.gate.merge(node);
+			this.gate.merge(node, origin);
+		}
+	}
+
+	/**
+	 * Gossips the members that a second seed lacks. It may belong to another cluster, and
+	 * the state that it got was empty.
+	 */
+	private void gossipAllBut(List<Message.NodeState> nodes) {
+		Set<String> known = nodes.stream().map(Message.NodeState::name).collect(Collectors.toSet());
+		for (NodeRecord node : this.table.all()) {
+			if (node.status() == MemberStatus.ALIVE && !known.contains(node.name)) {
+				this.broadcasts.update(node.name, StateRepair.aliveOf(node), Origin.GOSSIP, null);
+			}
 		}
 	}
 

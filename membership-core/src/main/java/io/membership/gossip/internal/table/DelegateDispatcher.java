@@ -106,7 +106,11 @@ public final class DelegateDispatcher {
 		if (this.channels != null && this.channels.receive(payload)) {
 			return;
 		}
-		Notice message = new Notice.Message(payload);
+		notify(new Notice.Message(payload, null));
+	}
+
+	/** Delivers a message, or the report of lost ones. */
+	public void notify(Notice message) {
 		if (this.delegates.user() != null) {
 			this.outlet.accept(message);
 		}
@@ -165,7 +169,13 @@ public final class DelegateDispatcher {
 		this.measurements.pushPull(duration, success);
 	}
 
-	private void call(Runnable work, int bytes) {
+	/** Returns whether a delegate or a listener needs back pressure. */
+	public boolean isBacklogged() {
+		return this.application.isBacklogged() || this.subscribers.isBacklogged();
+	}
+
+	/** Calls the application through its mailbox, or the upper layer immediately. */
+	public void call(Runnable work, int bytes) {
 		this.outlet.accept(new Notice.Call(work, bytes));
 	}
 
@@ -174,7 +184,15 @@ public final class DelegateDispatcher {
 			this.delegates.events().memberEvent(change.event());
 		}
 		else if (notice instanceof Notice.Message message && this.delegates.user() != null) {
-			this.delegates.user().message(message.payload());
+			if (message.sender() != null) {
+				this.delegates.user().directMessage(message.sender(), message.payload());
+			}
+			else {
+				this.delegates.user().message(message.payload());
+			}
+		}
+		else if (notice instanceof Notice.Loss loss && this.delegates.user() != null) {
+			this.delegates.user().messagesLost(loss.sender(), loss.count());
 		}
 		else if (notice instanceof Notice.Call call) {
 			call.work().run();

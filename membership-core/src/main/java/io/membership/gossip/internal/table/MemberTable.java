@@ -22,11 +22,14 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import io.membership.MemberStatus;
+import io.membership.SafeText;
 import io.membership.gossip.Member;
 import io.membership.gossip.internal.direct.DirectBroadcast;
 import io.membership.runtime.MemoryBudget;
 import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * All known nodes in random probe order, with limits on how many failed and left nodes
@@ -34,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * that it maintains.
  */
 public final class MemberTable {
+
+	private static final Logger logger = LoggerFactory.getLogger(MemberTable.class);
 
 	/** Number of failed and left members that are retained regardless of cluster size. */
 	private static final int MIN_GONE_KEPT = 256;
@@ -68,6 +73,8 @@ public final class MemberTable {
 	};
 
 	private int present;
+
+	private int gossipOnly;
 
 	/**
 	 * Creates an empty table.
@@ -177,7 +184,7 @@ public final class MemberTable {
 			node.forgetRun();
 			add(node);
 			this.present += node.status().isPresent() ? 1 : 0;
-			reach(node);
+			reach(node, node.status());
 		}
 		this.gone.addAll(before.gone);
 	}
@@ -191,7 +198,7 @@ public final class MemberTable {
 		removeAddress(node.address());
 		if (node.status().isPresent()) {
 			this.present--;
-			this.directBroadcast.remove(node.name);
+			reach(node, MemberStatus.FAILED);
 		}
 		if (!node.hidden) {
 			forgotten(node);
@@ -244,23 +251,44 @@ public final class MemberTable {
 				this.gone.add(node);
 			}
 		}
-		reach(node);
+		reach(node, node.status());
 		Member member = node.member();
 		this.view.put(member);
 		this.onPublished.run();
 		return member;
 	}
 
-	private void reach(NodeRecord node) {
-		if (node.status().isPresent() && node.understands(Message.Alive.DIRECT)) {
-			if (!this.directBroadcast.reaches(node.name)) {
-				node.reachedNanos = this.context.now();
-			}
-			this.directBroadcast.add(node);
+	/** Records how broadcasts reach another member. */
+	private void reach(NodeRecord node, MemberStatus status) {
+		if (this.context.isSelf(node.name)) {
+			return;
 		}
-		else {
-			this.directBroadcast.remove(node.name);
+		this.directBroadcast.update(node.state(), node.address(), status);
+		boolean direct = this.context.config().gossip().direct();
+		boolean gossiped = status.isPresent() && (!direct || isGossipOnly(node.member()));
+		if (gossiped == node.gossipOnly) {
+			return;
 		}
+		node.gossipOnly = gossiped;
+		this.gossipOnly += gossiped ? 1 : -1;
+		this.context.metrics().gossipOnlyMembers(this.gossipOnly);
+		if (direct && gossiped && this.gossipOnly == 1) {
+			logger.atInfo()
+				.addKeyValue("member", SafeText.of(node.name))
+				.log("Member {} does not announce direct broadcast, so it receives broadcasts by gossip",
+						node.describe());
+		}
+	}
+
+	/** Returns whether a member is present and does not announce direct broadcast. */
+	public static boolean isGossipOnly(Member member) {
+		return member.status().isPresent()
+				&& (member.state().run() == 0 || (member.state().extensions() & Message.Alive.DIRECT) == 0);
+	}
+
+	/** Returns the number of other present members that only gossip reaches. */
+	public int gossipOnlyCount() {
+		return this.gossipOnly;
 	}
 
 	private static int costOf(NodeRecord node) {

@@ -10,7 +10,6 @@ import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.SafeText;
 import io.membership.gossip.Member;
-import io.membership.gossip.internal.direct.Receiver;
 import io.membership.runtime.RateLimit;
 import io.membership.wire.Message;
 import io.membership.wire.WireBytes;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The mutable state of one node: the latest {@link Member}, and what this member tracks
  * about it. Confined to the event loop.
  */
-public final class NodeRecord implements Receiver {
+public final class NodeRecord {
 
 	private static final Duration UDP_WARN_INTERVAL = Duration.ofMinutes(1);
 
@@ -30,8 +29,8 @@ public final class NodeRecord implements Receiver {
 
 	public long statusChangedNanos;
 
-	/** When it became a receiver of direct broadcasts. */
-	long reachedNanos;
+	/** Whether the table counts it as a member that only gossip reaches. */
+	boolean gossipOnly;
 
 	/** Whether a probe of this node has not ended yet. */
 	public boolean probed;
@@ -72,12 +71,6 @@ public final class NodeRecord implements Receiver {
 		return this.member.state();
 	}
 
-	@Override
-	public String name() {
-		return this.name;
-	}
-
-	@Override
 	public InetSocketAddress address() {
 		return this.member.address();
 	}
@@ -89,16 +82,6 @@ public final class NodeRecord implements Receiver {
 
 	public MemberStatus status() {
 		return this.member.status();
-	}
-
-	@Override
-	public boolean isSuspect() {
-		return status() == MemberStatus.SUSPECT;
-	}
-
-	@Override
-	public long reachedNanos() {
-		return this.reachedNanos;
 	}
 
 	public long incarnation() {
@@ -174,6 +157,7 @@ public final class NodeRecord implements Receiver {
 
 	/** Discards state from the local member's previous run. */
 	void forgetRun() {
+		this.gossipOnly = false;
 		endSuspicion();
 		this.voidProbes = 0;
 		this.probed = false;

@@ -21,8 +21,18 @@ public sealed interface Notice {
 	 * A message has arrived.
 	 *
 	 * @param payload the bytes
+	 * @param sender the name of the sender of a direct broadcast; otherwise {@code null}
 	 */
-	record Message(byte[] payload) implements Notice {
+	record Message(byte[] payload, @Nullable String sender) implements Notice {
+	}
+
+	/**
+	 * Direct broadcasts were lost.
+	 *
+	 * @param sender the name of their sender
+	 * @param count how many
+	 */
+	record Loss(String sender, long count) implements Notice {
 	}
 
 	/**

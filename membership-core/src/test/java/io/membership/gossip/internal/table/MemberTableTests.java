@@ -12,11 +12,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import io.membership.MemberStatus;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
@@ -26,6 +21,10 @@ import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
 import io.membership.wire.Message;
 import io.membership.wire.StatusCodes;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -45,7 +44,7 @@ class MemberTableTests {
 			this.runtime, new GossipCounters(0, new MailboxMetrics()), new MemoryBudget(1L << 30));
 
 	private final MemberTable table = new MemberTable(this.context, this.view,
-			new DirectBroadcast("self", this.runtime, null, new MemoryBudget(1 << 20)));
+			new DirectBroadcast("self", 1, this.runtime, null, new MemoryBudget(1 << 20)));
 
 	// U3
 	@ParameterizedTest

@@ -31,7 +31,7 @@ class NoticeTests {
 
 	@Test
 	void messagesAndCallsCountWithTheirBytesAndAreNotMerged() {
-		Notice message = new Notice.Message(new byte[3]);
+		Notice message = new Notice.Message(new byte[3], null);
 		assertThat(this.rule.key(message)).isNull();
 		assertThat(this.rule.bytes(message)).isEqualTo(3);
 		assertThat(this.rule.bytes(new Notice.Call(Thread::yield, 5))).isEqualTo(5);

@@ -12,6 +12,7 @@ import io.membership.catalog.ServiceDiscovery;
 import io.membership.channel.ForgedMessages;
 import io.membership.gossip.internal.direct.ForgedDirectMessages;
 import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
 
@@ -50,7 +51,7 @@ final class Lies {
 			case 6 -> serf(new SerfMessage.UserEvent(number(), "forged", text(), false));
 			case 7 -> new Message.User(service());
 			case 8 -> new Message.User(channel());
-			case 9, 10 -> new Message.User(direct());
+			case 9, 10 -> direct();
 			default -> new Message.Alive(number(), this.name, this.address.getAddress().getAddress(),
 					this.address.getPort(), new byte[this.random.nextInt(600)], version());
 		};
@@ -94,14 +95,11 @@ final class Lies {
 		};
 	}
 
-	private byte[] direct() {
-		long run = this.random.nextInt(3);
-		return switch (this.random.nextInt(3)) {
-			case 0 -> ForgedDirectMessages.report(this.name, run, 1 + number());
-			case 1 -> ForgedDirectMessages.limits(this.name, run, 1 + number());
-			default -> ForgedDirectMessages.message(this.name, run, 1 + number(),
-					SerfCodec.encode(new SerfMessage.UserEvent(number(), "forged", text(), false)));
-		};
+	private Message direct() {
+		Life target = this.swarm.any().life();
+		return ForgedDirectMessages.message(ForgedDirectMessages.id(this.name, this.began),
+				ForgedDirectMessages.id(target.node.name, target.began), "_messages", this.random.nextInt(3), 0,
+				MessageCodec.encode(serf(new SerfMessage.UserEvent(number(), "forged", text(), false))));
 	}
 
 	private static Message serf(SerfMessage message) {

@@ -1,32 +1,35 @@
 package io.membership.gossip.internal.direct;
 
-import java.util.List;
-
 import io.membership.gossip.internal.direct.DirectMessage.Data;
-import io.membership.gossip.internal.direct.DirectMessage.Digest;
-import io.membership.gossip.internal.direct.DirectMessage.Limits;
 import io.membership.gossip.internal.direct.DirectMessage.Position;
-import io.membership.gossip.internal.direct.DirectMessage.Stream;
+import io.membership.gossip.internal.direct.DirectMessage.Range;
+import io.membership.gossip.internal.direct.DirectMessage.Route;
+import io.membership.gossip.internal.direct.DirectMessage.Segment;
+import io.membership.gossip.internal.direct.DirectMessage.StreamId;
+import io.membership.wire.ByteWriter;
+import io.membership.wire.Message;
 
-/** What a hostile node can say about the direct broadcast of a member. */
+/** Forges packets of direct broadcast, as a host that knows names and runs can. */
 public final class ForgedDirectMessages {
 
 	private ForgedDirectMessages() {
 	}
 
-	/** A message that a member seems to have sent to all. */
-	public static byte[] message(String sender, long run, long number, byte[] message) {
-		return DirectMessage.encode(new Data(new Stream(sender, run), number, 0, List.of(message)));
+	/** Returns the id of a run on the wire. */
+	public static long id(String name, long run) {
+		return Peer.idOf(name, run);
 	}
 
-	/** A report that a member has sent messages up to a number. */
-	public static byte[] report(String sender, long run, long next) {
-		return DirectMessage.encode(new Digest(List.of(new Position(new Stream(sender, run), 1, next))));
-	}
-
-	/** An answer that a member cannot repeat messages before a number. */
-	public static byte[] limits(String sender, long run, long first) {
-		return DirectMessage.encode(new Limits(new Stream(sender, run), first, first));
+	/**
+	 * Returns a segment with one message, which claims to be the first available one of a
+	 * stream.
+	 */
+	public static Message message(long from, long to, String topic, long nonce, long number, byte[] message) {
+		long segment = number & ((1L << 40) - 1);
+		Range range = new Range(0, new Position(segment, segment), 0, new Position(segment + 1, segment + 1));
+		return new Data(new Route(from, to, 0), new StreamId(from, topic, nonce), false, 1, range,
+				new Segment(segment, 0, new ByteWriter().number(0).bytes(message).toByteArray()))
+			.encode();
 	}
 
 }

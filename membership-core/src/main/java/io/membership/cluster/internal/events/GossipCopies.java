@@ -1,0 +1,128 @@
+package io.membership.cluster.internal.events;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.internal.base.LamportBuffer;
+import io.membership.gossip.internal.table.RecentMap;
+
+/**
+ * Reconciles the user events that arrive by gossip or push/pull with direct broadcast,
+ * which may carry the same events. A copy waits until the direct streams have caught up,
+ * so that it cannot overtake earlier events of its sender. Once delivered, it is
+ * remembered, so that the direct broadcast does not deliver it again. Confined to the
+ * event loop.
+ */
+public final class GossipCopies {
+
+	/** Minimum wait, which is long enough for a lost packet to be retransmitted. */
+	private static final Duration DELAY = Duration.ofMillis(50);
+
+	/** Maximum number of waiting copies. */
+	private static final int MAX_WAITING = 2 * LamportBuffer.DEFAULT_SIZE;
+
+	private static final int MAX_DELIVERED = 8 * LamportBuffer.DEFAULT_SIZE;
+
+	private final ClusterContext context;
+
+	private final BooleanSupplier caughtUp;
+
+	private final Consumer<ClusterEvent.User> target;
+
+	private final Map<Key, Copy> waiting = new LinkedHashMap<>();
+
+	private final Map<Key, Boolean> delivered = new RecentMap<>(MAX_DELIVERED);
+
+	private boolean scheduled;
+
+	public GossipCopies(ClusterContext context, BooleanSupplier caughtUp, Consumer<ClusterEvent.User> target) {
+		this.context = context;
+		this.caughtUp = caughtUp;
+		this.target = target;
+	}
+
+	/** Delivers an event of the local member. */
+	void local(ClusterEvent.User event) {
+		this.target.accept(event);
+	}
+
+	/**
+	 * Delivers an event that arrived by direct broadcast, unless its copy has been
+	 * delivered.
+	 */
+	void direct(ClusterEvent.User event) {
+		if (this.waiting.isEmpty() && this.delivered.isEmpty()) {
+			this.target.accept(event);
+			return;
+		}
+		Key key = Key.of(event);
+		this.waiting.remove(key);
+		if (this.delivered.remove(key) == null) {
+			this.target.accept(event);
+		}
+	}
+
+	/**
+	 * Delivers a new event that arrived by gossip or push/pull.
+	 * @param wait whether a direct broadcast may precede it
+	 */
+	void copy(ClusterEvent.User event, boolean wait) {
+		if (!wait) {
+			deliver(event);
+			return;
+		}
+		this.waiting.put(Key.of(event), new Copy(event, this.context.now()));
+		if (this.waiting.size() > MAX_WAITING) {
+			deliver(this.waiting.values().iterator().next().event());
+		}
+		schedule();
+	}
+
+	private void schedule() {
+		if (!this.scheduled && !this.waiting.isEmpty()) {
+			this.scheduled = true;
+			this.context.after(DELAY.dividedBy(2), this::release);
+		}
+	}
+
+	private void release() {
+		this.scheduled = false;
+		long now = this.context.now();
+		if (this.caughtUp.getAsBoolean()) {
+			this.waiting.values()
+				.stream()
+				.filter((copy) -> now - copy.arrived() >= DELAY.toNanos())
+				.map(Copy::event)
+				.sorted(Comparator.comparing(ClusterEvent.User::time, Long::compareUnsigned))
+				.toList()
+				.forEach(this::deliver);
+		}
+		schedule();
+	}
+
+	private void deliver(ClusterEvent.User event) {
+		Key key = Key.of(event);
+		this.waiting.remove(key);
+		this.delivered.put(key, Boolean.TRUE);
+		this.target.accept(event);
+	}
+
+	private record Copy(ClusterEvent.User event, long arrived) {
+	}
+
+	private record Key(long time, int name, int payload) {
+
+		static Key of(ClusterEvent.User event) {
+			return new Key(event.time(), event.name().hashCode(), Arrays.hashCode(event.payload()));
+		}
+
+	}
+
+}

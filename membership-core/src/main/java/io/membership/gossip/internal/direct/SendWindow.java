@@ -1,0 +1,246 @@
+package io.membership.gossip.internal.direct;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+import io.membership.gossip.MemberlistMetrics;
+import io.membership.gossip.internal.direct.DirectMessage.Data;
+import io.membership.gossip.internal.direct.DirectMessage.Position;
+import io.membership.gossip.internal.direct.DirectMessage.Range;
+import io.membership.gossip.internal.direct.DirectMessage.Segment;
+import io.membership.gossip.internal.direct.DirectMessage.Status;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends one stream to one receiver: a sliding window with selective acknowledgments. A
+ * segment is retransmitted when a later one has overtaken it, and a probe detects the
+ * loss of the tail (RACK-TLP, RFC 8985). After an unanswered probe, the next ones also go
+ * through a third member, as SWIM's pings do.
+ * <p>
+ * Only a status that echoes a later stamp than all before reveals losses, so a replayed
+ * status causes no retransmission. Confined to the event loop.
+ */
+final class SendWindow {
+
+	/** Maximum number of unacknowledged segments; a status has one bit for each. */
+	static final int MAX_SIZE = Long.SIZE;
+
+	static final int MIN_SIZE = 8;
+
+	/** Time without progress after which a receiver no longer holds back the sender. */
+	private static final long STALL_NANOS = Duration.ofSeconds(2).toNanos();
+
+	/**
+	 * A stall also takes this many probes, so that a pause of the sender does not cause
+	 * one.
+	 */
+	private static final int STALL_PROBES = 4;
+
+	private static final long MAX_TIMEOUT_NANOS = Duration.ofMillis(500).toNanos();
+
+	final Peer peer;
+
+	private final Peers peers;
+
+	private final SendStream stream;
+
+	/** The number of the first message that is meant for the receiver. */
+	private final long startMessage;
+
+	/** The first segment that it can get. */
+	private final Position first;
+
+	/** The first segment that is not acknowledged. */
+	private long acknowledged;
+
+	/** The first segment that has never been sent. */
+	private long next;
+
+	private long received;
+
+	private long messages;
+
+	private long echo;
+
+	/** The stamp of the latest transmission of each unacknowledged segment. */
+	private final Map<Long, Long> stamps = new HashMap<>(2);
+
+	private long latestStamp;
+
+	private int size = MIN_SIZE;
+
+	/**
+	 * Losses of segments that were sent before this stamp do not shrink the window again.
+	 */
+	private long recoveryStamp;
+
+	private int probes;
+
+	private int unanswered;
+
+	private long progressed;
+
+	private long probeAt;
+
+	SendWindow(Peers peers, SendStream stream, Peer peer, long startMessage, Position first) {
+		this.peers = peers;
+		this.stream = stream;
+		this.peer = peer;
+		this.startMessage = startMessage;
+		this.first = first;
+		this.acknowledged = first.segment();
+		this.next = first.segment();
+	}
+
+	long acknowledged() {
+		return this.acknowledged;
+	}
+
+	/** Returns the first segment that does not fit into the window. */
+	long limit() {
+		return this.acknowledged + this.size;
+	}
+
+	boolean isStalled(long now) {
+		return this.probes >= STALL_PROBES && now - this.progressed >= STALL_NANOS;
+	}
+
+	/** Restarts the timeouts, after progress or an idle time. */
+	void restart(long now) {
+		this.probes = 0;
+		this.progressed = now;
+		this.probeAt = now + this.peer.probeTimeout();
+	}
+
+	void receive(Status status, long now) {
+		if (status.echo() > this.echo && status.echo() <= this.latestStamp) {
+			this.echo = status.echo();
+			this.unanswered = 0;
+			this.peer.measured(Math.max(0, now - this.peers.timeOf(this.echo)));
+			this.peer.reachedVia(status.route().via(), now);
+		}
+		// a receiver can be ahead of a member that relays the stream
+		long position = Math.min(status.next(), this.stream.buffer.end().segment());
+		if (position > this.acknowledged || status.messages() > this.messages) {
+			restart(now);
+			this.messages = Math.max(this.messages, status.messages());
+		}
+		if (position > this.acknowledged || (position == this.acknowledged && status.echo() >= this.echo)) {
+			this.size = (int) Math.min(MAX_SIZE, this.size + (position - this.acknowledged + 3) / 4);
+			this.acknowledged = position;
+			this.next = Math.max(this.next, position);
+			this.received = status.received();
+			this.stamps.keySet().removeIf((segment) -> segment < position);
+		}
+		if (status.reply()) {
+			heartbeat(status.route().via());
+		}
+	}
+
+	/**
+	 * Sends everything that is due, and sets the alarm of the stream.
+	 * @return the number of packets
+	 */
+	int transmit(long now) {
+		int packets = 0;
+		// a receiver must acknowledge the loss of evicted segments before it gets later
+		// ones
+		if (this.acknowledged >= this.stream.buffer.first().segment()) {
+			packets += retransmitOvertaken(now);
+			long until = Math.min(limit(), this.stream.buffer.end().segment());
+			for (; this.next < until; this.next++) {
+				boolean reply = (this.next + 1) % (MIN_SIZE / 2) == 0
+						&& this.next - this.acknowledged >= MIN_SIZE / 2 - 1;
+				send(this.next, reply || this.stream.isAwaited(), this.peer.via(now));
+				packets++;
+			}
+		}
+		if (now - this.probeAt >= 0) {
+			probe(now);
+			packets++;
+		}
+		this.stream.alarm.at(this.probeAt);
+		return packets;
+	}
+
+	private int retransmitOvertaken(long now) {
+		int packets = 0;
+		for (long segment = this.acknowledged; segment < this.next; segment++) {
+			long stamp = this.stamps.getOrDefault(segment, 0L);
+			if (stamp >= this.echo || isReceived(segment)) {
+				continue;
+			}
+			long lostAt = this.peers.timeOf(stamp) + this.peer.lossDelay();
+			if (now - lostAt < 0) {
+				this.stream.alarm.at(lostAt);
+				continue;
+			}
+			if (stamp > this.recoveryStamp) {
+				this.size = Math.max(MIN_SIZE, this.size / 2);
+				this.recoveryStamp = this.latestStamp;
+			}
+			retransmit(segment, this.peer.via(now));
+			this.probeAt = now + this.peer.probeTimeout();
+			packets++;
+		}
+		return packets;
+	}
+
+	private void probe(long now) {
+		if (!this.peer.knowsUs) {
+			this.peers.network.introduce(this.peer.address);
+		}
+		long via = (this.unanswered > 0 || this.peer.via(now) != 0) ? this.peers.randomForwarder(this.peer) : 0;
+		if (via != 0) {
+			probeVia(via);
+		}
+		// has the later stamp, so the direct path wins if both work
+		probeVia(0);
+		long timeout = this.peer.probeTimeout() << Math.min(this.probes / 2, 10);
+		this.probeAt = now + Math.min(timeout, Math.max(MAX_TIMEOUT_NANOS, this.peer.probeTimeout()));
+		this.probes++;
+		this.unanswered++;
+	}
+
+	private void probeVia(long via) {
+		boolean available = this.acknowledged >= this.stream.buffer.first().segment();
+		if (available && !isReceived(this.acknowledged)) {
+			retransmit(this.acknowledged, via);
+		}
+		else {
+			send(null, true, via);
+		}
+	}
+
+	private boolean isReceived(long segment) {
+		return (this.received >>> (segment - this.acknowledged) & 1) != 0;
+	}
+
+	private void retransmit(long segment, long via) {
+		this.peers.network.count(MemberlistMetrics.Counter.DIRECT_RETRANSMITS, 1);
+		send(segment, true, via);
+	}
+
+	private void send(long number, boolean reply, long via) {
+		SegmentBuffer.Entry entry = this.stream.buffer.get(number);
+		long ageMillis = Math.max(0, this.peers.now() - entry.created()) / 1_000_000;
+		send(new Segment(number, ageMillis, entry.payload()), reply, via);
+		this.stamps.put(number, this.latestStamp);
+	}
+
+	/** Sends the state of the stream, which needs no acknowledgment. */
+	void heartbeat(long via) {
+		send(null, false, via);
+	}
+
+	private void send(@Nullable Segment segment, boolean reply, long via) {
+		Position oldest = this.stream.buffer.first();
+		Range range = new Range(this.startMessage, (oldest.segment() > this.first.segment()) ? oldest : this.first,
+				this.stream.stable(), this.stream.buffer.end());
+		this.latestStamp = this.peers.nextStamp();
+		this.peers
+			.send(new Data(this.peers.route(this.peer, via), this.stream.id, reply, this.latestStamp, range, segment));
+	}
+
+}
