@@ -211,6 +211,16 @@ class MemberlistInteropTests {
 		assertThat(b.addressOf("a")).isEqualTo(address);
 	}
 
+	@Test
+	void aKilledGoMemberThatReturnsWithoutJoiningIsReconnected() {
+		Peer go = this.cluster.startAtReservedPort(Kind.GO.named("go"));
+		Peer java = joined(go, Kind.JAVA.named("java"));
+		int port = go.address().getPort();
+		go.kill();
+		eventually().untilAsserted(() -> assertThat(java.stateOf("go")).isEqualTo("dead"));
+		this.cluster.awaitAgreement(this.cluster.start(Kind.GO.named("go").port(port)), java);
+	}
+
 	@ParameterizedTest
 	@EnumSource
 	void aMemberThatLeftMayReturnFromAnotherAddress(Kind leaver) {

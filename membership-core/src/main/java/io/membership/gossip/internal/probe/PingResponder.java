@@ -15,6 +15,7 @@ import io.membership.gossip.internal.table.AddressRules;
 import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
 
 /**
  * Responds to pings and performs indirect pings for other members. Confined to the event
@@ -62,14 +63,17 @@ public final class PingResponder {
 	public void ping(InetSocketAddress from, Message.Ping ping) {
 		// if the requested reply address is not allowed, reply to the source address
 		InetSocketAddress wished = replyAddress(from, ping.sourceAddr(), ping.sourcePort());
-		this.sender.reply((wished != null) ? wished : from, ping.sourceNode(),
-				new Message.Ack(ping.seqNo(), this.ackPayload));
+		InetSocketAddress to = (wished != null) ? wished : from;
+		Message.Ack ack = new Message.Ack(ping.seqNo(), this.ackPayload);
+		if (ping.node().isEmpty()) {
+			// a node that does not know this member by name may be in another cluster
+			this.sender.sendAlone(to, MessageCodec.encode(ack), false, null);
+			return;
+		}
+		this.sender.reply(to, ping.sourceNode(), ack);
 		if (wished != null && !ping.sourceNode().isEmpty()) {
 			this.state.heardFrom(ping.sourceNode(), wished);
-			// a node that does not know this member by name may be in another cluster
-			if (!ping.node().isEmpty()) {
-				this.addressValidator.heardFrom(ping.sourceNode(), wished);
-			}
+			this.addressValidator.heardFrom(ping.sourceNode(), wished);
 		}
 	}
 

@@ -60,19 +60,21 @@ public final class Pinger {
 	public void ping(String name, InetSocketAddress address, Consumer<Duration> answered,
 			Consumer<IOException> failed) {
 		long start = this.context.now();
-		awaitAck((sequence) -> this.sender.send(address, newPing(sequence, name), (cause) -> {
-			if (this.acks.remove(sequence)) {
-				failed.accept(new IOException(
-						"Cannot send a ping to " + Addresses.format(address) + ": " + cause.getMessage(), cause));
-			}
-		}), (payload) -> {
-			Duration roundTrip = Duration.ofNanos(Math.max(1, this.context.now() - start));
-			NodeRecord node = this.table.get(name);
-			if (node != null) {
-				this.delegateDispatcher.reportPing(node, roundTrip, payload);
-			}
-			answered.accept(roundTrip);
-		}, () -> failed.accept(new PingTimeoutException(name)));
+		awaitAck((sequence) -> this.sender.sendAlone(address, MessageCodec.encode(newPing(sequence, name)), false,
+				(cause) -> {
+					if (this.acks.remove(sequence)) {
+						failed.accept(new IOException(
+								"Cannot send a ping to " + Addresses.format(address) + ": " + cause.getMessage(),
+								cause));
+					}
+				}), (payload) -> {
+					Duration roundTrip = Duration.ofNanos(Math.max(1, this.context.now() - start));
+					NodeRecord node = this.table.get(name);
+					if (node != null) {
+						this.delegateDispatcher.reportPing(node, roundTrip, payload);
+					}
+					answered.accept(roundTrip);
+				}, () -> failed.accept(new PingTimeoutException(name)));
 	}
 
 	/**

@@ -174,6 +174,21 @@ class AddressReuseTests {
 	}
 
 	@Test
+	void theDiagnosisOfAFormerSeedAddressCarriesNoGossipInEitherDirection() {
+		List<SimulatedMember> a = List.of(this.world.start("a0",
+				(config) -> config
+					.withMemberlist((gossip) -> gossip.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.2"))
+						.withRetry((retry) -> retry.withEnabled(false))))));
+		this.world.advance(Duration.ofSeconds(20));
+		List<SimulatedMember> b = form("b", 1);
+		// both still have their own arrival queued
+		assertThat(this.world.await(a.get(0).memberlist().diagnose()).seeds().get(0).toString())
+			.contains("10.0.0.2:7946");
+		this.world.advance(Duration.ofSeconds(5));
+		assertSeparate(a, b);
+	}
+
+	@Test
 	void gossipThatIsPiggybackedOnAPingForAnotherNodeIsDropped() {
 		List<SimulatedMember> a = form("a", 2);
 		ScriptedPeer peer = new ScriptedPeer(this.world, "b0");
