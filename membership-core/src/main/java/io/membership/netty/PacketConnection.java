@@ -35,8 +35,14 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 	/** Connect timeout; the next packet then retries. */
 	private static final long CONNECT = TimeUnit.SECONDS.toNanos(5);
 
-	/** How long packets fail fast after a failed connection attempt. */
-	private static final long REST = TimeUnit.SECONDS.toNanos(1);
+	/**
+	 * How long packets fail fast after a failed connection attempt. Well below a probe
+	 * timeout, so that a suspect can refute soon after an outage.
+	 */
+	private static final long REST = TimeUnit.MILLISECONDS.toNanos(200);
+
+	/** A peer that closes a connection within this time has rejected this member. */
+	private static final long REJECTION = TimeUnit.SECONDS.toNanos(1);
 
 	/** Minimum time between two requests for an acknowledgment. */
 	private static final long ACK_INTERVAL = TimeUnit.SECONDS.toNanos(1);
@@ -267,7 +273,7 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 	 * ready.
 	 */
 	private void broken(IOException cause) {
-		if (this.streams.runtime().nanoTime() - this.connected > REST) {
+		if (this.streams.runtime().nanoTime() - this.connected > REJECTION) {
 			close(cause);
 			return;
 		}

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 
 import io.membership.runtime.PacketProtocol;
 import io.membership.runtime.TransportDrop;
@@ -239,7 +240,7 @@ class PacketsByTcpTests extends AllSockets {
 	}
 
 	@Test
-	void aPeerThatClosesAtOnceGetsOneConnectionInASecond() throws IOException {
+	void aPeerThatClosesImmediatelyIsNotConnectedToForEachPacket() throws IOException {
 		TestNode a = node(false);
 		try (ServerSocket server = new ServerSocket(0, 50, TestNode.LOOPBACK.getAddress())) {
 			InetSocketAddress to = (InetSocketAddress) server.getLocalSocketAddress();
@@ -247,7 +248,10 @@ class PacketsByTcpTests extends AllSockets {
 			server.accept().close();
 			List<Throwable> failures = new CopyOnWriteArrayList<>();
 			await("refused packets").until(() -> {
-				a.onLoop(() -> a.transport.sendPacket(to, new byte[] { 2 }, failures::add));
+				a.onLoop(() -> IntStream.range(0, 3)
+					.forEach((i) -> a.transport.sendPacket(to, new byte[] { 2 }, failures::add)));
+				a.onLoop(() -> {
+				});
 				return failures.size() >= 3;
 			});
 			server.setSoTimeout(1);
