@@ -36,6 +36,8 @@ tests:
         values: '0 3 1 0x77'
       - series: 'membership_broadcast_dropped_total{job="app",instance="a"}'
         values: '7x80'
+      - series: 'membership_broadcast_undelivered_total{job="app",instance="a",reason="lost"}'
+        values: '7x80'
       - series: 'membership_drops_total{job="app",instance="a",reason="label_mismatch"}'
         values: '1x80'
       - series: 'membership_push_pull_age_seconds{job="app",instance="a"}'
@@ -141,6 +143,8 @@ tests:
         values: '0+50x80'
       - series: 'membership_broadcast_dropped_total{job="app",instance="a"}'
         values: '0+1x80'
+      - series: 'membership_broadcast_undelivered_total{job="app",instance="a",reason="lost"}'
+        values: '0+1x80'
       - series: 'membership_drops_total{job="app",instance="a",reason="label_mismatch"}'
         values: '0+15x80'
       - series: 'membership_push_pull_age_seconds{job="app",instance="a"}'
@@ -171,6 +175,7 @@ tests:
           - {labels: '{alertname="MembershipLoopStalls", alertstate="firing"}', value: 1}
           - {labels: '{alertname="MembershipQueueGrowing", alertstate="firing"}', value: 1}
           - {labels: '{alertname="MembershipBroadcastsDropped", alertstate="firing"}', value: 1}
+          - {labels: '{alertname="MembershipBroadcastsUndelivered", alertstate="firing"}', value: 1}
           - {labels: '{alertname="MembershipInboundDrops", alertstate="firing"}', value: 1}
           - {labels: '{alertname="MembershipPushPullOverdue", alertstate="firing"}', value: 1}
           - {labels: '{alertname="MembershipNameConflict", alertstate="firing"}', value: 1}

@@ -128,6 +128,16 @@ groups:
           summary: "{{ $labels.instance }} drops user broadcasts"
           description: Its queue is full. Broadcast less, or send large or frequent data directly.
 
+      - alert: MembershipBroadcastsUndelivered
+        expr: increase(membership_broadcast_undelivered_total[5m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $labels.reason }} broadcasts"
+          description: >-
+            Lost: this member was unreachable or too slow for longer than the sender could buffer, or the sender crashed; the
+            log names it. Refused: the application sends faster than the slowest member receives.
+
       - alert: MembershipInboundDrops
         expr: sum by (job, cluster, instance, reason) (rate(membership_drops_total[5m])) > 0.1
         for: 5m

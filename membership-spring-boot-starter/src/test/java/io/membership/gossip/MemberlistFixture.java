@@ -114,6 +114,8 @@ public final class MemberlistFixture {
 	public static void countEverything(Memberlist memberlist) {
 		GossipCounters metrics = (GossipCounters) memberlist.metrics();
 		Arrays.stream(Counter.values()).forEach(metrics::increment);
+		// one second, the unit of its meter
+		metrics.add(Counter.DIRECT_BACK_PRESSURE_NANOS, 999_999_999);
 		Arrays.stream(ProbeOutcome.values()).forEach(metrics::increment);
 		Arrays.stream(SuspicionOutcome.values()).forEach(metrics::increment);
 		MemberlistMetrics.dropReasons().forEach(metrics::increment);

@@ -27,16 +27,19 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param counts number of known members by status, regardless of the requested statuses
  * @param quorum whether the local member sees enough of the cluster to act for it
  * @param broadcastQueue broadcasts waiting to be gossiped
+ * @param directBroadcast retransmissions, losses and back pressure of direct broadcast
  * @param serf details of Serf's protocol; absent with memberlist's
  * @since 0.1.0
  */
 public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int total, Counts counts, Quorum quorum,
-		BroadcastQueue broadcastQueue, @Nullable Serf serf) implements OperationResponseBody {
+		BroadcastQueue broadcastQueue, DirectBroadcast directBroadcast,
+		@Nullable Serf serf) implements OperationResponseBody {
 
 	static ClusterDescriptor of(LocalNode node, List<MemberDescriptor> members) {
 		LocalNode.Counts counts = node.counts();
 		return new ClusterDescriptor(Self.of(node.memberlist()), members, members.size(), Counts.of(counts),
 				Quorum.of(node.coordination().quorum().status()), BroadcastQueue.of(node.memberlist().metrics()),
+				DirectBroadcast.of(node.memberlist().metrics()),
 				node.cluster().map((cluster) -> Serf.of(node.clusterName(), cluster)).orElse(null));
 	}
 
@@ -151,6 +154,29 @@ public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int t
 			return new BroadcastQueue(metrics.broadcastQueueDepth(), metrics.broadcastQueueBytes(),
 					metrics.userBroadcastQueueDepth(), metrics.count(Counter.TRANSMITS),
 					metrics.count(Counter.BROADCASTS_DROPPED));
+		}
+
+	}
+
+	/**
+	 * Totals of direct broadcast since the local member started.
+	 *
+	 * @param retransmits number of packets that it retransmitted
+	 * @param lost number of messages of other members that it missed
+	 * @param refused number of its messages that were refused because the send queue was
+	 * full
+	 * @param abandoned number of its messages that were unacknowledged when it stopped
+	 * @param backPressureSeconds time during which its messages waited for receivers
+	 * @param gossipOnlyMembers current number of members that it reaches by gossip only
+	 */
+	public record DirectBroadcast(long retransmits, long lost, long refused, long abandoned, double backPressureSeconds,
+			int gossipOnlyMembers) {
+
+		static DirectBroadcast of(MemberlistMetrics metrics) {
+			return new DirectBroadcast(metrics.count(Counter.DIRECT_RETRANSMITS),
+					metrics.count(Counter.DIRECT_BROADCASTS_LOST), metrics.count(Counter.DIRECT_REFUSED),
+					metrics.count(Counter.DIRECT_ABANDONED), metrics.count(Counter.DIRECT_BACK_PRESSURE_NANOS) / 1e9,
+					metrics.gossipOnlyMembers());
 		}
 
 	}

@@ -25,10 +25,10 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * Publishes the events of the application's clusters as application events:
  * {@link MembershipEvent}, {@link UserEvent}, {@link QueryEvent} and
  * {@link NameConflictEvent}; with memberlist's protocol {@link MembershipEvent} and
- * {@link UserMessageEvent}; with either a {@link CoordinationApplicationEvent}. Those of
- * all clusters except the primary one are wrapped in a {@link NamedClusterEvent}. Events
- * that arrive before the {@linkplain ContextRefreshedEvent context is refreshed} are
- * published afterward.
+ * {@link UserMessageEvent}; with either {@link MessagesLostEvent} and
+ * {@link CoordinationApplicationEvent}. Those of all clusters except the primary one are
+ * wrapped in a {@link NamedClusterEvent}. Events that arrive before the
+ * {@linkplain ContextRefreshedEvent context is refreshed} are published afterward.
  * <p>
  * A cluster's membership changes are published sequentially and in order, as are its user
  * events. Queries are published concurrently, so that any listener can send queries. An
@@ -71,7 +71,7 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 		ClusterListener listener = (event) -> publish(node, cluster, event);
 		add(cluster.subscribePaused(listener,
 				Set.of(ClusterEvent.MembersChanged.class, ClusterEvent.NameConflict.class)));
-		add(cluster.subscribePaused(listener, Set.of(ClusterEvent.User.class)));
+		add(cluster.subscribePaused(listener, Set.of(ClusterEvent.User.class, ClusterEvent.MessagesLost.class)));
 		add(cluster.subscribePaused((event) -> onQueryThread(() -> publish(node, cluster, event)),
 				Set.of(ClusterEvent.Query.class)));
 	}
@@ -84,6 +84,9 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 		}
 		else if (event instanceof ClusterEvent.User user) {
 			publish(node, new UserEvent(cluster, node.clusterName(), user));
+		}
+		else if (event instanceof ClusterEvent.MessagesLost lost) {
+			publish(node, new MessagesLostEvent(node, lost.sender(), lost.count()));
 		}
 		else if (event instanceof ClusterEvent.Query query) {
 			publish(node, new QueryEvent(cluster, node.clusterName(), query.query()));
@@ -120,6 +123,11 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 		@Override
 		public void message(byte[] message) {
 			publish(this.node, new UserMessageEvent(this.node.memberlist(), message));
+		}
+
+		@Override
+		public void messagesLost(String sender, long count) {
+			publish(this.node, new MessagesLostEvent(this.node, sender, count));
 		}
 
 	}

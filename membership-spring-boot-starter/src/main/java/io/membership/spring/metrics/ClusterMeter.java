@@ -58,6 +58,24 @@ public enum ClusterMeter implements MeterDefinition {
 	BROADCAST_DROPPED("membership.broadcast.dropped", Meter.Type.COUNTER, null,
 			"User broadcasts dropped because the queue was full."),
 
+	/** Packets of direct broadcast that were sent again. */
+	BROADCAST_RETRANSMITS("membership.broadcast.retransmits", Meter.Type.COUNTER, null,
+			"Packets of direct broadcast that this member retransmitted."),
+
+	/** Direct broadcasts that were not delivered. */
+	BROADCAST_UNDELIVERED("membership.broadcast.undelivered", Meter.Type.COUNTER, null,
+			"Direct broadcasts that were lost on their way to this member, refused because its send queue was full, "
+					+ "or abandoned because it stopped before all members had acknowledged them.",
+			MeterTag.of("reason", "lost", "refused", "abandoned")),
+
+	/** Time under back pressure. */
+	BROADCAST_BACK_PRESSURE("membership.broadcast.back.pressure", Meter.Type.COUNTER, "seconds",
+			"Time during which this member's direct broadcasts waited for receivers, summed over all topics."),
+
+	/** Members without direct broadcast. */
+	BROADCAST_GOSSIP_ONLY("membership.broadcast.gossip.only", Meter.Type.GAUGE, "members",
+			"Other members that this member reaches by gossip only, such as Serf agents."),
+
 	/** Probes by outcome. */
 	PROBES("membership.probes", Meter.Type.COUNTER, "probes",
 			"Probes by outcome: direct ack, ack late or through a helper, answered by TCP only (UDP does not work between "

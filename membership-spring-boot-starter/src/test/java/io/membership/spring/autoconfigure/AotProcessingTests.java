@@ -78,12 +78,13 @@ class AotProcessingTests {
 				SuspicionProperties.class, PushPullProperties.class, TransportProperties.class,
 				VersionsProperties.class, LeaveProperties.class, MetricsProperties.class, ClusterDescriptor.class,
 				ClusterDescriptor.Self.class, ClusterDescriptor.Counts.class, ClusterDescriptor.BroadcastQueue.class,
-				MemberDescriptor.class, ForgetDescriptor.class, ErrorDescriptor.class,
-				MembershipServicesProperties.class, MembershipServicesProperties.Registration.class,
-				MembershipServicesProperties.Consul.class, ClusterServicesDescriptor.class,
-				ClusterServicesDescriptor.Local.class, ClusterServicesDescriptor.LocalServiceDescriptor.class,
-				ClusterServicesDescriptor.CheckDescriptor.class, ClusterServicesDescriptor.SyncerDescriptor.class,
-				ClusterServicesDescriptor.Catalog.class, ClusterServicesDescriptor.ServiceDescriptor.class,
+				ClusterDescriptor.DirectBroadcast.class, MemberDescriptor.class, ForgetDescriptor.class,
+				ErrorDescriptor.class, MembershipServicesProperties.class,
+				MembershipServicesProperties.Registration.class, MembershipServicesProperties.Consul.class,
+				ClusterServicesDescriptor.class, ClusterServicesDescriptor.Local.class,
+				ClusterServicesDescriptor.LocalServiceDescriptor.class, ClusterServicesDescriptor.CheckDescriptor.class,
+				ClusterServicesDescriptor.SyncerDescriptor.class, ClusterServicesDescriptor.Catalog.class,
+				ClusterServicesDescriptor.ServiceDescriptor.class,
 				ClusterServicesDescriptor.InstanceDescriptor.class }) {
 			assertThat(RuntimeHintsPredicates.reflection().onType(type)).as(type.getName()).accepts(hints);
 		}

@@ -46,13 +46,29 @@ public sealed interface Notice {
 
 	/**
 	 * Decides what happens to notices when a mailbox is full: merges changes of one
-	 * member into their net effect, and drops all others.
+	 * member into their net effect, adds up the losses of one sender, and drops all
+	 * others. A dropped direct broadcast counts as lost.
 	 */
 	final class Rule implements Mailbox.Rule<Notice> {
 
 		@Override
 		public @Nullable Object key(Notice notice) {
+			if (notice instanceof Loss loss) {
+				return new Loss(loss.sender(), 0);
+			}
 			return (notice instanceof Change change) ? change.event().member().name() : null;
+		}
+
+		@Override
+		public @Nullable Notice dropped(Notice notice) {
+			return (notice instanceof Message message && message.sender() != null) ? new Loss(message.sender(), 1)
+					: null;
+		}
+
+		@Override
+		public Notice accumulate(Notice earlier, Notice last) {
+			return (earlier instanceof Loss before && last instanceof Loss after)
+					? new Loss(after.sender(), before.count() + after.count()) : last;
 		}
 
 		@Override
