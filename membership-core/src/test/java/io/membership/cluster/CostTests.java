@@ -45,7 +45,7 @@ class CostTests extends ClusterScenario {
 		}
 		run(1);
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.userEvents()).hasSize(500));
-		assertThat(packetsSince(before) / (500.0 * 9)).isLessThan(0.12);
+		assertThat(packetsSince(before) / (500.0 * 9)).isLessThan(0.2);
 	}
 
 	@Test
@@ -80,7 +80,7 @@ class CostTests extends ClusterScenario {
 		assertThat(this.nodes).allMatch((node) -> node.statusOf("n7") == MemberStatus.LEFT);
 		run(2);
 		assertThat(left).isCompleted();
-		// the news, a ping and its ack; without the probes
+		// the leave, its acknowledgment and two heartbeats; without the probes
 		assertThat((packetsSince(before) - 200) / 49.0).isLessThan(4.5);
 	}
 

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DirectBroadcastTests extends ClusterScenario {
 
 	@Test
-	void anEventTakesOnePacketForEachMemberAndOneHop() {
+	void anEventTakesOneHopAndAtMostThreePacketsForEachMember() {
 		form(20);
 		run(30);
 		Traffic before = this.simulation.network().traffic();
@@ -27,7 +27,7 @@ class DirectBroadcastTests extends ClusterScenario {
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.userEvents()).containsExactly("hello="));
 		run(10);
 		long packets = this.simulation.network().traffic().packetsSent() - before.packetsSent();
-		assertThat(packets - idle).isBetween(15L, 25L);
+		assertThat(packets - idle).isBetween(2L * 19, 3L * 19);
 	}
 
 	@Test

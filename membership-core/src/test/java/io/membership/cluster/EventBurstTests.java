@@ -3,6 +3,7 @@ package io.membership.cluster;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -176,27 +177,58 @@ class EventBurstTests extends ClusterScenario {
 	}
 
 	@Test
-	void anEventWaitsForTheEarlierOneThatIsMissing() {
+	void gossipedEventsAreDeliveredWithoutWaitingForAnEarlierOne() {
 		form(2);
 		inject(node(0), event(2, "second"));
-		assertThat(node(0).userEvents()).isEmpty();
+		run(1);
 		inject(node(0), event(1, "first"));
-		assertThat(node(0).userEvents()).containsExactly("first=", "second=");
-	}
-
-	@Test
-	void anEventIsDeliveredWithoutTheEarlierOneThatDoesNotArrive() {
-		form(2);
-		inject(node(0), event(2, "second"));
-		run(4);
-		assertThat(node(0).userEvents()).containsExactly("second=");
-		inject(node(0), event(1, "first"));
+		run(1);
 		assertThat(node(0).userEvents()).containsExactly("second=", "first=");
 		assertThat(node(0).cluster().metrics().count(Counter.EVENTS_TOO_OLD)).isZero();
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "520, 1, 0", "5120, 5120, 0", "5120, 700, 0.05" })
+	void concurrentBurstsBeyondTheLamportBufferArriveOnceAndInOrder(int first, int second, double loss) {
+		form(4);
+		this.simulation.network().loss(loss);
+		List<List<String>> sent = List.of(burst(node(0), first), burst(node(1), second));
+		run(40);
+		for (SimulatedMember node : this.nodes) {
+			assertThat(node.userEvents()).hasSize(first + second);
+			for (List<String> events : sent) {
+				assertThat(node.userEvents().stream().filter(Set.copyOf(events)::contains).toList()).isEqualTo(events);
+			}
+		}
+	}
+
 	@Test
-	void eventsThatAMemberMissedForGoodAreCounted() {
+	void aGossipOnlyMemberWeakensNoGuaranteeOfTheOthersAndGetsTheWholeBurst() {
+		form(5, (config) -> config.withMemberlist(
+				(gossip) -> gossip.withGossip((settings) -> settings.withDirect(!gossip.name().equals("n4")))));
+		this.simulation.network().loss(0.02);
+		List<String> sent = burst(node(0), 3000);
+		run(60);
+		assertThat(this.nodes.subList(0, 4)).allSatisfy((node) -> assertThat(node.userEvents()).isEqualTo(sent));
+		assertThat(Set.copyOf(node(4).userEvents())).isEqualTo(Set.copyOf(sent));
+		assertThat(node(0).cluster().memberlist().metrics().gossipOnlyMembers()).isOne();
+	}
+
+	@Test
+	void eventsThatGossipMissedForGoodAreCounted() {
+		form(3, (config) -> config
+			.withMemberlist((gossip) -> gossip.withGossip((settings) -> settings.withDirect(false))));
+		this.simulation.network().partition(List.of(node(2).address()));
+		burst(node(0), 2000);
+		run(60);
+		this.simulation.network().heal();
+		run(120);
+		assertThat(node(2).cluster().metrics().count(Counter.EVENTS_TOO_OLD)).isPositive()
+			.isEqualTo(2000 - node(2).userEvents().size());
+	}
+
+	@Test
+	void aMemberThatWasPausedUntilItFailedStillGetsTheEvents() {
 		form(3);
 		finish(node(0).cluster().publish("before", bytes(""), false));
 		run(5);
@@ -204,8 +236,7 @@ class EventBurstTests extends ClusterScenario {
 		List<String> sent = burst(node(0), 2000);
 		run(120);
 		assertThat(node(1).userEvents()).hasSize(2001).containsAll(sent);
-		assertThat(node(2).userEvents().size() + node(2).cluster().metrics().count(Counter.EVENTS_TOO_OLD))
-			.isEqualTo(2001);
+		assertThat(node(2).userEvents()).hasSize(2001);
 	}
 
 	@Test

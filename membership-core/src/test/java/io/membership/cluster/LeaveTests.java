@@ -5,16 +5,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.membership.Keyring;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.runtime.DropReason;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.CodecSettings;
-import io.membership.wire.Message;
-import io.membership.wire.MessageType;
-import io.membership.wire.PacketCodec;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,35 +138,16 @@ class LeaveTests extends ClusterScenario {
 		}
 	}
 
-	/** A busy memberlist handles the latest of the waiting messages first. */
 	@Test
-	void anAgentThatReadsMessagesInReverseOrderSeesTheIntentBeforeTheDeparture() {
-		form(2);
-		PacketCodec codec = new PacketCodec(new CodecSettings("", false, Keyring.empty(), true, true, false, 2,
-				CodecSettings.DEFAULT_MAX_PACKET_DECOMPRESSED_BYTES,
-				CodecSettings.DEFAULT_MAX_STREAM_DECOMPRESSED_BYTES));
-		List<MessageType> latest = new ArrayList<>();
-		this.simulation.network().observe((from, to, packet, outcome) -> {
-			List<MessageType> types = new ArrayList<>();
-			codec.decode(packet, new PacketCodec.PacketSink() {
-
-				@Override
-				public void message(Message message) {
-					types.add(message.type());
-				}
-
-				@Override
-				public void dropped(DropReason reason) {
-					throw new AssertionError(reason);
-				}
-
-			});
-			if (types.contains(MessageType.DEAD)) {
-				latest.add(types.get(types.size() - 1));
-			}
-		});
-		finish(node(1).cluster().leave());
-		assertThat(latest).startsWith(MessageType.USER);
+	void aGossipOnlyMemberGetsTheIntentBeforeTheDeparture() {
+		form(2, (config) -> config.withMemberlist(
+				(gossip) -> gossip.withGossip((settings) -> settings.withDirect(!gossip.name().equals("n0")))));
+		run(5);
+		node(1).cluster().leave();
+		this.simulation.runFor(Duration.ofMillis(100));
+		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.LEAVING);
+		run(1);
+		assertThat(node(0).changesOf("n1")).endsWith(MemberChange.LEFT).doesNotContain(MemberChange.FAILED);
 	}
 
 	private Duration timeToLeave(SimulatedMember node) {

@@ -32,9 +32,10 @@ class UserEventTests extends ClusterScenario {
 		form(2, (config) -> config.withEvents((events) -> events.withBuffer(10)));
 		inject(node(0), event(100, "new", "a"));
 		inject(node(0), event(90, "lost", "a"));
+		run(1);
 		inject(node(0), event(92, "late", "a"));
 		run(5);
-		assertThat(node(0).userEvents()).containsExactly("late=a", "new=a");
+		assertThat(node(0).userEvents()).containsExactly("new=a", "late=a");
 		assertThat(node(0).cluster().metrics().value(ClusterMetrics.Gauge.EVENT_TIME)).isEqualTo(101);
 	}
 
@@ -221,9 +222,13 @@ class UserEventTests extends ClusterScenario {
 	@Test
 	void aQueueOfBroadcastsIsBoundedWhenSomethingIsQueued() {
 		SimulatedMember lonely = start("lonely",
-				(config) -> config.withBroadcasts((broadcasts) -> broadcasts.withMaxDepth(10)));
+				(config) -> config
+					.withMemberlist((gossip) -> gossip.withGossip((settings) -> settings.withDirect(false)))
+					.withBroadcasts((broadcasts) -> broadcasts.withMaxDepth(10)));
 		SimulatedMember grown = start("grown",
-				(config) -> config.withBroadcasts((broadcasts) -> broadcasts.withMaxDepth(10).withMinDepth(20)));
+				(config) -> config
+					.withMemberlist((gossip) -> gossip.withGossip((settings) -> settings.withDirect(false)))
+					.withBroadcasts((broadcasts) -> broadcasts.withMaxDepth(10).withMinDepth(20)));
 		for (int i = 0; i < 50; i++) {
 			lonely.cluster().query(QueryRequest.of("q" + i, bytes("")), new Answers());
 			grown.cluster().query(QueryRequest.of("q" + i, bytes("")), new Answers());
@@ -240,8 +245,10 @@ class UserEventTests extends ClusterScenario {
 		Logger logger = (Logger) LoggerFactory.getLogger(SerfBroadcastQueue.class);
 		logger.addAppender(log);
 		try {
-			SimulatedMember lonely = start("lonely", (config) -> config
-				.withBroadcasts((broadcasts) -> broadcasts.withDepthWarning(40).withMaxDepth(100)));
+			SimulatedMember lonely = start("lonely",
+					(config) -> config
+						.withMemberlist((gossip) -> gossip.withGossip((settings) -> settings.withDirect(false)))
+						.withBroadcasts((broadcasts) -> broadcasts.withDepthWarning(40).withMaxDepth(100)));
 			for (int i = 0; i < 50; i++) {
 				lonely.cluster().query(QueryRequest.of("q" + i, bytes("")), new Answers());
 			}

@@ -64,7 +64,7 @@ final class Departures {
 			AtomicBoolean begun = new AtomicBoolean();
 			Runnable leave = () -> {
 				if (!begun.getAndSet(true)) {
-					this.gossip.leave(this.intents::leave, limit, left);
+					this.gossip.leave(this::announce, limit, left);
 					this.context.after(limit, left);
 				}
 			};
@@ -84,6 +84,18 @@ final class Departures {
 			this.context.after(this.context.config().leave().broadcastTimeout(),
 					() -> result.fail(new TimeoutException("timed out broadcasting node removal")));
 		});
+	}
+
+	/**
+	 * Only gossip needs a head start for the intent. Direct broadcast keeps the order.
+	 */
+	private void announce(Runnable next) {
+		boolean gossiped = this.gossip.memberlist().metrics().gossipOnlyMembers() > 0;
+		this.intents.leave(gossiped ? next : () -> {
+		});
+		if (!gossiped) {
+			next.run();
+		}
 	}
 
 }

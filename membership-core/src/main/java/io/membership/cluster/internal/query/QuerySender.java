@@ -120,7 +120,10 @@ public final class QuerySender {
 		query.sending(message.ltime(), id, this.members.presentCount());
 		this.pending.add(query);
 		this.context.after(timeout, () -> this.pending.close(query));
-		if (!this.receiver.receive(message, encoded, Origin.LOCAL, 0)) {
+		// members ignore the direct broadcasts of a node whose name they know from
+		// another
+		boolean disputed = request.name().equals(QueryRequest.INTERNAL_PREFIX + NameConflicts.QUERY);
+		if (!this.receiver.receive(message, encoded, disputed ? Origin.GOSSIP : Origin.LOCAL, 0)) {
 			query.refuse(new IllegalStateException(
 					"Query refused: too many bytes are waiting for slower members. Send fewer queries at a time"));
 			this.pending.close(query);

@@ -13,6 +13,7 @@ import io.membership.channel.Topics;
 import io.membership.gossip.internal.direct.DirectMessage.Data;
 import io.membership.gossip.internal.direct.DirectMessage.Route;
 import io.membership.gossip.internal.direct.DirectMessage.Status;
+import io.membership.gossip.internal.direct.DirectMessage.StreamId;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
 import io.membership.wire.Message;
@@ -30,12 +31,12 @@ import io.membership.wire.WireException;
 public final class DirectBroadcast implements Topics {
 
 	/** The topic of membership updates and Serf's intents. */
-	public static final String MEMBERS = "_members";
+	public static final String MEMBERS = DirectMessage.MEMBERS_TOPIC;
 
 	/**
 	 * The topic of user events, queries and the broadcasts of a memberlist application.
 	 */
-	public static final String MESSAGES = "_messages";
+	public static final String MESSAGES = DirectMessage.MESSAGES_TOPIC;
 
 	/**
 	 * Maximum number of streams of one run. Each topic has one, unless packets are
@@ -46,6 +47,9 @@ public final class DirectBroadcast implements Topics {
 	private final Peers peers;
 
 	private final Map<String, LocalTopic> topics = new LinkedHashMap<>();
+
+	/** The incoming streams of each run, least recently used first. */
+	private final Map<Long, Map<StreamId, ReceiveStream>> incoming = new LinkedHashMap<>();
 
 	public DirectBroadcast(String name, long run, NodeRuntime runtime, DirectNetwork network, MemoryBudget memory) {
 		this.peers = new Peers(Peer.idOf(name, run), runtime, network, memory);
@@ -127,17 +131,16 @@ public final class DirectBroadcast implements Topics {
 	}
 
 	private void lostContact(Peer peer) {
-		for (Peer sender : List.copyOf(this.peers.all())) {
-			if (!sender.streams.isEmpty()) {
-				List.copyOf(sender.streams.values()).forEach((stream) -> stream.relay.changed(peer));
-			}
+		for (Map<StreamId, ReceiveStream> streams : this.incoming.values()) {
+			streams.values().forEach((stream) -> stream.relay.changed(peer));
 		}
-		List.copyOf(peer.streams.values()).forEach(ReceiveStream::advance);
+		streamsOf(peer.id).values().forEach(ReceiveStream::advance);
 		Peer evicted = this.peers.evict();
 		if (evicted != null) {
 			evicted.status = MemberStatus.LEFT;
 			this.topics.values().forEach((topic) -> topic.update(evicted));
-			evicted.streams.values().forEach(ReceiveStream::close);
+			streamsOf(evicted.id).values().forEach(ReceiveStream::close);
+			this.incoming.remove(evicted.id);
 		}
 	}
 
@@ -170,28 +173,33 @@ public final class DirectBroadcast implements Topics {
 		if (sender == null) {
 			return;
 		}
-		ReceiveStream stream = sender.streams.get(data.stream());
+		Map<StreamId, ReceiveStream> streams = this.incoming.computeIfAbsent(sender.id,
+				(id) -> new LinkedHashMap<>(2, 0.75f, true));
+		ReceiveStream stream = streams.get(data.stream());
 		if (stream == null) {
-			if (sender.streams.size() >= MAX_STREAMS) {
-				ReceiveStream oldest = sender.streams.values().iterator().next();
-				sender.streams.remove(oldest.id);
+			if (streams.size() >= MAX_STREAMS) {
+				ReceiveStream oldest = streams.values().iterator().next();
+				streams.remove(oldest.id);
 				oldest.close();
 			}
 			stream = new ReceiveStream(this.peers, this.topics::get, sender, data);
-			sender.streams.put(data.stream(), stream);
+			streams.put(data.stream(), stream);
 		}
 		stream.receive(from, address, data);
 	}
 
 	private void receive(Peer from, Status status) {
 		LocalTopic topic = this.topics.get(status.stream().topic());
-		Peer sender = this.peers.get(status.stream().sender());
-		ReceiveStream relayed = (sender != null) ? sender.streams.get(status.stream()) : null;
+		ReceiveStream relayed = streamsOf(status.stream().sender()).get(status.stream());
 		SendStream stream = (topic != null) ? topic.streamOf(status.stream()) : null;
 		stream = (relayed != null) ? relayed.relay.sending() : stream;
 		if (stream != null) {
 			stream.receive(from, status);
 		}
+	}
+
+	private Map<StreamId, ReceiveStream> streamsOf(long sender) {
+		return this.incoming.getOrDefault(sender, Map.of());
 	}
 
 }

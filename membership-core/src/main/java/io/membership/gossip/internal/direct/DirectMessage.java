@@ -15,6 +15,13 @@ import org.jspecify.annotations.Nullable;
  */
 sealed interface DirectMessage {
 
+	String MEMBERS_TOPIC = "_members";
+
+	String MESSAGES_TOPIC = "_messages";
+
+	/** How long an acknowledgment may wait for more segments. */
+	long ACK_DELAY_NANOS = 5_000_000;
+
 	/** Maximum length of a topic's name in bytes. */
 	int MAX_TOPIC = 80;
 

@@ -1,11 +1,8 @@
 package io.membership.gossip.internal.direct;
 
 import java.net.InetSocketAddress;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 import io.membership.MemberStatus;
-import io.membership.gossip.internal.direct.DirectMessage.StreamId;
 import io.membership.runtime.StableHash;
 import io.membership.wire.Message;
 
@@ -30,9 +27,6 @@ final class Peer {
 
 	/** When the local member learned of this run. */
 	final long since;
-
-	/** The streams of this run, least recently used first. */
-	final Map<StreamId, ReceiveStream> streams = new LinkedHashMap<>(2, 0.75f, true);
 
 	InetSocketAddress address;
 
@@ -67,7 +61,7 @@ final class Peer {
 
 	/** Returns whether it receives a topic. */
 	boolean supports(String topic) {
-		boolean optional = topic.equals(DirectBroadcast.MEMBERS) || topic.equals(DirectBroadcast.MESSAGES);
+		boolean optional = topic.equals(DirectMessage.MEMBERS_TOPIC) || topic.equals(DirectMessage.MESSAGES_TOPIC);
 		return !optional || (this.capabilities & Message.Alive.DIRECT) != 0;
 	}
 
@@ -89,7 +83,7 @@ final class Peer {
 
 	/** Returns the time to wait for an acknowledgment (RFC 9002, section 6.2.1). */
 	long probeTimeout() {
-		return this.roundTrip + Math.max(4 * this.variation, MILLISECOND) + ReceiveStream.ACK_DELAY_NANOS;
+		return this.roundTrip + Math.max(4 * this.variation, MILLISECOND) + DirectMessage.ACK_DELAY_NANOS;
 	}
 
 	/**

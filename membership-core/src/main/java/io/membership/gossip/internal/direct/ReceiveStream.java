@@ -28,9 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReceiveStream {
 
-	/** How long an acknowledgment waits for more segments. */
-	static final long ACK_DELAY_NANOS = Duration.ofMillis(5).toNanos();
-
 	/** Silence after which an incomplete stream releases its memory. */
 	static final long EXPIRY_NANOS = Duration.ofSeconds(30).toNanos();
 
@@ -128,7 +125,7 @@ final class ReceiveStream {
 		if (segment != null && content != null) {
 			long created = now - Math.min(segment.ageMillis(), Integer.MAX_VALUE) * 1_000_000;
 			hold(segment.number(), new Held(segment.payload(), content, address, created));
-			acknowledgeBy(now + ACK_DELAY_NANOS);
+			acknowledgeBy(now + DirectMessage.ACK_DELAY_NANOS);
 		}
 		if (data.reply() || gap) {
 			acknowledgeBy(now);
@@ -160,7 +157,7 @@ final class ReceiveStream {
 		boolean blocked = !deliver(now);
 		if (progress() != before) {
 			this.pollNanos = MIN_POLL_NANOS;
-			acknowledgeBy(now + ACK_DELAY_NANOS);
+			acknowledgeBy(now + DirectMessage.ACK_DELAY_NANOS);
 		}
 		if (this.acknowledgeAt != null && now - this.acknowledgeAt >= 0) {
 			acknowledge(false);

@@ -3,6 +3,7 @@ package io.membership.gossip.internal.send;
 import java.time.Duration;
 import java.util.function.IntSupplier;
 
+import io.membership.Timings;
 import io.membership.channel.Topic;
 import io.membership.channel.Topics;
 import io.membership.gossip.Broadcast;
@@ -45,10 +46,13 @@ public final class Disseminator {
 
 	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(1));
 
+	private long latestJoin;
+
 	public Disseminator(NodeContext context, MemberTable table, BroadcastQueues queues, IntSupplier packetRoom,
 			Topics topics, Topic.Listener updates, Topic.Listener messages) {
 		boolean direct = context.config().gossip().direct();
 		this.context = context;
+		this.latestJoin = context.now() - Timings.INTRODUCTION.toNanos();
 		this.table = table;
 		this.queues = queues;
 		this.packetRoom = packetRoom;
@@ -91,6 +95,19 @@ public final class Disseminator {
 			}
 		}
 		return origin != Origin.LOCAL || this.messages.send(broadcast.message, broadcast.finished);
+	}
+
+	/** Records that a node has received this member's state in a join. */
+	public void joinAnswered() {
+		this.latestJoin = this.context.now();
+	}
+
+	/**
+	 * Returns whether a node has joined through this member so recently that others may
+	 * not know it.
+	 */
+	public boolean hasRecentJoin() {
+		return this.context.now() - this.latestJoin < Timings.INTRODUCTION.toNanos();
 	}
 
 	/**

@@ -6,7 +6,6 @@ import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.SafeText;
-import io.membership.Timings;
 import io.membership.gossip.GossipDrop;
 import io.membership.gossip.internal.send.Disseminator;
 import io.membership.gossip.internal.send.StateRepair;
@@ -60,9 +59,6 @@ public final class StateMachine {
 
 	private final ProtocolVersions versions;
 
-	/** When this member last announced the arrival of another. */
-	private long announcedJoin;
-
 	public StateMachine(NodeContext context, LocalAddress local, MemberTable table, Disseminator broadcasts,
 			Suspicions suspicions, NameClaims claims, StateRepair stateRepair, MemberCapacity room,
 			AliveValidator aliveValidator, Transitions transitions, LocalMember self) {
@@ -77,7 +73,6 @@ public final class StateMachine {
 		this.aliveValidator = aliveValidator;
 		this.transitions = transitions;
 		this.self = self;
-		this.announcedJoin = context.now() - Timings.INTRODUCTION.toNanos();
 		this.versions = VersionRules.announced(context.config());
 	}
 
@@ -143,10 +138,7 @@ public final class StateMachine {
 
 	private void spread(NodeRecord node, Message.Alive alive, Origin origin, long knownRun) {
 		this.broadcasts.update(node.name, alive, origin, null);
-		if (origin == Origin.LOCAL) {
-			this.announcedJoin = this.context.now();
-		}
-		else if (origin == Origin.GOSSIP && alive.run() != knownRun && alive.run() != 0
+		if (origin == Origin.GOSSIP && alive.run() != knownRun && alive.run() != 0
 				&& this.table.gossipOnlyCount() > 0) {
 			// it may have joined through a member that drops the capabilities from the
 			// state
@@ -214,14 +206,14 @@ public final class StateMachine {
 	}
 
 	private Origin originOf(Message.Dead dead, Origin received) {
-		if (dead.node().equals(dead.from())) {
-			// the member may have left before it learned of the latest arrivals
-			boolean overlaps = this.context.now() - this.announcedJoin < Timings.INTRODUCTION.toNanos();
-			return (overlaps && received == Origin.DIRECT) ? Origin.LOCAL : received;
+		if (received == Origin.DIRECT && this.broadcasts.hasRecentJoin()) {
+			// its sender may be gone before it learns of the member that joins here
+			return Origin.LOCAL;
 		}
 		// An unhealthy member's verdict is often wrong. Gossip is slow enough for the
 		// refutation to overtake it.
-		return (received == Origin.LOCAL && dead.exited() == 0 && isUnhealthy()) ? Origin.GOSSIP : received;
+		boolean unconfirmed = !dead.node().equals(dead.from()) && dead.exited() == 0;
+		return (received == Origin.LOCAL && unconfirmed && isUnhealthy()) ? Origin.GOSSIP : received;
 	}
 
 	/**

@@ -110,7 +110,10 @@ public final class StateMerger {
 		List<Message.NodeState> different = remote.nodes().stream().filter(this::differs).toList();
 		PushPull.Merged merged = compare(remote.nodes(), different, source);
 		Origin origin = join ? Origin.LOCAL : Origin.GOSSIP;
-		if (join && source.alone() && this.table.othersCount() == 0) {
+		if (join && !source.asked()) {
+			this.broadcasts.joinAnswered();
+		}
+		else if (join && source.alone() && this.table.othersCount() == 0) {
 			// the seed's cluster already has this state
 			origin = Origin.DIRECT;
 		}

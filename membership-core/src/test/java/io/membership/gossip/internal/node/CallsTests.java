@@ -35,20 +35,23 @@ class CallsTests {
 	private final ScriptedPeer b = ScriptedPeer.joined(this.cluster, "b", this.a);
 
 	@Test
-	void aLeaveIsRepeatedToASilentMemberUntilTheTimeout() {
-		this.b.acks = false;
-		CompletableFuture<Void> leave = this.a.memberlist().leave(Duration.ofMillis(480));
+	void aLeaveThatAMemberDoesNotAcknowledgeTimesOut() {
+		List<SimulatedMember> members = this.cluster.form(2);
+		this.cluster.advance(Duration.ofSeconds(3));
+		members.get(1).pause(Duration.ofSeconds(1));
+		CompletableFuture<Void> leave = members.get(0).memberlist().leave(Duration.ofMillis(480));
 		this.cluster.advance(Duration.ofSeconds(2));
 		assertThatThrownBy(() -> leave.getNow(null)).hasCauseInstanceOf(TimeoutException.class);
-		assertThat(this.b.heard(Message.Dead.class)).hasSize(10);
 	}
 
 	@Test
-	void anAcknowledgedLeaveIsSentOnceEvenIfItIsCalledTwice() {
-		this.cluster.await(this.a.memberlist().leave(Duration.ofSeconds(1)));
-		this.cluster.await(this.a.memberlist().leave(Duration.ofSeconds(1)));
+	void aLeaveThatIsCalledTwiceIsGossipedOnce() {
+		SimulatedMember member = this.cluster.start("gossiping");
+		ScriptedPeer peer = ScriptedPeer.joined(this.cluster, "peer", member);
+		this.cluster.await(member.memberlist().leave(Duration.ofSeconds(2)));
+		this.cluster.await(member.memberlist().leave(Duration.ofSeconds(2)));
 		this.cluster.advance(Duration.ofSeconds(2));
-		assertThat(this.b.heard(Message.Dead.class)).hasSize(1);
+		assertThat(peer.heard(Message.Dead.class)).hasSize(4);
 	}
 
 	@Test

@@ -77,14 +77,14 @@ class BroadcastQueuesTests {
 	}
 
 	@Test
-	void aJoinNeedsNoGossip() {
+	void onlyTheNewcomerGossipsAJoin() {
 		List<SimulatedMember> members = this.cluster.form(4);
 		this.cluster.advance(Duration.ofSeconds(5));
 		long before = transmits();
 		this.cluster.start("late").join(members.get(0));
 		this.cluster.advance(Duration.ofSeconds(3));
 		assertThat(this.cluster.agreed()).isTrue();
-		assertThat(transmits() - before).isZero();
+		assertThat(transmits() - before).isEqualTo(4);
 	}
 
 	@Test

@@ -13,9 +13,7 @@ import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.ByteWriter;
 import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -151,35 +149,6 @@ class AddressValidatorTests {
 		peer.tell(a, new Message.Ping(1, "a", from.getAddress().getAddress(), from.getPort(), "peer"));
 		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(a.statusOf("peer")).isEqualTo(MemberStatus.ALIVE);
-	}
-
-	@Test
-	void aStrangerCannotLetAMemberPassItsWordOn() {
-		List<SimulatedMember> members = this.cluster.form(5);
-		ScriptedPeer victim = silent("victim");
-		byte[] alive = MessageCodec.encode(ScriptedPeer.alive("x", 1, victim.address, NONE, ScriptedPeer.VSN));
-		byte[] data = new ByteWriter().u8(0xc6)
-			.u8(1)
-			.u8(0)
-			.text("x")
-			.number(1)
-			.number(1)
-			.number(0)
-			.bytes(alive)
-			.toByteArray();
-		byte[] relayed = new ByteWriter().u8(0xc6)
-			.u8(1)
-			.u8(4)
-			.number(Long.MIN_VALUE)
-			.number(Long.MAX_VALUE)
-			.raw(data)
-			.toByteArray();
-		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
-		evil.tell(members.get(0), new Message.User(relayed));
-		evil.tell(members.get(0), new Message.User(data));
-		this.cluster.advance(Duration.ofMinutes(1));
-		assertThat(victim.heard).hasSize(AddressValidator.MAX_PINGS);
-		assertThat(members).allSatisfy((member) -> assertThat(member.memberlist().member("x")).isEmpty());
 	}
 
 	@Test

@@ -1,27 +1,21 @@
 package io.membership.gossip.internal.state;
 
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
-import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.Memberlists;
-import io.membership.gossip.ScriptedPeer;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.Message;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,7 +37,7 @@ class IntroductionsTests {
 
 	@Test
 	@Tag("slow")
-	void wavesOfJoinsLeaveNoTailInAClusterThatNeedsRelays() {
+	void wavesOfJoinsLeaveNoTailInALargeCluster() {
 		List<SimulatedMember> members = Memberlists.startAll(this.cluster, 501);
 		for (int first = 1; first < members.size(); first += 50) {
 			this.cluster.advance(Duration.ofMillis(500));
@@ -54,43 +48,25 @@ class IntroductionsTests {
 	}
 
 	@Test
-	void aBurstOfJoinsNeedsNoGossipEvenIfTheIntroductionsAreSlow() {
-		SimulatedMember seed = startOnLoopback(0);
-		this.cluster.advance(Duration.ofSeconds(1));
-		for (int i = 1; i < 60; i++) {
-			SimulatedMember member = startOnLoopback(i);
-			this.cluster.simulation()
-				.network()
-				.link(member.address(), seed.address(),
-						LinkConditions.GOOD.withLatency(Duration.ofMillis(20), Duration.ofMillis(60)));
-			member.join(seed);
-			this.cluster.advance(Duration.ofMillis(10));
-		}
-
-		this.cluster.advance(Duration.ofSeconds(1));
-
-		assertThat(this.cluster.agreed()).isTrue();
-		// each newcomer still tells its seed of itself, with the answer to the ping
-		assertThat(transmitsOfAll()).isLessThan(2 * 60);
+	void aHundredSimultaneousJoinsAgreeWithinASecondDespiteLoss() {
+		List<SimulatedMember> members = Memberlists.startAll(this.cluster, 101);
+		this.cluster.loss(0.02);
+		members.subList(1, 101).forEach((member) -> member.join(members.get(0)));
+		this.cluster.await("all know all", this.cluster::agreed, Duration.ofSeconds(1));
 	}
 
 	@Test
-	void aNewcomerGossipsItsArrivalIfItsSeedDoesNotIntroduceIt() {
+	void aNewcomerBecomesKnownIfItsSeedCrashesBeforeItsAnnouncementArrives() {
 		List<SimulatedMember> members = this.cluster.form(5);
 		this.cluster.advance(Duration.ofSeconds(15));
-		SimulatedMember late = this.cluster.startMemberlist("late",
-				(config) -> config.withProbe((probe) -> probe.withInterval(Duration.ofDays(1))));
-		members.forEach((member) -> this.cluster.simulation()
+		SimulatedMember late = this.cluster.start("late");
+		this.cluster.simulation()
 			.network()
-			.link(member.address(), late.address(), LinkConditions.GOOD.withPacketsBlocked()));
+			.outbound(members.get(0).address(), LinkConditions.GOOD.withPacketsBlocked());
 		this.cluster.await(late.join(members.get(0)));
-		long before = late.memberlist().metrics().count(Counter.TRANSMITS);
-
+		members.get(0).crash();
 		this.cluster.advance(Duration.ofMillis(900));
-		assertThat(late.memberlist().metrics().count(Counter.TRANSMITS)).isEqualTo(before);
-
-		this.cluster.advance(Duration.ofMillis(1500));
-		assertThat(late.memberlist().metrics().count(Counter.TRANSMITS)).isGreaterThan(before);
+		assertThat(members.subList(1, 5)).allMatch((member) -> member.statusOf("late") == MemberStatus.ALIVE);
 	}
 
 	@Test
@@ -167,28 +143,8 @@ class IntroductionsTests {
 		}
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "9900, true", "10100, false" })
-	void aSeedTellsAReturningMemberWhatItMissedOnlyIfItRefutesWithinTenSeconds(long millis, boolean told) {
-		SimulatedMember seed = this.cluster.startMemberlist("seed", Memberlists::quiet);
-		ScriptedPeer returning = ScriptedPeer.joined(this.cluster, "returning", seed);
-		returning.tell(seed, returning.dead("returning", 1));
-		returning.exchange(seed, true, returning.entry(1, MemberStatus.ALIVE));
-		ScriptedPeer.joined(this.cluster, "missed", seed);
-		this.cluster.advance(Duration.ofMillis(millis));
-		returning.heard.clear();
-
-		returning.tell(seed, new Message.Alive(2, "returning", returning.address.getAddress().getAddress(),
-				returning.address.getPort(), null, ScriptedPeer.VSN, Message.Alive.DIRECT, 1));
-
-		assertThat(seed.statusOf("returning")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(returning.heard(Message.User.class,
-				(user) -> new String(user.payload(), StandardCharsets.ISO_8859_1).contains("missed")))
-			.hasSize(told ? 1 : 0);
-	}
-
 	@Test
-	void aSeedTellsItsNewcomerOfAVerdictThatMissesIt() {
+	void aSeedForwardsAVerdictThatMissesItsNewcomer() {
 		List<SimulatedMember> members = this.cluster.form(60);
 		this.cluster.advance(Duration.ofSeconds(5));
 		SimulatedMember late = this.cluster.start("late");
@@ -201,30 +157,6 @@ class IntroductionsTests {
 		this.cluster.advance(Duration.ofMillis(40));
 
 		assertThat(late.memberEvents("m9")).startsWith(MemberChange.JOINED).endsWith(MemberChange.FAILED);
-	}
-
-	@Test
-	void theSecondExchangeOfANewcomerWaitsUntilACrowdHasArrived() {
-		SimulatedMember seed = this.cluster.start("seed");
-		SimulatedMember first = this.cluster.startMemberlist("first",
-				(config) -> config.withPushPull((pushPull) -> pushPull.withInterval(Duration.ZERO)));
-		first.join(seed);
-		for (int i = 0; i < 60; i++) {
-			this.cluster.advance(Duration.ofMillis(50));
-			this.cluster.start("m" + i).join(seed);
-		}
-		assertThat(first.memberlist().metrics().count(Counter.PUSH_PULLS)).isOne();
-
-		this.cluster.advance(Duration.ofSeconds(4));
-
-		assertThat(first.memberlist().metrics().count(Counter.PUSH_PULLS)).isEqualTo(2);
-	}
-
-	private long transmitsOfAll() {
-		return this.cluster.running()
-			.stream()
-			.mapToLong((member) -> member.memberlist().metrics().count(Counter.TRANSMITS))
-			.sum();
 	}
 
 	private SimulatedMember startOnLoopback(int number) {

@@ -38,13 +38,13 @@ class PushPullTests {
 	}
 
 	@Test
-	void aNewcomerExchangesFiveMoreTimesWhileOthersKeepArriving() {
+	void aNewcomerExchangesOnceMoreHoweverManyOthersArrive() {
 		join();
 		for (int i = 0; i < 28; i++) {
 			this.seed.tell(this.a, ScriptedPeer.alive("n" + i, 1, this.seed.address, new byte[0], ScriptedPeer.VSN));
 			this.cluster.advance(Duration.ofMillis(90));
 		}
-		assertThat(exchanges(false)).isEqualTo(1 + 5);
+		assertThat(exchanges(false)).isOne();
 	}
 
 	@Test
