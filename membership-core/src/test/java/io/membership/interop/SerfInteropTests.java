@@ -147,6 +147,18 @@ class SerfInteropTests {
 	}
 
 	@Test
+	void aKilledAgentThatReturnsWithoutJoiningIsReconnectedAndLogsNoError() throws Exception {
+		SerfAgent one = agent("one", "web");
+		result(this.cluster.join(List.of(one.address()), false), "the join");
+		one.kill();
+		eventually(() -> assertThat(this.cluster.member("one").orElseThrow().status()).isEqualTo(MemberStatus.FAILED));
+		one.start();
+		eventually(() -> assertThat(this.cluster.member("one").orElseThrow().status()).isEqualTo(MemberStatus.ALIVE));
+		eventually(() -> assertThat(one.serf().run("members")).containsPattern("java.*alive"));
+		assertThat(one.errors()).isEmpty();
+	}
+
+	@Test
 	void aBurstOfUserEventsReachesEveryAgentWhole() throws Exception {
 		SerfAgent one = agent("one", "web");
 		SerfAgent two = agent("two", "db");

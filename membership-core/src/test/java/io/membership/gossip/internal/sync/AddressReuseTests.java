@@ -46,7 +46,7 @@ class AddressReuseTests {
 	private SimulatedCluster world = world(1, true, (config) -> config);
 
 	@ParameterizedTest
-	@CsvSource({ "true, true, false", "true, false, false", "false, true, false", "false, false, false" })
+	@CsvSource({ "true, true, false", "true, false, true", "false, true, true", "false, false, false" })
 	void busyClustersStaySeparateWhenAnAddressIsReusedImmediately(boolean serf, boolean key, boolean direct) {
 		reuseWhileBusy(1, serf, key, direct, Duration.ZERO);
 	}
@@ -55,7 +55,7 @@ class AddressReuseTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 700, 2_000, 10_000, 60_000 })
 	void busyClustersStaySeparateWheneverAnAddressIsReused(int millis) {
-		for (int variant = 0; variant < 4; variant++) {
+		for (int variant = 0; variant < 8; variant++) {
 			reuseWhileBusy(millis + variant, (variant & 1) != 0, (variant & 2) != 0, (variant & 4) != 0,
 					Duration.ofMillis(millis));
 		}
@@ -128,7 +128,7 @@ class AddressReuseTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void aMemberThatIsStartedAgainDoesNotJoinTheHeirsOfItsFormerPeers(boolean serf) throws IOException {
-		this.world = world(3, serf, (config) -> config.withGossip((gossip) -> gossip.withDirect(false)));
+		this.world = world(3, serf, (config) -> config);
 		List<SimulatedMember> a = form("a", 2);
 		List<SimulatedMember> b = form("b", 1);
 		this.world.await(serf ? a.get(0).cluster().shutdown() : a.get(0).memberlist().shutdown());
