@@ -25,9 +25,9 @@ public interface DirectNetwork {
 
 	/**
 	 * Sends the alive message of the local member to a peer that may not know its run.
-	 * @param to the address of the peer
+	 * @param name the name of the peer
 	 */
-	void introduce(InetSocketAddress to);
+	void introduce(String name);
 
 	/**
 	 * Adds to a counter of the member.

@@ -189,7 +189,7 @@ final class SendWindow {
 
 	private void probe(long now) {
 		if (!this.peer.knowsUs) {
-			this.peers.network.introduce(this.peer.address);
+			this.peers.network.introduce(this.peer.name);
 		}
 		long via = (this.unanswered > 0 || this.peer.via(now) != 0) ? this.peers.randomForwarder(this.peer) : 0;
 		if (via != 0) {

@@ -349,12 +349,15 @@ public final class GossipParts {
 
 		@Override
 		public void send(InetSocketAddress to, Message.Extension message) {
-			GossipParts.this.sender.sendExtension(to, message);
+			// a packet for the former owner of this address would be forwarded forever
+			if (!to.equals(GossipParts.this.local.advertised())) {
+				GossipParts.this.sender.sendExtension(to, message);
+			}
 		}
 
 		@Override
-		public void introduce(InetSocketAddress to) {
-			GossipParts.this.stateRepair.introduce(to);
+		public void introduce(String name) {
+			GossipParts.this.stateRepair.introduce(name);
 		}
 
 		@Override

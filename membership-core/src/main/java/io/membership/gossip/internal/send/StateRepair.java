@@ -1,6 +1,5 @@
 package io.membership.gossip.internal.send;
 
-import java.net.InetSocketAddress;
 import java.util.List;
 
 import io.membership.MemberStatus;
@@ -84,10 +83,11 @@ public final class StateRepair {
 	/**
 	 * Sends the alive message of the local member to a node that may not know its run.
 	 */
-	public void introduce(InetSocketAddress address) {
+	public void introduce(String name) {
+		NodeRecord node = this.table.get(name);
 		NodeRecord self = this.table.get(this.context.name());
-		if (self != null && self.status().isPresent()) {
-			this.sender.sendAlone(address, MessageCodec.encode(aliveOf(self)), true, null);
+		if (node != null && self != null && self.status().isPresent()) {
+			send(node, aliveOf(self));
 		}
 	}
 

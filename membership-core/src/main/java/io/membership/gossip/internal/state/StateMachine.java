@@ -142,7 +142,7 @@ public final class StateMachine {
 				&& this.table.gossipOnlyCount() > 0) {
 			// it may have joined through a member that drops the capabilities from the
 			// state
-			this.stateRepair.introduce(node.address());
+			this.stateRepair.introduce(node.name);
 		}
 	}
 

@@ -211,6 +211,22 @@ class AddressReuseTests {
 	}
 
 	@Test
+	void aMemberDoesNotForwardPacketsToTheFormerOwnerOfItsAddress() {
+		List<SimulatedMember> a = form("a", 3);
+		a.get(1).crash();
+		SimulatedMember heir = join("a-heir", a.get(1).address(), a.get(0));
+		List<InetSocketAddress> loops = new ArrayList<>();
+		this.world.simulation().network().observe((from, to, packet, outcome) -> {
+			if (from.equals(to)) {
+				loops.add(to);
+			}
+		});
+		this.world.advance(Duration.ofSeconds(10));
+		assertThat(heir.alive()).containsExactlyInAnyOrder("a0", "a2", "a-heir");
+		assertThat(loops).as("only probes of the former owner").hasSizeLessThan(50);
+	}
+
+	@Test
 	void aFormerSeedAddressIsNotJoined() {
 		AtomicReference<List<String>> discovered = new AtomicReference<>(List.of("10.0.0.1"));
 		SimulatedMember seed = this.world.start("a-seed");
