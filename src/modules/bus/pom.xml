@@ -62,11 +62,6 @@
 			<artifactId>membership-simulation</artifactId>
 			<scope>test</scope>
 		</dependency>
-		<dependency>
-			<groupId>com.code-intelligence</groupId>
-			<artifactId>jazzer-junit</artifactId>
-			<scope>test</scope>
-		</dependency>
 	</dependencies>
 
 	<build>

@@ -46,8 +46,7 @@ class BothProtocolsTests {
 		member.cluster().channel(StateChannelConfig.of("test"), new ReplicatedState() {
 
 			@Override
-			public byte[] merge(byte[] change) {
-				return null;
+			public void merge(byte[] change) {
 			}
 
 			@Override

@@ -24,12 +24,12 @@ final class CapableMembers {
 		return this.members.put(member.name(), member) == null;
 	}
 
-	/**
-	 * Removes a member.
-	 * @return whether it was present
-	 */
-	boolean remove(String name) {
-		return this.members.remove(name) != null;
+	void remove(String name) {
+		this.members.remove(name);
+	}
+
+	void clear() {
+		this.members.clear();
 	}
 
 	@Nullable ClusterMember get(String name) {

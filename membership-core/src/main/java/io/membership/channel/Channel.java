@@ -1,39 +1,45 @@
 package io.membership.channel;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Objects;
-import java.util.concurrent.Executor;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 import io.membership.ClusterMember;
 import io.membership.channel.ChannelMetrics.Counter;
-import io.membership.runtime.LimitedExecutor;
+import io.membership.runtime.LoopCalls;
 import io.membership.runtime.NodeRuntime;
+import io.membership.runtime.RateLimit;
+import io.membership.wire.ByteWriter;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One channel of one member: gossips changes, and recovers missed ones through the
- * {@link ChannelExchange}. Confined to the event loop, except for the methods of
- * {@link StateChannel}.
+ * One channel of one member: sends changes through a {@link Topic}, and recovers missed
+ * ones through the {@link ChannelExchange}. A message of the topic is one of: <pre>
+ * 00 | change
+ * 01            the sender has changes that it could not send: exchange states with it
+ * </pre> Confined to the event loop, except for the methods of {@link StateChannel}.
  */
-final class Channel implements StateChannel {
+final class Channel implements StateChannel, Topic.Listener {
 
 	private static final Logger logger = LoggerFactory.getLogger(Channel.class);
 
-	/** Maximum number of concurrent reliable sends of large changes. */
-	private static final int MAX_SENDING = 8;
+	private static final String TOPIC_PREFIX = "_channel/";
 
-	/** Maximum number of bytes queued for merging off the event loop, or for sending. */
-	private static final long MAX_WAITING_BYTES = 64L * 1024 * 1024;
+	private static final byte CHANGE = 0;
 
-	/** A large change to send reliably, and its remaining recipients. */
-	private record Parcel(byte[] encoded, Deque<ClusterMember> receivers) {
-	}
+	private static final byte RESYNC = 1;
+
+	private static final long RETRY_NANOS = 200_000_000L;
+
+	/** Time after which unacknowledged changes are also offered over TCP. */
+	private static final long ACK_TIMEOUT_NANOS = 2_000_000_000L;
 
 	private final NodeRuntime runtime;
+
+	private final LoopCalls calls;
 
 	private final ChannelNetwork network;
 
@@ -41,42 +47,35 @@ final class Channel implements StateChannel {
 
 	private final StateChannelConfig config;
 
-	private final ReplicatedState state;
-
 	private final ChannelMetrics metrics;
+
+	private final StateCalls state;
 
 	private final ChannelExchange exchange;
 
-	private final int headerBytes;
-
-	/** Runs calls to the state, in order. */
-	private final Executor stateCalls;
-
-	private final Deque<Parcel> parcels = new ArrayDeque<>();
-
 	private final Consumer<Channel> onClose;
 
-	private ChannelNetwork.@Nullable Lane lane;
+	private final RateLimit warnings = new RateLimit(Duration.ofSeconds(30));
 
-	private int sending;
+	private @Nullable Topic topic;
 
-	private long unsentBytes;
+	/** Whether the other members have yet to be asked to exchange states. */
+	private boolean resyncPending;
 
-	private long waitingBytes;
+	private boolean awaitingAck;
 
 	private boolean closed;
 
-	Channel(String self, NodeRuntime runtime, ChannelNetwork network, CapableMembers members, StateChannelConfig config,
-			ReplicatedState state, Consumer<Channel> onClose) {
+	Channel(String self, NodeRuntime runtime, LoopCalls calls, ChannelNetwork network, CapableMembers members,
+			StateChannelConfig config, ReplicatedState state, Consumer<Channel> onClose) {
 		this.runtime = runtime;
+		this.calls = calls;
 		this.network = network;
 		this.metrics = network.channelMetrics().of(config.name());
-		this.headerBytes = ChannelMessage.encode(new ChannelMessage.Change(config.name(), new byte[0])).length;
 		this.members = members;
 		this.config = config;
-		this.state = state;
-		this.stateCalls = config.onEventLoop() ? Runnable::run : new LimitedExecutor(runtime.blocking(), 1);
-		this.exchange = new ChannelExchange(self, runtime, this, members);
+		this.state = new StateCalls(runtime, config, state, this.metrics);
+		this.exchange = new ChannelExchange(self, runtime, this, this.state, network, members);
 		this.onClose = onClose;
 	}
 
@@ -87,28 +86,78 @@ final class Channel implements StateChannel {
 
 	@Override
 	public void broadcast(byte[] change) {
-		byte[] encoded = ChannelMessage.encode(new ChannelMessage.Change(name(), change));
-		onLoop(() -> {
-			boolean direct = !this.closed && change.length <= smallChangeBytes()
-					&& lane().broadcastDirect(encoded, null);
-			if (direct) {
-				this.metrics.increment(Counter.BROADCASTS_SMALL);
+		if (change.length > this.config.maxStateBytes()) {
+			throw new IllegalArgumentException("A change of " + change.length + " bytes is over the limit of "
+					+ this.config.maxStateBytes() + " bytes of channel '" + name() + "'");
+		}
+		byte[] message = new ByteWriter().u8(CHANGE).raw(change).toByteArray();
+		onLoop(() -> send(message));
+	}
+
+	private void send(byte[] message) {
+		Topic open = this.topic;
+		if (open == null || this.closed) {
+			return;
+		}
+		boolean fits = message.length <= Topic.MAX_MESSAGE_BYTES;
+		if (fits && open.send(message, null)) {
+			this.metrics.increment(Counter.CHANGES_SENT);
+			this.metrics.add(Counter.BYTES_SENT, (long) message.length * this.members.size());
+			awaitAck(open);
+			return;
+		}
+		this.metrics.increment(Counter.DEFERRED);
+		if (this.warnings.tryAcquire(this.runtime.nanoTime())) {
+			logger.atWarn()
+				.addKeyValue("channel", name())
+				.log("A change of channel {} was not broadcast because {}; the other members will fetch it over TCP",
+						name(), fits ? "the send queue is full" : "it exceeds 1 MiB");
+		}
+		if (!this.resyncPending) {
+			this.resyncPending = true;
+			requestResync(open);
+		}
+	}
+
+	private void requestResync(Topic open) {
+		// the delay coalesces the requests of a burst
+		this.runtime.schedule(RETRY_NANOS, () -> {
+			this.resyncPending = !open.send(new byte[] { RESYNC }, null);
+			if (this.resyncPending) {
+				open.flush(() -> requestResync(open));
 			}
-			else {
-				spread(null, encoded, null);
+		});
+	}
+
+	/** Falls back to an exchange, which works even if packets are blocked. */
+	private void awaitAck(Topic open) {
+		if (this.awaitingAck) {
+			return;
+		}
+		this.awaitingAck = true;
+		this.runtime.schedule(ACK_TIMEOUT_NANOS, () -> {
+			this.awaitingAck = false;
+			if (!open.isAcknowledged()) {
+				this.exchange.soon();
 			}
 		});
 	}
 
 	@Override
-	public void broadcast(String key, byte[] change, @Nullable Runnable spread) {
-		byte[] encoded = ChannelMessage.encode(new ChannelMessage.Change(name(), change));
-		onLoop(() -> spread(key, encoded, spread));
+	public CompletableFuture<@Nullable Void> flush() {
+		return this.calls.call((result) -> flush(() -> result.complete(null)));
 	}
 
-	@Override
-	public int smallChangeBytes() {
-		return this.network.maxMessageBytes() / 2 - this.headerBytes;
+	private void flush(Runnable acknowledged) {
+		if (this.topic == null) {
+			acknowledged.run();
+		}
+		else if (this.resyncPending) {
+			this.runtime.schedule(RETRY_NANOS, () -> flush(acknowledged));
+		}
+		else {
+			this.topic.flush(acknowledged);
+		}
 	}
 
 	@Override
@@ -129,12 +178,43 @@ final class Channel implements StateChannel {
 	@Override
 	public void close() {
 		onLoop(() -> {
-			if (!this.closed) {
+			if (!this.closed && this.topic != null) {
 				this.closed = true;
-				alone();
+				this.topic.close();
 				this.onClose.accept(this);
 			}
 		});
+	}
+
+	@Override
+	public void message(Topic.Delivery delivery) {
+		byte[] message = delivery.payload();
+		String sender = delivery.sender();
+		this.metrics.add(Counter.BYTES_RECEIVED, message.length);
+		if (message.length == 1 && message[0] == RESYNC) {
+			this.exchange.soon(sender);
+		}
+		else if (message.length == 0 || message[0] != CHANGE || message.length - 1 > this.config.maxStateBytes()) {
+			this.metrics.increment(Counter.REFUSED);
+		}
+		else {
+			this.metrics.increment(Counter.CHANGES_RECEIVED);
+			// the change may have overtaken its sender's tag, and the state may reject it
+			this.exchange.whenAppeared(sender);
+			byte[] change = Arrays.copyOfRange(message, 1, message.length);
+			this.state.call(change.length, (replica) -> replica.merge(change), () -> this.exchange.soon(sender));
+		}
+	}
+
+	@Override
+	public void lost(String sender, long count) {
+		this.metrics.add(Counter.LOST, count);
+		this.exchange.soon(sender);
+	}
+
+	@Override
+	public boolean isReady() {
+		return this.state.isReady();
 	}
 
 	StateChannelConfig config() {
@@ -145,165 +225,37 @@ final class Channel implements StateChannel {
 		return this.closed;
 	}
 
-	void opened(ChannelNetwork.Lane created) {
-		this.lane = created;
+	void open() {
+		this.topic = this.network.topics().open(TOPIC_PREFIX + name(), Topic.Kind.STATE, this);
 		this.exchange.start();
 	}
 
 	/** Called when a member that supports channels has appeared. */
-	void appeared(boolean wasAlone) {
-		this.exchange.appeared(wasAlone);
-	}
-
-	/** Called when no other member that supports channels is left. */
-	void alone() {
-		lane().prune(0);
-		this.parcels.clear();
-		this.unsentBytes = 0;
+	void appeared(String member, boolean wasAlone) {
+		this.exchange.appeared(member, wasAlone);
 	}
 
 	void memberChanged(ClusterMember member, boolean known) {
-		call(0, () -> this.state.memberChanged(member, known));
-	}
-
-	void refused() {
-		this.metrics.increment(Counter.REFUSED);
+		this.state.memberChanged(member, known);
 	}
 
 	void receive(ChannelMessage message, int bytes) {
 		this.metrics.add(Counter.BYTES_RECEIVED, bytes);
 		if (bytes > this.config.maxStateBytes()) {
-			refused();
-		}
-		else if (message instanceof ChannelMessage.Change change) {
-			this.metrics.increment(Counter.CHANGES_RECEIVED);
-			merge(change.change(), () -> {
-			});
+			this.metrics.increment(Counter.REFUSED);
 		}
 		else {
 			this.exchange.receive(message);
 		}
 	}
 
-	/** Merges a change, relays the part that was new, and continues. */
-	void merge(byte[] change, Runnable then) {
-		call(change.length, () -> {
-			byte[] news = this.state.merge(change);
-			onLoop(() -> {
-				if (news != null && news.length <= smallChangeBytes()) {
-					// a large change was already sent to every member by its origin
-					spread(null, ChannelMessage.encode(new ChannelMessage.Change(name(), news)), null);
-				}
-				then.run();
-			});
-		});
-	}
-
-	/** Calls the state: off the event loop, unless the settings say otherwise. */
-	void call(int bytes, Runnable work) {
-		if (this.waitingBytes + bytes > MAX_WAITING_BYTES) {
-			this.metrics.increment(Counter.OVERFLOWED);
-			return;
-		}
-		boolean counted = bytes > 0 && !this.config.onEventLoop();
-		this.waitingBytes += counted ? bytes : 0;
-		this.stateCalls.execute(() -> {
-			try {
-				work.run();
-			}
-			catch (RuntimeException ex) {
-				this.metrics.increment(Counter.STATE_ERRORS);
-				logger.atWarn()
-					.addKeyValue("channel", name())
-					.setCause(ex)
-					.log("The state of channel {} threw an exception", name());
-			}
-			if (counted) {
-				this.runtime.execute(() -> this.waitingBytes -= bytes);
-			}
-		});
-	}
-
-	ReplicatedState state() {
-		return this.state;
-	}
-
-	/** Runs a task on the event loop, immediately if already on it. */
+	/** Runs a task on the event loop, after the channel has been opened there. */
 	void onLoop(Runnable work) {
-		if (this.runtime.inEventLoop()) {
+		if (this.runtime.inEventLoop() && this.topic != null) {
 			work.run();
 		}
 		else {
 			this.runtime.execute(work);
-		}
-	}
-
-	private void spread(@Nullable String key, byte[] encoded, @Nullable Runnable spread) {
-		if (this.closed || this.members.isEmpty()) {
-			finished(spread);
-		}
-		else if (encoded.length - this.headerBytes <= smallChangeBytes()) {
-			this.metrics.increment(Counter.BROADCASTS_SMALL);
-			if (key != null) {
-				lane().queue(encoded, key, spread);
-			}
-			else {
-				lane().queue(encoded, spread);
-			}
-		}
-		else {
-			this.metrics.increment(Counter.BROADCASTS_LARGE);
-			if (this.unsentBytes + encoded.length > MAX_WAITING_BYTES) {
-				// an exchange will find the difference
-				this.metrics.add(Counter.SENDS_DROPPED, this.members.size());
-			}
-			else {
-				this.parcels.add(new Parcel(encoded, new ArrayDeque<>(this.members.all())));
-				this.unsentBytes += encoded.length;
-				sendParcels();
-			}
-			finished(spread);
-		}
-	}
-
-	private void sendParcels() {
-		while (this.sending < MAX_SENDING) {
-			Parcel parcel = this.parcels.peek();
-			if (parcel == null) {
-				return;
-			}
-			ClusterMember receiver = parcel.receivers().remove();
-			if (parcel.receivers().isEmpty()) {
-				this.parcels.remove();
-				this.unsentBytes -= parcel.encoded().length;
-			}
-			this.sending++;
-			send(receiver, parcel.encoded(), () -> done(null), this::done);
-		}
-	}
-
-	private void done(@Nullable Throwable failure) {
-		this.sending--;
-		if (failure != null) {
-			this.metrics.increment(Counter.SENDS_FAILED);
-			logger.atDebug().addKeyValue("channel", name()).log("A change was not sent: {}", failure.getMessage());
-		}
-		sendParcels();
-	}
-
-	/** Sends a message reliably to one member. */
-	void send(ClusterMember to, byte[] encoded, Runnable sent, Consumer<Throwable> failed) {
-		this.metrics.add(Counter.RELIABLE_BYTES_SENT, encoded.length);
-		this.network.send(to.address(), encoded, sent, failed);
-	}
-
-	private ChannelNetwork.Lane lane() {
-		return Objects.requireNonNull(this.lane, "not opened");
-	}
-
-	private static void finished(@Nullable Runnable spread) {
-		if (spread != null) {
-			spread.run();
 		}
 	}
 

@@ -1,5 +1,6 @@
 package io.membership.channel;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 import io.membership.ClusterMember;
 import io.membership.channel.ChannelMessage.Difference;
@@ -16,8 +16,11 @@ import io.membership.channel.ChannelMessage.Digest;
 import io.membership.channel.ChannelMessage.Summary;
 import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.runtime.NodeRuntime;
+import io.membership.runtime.RateLimit;
 import io.membership.wire.Sha256;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the differences between the states of two members and exchanges them: <pre>
@@ -28,14 +31,22 @@ import org.jspecify.annotations.Nullable;
  * </pre> As long as the states are the same, an exchange is one message of some dozen
  * bytes, however large the state is. Each message goes to a member whose address is known
  * from the membership, and a member accepts the second and third only if it waits for
- * them, which limits what forged messages can do. Confined to the event loop.
+ * them, which limits what forged messages can do.
+ * <p>
+ * What one member has missed, others may have missed too, for example in a partition. So
+ * a member whose state was changed by an exchange follows up with a few random members.
+ * Confined to the event loop.
  */
 final class ChannelExchange {
+
+	private static final Logger logger = LoggerFactory.getLogger(ChannelExchange.class);
 
 	/** Time after which an exchange without progress is dropped. */
 	private static final long EXPIRY_NANOS = 30_000_000_000L;
 
 	private static final int MAX_WAITING = 64;
+
+	private static final int MAX_EXPECTED = 256;
 
 	/**
 	 * Number of consecutive early exchanges that may fail before falling back to the
@@ -47,6 +58,8 @@ final class ChannelExchange {
 	private static final double WELCOMES = 3;
 
 	private static final long SOON_NANOS = 300_000_000L;
+
+	private static final long FOLLOW_UP_NANOS = 1_000_000_000L;
 
 	private static final long LATER_NANOS = 2_000_000_000L;
 
@@ -65,7 +78,13 @@ final class ChannelExchange {
 
 	private final Channel channel;
 
+	private final StateCalls state;
+
+	private final ChannelNetwork network;
+
 	private final CapableMembers members;
+
+	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(5));
 
 	/** Exchanges that this member began, waiting for a digest. */
 	private final Map<Long, Waiting> begun = new HashMap<>();
@@ -76,11 +95,20 @@ final class ChannelExchange {
 	/** Members that have changes which this one lacks. */
 	private final Set<String> ahead = new LinkedHashSet<>();
 
+	/** Members to exchange states with when they appear. */
+	private final Set<String> expected = new LinkedHashSet<>();
+
 	private boolean earlyPending;
+
+	/** The remaining exchanges that pass on what this member has learned in one. */
+	private int followUps;
 
 	private int retries;
 
-	ChannelExchange(String self, NodeRuntime runtime, Channel channel, CapableMembers members) {
+	ChannelExchange(String self, NodeRuntime runtime, Channel channel, StateCalls state, ChannelNetwork network,
+			CapableMembers members) {
+		this.state = state;
+		this.network = network;
 		this.self = self;
 		this.runtime = runtime;
 		this.channel = channel;
@@ -107,7 +135,15 @@ final class ChannelExchange {
 		if (this.members.contains(member)) {
 			this.ahead.add(member);
 		}
+		whenAppeared(member);
 		early(SOON_NANOS + this.members.size() * PER_MEMBER_NANOS);
+	}
+
+	/** Schedules an exchange with a member when it appears, unless it is present. */
+	void whenAppeared(String member) {
+		if (!this.members.contains(member) && this.expected.add(member) && this.expected.size() > MAX_EXPECTED) {
+			this.expected.remove(this.expected.iterator().next());
+		}
 	}
 
 	/**
@@ -115,11 +151,15 @@ final class ChannelExchange {
 	 * Of the others, only some do: if all did, a large cluster would flood each new
 	 * member.
 	 */
-	void appeared(boolean wasAlone) {
-		if (wasAlone) {
+	void appeared(String member, boolean wasAlone) {
+		if (this.expected.remove(member)) {
+			soon(member);
+		}
+		else if (wasAlone) {
 			early(SOON_NANOS);
 		}
 		else if (this.runtime.random().nextDouble() * this.members.size() < WELCOMES) {
+			this.ahead.add(member);
 			early(LATER_NANOS);
 		}
 	}
@@ -149,6 +189,10 @@ final class ChannelExchange {
 			begin();
 			if (!this.ahead.isEmpty()) {
 				early(SOON_NANOS);
+			}
+			else if (this.followUps > 0) {
+				this.followUps--;
+				early(FOLLOW_UP_NANOS);
 			}
 		});
 	}
@@ -181,11 +225,31 @@ final class ChannelExchange {
 
 	private void begin() {
 		ClusterMember peer = nextAhead();
-		List<ClusterMember> members = this.members.all();
-		if (members.isEmpty() || this.channel.isClosed()) {
+		if (this.members.isEmpty() || this.channel.isClosed()) {
 			return;
 		}
-		begin((peer != null) ? peer : members.get(this.runtime.random().nextInt(members.size())));
+		if (peer != null && isSupported(peer)) {
+			begin(peer);
+			return;
+		}
+		List<ClusterMember> peers = this.members.all().stream().filter(this::isSupported).toList();
+		if (peers.isEmpty()) {
+			// the capability is unknown for a moment if a Go member has relayed the join
+			retry();
+		}
+		else {
+			begin(peers.get(this.runtime.random().nextInt(peers.size())));
+		}
+	}
+
+	private boolean isSupported(ClusterMember peer) {
+		return this.network.supportsExchanges(peer.name());
+	}
+
+	private void retry() {
+		if (this.retries++ < MAX_RETRIES) {
+			early(LATER_NANOS);
+		}
 	}
 
 	/** Takes the next member that is still present and discards the others. */
@@ -210,7 +274,7 @@ final class ChannelExchange {
 
 	private void compare(Summary summary) {
 		ClusterMember peer = this.members.get(summary.sender());
-		if (peer == null) {
+		if (peer == null || !isSupported(peer)) {
 			return;
 		}
 		withDigest((digest, hash) -> {
@@ -247,43 +311,64 @@ final class ChannelExchange {
 			}
 		};
 		if (remote.difference().length > 0) {
-			this.channel.merge(remote.difference(), then);
+			merge(remote.difference(), then);
 		}
 		else {
 			then.run();
 		}
 	}
 
-	private void difference(byte[] remoteDigest, BiConsumer<byte[], byte[]> then) {
-		this.channel.call(0, () -> {
-			byte[] difference = this.channel.state().difference(remoteDigest);
-			byte[] digest = this.channel.state().digest();
-			this.channel.onLoop(() -> then.accept(digest, (difference != null) ? difference : new byte[0]));
-		});
+	private void merge(byte[] difference, Runnable then) {
+		this.state.call(difference.length, (replica) -> {
+			byte[] before = hash(replica, replica.digest());
+			replica.merge(difference);
+			boolean changed = !Arrays.equals(before, hash(replica, replica.digest()));
+			this.channel.onLoop(() -> {
+				then.run();
+				if (changed) {
+					// log2 of the cluster size, as gossip needs to reach all members
+					this.followUps = Integer.SIZE - Integer.numberOfLeadingZeros(this.members.size());
+					early(FOLLOW_UP_NANOS);
+				}
+			});
+		}, this::soon);
 	}
 
-	/** Returns the digest of the state; a state without one is compared as a whole. */
+	private void difference(byte[] remoteDigest, BiConsumer<byte[], byte[]> then) {
+		this.state.call(remoteDigest.length, (replica) -> {
+			byte[] difference = replica.difference(remoteDigest);
+			byte[] digest = replica.digest();
+			this.channel.onLoop(() -> then.accept(digest, (difference != null) ? difference : new byte[0]));
+		}, this::soon);
+	}
+
 	private void withDigest(BiConsumer<byte[], byte[]> then) {
-		this.channel.call(0, () -> {
-			byte[] digest = this.channel.state().digest();
-			byte[] hash = hash((digest.length > 0) ? digest : this.channel.state().snapshot());
+		this.state.call(0, (replica) -> {
+			byte[] digest = replica.digest();
+			byte[] hash = hash(replica, digest);
 			this.channel.onLoop(() -> then.accept(digest, hash));
-		});
+		}, this::soon);
 	}
 
 	private void send(ClusterMember to, ChannelMessage message) {
 		byte[] encoded = ChannelMessage.encode(message);
-		if (encoded.length > this.channel.config().maxStateBytes()) {
-			this.channel.refused();
+		ChannelMetrics metrics = this.channel.metrics();
+		int limit = this.channel.config().maxStateBytes();
+		if (encoded.length > limit) {
+			metrics.increment(Counter.REFUSED);
+			if (this.warnings.tryAcquire(this.runtime.nanoTime())) {
+				logger.atWarn()
+					.addKeyValue("channel", this.channel.name())
+					.log("Missed changes of channel {} cannot be repaired: {} bytes are over the limit of {}",
+							this.channel.name(), encoded.length, limit);
+			}
 			return;
 		}
-		Consumer<Throwable> failed = (failure) -> {
-			this.channel.metrics().increment(Counter.EXCHANGES_FAILED);
-			if (this.retries++ < MAX_RETRIES) {
-				early(LATER_NANOS);
-			}
-		};
-		this.channel.send(to, encoded, () -> this.retries = 0, failed);
+		metrics.add(Counter.BYTES_SENT, encoded.length);
+		this.network.send(to.address(), encoded, () -> this.retries = 0, (failure) -> {
+			metrics.increment(Counter.EXCHANGES_FAILED);
+			retry();
+		});
 	}
 
 	private boolean remember(Map<Long, Waiting> waiting, long exchange, String peer) {
@@ -301,14 +386,15 @@ final class ChannelExchange {
 	private boolean take(Map<Long, Waiting> waiting, long exchange, String peer) {
 		@Nullable Waiting expected = waiting.remove(exchange);
 		if (expected == null || !expected.peer().equals(peer)) {
-			this.channel.refused();
+			this.channel.metrics().increment(Counter.REFUSED);
 			return false;
 		}
 		return true;
 	}
 
-	private static byte[] hash(byte[] digest) {
-		return Arrays.copyOf(Sha256.of(digest), ChannelMessage.HASH_BYTES);
+	/** Hashes a digest; a state without one is compared as a whole. */
+	private static byte[] hash(ReplicatedState replica, byte[] digest) {
+		return Arrays.copyOf(Sha256.of((digest.length > 0) ? digest : replica.snapshot()), ChannelMessage.HASH_BYTES);
 	}
 
 }

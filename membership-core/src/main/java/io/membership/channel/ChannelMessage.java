@@ -6,18 +6,14 @@ import io.membership.wire.WireDrop;
 import io.membership.wire.WireException;
 
 /**
- * A message between members on a channel: the payload of a user message of memberlist
- * whose first byte is not a message type of Serf. Only members that support channels
- * receive one. <pre>
- * c5 | version 01 | kind | channel: text | body
+ * A message of a {@link ChannelExchange}: the body of an extension message on a stream.
+ * <pre>
+ * version 01 | kind | channel: text | sender: text | exchange: number | rest
  * </pre>
  */
 sealed interface ChannelMessage {
 
-	/** First byte; Serf counts its types from zero. */
-	int MAGIC = 0xc5;
-
-	/** The second byte; there is only one version so far. */
+	/** The first byte; there is only one version so far. */
 	int VERSION = 1;
 
 	/** Longest name of a channel, and of a member, in bytes. */
@@ -31,15 +27,6 @@ sealed interface ChannelMessage {
 	 * @return the name
 	 */
 	String channel();
-
-	/**
-	 * A change of the state.
-	 *
-	 * @param channel name of the channel
-	 * @param change the change
-	 */
-	record Change(String channel, byte[] change) implements ChannelMessage {
-	}
 
 	/**
 	 * Begins an exchange. The receiver answers with a {@link Digest} unless the hash
@@ -79,17 +66,9 @@ sealed interface ChannelMessage {
 			byte[] difference) implements ChannelMessage {
 	}
 
-	/** Returns whether a user message belongs to a channel, rather than to Serf. */
-	static boolean isOne(byte[] message) {
-		return message.length > 0 && (message[0] & 0xff) == MAGIC;
-	}
-
 	static byte[] encode(ChannelMessage message) {
-		ByteWriter out = new ByteWriter().u8(MAGIC).u8(VERSION);
-		if (message instanceof Change change) {
-			out.u8(0).text(change.channel()).raw(change.change());
-		}
-		else if (message instanceof Summary summary) {
+		ByteWriter out = new ByteWriter().u8(VERSION);
+		if (message instanceof Summary summary) {
 			out.u8(1).text(summary.channel()).text(summary.sender()).number(summary.exchange()).raw(summary.hash());
 		}
 		else if (message instanceof Digest digest) {
@@ -108,7 +87,7 @@ sealed interface ChannelMessage {
 	}
 
 	static ChannelMessage decode(byte[] message) throws WireException {
-		ByteReader in = new ByteReader(message, 1);
+		ByteReader in = new ByteReader(message, 0);
 		int version = in.u8();
 		if (version != VERSION) {
 			throw new WireException(WireDrop.VERSION_INVALID, "channel message of version " + version);
@@ -116,7 +95,6 @@ sealed interface ChannelMessage {
 		int kind = in.u8();
 		String channel = in.text(MAX_NAME);
 		return switch (kind) {
-			case 0 -> new Change(channel, in.rest());
 			case 1 -> new Summary(channel, in.text(MAX_NAME), in.number(), in.rest());
 			case 2 -> new Digest(channel, in.text(MAX_NAME), in.number(), in.rest());
 			case 3 -> new Difference(channel, in.text(MAX_NAME), in.number(), in.u8() == 1,

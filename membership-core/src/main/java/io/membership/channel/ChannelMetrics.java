@@ -1,9 +1,6 @@
 package io.membership.channel;
 
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.function.LongSupplier;
 
 /**
  * Counters of a {@link StateChannel}, which are not reset when the channel is closed and
@@ -16,16 +13,17 @@ public final class ChannelMetrics {
 	/** The available counters. */
 	public enum Counter {
 
-		/** Bytes sent reliably, without the overhead of the gossip layer. */
-		RELIABLE_BYTES_SENT,
-		/** Bytes received, in packets and reliably. */
+		/**
+		 * Bytes of changes and exchanges sent. A change counts once for each member;
+		 * protocol overhead and retransmissions do not count.
+		 */
+		BYTES_SENT,
+		/** Bytes of changes and exchanges received. */
 		BYTES_RECEIVED,
-		/** Changes received, including known ones. */
+		/** Changes broadcast by this member. */
+		CHANGES_SENT,
+		/** Changes received from other members. */
 		CHANGES_RECEIVED,
-		/** Changes of this member that were small enough for a packet. */
-		BROADCASTS_SMALL,
-		/** Changes of this member that were sent reliably. */
-		BROADCASTS_LARGE,
 		/** Exchanges initiated by this member. */
 		EXCHANGES,
 		/** Exchanges initiated by this member that found a difference. */
@@ -34,24 +32,21 @@ public final class ChannelMetrics {
 		EXCHANGES_FAILED,
 		/** Messages that could not be decoded, or belonged to no current exchange. */
 		REFUSED,
-		/** Messages dropped because too many bytes were queued for merging. */
+		/** Messages dropped because the state was stuck; an exchange recovers them. */
 		OVERFLOWED,
 		/**
-		 * Large changes dropped because too many bytes were queued for sending, per
-		 * member.
+		 * Changes that were too large or found the send queue full; the other members
+		 * fetch them by an exchange.
 		 */
-		SENDS_DROPPED,
-		/** Large changes that did not reach a member. */
-		SENDS_FAILED,
+		DEFERRED,
+		/** Changes of other members that did not arrive; an exchange recovers them. */
+		LOST,
 		/** Exceptions thrown by the state. */
 		STATE_ERRORS
 
 	}
 
 	private final AtomicLongArray counters = new AtomicLongArray(Counter.values().length);
-
-	/** One source for each channel that shares these metrics. */
-	private final List<LongSupplier> packetBytes = new CopyOnWriteArrayList<>();
 
 	ChannelMetrics() {
 	}
@@ -66,24 +61,19 @@ public final class ChannelMetrics {
 	}
 
 	/**
-	 * Returns the number of bytes sent so far, in packets (each transmission counted) and
-	 * reliably.
+	 * Returns the number of bytes sent so far.
 	 * @return the number of bytes
 	 */
 	public long bytesSent() {
-		return this.packetBytes.stream().mapToLong(LongSupplier::getAsLong).sum() + count(Counter.RELIABLE_BYTES_SENT);
+		return count(Counter.BYTES_SENT);
 	}
 
 	/**
-	 * Returns the number of bytes received so far, in packets and reliably.
+	 * Returns the number of bytes received so far.
 	 * @return the number of bytes
 	 */
 	public long bytesReceived() {
 		return count(Counter.BYTES_RECEIVED);
-	}
-
-	void packetBytes(LongSupplier source) {
-		this.packetBytes.add(source);
 	}
 
 	void increment(Counter counter) {

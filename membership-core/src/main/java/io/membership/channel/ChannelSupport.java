@@ -13,22 +13,7 @@ public interface ChannelSupport {
 
 	/** Every member supports channels, and need not announce it. */
 	ChannelSupport EVERY_MEMBER = new ChannelSupport() {
-
-		@Override
-		public boolean sharesMessages() {
-			return true;
-		}
-
 	};
-
-	/**
-	 * Returns whether applications send messages that may start with the same bytes as
-	 * channel messages.
-	 * @return whether a message that cannot be decoded may be an application message
-	 */
-	default boolean sharesMessages() {
-		return false;
-	}
 
 	/**
 	 * Checks that this member can announce its support. Any thread.

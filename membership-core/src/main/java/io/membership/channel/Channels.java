@@ -1,6 +1,5 @@
 package io.membership.channel;
 
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
 import io.membership.Internal;
+import io.membership.runtime.LoopCalls;
 import io.membership.runtime.NodeRuntime;
 import io.membership.wire.WireException;
 import org.slf4j.Logger;
@@ -37,12 +37,6 @@ public final class Channels {
 
 	private final Map<String, Channel> open = new LinkedHashMap<>();
 
-	/**
-	 * One lane for each name, kept after its channel was closed because gossip cannot
-	 * remove lanes.
-	 */
-	private final Map<String, ChannelNetwork.Lane> lanes = new HashMap<>();
-
 	/** Names of the open channels. Any thread. */
 	private final Set<String> names = ConcurrentHashMap.newKeySet();
 
@@ -54,25 +48,27 @@ public final class Channels {
 		this.network = network;
 		this.known = known;
 		this.support = support;
+		network.receiveWith(this::receive);
 	}
 
 	/**
 	 * Opens a channel. Any thread.
 	 * @param settings the settings
 	 * @param state this member's copy of the state
+	 * @param calls completes the futures of the channel
 	 * @return the channel
 	 * @throws IllegalStateException if a channel of that name is open, or the protocol
 	 * has no tags
 	 * @throws io.membership.ConfigException if there is no room for the tag
 	 */
-	public StateChannel open(StateChannelConfig settings, ReplicatedState state) {
+	public StateChannel open(StateChannelConfig settings, ReplicatedState state, LoopCalls calls) {
 		this.support.requireRoom();
 		if (!this.names.add(settings.name())) {
 			throw new IllegalStateException("Channel '" + settings.name() + "' is already open");
 		}
 		// tags that the application sets from now on must leave room
 		this.support.want(true);
-		Channel channel = new Channel(this.self, this.runtime, this.network, this.capable, settings, state,
+		Channel channel = new Channel(this.self, this.runtime, calls, this.network, this.capable, settings, state,
 				this::close);
 		this.runtime.execute(() -> open(channel));
 		return channel;
@@ -80,11 +76,12 @@ public final class Channels {
 
 	private void open(Channel channel) {
 		this.support.want(true);
-		if (!isUsed()) {
+		if (this.open.isEmpty()) {
+			// without an open channel, a member needs no table of capable members
 			this.known.get().stream().filter(this::isCapable).forEach(this.capable::put);
 		}
 		this.open.put(channel.name(), channel);
-		channel.opened(this.lanes.computeIfAbsent(channel.name(), (name) -> newQueue(channel)));
+		channel.open();
 		this.known.get().forEach((member) -> channel.memberChanged(member, true));
 		this.support.announce();
 		if (!this.capable.isEmpty()) {
@@ -92,25 +89,15 @@ public final class Channels {
 		}
 	}
 
-	/** Until its first channel opens, a member needs no table of capable members. */
-	private boolean isUsed() {
-		return !this.lanes.isEmpty();
-	}
-
 	private boolean isCapable(ClusterMember member) {
 		return member.isPresent() && member.channels() && !member.name().equals(this.self);
-	}
-
-	private ChannelNetwork.Lane newQueue(Channel channel) {
-		ChannelNetwork.Lane lane = this.network.newQueue(this.capable::contains, () -> this.capable.size() + 1);
-		channel.metrics().packetBytes(lane::transmittedBytes);
-		return lane;
 	}
 
 	private void close(Channel channel) {
 		this.names.remove(channel.name());
 		this.open.remove(channel.name(), channel);
 		if (this.open.isEmpty()) {
+			this.capable.clear();
 			this.support.want(false);
 			this.support.announce();
 		}
@@ -124,14 +111,14 @@ public final class Channels {
 		if (member.name().equals(this.self)) {
 			this.support.announce();
 		}
-		else if (isUsed() && isCapable(member)) {
+		else if (!this.open.isEmpty() && isCapable(member)) {
 			boolean wasAlone = this.capable.isEmpty();
 			if (this.capable.put(member)) {
-				this.open.values().forEach((channel) -> channel.appeared(wasAlone));
+				this.open.values().forEach((channel) -> channel.appeared(member.name(), wasAlone));
 			}
 		}
 		else {
-			disappeared(member.name());
+			this.capable.remove(member.name());
 		}
 		this.open.values().forEach((channel) -> channel.memberChanged(member, true));
 	}
@@ -141,51 +128,23 @@ public final class Channels {
 	 * @param member its last state
 	 */
 	public void forgotten(ClusterMember member) {
-		disappeared(member.name());
+		this.capable.remove(member.name());
 		this.open.values().forEach((channel) -> channel.memberChanged(member, false));
 	}
 
-	private void disappeared(String name) {
-		if (this.capable.remove(name) && this.capable.isEmpty()) {
-			// no member is left to gossip to, so the queues would never drain
-			this.open.values().forEach(Channel::alone);
-		}
-	}
-
-	/**
-	 * Returns whether a user message begins like those of channels.
-	 * @param message the message
-	 * @return whether it belongs to a channel, unless the application sends such bytes
-	 */
-	public static boolean isMessage(byte[] message) {
-		return ChannelMessage.isOne(message);
-	}
-
-	/**
-	 * Handles a user message of the gossip layer if it belongs to an open channel.
-	 * @param message the message
-	 * @return whether it does; if not, the message was ignored
-	 */
-	public boolean receive(byte[] message) {
-		if (this.open.isEmpty() || !ChannelMessage.isOne(message)) {
-			return false;
-		}
+	private void receive(byte[] message) {
 		try {
 			ChannelMessage decoded = ChannelMessage.decode(message);
 			Channel channel = this.open.get(decoded.channel());
 			if (channel != null) {
 				channel.receive(decoded, message.length);
 			}
-			return channel != null;
 		}
 		catch (WireException ex) {
-			if (!this.support.sharesMessages()) {
-				this.open.values().forEach(Channel::refused);
-			}
+			this.open.values().forEach((channel) -> channel.metrics().increment(ChannelMetrics.Counter.REFUSED));
 			logger.atDebug()
 				.addKeyValue("reason", ex.getMessage())
 				.log("A channel message cannot be decoded: {}", ex.getMessage());
-			return false;
 		}
 	}
 

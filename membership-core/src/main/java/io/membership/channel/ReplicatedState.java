@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * State that is replicated to every member of a {@link StateChannel}. Any member may make
- * changes; gossip disseminates them, and state exchanges recover missed ones.
+ * changes; they are broadcast, and state exchanges recover missed ones.
  * <p>
  * {@link #merge} must be commutative and idempotent: changes arrive in any order, more
  * than once, and are also part of a {@link #snapshot}. Examples are a set that only
@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The channel calls one method at a time, in the order of arrival, off the event loop
  * unless its settings say otherwise. An exception is logged and counted, and the message
- * that caused it is dropped.
+ * that caused it is dropped. A slow state slows down the senders. If it is stuck for
+ * seconds, changes are dropped and recovered by an exchange.
  *
  * @since 0.1.0
  */
@@ -25,10 +26,8 @@ public interface ReplicatedState {
 	 * @param change a change that another member has passed to
 	 * {@link StateChannel#broadcast}, or a {@link #difference}, or a {@link #snapshot};
 	 * untrusted bytes
-	 * @return the new part, to be relayed to others; {@code null} if the change had no
-	 * effect, or other members do not need it
 	 */
-	byte @Nullable [] merge(byte[] change);
+	void merge(byte[] change);
 
 	/**
 	 * Returns the whole state, in the form that {@link #merge} accepts. As long as two

@@ -1,20 +1,19 @@
 package io.membership.channel;
 
+import java.util.concurrent.CompletableFuture;
+
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a {@link ReplicatedState} in sync between all members that have opened a channel
- * of the same name, like Alertmanager's channels. Small changes are gossiped in packets;
- * changes of more than half a packet are sent to each member reliably. Periodically, and
- * soon after a member has appeared, two members compare their states and send each other
- * the missing parts.
+ * of the same name, like Alertmanager's channels. Changes are broadcast reliably, and
+ * those of one member arrive in order. Periodically, and soon after a member has appeared
+ * or a change was lost, two members compare their states and send each other the missing
+ * parts.
  * <p>
- * Only members that run this library participate. With Serf's protocol, a member with an
- * open channel announces it by the tag {@value #TAG}, and messages of a channel go only
- * to members with that tag: a Serf agent in the same cluster sees the tag and nothing
- * else. The memberlist protocol has no tags, so the messages go to every member; one that
- * has not opened the channel, or is written in Go, receives them as application messages,
- * which start with the byte {@code c5}.
+ * Only members that run this library participate; Serf agents and Go members receive no
+ * messages of a channel. With Serf's protocol, a member with an open channel announces it
+ * by the tag {@value #TAG}.
  * <p>
  * Every method may be called from any thread and never blocks.
  *
@@ -36,27 +35,23 @@ public interface StateChannel extends AutoCloseable {
 
 	/**
 	 * Sends a change to the other members. This member must already have applied it to
-	 * its own copy.
+	 * its own copy. A change that exceeds 1 MiB or finds the send queue full is
+	 * <em>deferred</em>: the other members are asked to exchange states with this one
+	 * instead, which takes longer, and is logged and counted.
 	 * @param change the change, in the form that {@link ReplicatedState#merge} accepts
+	 * @throws IllegalArgumentException if it exceeds
+	 * {@link StateChannelConfig#maxStateBytes()}
 	 */
 	void broadcast(byte[] change);
 
 	/**
-	 * Sends a change that supersedes earlier ones of the same key: those still waiting to
-	 * be gossiped are dropped.
-	 * @param key identifies the changed part of the state
-	 * @param change the change
-	 * @param spread called on the event loop when the change has been sent often enough,
-	 * was superseded, or there is no member to send it to; {@code null} for no callback
+	 * Waits until all present members have acknowledged the changes broadcast so far. A
+	 * member acknowledges a change when it has queued it for merging, and a deferred one
+	 * when it has scheduled the exchange. A member that does not respond delays the
+	 * result until it is declared failed.
+	 * @return completes off the event loop; fails if this member shuts down first
 	 */
-	void broadcast(String key, byte[] change, @Nullable Runnable spread);
-
-	/**
-	 * Returns the largest size of a change that is gossiped: about half a packet. Larger
-	 * changes are sent to each member reliably.
-	 * @return the number of bytes
-	 */
-	int smallChangeBytes();
+	CompletableFuture<@Nullable Void> flush();
 
 	/** Exchanges the state with a random member soon. */
 	void exchangeSoon();

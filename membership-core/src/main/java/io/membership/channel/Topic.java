@@ -44,6 +44,13 @@ public interface Topic {
 	void flush(Runnable acknowledged);
 
 	/**
+	 * Returns whether all present members have acknowledged all messages. Unlike
+	 * {@link #flush}, this causes no traffic.
+	 * @return whether nothing is pending
+	 */
+	boolean isAcknowledged();
+
+	/**
 	 * Returns whether this member has received all messages that it knows to have been
 	 * sent.
 	 * @return {@code false} during a retransmission, or while the listener is not ready
@@ -64,6 +71,13 @@ public interface Topic {
 		 * and are retained for some minutes for a member that is cut off.
 		 */
 		MESSAGES,
+
+		/**
+		 * Like {@link #MESSAGES}, but a member that started before the sender is a
+		 * receiver from the first message on, even if the sender learns of it later, for
+		 * example after a partition. What is no longer available is reported as lost.
+		 */
+		EVENTS,
 
 		/**
 		 * Idempotent changes of state that anti-entropy can repair. A member that has

@@ -1,6 +1,6 @@
 /**
- * Replicated state for either protocol: small changes are gossiped, large ones are sent
- * reliably, and pairwise exchanges recover missed changes.
+ * Replicated state for either protocol: changes are broadcast reliably, and pairwise
+ * exchanges recover missed changes.
  */
 @NullMarked
 package io.membership.channel;

@@ -103,11 +103,11 @@ final class OwnerCandidates implements ReplicatedState {
 		keys.forEach((key) -> hashes.add(hash(key)));
 		Offer before = this.offers.get(this.self);
 		if (before == null || !before.keys().equals(hashes)) {
-			tell(new Offer((before != null) ? before.run() : this.runId, hashes));
+			announce(new Offer((before != null) ? before.run() : this.runId, hashes));
 		}
 	}
 
-	private void tell(Offer own) {
+	private void announce(Offer own) {
 		this.offers.put(this.self, own);
 		if (this.channel != null) {
 			this.channel.broadcast(append(new ByteWriter().u8(FORMAT), this.self, own).toByteArray());
@@ -119,8 +119,7 @@ final class OwnerCandidates implements ReplicatedState {
 	}
 
 	@Override
-	public byte @Nullable [] merge(byte[] change) {
-		ByteWriter news = new ByteWriter().u8(FORMAT);
+	public void merge(byte[] change) {
 		try {
 			ByteReader in = new ByteReader(change, 0);
 			int format = in.u8();
@@ -131,7 +130,7 @@ final class OwnerCandidates implements ReplicatedState {
 				for (int left = in.count(MAX_KEYS); left > 0; left--) {
 					keys.add(in.number());
 				}
-				merge(member, new Offer(run, keys), news);
+				merge(member, new Offer(run, keys));
 			}
 		}
 		catch (WireException ex) {
@@ -139,10 +138,9 @@ final class OwnerCandidates implements ReplicatedState {
 				.addKeyValue("reason", ex.getMessage())
 				.log("Rejected offers of other members: {}", ex.getMessage());
 		}
-		return (news.size() > 1) ? news.toByteArray() : null;
 	}
 
-	private void merge(String member, Offer offer, ByteWriter news) {
+	private void merge(String member, Offer offer) {
 		Offer known = this.offers.get(member);
 		long latest = this.runtime.wallClock().plus(CLOCK_DIFFERENCE).toEpochMilli();
 		if (offer.run() < 0 || offer.run() > latest || (known != null && offer.isCoveredBy(known))) {
@@ -150,7 +148,7 @@ final class OwnerCandidates implements ReplicatedState {
 		}
 		if (member.equals(this.self) && known != null) {
 			// the clock was set back since the last run, or the entry is forged
-			tell(new Offer(offer.run() + 1, known.keys()));
+			announce(new Offer(offer.run() + 1, known.keys()));
 		}
 		else if (this.members.contains(member)) {
 			SortedSet<Long> keys = new TreeSet<>(offer.keys());
@@ -158,9 +156,7 @@ final class OwnerCandidates implements ReplicatedState {
 				keys.addAll(known.keys());
 			}
 			if (keys.size() <= MAX_KEYS) {
-				Offer merged = new Offer(offer.run(), keys);
-				this.offers.put(member, merged);
-				append(news, member, merged);
+				this.offers.put(member, new Offer(offer.run(), keys));
 			}
 		}
 	}
@@ -188,6 +184,11 @@ final class OwnerCandidates implements ReplicatedState {
 			this.offers.remove(member.name());
 		}
 		else if (this.members.add(member.name()) && this.members.size() == 1) {
+			Offer own = this.offers.get(this.self);
+			if (own != null) {
+				// it was made while this member was alone
+				announce(own);
+			}
 			ask(QUESTIONS);
 		}
 	}

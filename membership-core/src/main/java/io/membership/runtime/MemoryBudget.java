@@ -49,10 +49,7 @@ public final class MemoryBudget {
 		 * Delivered direct broadcasts that this member relays if their sender crashes.
 		 */
 		DIRECT_RELAY(2),
-		/**
-		 * State of this library's own channels: messages retained for members that missed
-		 * them, sequence numbers received out of order, and remediation state.
-		 */
+		/** Remediation state received from other members. */
 		CHANNELS(3),
 		/**
 		 * Messages on streams, once while they arrive and once while they are handled.

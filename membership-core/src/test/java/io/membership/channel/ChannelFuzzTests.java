@@ -15,8 +15,7 @@ class ChannelFuzzTests {
 
 	static Stream<byte[]> messages() {
 		return Stream
-			.of(new ChannelMessage.Change("words", new byte[9]),
-					new ChannelMessage.Summary("words", "n1", 5, new byte[16]),
+			.of(new ChannelMessage.Summary("words", "n1", 5, new byte[16]),
 					new ChannelMessage.Digest("words", "n1", 1L << 40, new byte[9]),
 					new ChannelMessage.Difference("words", "n1", -1, true, new byte[9], new byte[9]))
 			.map(ChannelMessage::encode);

@@ -1,6 +1,5 @@
 package io.membership.channel;
 
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,20 +7,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import io.membership.ClusterMember;
 import io.membership.MemberChange;
+import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.ScriptedPeer;
 import io.membership.runtime.NodeRuntime;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Variations;
+import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
+import io.membership.wire.Tags;
 import io.membership.wire.WireException;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -35,24 +43,70 @@ class StateChannelTests {
 
 	private final List<Node> nodes = new ArrayList<>();
 
-	@Test
-	void aSmallChangeIsGossipedToEverybody() {
-		form(8);
-		this.nodes.get(3).add("hello");
-		// gossip leaves out a member in some runs, which an exchange of states finds
-		expect(() -> all("hello"), 120);
-		assertThat(this.nodes.get(3).channel.metrics().count(ChannelMetrics.Counter.BROADCASTS_SMALL)).isEqualTo(1);
-		assertThat(this.nodes.get(3).channel.metrics().bytesSent()).isPositive();
+	private UnaryOperator<ClusterConfig> settings = (config) -> config;
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 700, 1500, 100_000, 1024 * 1024 })
+	void aChangeOfAnySizeReachesEveryMemberOnceWithoutAnExchange(int size) {
+		form(5);
+		String word = "x".repeat(size);
+		this.nodes.get(3).add(word);
+		this.world.await(this.nodes.get(3).channel.flush());
+		this.world.advance(Duration.ofMillis(5));
+		assertThat(all(word)).isTrue();
+		assertThat(count(3, Counter.CHANGES_SENT)).isOne();
+		assertThat(count(3, Counter.BYTES_SENT)).isGreaterThan(4L * size);
+		assertThat(count(1, Counter.CHANGES_SENT)).isZero();
+		assertThat(count(1, Counter.CHANGES_RECEIVED)).isOne();
 	}
 
 	@Test
-	void aChangeOfMoreThanHalfAPacketIsSentToEverybodyReliably() {
-		form(8);
-		String large = "x".repeat(this.nodes.get(0).channel.smallChangeBytes() + 1);
+	void aChangeAboveTheLimitOfATopicIsDeferredToAnExchange() {
+		form(4);
+		String large = "x".repeat(2_000_000);
 		this.nodes.get(3).add(large);
 		expect(() -> all(large), 2);
-		assertThat(this.nodes.get(3).channel.metrics().count(ChannelMetrics.Counter.BROADCASTS_LARGE)).isEqualTo(1);
-		assertThat(this.nodes.get(5).channel.metrics().count(ChannelMetrics.Counter.BROADCASTS_SMALL)).isZero();
+		assertThat(count(3, Counter.DEFERRED)).isOne();
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> this.nodes.get(3).channel.broadcast(new byte[20 * 1024 * 1024]))
+			.withMessageContaining("over the limit of 19922944 bytes of channel 'words'");
+	}
+
+	@Test
+	void aChangeThatFindsTheSendQueueFullIsDeferredToAnExchange() {
+		this.settings = (config) -> config
+			.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(16L << 20)));
+		form(3);
+		Node sender = this.nodes.get(0);
+		sender.cluster.runtime().execute(() -> {
+			for (int i = 0; i < 300; i++) {
+				sender.channel.broadcast(bytes("x".repeat(20_000)));
+			}
+			sender.add("last" + "x".repeat(20_000));
+		});
+		expect(() -> this.nodes.stream().allMatch((node) -> node.words.contains("last" + "x".repeat(20_000))), 5);
+		assertThat(count(0, Counter.DEFERRED)).isPositive();
+		this.world.await(sender.channel.flush());
+		assertThat(count(1, Counter.CHANGES_RECEIVED) + count(0, Counter.DEFERRED)).isEqualTo(301);
+	}
+
+	@Test
+	void whatOneSideOfAPartitionHasChangedReachesTheOtherSoonAfterAMerge() {
+		form(10);
+		List<Node> others = new ArrayList<>();
+		for (int i = 0; i < 10; i++) {
+			others.add(new Node("other" + i, true));
+			if (i > 0) {
+				others.get(i).join(others.get(0));
+			}
+		}
+		run(5);
+		this.nodes.get(4).add("here");
+		others.get(4).add("there");
+		run(20);
+		others.get(0).join(this.nodes.get(0));
+		this.nodes.addAll(others);
+		expect(() -> all("here") && all("there"), 8);
 	}
 
 	@Test
@@ -85,6 +139,20 @@ class StateChannelTests {
 	}
 
 	@Test
+	void aMemberWithTheTagButWithoutTheCapabilityIsSentNoExchange() {
+		form(1);
+		ScriptedPeer older = new ScriptedPeer(this.world, "older");
+		older.tell(this.nodes.get(0).member, ScriptedPeer.alive("older", 1, older.address,
+				Tags.encode(Map.of(StateChannel.TAG, "1"), 5), new byte[] { 1, 5, 2, 2, 5, 5 }));
+		expect(() -> this.nodes.get(0).cluster.member("older").filter(ClusterMember::channels).isPresent(), 5);
+		this.nodes.get(0).add("hello");
+		run(120);
+		assertThat(count(0, Counter.EXCHANGES)).isZero();
+		assertThat(older.heard(Message.Extension.class)).isEmpty();
+		assertThat(older.heard(Message.User.class)).isEmpty();
+	}
+
+	@Test
 	void theStateIsNeverCalledOnTheEventLoopAndOnlyOneCallAtATime() {
 		form(3);
 		for (int i = 0; i < 20; i++) {
@@ -94,6 +162,23 @@ class StateChannelTests {
 		assertThat(this.nodes).allMatch((node) -> node.words.size() == 20 && !node.calledOnLoop);
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 3, 20 })
+	void aSlowStateSlowsDownTheSenderAndAStuckOneCatchesUpLater(int seconds) {
+		form(2);
+		this.nodes.get(1).member.faults().stickBlocking(Duration.ofSeconds(seconds));
+		for (int i = 0; i < 12_000; i++) {
+			this.nodes.get(0).add("w" + i);
+		}
+		CompletableFuture<?> flushed = this.nodes.get(0).channel.flush();
+		run(2);
+		assertThat(flushed).isNotDone();
+		run(6);
+		assertThat(flushed).isCompleted();
+		expect(() -> this.nodes.get(1).words.size() == 12_000, 14);
+		assertThat(count(1, Counter.OVERFLOWED) > 0).isEqualTo(seconds > 5);
+	}
+
 	@Test
 	void anExceptionOfTheStateIsCountedAndHarmsNothing() {
 		form(3);
@@ -101,34 +186,36 @@ class StateChannelTests {
 		this.nodes.get(0).add("hello");
 		expect(() -> this.nodes.get(2).words.contains("hello"), 3);
 		run(1);
-		assertThat(this.nodes.get(1).channel.metrics().count(ChannelMetrics.Counter.STATE_ERRORS)).isPositive();
+		assertThat(this.nodes.get(1).channel.metrics().count(Counter.STATE_ERRORS)).isPositive();
 		this.nodes.get(1).throwing = false;
 		expect(() -> all("hello"), 200);
 	}
 
 	@Test
-	void aNewerChangeOfTheSameKeyReplacesTheOlderInTheQueue() {
+	void aFlushWaitsForAPausedMemberAndFailsAtShutdown() {
 		form(3);
-		List<String> spread = new ArrayList<>();
-		this.nodes.get(0).cluster.runtime().execute(() -> {
-			this.nodes.get(0).channel.broadcast("key", bytes("one"), () -> spread.add("one"));
-			this.nodes.get(0).channel.broadcast("key", bytes("two"), () -> spread.add("two"));
-		});
-		expect(() -> spread.size() == 2, 5);
-		assertThat(spread).containsExactly("one", "two");
-		// the last packets may still be on their way
+		Node sender = this.nodes.get(0);
+		this.nodes.get(2).member.pause(Duration.ofMillis(300));
+		sender.add("one");
+		CompletableFuture<?> flushed = sender.channel.flush();
+		this.world.advance(Duration.ofMillis(250));
+		assertThat(flushed).isNotDone();
+		this.world.await(flushed);
+		this.nodes.get(2).member.pause(Duration.ofSeconds(2));
+		sender.add("two");
+		CompletableFuture<?> interrupted = sender.channel.flush();
+		this.world.await(sender.cluster.shutdown());
 		run(1);
-		assertThat(this.nodes.get(1).words).containsExactly("two");
+		assertThat(interrupted).isCompletedExceptionally();
 	}
 
 	@Test
-	void whoIsAloneHasNothingToGossip() {
+	void aMemberThatIsAloneWaitsForNoAcknowledgment() {
 		Node alone = new Node("alone", true);
-		run(1);
-		List<String> spread = new ArrayList<>();
-		alone.channel.broadcast("key", bytes("one"), () -> spread.add("one"));
-		run(1);
-		assertThat(spread).containsExactly("one");
+		alone.add("one");
+		CompletableFuture<?> flushed = alone.channel.flush();
+		this.world.advance(Duration.ofMillis(100));
+		assertThat(flushed).isCompleted();
 	}
 
 	@Test
@@ -194,20 +281,20 @@ class StateChannelTests {
 		Node stranger = new Node("stranger", false);
 		stranger.join(this.nodes.get(0));
 		expect(() -> this.nodes.get(0).cluster.members().size() == 4, 20);
-		InetSocketAddress victim = this.nodes.get(0).member.address();
+		SimulatedMember victim = this.nodes.get(0).member;
 		byte[] hash = new byte[ChannelMessage.HASH_BYTES];
 		for (ChannelMessage forged : List.of(new ChannelMessage.Summary("words", "stranger", 1, hash),
 				new ChannelMessage.Summary("words", "nobody", 1, hash),
 				new ChannelMessage.Digest("words", "n1", 7, new byte[0]),
 				new ChannelMessage.Difference("words", "n1", 7, false, new byte[0], bytes("evil")),
 				new ChannelMessage.Difference("words", "n1", 7, true, new byte[0], bytes("evil")),
-				new ChannelMessage.Change("other", bytes("evil")))) {
-			stranger.cluster.memberlist().sendBestEffort(victim, ChannelMessage.encode(forged));
+				new ChannelMessage.Summary("other", "n1", 1, hash))) {
+			forge(victim, ChannelMessage.encode(forged));
 		}
-		stranger.cluster.memberlist().sendBestEffort(victim, new byte[] { (byte) 0xc5, 9 });
+		forge(victim, new byte[] { 9 });
 		run(60);
 		assertThat(this.nodes).allMatch((node) -> node.words.isEmpty());
-		assertThat(this.nodes.get(0).channel.metrics().count(ChannelMetrics.Counter.REFUSED)).isEqualTo(4);
+		assertThat(this.nodes.get(0).channel.metrics().count(Counter.REFUSED)).isEqualTo(4);
 	}
 
 	@Test
@@ -215,19 +302,16 @@ class StateChannelTests {
 		form(3);
 		String channel = this.nodes.get(0).channel.name();
 		List<byte[]> messages = Stream
-			.of(new ChannelMessage.Change(channel, bytes("forged")),
-					new ChannelMessage.Summary(channel, "n1", 5, new byte[16]),
+			.of(new ChannelMessage.Summary(channel, "n1", 5, new byte[16]),
 					new ChannelMessage.Digest(channel, "n1", 5, bytes("forged")),
 					new ChannelMessage.Difference(channel, "n1", 5, false, bytes("forged"), bytes("forged")))
 			.map(ChannelMessage::encode)
 			.toList();
 		Random random = new Random(1);
 		for (int i = 0; i < 500; i++) {
-			Node from = this.nodes.get(random.nextInt(3));
+
 			Node to = this.nodes.get(random.nextInt(3));
-			from.cluster.memberlist()
-				.sendReliable(to.member.address(),
-						Variations.of(messages.get(random.nextInt(messages.size())), random));
+			forge(to.member, Variations.of(messages.get(random.nextInt(messages.size())), random));
 			if (i % 50 == 0) {
 				this.nodes.get(1).add("real" + i);
 				run(1);
@@ -241,8 +325,7 @@ class StateChannelTests {
 
 	@Test
 	void aMessageOfAnotherVersionIsRefused() {
-		assertThatExceptionOfType(WireException.class)
-			.isThrownBy(() -> ChannelMessage.decode(new byte[] { (byte) 0xc5, 2 }));
+		assertThatExceptionOfType(WireException.class).isThrownBy(() -> ChannelMessage.decode(new byte[] { 2 }));
 	}
 
 	private boolean all(String word) {
@@ -283,6 +366,17 @@ class StateChannelTests {
 		run(5);
 	}
 
+	private void forge(SimulatedMember to, byte[] body) {
+		byte[] frame = MessageCodec.encodeStream(new Message.Extension(Message.Extension.Kind.CHANNEL, body));
+		ScriptedPeer intruder = new ScriptedPeer(this.world, "intruder");
+		assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> intruder.requestBytes(to, frame))
+			.withMessage("no reply");
+	}
+
+	private long count(int node, Counter counter) {
+		return this.nodes.get(node).channel.metrics().count(counter);
+	}
+
 	private void run(int seconds) {
 		this.world.advance(Duration.ofSeconds(seconds));
 	}
@@ -310,7 +404,7 @@ class StateChannelTests {
 		private boolean calledOnLoop;
 
 		private Node(String name, boolean open) {
-			this.member = StateChannelTests.this.world.start(name, (config) -> config);
+			this.member = StateChannelTests.this.world.start(name, StateChannelTests.this.settings);
 			this.cluster = this.member.cluster();
 			if (open) {
 				open();
@@ -331,15 +425,11 @@ class StateChannelTests {
 		}
 
 		@Override
-		public byte @Nullable [] merge(byte[] change) {
+		public void merge(byte[] change) {
 			called();
-			List<String> news = new ArrayList<>();
-			for (String word : new String(change, StandardCharsets.UTF_8).split("\n")) {
-				if (!word.isEmpty() && this.words.add(word)) {
-					news.add(word);
-				}
-			}
-			return news.isEmpty() ? null : bytes(String.join("\n", news));
+			Stream.of(new String(change, StandardCharsets.UTF_8).split("\n"))
+				.filter((word) -> !word.isEmpty())
+				.forEach(this.words::add);
 		}
 
 		@Override
@@ -360,8 +450,7 @@ class StateChannelTests {
 		private static final class Words implements ReplicatedState {
 
 			@Override
-			public byte @Nullable [] merge(byte[] change) {
-				return null;
+			public void merge(byte[] change) {
 			}
 
 			@Override

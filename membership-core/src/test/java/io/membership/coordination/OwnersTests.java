@@ -184,8 +184,7 @@ class OwnersTests {
 		member.cluster().channel(StateChannelConfig.of("empty"), new ReplicatedState() {
 
 			@Override
-			public byte[] merge(byte[] change) {
-				return null;
+			public void merge(byte[] change) {
 			}
 
 			@Override

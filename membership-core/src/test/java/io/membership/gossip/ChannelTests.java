@@ -13,7 +13,6 @@ import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -36,48 +35,48 @@ class ChannelTests {
 		first.add(large);
 		this.cluster.await("all members have both words",
 				() -> this.all.stream().allMatch((words) -> words.words.size() == 2), Duration.ofSeconds(5));
-		assertThat(first.channel.metrics().count(Counter.BROADCASTS_SMALL)).isEqualTo(1);
-		assertThat(first.channel.metrics().count(Counter.BROADCASTS_LARGE)).isEqualTo(1);
+		assertThat(first.channel.metrics().count(Counter.CHANGES_SENT)).isEqualTo(2);
 		assertThat(this.cluster.members()).as("the application gets its own messages only")
 			.allMatch((member) -> member.messages().isEmpty());
 	}
 
 	@Test
-	void aMemberThatWasNotReachedIsCountedAndCatchesUp() {
+	void aMemberThatWasCutOffCatchesUpSoonAfterItsReturn() {
 		form(3);
 		Words first = this.all.get(0);
 		this.cluster.partition(List.of(this.cluster.members().subList(0, 2), this.cluster.members().subList(2, 3)));
 		first.add("x".repeat(100_000));
-		this.cluster.await("the failure is counted", () -> first.channel.metrics().count(Counter.SENDS_FAILED) == 1,
-				Duration.ofMinutes(1));
+		this.cluster.advance(Duration.ofMinutes(10));
 		this.cluster.heal();
-		this.cluster.await("an exchange repairs it", () -> this.all.get(2).words.size() == 1, Duration.ofMinutes(10));
+		this.cluster.awaitAgreement(Duration.ofMinutes(10));
+		this.cluster.await("an exchange repairs it", () -> this.all.get(2).words.size() == 1, Duration.ofSeconds(3));
 	}
 
 	@Test
-	void changesThatFindTooManyWaitingAreDroppedAndCounted() {
-		form(3);
-		Words first = this.all.get(0);
-		byte[] large = new byte[19 * 1024 * 1024 - 100];
-		this.cluster.partition(List.of(this.cluster.members().subList(0, 1), this.cluster.members().subList(1, 3)));
-		for (int i = 0; i < 10; i++) {
-			first.channel.broadcast(large);
-		}
-		this.cluster.advance(Duration.ofSeconds(1));
-		assertThat(first.channel.metrics().count(Counter.SENDS_DROPPED)).isPositive();
-	}
-
-	@Test
-	void messagesOfTheApplicationMayBeginLikeThoseOfChannels() {
+	void aChannelNeverTakesAMessageOfTheApplication() {
 		form(2);
 		SimulatedMember sender = this.cluster.members().get(0);
 		SimulatedMember receiver = this.cluster.members().get(1);
-		for (byte[] message : List.of(new byte[] { (byte) 0xc5 }, new byte[] { (byte) 0xc5, 1, 0, 5, 'o' })) {
+		for (int first = 0; first < 256; first++) {
+			byte[] message = { (byte) first, 1, 0, 5, 'w', 'o', 'r', 'd', 's', 'x' };
 			this.cluster.await(sender.memberlist().sendReliable(receiver.memberlist().localMember(), message));
+			this.cluster.await(sender.memberlist().sendBestEffort(receiver.memberlist().localMember(), message));
 		}
 		this.cluster.advance(Duration.ofSeconds(1));
-		assertThat(receiver.messages()).hasSize(2);
+		assertThat(receiver.messages()).hasSize(512);
+		assertThat(this.all.get(1).words).isEmpty();
 		assertThat(this.all.get(1).channel.metrics().count(Counter.REFUSED)).isZero();
+	}
+
+	@Test
+	void theApplicationOfAMemberWithoutTheChannelReceivesNothingOfIt() {
+		form(2);
+		SimulatedMember without = this.cluster.startMemberlist("without", (config) -> config);
+		this.cluster.await(without.join(this.cluster.member("m0")));
+		this.all.get(0).add("hello");
+		this.cluster.await(this.all.get(0).channel.flush());
+		this.cluster.advance(Duration.ofMinutes(5));
+		assertThat(without.messages()).isEmpty();
 	}
 
 	@Test
@@ -123,12 +122,10 @@ class ChannelTests {
 		}
 
 		@Override
-		public byte @Nullable [] merge(byte[] change) {
-			boolean news = false;
-			for (String word : new String(change, StandardCharsets.UTF_8).split("\n")) {
-				news |= !word.isEmpty() && this.words.add(word);
-			}
-			return news ? change : null;
+		public void merge(byte[] change) {
+			new String(change, StandardCharsets.UTF_8).lines()
+				.filter((word) -> !word.isEmpty())
+				.forEach(this.words::add);
 		}
 
 		@Override

@@ -29,7 +29,6 @@ import io.membership.testing.RequiresProgram;
 import io.membership.testing.SerfAgent;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -258,11 +257,10 @@ class SerfInteropTests {
 		return member.channel(StateChannelConfig.of("messages"), new ReplicatedState() {
 
 			@Override
-			public byte @Nullable [] merge(byte[] change) {
+			public void merge(byte[] change) {
 				if (change.length > 0) {
 					received.add(change.length);
 				}
-				return null;
 			}
 
 			@Override

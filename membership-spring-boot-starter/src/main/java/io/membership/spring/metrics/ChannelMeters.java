@@ -40,14 +40,13 @@ public final class ChannelMeters implements MeterBinder, AopInfrastructureBean {
 	}
 
 	private static void bind(MeterRegistrar registry, ChannelMetrics metrics) {
-		counter(registry, ClusterMeter.CHANNEL_CHANGES, "kind", "small", metrics, Counter.BROADCASTS_SMALL);
-		counter(registry, ClusterMeter.CHANNEL_CHANGES, "kind", "large", metrics, Counter.BROADCASTS_LARGE);
+		counter(registry, ClusterMeter.CHANNEL_CHANGES, "kind", "sent", metrics, Counter.CHANGES_SENT);
 		counter(registry, ClusterMeter.CHANNEL_CHANGES, "kind", "received", metrics, Counter.CHANGES_RECEIVED);
 		counter(registry, ClusterMeter.CHANNEL_EXCHANGES, "kind", "begun", metrics, Counter.EXCHANGES);
 		counter(registry, ClusterMeter.CHANNEL_EXCHANGES, "kind", "different", metrics, Counter.EXCHANGES_DIFFERENT);
 		counter(registry, ClusterMeter.CHANNEL_EXCHANGES, "kind", "failed", metrics, Counter.EXCHANGES_FAILED);
-		for (Counter reason : new Counter[] { Counter.REFUSED, Counter.OVERFLOWED, Counter.SENDS_DROPPED,
-				Counter.SENDS_FAILED, Counter.STATE_ERRORS }) {
+		for (Counter reason : new Counter[] { Counter.REFUSED, Counter.OVERFLOWED, Counter.DEFERRED, Counter.LOST,
+				Counter.STATE_ERRORS }) {
 			counter(registry, ClusterMeter.CHANNEL_DROPS, "reason", MeterTag.valueOf(reason), metrics, reason);
 		}
 		registry.counter(ClusterMeter.CHANNEL_BYTES, Tags.of("direction", "in"), metrics,

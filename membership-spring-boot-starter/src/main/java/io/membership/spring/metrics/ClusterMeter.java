@@ -265,9 +265,8 @@ public enum ClusterMeter implements MeterDefinition {
 
 	/** Changes on channels of the application. */
 	CHANNEL_CHANGES("membership.channel.changes", Meter.Type.COUNTER, "changes",
-			"Changes of the application's channels: sent in packets, too large for a packet and sent to each member, or "
-					+ "received.",
-			MeterTag.ofChannel(), MeterTag.of("kind", "small", "large", "received")),
+			"Changes of the application's channels that were sent or received.", MeterTag.ofChannel(),
+			MeterTag.of("kind", "sent", "received")),
 
 	/** Exchanges of the state of channels of the application. */
 	CHANNEL_EXCHANGES("membership.channel.exchanges", Meter.Type.COUNTER, "exchanges",
@@ -276,14 +275,13 @@ public enum ClusterMeter implements MeterDefinition {
 
 	/** Drops on channels of the application. */
 	CHANNEL_DROPS("membership.channel.drops", Meter.Type.COUNTER, "drops",
-			"Messages of channels that were dropped: invalid, more than this member could merge, large changes that waited "
-					+ "too long or did not reach a member, and exceptions of the state. A later exchange repairs them.",
-			MeterTag.ofChannel(),
-			MeterTag.of("reason", "refused", "overflowed", "sends_dropped", "sends_failed", "state_errors")),
+			"Messages of channels that were dropped: invalid, more than a stuck state could queue, too large or too many to "
+					+ "broadcast, lost on the way, and exceptions of the state. An exchange repairs them.",
+			MeterTag.ofChannel(), MeterTag.of("reason", "refused", "overflowed", "deferred", "lost", "state_errors")),
 
 	/** Bytes on channels of the application. */
 	CHANNEL_BYTES("membership.channel.bytes", Meter.Type.COUNTER, "bytes",
-			"Bytes sent and received on channels, each transmission counted.", MeterTag.ofChannel(),
+			"Bytes sent and received on channels, without protocol overhead and retransmissions.", MeterTag.ofChannel(),
 			MeterTag.of("direction", "in", "out"));
 
 	private static final Set<ClusterMeter> SERF_ONLY = EnumSet.range(USER_EVENTS, SERVICE_REFUSALS);

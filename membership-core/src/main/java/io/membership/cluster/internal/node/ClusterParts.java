@@ -28,6 +28,7 @@ import io.membership.cluster.internal.members.Members;
 import io.membership.cluster.internal.members.Reaper;
 import io.membership.cluster.internal.members.Retention;
 import io.membership.cluster.internal.members.TagAnnouncer;
+import io.membership.cluster.internal.query.AnswerMemory;
 import io.membership.cluster.internal.query.Claimants;
 import io.membership.cluster.internal.query.LargeAnswers;
 import io.membership.cluster.internal.query.NameConflicts;
@@ -143,11 +144,13 @@ final class ClusterParts {
 		this.outgoing = new OutgoingEvents(context, gossip, this.events, this.members,
 				persistent.subscribers()::isBacklogged);
 
-		PendingQueries pending = new PendingQueries(context.name(), new LargeAnswers(context, gossip, this.members));
+		AnswerMemory answers = new AnswerMemory(context.memory());
+		PendingQueries pending = new PendingQueries(context.name(),
+				new LargeAnswers(context, gossip, this.members, answers));
 		Claimants claimants = new Claimants(context::now);
 		Replies replies = new Replies(context, gossip, memberlist, this.members, pending, claimants, calls,
 				this::receive);
-		OfferedAnswers offered = new OfferedAnswers(context, replies, pending, calls);
+		OfferedAnswers offered = new OfferedAnswers(context, replies, pending, calls, answers);
 		gossip.answerRequests(offered::fetch);
 		this.queryReceiver = new QueryReceiver(context, this.clocks.query(), persistent.tags(), this.broadcasts,
 				replies, offered, eventDispatcher);
@@ -162,8 +165,8 @@ final class ClusterParts {
 			.create(config.memberlist().encryption().keyring(), config.keyringFile(), context.runtime().blocking())
 			.register(config.queries().responseSizeLimit(),
 					(operation, handler) -> this.queryReceiver.handle(operation, handler::accept));
-		this.inbox = new Inbox(context, this.clocks, this.channels, this.intents, this.events, pending,
-				this.queryReceiver, replies, persistent.subscribers(), eventDispatcher);
+		this.inbox = new Inbox(context, this.clocks, this.intents, this.events, pending, this.queryReceiver, replies,
+				persistent.subscribers(), eventDispatcher);
 		gossip.receiveBroadcasts(this.inbox);
 
 		this.exchange = new StateExchange(context.metrics(), this.clocks, this.members, rules, this.events,

@@ -263,7 +263,7 @@ public final class DefaultCluster implements Cluster {
 
 	@Override
 	public StateChannel channel(StateChannelConfig settings, ReplicatedState state) {
-		return requireRunning().channels().open(settings, state);
+		return requireRunning().channels().open(settings, state, calls());
 	}
 
 	@Override

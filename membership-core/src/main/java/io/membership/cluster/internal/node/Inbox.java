@@ -1,6 +1,5 @@
 package io.membership.cluster.internal.node;
 
-import io.membership.channel.Channels;
 import io.membership.channel.Topic;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterMetrics;
@@ -33,8 +32,6 @@ final class Inbox implements Topic.Listener {
 
 	private final Clocks clocks;
 
-	private final Channels channels;
-
 	private final Intents intents;
 
 	private final UserEvents events;
@@ -49,14 +46,12 @@ final class Inbox implements Topic.Listener {
 
 	private final EventDispatcher dispatcher;
 
-	Inbox(ClusterContext context, Clocks clocks, Channels channels, Intents intents, UserEvents events,
-			PendingQueries pending, QueryReceiver queries, Replies replies, Subscribers<ClusterEvent> subscribers,
-			EventDispatcher dispatcher) {
+	Inbox(ClusterContext context, Clocks clocks, Intents intents, UserEvents events, PendingQueries pending,
+			QueryReceiver queries, Replies replies, Subscribers<ClusterEvent> subscribers, EventDispatcher dispatcher) {
 		this.subscribers = subscribers;
 		this.dispatcher = dispatcher;
 		this.context = context;
 		this.clocks = clocks;
-		this.channels = channels;
 		this.intents = intents;
 		this.events = events;
 		this.pending = pending;
@@ -64,12 +59,9 @@ final class Inbox implements Topic.Listener {
 		this.replies = replies;
 	}
 
-	/** Handles a user message of gossip: a message of a channel or of Serf. */
+	/** Handles a message of Serf. */
 	void receive(byte[] message) {
-		if (Channels.isMessage(message)) {
-			this.channels.receive(message);
-			return;
-		}
+
 		dispatch(message, Origin.GOSSIP, 0);
 	}
 

@@ -12,7 +12,6 @@ import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.Members;
 import io.membership.gossip.internal.node.ProtocolLayer;
-import io.membership.runtime.MemoryBudget;
 import io.membership.wire.ByteReader;
 import io.membership.wire.SerfMessage;
 import io.membership.wire.WireBytes;
@@ -40,7 +39,7 @@ public final class LargeAnswers {
 
 	private final Members members;
 
-	private final MemoryBudget.Share memory;
+	private final AnswerMemory memory;
 
 	/** The accepted offers of each open query, by member. */
 	private final Map<OutgoingQuery, Map<String, Offer>> accepted = new HashMap<>();
@@ -49,11 +48,11 @@ public final class LargeAnswers {
 
 	private int fetching;
 
-	public LargeAnswers(ClusterContext context, ProtocolLayer.Context gossip, Members members) {
+	public LargeAnswers(ClusterContext context, ProtocolLayer.Context gossip, Members members, AnswerMemory memory) {
 		this.context = context;
 		this.gossip = gossip;
 		this.members = members;
-		this.memory = context.memory().share(MemoryBudget.Use.ANSWERS);
+		this.memory = memory;
 	}
 
 	/** Handles an offer with the Lamport time of an open query. */

@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.SafeText;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.runtime.LoopCalls;
-import io.membership.runtime.MemoryBudget;
 import io.membership.wire.ByteWriter;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
@@ -41,16 +40,17 @@ public final class OfferedAnswers {
 
 	private final LoopCalls calls;
 
-	private final MemoryBudget.Share memory;
+	private final AnswerMemory memory;
 
 	private final Map<AnswerRequest, Offer> offers = new HashMap<>();
 
-	public OfferedAnswers(ClusterContext context, Replies replies, PendingQueries pending, LoopCalls calls) {
+	public OfferedAnswers(ClusterContext context, Replies replies, PendingQueries pending, LoopCalls calls,
+			AnswerMemory memory) {
 		this.context = context;
 		this.replies = replies;
 		this.pending = pending;
 		this.calls = calls;
-		this.memory = context.memory().share(MemoryBudget.Use.ANSWERS);
+		this.memory = memory;
 	}
 
 	/**
@@ -103,6 +103,8 @@ public final class OfferedAnswers {
 
 		private final LoopCalls.Result<@Nullable Void> fetched;
 
+		private final Runnable eviction = this::remove;
+
 		private int fetches;
 
 		private Offer(SerfMessage.Query query, byte[] payload, LoopCalls.Result<@Nullable Void> fetched) {
@@ -139,6 +141,7 @@ public final class OfferedAnswers {
 				remove();
 			}
 			else if (this.fetches == 1) {
+				OfferedAnswers.this.memory.cache(this.eviction);
 				OfferedAnswers.this.context.after(KEPT, this::remove);
 			}
 			return this.payload;
@@ -150,6 +153,7 @@ public final class OfferedAnswers {
 		}
 
 		private void remove() {
+			OfferedAnswers.this.memory.uncache(this.eviction);
 			if (OfferedAnswers.this.offers.remove(this.key, this)) {
 				OfferedAnswers.this.memory.add(-this.payload.length);
 			}

@@ -44,6 +44,8 @@ public final class DirectBroadcast implements Topics {
 	 */
 	private static final int MAX_STREAMS = 128;
 
+	private final long run;
+
 	private final Peers peers;
 
 	private final Map<String, LocalTopic> topics = new LinkedHashMap<>();
@@ -52,6 +54,7 @@ public final class DirectBroadcast implements Topics {
 	private final Map<Long, Map<StreamId, ReceiveStream>> incoming = new LinkedHashMap<>();
 
 	public DirectBroadcast(String name, long run, NodeRuntime runtime, DirectNetwork network, MemoryBudget memory) {
+		this.run = run;
 		this.peers = new Peers(Peer.idOf(name, run), runtime, network, memory);
 	}
 
@@ -114,6 +117,7 @@ public final class DirectBroadcast implements Topics {
 			Peer peer = this.peers.add(state.name(), id, address);
 			peer.address = address;
 			peer.capabilities = state.extensions();
+			peer.older = state.run() < this.run;
 			change(peer, status);
 		}
 	}

@@ -120,6 +120,11 @@ final class LocalTopic implements Topic {
 	}
 
 	@Override
+	public boolean isAcknowledged() {
+		return this.stream == null || (this.queue.isEmpty() && this.stream.stable() == this.buffer.end().segment());
+	}
+
+	@Override
 	public boolean isCaughtUp() {
 		return this.streamsBehind == 0;
 	}
@@ -137,7 +142,7 @@ final class LocalTopic implements Topic {
 		if (this.listener == null) {
 			return;
 		}
-		if (this.kind == Kind.MESSAGES) {
+		if (this.kind != Kind.STATE) {
 			this.peers.network.count(MemberlistMetrics.Counter.DIRECT_BROADCASTS_LOST, count);
 			if (this.lossWarnings.tryAcquire(this.peers.now())) {
 				logger.atWarn()
@@ -172,7 +177,7 @@ final class LocalTopic implements Topic {
 		if (this.stream == null) {
 			return;
 		}
-		if (peer.status == MemberStatus.FAILED && this.kind == Kind.MESSAGES) {
+		if (peer.status == MemberStatus.FAILED && this.kind != Kind.STATE) {
 			this.failed.putIfAbsent(peer, this.peers.now());
 		}
 		else {
@@ -184,6 +189,9 @@ final class LocalTopic implements Topic {
 		}
 		Position first = (this.kind == Kind.STATE) ? this.buffer.since(this.peers.now() - REPLAY_NANOS)
 				: this.buffer.end();
+		if (this.kind == Kind.EVENTS && peer.older) {
+			first = new Position(0, 0);
+		}
 		this.stream.update(peer, first.messages(), first);
 	}
 
@@ -229,7 +237,10 @@ final class LocalTopic implements Topic {
 		while (this.buffer.bytes() >= this.bufferLimit && this.buffer.first().segment() < needed) {
 			this.buffer.removeBefore(this.buffer.first().segment() + 1);
 		}
-		return this.buffer.bytes() < this.bufferLimit;
+		// A begun message is always completed. Receivers reserve memory for it, so
+		// senders
+		// that stop halfway could wait for each other's receivers in a cycle.
+		return this.buffer.bytes() < this.bufferLimit || this.queue.isInMessage();
 	}
 
 	/** Removes the segments that no present, failed or future receiver needs. */

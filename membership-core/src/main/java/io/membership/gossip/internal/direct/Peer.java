@@ -32,6 +32,9 @@ final class Peer {
 
 	int capabilities;
 
+	/** Whether this run started before the local one, by the wall clocks. */
+	boolean older;
+
 	/** {@code LEFT} also stands for a run that a restart has replaced. */
 	MemberStatus status = MemberStatus.LEFT;
 

@@ -96,6 +96,11 @@ final class SendQueue {
 		}
 	}
 
+	/** Returns whether the first message is partly in the buffer. */
+	boolean isInMessage() {
+		return this.offset > 0;
+	}
+
 	boolean isEmpty() {
 		return this.entries.isEmpty();
 	}

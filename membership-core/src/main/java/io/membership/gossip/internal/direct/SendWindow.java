@@ -32,6 +32,12 @@ final class SendWindow {
 	private static final long STALL_NANOS = Duration.ofSeconds(2).toNanos();
 
 	/**
+	 * The same for a receiver that responds, but whose listener is busy. Longer than its
+	 * mailbox waits for a stuck listener.
+	 */
+	private static final long BUSY_NANOS = Duration.ofSeconds(6).toNanos();
+
+	/**
 	 * A stall also takes this many probes, so that a pause of the sender does not cause
 	 * one.
 	 */
@@ -103,7 +109,8 @@ final class SendWindow {
 	}
 
 	boolean isStalled(long now) {
-		return this.probes >= STALL_PROBES && now - this.progressed >= STALL_NANOS;
+		long limit = (this.unanswered < STALL_PROBES) ? BUSY_NANOS : STALL_NANOS;
+		return this.probes >= STALL_PROBES && now - this.progressed >= limit;
 	}
 
 	/** Restarts the timeouts, after progress or an idle time. */

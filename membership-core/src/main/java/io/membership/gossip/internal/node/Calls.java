@@ -10,6 +10,10 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 import io.membership.Addresses;
+import io.membership.channel.Channels;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannel;
+import io.membership.channel.StateChannelConfig;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.JoinResult;
@@ -191,6 +195,10 @@ public final class Calls {
 
 	int maxDirectBytes() {
 		return parts().context.config().gossip().direct() ? MAX_DIRECT_MESSAGE : maxBroadcastBytes();
+	}
+
+	StateChannel open(Channels channels, StateChannelConfig settings, ReplicatedState state) {
+		return channels.open(settings, state, this.calls);
 	}
 
 	CompletableFuture<Boolean> forget(String name) {

@@ -245,7 +245,7 @@ public final class DefaultMemberlist implements Memberlist {
 
 	@Override
 	public StateChannel channel(StateChannelConfig settings, ReplicatedState state) {
-		return this.core.channels().open(settings, state);
+		return this.calls.open(this.core.channels(), settings, state);
 	}
 
 	@Override

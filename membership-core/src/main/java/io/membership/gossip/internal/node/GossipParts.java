@@ -4,7 +4,6 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
 
 import io.membership.ClusterMember;
-import io.membership.channel.ChannelNetwork;
 import io.membership.channel.ChannelSupport;
 import io.membership.channel.Channels;
 import io.membership.channel.MemberChannelMetrics;
@@ -124,7 +123,7 @@ public final class GossipParts {
 
 	final Streams streams;
 
-	final ChannelNetwork channelNetwork;
+	final MemberNetwork channelNetwork;
 
 	/** The application's channels; {@code null} if an upper layer provides them. */
 	final @Nullable Channels channels;
@@ -222,7 +221,8 @@ public final class GossipParts {
 
 		// the application
 		Vetoes vetoes = new Vetoes(this.context, new LimitedExecutor(runtime.blocking(), VETO_THREADS));
-		this.channelNetwork = new MemberNetwork(this.context, this.streams, this.sender, this.queues, channelMetrics);
+		this.channelNetwork = new MemberNetwork(this.context, this.table, this.streams, this.directBroadcast,
+				channelMetrics);
 		this.channels = layered ? null : new Channels(config.name(), runtime, this.channelNetwork,
 				() -> view.all().stream().map(ClusterMember::of).toList(), ChannelSupport.EVERY_MEMBER);
 		this.table.onForgotten(this::forgotten);
@@ -291,8 +291,9 @@ public final class GossipParts {
 		this.layerRequests = new LayerRequests(this.context, this.streams);
 		InboundPackets packets = new InboundPackets(this.context, packetCodec, this.acks, this.pings, this.addressRules,
 				gate, this.addressValidator, this.delegateDispatcher, this.directBroadcast);
-		this.inbound = new Inbound(this.context.refusals(), frames, packets, new InboundRequests(this.context, frames,
-				this.pings, this.pushPull, this.delegateDispatcher, this.exits, this.layerRequests));
+		this.inbound = new Inbound(this.context.refusals(), frames, packets,
+				new InboundRequests(this.context, frames, this.pings, this.pushPull, this.delegateDispatcher,
+						this.exits, this.layerRequests, this.channelNetwork));
 	}
 
 	/**

@@ -8,6 +8,7 @@ import io.membership.gossip.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.probe.PingResponder;
 import io.membership.gossip.internal.probe.SocketFailureDetector;
 import io.membership.gossip.internal.send.LayerRequests;
+import io.membership.gossip.internal.send.MemberNetwork;
 import io.membership.gossip.internal.sync.PushPull;
 import io.membership.gossip.internal.table.DelegateDispatcher;
 import io.membership.gossip.internal.table.NodeContext;
@@ -51,6 +52,8 @@ final class InboundRequests {
 
 	private final LayerRequests layerRequests;
 
+	private final MemberNetwork channels;
+
 	private final MemoryBudget.Share memory;
 
 	/**
@@ -60,7 +63,8 @@ final class InboundRequests {
 	private final Executor codecs;
 
 	InboundRequests(NodeContext context, StreamCodec codec, PingResponder pings, PushPull pushPull,
-			DelegateDispatcher delegateDispatcher, SocketFailureDetector exits, LayerRequests layerRequests) {
+			DelegateDispatcher delegateDispatcher, SocketFailureDetector exits, LayerRequests layerRequests,
+			MemberNetwork channels) {
 		this.context = context;
 		this.codec = codec;
 		this.pings = pings;
@@ -68,6 +72,7 @@ final class InboundRequests {
 		this.delegateDispatcher = delegateDispatcher;
 		this.exits = exits;
 		this.layerRequests = layerRequests;
+		this.channels = channels;
 		this.memory = context.memory().share(MemoryBudget.Use.STREAMS);
 		this.codecs = new LimitedExecutor(context.runtime().blocking(), CODEC_THREADS);
 	}
@@ -202,8 +207,14 @@ final class InboundRequests {
 			switch (extension.kind()) {
 				case WATCH -> watch(extension.body());
 				case REQUEST -> answer(extension.body());
-				case CHANNEL, SEGMENT, STATUS -> refuse();
+				case CHANNEL -> exchange(extension.body());
+				case SEGMENT, STATUS -> refuse();
 			}
+		}
+
+		private void exchange(byte[] message) {
+			this.reply.close();
+			InboundRequests.this.channels.receive(message);
 		}
 
 		private void watch(byte[] request) {

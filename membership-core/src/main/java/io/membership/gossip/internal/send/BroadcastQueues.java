@@ -160,11 +160,6 @@ public final class BroadcastQueues {
 		report();
 	}
 
-	/** Creates a queue for broadcasts to some members; {@code null} for all. */
-	TransmitLimitedQueue newQueue(@Nullable Predicate<Member> audience, IntSupplier size) {
-		return newQueue(newQueue(size, this.config.gossip().retransmitMultiplier(), Runnable::run), audience);
-	}
-
 	/** Creates a queue that transmits each broadcast once. */
 	public TransmitLimitedQueue newSendOnceQueue() {
 		return newQueue(newQueue(() -> 1, 1, Runnable::run), null);

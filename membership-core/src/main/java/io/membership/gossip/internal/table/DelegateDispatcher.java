@@ -103,9 +103,7 @@ public final class DelegateDispatcher {
 
 	/** Delivers a message sent by another member's application. */
 	public void userMessage(byte[] payload) {
-		if (this.channels != null && this.channels.receive(payload)) {
-			return;
-		}
+
 		notify(new Notice.Message(payload, null));
 	}
 

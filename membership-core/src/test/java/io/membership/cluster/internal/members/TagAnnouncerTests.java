@@ -11,7 +11,6 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.netty.NettyTransportFactory;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.testing.Eventually.eventually;
@@ -41,8 +40,7 @@ class TagAnnouncerTests {
 	private static final class Nothing implements ReplicatedState {
 
 		@Override
-		public byte @Nullable [] merge(byte[] change) {
-			return null;
+		public void merge(byte[] change) {
 		}
 
 		@Override

@@ -160,6 +160,19 @@ class LargeAnswerTests extends ClusterScenario {
 	}
 
 	@Test
+	void answersThatWereFetchedMakeRoomForPendingOnes() {
+		start("n0", (config) -> config, (gossip) -> gossip.withLimits((limits) -> limits.withMemory(16_000_000)));
+		finish(start("n1", (config) -> config, (gossip) -> gossip.withLimits((limits) -> limits.withMemory(16_000_000)))
+			.join(node(0)));
+		this.nodes.forEach((node) -> node.onQuery((query) -> query.respond(LARGE)));
+		for (int i = 0; i < 20; i++) {
+			QueryRequest request = request().withTimeout(Duration.ofMillis(300));
+			assertThat(finish(node(i / 10).cluster().query(request, new Answers()).result()).answers()).hasSize(2);
+		}
+		expectNoMemoryTaken();
+	}
+
+	@Test
 	void nothingIsFetchedBecauseOfAForgedOffer() {
 		form(3);
 		AtomicReference<ReceivedQuery> asked = new AtomicReference<>();

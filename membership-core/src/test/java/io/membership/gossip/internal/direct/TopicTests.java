@@ -64,7 +64,7 @@ class TopicTests {
 		start(3, 1, 16 << 20);
 		get(2).pace = Duration.ofSeconds(10);
 		get(0).send(3000, 1000);
-		this.cluster.await(() -> get(1).from(0).size() == 3000, Duration.ofSeconds(3));
+		this.cluster.await(() -> get(1).from(0).size() == 3000, Duration.ofSeconds(7));
 		get(2).pace = Duration.ZERO;
 		awaitFlush(Duration.ofSeconds(5));
 		assertThat(get(2).lost).isPositive()

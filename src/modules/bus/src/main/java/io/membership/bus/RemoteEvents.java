@@ -1,13 +1,14 @@
 package io.membership.bus;
 
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.membership.Internal;
 import io.membership.SafeText;
-import io.membership.bus.log.MessageChannel;
 import io.membership.cluster.Cluster;
+import io.membership.runtime.Futures;
 import io.membership.spring.PayloadCodec;
 import io.membership.spring.lifecycle.MembershipLifecycle;
 import io.membership.spring.lifecycle.MembershipTransportLifecycle;
@@ -38,7 +39,11 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	private static final int MAX_TYPE_BYTES = 1024;
 
+	private static final int MAX_EVENT_BYTES = 1024 * 1024;
+
 	private static final int MAX_IGNORED = 100;
+
+	private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(5);
 
 	/** Ignored types, so that each is logged only once. */
 	private final Set<String> ignored = ConcurrentHashMap.newKeySet();
@@ -72,9 +77,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	@Override
 	public void start() {
-		MessageChannel opened = MessageChannel.open(CHANNEL, this.cluster.config().memberlist().name(),
-				this.cluster.runtime(), this.cluster.memory(), this.cluster.metrics().listeners(),
-				this.cluster::channel, new Receiver());
+		MessageChannel opened = MessageChannel.open(CHANNEL, this.cluster, new Receiver());
 		this.channel = opened;
 		if (this.refreshed) {
 			opened.resume();
@@ -85,10 +88,15 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	protected CompletableFuture<?> end() {
 		MessageChannel open = this.channel;
 		this.channel = null;
-		if (open != null) {
-			open.close();
-		}
-		return CompletableFuture.completedFuture(null);
+		return (open != null) ? Futures.within(open.close(), FLUSH_TIMEOUT) : CompletableFuture.completedFuture(null);
+	}
+
+	@Override
+	protected void endFailed(Throwable failure) {
+		logger.atWarn()
+			.addKeyValue("limit", FLUSH_TIMEOUT)
+			.log("Not all members have acknowledged the last remote events within {}; some may miss them",
+					FLUSH_TIMEOUT);
 	}
 
 	@Override
@@ -122,13 +130,19 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	}
 
 	/**
-	 * Sends an event to all other members.
+	 * Sends an event to all other members. Blocks while they do not keep up.
 	 * @param event the event
 	 * @throws IllegalArgumentException if it cannot be encoded or exceeds 1 MiB
+	 * @throws IllegalStateException if the send queue stays full for ten seconds
 	 */
 	public void send(Object event) {
 		String type = event.getClass().getName();
-		byte[] message = new ByteWriter().text(type).raw(this.codec.encode(event)).toByteArray();
+		byte[] encoded = this.codec.encode(event);
+		if (encoded.length > MAX_EVENT_BYTES) {
+			throw new IllegalArgumentException("A remote event of " + encoded.length + " bytes is over the limit of "
+					+ MAX_EVENT_BYTES + " bytes");
+		}
+		byte[] message = new ByteWriter().text(type).raw(encoded).toByteArray();
 		MessageChannel open = this.channel;
 		if (open == null) {
 			logger.atWarn()

@@ -59,9 +59,8 @@ class RemoteEventsTests {
 		one = start("one");
 		two = start("two");
 		three = start("three");
-		await("the channels").until(() -> Stream.of(one, two, three)
-			.allMatch((shop) -> shop.cluster.members().size() == 3
-					&& shop.cluster.members().stream().allMatch((member) -> member.channels())));
+		await("the members")
+			.until(() -> Stream.of(one, two, three).allMatch((shop) -> shop.cluster.members().size() == 3));
 	}
 
 	@AfterAll
@@ -94,6 +93,18 @@ class RemoteEventsTests {
 		eventually(() -> assertThat(two.heard).contains(name + "=3"));
 		assertThatIllegalArgumentException().isThrownBy(() -> one.publish(new PriceChanged(name + name + name, 3)))
 			.withMessageContaining("over the limit of 1048576 bytes");
+	}
+
+	@Test
+	void aPublisherThatIsFasterThanTheNetworkWaitsAndLosesNothing() {
+		String name = "x".repeat(20_000);
+		for (int i = 0; i < 300; i++) {
+			one.publish(new PriceChanged(name, i));
+		}
+		eventually(() -> assertThat(List.of(two.heard.size(), three.heard.size())).containsOnly(600));
+		assertThat(two.heard.stream()
+			.filter((heard) -> heard.contains("="))
+			.map((heard) -> Integer.valueOf(heard.substring(name.length() + 1)))).isSorted();
 	}
 
 	@Test

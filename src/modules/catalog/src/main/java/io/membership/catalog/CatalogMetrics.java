@@ -150,8 +150,7 @@ public final class CatalogMetrics {
 	}
 
 	/**
-	 * Returns the bytes sent for replication, including retransmissions and anti-entropy
-	 * exchanges.
+	 * Returns the bytes sent for replication, including anti-entropy exchanges.
 	 * @return the number since the start
 	 */
 	public long bytesSent() {

@@ -211,9 +211,9 @@ public final class LocalServices {
 	}
 
 	/**
-	 * Waits until the latest changes have been gossiped often enough to reach all
-	 * members. This can take a long time if many members have failed, so use a timeout.
-	 * @return a future that completes when no broadcast is pending
+	 * Waits until all present members have acknowledged the latest changes. A member that
+	 * does not respond delays this until it is declared failed, so use a timeout.
+	 * @return a future that completes when no acknowledgment is pending
 	 */
 	public CompletableFuture<@Nullable Void> whenSpread() {
 		return await((parts, then) -> parts.replica().whenSpread(then));

@@ -163,18 +163,9 @@ class CatalogLawTests {
 			}
 		});
 		cluster.world.advance(Duration.ofSeconds(5));
-		assertThat(memory.used()).isBetween(before + 1, memory.limit());
+		assertThat(memory.used()).isEqualTo(before);
 		cluster.node(1).register("real", 80);
 		cluster.expect(() -> reader.passing("real").size() == 1, 5);
-
-		// one more makes those go that have waited for too long
-		cluster.world.advance(Duration.ofMinutes(1));
-		reader.cluster.runtime()
-			.execute(() -> reader.services.parts()
-				.replica()
-				.merge(OwnerUpdate.encode(List.of(new OwnerRecord("last", 1).whole()))));
-		cluster.world.advance(Duration.ofSeconds(1));
-		assertThat(memory.used()).isLessThan(before + 2000);
 	}
 
 	private static void compare(OwnerRecord one, OwnerRecord other) {

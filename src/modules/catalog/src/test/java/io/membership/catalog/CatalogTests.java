@@ -248,13 +248,16 @@ class CatalogTests {
 	}
 
 	@Test
-	void changesAreSpreadWhenTheyHaveBeenGossiped() {
+	void changesAreSpreadWhenAllMembersHaveAcknowledgedThem() {
 		this.cluster.form(5);
 		this.cluster.node(1).register("web", 8080);
 		this.cluster.world.await(this.cluster.node(1).services.local().whenSpread());
 		assertThat(all("web", "n1")).isTrue();
 		this.cluster.node(1).services.local().deregister("web");
+		this.cluster.node(4).member.pause(Duration.ofMillis(400));
 		CompletableFuture<?> spread = this.cluster.node(1).services.local().whenSpread();
+		this.cluster.world.advance(Duration.ofMillis(300));
+		assertThat(spread).isNotDone();
 		this.cluster.expect(spread::isDone, 3);
 		assertThat(all("web")).isTrue();
 	}

@@ -15,7 +15,6 @@ import io.membership.runtime.Transport;
 import io.membership.runtime.TransportOptions;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
-import io.membership.wire.ByteWriter;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
 import io.membership.wire.Tags;
@@ -40,7 +39,7 @@ class ForgedUpdateTests {
 	@ValueSource(longs = { 1, LATEST, (1L << 61), (1L << 62) - 1, 1L << 62, (1L << 62) + 1, Long.MAX_VALUE, -1 })
 	void noForgedEpochTakesTheServicesOfAMemberAway(long epoch) {
 		CatalogCluster cluster = formed();
-		tell(cluster.node(3), cluster.node(2), new OwnerUpdate("n1", epoch, 1, new long[0], List.of()));
+		forgeAt(cluster.node(2), new OwnerUpdate("n1", epoch, 1, new long[0], List.of()));
 		cluster.world.advance(Duration.ofSeconds(5));
 		cluster.node(1).register("new", 1);
 		cluster.expect(cluster::agreed, 120);
@@ -104,7 +103,7 @@ class ForgedUpdateTests {
 		CatalogCluster cluster = formed();
 		for (int i = 0; i < 5; i++) {
 			OwnerRecord real = cluster.node(draw.between(0, 3)).services.parts().replica().own();
-			tell(cluster.node(3), cluster.node(draw.between(0, 2)), forged(draw, real));
+			forgeAt(cluster.node(draw.between(0, 2)), forged(draw, real));
 			cluster.world.advance(Duration.ofMillis(draw.between(0, 3000)));
 		}
 		cluster.expect(cluster::agreed, 180);
@@ -131,12 +130,10 @@ class ForgedUpdateTests {
 		return cluster;
 	}
 
-	/** Sends what a stranger can put into a packet. */
-	private static void tell(Node from, Node to, OwnerUpdate update) {
+	/** Passes an update to a replica as if another member had sent it. */
+	private static void forgeAt(Node to, OwnerUpdate update) {
 		byte[] change = OwnerUpdate.encode(List.of(update));
-		from.cluster.memberlist()
-			.sendReliable(to.member.address(),
-					new ByteWriter().u8(0xc5).u8(1).u8(0).text("catalog").raw(change).toByteArray());
+		to.cluster.runtime().execute(() -> to.services.parts().replica().merge(change));
 	}
 
 	private static OwnerUpdate forge(String owner, long epoch, long sequence, int size) {

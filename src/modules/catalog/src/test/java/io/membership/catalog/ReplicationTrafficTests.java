@@ -44,8 +44,8 @@ class ReplicationTrafficTests {
 			table.append(String.format(Locale.ROOT, "| %d | %.0f | %.1f | %.0f | %.0f | %.0f |%n", size, cost.calm(),
 					cost.exchanges(), cost.busy(), cost.busyReceived(), cost.changesReceived()));
 			assertThat(cost.calm()).isLessThan(500);
-			// each change reaches each member a few times, not more with every member
-			assertThat(cost.changesReceived()).isLessThan(16.0 * size);
+			// each change reaches each member once
+			assertThat(cost.changesReceived()).isEqualTo(size - 1.0);
 		}
 		logger.atInfo().log("{}", table);
 	}

@@ -90,8 +90,7 @@ class ServiceLifeTests {
 	private static final class NoState implements ReplicatedState {
 
 		@Override
-		public byte[] merge(byte[] change) {
-			return null;
+		public void merge(byte[] change) {
 		}
 
 		@Override

@@ -126,7 +126,8 @@ final class RemediationStore implements ReplicatedState {
 	 * @param key the key
 	 * @param least the minimum version to assign
 	 * @param value the new value
-	 * @param disseminated called once the write has been disseminated, or {@code null}
+	 * @param disseminated called once all members have acknowledged the write, or
+	 * {@code null}
 	 */
 	void put(String key, long least, StoreValue value, @Nullable Runnable disseminated) {
 		StoreEntry before = this.entries.get(key);
@@ -136,29 +137,30 @@ final class RemediationStore implements ReplicatedState {
 		this.entries.put(key, entry);
 		this.changed.accept(key, value);
 		if (this.channel != null) {
-			this.channel.broadcast(key, append(new ByteWriter().u8(FORMAT), key, entry).toByteArray(), disseminated);
+			this.channel.broadcast(append(new ByteWriter().u8(FORMAT), key, entry).toByteArray());
+			if (disseminated != null) {
+				this.channel.flush().thenRunAsync(disseminated, this.runtime::execute);
+			}
 		}
 	}
 
 	@Override
-	public byte @Nullable [] merge(byte[] change) {
-		ByteWriter updates = new ByteWriter().u8(FORMAT);
+	public void merge(byte[] change) {
 		try {
 			ByteReader in = new ByteReader(change, 0);
 			int format = in.u8();
 			while (format == FORMAT && !in.isAtEnd()) {
 				String key = in.text(StoreValue.MAX_TEXT);
 				long version = in.number();
-				merge(key, version, in.bytes(MAX_VALUE), updates);
+				merge(key, version, in.bytes(MAX_VALUE));
 			}
 		}
 		catch (WireException ex) {
 			logRejected(ex);
 		}
-		return (updates.size() > 1) ? updates.toByteArray() : null;
 	}
 
-	private void merge(String key, long version, byte[] encoded, ByteWriter updates) {
+	private void merge(String key, long version, byte[] encoded) {
 		StoreEntry before = this.entries.get(key);
 		if (version < 1 || version > this.runtime.wallClock().toEpochMilli() + MAX_AHEAD || !isValidKey(key)
 				|| (before != null && !before.isSupersededBy(version, encoded))) {
@@ -174,7 +176,7 @@ final class RemediationStore implements ReplicatedState {
 				dropOldest();
 			}
 			if (entry.equals(this.entries.get(key))) {
-				append(updates, key, entry);
+
 				this.changed.accept(key, entry.value());
 			}
 		}

@@ -86,8 +86,10 @@ class RemediationLogTests {
 	void aForgedRemediationCanBeReplaced() {
 		RemediationStore store = store();
 		long highest = now() + HUNDRED_YEARS;
-		assertThat(store.merge(change("target", highest + 1, RemediationState.NONE.in(Phase.GIVEN_UP)))).isNull();
-		assertThat(store.merge(change("target", highest, RemediationState.NONE.in(Phase.GIVEN_UP)))).isNotNull();
+		store.merge(change("target", highest + 1, RemediationState.NONE.in(Phase.GIVEN_UP)));
+		assertThat(new RemediationLog(store).state("target")).isNull();
+		store.merge(change("target", highest, RemediationState.NONE.in(Phase.GIVEN_UP)));
+		assertThat(new RemediationLog(store).state("target")).isNotNull();
 		this.simulation.runFor(Duration.ofSeconds(1));
 		RemediationStore other = store();
 		new RemediationLog(store).update("target", RemediationState.NONE, null);

@@ -36,8 +36,7 @@ class CampaignTests {
 			"MemberlistMetrics ACCUSATION_BRAKES", "MemberlistMetrics REFUTED", "MemberlistMetrics OVERTAKEN",
 			"MemberlistMetrics NAME_CONFLICTS", "MemberlistMetrics DIRECT_BROADCASTS_LOST",
 			"ClusterMetrics NAME_CONFLICTS", "ClusterMetrics SNAPSHOT_ERRORS", "CatalogMetrics UPDATES_REFUSED",
-			"ChannelMetrics EXCHANGES_FAILED", "ChannelMetrics BROADCASTS_LARGE", "dropped DECRYPTION_FAILED",
-			"dropped WRONG_NODE");
+			"ChannelMetrics EXCHANGES_FAILED", "dropped DECRYPTION_FAILED", "dropped WRONG_NODE");
 
 	private static final int MANY_SEEDS = 1000;
 

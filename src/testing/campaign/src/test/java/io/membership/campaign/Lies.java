@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-import io.membership.bus.log.ForgedLogMessages;
 import io.membership.catalog.ServiceDiscovery;
 import io.membership.channel.ForgedMessages;
 import io.membership.gossip.internal.direct.ForgedDirectMessages;
@@ -49,16 +48,22 @@ final class Lies {
 			case 4 -> serf(new SerfMessage.Leave(number(), this.name, this.random.nextBoolean()));
 			case 5 -> serf(new SerfMessage.Join(number(), this.name));
 			case 6 -> serf(new SerfMessage.UserEvent(number(), "forged", text(), false));
-			case 7 -> new Message.User(service());
-			case 8 -> new Message.User(channel());
+			case 7 -> service();
+			case 8 -> this.random.nextBoolean() ? onTopic("_channel/words", ForgedMessages.change(text()))
+					: onTopic("messages", text());
 			case 9, 10 -> direct();
 			default -> new Message.Alive(number(), this.name, this.address.getAddress().getAddress(),
 					this.address.getPort(), new byte[this.random.nextInt(600)], version());
 		};
 	}
 
-	/** One side of an exchange of the whole state. */
-	Message.PushPull exchange() {
+	/** One side of an exchange of the whole state, or of a channel's. */
+	Message exchange() {
+		if (this.random.nextInt(4) == 0) {
+			chooseNode();
+			return new Message.Extension(Message.Extension.Kind.CHANNEL,
+					ForgedMessages.exchange("words", this.name, number()));
+		}
 		List<Message.NodeState> nodes = new ArrayList<>();
 		for (int i = this.random.nextInt(4); i > 0; i--) {
 			chooseNode();
@@ -80,26 +85,21 @@ final class Lies {
 		this.began = life.began + this.random.nextInt(3) - 1;
 	}
 
-	private byte[] service() {
+	private Message service() {
 		long epoch = this.random.nextBoolean() ? this.began << 16 : number();
-		return ForgedMessages.change(ServiceDiscovery.CHANNEL,
-				ForgedServices.of(this.name, epoch, 1 + number(), this.random.nextInt(500)));
-	}
-
-	private byte[] channel() {
-		return switch (this.random.nextInt(4)) {
-			case 0 -> ForgedMessages.change("words", text());
-			case 1 -> ForgedMessages.exchange(this.random.nextBoolean() ? "words" : "messages", this.name, number());
-			default -> ForgedLogMessages.message("messages", this.name,
-					this.random.nextBoolean() ? this.began : number(), 1 + number(), text());
-		};
+		return onTopic("_channel/" + ServiceDiscovery.CHANNEL,
+				ForgedMessages.change(ForgedServices.of(this.name, epoch, 1 + number(), this.random.nextInt(500))));
 	}
 
 	private Message direct() {
+		return onTopic("_messages",
+				MessageCodec.encode(serf(new SerfMessage.UserEvent(number(), "forged", text(), false))));
+	}
+
+	private Message onTopic(String topic, byte[] message) {
 		Life target = this.swarm.any().life();
 		return ForgedDirectMessages.message(ForgedDirectMessages.id(this.name, this.began),
-				ForgedDirectMessages.id(target.node.name, target.began), "_messages", this.random.nextInt(3), 0,
-				MessageCodec.encode(serf(new SerfMessage.UserEvent(number(), "forged", text(), false))));
+				ForgedDirectMessages.id(target.node.name, target.began), topic, this.random.nextInt(3), 0, message);
 	}
 
 	private static Message serf(SerfMessage message) {

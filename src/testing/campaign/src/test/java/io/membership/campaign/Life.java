@@ -8,7 +8,7 @@ import java.util.function.Function;
 import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.bus.log.MessageChannel;
+import io.membership.bus.MessageChannel;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.ServiceDiscovery;
@@ -50,16 +50,14 @@ final class Life {
 		this.services.start();
 		this.channel = this.cluster.channel(StateChannelConfig.of("words"), this.words);
 		this.began = this.cluster.runtime().wallClock().toEpochMilli();
-		this.messages = MessageChannel.open("messages", node.name, this.cluster.runtime(), this.cluster.memory(),
-				this.cluster.metrics().listeners(), this.cluster::channel, this.mail);
+		this.messages = MessageChannel.open("messages", this.cluster, this.mail);
 		this.messages.resume();
 	}
 
 	/** Adds a word to the state that all members share. */
 	void say(String word) {
-		byte[] added = this.words.merge(Words.encode(List.of(word)));
-		if (added != null) {
-			this.channel.broadcast(added);
+		if (this.words.all().add(word)) {
+			this.channel.broadcast(Words.encode(List.of(word)));
 		}
 	}
 

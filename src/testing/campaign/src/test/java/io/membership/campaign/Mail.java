@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;
 
-import io.membership.bus.log.MessageChannel;
+import io.membership.bus.MessageChannel;
 import org.jspecify.annotations.Nullable;
 
 /** What a process has received and sent on the message channel. */

@@ -2,11 +2,10 @@ package io.membership.campaign;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import io.membership.channel.ReplicatedState;
-import org.jspecify.annotations.Nullable;
 
 /** A state of an application: a set of words that only grows. */
 final class Words implements ReplicatedState {
@@ -22,12 +21,10 @@ final class Words implements ReplicatedState {
 	}
 
 	@Override
-	public byte @Nullable [] merge(byte[] change) {
-		List<String> added = List.of(new String(change, StandardCharsets.UTF_8).split(" "))
-			.stream()
-			.filter((word) -> !word.isEmpty() && this.words.add(word))
-			.toList();
-		return added.isEmpty() ? null : encode(added);
+	public void merge(byte[] change) {
+		Stream.of(new String(change, StandardCharsets.UTF_8).split(" "))
+			.filter((word) -> !word.isEmpty())
+			.forEach(this.words::add);
 	}
 
 	@Override

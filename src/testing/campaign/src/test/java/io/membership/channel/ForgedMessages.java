@@ -1,14 +1,16 @@
 package io.membership.channel;
 
-/** What a hostile node can say on the channels of a cluster, as payloads of gossip. */
+import io.membership.wire.ByteWriter;
+
+/** What a hostile node can say on the channels of a cluster. */
 public final class ForgedMessages {
 
 	private ForgedMessages() {
 	}
 
-	/** A change of the state of a channel. */
-	public static byte[] change(String channel, byte[] change) {
-		return ChannelMessage.encode(new ChannelMessage.Change(channel, change));
+	/** A change of the state, as a message of the channel's topic. */
+	public static byte[] change(byte[] change) {
+		return new ByteWriter().u8(0).raw(change).toByteArray();
 	}
 
 	/** The beginning of an exchange that the receiver has to answer with its digest. */

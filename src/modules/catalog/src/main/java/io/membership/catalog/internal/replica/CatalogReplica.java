@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
  * <p>
  * A record is valid only for the run of the member that published it (see
  * {@link ClusterMember#runId()}). Updates from an earlier run, or about a member that has
- * left, are rejected. Updates about an unknown member are buffered briefly, because they
- * can overtake its alive message.
+ * left, are rejected. So are updates about a member that is not known to take part yet;
+ * the channel then exchanges states with that member when it appears.
  * <p>
  * Anti-entropy covers only the records of present members, since every replica should
  * have those. The record of a failed member is kept in case it returns. Confined to the
@@ -54,12 +54,6 @@ public final class CatalogReplica implements ReplicatedState {
 	 */
 	private static final long MAX_AHEAD_MILLIS = Duration.ofDays(36_500).toMillis();
 
-	/** Time for a previously isolated member to discover the others. */
-	private static final Duration DISCOVERY_TIME = Duration.ofSeconds(1);
-
-	/** Typical time for a change to reach all members. */
-	private static final Duration DISSEMINATION_TIME = Duration.ofSeconds(2);
-
 	/** Lower than the epoch of any owner. */
 	private static final long NO_EPOCH = -1;
 
@@ -77,16 +71,9 @@ public final class CatalogReplica implements ReplicatedState {
 
 	private final Map<String, ClusterMember> members = new HashMap<>();
 
-	private final EarlyUpdates early;
-
 	/** Receives the name of an owner whose services may have changed. */
 	private Consumer<String> changed = (owner) -> {
 	};
-
-	/** Whether an exchange is scheduled to verify a recent change. */
-	private boolean verifying;
-
-	private final PendingBroadcasts broadcasts = new PendingBroadcasts();
 
 	private @Nullable StateChannel channel;
 
@@ -96,7 +83,7 @@ public final class CatalogReplica implements ReplicatedState {
 		this.runtime = runtime;
 		this.limits = limits;
 		this.records = new OwnerRecords(self, limits, memory, counters, runtime::nanoTime);
-		this.early = new EarlyUpdates(memory);
+
 		this.counters = counters;
 		this.own = new OwnerRecord(self, NO_EPOCH);
 	}
@@ -128,6 +115,9 @@ public final class CatalogReplica implements ReplicatedState {
 
 	public void channel(StateChannel opened) {
 		this.channel = opened;
+		if (!isAlone()) {
+			broadcast(this.own.whole());
+		}
 	}
 
 	public OwnerRecord own() {
@@ -148,48 +138,23 @@ public final class CatalogReplica implements ReplicatedState {
 
 	/** Publishes a service of this member. */
 	void publish(ServiceEntry entry) {
-		changeOwn(entry.service().id(), () -> this.own.put(entry, EntryCodec.encode(entry)));
+		changeOwn(() -> this.own.put(entry, EntryCodec.encode(entry)));
 	}
 
 	/** Withdraws a service of this member. */
 	void withdraw(String id) {
-		changeOwn(id, () -> this.own.remove(id));
+		changeOwn(() -> this.own.remove(id));
 	}
 
-	private void changeOwn(String id, Supplier<OwnerUpdate> work) {
-		OwnerUpdate change = this.records.change(this.own, work);
-		byte[] whole = encode(this.own.whole());
-		if (isSmall(whole)) {
-			broadcast(this.self, whole);
-		}
-		else {
-			broadcast(this.self + "/" + id, encode(change));
-		}
-		verifyLater();
+	private void changeOwn(Supplier<OwnerUpdate> work) {
+		broadcast(this.records.change(this.own, work));
 		this.changed.accept(this.self);
 	}
 
-	/**
-	 * Schedules an exchange after a change, in case the broadcast was lost during a brief
-	 * network outage.
-	 */
-	private void verifyLater() {
-		if (!this.verifying) {
-			this.verifying = true;
-			this.runtime.schedule(DISSEMINATION_TIME.toNanos(), () -> {
-				this.verifying = false;
-				if (this.channel != null) {
-					this.channel.exchangeSoon();
-				}
-			});
-		}
-	}
-
 	@Override
-	public byte @Nullable [] merge(byte[] change) {
+	public void merge(byte[] change) {
 		OwnerUpdate.decode(change, this.limits, this::refused).forEach(this::merge);
-		// Already rebroadcast, one update per owner
-		return null;
+
 	}
 
 	private void refused(WireException problem) {
@@ -218,22 +183,23 @@ public final class CatalogReplica implements ReplicatedState {
 			return;
 		}
 		if (owner == null || owner.runId() == 0) {
-			this.early.add(update, isSmall(encode(update)), this.runtime.nanoTime());
 			return;
 		}
-		OwnerRecord record = this.records.merge(update, this.changed);
+		OwnerRecord record = this.records.merge(update, this::hasFailed, this.changed);
 		if (record == null) {
 			return;
 		}
 		this.counters.accept(Counter.UPDATES_APPLIED);
 		this.changed.accept(update.owner());
-		byte[] encoded = encode(update);
-		if (isSmall(encoded)) {
-			broadcast(update.isWhole() ? update.owner() : update.owner() + "/" + update.sequence(), encoded);
+		if (!record.isComplete() && !record.isFull() && this.channel != null) {
+			// other members may lack the same entries
+			this.channel.exchangeSoon(update.owner());
 		}
-		if (!record.isComplete() && !record.isFull()) {
-			exchangeSoon(update.owner());
-		}
+	}
+
+	private boolean hasFailed(String name) {
+		ClusterMember member = this.members.get(name);
+		return member != null && member.hasFailed();
 	}
 
 	/** Returns whether an epoch began before the current run of its owner. */
@@ -255,8 +221,7 @@ public final class CatalogReplica implements ReplicatedState {
 			.addKeyValue("member", SafeText.of(this.self))
 			.log("Other members hold services from an earlier run of this member; publishing the current ones");
 		this.own.supersede(update.epoch());
-		byte[] whole = encode(this.own.whole());
-		broadcast(this.self, whole);
+		broadcast(this.own.whole());
 	}
 
 	@Override
@@ -297,7 +262,8 @@ public final class CatalogReplica implements ReplicatedState {
 		boolean wasAlone = isAlone();
 		ClusterMember before = known ? this.members.put(name, member) : this.members.remove(name);
 		if (wasAlone && !isAlone()) {
-			this.runtime.schedule(DISCOVERY_TIME.toNanos(), this::introduce);
+			// what was published in isolation has reached nobody
+			broadcast(this.own.whole());
 		}
 		if (name.equals(this.self)) {
 			selfChanged(member);
@@ -311,9 +277,6 @@ public final class CatalogReplica implements ReplicatedState {
 		else {
 			this.records.resume(name, member.runId());
 		}
-		if (known && member.runId() > 0 && this.early.take(name, this::merge)) {
-			exchangeSoon(name);
-		}
 		this.changed.accept(name);
 	}
 
@@ -323,27 +286,12 @@ public final class CatalogReplica implements ReplicatedState {
 			.noneMatch((other) -> other.isPresent() && other.runId() > 0 && !other.name().equals(this.self));
 	}
 
-	/**
-	 * Broadcasts the services that were published while the local member was alone. Peers
-	 * learn them through anti-entropy, but gossip only small records onward.
-	 */
-	private void introduce() {
-		byte[] whole = encode(this.own.whole());
-		if (!isSmall(whole)) {
-			broadcast(this.self, whole);
-		}
-	}
-
 	private void selfChanged(ClusterMember member) {
-		if (member.hasLeft()) {
-			// The leave reaches all members and removes the services too
-			this.broadcasts.runAll();
-		}
-		else if (isFromEarlierRun(this.own.epoch(), member)) {
+		if (!member.hasLeft() && isFromEarlierRun(this.own.epoch(), member)) {
 			// the clock was set back after the start
 			this.counters.accept(Counter.OWN_SUPERSEDED);
 			this.own.supersede(member.runId() << EPOCH_SHIFT);
-			broadcast(this.self, encode(this.own.whole()));
+			broadcast(this.own.whole());
 		}
 	}
 
@@ -366,43 +314,22 @@ public final class CatalogReplica implements ReplicatedState {
 		return present;
 	}
 
-	/**
-	 * Requests an exchange with the owner of an incomplete record, since other members
-	 * may lack the same entries.
-	 */
-	private void exchangeSoon(String owner) {
+	private void broadcast(OwnerUpdate update) {
 		if (this.channel != null) {
-			this.channel.exchangeSoon(owner);
+			this.channel.broadcast(OwnerUpdate.encode(List.of(update)));
 		}
 	}
 
-	private void broadcast(String key, byte[] encoded) {
-		if (this.channel != null) {
-			this.broadcasts.began();
-			this.channel.broadcast(key, encoded, this.broadcasts::ended);
-		}
-	}
-
-	/**
-	 * Runs a callback when all pending broadcasts have been sent, or this member has
-	 * left.
-	 */
+	/** Runs a callback, on any thread, when all members have acknowledged the changes. */
 	public void whenSpread(Runnable then) {
 		ClusterMember member = this.members.get(this.self);
-		if (member != null && member.hasLeft()) {
+		if (this.channel == null || (member != null && member.hasLeft())) {
+			// the leave reaches all members and removes the services too
 			then.run();
 		}
 		else {
-			this.broadcasts.whenSent(then);
+			this.channel.flush().whenComplete((nothing, shutDown) -> then.run());
 		}
-	}
-
-	private boolean isSmall(byte[] encoded) {
-		return this.channel != null && encoded.length <= this.channel.smallChangeBytes();
-	}
-
-	private static byte[] encode(OwnerUpdate update) {
-		return OwnerUpdate.encode(List.of(update));
 	}
 
 }

@@ -11,7 +11,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.membership.SafeText;
 import io.membership.catalog.CatalogConfig;
@@ -23,10 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The records of all owners, within a memory budget. When the budget is exhausted,
- * entries of the largest record are evicted in favor of a smaller one, so that no member
- * can displace the services of all others. Anti-entropy restores them once memory is
- * available. Confined to the event loop.
+ * The records of all owners, within a memory budget. When the budget is exhausted, the
+ * records of failed and restarted members are evicted first, since they are only kept in
+ * case they are needed again. Then entries of the largest record are evicted in favor of
+ * a smaller one, so that no member can displace the services of all others. Anti-entropy
+ * restores them once memory is available. Confined to the event loop.
  */
 final class OwnerRecords {
 
@@ -124,16 +127,20 @@ final class OwnerRecords {
 	/**
 	 * Merges an update into the record of its owner.
 	 * @param update the update
+	 * @param failed whether the member of a name has failed
 	 * @param shrunk receives the name of each other owner that has lost services
 	 * @return the record, or {@code null} if the update has changed nothing
 	 */
-	@Nullable OwnerRecord merge(OwnerUpdate update, Consumer<String> shrunk) {
+	@Nullable OwnerRecord merge(OwnerUpdate update, Predicate<String> failed, Consumer<String> shrunk) {
 		OwnerRecord record = this.records.get(update.owner());
 		if (record == null) {
 			record = new OwnerRecord(update.owner(), OwnerRecord.Version.NONE.epoch());
 			put(record);
 		}
 		boolean changed = merge(record, update);
+		while (record.lacking() > 0 && evictAbsent(record, failed, shrunk)) {
+			changed |= merge(record, update);
+		}
 		if (record.lacking() > 0 && shrinkLargest(record, shrunk)) {
 			changed |= merge(record, update);
 		}
@@ -156,6 +163,22 @@ final class OwnerRecords {
 		T result = work.get();
 		this.memory.add(record.memory() - before);
 		return result;
+	}
+
+	/** Evicts the record of one absent owner; returns whether there was one. */
+	private boolean evictAbsent(OwnerRecord record, Predicate<String> failed, Consumer<String> shrunk) {
+		if (failed.test(record.owner())) {
+			return false;
+		}
+		Optional<String> absent = Stream
+			.concat(this.suspended.keySet().stream(), this.records.keySet().stream().filter(failed))
+			.filter((owner) -> !owner.equals(record.owner()))
+			.findFirst();
+		absent.ifPresent((owner) -> {
+			remove(owner);
+			shrunk.accept(owner);
+		});
+		return absent.isPresent();
 	}
 
 	/**

@@ -14,7 +14,7 @@ import io.membership.wire.WireException;
 
 /**
  * An update of the services of one owner, complete or partial. Only the owner creates
- * updates; other members relay them.
+ * updates; other members pass them on in exchanges.
  * <p>
  * The owner gives each version of each entry a new, larger number. The manifest is the
  * set of numbers valid at a moment: it shows which entries exist, which were removed and,
@@ -34,25 +34,6 @@ public record OwnerUpdate(String owner, long epoch, long sequence, long[] manife
 	private static final int VERSION = 1;
 
 	private static final int MAX_NAME = 4096;
-
-	/** Estimated size of an empty update, excluding the name. */
-	private static final int OBJECTS = 200;
-
-	/** Estimates the memory used by the update, in bytes. */
-	public long memory() {
-		return OBJECTS + 2L * this.owner.length() + (long) Long.BYTES * this.manifest.length
-				+ this.entries.stream().mapToLong(StoredEntry::memory).sum();
-	}
-
-	/** Returns whether the update contains all entries of the manifest. */
-	boolean isWhole() {
-		return this.entries.size() == this.manifest.length;
-	}
-
-	/** Returns whether the owner has published this update after another one. */
-	boolean isLaterThan(OwnerUpdate other) {
-		return this.epoch > other.epoch || (this.epoch == other.epoch && this.sequence > other.sequence);
-	}
 
 	public static byte[] encode(List<OwnerUpdate> updates) {
 		ByteWriter out = new ByteWriter().u8(VERSION);

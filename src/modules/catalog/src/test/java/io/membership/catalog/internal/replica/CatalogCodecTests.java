@@ -34,7 +34,7 @@ class CatalogCodecTests {
 		assertThat(read.epoch()).isEqualTo(77);
 		assertThat(read.sequence()).isEqualTo(3);
 		assertThat(read.manifest()).containsExactly(2, 3);
-		assertThat(read.isWhole()).isTrue();
+		assertThat(read.entries()).hasSameSizeAs(read.manifest());
 		assertThat(read.entries()).extracting((stored) -> stored.entry().service().port()).containsExactly(2, 3);
 	}
 

@@ -44,6 +44,18 @@ public class OwnerRecordsTests {
 	}
 
 	@Test
+	void recordsOfFailedAndRestartedOwnersMakeRoomForPresentOnes() {
+		merge("restarted", 3);
+		this.records.suspend("restarted", 1);
+		for (int i = 0; i < 3; i++) {
+			merge("failed" + i, 3);
+		}
+		assertThat(merge("present", 12).isComplete()).isTrue();
+		assertThat(this.shrunk).startsWith("restarted", "failed0");
+		assertThat(this.memory.used()).isEqualTo(this.records.all().stream().mapToLong(OwnerRecord::memory).sum());
+	}
+
+	@Test
 	void theServicesOfThisMemberNeverMakeRoom() {
 		merge("self", 30);
 		assertThat(merge("small", 2).isComplete()).isFalse();
@@ -86,7 +98,7 @@ public class OwnerRecordsTests {
 	}
 
 	private OwnerRecord merge(String owner, int services) {
-		return this.records.merge(update(owner, 1, services), this.shrunk::add);
+		return this.records.merge(update(owner, 1, services), (name) -> name.startsWith("failed"), this.shrunk::add);
 	}
 
 	private OwnerRecords newRecords() {

@@ -1,4 +1,4 @@
-package io.membership.bus.log;
+package io.membership.bus;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -8,17 +8,17 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-import io.membership.channel.ChannelPayloads;
-import io.membership.channel.ReplicatedState;
+import io.membership.channel.Topic;
 import io.membership.cluster.ClusterConfig;
 import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.WireException;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /** Messages to all members, in virtual time. */
 class MessageChannelTests {
@@ -31,7 +31,7 @@ class MessageChannelTests {
 	void messagesOfAnySizeReachAllOthersOnceWithinASecond() {
 		form(8);
 		this.nodes.get(3).send("small");
-		this.nodes.get(4).send("x".repeat(MessageLog.MAX_MESSAGE_BYTES));
+		this.nodes.get(4).send("x".repeat(Topic.MAX_MESSAGE_BYTES));
 		run(1);
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.received)
 			.hasSize((node == this.nodes.get(3) || node == this.nodes.get(4)) ? 1 : 2));
@@ -180,46 +180,55 @@ class MessageChannelTests {
 	}
 
 	@Test
-	void aForgedMessageDoesNotSilenceItsSupposedSender() {
+	void messagesThatAreQueuedAtCloseAreStillSent() {
 		form(3);
-		this.nodes.get(0).send("real");
-		run(1);
-		Node forger = this.nodes.get(2);
-		MessageLogFormat.Source source = this.nodes.get(1).sourceOf("n0");
-		byte[] forged = MessageLogFormat.encode(List.of(),
-				List.of(new MessageLogFormat.Message(source, 1L << 60, 0, bytes("forged"))));
-		forger.member.cluster()
-			.memberlist()
-			.sendReliable(this.nodes.get(1).member.address(), ChannelPayloads.change("messages", forged));
-		run(200);
-		this.nodes.get(0).send("real, too");
-		run(5);
-		assertThat(this.nodes.get(1).received).containsExactly("real", "forged", "real, too");
-		assertThat(this.nodes.get(0).received).isEmpty();
+		Node sender = this.nodes.get(0);
+		network().loss(0.1);
+		for (int i = 0; i < 400; i++) {
+			sender.send("x".repeat(1000));
+		}
+		this.world.await(sender.channel.close());
+		sender.member.crash();
+		this.world.advance(Duration.ofMillis(10));
+		assertThat(this.nodes.subList(1, 3)).allMatch((node) -> node.received.size() == 400);
+		assertThatIllegalStateException().isThrownBy(() -> sender.send("late")).withMessageContaining("shutting down");
 	}
 
-	/** Others refuse such a run, so the victim must not take its number. */
 	@Test
-	void aForgedRunOfTheFarFutureDoesNotSilenceAMember() {
+	void aMemberThatHasLeftStillSendsTheMessagesOfItsLastRequests() {
 		form(3);
-		Node victim = this.nodes.get(0);
-		byte[] forged = MessageLogFormat.encode(List.of(),
-				List.of(new MessageLogFormat.Message(new MessageLogFormat.Source("n0", 1L << 61), 1, 0, bytes("x"))));
-		this.nodes.get(2).member.cluster()
-			.memberlist()
-			.sendReliable(victim.member.address(), ChannelPayloads.change("messages", forged));
+		this.world.await(this.nodes.get(0).member.cluster().leave());
 		run(5);
-		victim.send("real");
-		run(5);
-		assertThat(this.nodes.get(1).received).containsExactly("real");
+		this.nodes.get(0).send("evicted");
+		this.world.await(this.nodes.get(0).channel.close());
+		run(1);
+		assertThat(this.nodes.get(1).received).containsExactly("evicted");
+	}
+
+	@Test
+	void aFullQueueIsAnErrorForThePublisherAndNeverBlocksTheEventLoop() {
+		form(2);
+		Node sender = this.nodes.get(0);
+		List<Throwable> thrown = new ArrayList<>();
+		sender.member.cluster().runtime().execute(() -> {
+			sender.channel.send(new byte[1024 * 1024]);
+			thrown.add(catchThrowable(() -> sender.send("x")));
+		});
+		run(1);
+		assertThat(thrown).singleElement().asString().contains("the send queue was still full after PT0S");
+		sender.channel.send(new byte[1024 * 1024]);
+		assertThatIllegalStateException().isThrownBy(() -> sender.channel.send(new byte[1], Duration.ofMillis(1)))
+			.withMessageContaining("do not keep up");
+		run(1);
+		assertThat(this.nodes.get(1).received).hasSize(2);
 	}
 
 	@Test
 	void aMessageOverTheLimitIsRefused() {
 		form(2);
 		assertThatIllegalArgumentException()
-			.isThrownBy(() -> this.nodes.get(0).send("x".repeat(MessageLog.MAX_MESSAGE_BYTES + 1)))
-			.withMessage("A message of 1048577 bytes is over the limit of 1048576 bytes");
+			.isThrownBy(() -> this.nodes.get(0).send("x".repeat(Topic.MAX_MESSAGE_BYTES + 1)))
+			.withMessage("A message of 1052673 bytes is over the limit of 1052672 bytes");
 	}
 
 	private void cutOffLast(boolean cut) {
@@ -253,10 +262,7 @@ class MessageChannelTests {
 				node.member.join(this.nodes.get(0).member);
 			}
 		}
-		this.world.await(
-				() -> this.nodes.stream()
-					.allMatch((node) -> node.member.cluster().members().size() == count
-							&& node.member.cluster().members().stream().allMatch((member) -> member.channels())),
+		this.world.await(() -> this.nodes.stream().allMatch((node) -> node.member.cluster().members().size() == count),
 				Duration.ofSeconds(30));
 		run(40);
 	}
@@ -281,8 +287,6 @@ class MessageChannelTests {
 
 		private final List<String> received = new ArrayList<>();
 
-		private ReplicatedState log;
-
 		private long lost;
 
 		private Node(String name) {
@@ -292,29 +296,11 @@ class MessageChannelTests {
 
 		private Node(String name, UnaryOperator<ClusterConfig> settings) {
 			this.member = MessageChannelTests.this.world.start(name, settings);
-			this.channel = MessageChannel.open("messages", name, this.member.cluster().runtime(),
-					this.member.cluster().memory(), this.member.cluster().metrics().listeners(), (config, state) -> {
-						this.log = state;
-						return this.member.cluster().channel(config, state);
-					}, this);
+			this.channel = MessageChannel.open("messages", this.member.cluster(), this);
 		}
 
 		private void send(String text) {
 			this.channel.send(bytes(text));
-		}
-
-		private MessageLogFormat.Source sourceOf(String name) {
-			try {
-				return MessageLogFormat.decodeStates(this.log.digest())
-					.keySet()
-					.stream()
-					.filter((source) -> source.member().equals(name))
-					.findFirst()
-					.orElseThrow();
-			}
-			catch (WireException ex) {
-				throw new IllegalStateException(ex);
-			}
 		}
 
 		@Override
