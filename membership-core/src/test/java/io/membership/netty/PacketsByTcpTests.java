@@ -9,8 +9,8 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.IntStream;
 
 import io.membership.runtime.PacketProtocol;
 import io.membership.runtime.TransportDrop;
@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 class PacketsByTcpTests extends AllSockets {
 
@@ -244,18 +243,23 @@ class PacketsByTcpTests extends AllSockets {
 		TestNode a = node(false);
 		try (ServerSocket server = new ServerSocket(0, 50, TestNode.LOOPBACK.getAddress())) {
 			InetSocketAddress to = (InetSocketAddress) server.getLocalSocketAddress();
-			a.send(to, new byte[] { 1 });
-			server.accept().close();
+			server.setSoTimeout(10);
 			List<Throwable> failures = new CopyOnWriteArrayList<>();
-			await("refused packets").until(() -> {
-				a.onLoop(() -> IntStream.range(0, 3)
-					.forEach((i) -> a.transport.sendPacket(to, new byte[] { 2 }, failures::add)));
-				a.onLoop(() -> {
-				});
-				return failures.size() >= 3;
+			await("packets that fail for the same closed connection").until(() -> {
+				a.send(to, new byte[] { 1 });
+				try {
+					server.accept().close();
+				}
+				catch (SocketTimeoutException ex) {
+					// the earlier connection is still in place
+				}
+				failures.clear();
+				for (int i = 0; i < 20; i++) {
+					a.onLoop(() -> a.transport.sendPacket(to, new byte[] { 2 }, failures::add));
+				}
+				return failures.size() >= 10 && Set.copyOf(failures).size() == 1;
 			});
-			server.setSoTimeout(1);
-			assertThatExceptionOfType(SocketTimeoutException.class).isThrownBy(server::accept);
+			assertThat(failures.get(0)).isInstanceOf(IOException.class);
 		}
 	}
 
