@@ -25,8 +25,8 @@ class MembershipLogTests {
 	private ClusterEvents events;
 
 	@Test
-	void theLogTellsOfAMemberThatCrashed(CapturedOutput output) {
-		this.cluster.member("member-1").crash();
+	void theLogReportsAMemberThatFallsSilent(CapturedOutput output) {
+		this.cluster.partition("member-1");
 		assertThat(this.events).containsInOrder("member-1 suspected", "member-1 failed");
 		assertThat(output).contains("member-1 suspected | alive: ").contains("member-1 failed | alive: ");
 	}

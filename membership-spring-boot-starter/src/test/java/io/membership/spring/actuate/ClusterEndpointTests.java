@@ -7,13 +7,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistFixture;
+import io.membership.spring.LocalNode;
 import io.membership.spring.LocalNodes;
 import io.membership.spring.actuate.ClusterEndpoint.ForgetDescriptor;
 import io.membership.spring.actuate.ClusterEndpoint.ForgetDescriptor.Outcome;
+import io.membership.spring.event.MemberFailedEvent;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
@@ -23,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
 
@@ -88,6 +92,17 @@ class ClusterEndpointTests {
 	void aMemberIsShownWithAllThatIsKnownOfIt() {
 		assertThat(this.endpoint.member(null, "b")).isEqualTo(new MemberDescriptor("b", "10.0.0.1:7946", "failed",
 				false, false, MemberlistFixture.SINCE, 7L, 2, "", "text", null, null, null, null, null, null));
+	}
+
+	@Test
+	void aConfirmedFailureIsShownAsSuchAndOnlyFailuresHaveTheAttribute() {
+		Member silent = MemberlistFixture.member("b", MemberStatus.FAILED);
+		Member exited = new Member(silent.state().withExit(1), silent.versions(), silent.since());
+		ClusterEndpoint endpoint = endpoint(
+				MemberlistFixture.memberlist(MemberlistFixture.member("self", MemberStatus.ALIVE), exited));
+		assertThat(endpoint.member(null, "b").failureConfirmed()).isTrue();
+		assertThat(endpoint.member(null, "self").failureConfirmed()).isNull();
+		assertThat(new MemberFailedEvent(mock(LocalNode.class), ClusterMember.of(exited)).isConfirmed()).isTrue();
 	}
 
 	@Test

@@ -78,7 +78,11 @@ public final class TestMember {
 		crash();
 	}
 
-	/** Stops the member without notifying the others. */
+	/**
+	 * Stops the member without notifying the others. They usually detect that as a
+	 * confirmed failure, without a suspicion; use {@link TestCluster#partition} for a
+	 * member that falls silent.
+	 */
 	public void crash() {
 		await(cluster().shutdown());
 		this.cluster = null;

@@ -25,7 +25,7 @@ class ClusterTests {
 	@Test
 	void aCrashIsNoticedAndForgiven() {
 		this.cluster.member("member-1").crash();
-		assertThat(this.events).containsInOrder("member-1 suspected", "member-1 failed");
+		assertThat(this.events).containsFailed("member-1");
 		this.cluster.member("member-1").restart();
 		assertThat(this.events).containsJoined("member-1");
 	}

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.cluster.Cluster;
+import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.UserEvent;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.MethodOrderer;
@@ -47,6 +48,13 @@ class TestClusterTests {
 	}
 
 	@Test
+	void aSilentMemberFailsWithoutConfirmation() {
+		this.cluster.partition("member-1");
+		assertThat(this.events).containsInOrder("member-1 suspected", "member-1 failed");
+		assertThat(this.events.of(MemberFailedEvent.class)).noneMatch(MemberFailedEvent::isConfirmed);
+	}
+
+	@Test
 	@Order(1)
 	void aTestMayLeaveAMemberDown() {
 		this.cluster.member("member-1").crash();
@@ -85,7 +93,7 @@ class TestClusterTests {
 
 	@Test
 	void aWaitThatFailsShowsWhatEachMemberSees() {
-		this.cluster.member("member-1").crash();
+		this.cluster.partition("member-1");
 		assertThatExceptionOfType(ConditionTimeoutException.class)
 			.isThrownBy(() -> this.cluster.awaitAgreement(Duration.ofMillis(50)))
 			.withMessageContaining("agreement of the application and all running members")
