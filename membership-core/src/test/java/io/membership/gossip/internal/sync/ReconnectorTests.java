@@ -143,6 +143,17 @@ class ReconnectorTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aPartitionOfTwoHoursHealsWithoutSeeds(boolean serf) {
+		SimulatedCluster.Builder builder = SimulatedCluster.of(6);
+		SimulatedCluster split = (serf ? builder : builder.memberlist()).start();
+		split.partition(split.member(1), split.member(2), split.member(3));
+		split.advance(Duration.ofHours(2));
+		split.heal();
+		split.awaitAgreement(Duration.ofSeconds(15));
+	}
+
 	@Test
 	void theMembersOfOnePartTogetherMakeFewAttemptsToReachThoseThatTheyHaveLost() {
 		List<SimulatedMember> members = this.cluster.form(40);
