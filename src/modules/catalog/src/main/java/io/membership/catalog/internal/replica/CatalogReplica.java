@@ -262,7 +262,7 @@ public final class CatalogReplica implements ReplicatedState {
 		boolean wasAlone = isAlone();
 		ClusterMember before = known ? this.members.put(name, member) : this.members.remove(name);
 		if (wasAlone && !isAlone()) {
-			// what was published in isolation has reached nobody
+			// what was published in isolation has reached no other member
 			broadcast(this.own.whole());
 		}
 		if (name.equals(this.self)) {
