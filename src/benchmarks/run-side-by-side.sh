@@ -5,8 +5,10 @@
 #   src/benchmarks/run-side-by-side.sh [SIZES] [PRESETS] [ROUNDS] [PEERS]      default: "10 50 100" "lan" 2 "go"
 #
 # SIZES     ascending. A library for the JVM that forms no cluster in any round is left out of the larger sizes
-# PEERS     go (HashiCorp memberlist), hazelcast, jgroups, pekko, scalecube, gossip (ours without Serf's layer),
-#           bare (sockets without a protocol); or all
+# PEERS     go (HashiCorp memberlist), hazelcast, hazelcast-reliable, jgroups, pekko, scalecube, gossip (ours without
+#           Serf's layer), bare (sockets without a protocol); or all
+# OURS      what the peers are compared with: ours (user events), gossip, or remote-events (needs EXTRA=-processes)
+# LOSS      percentage of packets to drop, TCP and UDP alike, in a new network namespace; needs unshare, ip and nft
 # EXTRA     further options for all programs, such as "-quick" or "-fails 1"
 # LIMIT     seconds after which a program is stopped (900)
 # JAVA_OPTS, OUT (file for the records), GOPATH (where memberlist's sources are; Debian's by default)
@@ -37,10 +39,10 @@ build() {
   (cd "$here/../.." && ./mvnw -q package -DskipTests -am "$@")
 }
 
-order=ours
-for peer in $peers; do
+order=
+for peer in ${OURS:-ours} $peers; do
   case $peer in
-    gossip | bare) ;;
+    ours | gossip | bare) ;;
     go)
       gopath=${GOPATH:-/usr/share/gocode}
       if ! command -v go > /dev/null || [ ! -d "$gopath/src/github.com/hashicorp/memberlist" ]; then
@@ -50,13 +52,14 @@ for peer in $peers; do
       mkdir -p "$work"
       (cd "$here/go-peer" && GO111MODULE=off GOPATH=$gopath GOCACHE=$work/go-cache go build -o "$go_peer" .)
       ;;
-    hazelcast | jgroups | pekko | scalecube)
-      if stale "$jvm_peers/class-path" "$here/jvm-peers/src" "$here/jvm-peers/pom.xml" "$here/jmh/src/main"; then
+    remote-events | hazelcast | hazelcast-reliable | jgroups | pekko | scalecube)
+      if stale "$jvm_peers/class-path" "$here/jvm-peers/src" "$here/jvm-peers/pom.xml" "$here/jmh/src/main" \
+        "$here/../../membership-core/src/main" "$here/../modules/bus/src/main"; then
         build "the programs of JVM peers" -Ppeers -pl src/benchmarks/jvm-peers
       fi
       ;;
     *)
-      echo "Unknown peer: $peer. Known are go, hazelcast, jgroups, pekko, scalecube, gossip, bare, and all." >&2
+      echo "Unknown peer: $peer. The top of this script lists them." >&2
       exit 2
       ;;
   esac
@@ -69,7 +72,16 @@ fi
 out=${OUT:-$work/side-by-side-$(date +%Y%m%d-%H%M%S).jsonl}
 : >> "$out"
 
+# Without segmentation offload and with Ethernet's MTU, a TCP segment is as large as a UDP packet, and as likely to be
+# lost. The input hook drops packets silently; the output hook would report the drop to the sender.
+lossy='ip link set lo mtu 1500 gso_max_segs 1 up &&
+  nft "add table inet loss; add chain inet loss input { type filter hook input priority 0; };
+    add rule inet loss input numgen random mod 10000 < $0 drop" && exec "$@"'
+
 limited() {
+  if [ -n "${LOSS:-}" ]; then
+    set -- unshare --map-root-user --net sh -c "$lossy" "$(awk "BEGIN { printf \"%d\", $LOSS * 100 }")" "$@"
+  fi
   timeout --foreground -k 5 "${LIMIT:-900}" "$@"
 }
 
@@ -85,12 +97,14 @@ measure() {
     go) limited "$go_peer" "$@" $extra ;;
     *) limited "$java" ${JAVA_OPTS:--Xmx1g} -cp "$jvm_peers/classes:$(cat "$jvm_peers/class-path"):$work/classes" \
       io.membership.benchmarks.peers.JvmPeers "$impl" "$@" $extra ;;
-  esac >> "$out" || echo "# $impl failed" >&2
+  esac > "$out.part" || echo "# $impl failed" >&2
+  sed "s/\"config\":\"[^\"]*/&${LOSS:+, $LOSS % loss}/" "$out.part" >> "$out"
+  rm "$out.part"
 }
 
-# Prints how many clusters have formed so far.
+# Prints a number that grows when a cluster has formed.
 clusters() {
-  grep -c '"metric":"converge_ms"' "$out" || true
+  grep -c '"metric":"converge_ms"\|"metric":"load1_end"' "$out" || true
 }
 
 reversed=

@@ -27,6 +27,10 @@
 		</dependency>
 		<dependency>
 			<groupId>io.membership</groupId>
+			<artifactId>membership-catalog</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
 			<artifactId>membership-simulation</artifactId>
 		</dependency>
 		<dependency>

@@ -12,7 +12,7 @@
 
 	<artifactId>membership-benchmarks-jvm-peers</artifactId>
 	<name>Membership Benchmarks: JVM Peers</name>
-	<description>Runs the cluster benchmark on other cluster libraries; built with the profile peers only, never deployed</description>
+	<description>Runs the cluster benchmark on other cluster libraries, and on remote events; built with the profile peers only, never deployed</description>
 
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
@@ -29,7 +29,7 @@
 	</properties>
 
 	<dependencies>
-		<!-- Only the scenario; the class path of a peer has nothing else of this project. -->
+		<!-- Only the scenario. -->
 		<dependency>
 			<groupId>io.membership</groupId>
 			<artifactId>membership-benchmarks</artifactId>
@@ -45,6 +45,14 @@
 		<dependency>
 			<groupId>org.jspecify</groupId>
 			<artifactId>jspecify</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-bus</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-jackson</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>com.hazelcast</groupId>

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the records of several implementations: the medians, their range, and the
- * ratio of our median to each of the others. Above the metrics of each cluster size is
- * the load of the machine that each implementation met.
+ * ratio of the first one's median to each of the others. Above the metrics of each
+ * cluster size is the load of the machine that each implementation met.
  */
 final class Comparison {
 
@@ -43,7 +43,7 @@ final class Comparison {
 
 	}
 
-	private final Set<String> impls = new LinkedHashSet<>(List.of(Measurement.IMPL));
+	private final Set<String> impls = new LinkedHashSet<>();
 
 	private final Map<Row, Map<String, List<Double>>> rows = new LinkedHashMap<>();
 
@@ -72,10 +72,10 @@ final class Comparison {
 
 	void print(PrintStream out) {
 		List<String> columns = new ArrayList<>(this.impls);
-		List<String> others = columns.subList(1, columns.size());
+		List<String> others = columns.stream().skip(1).toList();
 		StringBuilder header = new StringBuilder("| suite | config | n | case | metric | unit |");
 		columns.forEach((impl) -> header.append(' ').append(impl).append(" |"));
-		others.forEach((impl) -> header.append(" ours / ").append(impl).append(" |"));
+		others.forEach((impl) -> header.append(" first / ").append(impl).append(" |"));
 		out.println(header);
 		out.println("|" + "---|".repeat(6 + columns.size() + others.size()));
 		// sorted by suite, preset and size; within these the load first, the rest in the
@@ -89,14 +89,14 @@ final class Comparison {
 			StringBuilder line = new StringBuilder("| " + row.suite() + " | " + row.config() + " | " + row.n() + " | "
 					+ row.testCase() + " | " + row.metric() + " | " + row.unit() + " |");
 			columns.forEach((impl) -> line.append(' ').append(cell(values.get(impl))).append(" |"));
-			others.forEach((impl) -> line.append(' ').append(row.isLoad() ? "" : ratio(values, impl)).append(" |"));
+			others.forEach((impl) -> line.append(' ')
+				.append(row.isLoad() ? "" : ratio(values.get(columns.get(0)), values.get(impl)))
+				.append(" |"));
 			out.println(line);
 		}));
 	}
 
-	private static String ratio(Map<String, List<Double>> values, String impl) {
-		List<Double> ours = values.get(Measurement.IMPL);
-		List<Double> theirs = values.get(impl);
+	private static String ratio(@Nullable List<Double> ours, @Nullable List<Double> theirs) {
 		if (ours == null || theirs == null || median(theirs) == 0) {
 			return "";
 		}

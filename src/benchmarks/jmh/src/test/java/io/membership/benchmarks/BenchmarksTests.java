@@ -5,9 +5,11 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.benchmarks.cluster.ClusterBenchmark;
+import io.membership.benchmarks.growth.DeliveryBenchmark;
 import io.membership.benchmarks.growth.GrowthBenchmark;
 import io.membership.benchmarks.growth.GrowthPlot;
 import io.membership.benchmarks.micro.MicroBenchmarks;
@@ -26,7 +28,8 @@ class BenchmarksTests {
 
 	@Test
 	void aSmallClusterJoinsBroadcastsAndLosesAMemberAndEveryStepIsOnRecord() throws Exception {
-		ClusterBenchmark.run(new String[] { "-n", "4", "-idle", "0", "-bcasts", "1", "-leaves", "1", "-fails", "0" },
+		ClusterBenchmark.run(
+				new String[] { "-n", "4", "-settle", "0", "-idle", "0", "-bcasts", "1", "-leaves", "1", "-fails", "0" },
 				this.out);
 		assertThat(records()).allMatch((measured) -> measured.impl().equals(Measurement.IMPL) && measured.n() == 4);
 		assertThat(records()).extracting(Measurement::metric)
@@ -37,7 +40,8 @@ class BenchmarksTests {
 	@Test
 	@Tag("slow")
 	void bareSocketsDeliverABroadcastAndALeaveButRecordNoJoin() throws Exception {
-		ClusterBenchmark.run(new String[] { "-n", "4", "-bare", "-idle", "0", "-bcasts", "1", "-leaves", "1" },
+		ClusterBenchmark.run(
+				new String[] { "-n", "4", "-bare", "-settle", "0", "-idle", "0", "-bcasts", "1", "-leaves", "1" },
 				this.out);
 		assertThat(records()).extracting(Measurement::metric)
 			.contains("bcast_all_ms", "leave_all_ms")
@@ -66,6 +70,29 @@ class BenchmarksTests {
 	}
 
 	@Test
+	void theSimulatedScenariosRunInASmallCluster() {
+		DeliveryBenchmark.run(new String[] { "2", "4" }, this.out);
+		assertThat(records()).extracting(Measurement::metric)
+			.contains("runs_with_some_members", "late_changes", "agreed_p50_ms", "all_p99_ms", "idle_packets");
+	}
+
+	@Test
+	@Tag("slow")
+	void membersInSeparateProcessesReceiveARampOfLargeBroadcasts(@TempDir Path folder) throws Exception {
+		Path file = folder.resolve("records.jsonl");
+		List<String> command = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElseThrow(), "-cp",
+				System.getProperty("java.class.path"), Benchmarks.class.getName()));
+		command.addAll(List
+			.of("cluster -n 2 -processes -gossip-only -settle 0 -bcasts 1 -sustain -bytes 100000 -step 1".split(" ")));
+		assertThat(new ProcessBuilder(command).redirectOutput(file.toFile()).start().waitFor()).isZero();
+		this.out.print(Files.readString(file));
+		assertThat(records()).filteredOn((measured) -> measured.value() > 0)
+			.extracting(Measurement::metric)
+			.contains("bcast_all_ms", "overload_per_s")
+			.doesNotContain("lost", "overload_lost");
+	}
+
+	@Test
 	void aRecordReadFromItsLineIsTheSameRecord() {
 		Measurement measured = new Measurement("some-peer", "cluster", "", "lan", 10, 3, "leave_all_ms", 12.5, "ms");
 		assertThat(Measurement.parse(measured.toLine())).isEqualTo(measured);
@@ -89,7 +116,7 @@ class BenchmarksTests {
 		Comparison.print(List.of(file.toString()), this.out);
 		assertThat(this.printed.toString(StandardCharsets.UTF_8).lines()).containsExactly(
 				"| suite | config | n | case | metric | unit | membership-java | some-peer | other-peer |"
-						+ " ours / some-peer | ours / other-peer |",
+						+ " first / some-peer | first / other-peer |",
 				"|---|---|---|---|---|---|---|---|---|---|---|",
 				"| cluster | lan | 10 |  | load1_end | load | 0.500 | 2 | 1 |  |  |",
 				"| cluster | lan | 10 |  | leave_all_ms | ms | 4 | 8 | 2 | 0.50 | 2.00 |");

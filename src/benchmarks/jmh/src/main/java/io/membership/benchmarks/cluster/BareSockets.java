@@ -67,7 +67,7 @@ final class BareSockets implements Peer {
 	}
 
 	@Override
-	public BenchmarkMember member(BenchmarkCluster cluster, int index) {
+	public BenchmarkMember member(Reports cluster, int index) {
 		try {
 			return new Member(cluster, index);
 		}
@@ -119,7 +119,7 @@ final class BareSockets implements Peer {
 
 		private final SocketAddress address;
 
-		private Member(BenchmarkCluster cluster, int index) throws IOException {
+		private Member(Reports cluster, int index) throws IOException {
 			super(cluster, index, Integer.toString(index));
 			this.socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)).configureBlocking(false);
 			this.address = this.socket.getLocalAddress();

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** All members, and what is observed in them. */
-public final class BenchmarkCluster {
+final class BenchmarkCluster implements Reports {
 
 	private static final Duration LONGEST_CONVERGENCE = Duration.ofMinutes(4);
 
@@ -134,9 +134,8 @@ public final class BenchmarkCluster {
 		this.delays = watched;
 	}
 
-	// what the members report
-
-	void joined(int observer) {
+	@Override
+	public void joined(int observer) {
 		long members = this.options.n;
 		if (this.pairs.incrementAndGet() == (long) (0.99 * members * members)) {
 			this.pairs99Millis = (System.nanoTime() - this.joinStart) / 1e6;
@@ -147,7 +146,8 @@ public final class BenchmarkCluster {
 		}
 	}
 
-	void gone(int observer, String name) {
+	@Override
+	public void gone(int observer, String name) {
 		if (this.known.getAndDecrement(observer) == this.options.n) {
 			this.complete.decrementAndGet();
 		}
@@ -156,18 +156,19 @@ public final class BenchmarkCluster {
 			this.falsePositives.incrementAndGet();
 		}
 		else if (watch != null && watch.what().equals(name) && !member(observer).name().equals(name)) {
-			watch.sightings().seenBy(observer);
+			watch.sightings().seenBy(observer, System.nanoTime());
 		}
 	}
 
-	void received(int observer, long id) {
+	@Override
+	public void received(int observer, long id, long nanos) {
 		Watch watch = this.broadcast;
 		if (watch != null && watch.what().equals(id)) {
-			watch.sightings().seenBy(observer);
+			watch.sightings().seenBy(observer, nanos);
 		}
 		Delays watched = this.delays;
 		if (watched != null) {
-			watched.received(id);
+			watched.received(id, nanos);
 		}
 	}
 

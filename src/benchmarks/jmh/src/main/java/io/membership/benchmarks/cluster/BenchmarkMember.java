@@ -1,14 +1,26 @@
 package io.membership.benchmarks.cluster;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** One member and its application, which reports events to the cluster. */
 public abstract class BenchmarkMember {
 
-	private static final int BROADCAST_BYTES = 64;
+	/** The size of a broadcast unless the scenario sets another one. */
+	static final int BROADCAST_BYTES = 64;
 
-	private final BenchmarkCluster cluster;
+	/** The number of the broadcast and of its sender. */
+	protected static final int HEADER_BYTES = Long.BYTES + Integer.BYTES;
+
+	private static final int BATCH_MESSAGES = 512;
+
+	private static final int BATCH_BYTES = 512 * 1024;
+
+	private final Reports cluster;
 
 	private final int index;
 
@@ -16,13 +28,19 @@ public abstract class BenchmarkMember {
 
 	private volatile boolean down;
 
+	private byte[] template = new byte[0];
+
+	private CompletionStage<?> previousBatch = CompletableFuture.completedFuture(true);
+
+	private int batched;
+
 	/**
 	 * Creates the member.
 	 * @param cluster receives what the member reports
 	 * @param index number of the member, from 0
 	 * @param name name by which the other members report it
 	 */
-	protected BenchmarkMember(BenchmarkCluster cluster, int index, String name) {
+	protected BenchmarkMember(Reports cluster, int index, String name) {
 		this.cluster = cluster;
 		this.index = index;
 		this.name = name;
@@ -37,14 +55,28 @@ public abstract class BenchmarkMember {
 		this.down = true;
 	}
 
-	/** Starts a broadcast. */
-	final void broadcast(long id) {
-		byte[] message = new byte[BROADCAST_BYTES];
-		for (int i = Long.BYTES + Integer.BYTES; i < message.length; i++) {
-			message[i] = (byte) (id * 31 + i * 7L);
+	/** Starts a broadcast of random text. Only one thread sends. */
+	final void send(long id, int bytes) {
+		if (this.template.length != bytes) {
+			byte[] random = new byte[bytes];
+			new Random(bytes).nextBytes(random);
+			this.template = Arrays.copyOf(Base64.getEncoder().encode(random), bytes);
 		}
-		ByteBuffer.wrap(message).putLong(id).putInt(this.index);
-		broadcast(id, message);
+		broadcast(id, ByteBuffer.wrap(this.template.clone()).putLong(id).putInt(this.index).array());
+	}
+
+	/**
+	 * Respects the back pressure of an asynchronous API: after each batch of broadcasts,
+	 * waits for the batch before it. A broadcast that fails counts as lost.
+	 * @param sent the result of a broadcast
+	 * @param bytes its size
+	 */
+	protected final void throttle(CompletionStage<?> sent, int bytes) {
+		if (++this.batched >= Math.min(BATCH_MESSAGES, BATCH_BYTES / bytes)) {
+			this.previousBatch.handle((result, failure) -> true).toCompletableFuture().join();
+			this.previousBatch = sent;
+			this.batched = 0;
+		}
 	}
 
 	/**
@@ -53,9 +85,17 @@ public abstract class BenchmarkMember {
 	 */
 	protected final void arrived(byte[] message) {
 		ByteBuffer content = ByteBuffer.wrap(message);
-		long id = content.getLong();
-		if (content.getInt() != this.index) {
-			this.cluster.received(this.index, id);
+		arrived(content.getLong(), content.getInt());
+	}
+
+	/**
+	 * Reports that a broadcast has arrived; the member's own do not count.
+	 * @param id number of the broadcast
+	 * @param sender number of its sender
+	 */
+	protected final void arrived(long id, int sender) {
+		if (sender != this.index) {
+			this.cluster.received(this.index, id, System.nanoTime());
 		}
 	}
 
@@ -104,7 +144,7 @@ public abstract class BenchmarkMember {
 	protected abstract void shutdown();
 
 	/**
-	 * Sends a message to all members.
+	 * Sends a message to all members. Blocks while the library applies back pressure.
 	 * @param id number of the broadcast
 	 * @param message the content, which starts with the number
 	 */

@@ -8,6 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.membership.benchmarks.Percentiles;
+
 /**
  * The scenario: join, rest, broadcast, leave, crash. src/benchmarks/README.md defines
  * each step, for all implementations.
@@ -19,6 +21,8 @@ public final class ClusterBenchmark {
 	private static final Duration LONGEST_LEAVE = Duration.ofSeconds(20);
 
 	private static final Duration LONGEST_DETECTION = Duration.ofSeconds(150);
+
+	private static final Duration PAUSE = Duration.ofMillis(20);
 
 	private static final int FEWEST_LEFT = 3;
 
@@ -45,7 +49,7 @@ public final class ClusterBenchmark {
 	private ClusterBenchmark(ClusterOptions options, Function<ClusterOptions, Peer> peers, PrintStream out) {
 		this.options = options;
 		this.heapBefore = ProcessReadings.liveHeapKibibytes();
-		this.peer = peers.apply(options);
+		this.peer = options.processes ? new Processes(peers.apply(options)) : peers.apply(options);
 		this.recorder = new Recorder(out, this.peer.name(), options);
 		this.cluster = new BenchmarkCluster(options, this.peer);
 		this.live = options.n;
@@ -86,6 +90,10 @@ public final class ClusterBenchmark {
 		if (options.exchange) {
 			throw new IllegalArgumentException("-exchange needs memberlist's protocol");
 		}
+		if (options.child > 0) {
+			ChildProcess.run(peers.apply(options), options.child, out);
+			return;
+		}
 		if (options.warmUp) {
 			WarmUp.run(options, () -> peers.apply(options));
 		}
@@ -99,19 +107,18 @@ public final class ClusterBenchmark {
 		if (!converge()) {
 			return;
 		}
-		if (this.options.idleSeconds > 0 || this.options.sustain) {
+		if (this.options.idleSeconds > 0 || this.options.broadcasts > 0 || this.options.sustain) {
 			// a member of a peer can know all others before it listens for broadcasts
 			TimeUnit.SECONDS.sleep(this.options.settleSeconds);
 		}
 		if (this.options.idleSeconds > 0) {
 			rest();
 		}
-		for (int i = 0; i < this.options.broadcasts; i++) {
-			broadcast(i);
+		if (this.options.broadcasts > 0) {
+			broadcasts();
 		}
 		if (this.options.sustain) {
-			this.nextBroadcast = new SustainedBroadcasts(this.options, this.peer, this.cluster, this.recorder)
-				.run(this.nextBroadcast);
+			new SustainedBroadcasts(this.options, this.peer, this.cluster, this.recorder).run(this.nextBroadcast);
 		}
 		for (int i = 0; i < this.options.leaves && this.live > FEWEST_LEFT; i++) {
 			leave(i + 1, 1 + i);
@@ -135,7 +142,7 @@ public final class ClusterBenchmark {
 			this.recorder.record("converge_failed", 1, "bool");
 			return false;
 		}
-		if (this.options.bare) {
+		if (this.options.bare || this.options.processes) {
 			return true;
 		}
 		this.recorder.record("converge_cpu_ms", 1000 * (ProcessReadings.cpuSeconds() - cpuBefore), "ms");
@@ -178,11 +185,36 @@ public final class ClusterBenchmark {
 		this.recorder.record("threads_or_goroutines_per_node", ProcessReadings.threads() / members, "count");
 	}
 
-	private void broadcast(int number) throws InterruptedException {
+	private void broadcasts() throws InterruptedException {
+		long warm = System.nanoTime() + TimeUnit.SECONDS.toNanos(this.options.warmSeconds);
+		while (System.nanoTime() - warm < 0) {
+			// without waiting for retransmissions, which would leave the JVM idle
+			send().await(PAUSE);
+		}
+		double[] millis = new double[this.options.broadcasts];
+		for (int i = 0; i < millis.length; i++) {
+			TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
+			millis[i] = broadcast(i);
+		}
+		if (millis.length >= 100) {
+			this.recorder.record("bcast_all_p90_ms", Percentiles.of(millis).at(0.9), "ms");
+			this.recorder.record("bcast_all_p99_ms", Percentiles.of(millis).at(0.99), "ms");
+		}
+	}
+
+	/** Sends a broadcast from the next member in this process. */
+	private Sightings send() {
 		long id = this.nextBroadcast++;
-		Traffic before = this.peer.traffic();
 		Sightings sightings = this.cluster.watchBroadcast(id);
-		this.cluster.member((number * 7) % this.options.n).broadcast(id);
+		this.cluster.member(this.options.processes ? 0 : (int) ((id - 1) * 7 % this.options.n))
+			.send(id, BenchmarkMember.BROADCAST_BYTES);
+		return sightings;
+	}
+
+	/** Returns the milliseconds until all members had the broadcast, or the timeout. */
+	private double broadcast(int number) throws InterruptedException {
+		Traffic before = (this.options.idleSeconds > 0) ? this.peer.traffic() : null;
+		Sightings sightings = send();
 		boolean all = sightings.await(LONGEST_BROADCAST);
 		Percentiles times = sightings.times();
 		this.recorder.record(number + 1, "bcast_p50_ms", times.at(0.5), "ms");
@@ -191,11 +223,12 @@ public final class ClusterBenchmark {
 			this.recorder.record(number + 1, "bcast_all_ms", times.at(1), "ms");
 		}
 		this.recorder.record(number + 1, "bcast_missed_nodes", this.options.n - 1 - times.count(), "count");
-		TimeUnit.MILLISECONDS.sleep(1500);
-		if (this.options.idleSeconds > 0) {
+		if (before != null) {
+			TimeUnit.MILLISECONDS.sleep(1500);
 			recordCost(number + 1, this.peer.traffic().since(before), sightings.elapsedMillis() / 1000,
 					Math.max(1, times.count()));
 		}
+		return all ? times.at(1) : (double) LONGEST_BROADCAST.toMillis();
 	}
 
 	/** Records what a broadcast took, without what the members send anyway. */

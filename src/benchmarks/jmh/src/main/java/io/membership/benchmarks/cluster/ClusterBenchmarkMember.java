@@ -18,7 +18,7 @@ final class ClusterBenchmarkMember extends MembershipMember {
 
 	private final Cluster member;
 
-	ClusterBenchmarkMember(BenchmarkCluster cluster, int index, MemberlistConfig config, TransportFactory transports) {
+	ClusterBenchmarkMember(Reports cluster, int index, MemberlistConfig config, TransportFactory transports) {
 		super(cluster, index, config.name());
 		this.member = Cluster.create(ClusterConfig.of(config).withEvents((events) -> events.withQueueCapacity(MAILBOX)),
 				transports);
@@ -67,7 +67,7 @@ final class ClusterBenchmarkMember extends MembershipMember {
 
 	@Override
 	protected void broadcast(long id, byte[] message) {
-		this.member.publish("b", message, false);
+		throttle(this.member.publish("b", message, false), message.length);
 	}
 
 }

@@ -3,6 +3,7 @@ package io.membership.benchmarks.cluster;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The options of the command line. */
 final class ClusterOptions {
@@ -17,10 +18,14 @@ final class ClusterOptions {
 			  -join-gap-ms MS   pause before each join (0)
 			  -settle S         seconds from convergence to the idle or sustained measurement (8)
 			  -idle S           seconds of the idle measurement, 0 for none (20)
-			  -bcasts B         single broadcasts (5)
+			  -bcasts B         single broadcasts (5); without an idle measurement, 20 ms apart
+			  -warm-bcasts S    seconds of unmeasured broadcasts before the single ones, and before each ramp (0)
 			  -leaves L         members that leave (3)
 			  -fails F          members that crash (3)
 			  -sustain          also raise the rate of broadcasts until the cluster no longer keeps up
+			  -bytes B,B...     payload sizes, one ramp for each (64); user events are limited to 512 bytes
+			  -step S           seconds of each step of a ramp (5)
+			  -processes        one process for each member; measures only broadcasts
 			  -converge-only    only create and join
 			  -exchange         only push/pull exchanges of two members that know N; -settle is their warm-up
 			  -warm-up          first run other clusters for 10 s, so that the code is compiled
@@ -51,7 +56,20 @@ final class ClusterOptions {
 
 	int crashes = 3;
 
+	int warmSeconds;
+
 	boolean sustain;
+
+	List<Integer> payloads = List.of(BenchmarkMember.BROADCAST_BYTES);
+
+	int stepSeconds = 5;
+
+	boolean processes;
+
+	/**
+	 * The member that this process runs for another process; 0 if it runs the scenario.
+	 */
+	int child;
 
 	boolean exchange;
 
@@ -80,6 +98,7 @@ final class ClusterOptions {
 				case "-bare" -> options.bare = true;
 				case "-warm-up" -> options.warmUp = true;
 				case "-exchange" -> options.exchange = true;
+				case "-processes" -> options.processes = true;
 				case "-sustain" -> options.sustain = true;
 				default -> {
 					if (left.isEmpty()) {
@@ -88,6 +107,9 @@ final class ClusterOptions {
 					options.set(name, left.removeFirst());
 				}
 			}
+		}
+		if (options.processes) {
+			options.steps(options.settleSeconds, 0, options.broadcasts, 0, 0);
 		}
 		if (options.bare) {
 			options.crashes = 0;
@@ -114,6 +136,10 @@ final class ClusterOptions {
 			case "-settle" -> this.settleSeconds = Integer.parseInt(value);
 			case "-idle" -> this.idleSeconds = Integer.parseInt(value);
 			case "-bcasts" -> this.broadcasts = Integer.parseInt(value);
+			case "-warm-bcasts" -> this.warmSeconds = Integer.parseInt(value);
+			case "-bytes" -> this.payloads = Stream.of(value.split(",")).map(Integer::valueOf).toList();
+			case "-step" -> this.stepSeconds = Integer.parseInt(value);
+			case "-child" -> this.child = Integer.parseInt(value);
 			case "-leaves" -> this.leaves = Integer.parseInt(value);
 			case "-fails" -> this.crashes = Integer.parseInt(value);
 			default -> throw new IllegalArgumentException("Unknown option: " + name);

@@ -1,12 +1,9 @@
 package io.membership.benchmarks.cluster;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Delegates;
@@ -26,10 +23,7 @@ final class MemberlistBenchmarkMember extends MembershipMember implements UserDe
 
 	private final Memberlist memberlist;
 
-	private final Set<Long> received = ConcurrentHashMap.newKeySet();
-
-	MemberlistBenchmarkMember(BenchmarkCluster cluster, int index, MemberlistConfig config,
-			TransportFactory transports) {
+	MemberlistBenchmarkMember(Reports cluster, int index, MemberlistConfig config, TransportFactory transports) {
 		super(cluster, index, config.name());
 		this.memberlist = Memberlist.create(config, Delegates.none().withEvents(this::memberEvent).withUser(this),
 				transports);
@@ -62,15 +56,12 @@ final class MemberlistBenchmarkMember extends MembershipMember implements UserDe
 
 	@Override
 	protected void broadcast(long id, byte[] message) {
-		this.received.add(id);
-		this.memberlist.broadcastDirect(Broadcast.unique(message));
+		throttle(this.memberlist.broadcastDirect(Broadcast.unique(message)), message.length);
 	}
 
 	@Override
 	public void message(byte[] message) {
-		if (this.received.add(ByteBuffer.wrap(message).getLong())) {
-			arrived(message);
-		}
+		arrived(message);
 	}
 
 	private void memberEvent(MemberEvent event) {

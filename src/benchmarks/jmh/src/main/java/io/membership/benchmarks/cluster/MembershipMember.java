@@ -5,7 +5,7 @@ import io.membership.gossip.Memberlist;
 /** A member of this library, with either protocol. */
 abstract class MembershipMember extends BenchmarkMember {
 
-	MembershipMember(BenchmarkCluster cluster, int index, String name) {
+	MembershipMember(Reports cluster, int index, String name) {
 		super(cluster, index, name);
 	}
 

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.function.ToLongFunction;
 
 import io.membership.benchmarks.Measurement;
@@ -43,7 +42,7 @@ final class MembershipPeer implements Peer {
 	}
 
 	@Override
-	public BenchmarkMember member(BenchmarkCluster cluster, int index) {
+	public BenchmarkMember member(Reports cluster, int index) {
 		MemberlistConfig config = preset(String.format(Locale.ROOT, "node-%04d", index))
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
 		MembershipMember member = this.options.gossipOnly
@@ -66,17 +65,11 @@ final class MembershipPeer implements Peer {
 		return this.transports.traffic();
 	}
 
-	@Override
-	public OptionalInt longestQueue() {
-		return this.members.stream()
-			.mapToInt((member) -> member.memberlist().metrics().userBroadcastQueueDepth())
-			.max();
-	}
-
-	/** How the machine disturbed the members. */
+	/** How the machine and the network disturbed the members. */
 	@Override
 	public Map<String, Long> counts() {
 		Map<String, Long> counts = new LinkedHashMap<>();
+		counts.put("retransmits", sum((metrics) -> metrics.count(Counter.DIRECT_RETRANSMITS)));
 		counts.put("stalls", sum((metrics) -> metrics.count(Counter.STALLS)));
 		counts.put("probes_void", sum((metrics) -> metrics.probes(ProbeOutcome.VOID)));
 		counts.put("probes_failed", sum((metrics) -> metrics.probes(ProbeOutcome.FAILED)));

@@ -1,11 +1,10 @@
 package io.membership.benchmarks.cluster;
 
 import java.util.Map;
-import java.util.OptionalInt;
 
 /**
- * A cluster library that the scenario measures: this one, or another. All members run in
- * this process and use loopback only.
+ * A cluster library that the scenario measures: this one, or another. Its members use
+ * loopback only.
  */
 public interface Peer {
 
@@ -21,21 +20,13 @@ public interface Peer {
 	 * @param index number of the member, from 0
 	 * @return the member
 	 */
-	BenchmarkMember member(BenchmarkCluster cluster, int index);
+	BenchmarkMember member(Reports cluster, int index);
 
 	/**
 	 * Returns what the members have sent so far.
 	 * @return the traffic
 	 */
 	Traffic traffic();
-
-	/**
-	 * Returns the number of broadcasts in the longest queue of a member.
-	 * @return the number, or nothing if the library does not tell
-	 */
-	default OptionalInt longestQueue() {
-		return OptionalInt.empty();
-	}
 
 	/**
 	 * Returns what only this library can count, to be recorded at the end.

@@ -13,10 +13,13 @@ final class Recorder {
 
 	private final ClusterOptions options;
 
+	private final String config;
+
 	Recorder(PrintStream out, String impl, ClusterOptions options) {
 		this.out = out;
 		this.impl = impl;
 		this.options = options;
+		this.config = options.processes ? options.config + ", processes" : options.config;
 	}
 
 	/** A metric of the whole run. */
@@ -30,8 +33,8 @@ final class Recorder {
 	}
 
 	void record(String suite, String testCase, int repetition, String metric, double value, String unit) {
-		this.out.println(new Measurement(this.impl, suite, testCase, this.options.config, this.options.n, repetition,
-				metric, value, unit)
+		this.out.println(new Measurement(this.impl, suite, testCase, this.config, this.options.n, repetition, metric,
+				value, unit)
 			.toLine());
 		this.out.flush();
 	}

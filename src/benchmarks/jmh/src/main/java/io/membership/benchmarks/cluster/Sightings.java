@@ -6,6 +6,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 
+import io.membership.benchmarks.Percentiles;
+
 /**
  * Records when each member first observed an event: a broadcast, or that a member is
  * gone.
@@ -29,8 +31,8 @@ final class Sightings {
 	}
 
 	/** Records an observation of a member; only its first one counts. */
-	void seenBy(int member) {
-		if (this.nanos.compareAndSet(member, 0, Math.max(1, System.nanoTime() - this.start))) {
+	void seenBy(int member, long time) {
+		if (this.nanos.compareAndSet(member, 0, Math.max(1, time - this.start))) {
 			this.missing.countDown();
 		}
 	}

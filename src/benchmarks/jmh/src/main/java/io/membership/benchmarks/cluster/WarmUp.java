@@ -40,7 +40,7 @@ final class WarmUp {
 	private static void broadcast(BenchmarkCluster cluster, int members) throws InterruptedException {
 		for (int id = 1; id <= BROADCASTS; id++) {
 			Sightings sightings = cluster.watchBroadcast(id);
-			cluster.member(id % members).broadcast(id);
+			cluster.member(id % members).send(id, BenchmarkMember.BROADCAST_BYTES);
 			sightings.await(LONGEST_STEP);
 		}
 	}

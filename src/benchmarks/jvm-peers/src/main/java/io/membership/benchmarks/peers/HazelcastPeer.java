@@ -11,37 +11,54 @@ import com.hazelcast.config.NetworkConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.topic.ITopic;
-import io.membership.benchmarks.cluster.BenchmarkCluster;
+import com.hazelcast.topic.Message;
+import com.hazelcast.topic.ReliableMessageListener;
 import io.membership.benchmarks.cluster.BenchmarkMember;
+import io.membership.benchmarks.cluster.Reports;
 import org.jspecify.annotations.Nullable;
 
-/** Hazelcast's embedded members; a broadcast is a message of a topic. */
+/**
+ * Hazelcast's embedded members; a broadcast is a message of a topic or of a reliable
+ * topic.
+ */
 final class HazelcastPeer extends TcpPeer {
 
-	HazelcastPeer() {
+	/** The default of 10 limits the throughput of a listener. */
+	private static final int READ_BATCH = 100;
+
+	private final boolean reliable;
+
+	HazelcastPeer(boolean reliable) {
 		super(HazelcastInstance.class);
+		this.reliable = reliable;
 	}
 
 	@Override
-	public BenchmarkMember member(BenchmarkCluster cluster, int index) {
+	public String name() {
+		return this.reliable ? super.name() + "-reliable" : super.name();
+	}
+
+	@Override
+	public BenchmarkMember member(Reports cluster, int index) {
 		return new HazelcastMember(cluster, index);
 	}
 
-	private static final class HazelcastMember extends TcpMember implements InitialMembershipListener {
+	private final class HazelcastMember extends TcpMember implements InitialMembershipListener {
 
 		private volatile @Nullable HazelcastInstance instance;
 
 		private volatile @Nullable ITopic<byte[]> topic;
 
-		private HazelcastMember(BenchmarkCluster cluster, int index) {
+		private HazelcastMember(Reports cluster, int index) {
 			super(cluster, index);
 		}
 
 		@Override
 		void connect() {
 			HazelcastInstance started = Hazelcast.newHazelcastInstance(config());
-			ITopic<byte[]> broadcasts = started.getTopic("benchmark");
-			broadcasts.addMessageListener((message) -> arrived(message.getMessageObject()));
+			ITopic<byte[]> broadcasts = HazelcastPeer.this.reliable ? started.getReliableTopic("benchmark")
+					: started.getTopic("benchmark");
+			broadcasts.addMessageListener(new Listener());
 			this.topic = broadcasts;
 			this.instance = started;
 		}
@@ -52,6 +69,7 @@ final class HazelcastPeer extends TcpPeer {
 				.setProperty("hazelcast.logging.type", "none")
 				.setProperty("hazelcast.socket.bind.any", "false")
 				.addListenerConfig(new ListenerConfig(this));
+			config.getReliableTopicConfig("benchmark").setReadBatchSize(READ_BATCH);
 			NetworkConfig network = config.getNetworkConfig().setPort(port()).setPortAutoIncrement(false);
 			network.getInterfaces().setEnabled(true).addInterface("127.0.0.1");
 			JoinConfig join = network.getJoin();
@@ -96,8 +114,40 @@ final class HazelcastPeer extends TcpPeer {
 		protected void broadcast(long id, byte[] message) {
 			ITopic<byte[]> broadcasts = this.topic;
 			if (broadcasts != null) {
-				broadcasts.publish(message);
+				throttle(broadcasts.publishAsync(message), message.length);
 			}
+		}
+
+		/**
+		 * Continues after the ring buffer has overtaken it, so that losses can be
+		 * counted.
+		 */
+		private final class Listener implements ReliableMessageListener<byte[]> {
+
+			@Override
+			public void onMessage(Message<byte[]> message) {
+				arrived(message.getMessageObject());
+			}
+
+			@Override
+			public long retrieveInitialSequence() {
+				return -1;
+			}
+
+			@Override
+			public void storeSequence(long sequence) {
+			}
+
+			@Override
+			public boolean isLossTolerant() {
+				return true;
+			}
+
+			@Override
+			public boolean isTerminal(Throwable failure) {
+				return false;
+			}
+
 		}
 
 	}

@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.benchmarks.cluster.BenchmarkCluster;
 import io.membership.benchmarks.cluster.BenchmarkMember;
+import io.membership.benchmarks.cluster.Reports;
 import org.jgroups.Address;
 import org.jgroups.JChannel;
 import org.jgroups.Message;
@@ -30,7 +30,7 @@ final class JGroupsPeer extends TcpPeer {
 	}
 
 	@Override
-	public BenchmarkMember member(BenchmarkCluster cluster, int index) {
+	public BenchmarkMember member(Reports cluster, int index) {
 		return new JGroupsMember(cluster, index);
 	}
 
@@ -44,12 +44,14 @@ final class JGroupsPeer extends TcpPeer {
 		 */
 		private Map<Address, String> view = Map.of();
 
-		private JGroupsMember(BenchmarkCluster cluster, int index) {
+		private JGroupsMember(Reports cluster, int index) {
 			super(cluster, index);
 		}
 
 		@Override
 		void connect() throws Exception {
+			// tcp.xml enables Nagle's algorithm, which delays single messages
+			System.setProperty("tcp-nodelay", "true");
 			JChannel created = new JChannel("tcp.xml").name(address());
 			ProtocolStack stack = created.getProtocolStack();
 			InetAddress loopback = InetAddress.getLoopbackAddress();

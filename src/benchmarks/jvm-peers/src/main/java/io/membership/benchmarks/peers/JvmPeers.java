@@ -1,12 +1,16 @@
 package io.membership.benchmarks.peers;
 
+import java.io.PrintStream;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.logging.LogManager;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import io.membership.benchmarks.cluster.ClusterBenchmark;
 import io.membership.benchmarks.cluster.Peer;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the cluster benchmark once with the library that the first argument names. The
@@ -14,7 +18,8 @@ import io.membership.benchmarks.cluster.Peer;
  */
 public final class JvmPeers {
 
-	private static final Map<String, Supplier<Peer>> PEERS = Map.of("hazelcast", HazelcastPeer::new, "jgroups",
+	private static final Map<String, Supplier<Peer>> PEERS = Map.of("hazelcast", () -> new HazelcastPeer(false),
+			"hazelcast-reliable", () -> new HazelcastPeer(true), "remote-events", RemoteEventsPeer::new, "jgroups",
 			JGroupsPeer::new, "pekko", PekkoPeer::new, "scalecube", ScaleCubePeer::new);
 
 	private JvmPeers() {
@@ -34,10 +39,12 @@ public final class JvmPeers {
 			return;
 		}
 		// The libraries' logs are not part of the measurement.
-		System.setProperty("slf4j.internal.verbosity", "ERROR");
 		System.setProperty("java.net.preferIPv4Stack", "true");
 		LogManager.getLogManager().reset();
-		ClusterBenchmark.run(Arrays.copyOfRange(args, 1, args.length), peer, System.out);
+		PrintStream records = System.out;
+		System.setOut(System.err);
+		((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.OFF);
+		ClusterBenchmark.run(Arrays.copyOfRange(args, 1, args.length), peer, records);
 		// The members that are left need not say goodbye.
 		Runtime.getRuntime().halt(0);
 	}

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.membership.benchmarks.cluster.BenchmarkCluster;
 import io.membership.benchmarks.cluster.BenchmarkMember;
+import io.membership.benchmarks.cluster.Reports;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -36,7 +36,7 @@ final class PekkoPeer extends TcpPeer {
 	}
 
 	@Override
-	public BenchmarkMember member(BenchmarkCluster cluster, int index) {
+	public BenchmarkMember member(Reports cluster, int index) {
 		return new PekkoMember(cluster, index);
 	}
 
@@ -46,7 +46,7 @@ final class PekkoPeer extends TcpPeer {
 
 		private volatile @Nullable ActorSystem<byte[]> system;
 
-		private PekkoMember(BenchmarkCluster cluster, int index) {
+		private PekkoMember(Reports cluster, int index) {
 			super(cluster, index);
 		}
 

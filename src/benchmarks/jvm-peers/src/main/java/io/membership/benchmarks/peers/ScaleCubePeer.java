@@ -1,7 +1,7 @@
 package io.membership.benchmarks.peers;
 
-import io.membership.benchmarks.cluster.BenchmarkCluster;
 import io.membership.benchmarks.cluster.BenchmarkMember;
+import io.membership.benchmarks.cluster.Reports;
 import io.scalecube.cluster.Cluster;
 import io.scalecube.cluster.ClusterConfig;
 import io.scalecube.cluster.ClusterImpl;
@@ -21,7 +21,7 @@ final class ScaleCubePeer extends TcpPeer {
 	}
 
 	@Override
-	public BenchmarkMember member(BenchmarkCluster cluster, int index) {
+	public BenchmarkMember member(Reports cluster, int index) {
 		return new ScaleCubeMember(cluster, index);
 	}
 
@@ -33,7 +33,7 @@ final class ScaleCubePeer extends TcpPeer {
 
 		private volatile @Nullable Cluster member;
 
-		private ScaleCubeMember(BenchmarkCluster cluster, int index) {
+		private ScaleCubeMember(Reports cluster, int index) {
 			super(cluster, index);
 			this.first = index == 0;
 		}

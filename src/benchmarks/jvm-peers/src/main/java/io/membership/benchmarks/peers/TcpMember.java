@@ -3,8 +3,8 @@ package io.membership.benchmarks.peers;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.benchmarks.cluster.BenchmarkCluster;
 import io.membership.benchmarks.cluster.BenchmarkMember;
+import io.membership.benchmarks.cluster.Reports;
 
 /**
  * A member of a library whose members start by joining, in calls that block. Its name is
@@ -14,7 +14,7 @@ abstract class TcpMember extends BenchmarkMember {
 
 	private final int index;
 
-	TcpMember(BenchmarkCluster cluster, int index) {
+	TcpMember(Reports cluster, int index) {
 		super(cluster, index, TcpPeer.address(TcpPeer.port(index)));
 		this.index = index;
 	}

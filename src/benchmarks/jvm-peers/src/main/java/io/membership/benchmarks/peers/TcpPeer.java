@@ -43,7 +43,7 @@ abstract class TcpPeer implements Peer {
 	}
 
 	@Override
-	public final String name() {
+	public String name() {
 		return this.name;
 	}
 

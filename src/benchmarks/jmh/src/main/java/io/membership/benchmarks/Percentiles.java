@@ -1,9 +1,9 @@
-package io.membership.benchmarks.cluster;
+package io.membership.benchmarks;
 
 import java.util.Arrays;
 
 /** Sorted values. */
-final class Percentiles {
+public final class Percentiles {
 
 	private final double[] sorted;
 
@@ -11,21 +11,22 @@ final class Percentiles {
 		this.sorted = sorted;
 	}
 
-	static Percentiles of(double[] values) {
+	public static Percentiles of(double[] values) {
 		double[] sorted = values.clone();
 		Arrays.sort(sorted);
 		return new Percentiles(sorted);
 	}
 
-	int count() {
+	public int count() {
 		return this.sorted.length;
 	}
 
 	/**
-	 * Returns the smallest value that a share of all values does not exceed; -1 if there
-	 * are no values.
+	 * Returns the smallest value that a share of all values does not exceed.
+	 * @param share from 0 to 1
+	 * @return the value, or -1 if there are no values
 	 */
-	double at(double share) {
+	public double at(double share) {
 		if (this.sorted.length == 0) {
 			return -1;
 		}
