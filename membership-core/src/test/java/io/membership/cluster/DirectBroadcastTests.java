@@ -3,11 +3,15 @@ package io.membership.cluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 import io.membership.MemberStatus;
+import io.membership.gossip.MemberlistMetrics;
 import io.membership.simulation.Traffic;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,7 +35,7 @@ class DirectBroadcastTests extends ClusterScenario {
 	}
 
 	@Test
-	void aLostEventIsRepeatedByAnyMemberThatHasIt() {
+	void anEventBypassesACutLink() {
 		form(5);
 		run(30);
 		this.simulation.network().cut(node(0).address(), node(4).address());
@@ -41,7 +45,7 @@ class DirectBroadcastTests extends ClusterScenario {
 	}
 
 	@Test
-	void theFirstNewsOfANewcomerReachesTheMembersThatHaveLostIt() {
+	void theFirstMessagesOfANewcomerAreRetransmitted() {
 		form(10, (config) -> config, (gossip) -> gossip.withPushPull((each) -> each.withInterval(Duration.ZERO)));
 		List<SimulatedMember> unlucky = List.copyOf(this.nodes.subList(5, 10));
 		SimulatedMember late = start("late", (config) -> config);
@@ -62,7 +66,7 @@ class DirectBroadcastTests extends ClusterScenario {
 	}
 
 	@Test
-	void aFailureIsKnownToAllAtOnce() {
+	void aFailureReachesAllMembersInOneHop() {
 		form(20);
 		run(30);
 		node(7).crash();
@@ -73,6 +77,72 @@ class DirectBroadcastTests extends ClusterScenario {
 		assertThat(this.nodes).filteredOn((node) -> node != node(7))
 			.allSatisfy((node) -> assertThat(node.statusOf("n7")).isEqualTo(MemberStatus.FAILED));
 		assertThat(node(0).cluster().memberlist().member("n7").orElseThrow().status()).isEqualTo(MemberStatus.FAILED);
+	}
+
+	@Test
+	void aMemberThatReturnsDoesNotRunAFinishedQueryAgain() {
+		form(3);
+		finish(node(0).cluster()
+			.query(QueryRequest.of("restart", bytes("")).withTimeout(Duration.ofSeconds(1)), new QueryListener() {
+			})
+			.result());
+		node(2).stop();
+		run(5);
+		node(2).restart();
+		run(1);
+		node(0).sendEvent("next", "");
+		run(60);
+		assertThat(node(2).events()).filteredOn(ClusterEvent.Query.class::isInstance).hasSize(1);
+		assertThat(node(2).userEvents()).containsExactly("next=");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aQueryThatIsDelayedPastItsDeadlineIsSkippedAndCounted(boolean byTheNetwork) {
+		form(3);
+		run(5);
+		if (byTheNetwork) {
+			this.simulation.network().partition(List.of(node(2).address()));
+		}
+		else {
+			node(2).faults().stickBlocking(Duration.ofSeconds(2));
+		}
+		node(0).cluster()
+			.query(QueryRequest.of("restart", bytes("")).withTimeout(Duration.ofSeconds(1)), new QueryListener() {
+			});
+		run(2);
+		this.simulation.network().heal();
+		run(5);
+		assertThat(node(1).events()).filteredOn(ClusterEvent.Query.class::isInstance).hasSize(1);
+		assertThat(node(2).events()).noneMatch(ClusterEvent.Query.class::isInstance);
+		assertThat(node(2).cluster().metrics().count(ClusterMetrics.Counter.QUERIES_SKIPPED)).isOne();
+	}
+
+	@Test
+	void aListenerThatFallsBehindSlowsDownThePublisherAndLosesNothing() {
+		form(3, (config) -> config.memberlist().name().equals("n2")
+				? config.withEvents((events) -> events.withQueueCapacity(100)) : config);
+		run(5);
+		node(2).faults().stickBlocking(Duration.ofSeconds(1));
+		List<String> sent = burst(node(0), 5000);
+		CompletableFuture<Void> flushed = node(0).cluster().flush();
+		this.simulation.runFor(Duration.ofMillis(900));
+		assertThat(flushed).isNotDone();
+		finish(flushed);
+		run(1);
+		assertThat(node(2).userEvents()).isEqualTo(sent);
+		assertThat(node(2).cluster().metrics().listeners().dropped()).isZero();
+	}
+
+	@Test
+	void aMemberThatStopsBeforeItsEventsAreAcknowledgedCountsThem() {
+		form(2);
+		run(5);
+		node(1).pause(Duration.ofSeconds(1));
+		burst(node(0), 7);
+		this.simulation.runFor(Duration.ofMillis(10));
+		finish(node(0).cluster().shutdown());
+		assertThat(node(0).memberlist().metrics().count(MemberlistMetrics.Counter.DIRECT_ABANDONED)).isEqualTo(7);
 	}
 
 }

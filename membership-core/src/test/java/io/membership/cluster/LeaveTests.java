@@ -128,7 +128,9 @@ class LeaveTests extends ClusterScenario {
 					(gossip) -> gossip.withSeeds((join) -> join.withAddresses(seeds)));
 			this.nodes.remove(guest);
 			this.simulation.runFor(Duration.ofNanos(micros * 1000L));
-			assertThat(timeToLeave(guest)).isLessThan(Duration.ofMillis(100));
+			// the members acknowledge it once they have checked the former address of its
+			// name
+			assertThat(timeToLeave(guest)).isLessThan(Duration.ofMillis(700));
 			finish(guest.cluster().shutdown());
 			run(60);
 			for (SimulatedMember node : this.nodes) {

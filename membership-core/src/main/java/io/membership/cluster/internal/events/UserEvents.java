@@ -62,6 +62,9 @@ public final class UserEvents {
 	/** The first time that has not been checked for a missing event. */
 	private long checked;
 
+	/** Whether some events arrive only by gossip. A partition does not change it. */
+	private boolean dependsOnGossip;
+
 	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(1));
 
 	private final LamportBuffer<Key, SerfMessage.Event> buffer;
@@ -221,8 +224,11 @@ public final class UserEvents {
 	 * gossip cannot deliver it anymore.
 	 */
 	private void countMissing() {
+		if (this.members.hasOthers()) {
+			this.dependsOnGossip = this.gossip.gossipOnlyMembers() > 0;
+		}
 		long missing = skipTo(this.buffer.floor());
-		if (missing > 0 && (this.joined || this.settled) && this.gossip.gossipOnlyMembers() > 0) {
+		if (missing > 0 && (this.joined || this.settled) && this.dependsOnGossip) {
 			this.context.metrics().add(ClusterMetrics.Counter.EVENTS_TOO_OLD, missing);
 			long total = this.context.metrics().count(ClusterMetrics.Counter.EVENTS_TOO_OLD);
 			if (this.warnings.tryAcquire(this.context.now())) {

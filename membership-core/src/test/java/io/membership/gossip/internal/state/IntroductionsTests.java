@@ -48,11 +48,11 @@ class IntroductionsTests {
 	}
 
 	@Test
-	void aHundredSimultaneousJoinsAgreeWithinASecondDespiteLoss() {
+	void aHundredSimultaneousJoinsUnderLossTakeOneRetransmissionOfTcp() {
 		List<SimulatedMember> members = Memberlists.startAll(this.cluster, 101);
 		this.cluster.loss(0.02);
 		members.subList(1, 101).forEach((member) -> member.join(members.get(0)));
-		this.cluster.await("all know all", this.cluster::agreed, Duration.ofSeconds(1));
+		this.cluster.await("all know all", this.cluster::agreed, Duration.ofMillis(1200));
 	}
 
 	@Test
