@@ -1,6 +1,6 @@
 package io.membership.gossip.internal.send;
 
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.channel.Topic;
 import io.membership.gossip.Broadcast;
@@ -35,7 +35,7 @@ public final class BroadcastQueue {
 
 	private final TransmitLimitedQueue toGossipOnly;
 
-	private final Runnable onQueued;
+	private final BroadcastQueues queues;
 
 	BroadcastQueue(NodeContext context, MemberTable table, @Nullable Topic topic, TransmitLimitedQueue toAll,
 			BroadcastQueues queues) {
@@ -44,7 +44,7 @@ public final class BroadcastQueue {
 		this.topic = topic;
 		this.toAll = toAll;
 		this.toGossipOnly = queues.newGossipOnlyQueue();
-		this.onQueued = queues::queued;
+		this.queues = queues;
 	}
 
 	/**
@@ -70,9 +70,12 @@ public final class BroadcastQueue {
 		int others = this.table.othersCount();
 		boolean gossip = gossipOnly > 0
 				&& (origin == Origin.LOCAL || this.context.runtime().random().nextInt(others) < RELAYS * gossipOnly);
-		Runnable finished = (gossip && origin == Origin.LOCAL) ? onSecondCall(broadcast.finished) : broadcast.finished;
+		Runnable finished = (gossip && origin == Origin.LOCAL) ? onThirdCall(broadcast.finished) : broadcast.finished;
 		if (origin == Origin.LOCAL && !this.topic.send(broadcast.message, finished)) {
 			return false;
+		}
+		if (gossip && origin == Origin.LOCAL) {
+			this.queues.toEach().queue(broadcast.message, null, finished);
 		}
 		if (gossip) {
 			gossip(this.toGossipOnly,
@@ -86,13 +89,13 @@ public final class BroadcastQueue {
 
 	private void gossip(TransmitLimitedQueue queue, QueuedBroadcast broadcast) {
 		queue.add(broadcast);
-		this.onQueued.run();
+		this.queues.queued();
 	}
 
-	private static @Nullable Runnable onSecondCall(@Nullable Runnable callback) {
-		AtomicBoolean called = new AtomicBoolean();
+	private static @Nullable Runnable onThirdCall(@Nullable Runnable callback) {
+		AtomicInteger calls = new AtomicInteger();
 		return (callback == null) ? null : () -> {
-			if (called.getAndSet(true)) {
+			if (calls.incrementAndGet() == 3) {
 				callback.run();
 			}
 		};

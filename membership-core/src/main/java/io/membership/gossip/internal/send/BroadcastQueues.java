@@ -81,6 +81,13 @@ public final class BroadcastQueues {
 	/** Notifies failed members that they are considered failed. */
 	private final TransmitLimitedQueue toTheDead;
 
+	/**
+	 * Local messages that go once to each gossip-only member. Random gossip alone depends
+	 * on the relays of those members, which fall behind in a burst until Serf discards
+	 * the events as too old.
+	 */
+	private final TransmitLimitedQueue toEach;
+
 	private final MemoryBudget.Share memory;
 
 	private Runnable onQueued = () -> {
@@ -113,6 +120,10 @@ public final class BroadcastQueues {
 		add(new Lane(Turn.USER, this.user, null));
 		this.toTheDead = newQueue(() -> 1, multiplier, Runnable::run);
 		add(new Lane(Turn.TO_THE_DEAD, this.toTheDead, (member) -> member.status() == MemberStatus.FAILED));
+		this.toEach = newQueue(
+				TransmitLimitedQueue.oldestFirst(() -> 1, 1, config.gossip()::maxBroadcasts, queueMemory()),
+				(member) -> false);
+		this.gossipOnly.add(this.toEach);
 		this.userShare = config.gossip().userBroadcastShare();
 		this.metrics = metrics;
 	}
@@ -149,6 +160,17 @@ public final class BroadcastQueues {
 		TransmitLimitedQueue queue = newQueue(newOrderedQueue(), MemberTable::isGossipOnly);
 		this.gossipOnly.add(queue);
 		return queue;
+	}
+
+	TransmitLimitedQueue toEach() {
+		return this.toEach;
+	}
+
+	/** Takes the messages for one packet that goes to each gossip-only member. */
+	List<byte[]> takeForEach(int overhead, int free) {
+		List<byte[]> parts = this.toEach.take(overhead, free);
+		report();
+		return parts;
 	}
 
 	/**

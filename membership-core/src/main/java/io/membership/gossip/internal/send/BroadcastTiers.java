@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 import io.membership.gossip.TransmitLimitedQueue;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +29,8 @@ public final class BroadcastTiers {
 
 	private final long maxBytes;
 
-	/** The tiers by their {@link #key}; none is empty. */
-	private final TreeMap<Long, BroadcastTier> tiers = new TreeMap<>();
+	/** The least transmitted first, then the longest, then the highest id. */
+	private final TreeSet<QueuedBroadcast> items;
 
 	private final Map<String, QueuedBroadcast> byName = new HashMap<>();
 
@@ -37,8 +38,6 @@ public final class BroadcastTiers {
 	private final TreeMap<Long, QueuedBroadcast> custom = new TreeMap<>();
 
 	private List<Runnable> finished = new ArrayList<>();
-
-	private int size;
 
 	private long nextId;
 
@@ -59,15 +58,18 @@ public final class BroadcastTiers {
 	public BroadcastTiers(boolean oldestFirst, long maxBytes) {
 		this.oldestFirst = oldestFirst;
 		this.maxBytes = maxBytes;
+		this.items = new TreeSet<>(Comparator.comparingInt((QueuedBroadcast item) -> item.transmits)
+			.thenComparingInt((item) -> oldestFirst ? 0 : -item.message.length)
+			.thenComparing((one, other) -> Long.compare(other.id, one.id)));
 	}
 
 	/** Adds an item, which replaces one of the same name. */
 	public void add(QueuedBroadcast item, int maxItems) {
 		long number = this.nextId++;
 		item.id = this.oldestFirst ? -number : number;
-		this.size++;
+
 		this.bytes += item.message.length;
-		tier(key(0, item.message.length)).add(item);
+		this.items.add(item);
 		if (item.custom != null) {
 			this.custom.put(item.id, item);
 		}
@@ -106,15 +108,15 @@ public final class BroadcastTiers {
 	 * @return the messages
 	 */
 	public List<byte[]> take(int overhead, int limit, int transmitLimit) {
-		if (this.size == 0) {
+		if (this.items.size() == 0) {
 			return List.of();
 		}
-		List<QueuedBroadcast> taken = unlinkFitting(overhead, limit);
+		List<QueuedBroadcast> taken = takeFitting(overhead, limit);
 		if (this.oldestFirst) {
 			taken.sort(Comparator.comparingLong((QueuedBroadcast item) -> item.id).reversed());
 		}
 		List<byte[]> messages = new ArrayList<>(taken.size());
-		BroadcastTier next = null;
+
 		for (QueuedBroadcast item : taken) {
 			messages.add(item.message);
 			item.transmits += (transmitLimit == UNCOUNTED) ? 0 : 1;
@@ -124,37 +126,43 @@ public final class BroadcastTiers {
 				finish(item);
 				continue;
 			}
-			long key = key(item.transmits, item.message.length);
-			next = (next != null && next.key == key) ? next : tier(key);
-			next.add(item);
+			this.items.add(item);
 		}
 		return messages;
 	}
 
-	/** Takes the items for one packet out of their tiers. */
-	private List<QueuedBroadcast> unlinkFitting(int overhead, int limit) {
+	/** Removes the items for one packet from the order. */
+	private List<QueuedBroadcast> takeFitting(int overhead, int limit) {
 		List<QueuedBroadcast> taken = new ArrayList<>();
 		int free = limit - overhead;
-		int transmits = 0;
-		while (free > 0) {
-			Map.Entry<Long, BroadcastTier> entry = this.tiers.ceilingEntry(key(transmits, free));
-			if (entry == null) {
-				break;
-			}
-			BroadcastTier tier = entry.getValue();
-			transmits = tier.first().transmits;
-			while (!tier.isEmpty() && free > 0 && tier.first().message.length <= free) {
-				QueuedBroadcast item = tier.first();
+		QueuedBroadcast item = this.items.first();
+		while (item != null && free > 0) {
+			if (item.message.length <= free) {
 				free -= overhead + item.message.length;
 				taken.add(item);
-				unlink(item);
+				this.items.remove(item);
 			}
-			if (this.oldestFirst && !tier.isEmpty()) {
+			else if (this.oldestFirst) {
 				// a younger item must not overtake the one that does not fit
 				break;
 			}
+			item = nextCandidate(item, free);
 		}
 		return taken;
+	}
+
+	/**
+	 * Returns the next item in the order, skipping those of the same tier that are too
+	 * long.
+	 */
+	private @Nullable QueuedBroadcast nextCandidate(QueuedBroadcast item, int free) {
+		if (this.oldestFirst || item.message.length <= free || free <= 0) {
+			return this.items.higher(item);
+		}
+		QueuedBroadcast longest = new QueuedBroadcast(new byte[free], null, null, null);
+		longest.transmits = item.transmits;
+		longest.id = Long.MAX_VALUE;
+		return this.items.ceiling(longest);
 	}
 
 	/** Returns the item of a name, if there is one. */
@@ -169,28 +177,28 @@ public final class BroadcastTiers {
 	}
 
 	/** Removes the given items if they are still queued. Returns how many are left. */
-	public int remove(Collection<QueuedBroadcast> items) {
-		for (QueuedBroadcast item : items) {
-			if (item.tier != null) {
+	public int remove(Collection<QueuedBroadcast> obsolete) {
+		for (QueuedBroadcast item : obsolete) {
+			if (this.items.ceiling(item) == item) {
 				finish(item);
 			}
 		}
-		return this.size;
+		return this.items.size();
 	}
 
 	/** Removes all items. Returns how many there were. */
 	public int clear() {
-		int before = this.size;
-		while (this.size > 0) {
-			finish(this.tiers.lastEntry().getValue().last());
+		int before = this.items.size();
+		while (this.items.size() > 0) {
+			finish(this.items.last());
 		}
 		return before;
 	}
 
 	/** Drops the most transmitted, shortest, oldest items down to a number. */
 	public void prune(int max) {
-		while (this.size > max || memory() > this.maxBytes) {
-			finish(this.tiers.lastEntry().getValue().last());
+		while (this.items.size() > max || memory() > this.maxBytes) {
+			finish(this.items.last());
 			this.dropped++;
 		}
 	}
@@ -207,11 +215,11 @@ public final class BroadcastTiers {
 
 	/** Returns the length of the first message; 0 if there is none. */
 	public int firstLength() {
-		return (this.size == 0) ? 0 : this.tiers.firstEntry().getValue().first().message.length;
+		return (this.items.size() == 0) ? 0 : this.items.first().message.length;
 	}
 
 	public int size() {
-		return this.size;
+		return this.items.size();
 	}
 
 	public long bytes() {
@@ -220,7 +228,7 @@ public final class BroadcastTiers {
 
 	/** Returns the estimated memory that the items take. */
 	public long memory() {
-		return this.bytes + (long) ITEM_BYTES * this.size;
+		return this.bytes + (long) ITEM_BYTES * this.items.size();
 	}
 
 	public long dropped() {
@@ -235,29 +243,9 @@ public final class BroadcastTiers {
 		return this.transmittedBytes;
 	}
 
-	/** Orders the tiers: the least transmitted first, and among those the longest. */
-	private long key(int transmits, int length) {
-		return ((long) transmits << Integer.SIZE) - (this.oldestFirst ? 0 : length);
-	}
-
-	private BroadcastTier tier(long key) {
-		return this.tiers.computeIfAbsent(key, BroadcastTier::new);
-	}
-
-	private void unlink(QueuedBroadcast item) {
-		BroadcastTier tier = item.tier;
-		if (tier != null) {
-			tier.remove(item);
-			if (tier.isEmpty()) {
-				this.tiers.remove(tier.key);
-			}
-		}
-	}
-
 	/** Removes an item from the queue. */
 	private void finish(QueuedBroadcast item) {
-		unlink(item);
-		this.size--;
+		this.items.remove(item);
 		this.bytes -= item.message.length;
 		if (item.finished != null) {
 			this.finished.add(item.finished);

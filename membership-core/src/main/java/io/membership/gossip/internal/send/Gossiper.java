@@ -143,7 +143,10 @@ public final class Gossiper {
 		// suspected and failed members are unlikely to receive it; in a small cluster
 		// they would use up the few transmissions that the others need
 		this.heard = chosen.stream().anyMatch((node) -> node.status() == MemberStatus.ALIVE);
-		boolean sent = false;
+		boolean sent = this.queues.toEach().size() > 0;
+		if (sent) {
+			this.sender.gossipToEach(this.table.all().stream().filter((node) -> node.gossipOnly).toList());
+		}
 		for (NodeRecord node : chosen) {
 			// some broadcasts are only for some members, so there may be nothing to send
 			sent |= this.sender.gossip(node, !this.heard || node.status() == MemberStatus.ALIVE);

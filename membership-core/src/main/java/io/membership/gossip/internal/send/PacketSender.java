@@ -136,6 +136,13 @@ public final class PacketSender {
 		return true;
 	}
 
+	/** Sends the same packet of local broadcasts to each of the given nodes. */
+	void gossipToEach(List<NodeRecord> nodes) {
+		List<byte[]> parts = this.broadcasts.takeForEach(COMPOUND_PART,
+				this.packetSize - COMPOUND_HEADER - this.codec.overhead() - CRC_BYTES);
+		nodes.forEach((node) -> sendAlone(node, parts, null));
+	}
+
 	/** Returns the size of the largest user message that fits into a packet. */
 	public int maxMessageBytes() {
 		return this.packetSize - HEADER - COMPOUND_PART - this.codec.overhead() - CRC_BYTES - MESSAGE_TYPE;

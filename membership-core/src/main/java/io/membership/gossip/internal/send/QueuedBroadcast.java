@@ -22,12 +22,6 @@ public final class QueuedBroadcast {
 	public long id;
 
 	/** The number of transmissions so far. */
-	@Nullable BroadcastTier tier;
-
-	@Nullable QueuedBroadcast previous;
-
-	@Nullable QueuedBroadcast next;
-
 	int transmits;
 
 	/**

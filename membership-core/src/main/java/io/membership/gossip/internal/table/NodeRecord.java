@@ -30,7 +30,7 @@ public final class NodeRecord {
 	public long statusChangedNanos;
 
 	/** Whether the table counts it as a member that only gossip reaches. */
-	boolean gossipOnly;
+	public boolean gossipOnly;
 
 	/** Whether a probe of this node has not ended yet. */
 	public boolean probed;

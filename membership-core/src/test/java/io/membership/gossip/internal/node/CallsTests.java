@@ -51,7 +51,7 @@ class CallsTests {
 		this.cluster.await(member.memberlist().leave(Duration.ofSeconds(2)));
 		this.cluster.await(member.memberlist().leave(Duration.ofSeconds(2)));
 		this.cluster.advance(Duration.ofSeconds(2));
-		assertThat(peer.heard(Message.Dead.class)).hasSize(4);
+		assertThat(peer.heard(Message.Dead.class)).hasSize(1 + 4);
 	}
 
 	@Test

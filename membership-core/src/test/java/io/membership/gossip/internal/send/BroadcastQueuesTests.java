@@ -28,7 +28,7 @@ class BroadcastQueuesTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void newsIsGossipedOnlyIfAMemberLacksDirectBroadcast(boolean lacks) {
+	void anUpdateIsGossipedOnlyIfAMemberLacksDirectBroadcast(boolean lacks) {
 		List<SimulatedMember> members = this.cluster.form(3);
 		SimulatedMember last = this.cluster.startMemberlist("last",
 				(config) -> config.withGossip((gossip) -> gossip.withDirect(!lacks)));
@@ -39,7 +39,7 @@ class BroadcastQueuesTests {
 		this.cluster.advance(Duration.ofMillis(5));
 		assertThat(last.memberlist().member("m0").orElseThrow().metadata()).containsExactly(7);
 		this.cluster.advance(Duration.ofSeconds(2));
-		assertThat(transmits() - before).as("four transmissions by each member").isEqualTo(lacks ? 16 : 0);
+		assertThat(transmits() - before).as("the first copy, and four by each member").isEqualTo(lacks ? 17 : 0);
 	}
 
 	@Test

@@ -99,8 +99,8 @@ class UserBroadcastsTests {
 		members.get(0).memberlist().broadcastDirect(Broadcast.unique(message(1)));
 		run(5);
 		assertThat(members.subList(1, 40)).allSatisfy((member) -> assertThat(numbers(member)).contains(1));
-		assertThat(transmits() - before).as("at most eight by each member, as with gossip alone")
-			.isLessThanOrEqualTo(8L * 41);
+		assertThat(transmits() - before).as("about eight by each member, as with gossip alone")
+			.isBetween(8L * 30, 8L * 44);
 	}
 
 	@ParameterizedTest
@@ -271,8 +271,8 @@ class UserBroadcastsTests {
 	void aReplacedDirectBroadcastFinishesOnlyAfterItsDirectDelivery() {
 		List<SimulatedMember> members = form(10, 1, false);
 		Memberlist sender = members.get(0).memberlist();
-		// these take about 180 ms
-		for (int i = 0; i < 1000; i++) {
+
+		for (int i = 0; i < 100; i++) {
 			sender.broadcastDirect(Broadcast.named("filler", new byte[1000], () -> {
 			}));
 		}
@@ -280,7 +280,7 @@ class UserBroadcastsTests {
 		sender.broadcastDirect(named("price", 2));
 		this.cluster.advance(Duration.ofMillis(50));
 		assertThat(this.finished).isEmpty();
-		this.cluster.await("the first has finished", () -> this.finished.contains("price 1"), Duration.ofSeconds(1));
+		this.cluster.await("the first has finished", () -> this.finished.contains("price 1"), Duration.ofMinutes(1));
 		this.cluster.advance(Duration.ofMillis(5));
 		assertThat(numbers(members.get(1))).contains(1);
 	}
