@@ -49,6 +49,8 @@ final class ReceiveStream {
 
 	private final Reassembler reassembler;
 
+	private final boolean firstOfTopic;
+
 	/** The segments that have arrived but are not delivered. */
 	private final Map<Long, Held> held = new HashMap<>(2);
 
@@ -87,12 +89,13 @@ final class ReceiveStream {
 	/** The topic that counts this stream as not caught up. */
 	private @Nullable LocalTopic countedBy;
 
-	ReceiveStream(Peers peers, Function<String, @Nullable LocalTopic> topics, Peer sender, Data first) {
+	ReceiveStream(Peers peers, Function<String, @Nullable LocalTopic> topics, Peer sender, Data first, boolean firstOfTopic) {
 		this.peers = peers;
 		this.topics = topics;
 		this.sender = sender;
 		this.source = sender;
 		this.id = first.stream();
+		this.firstOfTopic = firstOfTopic;
 		this.memory = peers.memory.share(MemoryBudget.Use.DIRECT_REORDER);
 		this.reassembler = new Reassembler(peers.memory.share(MemoryBudget.Use.DIRECT_REASSEMBLY));
 		// starting before the floor makes the first delivery count the evicted messages
@@ -134,12 +137,20 @@ final class ReceiveStream {
 		this.relay.heard(from, range);
 	}
 
+	/**
+	 * Returns whether this is the sender's first stream on a topic that the local member
+	 * uses. A run has only one, so forged streams must not displace it.
+	 */
+	boolean isEstablished() {
+		return this.firstOfTopic && this.topics.apply(this.id.topic()) != null;
+	}
+
 	private void hold(long number, Held segment) {
 		long first = Math.max(this.position.segment(), this.floor.segment());
 		boolean inWindow = number >= this.position.segment() && number < first + SendWindow.MAX_SIZE;
-		// the next segment is always accepted, so that a full budget cannot block the
-		// stream
-		boolean fits = number == first || this.memory.used() + segment.bytes() <= this.memory.limit();
+		// the next segment may exceed the budget, so that other streams cannot block this one
+		long excess = this.memory.used() + segment.bytes() - this.memory.limit();
+		boolean fits = excess <= 0 || (number == first && (excess <= this.memory.limit() || isEstablished()));
 		if (inWindow && fits && this.held.size() < 2 * SendWindow.MAX_SIZE
 				&& this.held.putIfAbsent(number, segment) == null) {
 			this.memory.add(segment.bytes());
