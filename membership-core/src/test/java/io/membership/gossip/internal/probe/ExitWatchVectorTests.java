@@ -1,0 +1,23 @@
+package io.membership.gossip.internal.probe;
+
+import io.membership.wire.ExtensionVectors;
+import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
+import io.membership.wire.WireException;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ExitWatchVectorTests {
+
+	@Test
+	void theRequestAndTheReplyMatchTheirVectors() throws WireException {
+		Message request = new Message.Extension(Message.Extension.Kind.WATCH, ExitWatch.request("a", true));
+		Message reply = ExitWatch.reply(ExtensionVectors.RUN);
+		assertThat(ExtensionVectors.stream("watch-request")).usingRecursiveComparison().isEqualTo(request);
+		assertThat(ExtensionVectors.stream("watch-reply")).usingRecursiveComparison().isEqualTo(reply);
+		assertThat(MessageCodec.encodeStream(request)).isEqualTo(ExtensionVectors.bytes("watch-request"));
+		assertThat(MessageCodec.encodeStream(reply)).isEqualTo(ExtensionVectors.bytes("watch-reply"));
+	}
+
+}
