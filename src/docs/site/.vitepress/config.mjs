@@ -11,7 +11,7 @@ const version = readFileSync(join(root, 'pom.xml'), 'utf8').match(/<version>([^<
 const groups = {
   Use: ['getting-started', 'serf', 'memberlist', 'service-discovery', 'acting', 'leadership', 'testing'],
   Operate: ['operations', 'console', 'security', 'troubleshooting', 'properties', 'meters'],
-  Understand: ['algorithm', 'architecture', 'differences-from-memberlist', 'differences-from-serf', 'performance',
+  Understand: ['algorithm', 'architecture', 'protocol', 'differences-from-memberlist', 'differences-from-serf', 'performance',
     'recovery-times', 'false-positives', 'mutation-testing', 'findings', 'behaviours', 'releasing']
 }
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A member of a cluster that speaks Serf's protocol. Members have tags, and are retained
- * for a while after they leave or fail. User events are ordered by a Lamport clock,
+ * for a while after they leave or fail. User events arrive in the order of their sender,
  * queries are answered directly to the sender, and encryption keys can change at runtime.
  * A member also keeps network coordinates, and a snapshot from which it rejoins after a
  * restart. Wire-compatible with Serf agents.
@@ -119,9 +119,11 @@ public interface Cluster extends Membership {
 	CompletableFuture<Void> updateTags(Map<String, String> tags);
 
 	/**
-	 * Sends a user event to the whole cluster, including this member. Events are sent in
-	 * call order, and are queued if they are published faster than the other members can
-	 * receive them.
+	 * Sends a user event to the whole cluster, including this member. Members that
+	 * support direct broadcast receive it once and in call order, or get a
+	 * {@link ClusterEvent.MessagesLost}; others receive it by gossip. Events are queued
+	 * if they are published faster than the members and their listeners can receive them.
+	 * {@link #flush()} waits for the acknowledgments.
 	 * @param name its name
 	 * @param payload its payload; name and payload together must not exceed the
 	 * configured limit
@@ -148,13 +150,14 @@ public interface Cluster extends Membership {
 			@Nullable String traceParent);
 
 	/**
-	 * Leaves the cluster: announces an intent first, so other members do not mistake the
-	 * leave for a failure, and then leaves the gossip layer. The member keeps answering
-	 * until {@link #shutdown()}.
+	 * Leaves the cluster: waits until earlier messages are acknowledged, announces an
+	 * intent, so other members do not mistake the leave for a failure, and then leaves
+	 * the gossip layer. The member keeps answering until {@link #shutdown()}.
 	 * @return completes as soon as all other members have acknowledged the leave, at the
-	 * latest after {@link LeaveConfig#propagateDelay()}; immediately if there is no other
-	 * member, or this one has left before. Fails with an {@link IllegalStateException}
-	 * while another leave is in progress
+	 * latest after {@link LeaveConfig#broadcastTimeout()} plus
+	 * {@link LeaveConfig#propagateDelay()}; immediately if there is no other member, or
+	 * this one has left before. Fails with an {@link IllegalStateException} while another
+	 * leave is in progress
 	 */
 	CompletableFuture<@Nullable Void> leave();
 

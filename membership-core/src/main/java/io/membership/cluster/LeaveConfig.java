@@ -7,8 +7,9 @@ import io.membership.SettingRules;
 /**
  * Settings for leaving the cluster.
  *
- * @param broadcastTimeout longest time to wait until the removal of another member has
- * been gossiped. Raise it in very large clusters, where gossip takes longer
+ * @param broadcastTimeout longest time that a leaving member waits until its earlier
+ * messages are acknowledged, and that a forced leave waits until it has been sent. Raise
+ * it if a member may have many unsent events when it stops
  * @param propagateDelay longest time that a leaving member waits until all others have
  * acknowledged its leave. They usually do so within milliseconds, and a member that is
  * alone does not wait. Raise it on networks that lose many packets. With zero the member

@@ -36,10 +36,10 @@ import io.membership.SettingRules;
  * @param maxBroadcasts maximum number of queued application broadcasts. Beyond it, the
  * member drops the most often transmitted ones. Raise it for bursts; each queued
  * broadcast takes memory
- * @param direct whether this member sends updates directly to all members that support
- * direct broadcast. An update then takes one packet for each member, and arrives in one
- * hop, or in two in a cluster of more than 256 members. Set it to false to disseminate
- * all updates by gossip, as memberlist does
+ * @param direct whether this member uses reliable, ordered broadcast for membership
+ * updates, user events and queries, with each member that supports it. Set it to false to
+ * send and receive them by gossip, as memberlist does. Channels and remote events always
+ * use direct broadcast
  * @param bandwidth bytes per second up to which gossip rounds speed up while more
  * broadcasts are queued than one round carries. Raise it to clear bursts sooner in a
  * cluster with Serf agents or Go members; all members then receive more packets during a

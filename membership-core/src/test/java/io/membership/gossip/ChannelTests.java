@@ -3,7 +3,9 @@ package io.membership.gossip;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 
 import io.membership.ClusterMember;
@@ -11,9 +13,13 @@ import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
+import io.membership.channel.Topic;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.wire.ExtensionVectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -52,20 +58,69 @@ class ChannelTests {
 		this.cluster.await("an exchange repairs it", () -> this.all.get(2).words.size() == 1, Duration.ofSeconds(3));
 	}
 
-	@Test
-	void aChannelNeverTakesAMessageOfTheApplication() {
+	@ParameterizedTest
+	@ValueSource(strings = { "sendBestEffort", "sendReliable", "broadcast", "broadcastDirect" })
+	void aChannelNeverTakesAMessageOfTheApplication(String route) {
 		form(2);
-		SimulatedMember sender = this.cluster.members().get(0);
+		Memberlist sender = this.cluster.members().get(0).memberlist();
 		SimulatedMember receiver = this.cluster.members().get(1);
+		Set<String> sent = new TreeSet<>();
 		for (int first = 0; first < 256; first++) {
-			byte[] message = { (byte) first, 1, 0, 5, 'w', 'o', 'r', 'd', 's', 'x' };
-			this.cluster.await(sender.memberlist().sendReliable(receiver.memberlist().localMember(), message));
-			this.cluster.await(sender.memberlist().sendBestEffort(receiver.memberlist().localMember(), message));
+			for (byte[] message : List.of(new byte[] { (byte) first },
+					new byte[] { (byte) first, 1, 0, 5, 'w', 'o', 'r', 'd', 's', 'x' })) {
+				sent.add(HexFormat.of().formatHex(message));
+				switch (route) {
+					case "sendBestEffort" ->
+						this.cluster.await(sender.sendBestEffort(receiver.memberlist().localMember(), message));
+					case "sendReliable" ->
+						this.cluster.await(sender.sendReliable(receiver.memberlist().localMember(), message));
+					case "broadcast" -> sender.broadcast(Broadcast.unique(message));
+					default -> sender.broadcastDirect(Broadcast.unique(message));
+				}
+			}
 		}
-		this.cluster.advance(Duration.ofSeconds(1));
-		assertThat(receiver.messages()).hasSize(512);
+		this.cluster.advance(Duration.ofSeconds(10));
+		// only gossip may repeat a message
+		assertThat(receiver.messages()).map(HexFormat.of()::formatHex)
+			.hasSameElementsAs(sent)
+			.hasSizeBetween(512, route.equals("broadcast") ? Integer.MAX_VALUE : 512);
 		assertThat(this.all.get(1).words).isEmpty();
 		assertThat(this.all.get(1).channel.metrics().count(Counter.REFUSED)).isZero();
+	}
+
+	@Test
+	void theMessagesOfAChannelsTopicMatchTheirGoldenVectors() {
+		form(1);
+		SimulatedMember peer = this.cluster.startMemberlist("peer", (config) -> config);
+		this.cluster.await(peer.join(this.cluster.member("m0")));
+		this.cluster.advance(Duration.ofSeconds(5));
+		List<byte[]> received = new ArrayList<>();
+		Topic.Listener listener = new Topic.Listener() {
+
+			@Override
+			public void message(Topic.Delivery message) {
+				received.add(message.payload());
+			}
+
+			@Override
+			public void lost(String sender, long count) {
+				throw new AssertionError(count + " messages were lost");
+			}
+
+		};
+		peer.memberlist()
+			.runtime()
+			.execute(() -> peer.memberlist()
+				.topics()
+				.open("_channel/words", Topic.Kind.STATE, listener)
+				.send(ExtensionVectors.bytes("channel-change"), null));
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(this.all.get(0).words).containsExactly("hello");
+		this.all.get(0).add("hello");
+		this.all.get(0).add("x".repeat(2 << 20));
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(received).containsExactly(ExtensionVectors.bytes("channel-change"),
+				ExtensionVectors.bytes("channel-resync"));
 	}
 
 	@Test

@@ -15,9 +15,11 @@ class PacketFrameVectorTests {
 	@Test
 	void aFrameThatRequestsAnAcknowledgmentMatchesItsVector() throws IOException {
 		byte[] vector = ExtensionVectors.bytes("tcp-packet");
-		PacketFrames.Frame frame = PacketFrames.read(Unpooled.wrappedBuffer(vector).skipBytes(PacketFrames.LENGTH_BYTES));
+		PacketFrames.Frame frame = PacketFrames
+			.read(Unpooled.wrappedBuffer(vector).skipBytes(PacketFrames.LENGTH_BYTES));
 		assertThat(frame.wantsAck()).isTrue();
-		assertThat(ByteBufUtil.getBytes(PacketFrames.packet(new InetSocketAddress("10.0.0.1", frame.port()), frame.packet(), true)))
+		assertThat(ByteBufUtil
+			.getBytes(PacketFrames.packet(new InetSocketAddress("10.0.0.1", frame.port()), frame.packet(), true)))
 			.isEqualTo(vector);
 	}
 

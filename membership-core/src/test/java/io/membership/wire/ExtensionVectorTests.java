@@ -40,9 +40,12 @@ class ExtensionVectorTests {
 
 	static Stream<Arguments> serf() {
 		return Stream.of(arguments("user-event", new SerfMessage.UserEvent(7, "deploy", text("v2"), false, SPAN)),
-				arguments("query", new SerfMessage.Query(7, 9, IP, 7946, "a", List.of(),
-						SerfMessage.Query.FLAG_REFUSALS | SerfMessage.Query.FLAG_OFFERS, 0, 1_000_000_000, "load", text("v2"), SPAN)),
-				arguments("query-refusal", new SerfMessage.QueryResponse(7, 9, "b", SerfMessage.QueryResponse.FLAG_REFUSED, text("busy"))),
+				arguments("query",
+						new SerfMessage.Query(7, 9, IP, 7946, "a", List.of(),
+								SerfMessage.Query.FLAG_REFUSALS | SerfMessage.Query.FLAG_OFFERS, 0, 1_000_000_000,
+								"load", text("v2"), SPAN)),
+				arguments("query-refusal",
+						new SerfMessage.QueryResponse(7, 9, "b", SerfMessage.QueryResponse.FLAG_REFUSED, text("busy"))),
 				arguments("query-offer", new SerfMessage.QueryResponse(7, 9, "b", SerfMessage.QueryResponse.FLAG_OFFER,
 						new ByteWriter().number(100_000).toByteArray())));
 	}

@@ -1,10 +1,6 @@
 package io.membership.wire;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.util.HexFormat;
-import java.util.Properties;
+import io.membership.testing.GoldenVectors;
 
 /** The golden vectors of the protocol extensions. */
 public final class ExtensionVectors {
@@ -16,14 +12,7 @@ public final class ExtensionVectors {
 	}
 
 	public static byte[] bytes(String name) {
-		try (InputStream in = ExtensionVectors.class.getResourceAsStream("/vectors/extensions.properties")) {
-			Properties vectors = new Properties();
-			vectors.load(in);
-			return HexFormat.of().parseHex(vectors.getProperty(name));
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		return GoldenVectors.bytes("extensions", name);
 	}
 
 	/** Decodes a vector in its packet form. */

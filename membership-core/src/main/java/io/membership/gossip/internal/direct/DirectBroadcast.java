@@ -182,11 +182,17 @@ public final class DirectBroadcast implements Topics {
 		ReceiveStream stream = streams.get(data.stream());
 		if (stream == null) {
 			if (streams.size() >= MAX_STREAMS) {
-				ReceiveStream oldest = streams.values().stream().filter((each) -> !each.isEstablished()).findFirst().orElse(streams.values().iterator().next());
+				ReceiveStream oldest = streams.values()
+					.stream()
+					.filter((each) -> !each.isEstablished())
+					.findFirst()
+					.orElse(streams.values().iterator().next());
 				streams.remove(oldest.id);
 				oldest.close();
 			}
-			boolean firstOfTopic = streams.keySet().stream().noneMatch((id) -> id.topic().equals(data.stream().topic()));
+			boolean firstOfTopic = streams.keySet()
+				.stream()
+				.noneMatch((id) -> id.topic().equals(data.stream().topic()));
 			stream = new ReceiveStream(this.peers, this.topics::get, sender, data, firstOfTopic);
 			streams.put(data.stream(), stream);
 		}

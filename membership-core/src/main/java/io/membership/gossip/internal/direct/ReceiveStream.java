@@ -89,7 +89,8 @@ final class ReceiveStream {
 	/** The topic that counts this stream as not caught up. */
 	private @Nullable LocalTopic countedBy;
 
-	ReceiveStream(Peers peers, Function<String, @Nullable LocalTopic> topics, Peer sender, Data first, boolean firstOfTopic) {
+	ReceiveStream(Peers peers, Function<String, @Nullable LocalTopic> topics, Peer sender, Data first,
+			boolean firstOfTopic) {
 		this.peers = peers;
 		this.topics = topics;
 		this.sender = sender;
@@ -148,7 +149,8 @@ final class ReceiveStream {
 	private void hold(long number, Held segment) {
 		long first = Math.max(this.position.segment(), this.floor.segment());
 		boolean inWindow = number >= this.position.segment() && number < first + SendWindow.MAX_SIZE;
-		// the next segment may exceed the budget, so that other streams cannot block this one
+		// the next segment may exceed the budget, so that other streams cannot block this
+		// one
 		long excess = this.memory.used() + segment.bytes() - this.memory.limit();
 		boolean fits = excess <= 0 || (number == first && (excess <= this.memory.limit() || isEstablished()));
 		if (inWindow && fits && this.held.size() < 2 * SendWindow.MAX_SIZE

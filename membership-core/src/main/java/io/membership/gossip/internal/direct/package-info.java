@@ -1,8 +1,7 @@
 /**
- * Reliable broadcast over unicast, among the members that support it. The sender numbers
- * its messages and sends each once to every member; receivers request the ones they miss.
- * In a large cluster, some members act as relays. Gossip uses it for new updates, so that
- * they arrive in one or two hops and cost one packet per member.
+ * Reliable, ordered, flow-controlled broadcast over unicast packets, between the members
+ * that run this library. The sender retransmits until each receiver has acknowledged, and
+ * receivers relay its last messages if it crashes.
  */
 @NullMarked
 package io.membership.gossip.internal.direct;

@@ -13,7 +13,8 @@ class AnswerRequestVectorTests {
 	@Test
 	void theRequestForALargeAnswerMatchesItsVector() throws WireException {
 		AnswerRequest request = new AnswerRequest(300, 0xffffffffL);
-		assertThat(AnswerRequest.decode(((Message.Extension) ExtensionVectors.stream("answer-request")).body())).isEqualTo(request);
+		assertThat(AnswerRequest.decode(((Message.Extension) ExtensionVectors.stream("answer-request")).body()))
+			.isEqualTo(request);
 		assertThat(MessageCodec.encodeStream(new Message.Extension(Message.Extension.Kind.REQUEST, request.encode())))
 			.isEqualTo(ExtensionVectors.bytes("answer-request"));
 	}

@@ -56,7 +56,8 @@ class DirectBroadcastFuzzTests {
 			if (draw.bool()) {
 				world.sendReal(draw.oneOf(List.of(2, 1000, 5000)));
 			}
-			StreamId stream = new StreamId(world.anyId(draw), draw.oneOf(List.of(TOPIC, TOPIC, "other")), draw.between(0, 2));
+			StreamId stream = new StreamId(world.anyId(draw), draw.oneOf(List.of(TOPIC, TOPIC, "other")),
+					draw.between(0, 2));
 			world.inject(draw, forge(draw, world, stream));
 		}
 		world.settle();
@@ -73,7 +74,8 @@ class DirectBroadcastFuzzTests {
 			Message.Extension real = draw.oneOf(world.packets);
 			byte[] body = Arrays.copyOf(real.body(), real.body().length - (draw.bool() ? 0 : draw.between(0, 20)));
 			body[draw.between(0, Math.min(70, body.length - 1))] ^= (byte) draw.between(0, 255);
-			world.inject(draw, draw.bool() ? new Message.Extension(real.kind(), body) : forge(draw, world, world.realStream()));
+			world.inject(draw,
+					draw.bool() ? new Message.Extension(real.kind(), body) : forge(draw, world, world.realStream()));
 			if (draw.between(0, 9) == 9) {
 				draw.oneOf(world.nodes).sees(draw.oneOf(world.nodes), draw.oneOf(List.of(MemberStatus.values())));
 			}
@@ -115,11 +117,12 @@ class DirectBroadcastFuzzTests {
 	private static Message.Extension forge(Draw draw, World world, StreamId stream) {
 		Route route = new Route(world.anyId(draw), world.anyId(draw), draw.bool() ? world.anyId(draw) : 0);
 		if (draw.between(0, 3) == 3) {
-			return new Status(route, stream, draw.bool(), number(draw), number(draw), draw.u64(), number(draw)).encode();
+			return new Status(route, stream, draw.bool(), number(draw), number(draw), draw.u64(), number(draw))
+				.encode();
 		}
 		Range range = new Range(number(draw), position(draw), number(draw), position(draw));
-		return new Data(route, stream, draw.bool(), number(draw), range,
-				draw.orNull(() -> new Segment(draw.bool() ? range.first().segment() : number(draw), number(draw), payload(draw))))
+		return new Data(route, stream, draw.bool(), number(draw), range, draw.orNull(
+				() -> new Segment(draw.bool() ? range.first().segment() : number(draw), number(draw), payload(draw))))
 			.encode();
 	}
 
@@ -155,7 +158,9 @@ class DirectBroadcastFuzzTests {
 
 		World() {
 			try {
-				this.runtime = this.simulation.transportFactory().bind(TransportOptions.of(this.simulation.nextAddress(), Duration.ofSeconds(1))).runtime();
+				this.runtime = this.simulation.transportFactory()
+					.bind(TransportOptions.of(this.simulation.nextAddress(), Duration.ofSeconds(1)))
+					.runtime();
 			}
 			catch (IOException ex) {
 				throw new UncheckedIOException(ex);
@@ -204,7 +209,10 @@ class DirectBroadcastFuzzTests {
 			this.nodes.forEach((node) -> assertThat(node.memory.used()).isBetween(0L, node.memory.limit() / 5));
 		}
 
-		/** Waits until forged streams have expired, which must release their memory and timers. */
+		/**
+		 * Waits until forged streams have expired, which must release their memory and
+		 * timers.
+		 */
 		void settle() {
 			this.simulation.runFor(Duration.ofSeconds(100));
 			long events = this.simulation.eventCount();
@@ -251,7 +259,8 @@ class DirectBroadcastFuzzTests {
 
 		void sees(Node other, MemberStatus status) {
 			if (other != this) {
-				Message.NodeState state = new Message.NodeState(other.name, null, 0, null, 1, 0, null, Message.Alive.TOPICS, 1, false);
+				Message.NodeState state = new Message.NodeState(other.name, null, 0, null, 1, 0, null,
+						Message.Alive.TOPICS, 1, false);
 				this.world.runtime.execute(() -> this.broadcast.update(state, other.address, status));
 			}
 		}
@@ -278,7 +287,7 @@ class DirectBroadcastFuzzTests {
 		}
 
 		@Override
-		public void introduce(InetSocketAddress to) {
+		public void introduce(String member) {
 		}
 
 		@Override

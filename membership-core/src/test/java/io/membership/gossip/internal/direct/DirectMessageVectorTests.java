@@ -41,9 +41,13 @@ class DirectMessageVectorTests {
 		StreamId stream = new StreamId(A, DirectBroadcast.MESSAGES, -2);
 		Range range = new Range(2, new Position(3, 5), 4, new Position(9, 200));
 		return Stream.of(
-				arguments("segment", new Data(new Route(A, B, 0), stream, true, 1_000_000, range, new Segment(8, 12, PAYLOAD))),
-				arguments("heartbeat", new Data(new Route(C, B, 0), new StreamId(A, DirectBroadcast.MEMBERS, 7), false, 1_000_000, range, null)),
-				arguments("status", new Status(new Route(B, A, C), stream, true, 1_000_000, 6, Long.MIN_VALUE | 6, 150)));
+				arguments("segment",
+						new Data(new Route(A, B, 0), stream, true, 1_000_000, range, new Segment(8, 12, PAYLOAD))),
+				arguments("heartbeat",
+						new Data(new Route(C, B, 0), new StreamId(A, DirectBroadcast.MEMBERS, 7), false, 1_000_000,
+								range, null)),
+				arguments("status",
+						new Status(new Route(B, A, C), stream, true, 1_000_000, 6, Long.MIN_VALUE | 6, 150)));
 	}
 
 	@ParameterizedTest
@@ -65,7 +69,8 @@ class DirectMessageVectorTests {
 		List<byte[]> parts = new ArrayList<>(content.messages());
 		parts.add(0, content.continuation());
 		parts.add(content.head());
-		assertThat(parts).map((part) -> new String(part, StandardCharsets.UTF_8)).containsExactly("end", "one", "", "head");
+		assertThat(parts).map((part) -> new String(part, StandardCharsets.UTF_8))
+			.containsExactly("end", "one", "", "head");
 		assertThat(content.length()).isEqualTo(300);
 	}
 

@@ -13,6 +13,7 @@ import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceEntry;
 import io.membership.testing.Property;
+import io.membership.testing.GoldenVectors;
 import io.membership.wire.WireException;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +23,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 class CatalogCodecTests {
 
 	private static final CatalogConfig.Limits LIMITS = CatalogConfig.Limits.DEFAULT;
+
+	@Test
+	void aChangeMatchesItsGoldenVector() throws WireException {
+		byte[] vector = GoldenVectors.bytes("catalog", "change");
+		OwnerUpdate update = decode(vector).get(0);
+		assertThat(update).extracting(OwnerUpdate::owner, OwnerUpdate::epoch, OwnerUpdate::sequence)
+			.containsExactly("a", 77L, 5L);
+		assertThat(update.manifest()).containsExactly(2, 5);
+		ServiceEntry entry = update.entries().get(0).entry();
+		assertThat(entry.health()).isEqualTo(HealthStatus.WARNING);
+		assertThat(entry.service())
+			.extracting(ServiceDefinition::id, ServiceDefinition::name, ServiceDefinition::address,
+					ServiceDefinition::port)
+			.containsExactly("web-1", "web", "10.0.0.1", 8080);
+		assertThat(entry.service().tags()).containsExactly("blue");
+		assertThat(entry.service().metadata()).containsEntry("zone", "a");
+		assertThat(OwnerUpdate.encode(List.of(update))).isEqualTo(vector).endsWith(EntryCodec.encode(entry));
+	}
 
 	@Test
 	void anUpdateIsReadAsItWasWritten() throws WireException {
