@@ -75,7 +75,7 @@ sealed interface DirectMessage {
 
 	/**
 	 * The ends of a packet, as {@linkplain Peer#id ids} of runs. Source addresses
-	 * identify nobody, because NAT changes them.
+	 * identify no member, because NAT changes them.
 	 *
 	 * @param from the member that created the packet
 	 * @param to the member that handles it

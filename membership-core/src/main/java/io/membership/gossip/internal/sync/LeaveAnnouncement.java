@@ -73,7 +73,7 @@ public final class LeaveAnnouncement {
 		finishWhenAlone();
 	}
 
-	/** Gossip never ends once there is nobody to receive it. */
+	/** Gossip never ends once there is no member to receive it. */
 	private void finishWhenAlone() {
 		if (this.table.othersCount() == 0) {
 			done();
