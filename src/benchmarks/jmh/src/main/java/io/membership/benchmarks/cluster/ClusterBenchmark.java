@@ -191,6 +191,10 @@ public final class ClusterBenchmark {
 			// without waiting for retransmissions, which would leave the JVM idle
 			send().await(PAUSE);
 		}
+		if (this.options.warmSeconds > 0) {
+			// lets a backlog drain
+			TimeUnit.SECONDS.sleep(1);
+		}
 		double[] millis = new double[this.options.broadcasts];
 		for (int i = 0; i < millis.length; i++) {
 			TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
