@@ -1,7 +1,7 @@
 package io.membership.wire;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 import io.membership.Internal;
 
@@ -13,7 +13,10 @@ import io.membership.Internal;
 @Internal
 public final class ByteWriter {
 
-	private final ByteArrayOutputStream out = new ByteArrayOutputStream(256);
+	/** Not a {@code ByteArrayOutputStream}, which locks for each byte. */
+	private byte[] buffer = new byte[128];
+
+	private int size;
 
 	/** Creates an empty writer. */
 	public ByteWriter() {
@@ -25,7 +28,8 @@ public final class ByteWriter {
 	 * @return this
 	 */
 	public ByteWriter u8(int value) {
-		this.out.write(value);
+		reserve(1);
+		this.buffer[this.size++] = (byte) value;
 		return this;
 	}
 
@@ -37,11 +41,10 @@ public final class ByteWriter {
 	public ByteWriter number(long value) {
 		long left = value;
 		while ((left & ~0x7fL) != 0) {
-			this.out.write((int) (left & 0x7f) | 0x80);
+			u8((int) (left & 0x7f) | 0x80);
 			left >>>= 7;
 		}
-		this.out.write((int) left);
-		return this;
+		return u8((int) left);
 	}
 
 	/**
@@ -60,7 +63,9 @@ public final class ByteWriter {
 	 * @return this
 	 */
 	public ByteWriter raw(byte[] value) {
-		this.out.writeBytes(value);
+		reserve(value.length);
+		System.arraycopy(value, 0, this.buffer, this.size, value.length);
+		this.size += value.length;
 		return this;
 	}
 
@@ -78,7 +83,7 @@ public final class ByteWriter {
 	 * @return the number of bytes
 	 */
 	public int size() {
-		return this.out.size();
+		return this.size;
 	}
 
 	/**
@@ -86,7 +91,13 @@ public final class ByteWriter {
 	 * @return a copy of the bytes
 	 */
 	public byte[] toByteArray() {
-		return this.out.toByteArray();
+		return Arrays.copyOf(this.buffer, this.size);
+	}
+
+	private void reserve(int bytes) {
+		if (bytes > this.buffer.length - this.size) {
+			this.buffer = Arrays.copyOf(this.buffer, Math.max(2 * this.buffer.length, this.size + bytes));
+		}
 	}
 
 }

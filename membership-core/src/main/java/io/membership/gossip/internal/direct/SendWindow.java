@@ -156,9 +156,11 @@ final class SendWindow {
 		if (this.acknowledged >= this.stream.buffer.first().segment()) {
 			packets += retransmitOvertaken(now);
 			long until = Math.min(limit(), this.stream.buffer.end().segment());
+			// several acknowledgments for each window, so that losing one does not stall
+			// it
+			int interval = Math.max(MIN_SIZE / 2, Integer.highestOneBit(this.size) / 4);
 			for (; this.next < until; this.next++) {
-				boolean reply = (this.next + 1) % (MIN_SIZE / 2) == 0
-						&& this.next - this.acknowledged >= MIN_SIZE / 2 - 1;
+				boolean reply = (this.next + 1) % interval == 0 && this.next - this.acknowledged >= interval - 1;
 				send(this.next, reply || this.stream.isAwaited(), this.peer.via(now));
 				packets++;
 			}
