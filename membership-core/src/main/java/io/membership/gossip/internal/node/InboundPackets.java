@@ -143,6 +143,9 @@ final class InboundPackets {
 				switch (extension.kind()) {
 					case SEGMENT, STATUS -> InboundPackets.this.directBroadcast.receive(this.from, extension);
 					case CHANNEL, WATCH, REQUEST -> dropped(WireDrop.UNKNOWN_TYPE);
+					case RECIPIENT -> {
+						// already checked in message()
+					}
 				}
 			}
 			catch (WireException ex) {

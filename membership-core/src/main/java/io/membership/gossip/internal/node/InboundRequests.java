@@ -208,7 +208,7 @@ final class InboundRequests {
 				case WATCH -> watch(extension.body());
 				case REQUEST -> answer(extension.body());
 				case CHANNEL -> exchange(extension.body());
-				case SEGMENT, STATUS -> refuse();
+				case SEGMENT, STATUS, RECIPIENT -> refuse();
 			}
 		}
 
