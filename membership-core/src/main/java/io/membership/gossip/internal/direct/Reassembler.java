@@ -57,6 +57,7 @@ final class Reassembler {
 	 * @return the number of messages that were discarded because their fragments do not
 	 * fit together
 	 */
+	@SuppressWarnings("ByteBufferBackingArray") // allocated below
 	int add(Content content, Consumer<byte[]> complete) {
 		int discarded = 0;
 		ByteBuffer message = this.partial;
