@@ -22,12 +22,6 @@ public sealed interface Message {
 	MessageType type();
 
 	/**
-	 * Calls the handler's method for this type of message.
-	 * @param handler the handler
-	 */
-	void accept(MessageHandler handler);
-
-	/**
 	 * Direct probe of a node.
 	 *
 	 * @param seqNo sequence number of the probe, unsigned 32 bits
@@ -43,11 +37,6 @@ public sealed interface Message {
 		@Override
 		public MessageType type() {
 			return MessageType.PING;
-		}
-
-		@Override
-		public void accept(MessageHandler handler) {
-			handler.ping(this);
 		}
 
 	}
@@ -73,11 +62,6 @@ public sealed interface Message {
 			return MessageType.INDIRECT_PING;
 		}
 
-		@Override
-		public void accept(MessageHandler handler) {
-			handler.indirectPing(this);
-		}
-
 	}
 
 	/**
@@ -91,11 +75,6 @@ public sealed interface Message {
 		@Override
 		public MessageType type() {
 			return MessageType.ACK;
-		}
-
-		@Override
-		public void accept(MessageHandler handler) {
-			handler.ack(this);
 		}
 
 	}
@@ -112,11 +91,6 @@ public sealed interface Message {
 			return MessageType.NACK;
 		}
 
-		@Override
-		public void accept(MessageHandler handler) {
-			handler.nack(this);
-		}
-
 	}
 
 	/**
@@ -129,11 +103,6 @@ public sealed interface Message {
 		@Override
 		public MessageType type() {
 			return MessageType.ERROR;
-		}
-
-		@Override
-		public void accept(MessageHandler handler) {
-			handler.errorReply(this);
 		}
 
 	}
@@ -150,11 +119,6 @@ public sealed interface Message {
 		@Override
 		public MessageType type() {
 			return MessageType.SUSPECT;
-		}
-
-		@Override
-		public void accept(MessageHandler handler) {
-			handler.suspect(this);
 		}
 
 	}
@@ -184,11 +148,6 @@ public sealed interface Message {
 		@Override
 		public MessageType type() {
 			return MessageType.DEAD;
-		}
-
-		@Override
-		public void accept(MessageHandler handler) {
-			handler.dead(this);
 		}
 
 	}
@@ -243,11 +202,6 @@ public sealed interface Message {
 			return MessageType.ALIVE;
 		}
 
-		@Override
-		public void accept(MessageHandler handler) {
-			handler.alive(this);
-		}
-
 	}
 
 	/**
@@ -261,11 +215,6 @@ public sealed interface Message {
 		@Override
 		public MessageType type() {
 			return MessageType.USER;
-		}
-
-		@Override
-		public void accept(MessageHandler handler) {
-			handler.user(this);
 		}
 
 	}
@@ -282,11 +231,6 @@ public sealed interface Message {
 		@Override
 		public MessageType type() {
 			return MessageType.EXTENSION;
-		}
-
-		@Override
-		public void accept(MessageHandler handler) {
-			handler.extension(this);
 		}
 
 		/**
@@ -329,11 +273,6 @@ public sealed interface Message {
 		@Override
 		public MessageType type() {
 			return MessageType.PUSH_PULL;
-		}
-
-		@Override
-		public void accept(MessageHandler handler) {
-			handler.pushPull(this);
 		}
 
 	}

@@ -28,12 +28,6 @@ public sealed interface SerfMessage {
 	SerfMessageType type();
 
 	/**
-	 * Calls the handler's method for this type of message.
-	 * @param handler the handler
-	 */
-	void accept(SerfMessageHandler handler);
-
-	/**
 	 * A node intends to leave, or another node declares that it has left.
 	 * 
 	 * @param ltime time of the membership clock
@@ -45,11 +39,6 @@ public sealed interface SerfMessage {
 		@Override
 		public SerfMessageType type() {
 			return SerfMessageType.LEAVE;
-		}
-
-		@Override
-		public void accept(SerfMessageHandler handler) {
-			handler.leave(this);
 		}
 
 	}
@@ -65,11 +54,6 @@ public sealed interface SerfMessage {
 		@Override
 		public SerfMessageType type() {
 			return SerfMessageType.JOIN;
-		}
-
-		@Override
-		public void accept(SerfMessageHandler handler) {
-			handler.join(this);
 		}
 
 	}
@@ -92,11 +76,6 @@ public sealed interface SerfMessage {
 		@Override
 		public SerfMessageType type() {
 			return SerfMessageType.PUSH_PULL;
-		}
-
-		@Override
-		public void accept(SerfMessageHandler handler) {
-			handler.pushPull(this);
 		}
 
 	}
@@ -147,11 +126,6 @@ public sealed interface SerfMessage {
 		@Override
 		public SerfMessageType type() {
 			return SerfMessageType.USER_EVENT;
-		}
-
-		@Override
-		public void accept(SerfMessageHandler handler) {
-			handler.userEvent(this);
 		}
 
 	}
@@ -219,11 +193,6 @@ public sealed interface SerfMessage {
 		@Override
 		public SerfMessageType type() {
 			return SerfMessageType.QUERY;
-		}
-
-		@Override
-		public void accept(SerfMessageHandler handler) {
-			handler.query(this);
 		}
 
 		/**
@@ -304,11 +273,6 @@ public sealed interface SerfMessage {
 			return SerfMessageType.QUERY_RESPONSE;
 		}
 
-		@Override
-		public void accept(SerfMessageHandler handler) {
-			handler.queryResponse(this);
-		}
-
 		/**
 		 * Returns whether this is an acknowledgement.
 		 * @return whether {@link #FLAG_ACK} is set
@@ -348,11 +312,6 @@ public sealed interface SerfMessage {
 			return SerfMessageType.CONFLICT_RESPONSE;
 		}
 
-		@Override
-		public void accept(SerfMessageHandler handler) {
-			handler.conflictResponse(this);
-		}
-
 	}
 
 	/**
@@ -387,11 +346,6 @@ public sealed interface SerfMessage {
 			return SerfMessageType.KEY_REQUEST;
 		}
 
-		@Override
-		public void accept(SerfMessageHandler handler) {
-			handler.keyRequest(this);
-		}
-
 		/** Omits the key. */
 		@Override
 		public String toString() {
@@ -415,11 +369,6 @@ public sealed interface SerfMessage {
 		@Override
 		public SerfMessageType type() {
 			return SerfMessageType.KEY_RESPONSE;
-		}
-
-		@Override
-		public void accept(SerfMessageHandler handler) {
-			handler.keyResponse(this);
 		}
 
 		/** Omits the keys. */
@@ -448,11 +397,6 @@ public sealed interface SerfMessage {
 		@Override
 		public SerfMessageType type() {
 			return SerfMessageType.RELAY;
-		}
-
-		@Override
-		public void accept(SerfMessageHandler handler) {
-			handler.relay(this);
 		}
 
 	}

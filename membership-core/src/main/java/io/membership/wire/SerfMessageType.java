@@ -1,5 +1,6 @@
 package io.membership.wire;
 
+import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  * {@link MessageType}: Serf's messages are the payload of memberlist's user messages, its
  * push/pull the user state of memberlist's.
  */
-enum SerfMessageType {
+@Internal
+public enum SerfMessageType {
 
 	/** A member intends to leave, or is forced to. */
 	LEAVE,

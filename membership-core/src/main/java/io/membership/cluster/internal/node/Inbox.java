@@ -15,7 +15,7 @@ import io.membership.gossip.internal.table.Origin;
 import io.membership.runtime.Subscribers;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
-import io.membership.wire.SerfMessageHandler;
+import io.membership.wire.WireDrop;
 import io.membership.wire.WireException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,91 +80,27 @@ final class Inbox implements Topic.Listener {
 		return this.queries.isReady() && !this.subscribers.isBacklogged();
 	}
 
-	private void dispatch(byte[] message, Origin origin, long ageNanos) {
+	private void dispatch(byte[] bytes, Origin origin, long ageNanos) {
 		try {
-			SerfCodec.decode(message).accept(new Dispatch(message, origin, ageNanos));
+			SerfMessage message = SerfCodec.decode(bytes);
+			switch (message.type()) {
+				case LEAVE -> this.intents.receive((SerfMessage.Leave) message, bytes, origin);
+				case JOIN -> this.intents.receive((SerfMessage.Join) message, bytes, origin);
+				case USER_EVENT -> this.events.receive((SerfMessage.UserEvent) message, bytes, origin);
+				case QUERY -> this.queries.receive((SerfMessage.Query) message, bytes, origin, ageNanos);
+				case QUERY_RESPONSE -> this.pending.receive((SerfMessage.QueryResponse) message);
+				case RELAY -> this.replies.relay((SerfMessage.Relay) message);
+				case PUSH_PULL, CONFLICT_RESPONSE, KEY_REQUEST, KEY_RESPONSE ->
+					throw new WireException(WireDrop.NESTING, message.type() + " is valid only inside another message");
+			}
 			this.clocks.show(this.context.metrics());
 		}
 		catch (WireException ex) {
-			undecodable(ex);
+			this.context.metrics().increment(ClusterMetrics.Counter.UNDECODABLE);
+			logger.atDebug()
+				.addKeyValue("reason", ex.getMessage())
+				.log("A message cannot be decoded: {}", ex.getMessage());
 		}
-	}
-
-	private void undecodable(WireException ex) {
-		this.context.metrics().increment(ClusterMetrics.Counter.UNDECODABLE);
-		logger.atDebug().addKeyValue("reason", ex.getMessage()).log("A message cannot be decoded: {}", ex.getMessage());
-	}
-
-	/** Handles one message; its original bytes are kept for relaying. */
-	private final class Dispatch implements SerfMessageHandler {
-
-		private final byte[] bytes;
-
-		private final Origin origin;
-
-		private final long ageNanos;
-
-		Dispatch(byte[] bytes, Origin origin, long ageNanos) {
-			this.origin = origin;
-			this.ageNanos = ageNanos;
-			this.bytes = bytes;
-		}
-
-		@Override
-		public void leave(SerfMessage.Leave leave) {
-			Inbox.this.intents.receive(leave, this.bytes, this.origin);
-		}
-
-		@Override
-		public void join(SerfMessage.Join join) {
-			Inbox.this.intents.receive(join, this.bytes, this.origin);
-		}
-
-		@Override
-		public void userEvent(SerfMessage.UserEvent event) {
-			Inbox.this.events.receive(event, this.bytes, this.origin);
-		}
-
-		@Override
-		public void query(SerfMessage.Query query) {
-			Inbox.this.queries.receive(query, this.bytes, this.origin, this.ageNanos);
-		}
-
-		@Override
-		public void queryResponse(SerfMessage.QueryResponse response) {
-			Inbox.this.pending.receive(response);
-		}
-
-		@Override
-		public void relay(SerfMessage.Relay relay) {
-			try {
-				Inbox.this.replies.relay(relay);
-			}
-			catch (WireException ex) {
-				undecodable(ex);
-			}
-		}
-
-		@Override
-		public void pushPull(SerfMessage.PushPull state) {
-			// Valid only as the user state of a push/pull. Serf drops it here.
-		}
-
-		@Override
-		public void conflictResponse(SerfMessage.ConflictResponse response) {
-			// Valid only as the payload of an answer. Serf drops it here.
-		}
-
-		@Override
-		public void keyRequest(SerfMessage.KeyRequest request) {
-			// Valid only as the payload of a query. Serf drops it here.
-		}
-
-		@Override
-		public void keyResponse(SerfMessage.KeyResponse response) {
-			// Valid only as the payload of an answer. Serf drops it here.
-		}
-
 	}
 
 }

@@ -57,7 +57,7 @@ final class Reassembler {
 	 * @return the number of messages that were discarded because their fragments do not
 	 * fit together
 	 */
-	@SuppressWarnings("ByteBufferBackingArray") // allocated below
+	@SuppressWarnings("ByteBufferBackingArray") // the buffer wraps a whole array
 	int add(Content content, Consumer<byte[]> complete) {
 		int discarded = 0;
 		ByteBuffer message = this.partial;
@@ -73,7 +73,7 @@ final class Reassembler {
 		}
 		content.messages().forEach(complete);
 		if (content.head() != null) {
-			this.partial = ByteBuffer.allocate(content.length()).put(content.head());
+			this.partial = ByteBuffer.wrap(new byte[content.length()]).put(content.head());
 			this.memory.add(content.length());
 		}
 		return discarded;

@@ -289,8 +289,8 @@ public final class GossipParts {
 		this.gossiper = new Gossiper(this.context, this.table, view, this.queues, this.sender);
 		this.encryptionMonitor = new EncryptionMonitor(this.context, this.table, EncryptionMonitor.WARN_AT);
 		this.layerRequests = new LayerRequests(this.context, this.streams);
-		InboundPackets packets = new InboundPackets(this.context, packetCodec, this.acks, this.pings, this.addressRules,
-				gate, this.addressValidator, this.delegateDispatcher, this.directBroadcast);
+		InboundPackets packets = new InboundPackets(this.context, packetCodec, this.acks, this.pings, gate,
+				this.addressValidator, this.delegateDispatcher, this.directBroadcast);
 		this.inbound = new Inbound(this.context.refusals(), frames, packets,
 				new InboundRequests(this.context, frames, this.pings, this.pushPull, this.delegateDispatcher,
 						this.exits, this.layerRequests, this.channelNetwork));

@@ -11,13 +11,11 @@ import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.Recipient;
 import io.membership.gossip.internal.state.AddressValidator;
 import io.membership.gossip.internal.state.AliveGate;
-import io.membership.gossip.internal.table.AddressRules;
 import io.membership.gossip.internal.table.DelegateDispatcher;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.Origin;
 import io.membership.runtime.DropReason;
 import io.membership.wire.Message;
-import io.membership.wire.MessageHandler;
 import io.membership.wire.PacketCodec;
 import io.membership.wire.WireDrop;
 import io.membership.wire.WireException;
@@ -36,8 +34,6 @@ final class InboundPackets {
 
 	private final PingResponder pings;
 
-	private final AddressRules addressRules;
-
 	private final AliveGate gate;
 
 	private final AddressValidator addressValidator;
@@ -46,14 +42,13 @@ final class InboundPackets {
 
 	private final DirectBroadcast directBroadcast;
 
-	InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, PingResponder pings,
-			AddressRules addressRules, AliveGate gate, AddressValidator addressValidator,
-			DelegateDispatcher delegateDispatcher, DirectBroadcast directBroadcast) {
+	InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, PingResponder pings, AliveGate gate,
+			AddressValidator addressValidator, DelegateDispatcher delegateDispatcher, DirectBroadcast directBroadcast) {
 		this.context = context;
 		this.codec = codec;
 		this.acks = acks;
 		this.pings = pings;
-		this.addressRules = addressRules;
+
 		this.gate = gate;
 		this.addressValidator = addressValidator;
 		this.delegateDispatcher = delegateDispatcher;
@@ -67,8 +62,42 @@ final class InboundPackets {
 		this.codec.decode(packet, new Packet(from));
 	}
 
+	private void dispatch(InetSocketAddress from, Message message) {
+		switch (message.type()) {
+			case PING -> this.pings.ping(from, (Message.Ping) message);
+			case INDIRECT_PING -> this.pings.indirectPing(from, (Message.IndirectPing) message);
+			case ACK -> this.acks.acked(((Message.Ack) message).seqNo(), ((Message.Ack) message).payload());
+			case NACK -> this.acks.nacked(((Message.Nack) message).seqNo());
+			case ALIVE -> this.addressValidator.alive(from, (Message.Alive) message, Origin.GOSSIP);
+			case SUSPECT -> this.gate.suspect((Message.Suspect) message);
+			case DEAD -> this.addressValidator.dead((Message.Dead) message, Origin.GOSSIP);
+			case USER -> this.delegateDispatcher.userMessage(((Message.User) message).payload());
+			case EXTENSION -> extension(from, (Message.Extension) message);
+			case PUSH_PULL, ERROR, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC -> drop(from, WireDrop.UNKNOWN_TYPE);
+		}
+	}
+
+	private void extension(InetSocketAddress from, Message.Extension extension) {
+		try {
+			switch (extension.kind()) {
+				case SEGMENT, STATUS -> this.directBroadcast.receive(from, extension);
+				case RECIPIENT -> {
+					// checked before the dispatch
+				}
+				case CHANNEL, WATCH, REQUEST -> drop(from, WireDrop.UNKNOWN_TYPE);
+			}
+		}
+		catch (WireException ex) {
+			drop(from, ex.reason());
+		}
+	}
+
+	private void drop(InetSocketAddress from, DropReason reason) {
+		this.context.refusals().dropped(reason, Addresses.format(from));
+	}
+
 	/** Handles the messages of one packet. */
-	private final class Packet implements PacketCodec.PacketSink, MessageHandler {
+	private final class Packet implements PacketCodec.PacketSink {
 
 		private final InetSocketAddress from;
 
@@ -87,80 +116,13 @@ final class InboundPackets {
 				dropped(GossipDrop.WRONG_NODE);
 			}
 			if (!this.misdirected) {
-				message.accept(this);
+				dispatch(this.from, message);
 			}
 		}
 
 		@Override
 		public void dropped(DropReason reason) {
-			InboundPackets.this.context.refusals().dropped(reason, Addresses.format(this.from));
-		}
-
-		@Override
-		public void ping(Message.Ping ping) {
-			InboundPackets.this.pings.ping(this.from, ping);
-		}
-
-		@Override
-		public void indirectPing(Message.IndirectPing request) {
-			InboundPackets.this.pings.indirectPing(this.from, request);
-		}
-
-		@Override
-		public void ack(Message.Ack ack) {
-			InboundPackets.this.acks.acked(ack.seqNo(), ack.payload());
-		}
-
-		@Override
-		public void nack(Message.Nack nack) {
-			InboundPackets.this.acks.nacked(nack.seqNo());
-		}
-
-		@Override
-		public void alive(Message.Alive alive) {
-			InboundPackets.this.addressValidator.alive(this.from, alive, Origin.GOSSIP);
-		}
-
-		@Override
-		public void suspect(Message.Suspect suspect) {
-			InboundPackets.this.gate.suspect(suspect);
-
-		}
-
-		@Override
-		public void dead(Message.Dead dead) {
-			InboundPackets.this.addressValidator.dead(dead, Origin.GOSSIP);
-		}
-
-		@Override
-		public void user(Message.User user) {
-			InboundPackets.this.delegateDispatcher.userMessage(user.payload());
-		}
-
-		@Override
-		public void extension(Message.Extension extension) {
-			try {
-				switch (extension.kind()) {
-					case SEGMENT, STATUS -> InboundPackets.this.directBroadcast.receive(this.from, extension);
-					case CHANNEL, WATCH, REQUEST -> dropped(WireDrop.UNKNOWN_TYPE);
-					case RECIPIENT -> {
-						// already checked in message()
-					}
-				}
-			}
-			catch (WireException ex) {
-				dropped(ex.reason());
-			}
-		}
-
-		@Override
-		public void pushPull(Message.PushPull state) {
-			dropped(WireDrop.UNKNOWN_TYPE);
-		}
-
-		@Override
-		public void errorReply(Message.ErrorReply error) {
-			dropped(WireDrop.UNKNOWN_TYPE);
+			drop(this.from, reason);
 		}
 
 	}

@@ -19,7 +19,6 @@ import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.TransportDrop;
 import io.membership.runtime.TransportHandler.FrameReply;
 import io.membership.wire.Message;
-import io.membership.wire.MessageHandler;
 import io.membership.wire.StreamCodec;
 import io.membership.wire.WireDrop;
 import org.slf4j.Logger;
@@ -100,7 +99,7 @@ final class InboundRequests {
 			Request request = new Request(from, reply, size);
 			try {
 				this.context.metrics().messageReceived(message.type());
-				message.accept(request);
+				request.dispatch(message);
 			}
 			finally {
 				request.handled();
@@ -153,7 +152,7 @@ final class InboundRequests {
 	}
 
 	/** Handles the message of one stream, and answers it. */
-	private final class Request implements MessageHandler {
+	private final class Request {
 
 		private final InetSocketAddress from;
 
@@ -182,8 +181,42 @@ final class InboundRequests {
 			this.memory = 0;
 		}
 
-		@Override
-		public void ping(Message.Ping ping) {
+		private void dispatch(Message message) {
+			if (message instanceof Message.Ping ping) {
+				ping(ping);
+			}
+			else if (message instanceof Message.PushPull state) {
+				pushPull(state);
+			}
+			else if (message instanceof Message.Extension extension) {
+				extension(extension.kind(), extension.body());
+			}
+			else if (message instanceof Message.User user) {
+				this.reply.close();
+				// memberlist does not deliver an empty message on a stream either
+				if (user.payload().length > 0) {
+					InboundRequests.this.delegateDispatcher.userMessage(user.payload());
+				}
+			}
+			else {
+				refuse();
+			}
+		}
+
+		private void extension(Message.Extension.Kind kind, byte[] body) {
+			switch (kind) {
+				case WATCH ->
+					InboundRequests.this.exits.accept(this.from, body, this.reply, InboundRequests.this.codec);
+				case REQUEST -> answer(body);
+				case CHANNEL -> {
+					this.reply.close();
+					InboundRequests.this.channels.receive(body);
+				}
+				case SEGMENT, STATUS, RECIPIENT -> refuse();
+			}
+		}
+
+		private void ping(Message.Ping ping) {
 			Message.Ack ack = InboundRequests.this.pings.streamPing(ping);
 			if (ack == null) {
 				this.reply.close();
@@ -191,34 +224,6 @@ final class InboundRequests {
 			else {
 				send(this.reply, ack);
 			}
-		}
-
-		@Override
-		public void user(Message.User user) {
-			this.reply.close();
-			// memberlist does not deliver an empty message on a stream either
-			if (user.payload().length > 0) {
-				InboundRequests.this.delegateDispatcher.userMessage(user.payload());
-			}
-		}
-
-		@Override
-		public void extension(Message.Extension extension) {
-			switch (extension.kind()) {
-				case WATCH -> watch(extension.body());
-				case REQUEST -> answer(extension.body());
-				case CHANNEL -> exchange(extension.body());
-				case SEGMENT, STATUS, RECIPIENT -> refuse();
-			}
-		}
-
-		private void exchange(byte[] message) {
-			this.reply.close();
-			InboundRequests.this.channels.receive(message);
-		}
-
-		private void watch(byte[] request) {
-			InboundRequests.this.exits.accept(this.from, request, this.reply, InboundRequests.this.codec);
 		}
 
 		private void answer(byte[] request) {
@@ -231,46 +236,10 @@ final class InboundRequests {
 			}
 		}
 
-		@Override
-		public void pushPull(Message.PushPull remote) {
+		private void pushPull(Message.PushPull remote) {
 			InboundRequests.this.pushPull.respond(this.from, remote, (state) -> send(this.reply, state),
 					this.reply::close, this::release);
 			this.merging = true;
-		}
-
-		@Override
-		public void indirectPing(Message.IndirectPing request) {
-			refuse();
-		}
-
-		@Override
-		public void ack(Message.Ack ack) {
-			refuse();
-		}
-
-		@Override
-		public void nack(Message.Nack nack) {
-			refuse();
-		}
-
-		@Override
-		public void alive(Message.Alive alive) {
-			refuse();
-		}
-
-		@Override
-		public void suspect(Message.Suspect suspect) {
-			refuse();
-		}
-
-		@Override
-		public void dead(Message.Dead dead) {
-			refuse();
-		}
-
-		@Override
-		public void errorReply(Message.ErrorReply error) {
-			refuse();
 		}
 
 		private void refuse() {
