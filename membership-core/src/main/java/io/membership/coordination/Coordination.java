@@ -75,7 +75,8 @@ public final class Coordination {
 	 * @throws IllegalStateException if the member was not started
 	 */
 	public void start() {
-		Poller started = new Poller(this.membership, this.config, this.watched, this.offered, this.subscribers::tell);
+		Poller started = new Poller(this.membership, this.config, this.watched, this.offered,
+				this.subscribers::publish);
 		this.poller = started;
 		started.start();
 	}

@@ -98,7 +98,7 @@ public final class Subscribers<E> {
 	 * Delivers an event to all listeners that want it.
 	 * @param event the event
 	 */
-	public void tell(E event) {
+	public void publish(E event) {
 		for (Subscriber<E> subscriber : this.subscribers) {
 			if (subscriber.wanted().test(event)) {
 				subscriber.mailbox().put(event);

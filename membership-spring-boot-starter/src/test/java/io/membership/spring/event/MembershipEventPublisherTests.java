@@ -218,12 +218,12 @@ class MembershipEventPublisherTests {
 	}
 
 	private void happens(MemberChange type) {
-		this.subscribers.tell((listener) -> listener.memberEvent(new MemberEvent(type, this.member)));
+		this.subscribers.publish((listener) -> listener.memberEvent(new MemberEvent(type, this.member)));
 	}
 
 	private void arrives(byte[] message) {
 		byte[] copy = message.clone();
-		this.subscribers.tell((listener) -> listener.message(copy));
+		this.subscribers.publish((listener) -> listener.message(copy));
 	}
 
 	private void delivered(int count) {

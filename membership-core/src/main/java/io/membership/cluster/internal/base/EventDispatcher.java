@@ -14,7 +14,7 @@ public final class EventDispatcher {
 		this.listeners = listeners;
 	}
 
-	public void tell(ClusterEvent event) {
+	public void dispatch(ClusterEvent event) {
 		this.snapshot.event(event);
 		this.listeners.put(event);
 	}

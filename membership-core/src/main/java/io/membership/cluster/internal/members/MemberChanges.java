@@ -40,12 +40,12 @@ public final class MemberChanges {
 	/** Publishes the current state of a member and notifies the listeners. */
 	void changed(MemberEntry member, MemberChange type) {
 		show(member);
-		this.eventDispatcher.tell(new ClusterEvent.MembersChanged(type, List.of(member.toMember())));
+		this.eventDispatcher.dispatch(new ClusterEvent.MembersChanged(type, List.of(member.toMember())));
 	}
 
 	/** Notifies the listeners that gossip suspects a member, or no longer does. */
 	void suspicion(MemberChange type, ClusterMember member) {
-		this.eventDispatcher.tell(new ClusterEvent.MembersChanged(type, List.of(member)));
+		this.eventDispatcher.dispatch(new ClusterEvent.MembersChanged(type, List.of(member)));
 	}
 
 	/** Removes a member and notifies the listeners. */
@@ -55,7 +55,7 @@ public final class MemberChanges {
 			this.coordinates.forget(last.name());
 		}
 		this.channels.forgotten(last.toMember());
-		this.eventDispatcher.tell(new ClusterEvent.MembersChanged(MemberChange.REAPED, List.of(last.toMember())));
+		this.eventDispatcher.dispatch(new ClusterEvent.MembersChanged(MemberChange.REAPED, List.of(last.toMember())));
 	}
 
 }

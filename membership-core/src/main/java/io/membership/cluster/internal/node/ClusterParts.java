@@ -120,7 +120,7 @@ final class ClusterParts {
 		this.listeners = listeners;
 		LoopCalls calls = persistent.calls();
 		EventCoalescing coalescing = new EventCoalescing(context.runtime(), config.events().coalescing(),
-				persistent.subscribers()::tell);
+				persistent.subscribers()::publish);
 		EventDispatcher eventDispatcher = new EventDispatcher(this.snapshot, coalescing);
 
 		this.tags = new TagAnnouncer(context, memberlist, persistent.view(), persistent.tags());
@@ -139,7 +139,7 @@ final class ClusterParts {
 		this.events = new UserEvents(context, this.clocks, this.broadcasts, this.members,
 				new GossipCopies(context, gossip.broadcasts()::isCaughtUp, (event) -> {
 					context.metrics().increment(Counter.USER_EVENTS);
-					eventDispatcher.tell(event);
+					eventDispatcher.dispatch(event);
 				}), memberlist.metrics());
 		this.outgoing = new OutgoingEvents(context, gossip, this.events, this.members,
 				persistent.subscribers()::isBacklogged);

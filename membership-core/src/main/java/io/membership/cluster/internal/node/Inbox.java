@@ -72,7 +72,7 @@ final class Inbox implements Topic.Listener {
 
 	@Override
 	public void lost(String sender, long count) {
-		this.dispatcher.tell(new ClusterEvent.MessagesLost(sender, count));
+		this.dispatcher.dispatch(new ClusterEvent.MessagesLost(sender, count));
 	}
 
 	@Override

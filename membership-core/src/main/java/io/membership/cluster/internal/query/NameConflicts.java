@@ -169,7 +169,7 @@ public final class NameConflicts {
 					: "This member keeps its name, which the node at {} still uses, too ({} of {} votes for this member)",
 					Addresses.format(other), forThisMember, votes);
 		this.eventDispatcher
-			.tell(new ClusterEvent.NameConflict(this.context.name(), other, votes, forThisMember, lost));
+			.dispatch(new ClusterEvent.NameConflict(this.context.name(), other, votes, forThisMember, lost));
 		if (lost) {
 			this.retreat.accept(other);
 		}

@@ -169,7 +169,7 @@ public final class QueryReceiver {
 		}
 		this.eventDispatcher.queried(query.ltime());
 		if (!query.name().startsWith(QueryRequest.INTERNAL_PREFIX)) {
-			this.eventDispatcher.tell(new ClusterEvent.Query(incoming));
+			this.eventDispatcher.dispatch(new ClusterEvent.Query(incoming));
 			return;
 		}
 		InternalQuery handler = this.internal.get(query.name().substring(QueryRequest.INTERNAL_PREFIX.length()));

@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 import io.membership.MemberStatus;
 import io.membership.channel.Topic;
@@ -126,6 +127,11 @@ public final class DirectBroadcast implements Topics {
 		if (peer.status == status) {
 			return;
 		}
+		if (peer.status == MemberStatus.FAILED && status.isPresent()) {
+			long failed = peer.changed;
+			this.peers.runtime.schedule(StreamRelay.SETTLE_NANOS,
+					() -> forEachRelay((relay) -> relay.reportEnd(peer, failed)));
+		}
 		this.peers.setStatus(peer, status);
 		this.topics.values().forEach((topic) -> topic.update(peer));
 		if (status != MemberStatus.ALIVE) {
@@ -135,9 +141,7 @@ public final class DirectBroadcast implements Topics {
 	}
 
 	private void lostContact(Peer peer) {
-		for (Map<StreamId, ReceiveStream> streams : this.incoming.values()) {
-			streams.values().forEach((stream) -> stream.relay.changed(peer));
-		}
+		forEachRelay((relay) -> relay.changed(peer));
 		streamsOf(peer.id).values().forEach(ReceiveStream::advance);
 		Peer evicted = this.peers.evict();
 		if (evicted != null) {
@@ -211,6 +215,10 @@ public final class DirectBroadcast implements Topics {
 
 	private Map<StreamId, ReceiveStream> streamsOf(long sender) {
 		return this.incoming.getOrDefault(sender, Map.of());
+	}
+
+	private void forEachRelay(Consumer<StreamRelay> action) {
+		this.incoming.values().forEach((streams) -> streams.values().forEach((stream) -> action.accept(stream.relay)));
 	}
 
 }

@@ -106,6 +106,7 @@ final class Peers {
 			this.present.remove(peer);
 		}
 		peer.status = status;
+		peer.changed = now();
 	}
 
 	/** Removes the longest absent run if there are too many, and returns it. */

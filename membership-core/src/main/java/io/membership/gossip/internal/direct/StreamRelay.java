@@ -3,6 +3,7 @@ package io.membership.gossip.internal.direct;
 import java.time.Duration;
 
 import io.membership.MemberStatus;
+import io.membership.gossip.internal.direct.DirectMessage.Data;
 import io.membership.gossip.internal.direct.DirectMessage.Position;
 import io.membership.gossip.internal.direct.DirectMessage.Range;
 import io.membership.runtime.MemoryBudget;
@@ -29,6 +30,12 @@ final class StreamRelay {
 	private static final long RETRY_NANOS = Duration.ofMillis(100).toNanos();
 
 	private static final int ATTEMPTS = 3;
+
+	/**
+	 * Time after a healed partition in which the senders that still run have returned,
+	 * too.
+	 */
+	static final long SETTLE_NANOS = Duration.ofSeconds(10).toNanos();
 
 	private final Peers peers;
 
@@ -113,6 +120,24 @@ final class StreamRelay {
 		}
 		if (this.sending != null && !peer.status.isPresent()) {
 			this.sending.remove(peer);
+		}
+	}
+
+	/**
+	 * Sends the end of the stream to a member that was cut off while its sender went
+	 * away, so that it can report its losses.
+	 * @param failed when that member was declared failed
+	 */
+	void reportEnd(Peer peer, long failed) {
+		boolean overlaps = failed - this.heard < ReceiveStream.EXPIRY_NANOS && peer.since - this.heard < 0;
+		if (overlaps && !this.stream.sender.status.isPresent() && this.sending == null
+				&& this.peers.now() - this.heard >= SETTLE_NANOS && peer.supports(this.stream.id.topic())
+				&& this.peers.watches(this.peers.self, this.stream.id)) {
+			Position end = this.retained.end();
+			// what a later arrival was meant to get is known only to the sender
+			Range range = new Range((peer.since - this.started < 0) ? this.startMessage : end.messages(), end, 0, end);
+			this.peers
+				.send(new Data(this.peers.route(peer, 0), this.stream.id, false, this.peers.nextStamp(), range, null));
 		}
 	}
 

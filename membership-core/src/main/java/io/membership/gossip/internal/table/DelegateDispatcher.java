@@ -83,7 +83,7 @@ public final class DelegateDispatcher {
 		if (this.delegates.events() != null) {
 			this.outlet.accept(change);
 		}
-		this.subscribers.tell(change);
+		this.subscribers.publish(change);
 	}
 
 	/** Reports that a failure has been confirmed later. Listeners get no second event. */
@@ -112,7 +112,7 @@ public final class DelegateDispatcher {
 		if (this.delegates.user() != null) {
 			this.outlet.accept(message);
 		}
-		this.subscribers.tell(message);
+		this.subscribers.publish(message);
 	}
 
 	/** Delivers the state of another member's application. */

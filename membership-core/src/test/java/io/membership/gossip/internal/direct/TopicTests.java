@@ -20,6 +20,7 @@ import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -113,6 +114,29 @@ class TopicTests {
 			this.cluster.advance(Duration.ofMillis(1500));
 			assertEverythingArrived();
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, 0", "true, 2", "false, 2" })
+	void aMemberThatWasCutOffWhileTheSenderWentAwayLearnsHowManyMessagesItLost(boolean crash, int before) {
+		start(4, 1, 0);
+		get(0).send(before, 10);
+		this.cluster.advance(Duration.ofSeconds(1));
+		this.cluster.partition(get(3).member);
+		this.cluster.advance(Duration.ofSeconds(60));
+		get(0).send(5, 10);
+		this.cluster.advance(Duration.ofSeconds(1));
+		if (crash) {
+			get(0).member.crash();
+		}
+		else {
+			get(0).member.stop();
+		}
+		this.cluster.advance(Duration.ofSeconds(60));
+		this.cluster.heal();
+		this.cluster.advance(Duration.ofSeconds(30));
+		assertThat(get(3).from(0)).hasSize(before);
+		assertThat(this.endpoints).extracting((each) -> each.lost).containsExactly(0L, 0L, 0L, 5L);
 	}
 
 	@Test

@@ -121,7 +121,7 @@ public final class Remedies {
 
 	private void onEvent(RemedyEvent event) {
 		this.counts.incrementAndGet(event.kind().ordinal());
-		this.subscribers.tell(event);
+		this.subscribers.publish(event);
 	}
 
 	/**
