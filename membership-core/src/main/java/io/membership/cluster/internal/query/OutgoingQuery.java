@@ -105,6 +105,10 @@ final class OutgoingQuery implements PendingQuery {
 		this.time = lamportTime;
 		this.id = number;
 		this.limit = 2 * members + SLACK;
+	}
+
+	/** Called when the send queue has accepted the query. */
+	void queued() {
 		this.calls.release(this.sent);
 		this.mailbox.put(() -> this.sent.complete(null));
 	}

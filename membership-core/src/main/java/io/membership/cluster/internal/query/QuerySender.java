@@ -123,7 +123,10 @@ public final class QuerySender {
 		// members ignore the direct broadcasts of a node whose name they know from
 		// another
 		boolean disputed = request.name().equals(QueryRequest.INTERNAL_PREFIX + NameConflicts.QUERY);
-		if (!this.receiver.receive(message, encoded, disputed ? Origin.GOSSIP : Origin.LOCAL, 0)) {
+		if (this.receiver.receive(message, encoded, disputed ? Origin.GOSSIP : Origin.LOCAL, 0)) {
+			query.queued();
+		}
+		else {
 			query.refuse(new IllegalStateException(
 					"Query refused: too many bytes are waiting for slower members. Send fewer queries at a time"));
 			this.pending.close(query);

@@ -17,6 +17,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class Reassembler {
 
+	/**
+	 * Lower bound of the memory for messages in progress. A sender that stops in the
+	 * middle of a message must not block the fragmented messages of all others.
+	 */
+	private static final long MIN_BYTES = 4L * Topic.MAX_MESSAGE_BYTES;
+
 	private final MemoryBudget.Share memory;
 
 	/** The fragmented message in progress. */
@@ -41,13 +47,10 @@ final class Reassembler {
 		return new Content(continuation, messages, null, 0);
 	}
 
-	/**
-	 * Returns whether there is memory for a segment. One message is always allowed, so
-	 * that some stream makes progress.
-	 */
+	/** Returns whether there is memory for a segment. */
 	boolean accepts(Content content) {
 		long used = this.memory.used() - ((this.partial != null) ? this.partial.capacity() : 0);
-		return content.head() == null || used == 0 || used + content.length() <= this.memory.limit();
+		return content.head() == null || used + content.length() <= Math.max(MIN_BYTES, this.memory.limit());
 	}
 
 	/**

@@ -75,6 +75,18 @@ class TopicTests {
 	}
 
 	@Test
+	void aSenderThatPausesInTheMiddleOfALargeMessageDoesNotBlockThoseOfOthers() {
+		start(3, 1, 16 << 20);
+		get(0).send(1, 1 << 20);
+		this.cluster.advance(Duration.ofMillis(3));
+		get(0).member.pause(Duration.ofSeconds(3));
+		get(1).send(3, 1 << 20);
+		this.cluster.await(() -> get(2).from(1).size() == 3, Duration.ofMillis(2900));
+		assertThat(get(2).from(0)).isEmpty();
+		assertThat(get(2).lost).isZero();
+	}
+
+	@Test
 	void aFullQueueRefusesAndCountsMessages() {
 		start(2, 1, 16 << 20);
 		get(0).send(400, 100_000);
