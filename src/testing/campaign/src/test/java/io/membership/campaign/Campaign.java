@@ -33,7 +33,7 @@ final class Campaign {
 
 	private final List<String> failures = new ArrayList<>();
 
-	private final List<Long> failed = new ArrayList<>();
+	private final List<Variant> failed = new ArrayList<>();
 
 	/**
 	 * Creates a campaign.
@@ -56,7 +56,7 @@ final class Campaign {
 		LongStream.range(start, start + Long.parseLong(args[1]))
 			.parallel()
 			.filter((seed) -> campaign.failures().isEmpty())
-			.forEach(campaign::play);
+			.mapToObj(Variant::of).forEach(campaign::play);
 		System.out.println(campaign.failures());
 		System.exit(campaign.failures().isEmpty() ? 0 : 1);
 	}
@@ -79,30 +79,34 @@ final class Campaign {
 
 	/** Plays seeds, as many at the same time as there are processors. */
 	void play(Collection<Long> seeds) {
-		LongStream.of(seeds.stream().mapToLong(Long::longValue).toArray()).parallel().forEach(this::play);
+		playVariants(seeds.stream().map(Variant::of).toList());
 	}
 
-	private void play(long seed) {
+	void playVariants(Collection<Variant> variants) {
+		variants.parallelStream().forEach(this::play);
+	}
+
+	private void play(Variant variant) {
 		try {
-			long hash = new Trial(seed, this.report, this.reached).play();
-			if (seed % PLAYED_TWICE == 0 && new Trial(seed, new Report(), this.reached).play() != hash) {
-				throw new AssertionError("seed " + seed + " does not play the same twice");
+			long hash = new Trial(variant, this.report, this.reached).play();
+			if (variant.seed() % PLAYED_TWICE == 0 && new Trial(variant, new Report(), this.reached).play() != hash) {
+				throw new AssertionError("seed " + variant.seed() + " does not play the same twice");
 			}
 		}
 		catch (AssertionError ex) {
-			failed(seed, String.valueOf(ex.getMessage()));
+			failed(variant, String.valueOf(ex.getMessage()));
 		}
 	}
 
-	private synchronized void failed(long seed, String message) {
+	private synchronized void failed(Variant variant, String message) {
 		this.failures.add(message);
-		this.failed.add(seed);
+		this.failed.add(variant);
 	}
 
 	/** Adds the new seeds that have failed to the file. */
 	void remember() {
 		List<Long> known = known();
-		List<String> lines = this.failed.stream().filter((seed) -> !known.contains(seed)).map(String::valueOf).toList();
+		List<String> lines = this.failed.stream().map(Variant::seed).filter((seed) -> !known.contains(seed)).map(String::valueOf).toList();
 		try {
 			Files.write(this.knownSeeds, lines, StandardOpenOption.APPEND);
 		}
@@ -114,8 +118,8 @@ final class Campaign {
 	/** The failures, or an empty text. */
 	synchronized String failures() {
 		return this.failures.isEmpty() ? ""
-				: this.failures.size() + " seeds failed: " + this.failed
-						+ "\nSee the timeline of one with -Dcampaign.seed=" + this.failed.get(0) + "\n\n"
+				: this.failures.size() + " seeds failed: " + this.failed.stream().map(Variant::seed).toList()
+						+ "\nSee the timeline of one with " + this.failed.get(0) + "\n\n"
 						+ String.join("\n\n", this.failures.subList(0, Math.min(REPORTED, this.failures.size())));
 	}
 

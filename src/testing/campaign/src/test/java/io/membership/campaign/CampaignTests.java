@@ -70,6 +70,7 @@ class CampaignTests {
 
 		campaign.play(campaign.known());
 		campaign.play(LongStream.rangeClosed(1, FEW_SEEDS).boxed().toList());
+		campaign.playVariants(Fault.targeted(1));
 
 		assertThat(campaign.failures()).isEmpty();
 	}
@@ -104,7 +105,7 @@ class CampaignTests {
 	@Test
 	@EnabledIfSystemProperty(named = "campaign.seed", matches = ".+")
 	void oneClusterRecoversFromItsFaults() throws IOException {
-		Trial trial = new Trial(Long.getLong("campaign.seed"), new Report(), new Reached());
+		Trial trial = new Trial(chosen(), new Report(), new Reached());
 		Path timeline = MODULE.resolve("target/timeline.txt");
 		try {
 			trial.play();
@@ -112,6 +113,12 @@ class CampaignTests {
 		finally {
 			Files.writeString(timeline, trial.timeline());
 		}
+	}
+
+	/** Returns the scenario that the system properties name. */
+	static Variant chosen() {
+		String fault = System.getProperty("campaign.fault");
+		return Variant.of(Long.getLong("campaign.seed"), (fault != null) ? Fault.valueOf(fault) : null);
 	}
 
 }

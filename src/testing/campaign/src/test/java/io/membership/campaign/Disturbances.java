@@ -23,6 +23,13 @@ final class Disturbances {
 
 	private long allUntil = NEVER;
 
+	private long unreachableUntil = NEVER;
+
+	private long delayedUntil = NEVER;
+
+	/** When each name was last involved in a false failure. */
+	private final Map<String, Long> expelled = new HashMap<>();
+
 	void disturb(Node node, long now, long end) {
 		blind(node, now, end);
 		this.until.merge(node.name, end, Math::max);
@@ -44,7 +51,20 @@ final class Disturbances {
 		return (this.blindUntil.getOrDefault(name, NEVER) >= now - RECOVERY) ? this.began.getOrDefault(name, now) : now;
 	}
 
+	void expelled(String name, long now) {
+		this.expelled.put(name, now);
+	}
+
+	void delay(long end) {
+		this.delayedUntil = Math.max(this.delayedUntil, end);
+	}
+
 	void disturbAll(long end) {
+		this.unreachableUntil = Math.max(this.unreachableUntil, end);
+		degradeAll(end);
+	}
+
+	void degradeAll(long end) {
 		this.allUntil = Math.max(this.allUntil, end);
 	}
 
@@ -53,6 +73,28 @@ final class Disturbances {
 		this.until.replaceAll((name, end) -> Math.min(end, now));
 		this.blindUntil.replaceAll((name, end) -> Math.min(end, now));
 		this.allUntil = Math.min(this.allUntil, now);
+		this.unreachableUntil = Math.min(this.unreachableUntil, now);
+		this.delayedUntil = Math.min(this.delayedUntil, now);
+	}
+
+	/** Whether packets may have been delayed since a time. */
+	boolean delayedSince(long time) {
+		return this.delayedUntil >= time - RECOVERY;
+	}
+
+	/** Whether all members have suffered from something since a time. */
+	boolean everyoneSince(long time) {
+		return this.allUntil >= time;
+	}
+
+	/**
+	 * Whether a member may have been unreachable or unresponsive since a time. Packet
+	 * loss and latency do not count, unless they made a member fail.
+	 */
+	boolean cutOff(Life life, long time) {
+		long from = time - RECOVERY;
+		return this.unreachableUntil >= from || this.blindUntil.getOrDefault(life.node.name, NEVER) >= from
+				|| this.expelled.getOrDefault(life.node.name, NEVER) >= from;
 	}
 
 	/** Whether a member has suffered from something since a time. */

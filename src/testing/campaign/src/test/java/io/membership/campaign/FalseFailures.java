@@ -1,15 +1,14 @@
 package io.membership.campaign;
 
-import java.util.HashMap;
-import java.util.Map;
 
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.cluster.ClusterEvent;
 
 /**
- * Counts the reports that a member has failed although its first process still runs.
- * Partitions and long pauses justify them; the number compares two detectors.
+ * Counts the reports that a member has failed although its process still runs. Partitions
+ * and long pauses justify them, so the number only compares two detectors. Nothing
+ * justifies a confirmed failure of a running process, or a failure after a short outage.
  */
 final class FalseFailures implements Checker {
 
@@ -17,26 +16,31 @@ final class FalseFailures implements Checker {
 
 	private final Report report;
 
-	private final Map<String, Life> firstLives = new HashMap<>();
-
 	FalseFailures(Swarm swarm, Report report) {
 		this.swarm = swarm;
 		this.report = report;
 	}
 
 	@Override
-	public void started(Life life) {
-		this.firstLives.putIfAbsent(life.node.name, life);
-	}
-
-	@Override
 	public void told(Life at, ClusterEvent event) {
 		if (event instanceof ClusterEvent.MembersChanged change && change.type() == MemberChange.FAILED) {
 			for (ClusterMember member : change.members()) {
-				if (this.swarm.up().contains(this.firstLives.get(member.name()))) {
-					this.report.falseFailure();
+				if (this.swarm.up().stream().anyMatch((life) -> life.is(member))) {
+					failed(at, member);
 				}
 			}
+		}
+	}
+
+	private void failed(Life at, ClusterMember member) {
+		this.report.falseFailure();
+		this.swarm.disturbances.expelled(member.name(), this.swarm.now());
+		this.swarm.disturbances.expelled(at.node.name, this.swarm.now());
+		if (member.failureConfirmed() && !this.swarm.isForged()) {
+			this.swarm.broken(at + " sees a confirmed failure of " + member.name() + ", which is running");
+		}
+		if (this.swarm.hasOnlyShortOutages() && this.swarm.up().size() == this.swarm.nodes().size()) {
+			this.swarm.broken(at + " sees the failure of " + member.name() + " after a short outage");
 		}
 	}
 

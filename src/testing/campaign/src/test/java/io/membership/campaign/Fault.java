@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The kinds of faults. */
 enum Fault {
@@ -42,6 +43,24 @@ enum Fault {
 	NO_TCP(Links::noTcp, true),
 	/** A member has no route to any other. */
 	NO_ROUTE(Links::noRoute),
+	/** A firewall rejects all traffic of a member for two seconds. */
+	REJECTING_FIREWALL(Firewalls::reject),
+
+	/** The source addresses of some members are translated. */
+	NAT(Firewalls::translate, true),
+
+	/** Several members publish far more user events than Serf's buffer holds. */
+	BURST(Senders::burst, true),
+
+	/** A process dies after only some of its packets have left. */
+	CRASH_WHILE_SENDING(Senders::crashMidway),
+
+	/** A member restarts immediately after it has run a query. */
+	RESTART_AFTER_QUERY(Senders::restartAfterQuery),
+
+	/** The listeners of a member take their time. */
+	SLOW_LISTENER(Senders::slowListener, true),
+
 	/** A process stops, as by SIGSTOP or a long garbage collection. */
 	PAUSE(Processes::pause, true),
 	/** A machine is suspended: its process stops, and what is sent to it is lost. */
@@ -124,6 +143,13 @@ enum Fault {
 	/** The kinds that a scenario may have. */
 	static List<Fault> all(boolean hostile) {
 		return Arrays.stream(values()).filter((fault) -> hostile || !fault.isHostile()).toList();
+	}
+
+	/** Returns a scenario for each of the faults that plain gossip handles well. */
+	static List<Variant> targeted(long seed) {
+		return Stream.of(BURST, CRASH_WHILE_SENDING, RESTART_AFTER_QUERY, REJECTING_FIREWALL, NAT, LOSS)
+			.map((fault) -> Variant.of(seed, fault))
+			.toList();
 	}
 
 	boolean isHostile() {

@@ -1,66 +1,50 @@
 package io.membership.campaign;
 
-import java.util.function.BiConsumer;
-import java.util.function.BiPredicate;
-
 import org.jspecify.annotations.Nullable;
 
 /**
- * What members say after the heal. It must reach all, whatever happened before and
- * whatever a hostile node has said. Only the first words may get lost: a member that has
- * just joined ignores events that its new neighbours take for old.
+ * A message that is sent after the heal reaches all members, whatever happened before and
+ * whatever a hostile node has sent. Only the first attempts may get lost: a member that
+ * has just joined ignores events that its new neighbors consider old.
  */
-final class LastWord {
+final class LastWord implements Checker {
 
-	/** Time after which another member says something. */
+	/** Time after which another member sends a message. */
 	private static final long PATIENCE = 10_000_000_000L;
 
 	private final Swarm swarm;
 
-	private final String kind;
+	private final Way way;
 
-	private final BiConsumer<Life, String> say;
+	/** The latest attempt; {@code null} if all have received it. */
+	private @Nullable Sent attempt;
 
-	private final BiPredicate<Life, String> heard;
-
-	private int count;
-
-	/** When the latest word was said; 0 if all have heard it. */
-	private long since;
-
-	/**
-	 * Creates the check.
-	 * @param swarm the members
-	 * @param kind what is said
-	 * @param say lets a member say a text
-	 * @param heard tests whether a member has heard a text
-	 */
-	LastWord(Swarm swarm, String kind, BiConsumer<Life, String> say, BiPredicate<Life, String> heard) {
+	LastWord(Swarm swarm, Way way) {
 		this.swarm = swarm;
-		this.kind = kind;
-		this.say = say;
-		this.heard = heard;
+		this.way = way;
 	}
 
-	/** Says something new at the first call after the last success. */
-	@Nullable String missing() {
-		long now = this.swarm.now();
-		if (this.since == 0 || now - this.since > PATIENCE) {
-			this.since = now;
-			this.count++;
-			this.say.accept(this.swarm.any().life(), text());
+	@Override
+	public @Nullable String missing() {
+		if (this.attempt == null || this.swarm.now() - this.attempt.at > PATIENCE) {
+			this.attempt = this.swarm.ledger.send(this.swarm.any().life(), this.way, Long.BYTES);
 		}
-		for (Life life : this.swarm.up()) {
-			if (!this.heard.test(life, text())) {
-				return life + " has not heard the " + text();
+		Sent message = this.attempt;
+		if (message == null) {
+			return "the send queue is full";
+		}
+		for (Life life : message.running) {
+			if (!message.received.containsKey(life)) {
+				return life + " has not received the new " + message;
 			}
 		}
-		this.since = 0;
+		this.attempt = null;
 		return null;
 	}
 
-	private String text() {
-		return "last " + this.kind + " " + this.count;
+	@Override
+	public String toString() {
+		return "A new " + this.way + " reaches all members";
 	}
 
 }

@@ -1,8 +1,10 @@
 package io.membership.campaign;
 
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 import io.membership.Addresses;
@@ -16,7 +18,10 @@ import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.QueryListener;
+import io.membership.cluster.QueryRequest;
 import io.membership.simulation.cluster.SimulatedMember;
+import org.jspecify.annotations.Nullable;
 
 /** One process of a member, from its start to its end. */
 final class Life {
@@ -29,8 +34,8 @@ final class Life {
 
 	final Words words = new Words();
 
-	/** Messages on the message channel. */
-	final Mail mail = new Mail();
+	/** When it started, in virtual nanoseconds. */
+	final long started;
 
 	/** When it began, by its own clock in milliseconds. */
 	final long began;
@@ -39,18 +44,39 @@ final class Life {
 
 	private final MessageChannel messages;
 
+	/** How long a listener blocks its thread. */
+	private Duration listenerTime = Duration.ZERO;
+
 	Life(Swarm swarm, Node node, ClusterConfig config) {
 		this.node = node;
+		this.started = swarm.now();
 		SimulatedMember member = swarm.world.create(node.name, node.address(), (preset) -> config);
 		member.onQuery((query) -> query.respond(query.payload()));
-		member.onEvent((event) -> swarm.told(this, event));
+		member.onEvent((event) -> {
+member.clearEvents();
+swarm.told(this, event);
+listen();
+});
 		this.cluster = member.start().cluster();
 		this.services = ServiceDiscovery.create(this.cluster,
 				CatalogConfig.DEFAULT.withPreservation(CatalogConfig.Preservation.OFF));
 		this.services.start();
 		this.channel = this.cluster.channel(StateChannelConfig.of("words"), this.words);
 		this.began = this.cluster.runtime().wallClock().toEpochMilli();
-		this.messages = MessageChannel.open("messages", this.cluster, this.mail);
+		this.messages = MessageChannel.open("messages", this.cluster, new MessageChannel.Receiver() {
+
+			@Override
+			public void received(String sender, byte[] content) {
+				swarm.ledger.delivered(Life.this, Way.REMOTE_EVENT, content);
+				listen();
+			}
+
+			@Override
+			public void lost(String sender, long count) {
+				swarm.ledger.lost(new Ledger.Account(sender, Life.this, false), count);
+			}
+
+		});
 		this.messages.resume();
 	}
 
@@ -61,9 +87,44 @@ final class Life {
 		}
 	}
 
-	/** Sends a message to all others. */
-	void send(String text) {
-		this.messages.send(this.mail.sent(text));
+	/** Sends a message to all others; returns {@code null} if there is no room now. */
+	@Nullable CompletableFuture<?> send(Sent message) {
+		byte[] payload = message.payload();
+		return switch (message.way) {
+			case EVENT -> this.cluster.publish(Ledger.NAME, payload, false);
+			case QUERY -> this.cluster.query(QueryRequest.of(Ledger.NAME, payload)
+				.withTimeout(message.timeout)
+				.withAck(message.number % 2 == 0)
+				.withRelayFactor((message.number % 7 < 3) ? message.number % 7 : 0), new QueryListener() {
+				}).sent();
+			case REMOTE_EVENT -> this.messages.offer(payload) ? CompletableFuture.completedFuture(message) : null;
+		};
+	}
+
+	void slowDown(Duration listenerTime) {
+		this.listenerTime = listenerTime;
+	}
+
+	private void listen() {
+		if (!this.listenerTime.isZero()) {
+			this.node.faults().stickBlocking(this.listenerTime);
+		}
+	}
+
+	/** Whether this process runs and wants to be a member. */
+	boolean isUp() {
+		return this.node.isUp() && this.node.life() == this;
+	}
+
+	/** Whether a member stands for this process. */
+	boolean is(ClusterMember member) {
+		return member.name().equals(this.node.name)
+				&& this.cluster.member(this.node.name).filter((self) -> self.runId() == member.runId()).isPresent();
+	}
+
+	/** Whether this one knows the run of another process, which has not left. */
+	boolean knows(Life other) {
+		return expects(other.node) && this.cluster.member(other.node.name).filter(other::is).isPresent();
 	}
 
 	/** Its keys in Base64, the primary one first. */

@@ -21,6 +21,7 @@ final class Links {
 	}
 
 	static void latency(Hit hit) {
+		hit.delay();
 		everywhere(hit, LinkConditions.GOOD.withLatency(Duration.ofMillis(1), hit.millis(2, 900))
 			.withDuplication(0.3 * hit.random.nextDouble()));
 	}
@@ -33,7 +34,7 @@ final class Links {
 	}
 
 	private static void everywhere(Hit hit, LinkConditions conditions) {
-		hit.disturbAll();
+		hit.degradeAll();
 		hit.network().conditions(conditions);
 		hit.undo(() -> hit.network().conditions(LinkConditions.GOOD));
 	}
@@ -54,7 +55,7 @@ final class Links {
 		outbound(hit, LinkConditions.GOOD.withoutRoute());
 	}
 
-	private static void outbound(Hit hit, LinkConditions conditions) {
+	static void outbound(Hit hit, LinkConditions conditions) {
 		InetSocketAddress address = hit.victim.address();
 		hit.disturbAll();
 		hit.network().outbound(address, conditions);

@@ -14,6 +14,9 @@ final class Node {
 
 	final String name;
 
+	/** Whether it has direct broadcast. */
+	final boolean direct;
+
 	private final Swarm swarm;
 
 	private final Map<String, String> tags = new TreeMap<>();
@@ -30,7 +33,8 @@ final class Node {
 
 	private int serfVersion = 5;
 
-	Node(Swarm swarm, String name, InetSocketAddress address) {
+	Node(Swarm swarm, String name, InetSocketAddress address, boolean direct) {
+		this.direct = direct;
 		this.swarm = swarm;
 		this.name = name;
 		this.address = address;
@@ -82,7 +86,9 @@ final class Node {
 				.withPath(this.swarm.scenario.settings().snapshots() ? this.disk.snapshot() : null))
 			.withMemberlist((gossip) -> gossip
 				.withEncryption((encryption) -> encryption.withKeyring(this.swarm.secrets.keyring()))
-				.withVersions((versions) -> versions.withGossip(this.gossipVersion))
+				.withGossip((spread) -> spread.withDirect(this.direct))
+.withProbe((probe) -> probe.withExitWatch(!this.swarm.variant.plain()))
+.withVersions((versions) -> versions.withGossip(this.gossipVersion))
 				.withNetwork((network) -> network.withBindAddress(this.address.getAddress())
 					.withBindPort(this.address.getPort()))
 				.withSeeds((seeds) -> seeds.withAddresses(this.swarm.seeds())));

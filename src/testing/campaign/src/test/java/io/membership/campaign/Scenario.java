@@ -3,7 +3,11 @@ package io.membership.campaign;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+
+import io.membership.campaign.Burst.Load;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a seed decides before anything happens: the size and settings of the cluster, and
@@ -12,9 +16,10 @@ import java.util.random.RandomGenerator;
  * @param seed the seed
  * @param size number of members
  * @param settings settings of all members
+ * @param gossipOnly number of members without direct broadcast
  * @param episodes the episodes, in order
  */
-record Scenario(long seed, int size, Settings settings, List<Episode> episodes) {
+record Scenario(long seed, int size, Settings settings, int gossipOnly, List<Episode> episodes) {
 
 	private static final int SMALL = 8;
 
@@ -25,6 +30,9 @@ record Scenario(long seed, int size, Settings settings, List<Episode> episodes) 
 	/** One in this many scenarios has a hostile node. */
 	private static final int HOSTILE_SHARE = 10;
 
+	/** One in this many scenarios has members without direct broadcast. */
+	private static final int MIXED_SHARE = 5;
+
 	/**
 	 * A time with faults, which ends with the heal of all of them.
 	 *
@@ -32,8 +40,9 @@ record Scenario(long seed, int size, Settings settings, List<Episode> episodes) 
 	 * report
 	 * @param strikes how many faults there are
 	 * @param length time until the heal
+	 * @param load the burst that members send meanwhile; {@code null} for none
 	 */
-	record Episode(List<Fault> faults, int strikes, Duration length) {
+	record Episode(List<Fault> faults, int strikes, Duration length, @Nullable Load load) {
 
 		/** Whether no member may accuse one that has no fault of its own. */
 		boolean isCalm() {
@@ -50,7 +59,15 @@ record Scenario(long seed, int size, Settings settings, List<Episode> episodes) 
 
 	}
 
-	static Scenario of(long seed, RandomGenerator random) {
+	static Scenario of(Variant variant) {
+		long seed = variant.seed();
+		RandomGenerator random = new SplittableRandom(seed);
+		Fault focus = variant.focus();
+		if (focus != null) {
+			int strikes = (focus == Fault.BURST) ? 1 : 4;
+			return new Scenario(seed, (focus == Fault.BURST) ? 3 : 6, Settings.defaults(), 0,
+					List.of(new Episode(List.of(focus), strikes, Duration.ofSeconds(15L * strikes), null)));
+		}
 		int size = drawSize(random);
 		Settings settings = Settings.draw(random);
 		boolean hostile = random.nextInt(HOSTILE_SHARE) == 0;
@@ -59,7 +76,20 @@ record Scenario(long seed, int size, Settings settings, List<Episode> episodes) 
 		for (int i = 0; i < count; i++) {
 			episodes.add(episode(random, size, hostile));
 		}
-		return new Scenario(seed, size, settings, List.copyOf(episodes));
+		int gossipOnly = (random.nextInt(MIXED_SHARE) == 0) ? random.nextInt(1, 1 + size / 2) : 0;
+		return new Scenario(seed, size, settings, gossipOnly, List.copyOf(episodes));
+	}
+
+	/** A burst costs CPU time for each receiver, so only small clusters have one. */
+	private static @Nullable Load drawLoad(RandomGenerator random, int size) {
+		Load load = Load.values()[random.nextInt(Load.values().length)];
+		boolean drawn = load.isExpensive() ? size <= 4 && random.nextInt(3) == 0 : size <= SMALL && random.nextInt(3) == 0;
+		return drawn ? load : null;
+	}
+
+	/** Whether some members have direct broadcast and some do not. */
+	boolean isMixed() {
+		return this.gossipOnly > 0;
 	}
 
 	/** Most clusters are small, where each member counts. */
@@ -76,7 +106,7 @@ record Scenario(long seed, int size, Settings settings, List<Episode> episodes) 
 		List<Fault> all = Fault.all(hostile);
 		int kind = hostile ? 2 : random.nextInt(3);
 		if (kind == 0) {
-			return new Episode(List.of(any(random, all)), 1 + random.nextInt(3), length);
+			return new Episode(List.of(any(random, all)), 1 + random.nextInt(3), length, drawLoad(random, size));
 		}
 		List<Fault> some = new ArrayList<>();
 		if (hostile) {
@@ -86,7 +116,7 @@ record Scenario(long seed, int size, Settings settings, List<Episode> episodes) 
 		for (int i = random.nextInt(2, 7); i > 0; i--) {
 			some.add(any(random, from));
 		}
-		return new Episode(List.copyOf(some), random.nextInt(3, 4 + Math.min(size, MEDIUM) / 2), length);
+		return new Episode(List.copyOf(some), random.nextInt(3, 4 + Math.min(size, MEDIUM) / 2), length, drawLoad(random, size));
 	}
 
 	private static Fault any(RandomGenerator random, List<Fault> faults) {
@@ -106,8 +136,8 @@ record Scenario(long seed, int size, Settings settings, List<Episode> episodes) 
 
 	@Override
 	public String toString() {
-		return "seed " + this.seed + ": " + this.size + " members, " + this.settings + ", episodes "
-				+ this.episodes.stream().map((episode) -> episode.faults() + " for " + episode.length()).toList();
+		return "seed " + this.seed + ": " + this.size + " members, " + this.gossipOnly + " gossip-only, " + this.settings + ", episodes "
+				+ this.episodes.stream().map((episode) -> episode.faults() + " for " + episode.length() + ((episode.load() != null) ? " with " + episode.load() : "")).toList();
 	}
 
 }

@@ -21,12 +21,11 @@ import io.membership.gossip.MemberlistConfig;
  * @param replay whether a newcomer receives earlier user events
  * @param encrypted whether the members have keys
  * @param snapshots whether the members have snapshot files
+ * @param queueCapacity number of events that wait to be sent, or for a listener
+ * @param memory the memory budget in bytes
  */
 record Settings(Preset preset, String label, boolean compression, boolean immediate, int packetBytes, Duration pushPull,
-		Duration seedsEvery, boolean coalescing, boolean replay, boolean encrypted, boolean snapshots) {
-
-	/** {@code -Dcampaign.exit-watch=false} plays the same seeds as a control. */
-	static final boolean EXIT_WATCH = Boolean.parseBoolean(System.getProperty("campaign.exit-watch", "true"));
+		Duration seedsEvery, boolean coalescing, boolean replay, boolean encrypted, boolean snapshots, int queueCapacity, long memory) {
 
 	/** Timing of the protocol. */
 	enum Preset {
@@ -43,7 +42,12 @@ record Settings(Preset preset, String label, boolean compression, boolean immedi
 				random.nextInt(4) > 0, (random.nextInt(3) == 0) ? 1000 : 1400,
 				Duration.ofSeconds(plain ? 30 : random.nextInt(5, 60)),
 				Duration.ofSeconds(plain ? 60 : random.nextInt(15, 90)), random.nextInt(4) == 0, random.nextInt(4) == 0,
-				random.nextInt(4) == 0, random.nextBoolean());
+				random.nextInt(4) == 0, random.nextBoolean(), random.nextBoolean() ? 512 : 16_384, Memory.BUDGET);
+	}
+
+	/** Returns the defaults of the library. */
+	static Settings defaults() {
+		return new Settings(Preset.LAN, "", false, true, 1400, Duration.ofSeconds(30), Duration.ofSeconds(60), false, false, false, false, 16_384, 256 << 20);
 	}
 
 	/** Whether the timing is that of the defaults. */
@@ -60,13 +64,12 @@ record Settings(Preset preset, String label, boolean compression, boolean immedi
 		};
 		return ClusterConfig
 			.of(gossip.withLabel(this.label)
-				.withLimits((limits) -> limits.withMemory(Memory.BUDGET))
+				.withLimits((limits) -> limits.withMemory(this.memory))
 				.withTransport((transport) -> transport.withCompression(this.compression))
 				.withGossip((spread) -> spread.withImmediate(this.immediate).withUdpBufferSize(this.packetBytes))
-				.withProbe((probe) -> probe.withExitWatch(EXIT_WATCH))
 				.withPushPull((exchange) -> exchange.withInterval(this.pushPull))
 				.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withInterval(this.seedsEvery))))
-			.withEvents((events) -> events.withReplayOnJoin(this.replay)
+			.withEvents((events) -> events.withReplayOnJoin(this.replay).withQueueCapacity(this.queueCapacity)
 				.withCoalescing((none) -> this.coalescing ? EventsConfig.Coalescing.AGENT : none));
 	}
 

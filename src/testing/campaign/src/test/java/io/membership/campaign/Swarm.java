@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
+import io.membership.campaign.Burst.Load;
 import io.membership.campaign.Scenario.Episode;
 import io.membership.cluster.ClusterEvent;
 import io.membership.simulation.LinkConditions;
@@ -25,6 +27,8 @@ final class Swarm {
 
 	private static final long SHORTEST = 500_000_000L;
 
+	final Variant variant;
+
 	final Scenario scenario;
 
 	final SimulatedCluster world;
@@ -33,8 +37,14 @@ final class Swarm {
 
 	final Network network;
 
-	/** Decides the details of the faults. */
-	final RandomGenerator random;
+	/** Decides the details of the faults; replaced for each episode, so that all variants have the same. */
+	RandomGenerator random;
+
+	final Ledger ledger = new Ledger(this);
+
+	final Work work;
+
+	private final SplittableRandom generators;
 
 	final Disturbances disturbances = new Disturbances();
 
@@ -52,8 +62,6 @@ final class Swarm {
 	/** Unlike the timeline of the cluster, this one keeps all lines. */
 	private final EventTimeline timeline;
 
-	private final Work work;
-
 	/** Names that will not return. */
 	private final Set<String> retired = new TreeSet<>();
 
@@ -65,18 +73,23 @@ final class Swarm {
 
 	private boolean hostile;
 
-	Swarm(long seed, Reached reached) {
+	private boolean judged = true;
+
+	Swarm(Variant variant, Reached reached) {
+		this.variant = variant;
+		this.generators = new SplittableRandom(~variant.seed());
 		this.reached = reached;
-		this.world = SimulatedCluster.of(0).seed(seed).start();
+		this.world = SimulatedCluster.of(0).seed(variant.seed() + ((long) variant.take() << 48)).start();
 		this.simulation = this.world.simulation();
-		this.scenario = Scenario.of(seed, this.simulation.random("scenario"));
+		this.scenario = Scenario.of(variant);
 		this.network = this.simulation.network();
-		this.random = this.simulation.random("faults");
+		this.random = this.generators.split();
 		this.timeline = new EventTimeline(this.simulation::now, Integer.MAX_VALUE);
-		this.secrets = new Secrets(this, this.simulation.random("keys"));
-		this.work = new Work(this, this.simulation.random("work"));
+		this.secrets = new Secrets(this, this.generators.split());
+		this.work = new Work(this, this.generators.split());
 		for (int number = 1; number <= this.scenario.size(); number++) {
-			this.nodes.add(new Node(this, "m" + number, this.simulation.nextAddress()));
+			boolean direct = !variant.plain() && number <= this.scenario.size() - this.scenario.gossipOnly();
+this.nodes.add(new Node(this, "m" + number, this.simulation.nextAddress(), direct));
 		}
 		this.seeds = this.nodes.stream().limit(SEEDS).map(Node::text).toList();
 	}
@@ -109,7 +122,7 @@ final class Swarm {
 
 	/** Replaces a node that is down by one with another name at its address. */
 	Node rename(Node node) {
-		Node renamed = new Node(this, node.name + "'", node.address());
+		Node renamed = new Node(this, node.name + "'", node.address(), node.direct);
 		this.retired.add(node.name);
 		this.nodes.set(this.nodes.indexOf(node), renamed);
 		return renamed;
@@ -144,6 +157,16 @@ final class Swarm {
 		return this.hostile;
 	}
 
+	/** Whether a hostile node takes part that needs no key to forge messages. */
+	boolean isForged() {
+		return this.hostile && !this.scenario.settings().encrypted();
+	}
+
+	/** Whether no member may be declared failed, although it may be suspected. */
+	boolean hasOnlyShortOutages() {
+		return this.episode != null && this.episode.faults().equals(List.of(Fault.REJECTING_FIREWALL));
+	}
+
 	/** Starts all members at nearly the same time. */
 	void start() {
 		this.nodes.forEach((node) -> after(Duration.ofMillis(this.random.nextInt(2000)), node::start));
@@ -153,6 +176,12 @@ final class Swarm {
 	/** Lets the faults of an episode strike at random times, and time pass. */
 	void suffer(Episode episode) {
 		this.episode = episode;
+		this.random = this.generators.split();
+		RandomGenerator sending = this.generators.split();
+		Load load = episode.load();
+		if (load != null) {
+			after(Duration.ofMillis(sending.nextLong(episode.length().toMillis())), () -> this.work.burst(load, sending));
+		}
 		long end = now() + episode.length().toNanos();
 		for (int strike = 0; strike < episode.strikes(); strike++) {
 			Fault fault = episode.faults().get(this.random.nextInt(episode.faults().size()));
@@ -222,9 +251,14 @@ final class Swarm {
 	}
 
 	private void check() {
-		if (this.broken != null) {
+		if (this.broken != null && this.judged) {
 			throw new AssertionError(this.broken);
 		}
+	}
+
+	/** Keeps playing whatever the checkers find. */
+	void ignoreCheckers() {
+		this.judged = false;
 	}
 
 	/** Fails the scenario; the first reason counts. */
@@ -236,7 +270,9 @@ final class Swarm {
 	}
 
 	void told(Life at, ClusterEvent event) {
-		log(at.node.name, event);
+		if (!(event instanceof ClusterEvent.User || event instanceof ClusterEvent.Query) || !this.work.isSending()) {
+log(at.node.name, event);
+}
 		this.checkers.forEach((checker) -> checker.told(at, event));
 	}
 

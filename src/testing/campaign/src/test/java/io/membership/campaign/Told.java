@@ -29,7 +29,7 @@ final class Told implements Checker {
 
 	@Override
 	public Duration limit() {
-		return Settings.EXIT_WATCH ? Duration.ofSeconds(10) : LONGEST;
+		return Duration.ofSeconds(10);
 	}
 
 	@Override

@@ -14,13 +14,14 @@ final class Trial {
 
 	private final List<Checker> checkers;
 
-	Trial(long seed, Report report, Reached reached) {
-		this.swarm = new Swarm(seed, reached);
+	Trial(Variant variant, Report report, Reached reached) {
+		this.swarm = new Swarm(variant, reached);
 		this.report = report;
 		this.checkers = List.of(new Presence(this.swarm), new Tags(this.swarm), new Catalogs(this.swarm),
-				new SharedWords(this.swarm), new UserEvents(this.swarm), new Messages(this.swarm),
+				new SharedWords(this.swarm), new Balance(this.swarm), new EventRepair(this.swarm), new LastWord(this.swarm, Way.EVENT), new LastWord(this.swarm, Way.REMOTE_EVENT),
 				new Verdicts(this.swarm), this.swarm.secrets, new Queries(this.swarm), new Memory(this.swarm));
 		this.checkers.forEach(this.swarm::add);
+		this.swarm.add(this.swarm.ledger);
 		this.swarm.add(new FalseFailures(this.swarm, report));
 	}
 
@@ -48,6 +49,25 @@ final class Trial {
 		catch (AssertionError | RuntimeException ex) {
 			throw new AssertionError(scenario + "\n" + ex.getMessage(), ex);
 		}
+	}
+
+	/** Plays the scenario without the checkers, and returns what applications observed. */
+	Outcome measure() {
+		this.swarm.ignoreCheckers();
+		this.swarm.start();
+		Checker presence = new Presence(this.swarm);
+		this.swarm.settle(presence, Checker.LONGEST);
+		long quiet = 2 * this.swarm.scenario.settings().pushPull().toNanos();
+		for (Episode episode : this.swarm.scenario.episodes()) {
+			this.swarm.suffer(episode);
+			this.swarm.heal();
+			this.swarm.settle(presence, Checker.LONGEST);
+			do {
+				this.swarm.world.advance(Duration.ofSeconds(5));
+			}
+			while (Outcome.of(this.swarm.ledger, 0).lost() > 0 && this.swarm.now() - this.swarm.ledger.lastDelivery() < quiet);
+		}
+		return Outcome.of(this.swarm.ledger, this.report.falseFailures());
 	}
 
 	/** One member dies, and all others are told. */

@@ -1,27 +1,25 @@
 package io.membership.campaign;
 
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
+import io.membership.campaign.Burst.Load;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.LocalService;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceRegistration;
-import io.membership.cluster.QueryListener;
-import io.membership.cluster.QueryRequest;
 
 /** What the applications do meanwhile. */
 final class Work {
 
-	private static final QueryListener UNHEARD = new QueryListener() {
-	};
-
 	private final Swarm swarm;
 
 	private final RandomGenerator random;
+
+	private final List<Burst> bursts = new ArrayList<>();
 
 	private int count;
 
@@ -40,15 +38,39 @@ final class Work {
 		Life life = node.life();
 		String text = Integer.toString(++this.count);
 		switch (kind) {
-			case 0 -> life.cluster.publish("e", text.getBytes(StandardCharsets.UTF_8), false);
+			case 0 -> send(life, Way.EVENT, Way.MAX_SERF_BYTES);
 			case 1 -> node.tag("t" + this.random.nextInt(3), text);
 			case 2 -> life.say("w" + text);
-			case 3 -> life.cluster.query(QueryRequest.of("q", text.getBytes(StandardCharsets.UTF_8))
-				.withAck(this.random.nextBoolean())
-				.withRelayFactor(this.random.nextInt(3)), UNHEARD);
-			case 4 -> life.send("m" + text + "x".repeat((this.random.nextInt(10) == 0) ? 5000 : 0));
+			case 3 -> send(life, Way.QUERY, Way.MAX_SERF_BYTES);
+			case 4 -> send(life, Way.REMOTE_EVENT, 1 << 16);
 			default -> changeServices(life.services.local());
 		}
+	}
+
+	/** Draws a size from a logarithmic scale. */
+	private void send(Life life, Way way, int maxBytes) {
+		this.swarm.ledger.send(life, way, (int) Math.pow(maxBytes, this.random.nextDouble()));
+	}
+
+	/** Lets two or three members send at the same time, one of them the entire load. */
+	void burst(Load load, RandomGenerator from) {
+		int senders = from.nextInt(2, 4);
+		for (int i = 0; i < senders && !this.swarm.up().isEmpty(); i++) {
+			Life sender = this.swarm.any(from).life();
+			int messages = (i == 0) ? load.count : Math.max(1, load.count / 10);
+			this.swarm.log(sender.node.name, "sends " + messages + " " + load);
+			Burst burst = new Burst(this.swarm, sender, load, messages, from.nextLong());
+			this.bursts.add(burst);
+			burst.proceed();
+		}
+	}
+
+	boolean hadBurst() {
+		return !this.bursts.isEmpty();
+	}
+
+	boolean isSending() {
+		return this.bursts.stream().anyMatch(Burst::isActive);
 	}
 
 	private void changeServices(LocalServices local) {

@@ -1,0 +1,105 @@
+package io.membership.campaign;
+
+import java.time.Duration;
+import java.util.SplittableRandom;
+
+/** The messages that one process sends as fast as its back pressure allows. */
+final class Burst {
+
+	private static final Duration RETRY = Duration.ofMillis(10);
+
+	private final Swarm swarm;
+
+	private final Life sender;
+
+	private final Load load;
+
+	private final SplittableRandom random;
+
+	private int remaining;
+
+	/** How many more messages may be sent before an earlier one completes. */
+	private int credit;
+
+	Burst(Swarm swarm, Life sender, Load load, int count, long seed) {
+		this.swarm = swarm;
+		this.sender = sender;
+		this.load = load;
+		this.random = new SplittableRandom(seed);
+		this.remaining = count;
+		// some applications ignore back pressure
+		this.credit = (this.random.nextInt(3) == 0) ? count : 200;
+	}
+
+	void proceed() {
+		while (isActive() && this.credit > 0) {
+			if (this.swarm.ledger.send(this.sender, this.load.way, this.load.size(this.random),
+					() -> this.credit++) == null) {
+				break;
+			}
+			this.credit--;
+			this.remaining--;
+		}
+		if (isActive()) {
+			this.swarm.after(RETRY, this::proceed);
+		}
+	}
+
+	boolean isActive() {
+		return this.remaining > 0 && this.sender.isUp();
+	}
+
+	/**
+	 * The kinds of bursts. Each is ten times an internal limit, with the memory of
+	 * {@link Memory#BUDGET}.
+	 */
+	enum Load {
+
+		/** Exceeds the Lamport buffer, the window, and the smaller queue and mailbox. */
+		EVENTS(Way.EVENT, 5200, 1, 64),
+
+		/** Exceeds the send buffer and the bytes of a mailbox as well. */
+		LARGE_EVENTS(Way.EVENT, 7500, Way.MAX_SERF_BYTES, Way.MAX_SERF_BYTES),
+
+		/** Exceeds the Lamport buffer of queries. */
+		QUERIES(Way.QUERY, 5200, 1, 64),
+
+		/** Exceeds the window and the send buffer, with sizes around one segment. */
+		REMOTE_EVENTS(Way.REMOTE_EVENT, 1500, 1, 2000),
+
+		/** Exceeds the memory for reassembly. */
+		LARGEST_REMOTE_EVENTS(Way.REMOTE_EVENT, 2, Way.MAX_BYTES, Way.MAX_BYTES),
+
+		/** Exceeds the send queue and the bytes of the mailbox. */
+		HEAVY_REMOTE_EVENTS(Way.REMOTE_EVENT, 210, 50_000, 150_000),
+
+		/** Exceeds the number of messages in the mailbox. */
+		MANY_REMOTE_EVENTS(Way.REMOTE_EVENT, 100_000, 1, 8);
+
+		final Way way;
+
+		final int count;
+
+		private final int minBytes;
+
+		private final int maxBytes;
+
+		Load(Way way, int count, int minBytes, int maxBytes) {
+			this.way = way;
+			this.count = count;
+			this.minBytes = minBytes;
+			this.maxBytes = maxBytes;
+		}
+
+		int size(SplittableRandom random) {
+			return random.nextInt(this.minBytes, this.maxBytes + 1);
+		}
+
+		/** Whether it takes seconds of CPU time, so that few scenarios have it. */
+		boolean isExpensive() {
+			return this == HEAVY_REMOTE_EVENTS || this == MANY_REMOTE_EVENTS || this == LARGE_EVENTS;
+		}
+
+	}
+
+}

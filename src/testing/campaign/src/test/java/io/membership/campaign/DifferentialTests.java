@@ -1,0 +1,63 @@
+package io.membership.campaign;
+
+import java.util.List;
+import java.util.stream.LongStream;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.slf4j.LoggerFactory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The defaults are never worse than plain gossip. {@code -Dcampaign.seeds} and
+ * {@code -Dcampaign.start} choose the seeds, and {@code -Dcampaign.seed} plays one, as in
+ * {@link CampaignTests}.
+ */
+class DifferentialTests {
+
+	private static final int SEEDS = 50;
+
+	private final Logger logger = (Logger) LoggerFactory.getLogger("io.membership");
+
+	private final Level level = this.logger.getLevel();
+
+	@BeforeEach
+	void quiet() {
+		this.logger.setLevel(Level.ERROR);
+	}
+
+	@AfterEach
+	void restore() {
+		this.logger.setLevel(this.level);
+	}
+
+	@Test
+	@DisabledIfSystemProperty(named = "campaign.seed", matches = ".+")
+	void theDefaultsAreNoWorseThanPlainGossipUnderTheFaultsThatTargetThem() {
+		assertThat(Differential.failures(Fault.targeted(1))).isEmpty();
+	}
+
+	@Test
+	@Tag("slow")
+	@DisabledIfSystemProperty(named = "campaign.seed", matches = ".+")
+	void theDefaultsAreNoWorseThanPlainGossipInAnyScenario() {
+		long start = Long.getLong("campaign.start", 1);
+		long count = Long.getLong("campaign.seeds", SEEDS);
+		assertThat(Differential.failures(LongStream.range(start, start + count).mapToObj(Variant::of).toList()))
+			.isEmpty();
+	}
+
+	@Test
+	@EnabledIfSystemProperty(named = "campaign.seed", matches = ".+")
+	void theDefaultsAreNoWorseThanPlainGossipInOneScenario() {
+		assertThat(Differential.failures(List.of(CampaignTests.chosen()))).isEmpty();
+	}
+
+}

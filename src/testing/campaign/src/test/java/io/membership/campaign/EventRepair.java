@@ -1,0 +1,79 @@
+package io.membership.campaign;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.ClusterMetrics.Gauge;
+import io.membership.wire.MessageType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serf's guarantee for user events, which also holds for gossip-only members and across
+ * partitions: an event that one member has received reaches all that were members before
+ * it, by Lamport time, unless it leaves the buffer first.
+ */
+final class EventRepair implements Checker {
+
+	/** A first join may bring several members, one after the other. */
+	private static final long JOINING = 5_000_000_000L;
+
+	/** The number of the largest events that fit into the memory of the buffer. */
+	private static final int BUFFERED = 200;
+
+	private final Swarm swarm;
+
+	/** Since when each process has the state of another member; gossip is no join. */
+	private final Map<Life, Long> joined = new HashMap<>();
+
+	/** The latest Lamport time that any event had so far, by the time of its arrival. */
+	private final TreeMap<Long, Long> clock = new TreeMap<>(Map.of(0L, 0L));
+
+	EventRepair(Swarm swarm) {
+		this.swarm = swarm;
+	}
+
+	@Override
+	public void told(Life at, ClusterEvent event) {
+		if (at.cluster.memberlist().metrics().messagesReceived(MessageType.PUSH_PULL) > 0) {
+			this.joined.putIfAbsent(at, this.swarm.now());
+		}
+		// an event of a member that was alone gets a later time when it meets another one
+		long latest = at.cluster.metrics().value(Gauge.EVENT_TIME) - 1;
+		this.clock.merge(this.swarm.now(), Math.max(this.clock.lastEntry().getValue(), latest), Math::max);
+	}
+
+	@Override
+	public @Nullable String missing() {
+		// a forged Lamport time makes others old
+		if (this.swarm.isForged()) {
+			return null;
+		}
+		List<Life> up = this.swarm.up();
+		for (Life life : up) {
+			long settled = this.joined.getOrDefault(life, this.swarm.now()) + JOINING;
+			long ignored = Math.max(this.clock.floorEntry(settled).getValue(),
+					this.clock.lastEntry().getValue() + 1 - BUFFERED);
+			if (life.cluster.metrics().listeners().dropped() > 0) {
+				continue;
+			}
+			for (Sent event : this.swarm.ledger.sent()) {
+				if (event.lamportTime > ignored && !event.received.containsKey(life)
+						&& Collections.min(event.received.values()) > settled
+						&& up.stream().anyMatch(event.received::containsKey)) {
+					return life + " has not received " + event;
+				}
+			}
+		}
+		return null;
+	}
+
+	@Override
+	public String toString() {
+		return "User events have arrived";
+	}
+
+}
