@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistMetrics;
+import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Traffic;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,23 @@ class DirectBroadcastTests extends ClusterScenario {
 			assertThat(node.view("late").orElseThrow().tags()).containsEntry("role", "web");
 			assertThat(node.userEvents()).containsExactly("hello=");
 		});
+	}
+
+	@Test
+	void aGossipOnlyMemberDoesNotReorderTheQueriesBetweenTheOthers() {
+		form(2);
+		finish(start("plain",
+				(config) -> config.withMemberlist((gossip) -> gossip.withGossip((spread) -> spread.withDirect(false))))
+			.join(node(0)));
+		run(5);
+		this.simulation.network()
+			.link(node(0).address(), node(1).address(),
+					LinkConditions.GOOD.withLatency(Duration.ofMillis(50), Duration.ofMillis(50)));
+		List<String> names = IntStream.range(0, 500).mapToObj((number) -> "q" + number).toList();
+		names.forEach((name) -> node(0).cluster().query(QueryRequest.of(name, bytes("")), new QueryListener() {
+		}));
+		run(3);
+		assertThat(queries(node(1))).isEqualTo(names);
 	}
 
 	@Test

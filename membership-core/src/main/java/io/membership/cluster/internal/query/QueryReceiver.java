@@ -100,7 +100,7 @@ public final class QueryReceiver {
 	 * @return {@code false} if a local query was refused because the queue is full
 	 */
 	public boolean receive(SerfMessage.Query query, byte[] encoded, Origin origin, long ageNanos) {
-		if (!isNew(query, origin)) {
+		if (isRedundant(query, origin) || !isNew(query, origin)) {
 			return true;
 		}
 		IncomingQuery incoming = new IncomingQuery(this.context, this.replies, this.offered, query, ageNanos);
@@ -118,6 +118,15 @@ public final class QueryReceiver {
 	/** Returns whether another query can be filtered. */
 	public boolean isReady() {
 		return this.matching < MAX_MATCHING;
+	}
+
+	/**
+	 * Gossip keeps neither the order nor the age of queries, so a copy that a gossip-only
+	 * member has relayed must not replace the direct broadcast.
+	 */
+	private boolean isRedundant(SerfMessage.Query query, Origin origin) {
+		return origin == Origin.GOSSIP && !query.name().startsWith(QueryRequest.INTERNAL_PREFIX)
+				&& this.broadcasts.arrivesBothWays(query.sourceNode());
 	}
 
 	/**

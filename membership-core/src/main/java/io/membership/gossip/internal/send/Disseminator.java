@@ -11,6 +11,7 @@ import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.direct.DirectBroadcast;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.gossip.internal.table.Origin;
 import io.membership.runtime.RateLimit;
 import io.membership.wire.Message;
@@ -138,6 +139,16 @@ public final class Disseminator {
 	/** Returns whether no message is known to be on its way by direct broadcast. */
 	public boolean isCaughtUp() {
 		return this.messages == null || this.messages.isCaughtUp();
+	}
+
+	/**
+	 * Returns whether gossip-only members may relay the messages of a member that also
+	 * sends them to this one directly.
+	 */
+	public boolean arrivesBothWays(String name) {
+		NodeRecord node = this.table.get(name);
+		return this.table.gossipOnlyCount() > 0 && node != null && !this.context.isSelf(name)
+				&& node.status().isPresent() && !node.isGossipOnly();
 	}
 
 	/**

@@ -80,6 +80,10 @@ public final class NodeRecord {
 				&& Arrays.equals(address.getAddress().getAddress(), state().addr());
 	}
 
+	public boolean isGossipOnly() {
+		return this.gossipOnly;
+	}
+
 	public MemberStatus status() {
 		return this.member.status();
 	}
