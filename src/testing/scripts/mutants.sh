@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # mutants.sh [SEEDS] [NAME]: breaks one rule of the protocol after the other in a copy of its class, and plays the campaign
 # with it. Prints whether the campaign notices (killed), and the seed. Ends with 1 if a mutant of the stall guard survives.
+# The patches in mutants/ restore faults of earlier versions; both campaigns must fail on each, or the script ends with 1.
 # Rare mutants need 1000 seeds. Needs compiled classes: ./mvnw test-compile -pl src/testing/campaign -am
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
@@ -30,17 +31,49 @@ mutant() { # name, class below io/membership, substitution
     return 0
   fi
   javac -nowarn -proc:none -parameters --release 17 -d "$out" -cp "$path" "$mutated"
-  if java -Xmx1g -cp "$out:$path" io.membership.campaign.Campaign 1 "$seeds" > "$work/output" 2>&1; then
+  if java -Xmx1g -cp "$out:$path" io.membership.campaign.MutantRun seeds 1 "$seeds" > "$work/output" 2>&1; then
     echo "SURVIVED: $1"
     [[ $1 != *stall* ]] || status=1
   elif seed=$(sed -n 's/^seed \([0-9]*\):.*/\1/p' "$work/output" | head -1) &&
-    ! java -Xmx1g -cp "$path" io.membership.campaign.Campaign "$seed" 1 > /dev/null 2>&1; then
+    ! java -Xmx1g -cp "$path" io.membership.campaign.MutantRun seeds "$seed" 1 > /dev/null 2>&1; then
     echo "not judged: $1 (seed $seed fails without the mutant, too)"
     status=1
   else
     echo "killed: $1 ($(grep -m 1 -A 1 '^seed ' "$work/output" | cut -c 1-90 | paste -s -d ' '))"
   fi
 }
+
+restored() { # patch in mutants/, the fault of the scenario that must reveal it
+  [[ -z $only || "restored $1" == *$only* ]] || return 0
+  local patch=$PWD/src/testing/scripts/mutants/$1.patch copy=$work/$1 files kind
+  files=$(sed -n 's,^+++ b/,,p' "$patch")
+  mkdir -p "$copy/classes"
+  tar -cf - $files | tar -xf - -C "$copy"
+  if ! patch -s -p1 -d "$copy" < "$patch"; then
+    echo "does not apply: $1"
+    status=1
+    return 0
+  fi
+  find "$copy" -name '*.java' -exec javac -nowarn -proc:none -parameters --release 17 -d "$copy/classes" -cp "$path" {} +
+  for kind in ledger differential; do
+    if java -Xmx1g -cp "$copy/classes:$path" io.membership.campaign.MutantRun "$kind" 1 "$2" > "$work/output" 2>&1; then
+      echo "SURVIVED the $kind campaign: $1"
+      status=1
+    elif ! grep -q '^seed 1:' "$work/output" ||
+      ! java -Xmx1g -cp "$path" io.membership.campaign.MutantRun "$kind" 1 "$2" > /dev/null 2>&1; then
+      echo "not judged by the $kind campaign: $1 (it does not run, or fails without the mutant, too)"
+      status=1
+    else
+      echo "killed by the $kind campaign: $1"
+      grep -v '^seed 1:\|^See \|seeds failed\|^$' "$work/output" | sed -n '1,2s/^ */  /p'
+    fi
+  done
+}
+
+restored lamport-buffer-discards-events BURST
+restored no-relay-after-a-crash CRASH_WHILE_SENDING
+restored finished-query-runs-again RESTART_AFTER_QUERY
+restored firewall-proves-an-exit REJECTING_FIREWALL
 
 mutant 'no void probes after a stall' gossip/internal/probe/ProbeRound 's/&& this\.target\.voidProbes < MAX_VOID_PROBES/&& false/'
 mutant 'suspicions not extended after a stall' gossip/internal/state/Suspicions 's/guarded && suspicion\.extendForStalls\(/false && suspicion.extendForStalls(/'

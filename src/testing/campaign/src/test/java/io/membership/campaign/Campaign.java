@@ -8,11 +8,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.LongStream;
-
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Plays many seeds: those that failed before, and new ones. Stores a seed that fails, so
@@ -42,23 +37,6 @@ final class Campaign {
 	 */
 	Campaign(Path knownSeeds) {
 		this.knownSeeds = knownSeeds;
-	}
-
-	/**
-	 * Plays some seeds until one fails, for {@code src/testing/scripts/mutants.sh}. Ends
-	 * with 1 then.
-	 * @param args the first seed, and how many
-	 */
-	public static void main(String[] args) {
-		((Logger) LoggerFactory.getLogger("io.membership")).setLevel(Level.OFF);
-		long start = Long.parseLong(args[0]);
-		Campaign campaign = new Campaign(Path.of("none"));
-		LongStream.range(start, start + Long.parseLong(args[1]))
-			.parallel()
-			.filter((seed) -> campaign.failures().isEmpty())
-			.mapToObj(Variant::of).forEach(campaign::play);
-		System.out.println(campaign.failures());
-		System.exit(campaign.failures().isEmpty() ? 0 : 1);
 	}
 
 	/** The seeds that have failed before. */
@@ -106,7 +84,11 @@ final class Campaign {
 	/** Adds the new seeds that have failed to the file. */
 	void remember() {
 		List<Long> known = known();
-		List<String> lines = this.failed.stream().map(Variant::seed).filter((seed) -> !known.contains(seed)).map(String::valueOf).toList();
+		List<String> lines = this.failed.stream()
+			.map(Variant::seed)
+			.filter((seed) -> !known.contains(seed))
+			.map(String::valueOf)
+			.toList();
 		try {
 			Files.write(this.knownSeeds, lines, StandardOpenOption.APPEND);
 		}

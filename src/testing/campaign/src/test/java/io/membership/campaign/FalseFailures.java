@@ -1,6 +1,5 @@
 package io.membership.campaign;
 
-
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.cluster.ClusterEvent;

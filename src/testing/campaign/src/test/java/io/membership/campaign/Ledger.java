@@ -128,7 +128,8 @@ final class Ledger implements Checker {
 
 	private void checkAge(Life at, Sent message) {
 		// Serf replays user events, and its gossip does not carry the age of a query
-		if (message.way == Way.EVENT || (message.way == Way.QUERY && this.swarm.scenario.isMixed())) {
+		if (message.way == Way.EVENT || mayBeOvertaken(at, message)
+				|| (message.way == Way.QUERY && this.swarm.scenario.isMixed() && !message.audience.contains(at))) {
 			return;
 		}
 		if (message.received.entrySet()

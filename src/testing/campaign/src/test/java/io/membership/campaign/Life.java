@@ -53,10 +53,10 @@ final class Life {
 		SimulatedMember member = swarm.world.create(node.name, node.address(), (preset) -> config);
 		member.onQuery((query) -> query.respond(query.payload()));
 		member.onEvent((event) -> {
-member.clearEvents();
-swarm.told(this, event);
-listen();
-});
+			member.clearEvents();
+			swarm.told(this, event);
+			listen();
+		});
 		this.cluster = member.start().cluster();
 		this.services = ServiceDiscovery.create(this.cluster,
 				CatalogConfig.DEFAULT.withPreservation(CatalogConfig.Preservation.OFF));

@@ -87,8 +87,8 @@ final class Node {
 			.withMemberlist((gossip) -> gossip
 				.withEncryption((encryption) -> encryption.withKeyring(this.swarm.secrets.keyring()))
 				.withGossip((spread) -> spread.withDirect(this.direct))
-.withProbe((probe) -> probe.withExitWatch(!this.swarm.variant.plain()))
-.withVersions((versions) -> versions.withGossip(this.gossipVersion))
+				.withProbe((probe) -> probe.withExitWatch(!this.swarm.variant.plain()))
+				.withVersions((versions) -> versions.withGossip(this.gossipVersion))
 				.withNetwork((network) -> network.withBindAddress(this.address.getAddress())
 					.withBindPort(this.address.getPort()))
 				.withSeeds((seeds) -> seeds.withAddresses(this.swarm.seeds())));

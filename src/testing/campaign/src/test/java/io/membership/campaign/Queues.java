@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class Queues implements Checker {
 
 	/** Memory that is free when nothing happens. */
-	private static final List<MemoryBudget.Use> PASSING = List.of(MemoryBudget.Use.BROADCASTS,
-			MemoryBudget.Use.STREAMS, MemoryBudget.Use.DIRECT_REORDER, MemoryBudget.Use.DIRECT_REASSEMBLY);
+	private static final List<MemoryBudget.Use> PASSING = List.of(MemoryBudget.Use.BROADCASTS, MemoryBudget.Use.STREAMS,
+			MemoryBudget.Use.DIRECT_REORDER, MemoryBudget.Use.DIRECT_REASSEMBLY);
 
 	private final Swarm swarm;
 

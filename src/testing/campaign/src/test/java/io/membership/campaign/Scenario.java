@@ -83,7 +83,8 @@ record Scenario(long seed, int size, Settings settings, int gossipOnly, List<Epi
 	/** A burst costs CPU time for each receiver, so only small clusters have one. */
 	private static @Nullable Load drawLoad(RandomGenerator random, int size) {
 		Load load = Load.values()[random.nextInt(Load.values().length)];
-		boolean drawn = load.isExpensive() ? size <= 4 && random.nextInt(3) == 0 : size <= SMALL && random.nextInt(3) == 0;
+		boolean drawn = load.isExpensive() ? size <= 4 && random.nextInt(3) == 0
+				: size <= SMALL && random.nextInt(3) == 0;
 		return drawn ? load : null;
 	}
 
@@ -116,7 +117,8 @@ record Scenario(long seed, int size, Settings settings, int gossipOnly, List<Epi
 		for (int i = random.nextInt(2, 7); i > 0; i--) {
 			some.add(any(random, from));
 		}
-		return new Episode(List.copyOf(some), random.nextInt(3, 4 + Math.min(size, MEDIUM) / 2), length, drawLoad(random, size));
+		return new Episode(List.copyOf(some), random.nextInt(3, 4 + Math.min(size, MEDIUM) / 2), length,
+				drawLoad(random, size));
 	}
 
 	private static Fault any(RandomGenerator random, List<Fault> faults) {
@@ -136,8 +138,12 @@ record Scenario(long seed, int size, Settings settings, int gossipOnly, List<Epi
 
 	@Override
 	public String toString() {
-		return "seed " + this.seed + ": " + this.size + " members, " + this.gossipOnly + " gossip-only, " + this.settings + ", episodes "
-				+ this.episodes.stream().map((episode) -> episode.faults() + " for " + episode.length() + ((episode.load() != null) ? " with " + episode.load() : "")).toList();
+		return "seed " + this.seed + ": " + this.size + " members, " + this.gossipOnly + " gossip-only, "
+				+ this.settings + ", episodes "
+				+ this.episodes.stream()
+					.map((episode) -> episode.faults() + " for " + episode.length()
+							+ ((episode.load() != null) ? " with " + episode.load() : ""))
+					.toList();
 	}
 
 }

@@ -25,7 +25,8 @@ import io.membership.gossip.MemberlistConfig;
  * @param memory the memory budget in bytes
  */
 record Settings(Preset preset, String label, boolean compression, boolean immediate, int packetBytes, Duration pushPull,
-		Duration seedsEvery, boolean coalescing, boolean replay, boolean encrypted, boolean snapshots, int queueCapacity, long memory) {
+		Duration seedsEvery, boolean coalescing, boolean replay, boolean encrypted, boolean snapshots,
+		int queueCapacity, long memory) {
 
 	/** Timing of the protocol. */
 	enum Preset {
@@ -47,7 +48,8 @@ record Settings(Preset preset, String label, boolean compression, boolean immedi
 
 	/** Returns the defaults of the library. */
 	static Settings defaults() {
-		return new Settings(Preset.LAN, "", false, true, 1400, Duration.ofSeconds(30), Duration.ofSeconds(60), false, false, false, false, 16_384, 256 << 20);
+		return new Settings(Preset.LAN, "", false, true, 1400, Duration.ofSeconds(30), Duration.ofSeconds(60), false,
+				false, false, false, 16_384, 256 << 20);
 	}
 
 	/** Whether the timing is that of the defaults. */
@@ -69,7 +71,8 @@ record Settings(Preset preset, String label, boolean compression, boolean immedi
 				.withGossip((spread) -> spread.withImmediate(this.immediate).withUdpBufferSize(this.packetBytes))
 				.withPushPull((exchange) -> exchange.withInterval(this.pushPull))
 				.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withInterval(this.seedsEvery))))
-			.withEvents((events) -> events.withReplayOnJoin(this.replay).withQueueCapacity(this.queueCapacity)
+			.withEvents((events) -> events.withReplayOnJoin(this.replay)
+				.withQueueCapacity(this.queueCapacity)
 				.withCoalescing((none) -> this.coalescing ? EventsConfig.Coalescing.AGENT : none));
 	}
 

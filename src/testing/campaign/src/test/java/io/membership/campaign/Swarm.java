@@ -37,7 +37,10 @@ final class Swarm {
 
 	final Network network;
 
-	/** Decides the details of the faults; replaced for each episode, so that all variants have the same. */
+	/**
+	 * Decides the details of the faults; replaced for each episode, so that all variants
+	 * have the same.
+	 */
 	RandomGenerator random;
 
 	final Ledger ledger = new Ledger(this);
@@ -89,7 +92,7 @@ final class Swarm {
 		this.work = new Work(this, this.generators.split());
 		for (int number = 1; number <= this.scenario.size(); number++) {
 			boolean direct = !variant.plain() && number <= this.scenario.size() - this.scenario.gossipOnly();
-this.nodes.add(new Node(this, "m" + number, this.simulation.nextAddress(), direct));
+			this.nodes.add(new Node(this, "m" + number, this.simulation.nextAddress(), direct));
 		}
 		this.seeds = this.nodes.stream().limit(SEEDS).map(Node::text).toList();
 	}
@@ -180,7 +183,8 @@ this.nodes.add(new Node(this, "m" + number, this.simulation.nextAddress(), direc
 		RandomGenerator sending = this.generators.split();
 		Load load = episode.load();
 		if (load != null) {
-			after(Duration.ofMillis(sending.nextLong(episode.length().toMillis())), () -> this.work.burst(load, sending));
+			after(Duration.ofMillis(sending.nextLong(episode.length().toMillis())),
+					() -> this.work.burst(load, sending));
 		}
 		long end = now() + episode.length().toNanos();
 		for (int strike = 0; strike < episode.strikes(); strike++) {
@@ -271,8 +275,8 @@ this.nodes.add(new Node(this, "m" + number, this.simulation.nextAddress(), direc
 
 	void told(Life at, ClusterEvent event) {
 		if (!(event instanceof ClusterEvent.User || event instanceof ClusterEvent.Query) || !this.work.isSending()) {
-log(at.node.name, event);
-}
+			log(at.node.name, event);
+		}
 		this.checkers.forEach((checker) -> checker.told(at, event));
 	}
 

@@ -18,7 +18,8 @@ final class Trial {
 		this.swarm = new Swarm(variant, reached);
 		this.report = report;
 		this.checkers = List.of(new Presence(this.swarm), new Tags(this.swarm), new Catalogs(this.swarm),
-				new SharedWords(this.swarm), new Balance(this.swarm), new EventRepair(this.swarm), new LastWord(this.swarm, Way.EVENT), new LastWord(this.swarm, Way.REMOTE_EVENT),
+				new SharedWords(this.swarm), new Balance(this.swarm), new EventRepair(this.swarm),
+				new LastWord(this.swarm, Way.EVENT), new LastWord(this.swarm, Way.REMOTE_EVENT),
 				new Verdicts(this.swarm), this.swarm.secrets, new Queries(this.swarm), new Memory(this.swarm));
 		this.checkers.forEach(this.swarm::add);
 		this.swarm.add(this.swarm.ledger);
@@ -51,7 +52,9 @@ final class Trial {
 		}
 	}
 
-	/** Plays the scenario without the checkers, and returns what applications observed. */
+	/**
+	 * Plays the scenario without the checkers, and returns what applications observed.
+	 */
 	Outcome measure() {
 		this.swarm.ignoreCheckers();
 		this.swarm.start();
@@ -65,7 +68,8 @@ final class Trial {
 			do {
 				this.swarm.world.advance(Duration.ofSeconds(5));
 			}
-			while (Outcome.of(this.swarm.ledger, 0).lost() > 0 && this.swarm.now() - this.swarm.ledger.lastDelivery() < quiet);
+			while (Outcome.of(this.swarm.ledger, 0).lost() > 0
+					&& this.swarm.now() - this.swarm.ledger.lastDelivery() < quiet);
 		}
 		return Outcome.of(this.swarm.ledger, this.report.falseFailures());
 	}
