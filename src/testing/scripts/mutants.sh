@@ -45,7 +45,7 @@ mutant() { # name, class below io/membership, substitution
 
 restored() { # patch in mutants/, the fault of the scenario that must reveal it
   [[ -z $only || "restored $1" == *$only* ]] || return 0
-  local patch=$PWD/src/testing/scripts/mutants/$1.patch copy=$work/$1 files kind
+  local patch=$PWD/src/testing/scripts/mutants/$1.patch copy=$work/$1 files kind seed
   files=$(sed -n 's,^+++ b/,,p' "$patch")
   mkdir -p "$copy/classes"
   tar -cf - $files | tar -xf - -C "$copy"
@@ -56,16 +56,16 @@ restored() { # patch in mutants/, the fault of the scenario that must reveal it
   fi
   find "$copy" -name '*.java' -exec javac -nowarn -proc:none -parameters --release 17 -d "$copy/classes" -cp "$path" {} +
   for kind in ledger differential; do
-    if java -Xmx1g -cp "$copy/classes:$path" io.membership.campaign.MutantRun "$kind" 1 "$2" > "$work/output" 2>&1; then
+    if java -Xmx1g -cp "$copy/classes:$path" io.membership.campaign.MutantRun "$kind" 1 3 "$2" > "$work/output" 2>&1; then
       echo "SURVIVED the $kind campaign: $1"
       status=1
-    elif ! grep -q '^seed 1:' "$work/output" ||
-      ! java -Xmx1g -cp "$path" io.membership.campaign.MutantRun "$kind" 1 "$2" > /dev/null 2>&1; then
+    elif ! seed=$(grep -m 1 -o '^seed [0-9]*' "$work/output") ||
+      ! java -Xmx1g -cp "$path" io.membership.campaign.MutantRun "$kind" "${seed#seed }" 1 "$2" > /dev/null 2>&1; then
       echo "not judged by the $kind campaign: $1 (it does not run, or fails without the mutant, too)"
       status=1
     else
       echo "killed by the $kind campaign: $1"
-      grep -v '^seed 1:\|^See \|seeds failed\|^$' "$work/output" | sed -n '1,2s/^ */  /p'
+      grep -v '^seed \|^See \|seeds failed\|^$' "$work/output" | sed -n '1,2s/^ */  /p'
     fi
   done
 }

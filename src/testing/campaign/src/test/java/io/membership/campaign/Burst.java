@@ -27,8 +27,11 @@ final class Burst {
 		this.load = load;
 		this.random = new SplittableRandom(seed);
 		this.remaining = count;
-		// some applications ignore back pressure
-		this.credit = (this.random.nextInt(3) == 0) ? count : 200;
+		// some applications ignore back pressure, above all if their queue is large
+		boolean fits = load.way == Way.EVENT && count <= swarm.scenario.settings().queueCapacity();
+		boolean unpaced = fits || this.random.nextInt(3) == 0;
+		// the smaller bursts must last as long as the large one
+		this.credit = (count < load.count) ? 50 : unpaced ? count : 200;
 	}
 
 	void proceed() {

@@ -1,20 +1,25 @@
 package io.membership.campaign;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
 /**
  * Plays scenarios with the defaults and with plain gossip, and finds those in which the
  * defaults are worse. The two make different random choices, so either can be unlucky: a
- * difference counts only if it shows in every take of the scenario.
+ * difference counts only if it shows in the first take of the scenario and in nearly all
+ * others.
  */
 final class Differential {
 
-	private static final int TAKES = 8;
+	private static final int TAKES = 12;
+
+	/** The number of takes that may be without the difference. */
+	private static final int EXCEPTIONS = 2;
 
 	private Differential() {
 	}
@@ -25,21 +30,24 @@ final class Differential {
 	}
 
 	static @Nullable String failure(Variant variant) {
-		List<String> worse = new ArrayList<>();
+		Map<String, Integer> exceptions = new TreeMap<>();
 		StringBuilder takes = new StringBuilder();
 		for (int take = 0; take < TAKES; take++) {
 			Outcome defaults = new Trial(variant.with(false, take), new Report(), new Reached()).measure();
 			Outcome plain = new Trial(variant.with(true, take), new Report(), new Reached()).measure();
+			List<String> worse = defaults.worseThan(plain);
 			if (take == 0) {
-				worse.addAll(defaults.worseThan(plain));
+				worse.forEach((measure) -> exceptions.put(measure, 0));
 			}
-			worse.retainAll(defaults.worseThan(plain));
-			if (worse.isEmpty()) {
+			exceptions.replaceAll((measure, count) -> worse.contains(measure) ? count : count + 1);
+			exceptions.values().removeIf((count) -> count > EXCEPTIONS);
+			if (exceptions.isEmpty()) {
 				return null;
 			}
 			takes.append("\n  defaults: ").append(defaults).append("; plain gossip: ").append(plain);
 		}
-		return variant + ": the defaults " + String.join(" and ", worse) + "\n" + Scenario.of(variant) + takes;
+		return variant + ": the defaults " + String.join(" and ", exceptions.keySet()) + "\n" + Scenario.of(variant)
+				+ takes;
 	}
 
 }

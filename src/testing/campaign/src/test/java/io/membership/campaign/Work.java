@@ -54,9 +54,10 @@ final class Work {
 
 	/** Lets two or three members send at the same time, one of them the entire load. */
 	void burst(Load load, RandomGenerator from) {
-		int senders = from.nextInt(2, 4);
-		for (int i = 0; i < senders && !this.swarm.up().isEmpty(); i++) {
-			Life sender = this.swarm.any(from).life();
+		List<Life> candidates = new ArrayList<>(this.swarm.up());
+		int senders = Math.min(candidates.size(), from.nextInt(2, 4));
+		for (int i = 0; i < senders; i++) {
+			Life sender = candidates.remove(from.nextInt(candidates.size()));
 			int messages = (i == 0) ? load.count : Math.max(1, load.count / 10);
 			this.swarm.log(sender.node.name, "sends " + messages + " " + load);
 			Burst burst = new Burst(this.swarm, sender, load, messages, from.nextLong());
