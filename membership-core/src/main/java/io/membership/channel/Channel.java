@@ -2,6 +2,7 @@ package io.membership.channel;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -43,7 +44,7 @@ final class Channel implements StateChannel, Topic.Listener {
 
 	private final ChannelNetwork network;
 
-	private final CapableMembers members;
+	private final Map<String, ClusterMember> members;
 
 	private final StateChannelConfig config;
 
@@ -66,8 +67,9 @@ final class Channel implements StateChannel, Topic.Listener {
 
 	private boolean closed;
 
-	Channel(String self, NodeRuntime runtime, LoopCalls calls, ChannelNetwork network, CapableMembers members,
-			StateChannelConfig config, ReplicatedState state, Consumer<Channel> onClose) {
+	Channel(String self, NodeRuntime runtime, LoopCalls calls, ChannelNetwork network,
+			Map<String, ClusterMember> members, StateChannelConfig config, ReplicatedState state,
+			Consumer<Channel> onClose) {
 		this.runtime = runtime;
 		this.calls = calls;
 		this.network = network;

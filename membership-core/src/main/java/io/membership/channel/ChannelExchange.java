@@ -82,7 +82,7 @@ final class ChannelExchange {
 
 	private final ChannelNetwork network;
 
-	private final CapableMembers members;
+	private final Map<String, ClusterMember> members;
 
 	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(5));
 
@@ -106,7 +106,7 @@ final class ChannelExchange {
 	private int retries;
 
 	ChannelExchange(String self, NodeRuntime runtime, Channel channel, StateCalls state, ChannelNetwork network,
-			CapableMembers members) {
+			Map<String, ClusterMember> members) {
 		this.state = state;
 		this.network = network;
 		this.self = self;
@@ -132,7 +132,7 @@ final class ChannelExchange {
 	 * All others may lack them too, so the time grows with the cluster.
 	 */
 	void soon(String member) {
-		if (this.members.contains(member)) {
+		if (this.members.containsKey(member)) {
 			this.ahead.add(member);
 		}
 		whenAppeared(member);
@@ -141,7 +141,7 @@ final class ChannelExchange {
 
 	/** Schedules an exchange with a member when it appears, unless it is present. */
 	void whenAppeared(String member) {
-		if (!this.members.contains(member) && this.expected.add(member) && this.expected.size() > MAX_EXPECTED) {
+		if (!this.members.containsKey(member) && this.expected.add(member) && this.expected.size() > MAX_EXPECTED) {
 			this.expected.remove(this.expected.iterator().next());
 		}
 	}
@@ -232,7 +232,7 @@ final class ChannelExchange {
 			begin(peer);
 			return;
 		}
-		List<ClusterMember> peers = this.members.all().stream().filter(this::isSupported).toList();
+		List<ClusterMember> peers = this.members.values().stream().filter(this::isSupported).toList();
 		if (peers.isEmpty()) {
 			// the capability is unknown for a moment if a Go member has relayed the join
 			retry();

@@ -33,7 +33,8 @@ public final class Channels {
 
 	private final ChannelSupport support;
 
-	private final CapableMembers capable = new CapableMembers();
+	/** The present members, other than this one, that support channels. */
+	private final Map<String, ClusterMember> capable = new LinkedHashMap<>();
 
 	private final Map<String, Channel> open = new LinkedHashMap<>();
 
@@ -78,7 +79,10 @@ public final class Channels {
 		this.support.want(true);
 		if (this.open.isEmpty()) {
 			// without an open channel, a member needs no table of capable members
-			this.known.get().stream().filter(this::isCapable).forEach(this.capable::put);
+			this.known.get()
+				.stream()
+				.filter(this::isCapable)
+				.forEach((member) -> this.capable.put(member.name(), member));
 		}
 		this.open.put(channel.name(), channel);
 		channel.open();
@@ -113,7 +117,7 @@ public final class Channels {
 		}
 		else if (!this.open.isEmpty() && isCapable(member)) {
 			boolean wasAlone = this.capable.isEmpty();
-			if (this.capable.put(member)) {
+			if (this.capable.put(member.name(), member) == null) {
 				this.open.values().forEach((channel) -> channel.appeared(member.name(), wasAlone));
 			}
 		}

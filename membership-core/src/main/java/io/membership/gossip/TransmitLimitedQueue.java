@@ -243,11 +243,6 @@ public final class TransmitLimitedQueue {
 		return this.tiers.with(BroadcastTiers::transmitted);
 	}
 
-	@Internal
-	public long transmittedBytes() {
-		return this.tiers.with(BroadcastTiers::transmittedBytes);
-	}
-
 	/** Modifies the queue, then runs the callbacks of the removed broadcasts. */
 	private <R> R change(Function<BroadcastTiers, R> change) {
 		List<Runnable> finished = new ArrayList<>(0);

@@ -5,7 +5,7 @@ import java.util.function.IntSupplier;
 
 import io.membership.cluster.BroadcastLimits;
 import io.membership.cluster.ClusterMetrics;
-import io.membership.gossip.internal.node.ProtocolLayer;
+import io.membership.gossip.internal.node.LayerContext;
 import io.membership.gossip.internal.send.Disseminator;
 
 /**
@@ -24,7 +24,7 @@ public final class Broadcasts {
 
 	private final SerfBroadcastQueue events;
 
-	public Broadcasts(ClusterContext context, ProtocolLayer.Context gossip, IntSupplier members, IntSupplier maxBytes) {
+	public Broadcasts(ClusterContext context, LayerContext gossip, IntSupplier members, IntSupplier maxBytes) {
 		this.context = context;
 		this.disseminator = gossip.broadcasts();
 		BroadcastLimits limits = context.config().broadcasts();

@@ -13,7 +13,7 @@ import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.LamportBuffer;
 import io.membership.cluster.internal.members.Members;
-import io.membership.gossip.internal.node.ProtocolLayer;
+import io.membership.gossip.internal.node.LayerContext;
 import io.membership.runtime.LoopCalls;
 import io.membership.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,7 @@ public final class OutgoingEvents {
 
 	private final ClusterContext context;
 
-	private final ProtocolLayer.Context gossip;
+	private final LayerContext gossip;
 
 	private final UserEvents events;
 
@@ -66,7 +66,7 @@ public final class OutgoingEvents {
 
 	private boolean scheduled;
 
-	public OutgoingEvents(ClusterContext context, ProtocolLayer.Context gossip, UserEvents events, Members members,
+	public OutgoingEvents(ClusterContext context, LayerContext gossip, UserEvents events, Members members,
 			BooleanSupplier backlogged) {
 		this.context = context;
 		this.gossip = gossip;

@@ -20,6 +20,7 @@ import io.membership.gossip.Member;
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.UserDelegate;
+import io.membership.gossip.internal.node.LayerContext;
 import io.membership.gossip.internal.node.ProtocolLayer;
 import io.membership.runtime.LimitedExecutor;
 import io.membership.runtime.LoopCalls;
@@ -156,7 +157,7 @@ final class ClusterCore implements ProtocolLayer {
 	}
 
 	@Override
-	public void bound(NodeRuntime runtime, Context context) {
+	public void bound(NodeRuntime runtime, LayerContext context) {
 		this.parts = new ClusterParts(new ClusterContext(this.config, runtime, this.metrics, context.memory()), context,
 				context.memberlist(), this.persistent, new LimitedExecutor(runtime.blocking(), LISTENER_THREADS),
 				new LimitedExecutor(runtime.blocking(), REPLY_THREADS), this.parts);

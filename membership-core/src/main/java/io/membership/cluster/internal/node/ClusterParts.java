@@ -40,7 +40,7 @@ import io.membership.cluster.internal.query.QuerySender;
 import io.membership.cluster.internal.query.Replies;
 import io.membership.cluster.keys.KeyRequests;
 import io.membership.gossip.Memberlist;
-import io.membership.gossip.internal.node.ProtocolLayer;
+import io.membership.gossip.internal.node.LayerContext;
 import io.membership.runtime.LoopCalls;
 import io.membership.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +53,7 @@ final class ClusterParts {
 
 	private final ClusterContext context;
 
-	private final ProtocolLayer.Context gossip;
+	private final LayerContext gossip;
 
 	private final Clocks clocks;
 
@@ -108,8 +108,8 @@ final class ClusterParts {
 	 * @param replyListeners runs the listeners of this member's queries
 	 * @param before the parts of the member's previous run, if there was one
 	 */
-	ClusterParts(ClusterContext context, ProtocolLayer.Context gossip, Memberlist memberlist,
-			PersistentParts persistent, Executor listeners, Executor replyListeners, @Nullable ClusterParts before) {
+	ClusterParts(ClusterContext context, LayerContext gossip, Memberlist memberlist, PersistentParts persistent,
+			Executor listeners, Executor replyListeners, @Nullable ClusterParts before) {
 		ClusterConfig config = context.config();
 		Lifecycle lifecycle = persistent.lifecycle();
 		this.context = context;

@@ -11,7 +11,7 @@ import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.cluster.internal.events.OutgoingEvents;
 import io.membership.cluster.internal.members.Intents;
-import io.membership.gossip.internal.node.ProtocolLayer;
+import io.membership.gossip.internal.node.LayerContext;
 import io.membership.runtime.LoopCalls;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ final class Departures {
 
 	private final Lifecycle lifecycle;
 
-	private final ProtocolLayer.Context gossip;
+	private final LayerContext gossip;
 
 	private final Intents intents;
 
@@ -33,8 +33,8 @@ final class Departures {
 
 	private final LoopCalls calls;
 
-	Departures(ClusterContext context, Lifecycle lifecycle, ProtocolLayer.Context gossip, Intents intents,
-			OutgoingEvents events, LoopCalls calls) {
+	Departures(ClusterContext context, Lifecycle lifecycle, LayerContext gossip, Intents intents, OutgoingEvents events,
+			LoopCalls calls) {
 		this.context = context;
 		this.lifecycle = lifecycle;
 		this.gossip = gossip;

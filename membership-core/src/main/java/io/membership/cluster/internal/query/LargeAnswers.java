@@ -11,7 +11,7 @@ import java.util.Map;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.Members;
-import io.membership.gossip.internal.node.ProtocolLayer;
+import io.membership.gossip.internal.node.LayerContext;
 import io.membership.wire.ByteReader;
 import io.membership.wire.SerfMessage;
 import io.membership.wire.WireBytes;
@@ -35,7 +35,7 @@ public final class LargeAnswers {
 
 	private final ClusterContext context;
 
-	private final ProtocolLayer.Context gossip;
+	private final LayerContext gossip;
 
 	private final Members members;
 
@@ -48,7 +48,7 @@ public final class LargeAnswers {
 
 	private int fetching;
 
-	public LargeAnswers(ClusterContext context, ProtocolLayer.Context gossip, Members members, AnswerMemory memory) {
+	public LargeAnswers(ClusterContext context, LayerContext gossip, Members members, AnswerMemory memory) {
 		this.context = context;
 		this.gossip = gossip;
 		this.members = members;

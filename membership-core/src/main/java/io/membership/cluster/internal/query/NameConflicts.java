@@ -22,7 +22,7 @@ import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.Members;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
-import io.membership.gossip.internal.node.ProtocolLayer;
+import io.membership.gossip.internal.node.LayerContext;
 import io.membership.runtime.RateLimit;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
@@ -65,7 +65,7 @@ public final class NameConflicts {
 
 	private final EventDispatcher eventDispatcher;
 
-	private final ProtocolLayer.Context gossip;
+	private final LayerContext gossip;
 
 	private final Consumer<InetSocketAddress> retreat;
 
@@ -77,7 +77,7 @@ public final class NameConflicts {
 	private boolean deciding;
 
 	public NameConflicts(ClusterContext context, Lifecycle lifecycle, Memberlist memberlist, Members members,
-			QuerySender queries, Claimants claimants, EventDispatcher eventDispatcher, ProtocolLayer.Context gossip,
+			QuerySender queries, Claimants claimants, EventDispatcher eventDispatcher, LayerContext gossip,
 			Consumer<InetSocketAddress> retreat) {
 		this.context = context;
 		this.lifecycle = lifecycle;

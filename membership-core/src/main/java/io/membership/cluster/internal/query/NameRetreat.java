@@ -13,7 +13,7 @@ import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.Members;
-import io.membership.gossip.internal.node.ProtocolLayer;
+import io.membership.gossip.internal.node.LayerContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +40,7 @@ public final class NameRetreat {
 
 	private final Lifecycle lifecycle;
 
-	private final ProtocolLayer.Context gossip;
+	private final LayerContext gossip;
 
 	private final Members members;
 
@@ -50,7 +50,7 @@ public final class NameRetreat {
 
 	private long returnedNanos;
 
-	public NameRetreat(ClusterContext context, Lifecycle lifecycle, ProtocolLayer.Context gossip, Members members,
+	public NameRetreat(ClusterContext context, Lifecycle lifecycle, LayerContext gossip, Members members,
 			Consumer<List<String>> join) {
 		this.context = context;
 		this.lifecycle = lifecycle;

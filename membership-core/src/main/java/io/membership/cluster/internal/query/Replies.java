@@ -18,7 +18,7 @@ import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.Members;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
-import io.membership.gossip.internal.node.ProtocolLayer;
+import io.membership.gossip.internal.node.LayerContext;
 import io.membership.runtime.LoopCalls;
 import io.membership.runtime.RateLimit;
 import io.membership.wire.SerfCodec;
@@ -51,7 +51,7 @@ public final class Replies {
 
 	private final ClusterContext context;
 
-	private final ProtocolLayer.Context gossip;
+	private final LayerContext gossip;
 
 	private final Memberlist memberlist;
 
@@ -65,7 +65,7 @@ public final class Replies {
 
 	private final Consumer<byte[]> inbox;
 
-	public Replies(ClusterContext context, ProtocolLayer.Context gossip, Memberlist memberlist, Members members,
+	public Replies(ClusterContext context, LayerContext gossip, Memberlist memberlist, Members members,
 			PendingQueries queries, Claimants claimants, LoopCalls calls, Consumer<byte[]> inbox) {
 		this.context = context;
 		this.gossip = gossip;

@@ -73,8 +73,7 @@ public final class DefaultMemberlist implements Memberlist {
 	 */
 	public static Memberlist create(MemberlistConfig config, ProtocolLayer layer, TransportFactory transports) {
 		config.check();
-		return of(new GossipCore(config, layer.delegates(), new HostedLayer(layer), transports,
-				InetAddress::getAllByName), config);
+		return of(new GossipCore(config, layer.delegates(), layer, transports, InetAddress::getAllByName), config);
 	}
 
 	private static Memberlist of(GossipCore core, MemberlistConfig config) {

@@ -19,10 +19,10 @@ import io.membership.channel.MemberChannelMetrics;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.JoinAddress;
 import io.membership.gossip.Member;
+import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistListener;
 import io.membership.gossip.MetadataDelegate;
-import io.membership.gossip.internal.sync.Reconnector;
 import io.membership.gossip.internal.sync.SeedResolver;
 import io.membership.gossip.internal.table.GossipCounters;
 import io.membership.gossip.internal.table.LocalAddress;
@@ -58,27 +58,6 @@ public final class GossipCore {
 	 */
 	private static final int COMPLETION_THREADS = 8;
 
-	/**
-	 * The protocol above gossip. Called on the event loop, except for {@link #bound}.
-	 */
-	interface Layer extends Reconnector.FirstJoin {
-
-		/** Returns the layer's mailbox metrics for application listeners. */
-		MailboxMetrics listeners();
-
-		/**
-		 * Called when the sockets are bound, on the thread that starts the member.
-		 * @param core the member
-		 * @param calls API whose futures complete on the event loop
-		 * @param parts the parts of the member
-		 */
-		void bound(GossipCore core, Calls calls, GossipParts parts);
-
-		/** Called when the member has started. */
-		void started();
-
-	}
-
 	/** One run of the member, from startup until shutdown completes. */
 	private static final class Run {
 
@@ -94,7 +73,7 @@ public final class GossipCore {
 
 	private final Delegates delegates;
 
-	private final @Nullable Layer layer;
+	private final @Nullable ProtocolLayer layer;
 
 	private final TransportFactory transports;
 
@@ -133,8 +112,8 @@ public final class GossipCore {
 	 * @param transports binds the sockets
 	 * @param resolver resolves the host names of seeds
 	 */
-	public GossipCore(MemberlistConfig config, Delegates delegates, @Nullable Layer layer, TransportFactory transports,
-			JoinAddress.Resolver resolver) {
+	public GossipCore(MemberlistConfig config, Delegates delegates, @Nullable ProtocolLayer layer,
+			TransportFactory transports, JoinAddress.Resolver resolver) {
 		this.config = config;
 		this.delegates = delegates;
 		this.layer = layer;
@@ -220,7 +199,8 @@ public final class GossipCore {
 		this.applicationCalls.open(runtime, new LimitedExecutor(runtime.blocking(), COMPLETION_THREADS));
 		this.layerCalls.open(runtime, Runnable::run);
 		if (this.layer != null) {
-			this.layer.bound(this, new Calls(this.layerCalls, this::parts), started);
+			Memberlist onLoop = new DefaultMemberlist(this.config, this, new Calls(this.layerCalls, this::parts));
+			this.layer.bound(runtime, new LayerContext(onLoop, started));
 		}
 		// makes the local member visible to readers; the event loop repeats this
 		this.view.put(new Member(this.config.name(), local.advertised(), MemberStatus.ALIVE,

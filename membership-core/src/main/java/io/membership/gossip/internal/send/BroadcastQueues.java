@@ -1,7 +1,6 @@
 package io.membership.gossip.internal.send;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
@@ -31,22 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BroadcastQueues {
 
-	/** The order in which queues are drained. */
-	private enum Turn {
-
-		/** The queues that other parts create, in the order of their creation. */
-		PARTS,
-
-		/** The broadcasts of {@link Memberlist#broadcast}. */
-		USER,
-
-		/** The messages for failed members. */
-		TO_THE_DEAD
-
-	}
-
 	/** A queue, and the members that its broadcasts go to; {@code null} for all. */
-	private record Lane(Turn turn, TransmitLimitedQueue queue, @Nullable Predicate<Member> audience) {
+	private record Lane(TransmitLimitedQueue queue, @Nullable Predicate<Member> audience) {
 
 		/**
 		 * Whether a broadcast is queued for a member; {@code null} means an unknown node.
@@ -117,9 +102,9 @@ public final class BroadcastQueues {
 		this.nodes = nodes;
 		this.config = config;
 		this.user = newQueue(nodes, multiplier, callbacks);
-		add(new Lane(Turn.USER, this.user, null));
+		this.lanes.add(new Lane(this.user, null));
 		this.toTheDead = newQueue(() -> 1, multiplier, Runnable::run);
-		add(new Lane(Turn.TO_THE_DEAD, this.toTheDead, (member) -> member.status() == MemberStatus.FAILED));
+		this.lanes.add(new Lane(this.toTheDead, (member) -> member.status() == MemberStatus.FAILED));
 		this.toEach = newQueue(
 				TransmitLimitedQueue.oldestFirst(() -> 1, 1, config.gossip()::maxBroadcasts, queueMemory()),
 				(member) -> false);
@@ -188,13 +173,9 @@ public final class BroadcastQueues {
 	}
 
 	private TransmitLimitedQueue newQueue(TransmitLimitedQueue queue, @Nullable Predicate<Member> audience) {
-		add(new Lane(Turn.PARTS, queue, audience));
+		// before the queues of the application and for failed members
+		this.lanes.add(this.lanes.size() - 2, new Lane(queue, audience));
 		return queue;
-	}
-
-	private void add(Lane lane) {
-		this.lanes.add(lane);
-		this.lanes.sort(Comparator.comparing(Lane::turn));
 	}
 
 	/**
@@ -262,15 +243,7 @@ public final class BroadcastQueues {
 
 	/** Whether any broadcast is queued for a member. */
 	boolean hasFor(@Nullable Member target) {
-		if (this.membership.size() > 0) {
-			return true;
-		}
-		for (Lane lane : this.lanes) {
-			if (lane.hasFor(target)) {
-				return true;
-			}
-		}
-		return false;
+		return this.membership.size() > 0 || this.lanes.stream().anyMatch((lane) -> lane.hasFor(target));
 	}
 
 	private int reserve(int overhead, int free, @Nullable Member target) {

@@ -47,8 +47,6 @@ public final class BroadcastTiers {
 
 	private long transmitted;
 
-	private long transmittedBytes;
-
 	/**
 	 * Creates an empty queue.
 	 * @param oldestFirst whether items with equal transmit counts are ordered by age
@@ -121,7 +119,7 @@ public final class BroadcastTiers {
 			messages.add(item.message);
 			item.transmits += (transmitLimit == UNCOUNTED) ? 0 : 1;
 			this.transmitted++;
-			this.transmittedBytes += item.message.length;
+
 			if (item.transmits >= transmitLimit) {
 				finish(item);
 				continue;
@@ -237,10 +235,6 @@ public final class BroadcastTiers {
 
 	public long transmitted() {
 		return this.transmitted;
-	}
-
-	public long transmittedBytes() {
-		return this.transmittedBytes;
 	}
 
 	/** Removes an item from the queue. */

@@ -1,0 +1,175 @@
+package io.membership.gossip.internal.node;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import io.membership.Addresses;
+import io.membership.channel.ChannelNetwork;
+import io.membership.channel.Topic;
+import io.membership.gossip.JoinAddress;
+import io.membership.gossip.Member;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.TransportConfig;
+import io.membership.gossip.internal.send.Disseminator;
+import io.membership.gossip.internal.state.NameOwnerCheck;
+import io.membership.gossip.internal.table.AddressRules;
+import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.runtime.MemoryBudget;
+import org.jspecify.annotations.Nullable;
+
+/** The parts of a member that its {@link ProtocolLayer} may use. */
+public final class LayerContext {
+
+	private final Memberlist memberlist;
+
+	private final GossipParts parts;
+
+	LayerContext(Memberlist memberlist, GossipParts parts) {
+		this.memberlist = memberlist;
+		this.parts = parts;
+	}
+
+	/**
+	 * Returns the API of the member for the layer. Its futures complete on the event
+	 * loop.
+	 * @return the member
+	 */
+	public Memberlist memberlist() {
+		return this.memberlist;
+	}
+
+	/**
+	 * Returns the memory budget, which the layers share.
+	 * @return the budget
+	 */
+	public MemoryBudget memory() {
+		return this.parts.context.memory();
+	}
+
+	/**
+	 * Returns the factory of the layer's broadcast queues. Gossip drains them in the
+	 * order of their creation, after membership and before the broadcasts of
+	 * {@link Memberlist#broadcast}.
+	 * @return the disseminator, confined to the event loop
+	 */
+	public Disseminator broadcasts() {
+		return this.parts.broadcasts;
+	}
+
+	/**
+	 * Sets the receiver of the layer's direct broadcasts.
+	 * @param listener gets the payloads of the user messages
+	 */
+	public void receiveBroadcasts(Topic.Listener listener) {
+		this.parts.layerBroadcasts = listener;
+	}
+
+	/**
+	 * Runs a callback when all members have acknowledged the direct broadcasts so far.
+	 * @param acknowledged called on the event loop
+	 */
+	public void flush(Runnable acknowledged) {
+		this.parts.directBroadcast.flush(acknowledged);
+	}
+
+	/**
+	 * Returns the network that the layer's channels use.
+	 * @return the network of the channels
+	 */
+	public ChannelNetwork channelNetwork() {
+		return this.parts.channelNetwork;
+	}
+
+	/**
+	 * Leaves the cluster. Waits for pending joins that have made this member known, then
+	 * lets the layer announce its leave, and then announces the gossip-level leave.
+	 * @param farewell sends the layer's leave message, and then runs its argument
+	 * @param limit the time after which the layer stops waiting
+	 * @param done called on the event loop when the other members have been notified
+	 */
+	public void leave(Consumer<Runnable> farewell, Duration limit, Runnable done) {
+		this.parts.leaving.announce(farewell, limit.toNanos(), done);
+	}
+
+	/**
+	 * Returns the reply address of a message if this member may send to it. If unknown
+	 * peers can forge messages, it must be the address of a known member; see
+	 * {@link TransportConfig#strictSource()}.
+	 * @param address 4 or 16 bytes from the wire
+	 * @param port the port
+	 * @return the address, or {@code null} if it is invalid or nothing may be sent there
+	 */
+	public @Nullable InetSocketAddress replyAddress(byte @Nullable [] address, int port) {
+		InetSocketAddress wished = AddressRules.ofWire(address, port);
+		return (wished != null && this.parts.addressRules.isAnswerAllowed(wished)) ? wished : null;
+	}
+
+	/**
+	 * Adds a member of a snapshot, to rejoin through it. Call it when the layer starts.
+	 * @param name its name
+	 * @param address IP address and port, as {@code host:port}
+	 */
+	public void lookFor(String name, String address) {
+		JoinAddress parsed = JoinAddress.parse(address, this.parts.context.config().network().seedPort());
+		InetAddress ip = Addresses.literal(parsed.host());
+		if (ip != null) {
+			this.parts.reconnector.rejoin(name, new InetSocketAddress(ip, parsed.port()));
+		}
+	}
+
+	/**
+	 * Returns whether the name of a failed or left member has a pending claim from
+	 * another address.
+	 * @param name the name
+	 * @return whether it is
+	 */
+	public boolean isClaimed(String name) {
+		NodeRecord node = this.parts.table.get(name);
+		return node != null && this.parts.claims.isClaimed(node);
+	}
+
+	/**
+	 * Stops or resumes all traffic of the member, as if its network cable were unplugged,
+	 * so that it can withdraw temporarily.
+	 * @param detach whether to stop the traffic
+	 */
+	public void detach(boolean detach) {
+		this.parts.transport.detach(detach);
+	}
+
+	/**
+	 * Checks over TCP whether a node uses this member's name, even while the member is
+	 * detached.
+	 * @param address the address of the other node
+	 * @param answer called on the event loop: whether the node is alive and uses the name
+	 */
+	public void askForOwnName(InetSocketAddress address, Consumer<Boolean> answer) {
+		this.parts.nameOwnerCheck.ask(this.parts.context.name(), address,
+				(lives) -> answer.accept(lives == NameOwnerCheck.Answer.YES));
+	}
+
+	/**
+	 * Sends a request to the same layer of a member by TCP.
+	 * @param member the member; it must run this library
+	 * @param request the request
+	 * @param answer called on the event loop with the answer
+	 * @param failed called on the event loop instead if there is none
+	 */
+	public void request(Member member, byte[] request, Consumer<byte[]> answer, Consumer<IOException> failed) {
+		this.parts.layerRequests.send(member.address(), request, answer, failed);
+	}
+
+	/**
+	 * Sets the handler for requests from the same layer on other members.
+	 * @param handler called on the event loop with each request, untrusted bytes; returns
+	 * the answer, or {@code null} for none
+	 */
+	public void answerRequests(Function<byte[], byte @Nullable []> handler) {
+		this.parts.layerRequests.answerWith(handler);
+	}
+
+}
