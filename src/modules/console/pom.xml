@@ -53,6 +53,11 @@
 
 		<dependency>
 			<groupId>io.membership</groupId>
+			<artifactId>membership-simulation</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
 			<artifactId>membership-test-support</artifactId>
 			<scope>test</scope>
 		</dependency>

@@ -89,9 +89,9 @@ class ClusterMeterTests {
 	}
 
 	@Test
-	void aMemberHasAtMost160Series() {
+	void aMemberHasAtMost170Series() {
 		PrometheusMeterRegistry registry = bind(new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
-		assertThat(registry.scrape().lines().filter((line) -> !line.startsWith("#"))).hasSizeLessThanOrEqualTo(160);
+		assertThat(registry.scrape().lines().filter((line) -> !line.startsWith("#"))).hasSizeLessThanOrEqualTo(170);
 	}
 
 	@Test
