@@ -211,7 +211,7 @@ public enum ClusterMeter implements MeterDefinition {
 			MeterTag.of("reason", "clock_jump", "undecodable", "reply_refused", "too_old", "not_sent")),
 
 	/** Queries that were not run. */
-	QUERIES_SKIPPED("membership.queries.skipped", Meter.Type.COUNTER, "queries",
+	QUERIES_SKIPPED("membership.queries.skipped", Meter.Type.COUNTER, null,
 			"Queries that were not run, because their deadline had passed or too many were waiting."),
 
 	/** Entries of Serf's queues. */
