@@ -88,5 +88,5 @@ mutant 'no refutation' gossip/internal/state/LocalMember 's/(void refute\(NodeRe
 mutant 'no look for lost members' gossip/internal/table/LostMembers 's/(void lookFor\(String name, InetSocketAddress address\) \{)/$1 if (name != null) return;/'
 mutant 'a rotation ignores failed members' cluster/keys/KeyRotator 's/if \(!lost\.isEmpty\(\)\)/if (false)/'
 mutant 'forged services are not corrected' catalog/internal/replica/CatalogReplica 's/if \(!this\.own\.isContradictedBy\(update\)\)/if (true)/'
-mutant 'missed user events are not repeated' cluster/internal/events/UserEvents 's/if \(deliver\(one\)\)/if (false)/'
+mutant 'missed user events are not repeated' cluster/internal/events/UserEvents 's/!isOversized\(one\) && remember\(one\)/false/'
 exit $status

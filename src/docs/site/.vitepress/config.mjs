@@ -9,7 +9,7 @@ const docs = join(root, 'src/docs')
 const version = readFileSync(join(root, 'pom.xml'), 'utf8').match(/<version>([^<]+)<\/version>/)[1]
 
 const groups = {
-  Use: ['getting-started', 'serf', 'memberlist', 'service-discovery', 'acting', 'leadership', 'testing'],
+  Use: ['getting-started', 'serf', 'memberlist', 'service-discovery', 'acting', 'leadership', 'guarantees', 'testing'],
   Operate: ['operations', 'console', 'security', 'troubleshooting', 'properties', 'meters'],
   Understand: ['algorithm', 'architecture', 'protocol', 'differences-from-memberlist', 'differences-from-serf', 'performance',
     'recovery-times', 'false-positives', 'mutation-testing', 'findings', 'behaviours', 'releasing']

@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,11 +33,12 @@ class BehaviourTableTests {
 
 	private static final Pattern TEST = Pattern.compile("`([\\w.]+)#(\\w+)`");
 
-	@Test
-	void everyTestInTheTableExists() throws IOException {
+	@ParameterizedTest
+	@CsvSource({ "behaviours.md, 100", "guarantees.md, 9" })
+	void everyTestInTheTableExists(String page, int atLeast) throws IOException {
 		List<String> missing = new ArrayList<>();
 		int found = 0;
-		for (String line : Files.readAllLines(TABLE)) {
+		for (String line : Files.readAllLines(TABLE.resolveSibling(page))) {
 			Matcher test = TEST.matcher(line);
 			while (test.find()) {
 				found++;
@@ -47,7 +50,7 @@ class BehaviourTableTests {
 			}
 		}
 		assertThat(missing).isEmpty();
-		assertThat(found).isGreaterThan(100);
+		assertThat(found).isGreaterThanOrEqualTo(atLeast);
 	}
 
 	@Test

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Scenario(long seed, int size, Settings settings, int gossipOnly, List<Episode> episodes) {
 
-	private static final int SMALL = 8;
+	static final int SMALL = 8;
 
 	private static final int MEDIUM = 20;
 

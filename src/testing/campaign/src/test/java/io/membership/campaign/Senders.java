@@ -12,8 +12,11 @@ final class Senders {
 	private Senders() {
 	}
 
+	/** A burst costs CPU time for each receiver, so only small clusters have one. */
 	static void burst(Hit hit) {
-		hit.swarm.work.burst(Load.EVENTS, hit.random);
+		if (hit.swarm.scenario.size() <= Scenario.SMALL && !hit.swarm.work.hadBurst()) {
+			hit.swarm.work.burst(Load.EVENTS, hit.random);
+		}
 	}
 
 	/** The victim's last packets reach only some members before it dies. */
