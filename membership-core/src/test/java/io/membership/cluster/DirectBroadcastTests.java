@@ -68,6 +68,26 @@ class DirectBroadcastTests extends ClusterScenario {
 	}
 
 	@Test
+	void gossipOnlyMembersGetEachOthersQueriesAlthoughTheyGetMostOfTheGossip() {
+		form(5);
+		for (int i = 0; i < 3; i++) {
+			finish(start("plain" + i,
+					(config) -> config
+						.withMemberlist((gossip) -> gossip.withGossip((spread) -> spread.withDirect(false))))
+				.join(node(0)));
+		}
+		run(5);
+		for (int i = 0; i < 50; i++) {
+			this.nodes.subList(0, 5).forEach((node) -> node.cluster().publish("hello", bytes(node.name()), false));
+			run(2);
+			node(5).cluster().query(QueryRequest.of("load", bytes("")), new QueryListener() {
+			});
+			run(2);
+		}
+		assertThat(queries(node(6)).size() + queries(node(7)).size()).isGreaterThanOrEqualTo(98);
+	}
+
+	@Test
 	void aGossipOnlyMemberDoesNotReorderTheQueriesBetweenTheOthers() {
 		form(2);
 		finish(start("plain",

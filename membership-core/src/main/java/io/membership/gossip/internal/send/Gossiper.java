@@ -47,6 +47,12 @@ public final class Gossiper {
 	/** The number of the latest round that each node of a small cluster was in. */
 	private final Map<String, Long> latestRounds = new RecentMap<>(2 * SMALL);
 
+	/**
+	 * The same for the rounds that are only for some members. Counted together, those
+	 * members would always be the last to get the broadcasts for all.
+	 */
+	private final Map<String, Long> latestPartialRounds = new RecentMap<>(2 * SMALL);
+
 	private boolean earlyPending;
 
 	/** Whether the next round is scheduled. */
@@ -164,10 +170,11 @@ public final class Gossiper {
 			return this.table.random(count, this::isAudience);
 		}
 		List<NodeRecord> all = this.table.random(SMALL, this::isAudience);
-		all.sort(Comparator.comparingLong((node) -> this.latestRounds.getOrDefault(node.name, 0L)));
+		Map<String, Long> latest = this.queues.hasFor(null) ? this.latestRounds : this.latestPartialRounds;
+		all.sort(Comparator.comparingLong((node) -> latest.getOrDefault(node.name, 0L)));
 		List<NodeRecord> chosen = all.subList(0, Math.min(count, all.size()));
 		this.rounds++;
-		chosen.forEach((node) -> this.latestRounds.put(node.name, this.rounds));
+		chosen.forEach((node) -> latest.put(node.name, this.rounds));
 		return chosen;
 	}
 

@@ -9,8 +9,8 @@ import java.util.stream.LongStream;
  * What applications have observed in one scenario. Remote events are left out, because
  * they travel in the same way with plain gossip.
  *
- * @param lost deliveries of user events and queries to running members that did not
- * happen, or not before the deadline
+ * @param lost deliveries of user events and queries that did not happen, or not before
+ * the deadline, to running members whose run the sender knew
  * @param repeated queries that a member has run again after a restart
  * @param falseFailures how often a running member was declared failed
  * @param delays the sorted delays of all deliveries in milliseconds
@@ -30,7 +30,7 @@ record Outcome(long lost, long repeated, long falseFailures, List<Long> delays) 
 			}
 			Map<Life, Long> received = message.received;
 			long limit = (message.way == Way.QUERY) ? message.timeout.toNanos() : Long.MAX_VALUE;
-			for (Life life : message.running.stream().filter(Life::isUp).toList()) {
+			for (Life life : message.audience.stream().filter(Life::isUp).toList()) {
 				Long at = received.get(life);
 				if (at == null || at - message.at > limit) {
 					lost++;
