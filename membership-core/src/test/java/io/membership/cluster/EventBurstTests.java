@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import io.membership.cluster.ClusterMetrics.Counter;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistMetrics;
+import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
@@ -237,6 +238,30 @@ class EventBurstTests extends ClusterScenario {
 		run(120);
 		assertThat(node(1).userEvents()).hasSize(2001).containsAll(sent);
 		assertThat(node(2).userEvents()).hasSize(2001);
+	}
+
+	@Test
+	void eventsThatAPushPullHasDeliveredAreNotDeliveredAgainWhenPacketsGetThrough() {
+		form(2, (config) -> config.withEvents((events) -> events.withBuffer(8192)));
+		this.simulation.network().conditions(LinkConditions.GOOD.withPacketsBlocked());
+		List<String> sent = burst(node(0), 6000);
+		expect(() -> node(0).cluster().metrics().value(ClusterMetrics.Gauge.EVENT_TIME) > 6000, 30);
+		finish(node(1).join(node(0)));
+		run(1);
+		assertThat(node(1).userEvents()).hasSameSizeAs(sent);
+		this.simulation.network().conditions(LinkConditions.GOOD);
+		finish(node(0).cluster().flush());
+		run(1);
+		assertThat(node(1).userEvents()).isEqualTo(sent);
+	}
+
+	@Test
+	void gossipedEventsOfTheSameTimeWithEqualHashCodesAreAllDelivered() {
+		form(2);
+		inject(node(0), event(1, "Aa"));
+		inject(node(0), event(1, "BB"));
+		run(1);
+		assertThat(node(0).userEvents()).containsExactlyInAnyOrder("Aa=", "BB=");
 	}
 
 	@Test

@@ -1,7 +1,7 @@
 package io.membership.cluster.internal.events;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,6 +12,8 @@ import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.LamportBuffer;
 import io.membership.gossip.internal.table.RecentMap;
+import io.membership.runtime.MemoryBudget;
+import io.membership.runtime.StableHash;
 
 /**
  * Reconciles the user events that arrive by gossip or push/pull with direct broadcast,
@@ -28,8 +30,6 @@ public final class GossipCopies {
 	/** Maximum number of waiting copies. */
 	private static final int MAX_WAITING = 2 * LamportBuffer.DEFAULT_SIZE;
 
-	private static final int MAX_DELIVERED = 8 * LamportBuffer.DEFAULT_SIZE;
-
 	private final ClusterContext context;
 
 	private final BooleanSupplier caughtUp;
@@ -38,7 +38,8 @@ public final class GossipCopies {
 
 	private final Map<Key, Copy> waiting = new LinkedHashMap<>();
 
-	private final Map<Key, Boolean> delivered = new RecentMap<>(MAX_DELIVERED);
+	/** Has room for a full Lamport buffer, which a single push/pull can bring. */
+	private final Map<Key, Boolean> delivered;
 
 	private boolean scheduled;
 
@@ -46,6 +47,7 @@ public final class GossipCopies {
 		this.context = context;
 		this.caughtUp = caughtUp;
 		this.target = target;
+		this.delivered = new RecentMap<>(LamportBuffer.maxEntries(context.memory().share(MemoryBudget.Use.EVENTS)));
 	}
 
 	/** Delivers an event of the local member. */
@@ -117,10 +119,11 @@ public final class GossipCopies {
 	private record Copy(ClusterEvent.User event, long arrived) {
 	}
 
-	private record Key(long time, int name, int payload) {
+	private record Key(long time, long content) {
 
 		static Key of(ClusterEvent.User event) {
-			return new Key(event.time(), event.name().hashCode(), Arrays.hashCode(event.payload()));
+			return new Key(event.time(),
+					StableHash.of(event.name(), new String(event.payload(), StandardCharsets.ISO_8859_1)));
 		}
 
 	}
