@@ -11,6 +11,7 @@ import io.membership.gossip.MemberlistMetrics;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Traffic;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -65,6 +66,20 @@ class DirectBroadcastTests extends ClusterScenario {
 			assertThat(node.view("late").orElseThrow().tags()).containsEntry("role", "web");
 			assertThat(node.userEvents()).containsExactly("hello=");
 		});
+	}
+
+	/** A Serf agent passes on the members without their capabilities. */
+	@Test
+	void aQueryThatANewMemberOnlyGossipsIsDelivered() {
+		form(2, (config) -> config
+			.withMemberlist((gossip) -> gossip.withGossip((spread) -> spread.withDirect(!gossip.name().equals("n1")))));
+		run(5);
+		SimulatedMember late = start("late", (config) -> config);
+		finish(late.join(node(1)));
+		expect(() -> node(0).alive().contains("late"), 1);
+		inject(node(0), new SerfMessage.Query(1, 7, late.address().getAddress().getAddress(), late.address().getPort(),
+				"late", List.of(), 0, 0, Duration.ofSeconds(5).toNanos(), "first", bytes("")));
+		assertThat(queries(node(0))).containsExactly("first");
 	}
 
 	@Test

@@ -143,12 +143,14 @@ public final class Disseminator {
 
 	/**
 	 * Returns whether gossip-only members may relay the messages of a member that also
-	 * sends them to this one directly.
+	 * sends them to this one directly. A member that has just joined through a
+	 * gossip-only one, or has just met this one, may not know yet that it can.
 	 */
 	public boolean arrivesBothWays(String name) {
 		NodeRecord node = this.table.get(name);
 		return this.table.gossipOnlyCount() > 0 && node != null && !this.context.isSelf(name)
-				&& node.status().isPresent() && !node.isGossipOnly();
+				&& node.status().isPresent() && !node.isGossipOnly()
+				&& this.context.now() - node.runChangedNanos >= Timings.INTRODUCTION.toNanos();
 	}
 
 	/**

@@ -29,6 +29,9 @@ public final class NodeRecord {
 
 	public long statusChangedNanos;
 
+	/** When this member learned of the node's current run. */
+	public long runChangedNanos;
+
 	/** Whether the table counts it as a member that only gossip reaches. */
 	public boolean gossipOnly;
 
@@ -113,6 +116,9 @@ public final class NodeRecord {
 	 */
 	void change(Message.NodeState state, long now, Instant wallClock) {
 		Instant since = this.member.since();
+		if (state.run() != state().run()) {
+			this.runChangedNanos = now;
+		}
 		if (state.state() != state().state()) {
 			this.hidden = false;
 			this.statusChangedNanos = now;
