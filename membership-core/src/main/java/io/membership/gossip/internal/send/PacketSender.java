@@ -139,7 +139,7 @@ public final class PacketSender {
 	/** Sends the same packet of local broadcasts to each of the given nodes. */
 	void gossipToEach(List<NodeRecord> nodes) {
 		List<byte[]> parts = this.broadcasts.takeForEach(COMPOUND_PART,
-				this.packetSize - COMPOUND_HEADER - this.codec.overhead() - CRC_BYTES);
+				this.packetSize - HEADER - this.codec.overhead() - CRC_BYTES);
 		nodes.forEach((node) -> sendAlone(node, parts, null));
 	}
 

@@ -3,8 +3,10 @@ package io.membership.gossip.internal.send;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -147,6 +149,22 @@ class UserBroadcastsTests {
 		run(2);
 		assertThat(numbers(members.get(1))).containsOnly(2, 3, 4);
 		assertThat(this.finished).containsExactly("price 1", "price 3", "stock 2");
+	}
+
+	@Test
+	void packetsForGossipOnlyMembersStayWithinTheConfiguredSize() {
+		Memberlist sender = form(1, 1, false).get(0).memberlist();
+		List<Integer> sizes = new ArrayList<>();
+		this.cluster.simulation().network().observe((from, to, packet, outcome) -> sizes.add(packet.length));
+		int limit = sender.config().gossip().udpBufferSize();
+		for (int size = limit - 100; size < limit - 64; size++) {
+			byte[] incompressible = new byte[size];
+			new Random(size).nextBytes(incompressible);
+			sender.broadcastDirect(Broadcast.unique(incompressible));
+			sender.broadcastDirect(Broadcast.unique(message(size)));
+			run(1);
+		}
+		assertThat(Collections.max(sizes)).isBetween(limit - 10, limit);
 	}
 
 	@Test
