@@ -202,6 +202,10 @@ public final class StateMachine {
 			return;
 		}
 		this.transitions.gone(node, dead);
+if (origin == Origin.GOSSIP && node.status() == MemberStatus.FAILED && dead.exited() == 0) {
+// if the verdict is wrong, the refutation can start before gossip has spread it
+this.stateRepair.notifyGoneNode(node);
+}
 		this.broadcasts.update(node.name, dead, originOf(dead, origin), null);
 	}
 
