@@ -151,11 +151,14 @@ class DirectBroadcastTests extends ClusterScenario {
 	}
 
 	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void aQueryThatIsDelayedPastItsDeadlineIsSkippedAndCounted(boolean byTheNetwork) {
+	@ValueSource(strings = { "network", "pause", "listener" })
+	void aQueryThatIsDelayedPastItsDeadlineIsSkippedAndCounted(String cause) {
 		form(3);
 		run(5);
-		if (byTheNetwork) {
+		if (cause.equals("pause")) {
+			node(2).pause(Duration.ofSeconds(2));
+		}
+		else if (cause.equals("network")) {
 			this.simulation.network().partition(List.of(node(2).address()));
 		}
 		else {

@@ -166,7 +166,7 @@ final class ClusterParts {
 			.register(config.queries().responseSizeLimit(),
 					(operation, handler) -> this.queryReceiver.handle(operation, handler::accept));
 		this.inbox = new Inbox(context, this.clocks, this.intents, this.events, pending, this.queryReceiver, replies,
-				persistent.subscribers(), eventDispatcher);
+				persistent.subscribers(), eventDispatcher, memberlist.metrics());
 		gossip.receiveBroadcasts(this.inbox);
 
 		this.exchange = new StateExchange(context.metrics(), this.clocks, this.members, rules, this.events,

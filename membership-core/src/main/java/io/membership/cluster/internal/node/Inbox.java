@@ -11,7 +11,9 @@ import io.membership.cluster.internal.members.Intents;
 import io.membership.cluster.internal.query.PendingQueries;
 import io.membership.cluster.internal.query.QueryReceiver;
 import io.membership.cluster.internal.query.Replies;
+import io.membership.gossip.MemberlistMetrics;
 import io.membership.gossip.internal.table.Origin;
+import io.membership.gossip.internal.table.PauseDetector;
 import io.membership.runtime.Subscribers;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
@@ -46,8 +48,12 @@ final class Inbox implements Topic.Listener {
 
 	private final EventDispatcher dispatcher;
 
+	private final MemberlistMetrics gossip;
+
 	Inbox(ClusterContext context, Clocks clocks, Intents intents, UserEvents events, PendingQueries pending,
-			QueryReceiver queries, Replies replies, Subscribers<ClusterEvent> subscribers, EventDispatcher dispatcher) {
+			QueryReceiver queries, Replies replies, Subscribers<ClusterEvent> subscribers, EventDispatcher dispatcher,
+			MemberlistMetrics gossip) {
+		this.gossip = gossip;
 		this.subscribers = subscribers;
 		this.dispatcher = dispatcher;
 		this.context = context;
@@ -87,7 +93,7 @@ final class Inbox implements Topic.Listener {
 				case LEAVE -> this.intents.receive((SerfMessage.Leave) message, bytes, origin);
 				case JOIN -> this.intents.receive((SerfMessage.Join) message, bytes, origin);
 				case USER_EVENT -> this.events.receive((SerfMessage.UserEvent) message, bytes, origin);
-				case QUERY -> this.queries.receive((SerfMessage.Query) message, bytes, origin, ageNanos);
+				case QUERY -> this.queries.receive((SerfMessage.Query) message, bytes, origin, ageNanos + pause());
 				case QUERY_RESPONSE -> this.pending.receive((SerfMessage.QueryResponse) message);
 				case RELAY -> this.replies.relay((SerfMessage.Relay) message);
 				case PUSH_PULL, CONFLICT_RESPONSE, KEY_REQUEST, KEY_RESPONSE ->
@@ -101,6 +107,14 @@ final class Inbox implements Topic.Listener {
 				.addKeyValue("reason", ex.getMessage())
 				.log("A message cannot be decoded: {}", ex.getMessage());
 		}
+	}
+
+	/**
+	 * Returns how long a packet may have waited in the socket, if the event loop is just
+	 * resuming from a pause.
+	 */
+	private long pause() {
+		return Math.max(0, this.context.now() - this.gossip.heartbeatNanoTime() - 2 * PauseDetector.HEARTBEAT_NANOS);
 	}
 
 }

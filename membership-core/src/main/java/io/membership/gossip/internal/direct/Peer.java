@@ -84,7 +84,7 @@ final class Peer {
 	 * lost.
 	 */
 	long lossDelay() {
-		return this.roundTrip + 2 * this.variation;
+		return this.roundTrip + 4 * this.variation;
 	}
 
 	/** Returns the time to wait for an acknowledgment (RFC 9002, section 6.2.1). */
