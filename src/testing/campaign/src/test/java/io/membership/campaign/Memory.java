@@ -12,6 +12,9 @@ final class Memory implements Checker {
 	/** Memory of all that a member has to remember of the others, so that it is tight. */
 	static final long BUDGET = 4 << 20;
 
+	/** The minimum send buffers of both topics of messages, and one segment more each. */
+	private static final long SEND_BUFFERS = 2 * (128 + 2) * 1024;
+
 	private final Swarm swarm;
 
 	Memory(Swarm swarm) {
@@ -23,8 +26,9 @@ final class Memory implements Checker {
 		for (Life life : this.swarm.up()) {
 			for (MemoryBudget.Use use : MemoryBudget.Use.values()) {
 				MemoryBudget.Share share = life.cluster.memory().share(use);
-				if (share.used() < 0 || share.used() > share.limit()) {
-					return life + " uses " + share.used() + " of " + share.limit() + " bytes for " + use;
+				long limit = Math.max(share.limit(), (use == MemoryBudget.Use.DIRECT_SEND) ? SEND_BUFFERS : 0);
+				if (share.used() < 0 || share.used() > limit) {
+					return life + " uses " + share.used() + " of " + limit + " bytes for " + use;
 				}
 			}
 		}
