@@ -28,7 +28,7 @@ final class Differential {
 	 * The faults under which the defaults are known to be worse, as {@code guarantees.md}
 	 * explains. Only the ledger checks their scenarios.
 	 */
-	private static final Set<Fault> KNOWN_LIMITS = EnumSet.of(Fault.RING, Fault.LINK_AFTER_LINK, Fault.SMALL_MTU);
+	private static final Set<Fault> KNOWN_LIMITS = EnumSet.of(Fault.RING, Fault.LINK_AFTER_LINK, Fault.NO_ROUTE);
 
 	private Differential() {
 	}
