@@ -115,7 +115,8 @@ final class StreamRelay {
 	/** Called when the status of a member has changed. */
 	void changed(Peer peer) {
 		if (peer == this.source && !this.retained.isEmpty()) {
-			delay(0);
+			// after a leave, the report that everything is stable is still on its way
+			delay(RETRY_NANOS);
 			check();
 		}
 		if (this.sending != null && !peer.status.isPresent()) {

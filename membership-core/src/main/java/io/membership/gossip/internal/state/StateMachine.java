@@ -198,16 +198,14 @@ public final class StateMachine {
 			if (!this.self.isLeaving()) {
 				this.suspicions.end(node);
 				this.self.refute(node, dead.incarnation());
-				// overtakes the gossip of the verdict
-				this.self.introduce();
+
 			}
 			return;
 		}
 		this.transitions.gone(node, dead);
 		if (origin == Origin.GOSSIP && node.status() == MemberStatus.FAILED && dead.exited() == 0) {
-			// if the verdict is wrong, the refutation can start before gossip has spread
-			// it
-			this.stateRepair.notifyGoneNode(node);
+			// lets the refutation of a wrong verdict start before gossip has spread it
+			this.stateRepair.notifyFailedNode(node, dead);
 		}
 		this.broadcasts.update(node.name, dead, originOf(dead, origin), null);
 	}
