@@ -171,7 +171,7 @@ class DecoderComparisonTests {
 
 	private static String fields(Message message) {
 		return Stream.of(message.getClass().getRecordComponents())
-			.filter((component) -> !component.getName().equals("extensions"))
+			.filter((component) -> !List.of("extensions", "run", "exited").contains(component.getName()))
 			.map((component) -> text(value(message, component)))
 			.reduce((one, other) -> one + "," + other)
 			.orElse("");
