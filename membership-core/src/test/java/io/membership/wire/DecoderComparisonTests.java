@@ -43,6 +43,14 @@ class DecoderComparisonTests {
 			}
 		},
 
+		/** Go does not know the extension message, and is never sent one. */
+		EXTENSION {
+			@Override
+			boolean explains(byte[] packet, String ours, String theirs) {
+				return ours.contains(MessageType.EXTENSION.code() + ":") && theirs.contains("refused");
+			}
+		},
+
 		/** We count a packet without any message as refused; Go ignores it silently. */
 		NO_MESSAGE {
 			@Override
