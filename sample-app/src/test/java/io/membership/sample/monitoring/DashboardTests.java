@@ -134,7 +134,7 @@ class DashboardTests {
 	@Test
 	void theFailureShowsInThePanelsAndRaisesItsAlert() throws Exception {
 		eventually(() -> assertThat(this.prometheus.alerts()).contains("MembershipMemberFailed"));
-		assertThat(this.prometheus.values("sum(membership_suspicions_total{outcome=\"expired\"})")).singleElement()
+		assertThat(this.prometheus.values("max(membership_members{status=\"failed\"})")).singleElement()
 			.satisfies((count) -> assertThat(count).isPositive());
 	}
 

@@ -62,6 +62,9 @@ public final class UserEvents {
 	/** The first time that has not been checked for a missing event. */
 	private long checked;
 
+	/** The times of local events that wait for room in the send buffer. */
+	private final NavigableSet<Long> queued = new TreeSet<>(Long::compareUnsigned);
+
 	/** Whether some events arrive only by gossip. A partition does not change it. */
 	private boolean dependsOnGossip;
 
@@ -99,8 +102,15 @@ public final class UserEvents {
 	 */
 	boolean send(EventContent content, boolean here, Runnable finished) {
 		SerfMessage.UserEvent event = next(content);
-		if (!this.broadcasts.events().spread(here ? encode(event) : encoded(event), Origin.LOCAL, finished)) {
+		Runnable sent = () -> {
+			this.queued.remove(event.ltime());
+			finished.run();
+		};
+		if (!this.broadcasts.events().spread(here ? encode(event) : encoded(event), Origin.LOCAL, sent)) {
 			return false;
+		}
+		if (this.context.config().memberlist().gossip().direct() && this.gossip.gossipOnlyMembers() == 0) {
+			this.queued.add(event.ltime());
 		}
 		this.clocks.event().increment();
 		remember(event);
@@ -257,7 +267,11 @@ public final class UserEvents {
 	public List<SerfMessage.@Nullable EventSlot> slots() {
 		List<SerfMessage.@Nullable EventSlot> slots = new ArrayList<>(this.context.config().events().buffer());
 		for (LamportBuffer.Slot<SerfMessage.Event> slot : this.buffer.slots()) {
-			slots.add(new SerfMessage.EventSlot(slot.time(), slot.entries()));
+			// receivers do not know that such events are coming, so a copy could overtake
+			// earlier ones
+			if (this.queued.floor(slot.time()) == null) {
+				slots.add(new SerfMessage.EventSlot(slot.time(), slot.entries()));
+			}
 		}
 		while (slots.size() < this.context.config().events().buffer()) {
 			slots.add(null);
