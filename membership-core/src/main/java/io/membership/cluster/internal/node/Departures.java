@@ -21,6 +21,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class Departures {
 
+	/**
+	 * A Serf agent processes queued messages newest first, and reports a failure if the
+	 * leave precedes its intent.
+	 */
+	private static final Duration HEAD_START = Duration.ofMillis(200);
+
 	private final ClusterContext context;
 
 	private final Lifecycle lifecycle;
@@ -91,7 +97,7 @@ final class Departures {
 	 */
 	private void announce(Runnable next) {
 		boolean gossiped = this.gossip.memberlist().metrics().gossipOnlyMembers() > 0;
-		this.intents.leave(gossiped ? next : () -> {
+		this.intents.leave(gossiped ? () -> this.context.after(HEAD_START, next) : () -> {
 		});
 		if (!gossiped) {
 			next.run();
