@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
+import io.netty.util.UncheckedBooleanSupplier;
 import io.netty.util.concurrent.FastThreadLocal;
 
 /**
@@ -26,6 +27,12 @@ final class PacketBufferAllocator extends DefaultMaxMessagesRecvByteBufAllocator
 	 * at least 768 bytes for a packet.
 	 */
 	private static final int PACKETS_PER_PASS = 8192;
+
+	/**
+	 * The most that such a buffer holds. A sender that refills it as fast as it is read
+	 * would otherwise make one pass hold half a gigabyte.
+	 */
+	private static final int BYTES_PER_PASS = 4 << 20;
 
 	private static final FastThreadLocal<Region> REGION = new FastThreadLocal<>() {
 		@Override
@@ -70,6 +77,11 @@ final class PacketBufferAllocator extends DefaultMaxMessagesRecvByteBufAllocator
 		}
 
 		@Override
+		public boolean continueReading(UncheckedBooleanSupplier maybeMoreData) {
+			return totalBytesRead() < BYTES_PER_PASS && super.continueReading(maybeMoreData);
+		}
+
+		@Override
 		public int guess() {
 			return MAX_PACKET_BYTES;
 		}
@@ -90,8 +102,9 @@ final class PacketBufferAllocator extends DefaultMaxMessagesRecvByteBufAllocator
 				this.used = 0;
 			}
 			else if (this.used > BYTES - MAX_PACKET_BYTES) {
-				this.memory.release();
+				ByteBuf full = this.memory;
 				this.memory = Unpooled.directBuffer(BYTES, BYTES);
+				full.release();
 				this.used = 0;
 			}
 			return this.memory.retainedSlice(this.used, MAX_PACKET_BYTES).clear();
