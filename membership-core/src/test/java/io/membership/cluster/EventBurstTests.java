@@ -74,6 +74,7 @@ class EventBurstTests extends ClusterScenario {
 		finish(late.join(lonely));
 		run(1);
 		assertThat(late.userEvents()).hasSize(512).endsWith("e999=");
+		assertThat(lonely.cluster().metrics().count(Counter.EVENTS_NOT_SENT)).isEqualTo(1000 - 512);
 		assertThat(late.cluster().metrics().count(Counter.EVENTS_TOO_OLD)).isZero();
 	}
 

@@ -62,6 +62,9 @@ public final class OutgoingEvents {
 	/** Recent events that were published before there was another member, in order. */
 	private final Deque<EventContent> unsent = new ArrayDeque<>();
 
+	/** Number of older events that did not fit into {@link #unsent}. */
+	private long forgotten;
+
 	private int inFlight;
 
 	private boolean scheduled;
@@ -109,6 +112,14 @@ public final class OutgoingEvents {
 	 * the old one.
 	 */
 	public void met() {
+		if (this.forgotten > 0) {
+			this.context.metrics().add(ClusterMetrics.Counter.EVENTS_NOT_SENT, this.forgotten);
+			logger.atWarn()
+				.addKeyValue("events", this.forgotten)
+				.log("{} user events that this member published while it was alone are not sent to the other members, "
+						+ "which receive only the latest {}", this.forgotten, this.unsent.size());
+			this.forgotten = 0;
+		}
 		while (!this.unsent.isEmpty()) {
 			this.waiting.addFirst(new Draft(this.unsent.removeLast(), null, new ArrayList<>(0)));
 		}
@@ -190,6 +201,7 @@ public final class OutgoingEvents {
 		this.unsent.add(content);
 		if (this.unsent.size() > LamportBuffer.DEFAULT_SIZE) {
 			this.unsent.remove();
+			this.forgotten++;
 		}
 	}
 
