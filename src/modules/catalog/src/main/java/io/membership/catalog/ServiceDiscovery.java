@@ -8,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
+import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.catalog.internal.local.BackendSync;
 import io.membership.catalog.internal.local.CheckProbe;
@@ -114,9 +115,8 @@ public final class ServiceDiscovery implements AutoCloseable {
 		Map<String, Maintenances.Active> resumed = maintained;
 		local.impose(maintenances);
 		MemberlistMetrics health = this.cluster.memberlist().metrics();
-		LoadDrain drain = new LoadDrain(this.config.drain(), runtime, local,
-				(service) -> view.services().getOrDefault(service, List.of()), self, health::healthScore,
-				health::totalStallNanos);
+		LoadDrain drain = new LoadDrain(this.config.drain(), runtime, local, this::instancesOnPresentMembers, self,
+				health::healthScore, health::totalStallNanos);
 		local.impose(drain);
 		List<StateSyncer> syncers = new ArrayList<>();
 		addBackend(new GossipCatalogBackend(replica), local, runtime, Runnable::run, syncers);
@@ -238,6 +238,13 @@ public final class ServiceDiscovery implements AutoCloseable {
 
 	@Nullable Parts parts() {
 		return this.parts.get();
+	}
+
+	private List<CatalogInstance> instancesOnPresentMembers(String service) {
+		return this.catalog.instances(service)
+			.stream()
+			.filter((instance) -> this.cluster.member(instance.member()).filter(ClusterMember::isPresent).isPresent())
+			.toList();
 	}
 
 }

@@ -30,6 +30,22 @@ class LoadDrainTests {
 	}
 
 	@Test
+	void membersThatCrashedDoNotCountAgainstTheShare() {
+		formWithWeb(3);
+		for (int i = 0; i < 4; i++) {
+			Node replaced = this.cluster.start("crashed-" + i);
+			replaced.member.join(this.cluster.node(0).member);
+			replaced.register("web", 8080);
+			this.cluster.world.advance(Duration.ofSeconds(10));
+			replaced.member.crash();
+			this.cluster.nodes.remove(replaced);
+			this.cluster.world.advance(Duration.ofMinutes(2));
+		}
+		starve(0);
+		this.cluster.expect(() -> health(0) == HealthStatus.WARNING, 60);
+	}
+
+	@Test
 	void theLastHealthyInstanceStays() {
 		formWithWeb(2);
 		starve(0);

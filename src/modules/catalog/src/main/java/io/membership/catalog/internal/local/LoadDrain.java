@@ -71,7 +71,9 @@ public final class LoadDrain implements ImposedChecks {
 
 	private final LocalServiceState services;
 
-	/** Returns all instances of a service. */
+	/**
+	 * Returns the instances of a service on members that have neither failed nor left.
+	 */
 	private final Function<String, List<CatalogInstance>> catalog;
 
 	private final String self;
