@@ -122,7 +122,7 @@ public final class Coordination {
 			.stream()
 			.filter((member) -> current.isOffered(member.name(), key))
 			.toList() : List.of();
-		return new OwnedKey(key, Map.of()).owners(able, 1).stream().anyMatch(this.owners::isSelf);
+		return new Rendezvous(able, Map.of()).owner(key).filter(this.owners::isSelf).isPresent();
 	}
 
 	/**

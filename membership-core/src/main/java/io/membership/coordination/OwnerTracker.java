@@ -35,11 +35,14 @@ final class OwnerTracker {
 			this.oldest = first;
 		}
 		this.owners.keySet().retainAll(this.watched.all());
+		Map<Map<String, String>, Rendezvous> assignments = new HashMap<>();
 		for (OwnedKey ownedKey : this.watched.all()) {
 			if (this.watched.takeNew(ownedKey)) {
 				this.owners.remove(ownedKey);
 			}
-			Optional<ClusterMember> owner = quorum ? ownedKey.owners(members, 1).stream().findFirst()
+			Optional<ClusterMember> owner = quorum
+					? assignments.computeIfAbsent(ownedKey.tags(), (tags) -> new Rendezvous(members, tags))
+						.owner(ownedKey.key())
 					: Optional.empty();
 			Optional<ClusterMember> before = this.owners.getOrDefault(ownedKey, Optional.empty());
 			if (!isSame(before, owner)) {

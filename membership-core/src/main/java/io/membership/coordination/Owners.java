@@ -28,6 +28,8 @@ public final class Owners {
 
 	private final Map<String, String> tags;
 
+	private volatile Rendezvous assignment = new Rendezvous(List.of(), Map.of());
+
 	Owners(Membership membership, Quorum quorum, WatchedKeys watched, Map<String, String> tags) {
 		this.membership = membership;
 		this.quorum = quorum;
@@ -38,7 +40,7 @@ public final class Owners {
 	/**
 	 * Restricts ownership to members with the given tags, which requires Serf's protocol.
 	 * @param required the tags that an owner must have
-	 * @return a view limited to those members
+	 * @return a view limited to those members; keep it, because it caches the assignment
 	 */
 	public Owners withTags(Map<String, String> required) {
 		return new Owners(this.membership, this.quorum, this.watched, Map.copyOf(required));
@@ -50,7 +52,7 @@ public final class Owners {
 	 * @return the owner; empty if this member has no quorum, or none has the tags
 	 */
 	public Optional<ClusterMember> owner(String key) {
-		return owners(key, 1).stream().findFirst();
+		return this.quorum.isPresent() ? assignment().owner(key) : Optional.empty();
 	}
 
 	/**
@@ -64,8 +66,7 @@ public final class Owners {
 		if (count < 0) {
 			throw new IllegalArgumentException("The number of owners is " + count + "; use 0 or more");
 		}
-		return this.quorum.isPresent() ? new OwnedKey(key, this.tags).owners(this.membership.allMembers(), count)
-				: List.of();
+		return this.quorum.isPresent() ? assignment().owners(key, count) : List.of();
 	}
 
 	/**
@@ -74,7 +75,8 @@ public final class Owners {
 	 * @return {@code true} if it is the owner and has a quorum
 	 */
 	public boolean isOwner(String key) {
-		return owner(key).filter(this::isSelf).isPresent();
+		Optional<ClusterMember> owner = owner(key);
+		return owner.isPresent() && isSelf(owner.get());
 	}
 
 	/**
@@ -99,14 +101,24 @@ public final class Owners {
 		return this.watched.add(new OwnedKey(key, this.tags));
 	}
 
+	/** Rebuilds the assignment at most once for each change of the membership. */
+	private Rendezvous assignment() {
+		List<ClusterMember> members = this.membership.allMembers();
+		Rendezvous current = this.assignment;
+		if (!current.isOf(members)) {
+			current = new Rendezvous(members, this.tags);
+			this.assignment = current;
+		}
+		return current;
+	}
+
 	boolean isSelf(ClusterMember member) {
 		return member.name().equals(this.membership.name());
 	}
 
 	static Optional<ClusterMember> oldest(List<ClusterMember> members, Map<String, String> tags) {
 		return members.stream()
-			.filter((member) -> member.status().isAliveOrSuspect()
-					&& member.tags().entrySet().containsAll(tags.entrySet()))
+			.filter((member) -> Rendezvous.isEligible(member, tags))
 			.min(Comparator.comparingLong(Owners::start).thenComparing(ClusterMember::name));
 	}
 

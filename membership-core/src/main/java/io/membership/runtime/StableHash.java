@@ -16,23 +16,38 @@ public final class StableHash {
 
 	private static final long PRIME = 0x100000001b3L;
 
+	private static final char LAST_ASCII = 0x7f;
+
 	private StableHash() {
 	}
 
 	/**
-	 * Returns the hash of some texts in their order.
-	 * @param texts the texts
+	 * Returns the hash of a text. Allocates nothing if the text is ASCII.
+	 * @param text the text
 	 * @return any number
 	 */
-	public static long of(String... texts) {
+	public static long of(String text) {
 		long hash = OFFSET;
-		for (int i = 0; i < texts.length; i++) {
-			hash = (i > 0) ? add(hash, 0) : hash;
-			for (byte next : texts[i].getBytes(StandardCharsets.UTF_8)) {
-				hash = add(hash, next & 0xff);
+		for (int i = 0; i < text.length(); i++) {
+			if (text.charAt(i) > LAST_ASCII) {
+				for (byte next : text.substring(i).getBytes(StandardCharsets.UTF_8)) {
+					hash = add(hash, next & 0xff);
+				}
+				break;
 			}
+			hash = add(hash, text.charAt(i));
 		}
 		return mix(hash);
+	}
+
+	/**
+	 * Combines two hashes.
+	 * @param first a hash
+	 * @param second another hash
+	 * @return any number; it depends on the order of the arguments
+	 */
+	public static long of(long first, long second) {
+		return mix(first * PRIME + second);
 	}
 
 	private static long add(long hash, int next) {

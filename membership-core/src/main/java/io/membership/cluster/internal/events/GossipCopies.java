@@ -123,7 +123,7 @@ public final class GossipCopies {
 
 		static Key of(ClusterEvent.User event) {
 			return new Key(event.time(),
-					StableHash.of(event.name(), new String(event.payload(), StandardCharsets.ISO_8859_1)));
+					StableHash.of(event.name() + '\0' + new String(event.payload(), StandardCharsets.ISO_8859_1)));
 		}
 
 	}

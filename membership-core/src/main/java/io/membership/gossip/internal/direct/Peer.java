@@ -62,7 +62,7 @@ final class Peer {
 	}
 
 	static long idOf(String name, long run) {
-		return StableHash.of(name, Long.toString(run)) | 1;
+		return StableHash.of(name + '\0' + run) | 1;
 	}
 
 	/** Returns whether it receives a topic. */

@@ -50,6 +50,8 @@ public final class DefaultMemberlist implements Memberlist {
 
 	private final GossipCore core;
 
+	private volatile Sorted sorted = new Sorted(List.of(), List.of());
+
 	private final Calls calls;
 
 	DefaultMemberlist(MemberlistConfig config, GossipCore core, Calls calls) {
@@ -106,13 +108,16 @@ public final class DefaultMemberlist implements Memberlist {
 	}
 
 	@Override
+	@SuppressWarnings("ReferenceEquality") // The view replaces its list on every change.
 	public List<ClusterMember> allMembers() {
-		return this.core.view()
-			.all()
-			.stream()
-			.map(ClusterMember::of)
-			.sorted(Comparator.comparing(ClusterMember::name))
-			.toList();
+		List<Member> all = this.core.view().all();
+		Sorted current = this.sorted;
+		if (current.source() != all) {
+			current = new Sorted(all,
+					all.stream().map(ClusterMember::of).sorted(Comparator.comparing(ClusterMember::name)).toList());
+			this.sorted = current;
+		}
+		return current.members();
 	}
 
 	@Override
@@ -315,6 +320,9 @@ public final class DefaultMemberlist implements Memberlist {
 	@Override
 	public String toString() {
 		return "Memberlist[" + this.config.name() + "]";
+	}
+
+	private record Sorted(List<Member> source, List<ClusterMember> members) {
 	}
 
 }

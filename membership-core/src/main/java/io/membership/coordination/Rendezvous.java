@@ -1,0 +1,80 @@
+package io.membership.coordination;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+import io.membership.ClusterMember;
+import io.membership.runtime.StableHash;
+
+/**
+ * Assigns keys to the members of one view by rendezvous hashing (Thaler and Ravishankar,
+ * 1998): each member gets a score from its name and the key, and the highest score wins.
+ * Members with the same view therefore choose the same owner, and a member that joins or
+ * leaves moves only its own keys. Immutable.
+ */
+final class Rendezvous {
+
+	private final List<ClusterMember> view;
+
+	/**
+	 * Sorted by name, which breaks ties. Wrapped once, so that lookups do not allocate.
+	 */
+	private final List<Optional<ClusterMember>> candidates;
+
+	private final long[] nameHashes;
+
+	/**
+	 * Prepares the assignment. Only members that are alive own keys, so a leaving member
+	 * hands its keys over.
+	 * @param view all known members
+	 * @param tags tags that an owner must have
+	 */
+	Rendezvous(List<ClusterMember> view, Map<String, String> tags) {
+		List<ClusterMember> eligible = view.stream()
+			.filter((member) -> isEligible(member, tags))
+			.sorted(Comparator.comparing(ClusterMember::name))
+			.toList();
+		this.view = view;
+		this.candidates = eligible.stream().map(Optional::of).toList();
+		this.nameHashes = eligible.stream().mapToLong((member) -> StableHash.of(member.name())).toArray();
+	}
+
+	static boolean isEligible(ClusterMember member, Map<String, String> tags) {
+		return member.status().isAliveOrSuspect() && member.tags().entrySet().containsAll(tags.entrySet());
+	}
+
+	/** Returns whether this was built from that very list. */
+	@SuppressWarnings("ReferenceEquality")
+	boolean isOf(List<ClusterMember> members) {
+		return this.view == members;
+	}
+
+	Optional<ClusterMember> owner(String key) {
+		long keyHash = StableHash.of(key);
+		int best = -1;
+		long highest = Long.MIN_VALUE;
+		for (int i = 0; i < this.nameHashes.length; i++) {
+			long score = StableHash.of(keyHash, this.nameHashes[i]);
+			if (score > highest || best < 0) {
+				highest = score;
+				best = i;
+			}
+		}
+		return (best >= 0) ? this.candidates.get(best) : Optional.empty();
+	}
+
+	/** Returns up to {@code count} owners, in order of preference. */
+	List<ClusterMember> owners(String key, int count) {
+		long keyHash = StableHash.of(key);
+		return IntStream.range(0, this.nameHashes.length)
+			.boxed()
+			.sorted(Comparator.<Integer>comparingLong((i) -> StableHash.of(keyHash, this.nameHashes[i])).reversed())
+			.limit(count)
+			.map((i) -> this.candidates.get(i).orElseThrow())
+			.toList();
+	}
+
+}
