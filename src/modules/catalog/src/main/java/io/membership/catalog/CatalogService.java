@@ -1,21 +1,63 @@
 package io.membership.catalog;
 
 import java.util.List;
+import java.util.Objects;
+
+import io.membership.SafeText;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable snapshot of all instances of a service in the local view of the catalog.
+ * Its lists are computed once, so reading them does not allocate.
  *
- * @param name name of the service, untrusted text
- * @param instances the instances, sorted by member and id; possibly empty
- * @param stale whether some instances are the last known ones, retained because the local
- * view may be wrong
  * @since 0.1.0
  */
-public record CatalogService(String name, List<CatalogInstance> instances, boolean stale) {
+public final class CatalogService {
 
-	/** Copies the instances. */
-	public CatalogService {
-		instances = List.copyOf(instances);
+	private final String name;
+
+	private final List<CatalogInstance> instances;
+
+	private final List<CatalogInstance> passing;
+
+	private final boolean stale;
+
+	/**
+	 * Creates a snapshot.
+	 * @param name name of the service
+	 * @param instances the instances, sorted by member and id; possibly empty
+	 * @param stale whether some instances are the last known ones
+	 */
+	public CatalogService(String name, List<CatalogInstance> instances, boolean stale) {
+		this.name = name;
+		this.instances = List.copyOf(instances);
+		this.passing = passing(this.instances);
+		this.stale = stale;
+	}
+
+	private static List<CatalogInstance> passing(List<CatalogInstance> all) {
+		boolean usable = all.stream().anyMatch((instance) -> instance.health() != HealthStatus.CRITICAL);
+		List<CatalogInstance> passing = all.stream()
+			.filter(usable ? CatalogInstance::isPassing
+					: (instance) -> instance.stale() && instance.published() == HealthStatus.PASSING)
+			.toList();
+		return (passing.size() == all.size()) ? all : passing;
+	}
+
+	/**
+	 * Returns the name of the service.
+	 * @return the name, untrusted text
+	 */
+	public String name() {
+		return this.name;
+	}
+
+	/**
+	 * Returns all instances, of any health.
+	 * @return the instances, sorted by member and id; possibly empty
+	 */
+	public List<CatalogInstance> instances() {
+		return this.instances;
 	}
 
 	/**
@@ -25,11 +67,32 @@ public record CatalogService(String name, List<CatalogInstance> instances, boole
 	 * ones in their place
 	 */
 	public List<CatalogInstance> passing() {
-		boolean usable = this.instances.stream().anyMatch((instance) -> instance.health() != HealthStatus.CRITICAL);
-		return this.instances.stream()
-			.filter(usable ? CatalogInstance::isPassing
-					: (instance) -> instance.stale() && instance.published() == HealthStatus.PASSING)
-			.toList();
+		return this.passing;
+	}
+
+	/**
+	 * Returns whether some instances are the last known ones, retained because the local
+	 * view may be wrong.
+	 * @return whether the list may be out of date
+	 */
+	public boolean stale() {
+		return this.stale;
+	}
+
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return this == other || (other instanceof CatalogService that && this.name.equals(that.name)
+				&& this.stale == that.stale && this.instances.equals(that.instances));
+	}
+
+	@Override
+	public int hashCode() {
+		return Objects.hash(this.name, this.instances, this.stale);
+	}
+
+	@Override
+	public String toString() {
+		return SafeText.of(this.name) + this.instances + (this.stale ? " (stale)" : "");
 	}
 
 }

@@ -2,9 +2,11 @@ package io.membership.catalog;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 
@@ -25,6 +27,11 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class ServiceCatalog {
+
+	private static final int MAX_UNKNOWN = 1024;
+
+	/** The results for recently requested services that have no instances. */
+	private final Map<String, CatalogService> unknown = new ConcurrentHashMap<>();
 
 	/** Set once the member is running. */
 	private volatile @Nullable Open open;
@@ -49,21 +56,32 @@ public final class ServiceCatalog {
 	 */
 	public Set<String> services() {
 		Open current = this.open;
-		return (current != null) ? new TreeSet<>(current.view().services().keySet()) : Set.of();
+		return (current != null) ? new TreeSet<>(current.view().names()) : Set.of();
 	}
 
 	/**
 	 * Returns all instances of a service, and whether the list is the last known one.
+	 * Repeated calls return the same object, without allocating, until the service
+	 * changes.
 	 * @param name name of the service
 	 * @return the instances, sorted by member and id; none if the service is unknown
 	 */
 	public CatalogService service(String name) {
 		Open current = this.open;
-		if (current == null) {
-			return new CatalogService(name, List.of(), false);
+		CatalogService service = (current != null) ? current.view().service(name) : null;
+		return (service != null) ? service : unknown(name, current != null && current.stalled().getAsBoolean());
+	}
+
+	private CatalogService unknown(String name, boolean stale) {
+		CatalogService empty = this.unknown.get(name);
+		if (empty == null || empty.stale() != stale) {
+			if (this.unknown.size() >= MAX_UNKNOWN) {
+				this.unknown.clear();
+			}
+			empty = new CatalogService(name, List.of(), stale);
+			this.unknown.put(name, empty);
 		}
-		return new CatalogService(name, current.view().services().getOrDefault(name, List.of()),
-				current.view().isHeld(name) || current.stalled().getAsBoolean());
+		return empty;
 	}
 
 	/**
@@ -136,10 +154,8 @@ public final class ServiceCatalog {
 		Open current = this.open;
 		if (current != null) {
 			current.view()
-				.services()
-				.values()
+				.all()
 				.stream()
-				.flatMap(List::stream)
 				.filter((instance) -> instance.reason().isEmpty())
 				.forEach((instance) -> ((instance.published() == HealthStatus.CRITICAL) ? critical : others)
 					.add(instance.member()));

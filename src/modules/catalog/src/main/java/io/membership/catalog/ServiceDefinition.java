@@ -1,9 +1,7 @@
 package io.membership.catalog;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 import io.membership.SafeText;
 
@@ -34,7 +32,7 @@ public record ServiceDefinition(String id, String name, String address, int port
 			throw new IllegalArgumentException("port must be 0 to " + MAX_PORT + ", but is " + port);
 		}
 		tags = List.copyOf(tags);
-		metadata = Collections.unmodifiableMap(new TreeMap<>(metadata));
+		metadata = Metadata.copyOf(metadata);
 	}
 
 	/**

@@ -97,10 +97,9 @@ public final class ServiceDiscovery implements AutoCloseable {
 		NodeRuntime runtime = this.cluster.runtime();
 		String self = this.cluster.config().memberlist().name();
 		BooleanSupplier stalled = () -> this.cluster.memberlist().metrics().stalled();
+		CatalogView view = new CatalogView(runtime, this.config.preservation(), self, stalled);
 		CatalogReplica replica = new CatalogReplica(self, runtime, this.config.limits(),
-				this.cluster.memory().share(MemoryBudget.Use.SERVICES), this.metrics::increment);
-		CatalogView view = new CatalogView(replica, runtime, this.config.preservation(), self, stalled);
-		replica.whenChanged(view::changed);
+				this.cluster.memory().share(MemoryBudget.Use.SERVICES), this.metrics::increment, view);
 		LocalServiceState local = new LocalServiceState(runtime, this.config.limits());
 		Path snapshot = this.cluster.config().snapshot().path();
 		MaintenanceFile file = (snapshot != null) ? new MaintenanceFile(snapshot) : null;

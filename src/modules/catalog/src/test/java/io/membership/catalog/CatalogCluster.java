@@ -146,6 +146,11 @@ final class CatalogCluster {
 			this.services.local().register(ServiceRegistration.of(ServiceDefinition.of(service, port)));
 		}
 
+		/** Makes the member silent, without the refused connections of a crash. */
+		void freeze() {
+			this.member.faults().pause();
+		}
+
 		/** Everything in the catalog. */
 		Map<String, String> holds() {
 			Map<String, String> held = new TreeMap<>();

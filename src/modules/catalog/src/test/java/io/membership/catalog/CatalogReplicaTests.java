@@ -104,11 +104,11 @@ class CatalogReplicaTests {
 		third.register("db", 1);
 		this.owner.register("web", 80);
 		this.cluster.world.advance(Duration.ofSeconds(5));
-		third.member.crash();
-		this.cluster.world.advance(Duration.ofSeconds(10));
+		third.freeze();
+		this.cluster.expect(() -> this.reader.passing("db").isEmpty(), 60);
 		assertThat(this.reader.services.catalog().service("db").stale()).isFalse();
-		this.owner.member.crash();
-		this.cluster.world.advance(Duration.ofSeconds(10));
+		this.owner.freeze();
+		this.cluster.expect(() -> !this.reader.services.catalog().instances("web").get(0).isPassing(), 120);
 		assertThat(this.reader.services.catalog().service("web").stale()).isTrue();
 		assertThat(this.reader.passing("web")).containsExactly("n1");
 	}

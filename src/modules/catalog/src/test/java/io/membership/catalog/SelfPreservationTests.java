@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 
+import io.membership.ClusterMember;
 import io.membership.catalog.CatalogCluster.Node;
 import io.membership.catalog.internal.replica.SelfPreservation;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class SelfPreservationTests {
 	void instancesThatHaveDiedAreNotPassingAgainHoweverManyTheyAre() {
 		form(7, 1, 2, 3, 4, 5);
 		for (int i = 1; i <= 3; i++) {
-			this.cluster.node(i).member.crash();
+			this.cluster.node(i).freeze();
 		}
 		this.cluster.expect(() -> passing(0).equals(List.of("n4", "n5")), 60);
 		this.cluster.node(0).events.clear();
@@ -50,7 +51,7 @@ class SelfPreservationTests {
 		this.cluster.node(3).services.local().setHealth("web", HealthStatus.CRITICAL);
 		this.cluster.expect(() -> passing(0).equals(List.of("n1", "n2")), 5);
 		for (int i = 1; i <= 3; i++) {
-			this.cluster.node(i).member.crash();
+			this.cluster.node(i).freeze();
 		}
 		this.cluster.expect(() -> this.cluster.node(0).services.metrics().instances(HealthStatus.CRITICAL) == 3, 60);
 		assertThat(passing(0)).containsExactly("n1", "n2");
@@ -59,10 +60,89 @@ class SelfPreservationTests {
 	}
 
 	@Test
+	void instancesWhoseProcessesHaveExitedAreNeverOffered() {
+		form(5, 1, 2);
+		this.cluster.node(1).member.crash();
+		this.cluster.node(2).member.crash();
+		this.cluster.expect(() -> this.cluster.node(0).services.catalog().count(HealthStatus.CRITICAL) == 2, 30);
+		assertThat(passing(0)).isEmpty();
+		assertThat(this.cluster.node(0).services.catalog().isStale()).isFalse();
+	}
+
+	@Test
+	void aPreservedInstanceIsDroppedWhenItsExitIsConfirmedLater() {
+		preserveBoth();
+		Node reader = this.cluster.node(0);
+		ClusterMember silent = reader.member.view("n1").orElseThrow();
+		ClusterMember exited = new ClusterMember("n1", silent.address(), silent.tags(), silent.status(), false,
+				silent.since(), silent.statusTime(), silent.versions(), silent.reapAt(), true, silent.runId(), true);
+		reader.cluster.runtime().execute(() -> reader.services.parts().replica().memberChanged(exited, true));
+		this.cluster.world.advance(Duration.ofMillis(1));
+		assertThat(passing(0)).containsExactly("n2");
+	}
+
+	@Test
+	void aPreservedInstanceIsDroppedWhenItsMemberRestarts() {
+		preserveBoth();
+		this.cluster.node(1).member.crash();
+		this.cluster.start("n1", this.cluster.node(1).member.address(), true).member.join(this.cluster.node(0).member);
+		this.cluster.expect(() -> passing(0).equals(List.of("n2")), 5);
+	}
+
+	@Test
+	void aPreservedInstanceIsDroppedForGoodWhenAnotherMemberRegistersItsAddress() {
+		preserveBoth();
+		registerAtAddressOf(1, 81);
+		assertThat(passing(0)).containsExactly("n1", "n2");
+		registerAtAddressOf(1, 80);
+		assertThat(passing(0)).containsExactly("n2");
+		this.cluster.node(3).services.local().deregisterAll();
+		this.cluster.world.advance(Duration.ofSeconds(5));
+		assertThat(passing(0)).containsExactly("n2");
+	}
+
+	@Test
+	void anInstanceWhoseAddressWasTakenBeforeItsFailureIsNotPreserved() {
+		form(7, 1, 2, 4);
+		registerAtAddressOf(1, 80);
+		freeze(1, 2, 4);
+		assertThat(passing(0)).containsExactly("n2", "n4");
+	}
+
+	@Test
+	void anInstanceThatFailedLongAgoIsNotPreservedWithLaterOnes() {
+		form(7, 1, 2, 3);
+		freeze(3);
+		this.cluster.world.advance(Duration.ofMinutes(10));
+		freeze(1, 2);
+		assertThat(passing(0)).containsExactly("n1", "n2");
+	}
+
+	private void preserveBoth() {
+		form(5, 1, 2);
+		freeze(1, 2);
+		assertThat(passing(0)).containsExactly("n1", "n2");
+	}
+
+	private void freeze(int... members) {
+		ServiceCatalog catalog = this.cluster.node(0).services.catalog();
+		int critical = catalog.count(HealthStatus.CRITICAL) + members.length;
+		Arrays.stream(members).forEach((index) -> this.cluster.node(index).freeze());
+		this.cluster.expect(() -> catalog.count(HealthStatus.CRITICAL) == critical, 60);
+	}
+
+	private void registerAtAddressOf(int index, int port) {
+		String address = this.cluster.node(index).member.address().getAddress().getHostAddress();
+		this.cluster.node(3).services.local()
+			.register(ServiceRegistration.of(ServiceDefinition.of("billing", port).withAddress(address)));
+		this.cluster.world.advance(Duration.ofSeconds(2));
+	}
+
+	@Test
 	void whenMostInstancesVanishAtOnceTheLastKnownListIsKeptAndMarked() {
 		form(12, 1, 2, 3, 4, 5, 6);
 		for (int i = 1; i <= 4; i++) {
-			this.cluster.node(i).member.crash();
+			this.cluster.node(i).freeze();
 		}
 		this.cluster.expect(() -> this.cluster.node(0).services.catalog().service("web").stale(), 60);
 		this.cluster.world.advance(Duration.ofMinutes(1));
@@ -79,7 +159,7 @@ class SelfPreservationTests {
 	void aListThatWasKeptForLongIsBelievedInTheEnd() {
 		form(12, 1, 2, 3, 4, 5, 6);
 		for (int i = 1; i <= 4; i++) {
-			this.cluster.node(i).member.crash();
+			this.cluster.node(i).freeze();
 		}
 		this.cluster.world.advance(Duration.ofMinutes(7));
 		assertThat(passing(0)).containsExactly("n5", "n6");
@@ -92,7 +172,7 @@ class SelfPreservationTests {
 		this.cluster = new CatalogCluster(13, CatalogConfig.DEFAULT.withPreservation(CatalogConfig.Preservation.OFF));
 		form(12, 1, 2, 3, 4, 5, 6);
 		for (int i = 1; i <= 4; i++) {
-			this.cluster.node(i).member.crash();
+			this.cluster.node(i).freeze();
 		}
 		this.cluster.expect(() -> passing(0).equals(List.of("n5", "n6")), 60);
 	}

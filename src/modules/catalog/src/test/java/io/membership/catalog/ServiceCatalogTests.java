@@ -32,6 +32,20 @@ class ServiceCatalogTests {
 	}
 
 	@Test
+	void aLookupReturnsTheSameObjectsUntilThatServiceChanges() {
+		CatalogService web = this.catalog.service("web");
+		CatalogService unknown = this.catalog.service("unknown");
+		register(ServiceDefinition.of("db", 5432));
+		assertThat(this.catalog.service("web")).isSameAs(web);
+		assertThat(this.catalog.instances("web")).isSameAs(web.instances());
+		assertThat(this.catalog.passing("web")).isSameAs(web.passing());
+		assertThat(this.catalog.service("unknown")).isSameAs(unknown);
+		register(ServiceDefinition.of("web", 81));
+		assertThat(this.catalog.passing("web").get(0).service().port()).isEqualTo(81);
+		assertThat(web.passing().get(0).service().port()).isEqualTo(80);
+	}
+
+	@Test
 	void instancesAndTrafficAreCounted() {
 		CatalogMetrics metrics = this.cluster.node(1).services.metrics();
 		assertThat(this.catalog.count(HealthStatus.PASSING)).isOne().isEqualTo(metrics.instances(HealthStatus.PASSING));

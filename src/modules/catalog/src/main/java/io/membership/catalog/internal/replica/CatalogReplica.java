@@ -2,10 +2,11 @@ package io.membership.catalog.internal.replica;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -71,14 +72,16 @@ public final class CatalogReplica implements ReplicatedState {
 
 	private final Map<String, ClusterMember> members = new HashMap<>();
 
-	/** Receives the name of an owner whose services may have changed. */
-	private Consumer<String> changed = (owner) -> {
-	};
+	/** The other present members that take part in the catalog. */
+	private final Set<String> peers = new HashSet<>();
+
+	private final CatalogView view;
 
 	private @Nullable StateChannel channel;
 
 	public CatalogReplica(String self, NodeRuntime runtime, CatalogConfig.Limits limits, MemoryBudget.Share memory,
-			Consumer<Counter> counters) {
+			Consumer<Counter> counters, CatalogView view) {
+		this.view = view;
 		this.self = self;
 		this.runtime = runtime;
 		this.limits = limits;
@@ -86,10 +89,6 @@ public final class CatalogReplica implements ReplicatedState {
 
 		this.counters = counters;
 		this.own = new OwnerRecord(self, NO_EPOCH);
-	}
-
-	public void whenChanged(Consumer<String> listener) {
-		this.changed = listener;
 	}
 
 	/**
@@ -128,14 +127,6 @@ public final class CatalogReplica implements ReplicatedState {
 		return this.records.get(owner);
 	}
 
-	@Nullable ClusterMember member(String name) {
-		return this.members.get(name);
-	}
-
-	Collection<ClusterMember> members() {
-		return this.members.values();
-	}
-
 	/** Publishes a service of this member. */
 	void publish(ServiceEntry entry) {
 		changeOwn(() -> this.own.put(entry, EntryCodec.encode(entry)));
@@ -148,7 +139,7 @@ public final class CatalogReplica implements ReplicatedState {
 
 	private void changeOwn(Supplier<OwnerUpdate> work) {
 		broadcast(this.records.change(this.own, work));
-		this.changed.accept(this.self);
+		changed(this.self);
 	}
 
 	@Override
@@ -185,12 +176,12 @@ public final class CatalogReplica implements ReplicatedState {
 		if (owner == null || owner.runId() == 0) {
 			return;
 		}
-		OwnerRecord record = this.records.merge(update, this::hasFailed, this.changed);
+		OwnerRecord record = this.records.merge(update, this::hasFailed, this::changed);
 		if (record == null) {
 			return;
 		}
 		this.counters.accept(Counter.UPDATES_APPLIED);
-		this.changed.accept(update.owner());
+		changed(update.owner());
 		if (!record.isComplete() && !record.isFull() && this.channel != null) {
 			// other members may lack the same entries
 			this.channel.exchangeSoon(update.owner());
@@ -261,6 +252,12 @@ public final class CatalogReplica implements ReplicatedState {
 		String name = member.name();
 		boolean wasAlone = isAlone();
 		ClusterMember before = known ? this.members.put(name, member) : this.members.remove(name);
+		if (known && member.isPresent() && member.runId() > 0 && !name.equals(this.self)) {
+			this.peers.add(name);
+		}
+		else {
+			this.peers.remove(name);
+		}
 		if (wasAlone && !isAlone()) {
 			// what was published in isolation has reached no other member
 			broadcast(this.own.whole());
@@ -277,13 +274,18 @@ public final class CatalogReplica implements ReplicatedState {
 		else {
 			this.records.resume(name, member.runId());
 		}
-		this.changed.accept(name);
+		changed(name);
 	}
 
 	private boolean isAlone() {
-		return this.members.values()
-			.stream()
-			.noneMatch((other) -> other.isPresent() && other.runId() > 0 && !other.name().equals(this.self));
+		return this.peers.isEmpty();
+	}
+
+	private void changed(String owner) {
+		ClusterMember member = this.members.get(owner);
+		OwnerRecord record = this.records.get(owner);
+		boolean visible = member != null || owner.equals(this.self);
+		this.view.changed(owner, member, (record != null && visible) ? record.entries() : List.of());
 	}
 
 	private void selfChanged(ClusterMember member) {

@@ -1,28 +1,28 @@
 package io.membership.catalog.internal.replica;
 
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 import io.membership.ClusterMember;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.CatalogInstance;
+import io.membership.catalog.CatalogService;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceDefinition;
-import io.membership.catalog.ServiceEntry;
 import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * removed member disappear. The view never changes a record, so it recovers when the
  * member returns.
  * <p>
- * The view is updated on the event loop. Readers on other threads see immutable instances
- * and an index that is rebuilt lazily, at most once per change.
+ * The view is updated on the event loop, and only for the instances that have changed.
+ * Readers on other threads get an immutable snapshot of each service.
  */
 public final class CatalogView {
 
@@ -55,48 +55,44 @@ public final class CatalogView {
 
 	}
 
-	private record Index(long version, Map<String, List<CatalogInstance>> services, Set<String> held) {
-	}
-
-	private final CatalogReplica replica;
-
 	private final NodeRuntime runtime;
 
 	private final SelfPreservation preservation;
 
-	private final String self;
-
 	private final BooleanSupplier stalled;
 
-	/** Failure time of each failed member. Confined to the event loop. */
-	private final Map<String, Long> failedAt = new HashMap<>();
+	private final SilentInstances silent = new SilentInstances();
 
-	/** The instances of each member by id. Confined to the event loop. */
-	private final Map<String, Map<String, CatalogInstance>> byOwner = new HashMap<>();
+	/** The other members that are present. */
+	private final Set<String> present = new HashSet<>();
 
-	/** The members that run instances of each service. Confined to the event loop. */
-	private final Map<String, TreeSet<Key>> byService = new HashMap<>();
+	private final Set<String> failed = new HashSet<>();
 
-	/** The instances that readers see. */
+	private final Map<String, List<Key>> byOwner = new HashMap<>();
+
+	/** The services, starting with the one that has the most instances. */
+	private final Set<ServiceInstances> bySize = new TreeSet<>(
+			Comparator.comparingInt(ServiceInstances::size).reversed().thenComparing(ServiceInstances::name));
+
+	private final Map<String, ServiceInstances> services = new ConcurrentHashMap<>();
+
 	private final Map<Key, CatalogInstance> instances = new ConcurrentHashMap<>();
+
+	private final AtomicIntegerArray counts = new AtomicIntegerArray(HealthStatus.values().length);
 
 	/** Increases with each change, including across process restarts. */
 	private final AtomicLong version;
 
-	/** The version in which each service last changed. */
-	private final Map<String, Long> changedIn = new ConcurrentHashMap<>();
-
 	private final List<CatalogSubscription> listeners = new CopyOnWriteArrayList<>();
 
-	private volatile Set<String> held = Set.of();
+	private final String self;
 
-	private volatile Index index = new Index(0, Map.of(), Set.of());
+	private volatile boolean anythingHeld;
 
 	private boolean checking;
 
-	public CatalogView(CatalogReplica replica, NodeRuntime runtime, CatalogConfig.Preservation preservation,
-			String self, BooleanSupplier stalled) {
-		this.replica = replica;
+	public CatalogView(NodeRuntime runtime, CatalogConfig.Preservation preservation, String self,
+			BooleanSupplier stalled) {
 		this.runtime = runtime;
 		this.version = new AtomicLong(runtime.wallClock().toEpochMilli());
 		this.preservation = new SelfPreservation(preservation);
@@ -104,98 +100,129 @@ public final class CatalogView {
 		this.stalled = stalled;
 	}
 
-	/** Handles a change of an owner or its record. Confined to the event loop. */
-	public void changed(String owner) {
-		ClusterMember member = this.replica.member(owner);
-		boolean failed = member != null && member.hasFailed();
-		if (failed) {
-			this.failedAt.putIfAbsent(owner, this.runtime.nanoTime());
+	/**
+	 * Handles a change of an owner or its record.
+	 * @param owner the name of the owner
+	 * @param member the owner; {@code null} if it is unknown
+	 * @param entries its entries, by number
+	 */
+	void changed(String owner, @Nullable ClusterMember member, Collection<StoredEntry> entries) {
+		boolean isFailed = member != null && member.hasFailed();
+		boolean exited = member != null && member.failureConfirmed();
+		boolean wasFailed = isFailed ? !this.failed.add(owner) : this.failed.remove(owner);
+		if (member != null && member.isPresent() && !owner.equals(this.self)) {
+			this.present.add(owner);
 		}
 		else {
-			this.failedAt.remove(owner);
+			this.present.remove(owner);
 		}
-		Map<String, CatalogInstance> before = this.byOwner.getOrDefault(owner, Map.of());
-		Map<String, ServiceEntry> entries = published(owner);
-		Set<String> services = new HashSet<>();
-		before.values().forEach((instance) -> services.add(instance.service().name()));
-		entries.values().forEach((entry) -> services.add(entry.service().name()));
-		for (Map.Entry<String, CatalogInstance> old : before.entrySet()) {
-			ServiceEntry entry = entries.get(old.getKey());
-			String name = old.getValue().service().name();
-			if (entry == null || !entry.service().name().equals(name)) {
-				Objects.requireNonNull(this.byService.get(name)).remove(new Key(owner, old.getKey()));
+		Map<Key, CatalogInstance> after = instances(owner, member, entries);
+		Set<Key> keys = new TreeSet<>(after.keySet());
+		keys.addAll(this.byOwner.getOrDefault(owner, List.of()));
+		if (!wasFailed && !isFailed) {
+			keys.removeIf((key) -> Objects.equals(this.instances.get(key), after.get(key)));
+		}
+		Set<String> affected = new TreeSet<>();
+		for (Key key : keys) {
+			CatalogInstance old = this.instances.get(key);
+			CatalogInstance now = after.get(key);
+			if (old != null) {
+				affected.add(old.service().name());
+				if (!wasFailed) {
+					this.silent.removePresent(old.service());
+				}
+				else if (!isFailed || exited || now == null || !now.service().equals(old.service())) {
+					this.silent.remove(key, old.service());
+				}
 			}
 		}
-		entries.forEach((id, entry) -> this.byService.computeIfAbsent(entry.service().name(), (key) -> new TreeSet<>())
-			.add(new Key(owner, id)));
-		for (String service : services) {
-			if (evaluate(service)) {
-				refreshFailed(service);
-			}
-		}
-		refresh(owner, entries);
-	}
-
-	private Map<String, ServiceEntry> published(String owner) {
-		OwnerRecord record = this.replica.record(owner);
-		Map<String, ServiceEntry> entries = new TreeMap<>();
-		if (record != null && (this.replica.member(owner) != null || owner.equals(this.self))) {
-			// Of two entries with the same ID, the newer one has the higher number
-			record.entries().forEach((stored) -> entries.put(stored.entry().service().id(), stored.entry()));
-		}
-		return entries;
-	}
-
-	/** Refreshes the instances of one owner. */
-	private void refresh(String owner, Map<String, ServiceEntry> entries) {
-		Map<String, CatalogInstance> before = this.byOwner.getOrDefault(owner, Map.of());
-		Map<String, CatalogInstance> after = new TreeMap<>();
-		entries.forEach((id, entry) -> after.put(id, instance(owner, entry)));
-		if (after.isEmpty()) {
-			this.byOwner.remove(owner);
-		}
-		else {
-			this.byOwner.put(owner, after);
-		}
-		before.forEach((id, instance) -> {
-			if (!after.containsKey(id)) {
-				set(new Key(owner, id), null);
+		Set<Key> displaced = new TreeSet<>();
+		after.forEach((key, now) -> {
+			if (keys.contains(key)) {
+				affected.add(now.service().name());
+				if (!isFailed) {
+					displaced.addAll(this.silent.addPresent(now.service()));
+				}
+				else if (!wasFailed && !exited) {
+					this.silent.add(key, now.service(), this.runtime.nanoTime());
+				}
 			}
 		});
-		after.forEach((id, instance) -> {
-			if (!instance.equals(before.get(id))) {
-				set(new Key(owner, id), instance);
-			}
-		});
-	}
-
-	private CatalogInstance instance(String owner, ServiceEntry entry) {
-		ServiceDefinition service = entry.service();
-		ClusterMember member = this.replica.member(owner);
-		if (service.address().isEmpty() && member != null) {
-			service = service.withAddress(member.address().getAddress().getHostAddress());
+		for (Key key : displaced) {
+			CatalogInstance instance = Objects.requireNonNull(this.instances.get(key));
+			this.silent.remove(key, instance.service());
+			affected.add(instance.service().name());
+			set(key, instance);
 		}
-		boolean failed = this.failedAt.containsKey(owner);
-		boolean stale = failed && this.preservation.isHeld(service.name());
-		return new CatalogInstance(owner, service, failed ? HealthStatus.CRITICAL : entry.health(), stale,
-				entry.health());
+		// Decide first, so that readers never see a failed instance before it is marked
+		affected.removeIf((service) -> !evaluate(service));
+		keys.forEach((key) -> set(key, after.get(key)));
+		affected.forEach(this::markStale);
+		this.byOwner.compute(owner, (name, old) -> after.isEmpty() ? null : List.copyOf(after.keySet()));
 	}
 
+	private Map<Key, CatalogInstance> instances(String owner, @Nullable ClusterMember member,
+			Collection<StoredEntry> entries) {
+		Map<Key, CatalogInstance> result = new TreeMap<>();
+		String host = (member != null) ? member.address().getAddress().getHostAddress() : "";
+		// Of two entries with the same ID, the newer one has the higher number
+		for (StoredEntry stored : entries) {
+			ServiceDefinition service = stored.entry().service();
+			HealthStatus published = stored.entry().health();
+			result.put(new Key(owner, service.id()),
+					new CatalogInstance(owner, service.address().isEmpty() ? service.withAddress(host) : service,
+							this.failed.contains(owner) ? HealthStatus.CRITICAL : published, false, published));
+		}
+		return result;
+	}
+
+	/**
+	 * Shows an instance to readers, marked as stale if it is preserved, or removes it.
+	 */
 	private void set(Key key, @Nullable CatalogInstance instance) {
-		CatalogInstance before = (instance != null) ? this.instances.put(key, instance) : this.instances.remove(key);
-		long changed = this.version.incrementAndGet();
-		Stream.of(Optional.ofNullable(before), Optional.ofNullable(instance))
-			.flatMap(Optional::stream)
-			.map((each) -> each.service().name())
-			.forEach((name) -> {
-				if (this.byService.containsKey(name)) {
-					this.changedIn.put(name, changed);
-				}
-				else {
-					this.changedIn.remove(name);
-				}
-			});
+		CatalogInstance now = (instance != null) ? marked(key, instance) : null;
+		CatalogInstance before = this.instances.get(key);
+		if (Objects.equals(before, now)) {
+			return;
+		}
+		long next = this.version.get() + 1;
+		if (now != null) {
+			this.instances.put(key, now);
+			this.counts.incrementAndGet(now.health().ordinal());
+			index(now.service().name(), key, now, next);
+		}
+		else {
+			this.instances.remove(key);
+		}
+		if (before != null) {
+			this.counts.decrementAndGet(before.health().ordinal());
+			if (now == null || !now.service().name().equals(before.service().name())) {
+				index(before.service().name(), key, null, next);
+			}
+		}
+		this.version.set(next);
 		this.listeners.forEach((listener) -> listener.changed(key));
+	}
+
+	private CatalogInstance marked(Key key, CatalogInstance instance) {
+		Long failedAt = this.silent.of(instance.service().name()).get(key);
+		boolean stale = failedAt != null && this.preservation.keeps(instance.service().name(), failedAt);
+		return (stale == instance.stale()) ? instance : new CatalogInstance(instance.member(), instance.service(),
+				instance.health(), stale, instance.published());
+	}
+
+	private void index(String name, Key key, @Nullable CatalogInstance instance, long changedIn) {
+		ServiceInstances service = Objects.requireNonNullElseGet(this.services.get(name),
+				() -> new ServiceInstances(name));
+		this.bySize.remove(service);
+		service.set(key, instance, this.preservation.isHeld(name), changedIn);
+		if (service.size() > 0) {
+			this.bySize.add(service);
+			this.services.put(name, service);
+		}
+		else {
+			this.services.remove(name);
+		}
 	}
 
 	/**
@@ -203,63 +230,33 @@ public final class CatalogView {
 	 */
 	private boolean evaluate(String service) {
 		boolean before = this.preservation.isHeld(service);
-		TreeSet<Key> keys = this.byService.getOrDefault(service, new TreeSet<>());
-		if (keys.isEmpty()) {
-			this.byService.remove(service);
-		}
-		long[] failures = keys.stream()
-			.map((key) -> this.failedAt.get(key.member()))
-			.filter(Objects::nonNull)
-			.mapToLong(Long::longValue)
-			.toArray();
-		this.preservation.evaluate(service, keys.size() - failures.length, failures, isAlone(),
+		long[] failures = this.silent.of(service).values().stream().mapToLong(Long::longValue).toArray();
+		this.preservation.evaluate(service, this.silent.present(service), failures, this.present.isEmpty(),
 				this.stalled.getAsBoolean(), this.runtime.nanoTime());
-		boolean after = this.preservation.isHeld(service);
-		if (before != after) {
-			this.held = this.preservation.services();
-			this.version.incrementAndGet();
-		}
-		if (after && !this.checking) {
+		this.anythingHeld = this.preservation.isAnythingHeld();
+		if (this.anythingHeld && !this.checking) {
 			this.checking = true;
 			this.runtime.schedule(HELD_CHECK_NANOS, this::checkHeld);
 		}
-		return before != after;
+		return before != this.preservation.isHeld(service);
 	}
 
 	private void checkHeld() {
+		this.checking = false;
 		for (String service : this.preservation.services()) {
 			if (evaluate(service)) {
-				refreshFailed(service);
+				markStale(service);
 			}
-		}
-		this.checking = !this.preservation.services().isEmpty();
-		if (this.checking) {
-			this.runtime.schedule(HELD_CHECK_NANOS, this::checkHeld);
 		}
 	}
 
-	private void refreshFailed(String service) {
-		Set<String> owners = new TreeSet<>();
-		this.byService.getOrDefault(service, new TreeSet<>()).forEach((key) -> {
-			if (this.failedAt.containsKey(key.member())) {
-				owners.add(key.member());
-			}
-		});
-		owners.forEach((owner) -> refresh(owner, published(owner)));
-	}
-
-	/** Returns whether some member has failed and no other member is present. */
-	private boolean isAlone() {
-		boolean failed = false;
-		for (ClusterMember member : this.replica.members()) {
-			if (!member.name().equals(this.self)) {
-				if (member.isPresent()) {
-					return false;
-				}
-				failed |= member.hasFailed();
-			}
+	private void markStale(String name) {
+		new TreeSet<>(this.silent.of(name).keySet()).forEach((key) -> set(key, this.instances.get(key)));
+		ServiceInstances service = this.services.get(name);
+		if (service != null) {
+			service.hold(this.preservation.isHeld(name), this.version.get() + 1);
 		}
-		return failed;
+		this.version.incrementAndGet();
 	}
 
 	// any thread
@@ -272,8 +269,20 @@ public final class CatalogView {
 		return this.instances.keySet().stream().sorted().toList();
 	}
 
-	public Map<String, List<CatalogInstance>> services() {
-		return index().services();
+	/** Returns a live view of all instances. */
+	public Collection<CatalogInstance> all() {
+		return Collections.unmodifiableCollection(this.instances.values());
+	}
+
+	/** Returns a live view of the service names. */
+	public Set<String> names() {
+		return Collections.unmodifiableSet(this.services.keySet());
+	}
+
+	/** Returns the snapshot of a service; {@code null} if it has no instances. */
+	public @Nullable CatalogService service(String name) {
+		ServiceInstances service = this.services.get(name);
+		return (service != null) ? service.snapshot(this.stalled.getAsBoolean()) : null;
 	}
 
 	/** Returns a number that changes whenever the catalog changes. */
@@ -282,21 +291,17 @@ public final class CatalogView {
 	}
 
 	/** Returns a number that changes whenever a service changes. */
-	public long version(String service) {
-		Long changed = this.changedIn.get(service);
-		return (changed != null) ? changed : this.version.get();
-	}
-
-	public boolean isHeld(String service) {
-		return index().held().contains(service);
+	public long version(String name) {
+		ServiceInstances service = this.services.get(name);
+		return (service != null) ? service.version() : this.version.get();
 	}
 
 	public boolean isAnythingHeld() {
-		return !this.held.isEmpty();
+		return this.anythingHeld;
 	}
 
 	public int count(HealthStatus status) {
-		return (int) this.instances.values().stream().filter((instance) -> instance.health() == status).count();
+		return this.counts.get(status.ordinal());
 	}
 
 	public void add(CatalogSubscription listener) {
@@ -305,28 +310,6 @@ public final class CatalogView {
 
 	public void remove(CatalogSubscription listener) {
 		this.listeners.remove(listener);
-	}
-
-	private Index index() {
-		Index current = this.index;
-		// read the version first: changes while the index is built trigger a later
-		// rebuild
-		long wanted = this.version.get();
-		if (current.version() == wanted) {
-			return current;
-		}
-		Set<String> heldNow = this.held;
-		Map<String, List<CatalogInstance>> services = new TreeMap<>();
-		for (Key key : keys()) {
-			CatalogInstance instance = this.instances.get(key);
-			if (instance != null) {
-				services.computeIfAbsent(instance.service().name(), (name) -> new ArrayList<>()).add(instance);
-			}
-		}
-		services.replaceAll((name, list) -> List.copyOf(list));
-		Index built = new Index(wanted, Collections.unmodifiableMap(services), heldNow);
-		this.index = built;
-		return built;
 	}
 
 }

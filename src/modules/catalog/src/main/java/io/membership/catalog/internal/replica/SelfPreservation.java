@@ -31,6 +31,20 @@ public final class SelfPreservation {
 		return this.held.containsKey(service);
 	}
 
+	boolean isAnythingHeld() {
+		return !this.held.isEmpty();
+	}
+
+	/**
+	 * Returns whether an instance is preserved. One whose member failed long before the
+	 * others is not.
+	 */
+	boolean keeps(String service, long failedAt) {
+		Held period = this.held.get(service);
+		return period != null
+				&& period.since() - failedAt <= Math.max(this.config.limit().toNanos(), this.config.window().toNanos());
+	}
+
 	/** Returns the preserved services. */
 	public Set<String> services() {
 		return Set.copyOf(this.held.keySet());
@@ -40,8 +54,8 @@ public final class SelfPreservation {
 	 * Reevaluates a service.
 	 * @param service the service name
 	 * @param present number of instances on present members
-	 * @param failedAt for each other instance the failure time of its member, by the
-	 * monotonic clock
+	 * @param failedAt for each {@linkplain SilentInstances silent instance} the failure
+	 * time of its member, by the monotonic clock
 	 * @param alone whether no other member is present
 	 * @param stalled whether the local member was paused recently
 	 * @param now the monotonic clock

@@ -1,0 +1,89 @@
+package io.membership.catalog.internal.replica;
+
+import java.util.ArrayList;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicReference;
+
+import io.membership.catalog.CatalogInstance;
+import io.membership.catalog.CatalogService;
+import io.membership.catalog.internal.replica.CatalogView.Key;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The instances of one service. A change only discards the snapshot and the next reader
+ * rebuilds it, so a burst of changes causes one rebuild, and none if the service is never
+ * looked up. Changed on the event loop, and read on any thread without locking.
+ */
+final class ServiceInstances {
+
+	/** One version of the service, with the snapshots that readers have built of it. */
+	private record Revision(long version, boolean held, AtomicReference<@Nullable CatalogService> current,
+			AtomicReference<@Nullable CatalogService> stale) {
+
+		Revision(long version, boolean held) {
+			this(version, held, new AtomicReference<>(), new AtomicReference<>());
+		}
+
+	}
+
+	private final String name;
+
+	private final NavigableMap<Key, CatalogInstance> instances = new ConcurrentSkipListMap<>();
+
+	private volatile Revision revision = new Revision(0, false);
+
+	ServiceInstances(String name) {
+		this.name = name;
+	}
+
+	String name() {
+		return this.name;
+	}
+
+	long version() {
+		return this.revision.version();
+	}
+
+	int size() {
+		return this.instances.size();
+	}
+
+	void set(Key key, @Nullable CatalogInstance instance, boolean held, long version) {
+		if (instance != null) {
+			this.instances.put(key, instance);
+		}
+		else {
+			this.instances.remove(key);
+		}
+		hold(held, version);
+	}
+
+	void hold(boolean held, long version) {
+		this.revision = new Revision(version, held);
+	}
+
+	/**
+	 * Returns an instance that is not on the given member, if possible of {@code owner}.
+	 */
+	@Nullable Key anyExceptOn(String member, String owner) {
+		Key preferred = this.instances.ceilingKey(new Key(owner, ""));
+		if (preferred != null && !preferred.member().equals(member)) {
+			return preferred;
+		}
+		return this.instances.keySet().stream().filter((key) -> !key.member().equals(member)).findFirst().orElse(null);
+	}
+
+	CatalogService snapshot(boolean stalled) {
+		// A change during the copy replaces the revision, so its result is not kept
+		Revision read = this.revision;
+		boolean stale = stalled || read.held();
+		AtomicReference<@Nullable CatalogService> cached = stale ? read.stale() : read.current();
+		if (cached.get() == null) {
+			cached.compareAndSet(null, new CatalogService(this.name, new ArrayList<>(this.instances.values()), stale));
+		}
+		return Objects.requireNonNull(cached.get());
+	}
+
+}
