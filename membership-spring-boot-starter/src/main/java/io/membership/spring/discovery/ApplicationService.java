@@ -30,6 +30,9 @@ public final class ApplicationService
 	/** Metadata key: {@code true} if callers must use HTTPS. */
 	public static final String SECURE = "secure";
 
+	/** Metadata key: percentage of its weight that an instance has during slow start. */
+	public static final String SLOW_START = "slow-start";
+
 	private final RegistrationSettings settings;
 
 	private volatile int serverPort;

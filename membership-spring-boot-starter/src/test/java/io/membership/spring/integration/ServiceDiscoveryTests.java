@@ -18,7 +18,7 @@ import io.membership.catalog.CatalogService;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.cluster.Cluster;
 import io.membership.spring.OnServiceChange;
-import io.membership.spring.discovery.cloud.NearestInstanceListSupplier;
+import io.membership.spring.discovery.cloud.MembershipInstanceListSupplier;
 import io.membership.spring.event.ServiceDeregisteredEvent;
 import io.membership.spring.event.ServiceEvent;
 import io.membership.spring.event.ServiceHealthChangedEvent;
@@ -41,7 +41,6 @@ import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
-import org.springframework.cloud.loadbalancer.core.WeightedServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -166,26 +165,17 @@ class ServiceDiscoveryTests {
 
 	@Test
 	@Tag("slow")
-	void theNearestInstancesAreThoseThatTheLoadBalancerCalls() {
-		ConfigurableApplicationContext shop = start("shop", "--membership.services.nearest=true");
-		ConfigurableApplicationContext stock = start("stock", join(shop));
+	void theLoadBalancerCallsThroughTheSupplierOfTheStarter() {
+		ConfigurableApplicationContext shop = start("shop", "--membership.services.nearest=true",
+				"--membership.services.warning-weight=20", "--membership.services.selector.default=env=test");
+		ConfigurableApplicationContext stock = start("stock", join(shop),
+				"--membership.services.registration.metadata.env=test");
 		awaitCallable(shop, "stock", 1);
 		assertThat(call(shop)).isEqualTo("stock " + port(stock));
-		LoadBalancerClientFactory clients = shop.getBean(LoadBalancerClientFactory.class);
-		assertThat(clients.getInstances("stock", ServiceInstanceListSupplier.class).values())
-			.hasAtLeastOneElementOfType(NearestInstanceListSupplier.class);
-	}
-
-	@Test
-	@Tag("slow")
-	void aWeightForWarningsLetsTheLoadBalancerCallByWeight() {
-		ConfigurableApplicationContext shop = start("shop", "--membership.services.warning-weight=20");
-		ConfigurableApplicationContext stock = start("stock", join(shop));
-		awaitCallable(shop, "stock", 1);
-		assertThat(call(shop)).isEqualTo("stock " + port(stock));
-		assertThat(shop.getBean(LoadBalancerClientFactory.class)
-			.getInstances("stock", ServiceInstanceListSupplier.class)
-			.values()).hasAtLeastOneElementOfType(WeightedServiceInstanceListSupplier.class);
+		assertThat(shop.getBean(DiscoveryClient.class).getInstances("shop")).isEmpty();
+		assertThat(
+				shop.getBean(LoadBalancerClientFactory.class).getInstance("stock", ServiceInstanceListSupplier.class))
+			.isInstanceOf(MembershipInstanceListSupplier.class);
 	}
 
 	@Test

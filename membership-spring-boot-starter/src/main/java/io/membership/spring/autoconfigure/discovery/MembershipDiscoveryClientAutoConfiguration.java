@@ -5,13 +5,13 @@ import io.membership.catalog.ServiceCatalog;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.discovery.ApplicationService;
 import io.membership.spring.discovery.cloud.CatalogHeartbeat;
+import io.membership.spring.discovery.cloud.InstanceListSupplierPostProcessor;
 import io.membership.spring.discovery.cloud.LoadBalancerCacheEviction;
 import io.membership.spring.discovery.cloud.MembershipAutoServiceRegistration;
 import io.membership.spring.discovery.cloud.MembershipDiscoveryClient;
 import io.membership.spring.discovery.cloud.MembershipReactiveDiscoveryClient;
 import io.membership.spring.discovery.cloud.MembershipRegistration;
 import io.membership.spring.discovery.cloud.MembershipServiceRegistry;
-import io.membership.spring.discovery.cloud.NearestInstancesConfiguration;
 import io.membership.spring.discovery.cloud.NoLoadBalancerCache;
 import io.membership.spring.discovery.cloud.RoundTrips;
 import reactor.core.publisher.Flux;
@@ -57,7 +57,8 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 	@ConditionalOnProperty(name = "spring.cloud.discovery.blocking.enabled", matchIfMissing = true)
 	MembershipDiscoveryClient membershipDiscoveryClient(ServiceCatalog catalog,
 			MembershipServicesProperties properties) {
-		return new MembershipDiscoveryClient(catalog, properties.discoveryOrder(), properties.warningWeight());
+		return new MembershipDiscoveryClient(catalog, properties.discoveryOrder(), properties.warningWeight(),
+				properties.selector());
 	}
 
 	@Bean
@@ -74,9 +75,10 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 		@Bean
 		@ConditionalOnMissingBean
 		MembershipReactiveDiscoveryClient membershipReactiveDiscoveryClient(ServiceCatalog catalog,
-				MembershipServicesProperties properties) {
+				MembershipServicesProperties properties, ObjectProvider<MembershipDiscoveryClient> blocking) {
 			return new MembershipReactiveDiscoveryClient(
-					new MembershipDiscoveryClient(catalog, properties.discoveryOrder(), properties.warningWeight()));
+					blocking.getIfUnique(() -> new MembershipDiscoveryClient(catalog, properties.discoveryOrder(),
+							properties.warningWeight(), properties.selector())));
 		}
 
 	}
@@ -143,10 +145,9 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 
 		/** The prefix makes it count for all services. */
 		@Bean
-		@ConditionalOnBooleanProperty("membership.services.nearest")
-		LoadBalancerClientSpecification membershipNearestInstances() {
+		LoadBalancerClientSpecification membershipLoadBalancerClientSpecification() {
 			return new LoadBalancerClientSpecification("default.membership",
-					new Class<?>[] { NearestInstancesConfiguration.class });
+					new Class<?>[] { InstanceListSupplierPostProcessor.class });
 		}
 
 		/** Excluded from autowiring as the cache manager of the application. */

@@ -23,12 +23,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Cloud. The lowest value is queried first.
  * @param warningWeight Calls that an instance with a warning gets through Spring Cloud
  * LoadBalancer, in percent of those of a passing one. With 0 it gets calls only if no
- * instance is passing. A higher value balances by weight: it sets
- * spring.cloud.loadbalancer.configurations to weighted, unless that property is set.
+ * instance is passing.
  * @param nearest Whether Spring Cloud LoadBalancer calls the instances with the shortest
  * round trip, as the network coordinates of the members estimate it. Set it to true if
  * the cluster spans several sites; the nearest instances must then be able to take all
- * calls of their site. It replaces spring.cloud.loadbalancer.configurations.
+ * calls of their site.
+ * @param selector Map of the tags and metadata that instances must have to be found
+ * through Spring Cloud, by service name, or "default" for all other services. A value is
+ * a comma-separated list such as "env=staging,!canary". Set it to separate environments;
+ * unlike a load balancer hint, it never falls back to other instances.
  * @param registration Registration of the application itself.
  * @param sync Synchronization of the local services with the catalogs.
  * @param preservation Self-preservation, which keeps the last known instances when many
@@ -40,8 +43,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("membership.services")
 public record MembershipServicesProperties(@DefaultValue("true") boolean enabled,
 		@DefaultValue("30s") Duration exchangeInterval, @DefaultValue("0") int discoveryOrder,
-		@DefaultValue("0") int warningWeight, @DefaultValue("false") boolean nearest, Registration registration,
-		Sync sync, Preservation preservation, Drain drain, Consul consul) {
+		@DefaultValue("0") int warningWeight, @DefaultValue("false") boolean nearest,
+		@DefaultValue Map<String, String> selector, Registration registration, Sync sync, Preservation preservation,
+		Drain drain, Consul consul) {
 
 	/** Gives the groups of which no property is set their defaults. */
 	public MembershipServicesProperties {

@@ -15,15 +15,16 @@ import org.springframework.util.ClassUtils;
  * Changes some Spring Cloud defaults; the application's settings take precedence.
  * <p>
  * The load balancer's cache is off: it would keep a list of instances for 35 seconds,
- * although the catalog is in memory and more recent. The zone of callers is the tag
- * {@code zone} of the member, as for instances. The starter's properties are excluded
- * from refresh, even if the application excludes additional classes.
+ * although the catalog is in memory and more recent. Its health checks fetch the list
+ * repeatedly instead of once. The zone of callers is the tag {@code zone} of the member,
+ * as for instances. The starter's properties are excluded from refresh, even if the
+ * application excludes additional classes.
  */
 final class SpringCloudDefaultsEnvironmentPostProcessor implements EnvironmentPostProcessor, Ordered {
 
 	static final String LOAD_BALANCER_CACHE = "spring.cloud.loadbalancer.cache.enabled";
 
-	static final String CONFIGURATIONS = "spring.cloud.loadbalancer.configurations";
+	private static final String REFETCH = "spring.cloud.loadbalancer.health-check.refetch-instances";
 
 	static final String ZONE = "spring.cloud.loadbalancer.zone";
 
@@ -49,9 +50,8 @@ final class SpringCloudDefaultsEnvironmentPostProcessor implements EnvironmentPo
 				// resolved later, so that a wrong value is reported for the tag
 				setDefault(environment, ZONE, "${" + ZONE_TAG + "}");
 			}
-			if (environment.getProperty("membership.services.warning-weight", "0").matches("[1-9]\\d*")) {
-				setDefault(environment, CONFIGURATIONS, "weighted");
-			}
+			setDefault(environment, REFETCH, "true");
+			setDefault(environment, REFETCH + "-interval", "5s");
 		}
 	}
 

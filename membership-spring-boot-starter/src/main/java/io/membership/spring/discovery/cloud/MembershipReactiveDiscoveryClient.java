@@ -39,4 +39,8 @@ public final class MembershipReactiveDiscoveryClient implements ReactiveDiscover
 		return this.client.getOrder();
 	}
 
+	MembershipDiscoveryClient blocking() {
+		return this.client;
+	}
+
 }

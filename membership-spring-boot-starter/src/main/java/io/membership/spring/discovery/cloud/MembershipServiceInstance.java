@@ -26,12 +26,14 @@ import org.springframework.cloud.client.ServiceInstance;
 record MembershipServiceInstance(String member, String instanceId, String serviceId, String host, int port,
 		boolean secure, Map<String, String> metadata) implements ServiceInstance {
 
-	private static final String TAGS = "tags";
+	static final String TAGS = "tags";
 
 	/** The key that Spring Cloud's weighted load balancing reads. */
 	private static final String WEIGHT = "weight";
 
 	private static final int MAX_WEIGHT = 1000;
+
+	private static final int PERCENT = 100;
 
 	/**
 	 * Creates the Spring Cloud view of an instance.
@@ -50,23 +52,34 @@ record MembershipServiceInstance(String member, String instanceId, String servic
 	}
 
 	/**
-	 * Returns a copy with a weight in its metadata.
-	 * @param percent percentage of the weight that the service declares, or of 1
-	 * @return a copy
+	 * Returns this instance with its effective weight, which is always within bounds:
+	 * Spring Cloud allocates memory in proportion to it.
+	 * @param scale factor for the weight that the service declares; slow start reduces it
+	 * @return a copy, or this instance if the weight stays the same
 	 */
-	MembershipServiceInstance withWeight(int percent) {
+	MembershipServiceInstance withWeight(int scale) {
+		int weight = Math.max(1, number(WEIGHT, 1, MAX_WEIGHT) * scale
+				* number(ApplicationService.SLOW_START, PERCENT, PERCENT) / PERCENT);
+		if (Integer.toString(weight).equals(this.metadata.getOrDefault(WEIGHT, "1"))) {
+			return this;
+		}
 		Map<String, String> weighted = new TreeMap<>(this.metadata);
-		weighted.put(WEIGHT, Integer.toString(percent * ownWeight()));
+		weighted.put(WEIGHT, Integer.toString(weight));
 		return new MembershipServiceInstance(this.member, this.instanceId, this.serviceId, this.host, this.port,
 				this.secure, Map.copyOf(weighted));
 	}
 
-	private int ownWeight() {
+	int weight() {
+		return number(WEIGHT, 1, MAX_WEIGHT * PERCENT);
+	}
+
+	private int number(String key, int otherwise, int max) {
+		String text = this.metadata.get(key);
 		try {
-			return Math.max(1, Math.min(MAX_WEIGHT, Integer.parseInt(this.metadata.getOrDefault(WEIGHT, "1"))));
+			return (text != null) ? Math.max(1, Math.min(max, Integer.parseInt(text))) : otherwise;
 		}
 		catch (NumberFormatException ex) {
-			return 1;
+			return otherwise;
 		}
 	}
 

@@ -62,12 +62,10 @@ class SpringCloudDefaultsEnvironmentPostProcessorTests {
 	}
 
 	@Test
-	void aWeightForWarningsBalancesByWeight() {
+	void healthChecksOfTheLoadBalancerFetchTheInstancesAgain() {
 		process(new SpringApplication());
-		assertThat(this.environment.containsProperty("spring.cloud.loadbalancer.configurations")).isFalse();
-		this.environment.setProperty("membership.services.warning-weight", "20");
-		process(new SpringApplication());
-		assertThat(this.environment.getProperty("spring.cloud.loadbalancer.configurations")).isEqualTo("weighted");
+		assertThat(this.environment.getProperty("spring.cloud.loadbalancer.health-check.refetch-instances"))
+			.isEqualTo("true");
 	}
 
 	@Test

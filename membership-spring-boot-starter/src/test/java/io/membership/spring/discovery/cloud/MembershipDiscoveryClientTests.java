@@ -5,6 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.CatalogService;
@@ -22,6 +24,7 @@ import org.springframework.cloud.client.ServiceInstance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.Mockito.mock;
 
 class MembershipDiscoveryClientTests {
@@ -100,6 +103,68 @@ class MembershipDiscoveryClientTests {
 		ServiceInstance instance = this.client.getInstances("stock").get(0);
 		assertThat(instance.getHost()).isEqualTo(host);
 		assertThat(instance.getUri()).hasToString("http://" + host + ":80").hasHost(host);
+	}
+
+	@Test
+	void theListIsBuiltOncePerChangeOfItsServiceFromTheUnchangedInstances() {
+		ServiceDefinition service = ServiceDefinition.of("stock", 80).withAddress("10.0.0.1");
+		CatalogInstance first = instance("a", service, HealthStatus.PASSING);
+		given("stock", first);
+		List<ServiceInstance> before = this.client.getInstances("stock");
+		assertThat(this.client.getInstances("stock")).isSameAs(before).isUnmodifiable();
+		given("stock", first, instance("b", service, HealthStatus.PASSING));
+		assertThat(this.client.getInstances("stock")).hasSize(2).first().isSameAs(before.get(0));
+	}
+
+	@Test
+	void listsOfUnknownAndVanishedServicesAreNotKept() {
+		AtomicReference<CatalogService> only = new AtomicReference<>();
+		given(this.catalog.service(anyString())).willAnswer((call) -> only.get().name().equals(call.getArgument(0))
+				? only.get() : new CatalogService(call.getArgument(0), List.of(), false));
+		for (int i = 0; i < 1000; i++) {
+			ServiceDefinition service = ServiceDefinition.of("job-" + i, 80).withAddress("10.0.0.1");
+			only.set(new CatalogService(service.name(), List.of(instance("a", service, HealthStatus.PASSING)), false));
+			assertThat(this.client.getInstances("job-" + i)).hasSize(1);
+			assertThat(this.client.getInstances("unknown-" + i)).isEmpty();
+		}
+		assertThat(this.client.snapshotCount()).isLessThan(100);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			env=prod          | a b
+			env=prod, !canary | a
+			env = staging     | c
+			env!=prod         | c
+			canary            | b
+			can               | ''
+			env=test          | ''
+			''                | a b
+			""")
+	void aSelectorIsStrictAndAppliesBeforeHealthIsCompared(String selector, String members) {
+		ServiceDefinition service = ServiceDefinition.of("stock", 80).withAddress("10.0.0.1");
+		ServiceDefinition prod = service.withMetadata(Map.of("env", "prod"));
+		given("stock", instance("a", prod, HealthStatus.PASSING),
+				instance("b", prod.withTags(List.of("eu", "canary")), HealthStatus.PASSING),
+				instance("c", service.withMetadata(Map.of("env", "staging")), HealthStatus.WARNING));
+		for (Map<String, String> selectors : List.of(Map.of("default", selector),
+				Map.of("default", "x", "stock", selector))) {
+			assertThat(new MembershipDiscoveryClient(this.catalog, 0, 0, selectors).getInstances("stock")
+				.stream()
+				.map((instance) -> ((MembershipServiceInstance) instance).member())
+				.collect(Collectors.joining(" "))).isEqualTo(members);
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "weight, 2147483647, 1000", "weight, -5, 1", "weight, x, 1", "slow-start, 30, 30",
+			"slow-start, 99, 99", "slow-start, 2147483647, 100", "slow-start, x, 100" })
+	void theWeightOfAnInstanceIsBounded(String key, String value, String weight) {
+		given("stock",
+				instance("a",
+						ServiceDefinition.of("stock", 80).withAddress("10.0.0.1").withMetadata(Map.of(key, value)),
+						HealthStatus.PASSING));
+		assertThat(this.client.getInstances("stock").get(0).getMetadata()).containsEntry("weight", weight);
 	}
 
 	@Test
