@@ -21,18 +21,22 @@ jobs:
       fail-fast: false
       matrix:
         java: ['17', '21', '25']
-    # The peers come from Debian's packages. Tests with a virtual network need the rights of root.
+    # The peers come from Debian's packages, and Consul from conda-forge. Tests with a virtual network need the rights of root.
     container:
       image: debian:12
       options: --privileged
     steps:
-      - run: apt-get update -qq && apt-get install -qq -y --no-install-recommends ca-certificates curl git
+      - run: apt-get update -qq && apt-get install -qq -y --no-install-recommends bzip2 ca-certificates curl git
       - uses: actions/checkout@v6
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       # Includes the applications on each supported version of Spring Boot (src/testing/compatibility).
       - run: .ci/run --full
       - uses: actions/upload-artifact@v7

@@ -67,8 +67,11 @@ final class AdditionalServiceBeans implements ImportBeanDefinitionRegistrar {
 
 	static CatalogRuntime runtime(String name, ClusterRuntime runtime, Environment environment) {
 		Cluster cluster = runtime.cluster();
-		ServiceDiscovery discovery = ClusterBeans.configure(name, () -> ServiceDiscovery.create(cluster,
-				CatalogConfigMapper.map(properties(environment, name), cluster.config().memberlist().name())));
+		// the member may have the same name, and use the same Consul agent, in each
+		// cluster
+		ServiceDiscovery discovery = ClusterBeans.configure(name,
+				() -> ServiceDiscovery.create(cluster, CatalogConfigMapper.map(properties(environment, name),
+						cluster.config().memberlist().name() + "." + name)));
 		return new CatalogRuntime(name, discovery, discovery::local);
 	}
 

@@ -61,24 +61,22 @@ final class CatalogConfigMapper {
 		if (!StringUtils.hasText(properties.url())) {
 			return List.of();
 		}
-		return List.of(ConsulCatalogBackend.create(member,
-				new ConsulConfig(url(properties.url().strip()),
-						StringUtils.hasText(properties.token()) ? properties.token().strip() : null,
-						properties.timeout(), properties.timeToLive(), properties.deregisterAfter())));
+		return List.of(ConsulCatalogBackend.create(member, new ConsulConfig(url(properties.url().strip()),
+				properties.token(), properties.timeout(), properties.timeToLive(), properties.deregisterAfter())));
 	}
 
 	private static URI url(String text) {
 		try {
-			URI url = URI.create(text);
-			if (url.getHost() != null && ("http".equals(url.getScheme()) || "https".equals(url.getScheme()))) {
-				return url;
-			}
+			return ConsulConfig.of(URI.create(text)).url();
 		}
 		catch (IllegalArgumentException ex) {
-			// reported below, with advice
+			// neither the text nor the cause is reported, because they may contain a
+			// token
+			throw new ConfigException("services.consul.url",
+					"The value is not an http or https URL, or it has credentials, a query or a fragment.",
+					"Use the address of a Consul agent, such as http://127.0.0.1:8500, "
+							+ "and put the token in membership.services.consul.token.");
 		}
-		throw new ConfigException("services.consul.url", "'" + text + "' is not an http or https URL.",
-				"Use the address of a Consul agent, such as http://127.0.0.1:8500.");
 	}
 
 }

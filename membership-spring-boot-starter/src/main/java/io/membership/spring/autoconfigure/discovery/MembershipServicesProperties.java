@@ -182,13 +182,13 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 	 * @param timeout Timeout of a Consul call. Raise it for an agent on a slow link.
 	 * @param timeToLive Time without a heartbeat from this member after which Consul
 	 * considers its services critical. Lower it to notice a killed member sooner in
-	 * Consul; full syncs then follow each other in half of this time.
+	 * Consul; three heartbeats are sent within this time.
 	 * @param deregisterAfter Additional time after which Consul deregisters critical
 	 * services of this member. Lower it if many members never come back under their
 	 * names, as containers do; a member that returns registers again. Zero means never.
 	 */
 	public record Consul(@Nullable String url, @Nullable String token, @DefaultValue("5s") Duration timeout,
-			@DefaultValue("10m") Duration timeToLive, @DefaultValue("1h") Duration deregisterAfter) {
+			@DefaultValue("30s") Duration timeToLive, @DefaultValue("1h") Duration deregisterAfter) {
 
 		@Override
 		public String toString() {

@@ -35,6 +35,7 @@ import io.membership.spring.event.ServiceEventPublisher;
 import io.membership.spring.metrics.ServiceMeters;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -273,10 +274,13 @@ class MembershipServicesAutoConfigurationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "consul:8500", "ftp://consul", "http://", "not a url" })
+	@ValueSource(strings = { "consul:8500", "ftp://consul", "http://", "not a url c0ffee", "http://u:c0ffee@consul",
+			"http://consul?token=c0ffee" })
 	void aUrlOfAConsulThatIsNoneStopsTheStart(String url) {
 		this.runner.withPropertyValues("membership.services.consul.url=" + url)
-			.run((context) -> assertThat(context.getStartupFailure()).hasStackTraceContaining("services.consul.url"));
+			.run((context) -> assertThat(Throwables.getStackTrace(context.getStartupFailure()))
+				.contains("services.consul.url")
+				.doesNotContain("c0ffee"));
 	}
 
 	@Test

@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
  * configured. All operations are scoped to the local member: a backend must never list or
  * change services registered by other members.
  * <p>
- * Methods are called off the event loop and sequentially, except that a call may overlap
- * one that has timed out. The futures may complete on any thread.
+ * Methods are called off the event loop, one at a time, and should return without
+ * blocking. Several futures may be pending, but only one for each service, unless it has
+ * timed out. The futures may complete on any thread. Every entry has an address: that of
+ * the member, if the service was registered without one.
  *
  * @since 0.1.0
  */
@@ -48,7 +50,7 @@ public interface CatalogBackend {
 	CompletableFuture<@Nullable Void> deregister(String id);
 
 	/**
-	 * Renews a service during a full sync, for catalogs whose entries expire.
+	 * Renews a service, for catalogs whose entries expire.
 	 * @param entry the service and its health
 	 * @return a future that completes when the entry is renewed
 	 */
@@ -58,7 +60,7 @@ public interface CatalogBackend {
 
 	/**
 	 * Returns the time after which an entry expires unless it is {@linkplain #confirm
-	 * confirmed}. The interval between full syncs is capped at half of this time.
+	 * confirmed}. Each entry is confirmed three times within this time.
 	 * @return the TTL, or zero (the default) if entries do not expire
 	 */
 	default Duration timeToLive() {

@@ -53,7 +53,7 @@ public final class CatalogMetrics {
 
 		/** Compares all services of this member with the catalog. */
 		FULL,
-		/** Sends changes to the catalog. */
+		/** Sends changes or heartbeats to the catalog. */
 		PARTIAL
 
 	}

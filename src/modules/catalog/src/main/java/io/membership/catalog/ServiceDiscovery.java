@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
@@ -118,9 +119,10 @@ public final class ServiceDiscovery implements AutoCloseable {
 				health::healthScore, health::totalStallNanos);
 		local.impose(drain);
 		List<StateSyncer> syncers = new ArrayList<>();
-		addBackend(new GossipCatalogBackend(replica), local, runtime, Runnable::run, syncers);
+		addBackend(new GossipCatalogBackend(replica), local, runtime, Runnable::run, () -> "", syncers);
 		for (CatalogBackend backend : this.config.backends()) {
-			addBackend(backend, local, runtime, new LimitedExecutor(runtime.blocking(), 1), syncers);
+			addBackend(backend, local, runtime, new LimitedExecutor(runtime.blocking(), 1),
+					() -> this.cluster.memberlist().localMember().address().getAddress().getHostAddress(), syncers);
 		}
 		this.metrics.backends(syncers.size());
 		Checks checks = new Checks(local, runtime,
@@ -158,8 +160,8 @@ public final class ServiceDiscovery implements AutoCloseable {
 	}
 
 	private void addBackend(CatalogBackend backend, LocalServiceState local, NodeRuntime runtime, Executor calls,
-			List<StateSyncer> syncers) {
-		BackendSync sync = new BackendSync(backend, local, runtime, this.config.sync(), calls);
+			Supplier<String> defaultAddress, List<StateSyncer> syncers) {
+		BackendSync sync = new BackendSync(backend, local, runtime, this.config.sync(), calls, defaultAddress);
 		StateSyncer syncer = new StateSyncer(backend.name(), this.config.sync(), runtime,
 				() -> this.cluster.memberlist().count(MemberStatus.ALIVE), this.metrics, sync);
 		local.add(sync, syncer::changed);

@@ -3,7 +3,6 @@ package io.membership.catalog;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -12,30 +11,24 @@ import io.membership.catalog.CatalogMetrics.SyncOutcome;
 import io.membership.catalog.internal.local.SyncTarget;
 import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Schedules the syncs of this member's services to one catalog, like Consul's state
- * syncer. <pre>
- * FULL       a full sync; success: PARTIAL, failure: RETRY_FULL; paused: RETRY_FULL
- * RETRY_FULL after the retry interval, or when asked for a full sync: FULL
- * PARTIAL    after a change: a partial sync, success or not;
- *            after the interval, or when asked for a full sync: FULL
- * STOPPED    from anywhere, at any time
- * </pre> Each interval is extended by a random stagger that scales with the cluster size,
- * so that members do not sync simultaneously and the total sync rate stays bounded (see
- * {@link #scaleFactor}). Requests that arrive during a sync are coalesced and handled
- * afterward.
- * <p>
- * Unlike Consul, a full sync postponed by a pause starts when the pause ends, not after
- * the retry interval.
+ * Schedules the syncs of this member's services to one catalog. There are three
+ * schedules, and none waits for another:
+ * <ul>
+ * <li>Changes are sent immediately.</li>
+ * <li>A full sync repairs differences: at the start, then periodically, and sooner after
+ * it has failed. Each interval is extended by a random stagger that scales with the
+ * cluster size, so that the total sync rate stays bounded (see
+ * {@link #scaleFactor}).</li>
+ * <li>If entries expire in the catalog, a heartbeat renews them three times per TTL.</li>
+ * </ul>
  *
  * @since 0.1.0
  */
 public final class StateSyncer {
 
-	/** State of the syncer. */
+	/** State of the full sync. Changes are sent in every state but the last. */
 	public enum State {
 
 		/** A full sync is due or running. */
@@ -51,8 +44,6 @@ public final class StateSyncer {
 
 	/** Largest number of members with a factor of one. */
 	private static final int SCALE_THRESHOLD = 128;
-
-	private static final Logger logger = LoggerFactory.getLogger(StateSyncer.class);
 
 	private final String backend;
 
@@ -72,19 +63,11 @@ public final class StateSyncer {
 
 	private boolean started;
 
-	/** Whether a sync is running. */
+	/** Whether a full sync is running. */
 	private boolean running;
 
-	private boolean fullDue;
-
-	private boolean fullTriggered;
-
-	private boolean triggerTimerRuns;
-
-	private boolean changesTriggered;
-
-	/** Whether a pause has postponed a full sync. */
-	private boolean waitsForResume;
+	/** Whether a full sync was requested and has not started yet. */
+	private boolean requested;
 
 	/** Timers with an older token are stale. */
 	private long token;
@@ -121,8 +104,10 @@ public final class StateSyncer {
 	 */
 	public void syncFull() {
 		this.runtime.execute(() -> {
-			this.fullTriggered = true;
-			pump();
+			if (!this.requested) {
+				this.requested = true;
+				scheduleFull(stagger(this.config.triggerStagger().toNanos()));
+			}
 		});
 	}
 
@@ -133,7 +118,8 @@ public final class StateSyncer {
 
 	/**
 	 * Prevents new syncs until {@link #resume()} has been called the same number of
-	 * times. A running sync continues. Useful for batching many changes.
+	 * times. A running sync continues. Useful for batching many changes. Heartbeats
+	 * continue for the services that have not changed.
 	 */
 	public void pause() {
 		this.pauses.incrementAndGet();
@@ -151,9 +137,7 @@ public final class StateSyncer {
 		}
 		if (left == 0) {
 			this.runtime.execute(() -> {
-				if (this.waitsForResume && this.state == State.RETRY_FULL) {
-					this.fullDue = true;
-				}
+				runFullIfDue();
 				changed();
 			});
 		}
@@ -185,87 +169,58 @@ public final class StateSyncer {
 
 	void start() {
 		this.started = true;
-		pump();
+		runFullIfDue();
+		scheduleHeartbeat();
 	}
 
 	void changed() {
-		this.changesTriggered = true;
-		pump();
+		if (this.started && this.state != State.STOPPED && !isPaused()) {
+			run(SyncKind.PARTIAL, this.target::syncChanges);
+		}
 	}
 
 	void stop() {
 		this.state = State.STOPPED;
-		this.token++;
 	}
 
-	/** Starts the next sync, unless one is running. */
-	private void pump() {
-		if (this.running || !this.started || this.state == State.STOPPED) {
+	private void runFullIfDue() {
+		if (this.state != State.FULL || this.running || !this.started || isPaused()) {
 			return;
 		}
-		if (this.state != State.FULL && this.fullDue) {
-			this.state = State.FULL;
-		}
-		if (this.state == State.FULL) {
-			if (isPaused()) {
-				waitForRetry(true);
-			}
-			else {
-				runFull();
-			}
-			return;
-		}
-		if (this.fullTriggered && !this.triggerTimerRuns) {
-			this.triggerTimerRuns = true;
-			timer(stagger(this.config.triggerStagger().toNanos()));
-		}
-		if (this.state == State.PARTIAL && this.changesTriggered && !isPaused()) {
-			runChanges();
-		}
-	}
-
-	private void runFull() {
-		// later requests are handled after this sync
-		this.fullDue = false;
-		this.fullTriggered = false;
-		this.triggerTimerRuns = false;
-		this.changesTriggered = false;
-		this.waitsForResume = false;
+		this.running = true;
+		this.requested = false;
 		this.token++;
-		run(SyncKind.FULL, this.target::syncFull, (success) -> {
-			if (success) {
-				this.state = State.PARTIAL;
-				long interval = this.config.interval().toNanos();
-				timer(Math.min(interval + stagger(interval), this.target.longestPauseNanos()));
-			}
-			else {
-				waitForRetry(false);
+		run(SyncKind.FULL, this.target::syncFull).thenAccept((success) -> {
+			this.running = false;
+			if (this.state != State.STOPPED) {
+				this.state = success ? State.PARTIAL : State.RETRY_FULL;
+				long interval = (success ? this.config.interval() : this.config.retryInterval()).toNanos();
+				scheduleFull(this.requested ? stagger(this.config.triggerStagger().toNanos())
+						: interval + stagger(interval));
 			}
 		});
 	}
 
-	private void runChanges() {
-		this.changesTriggered = false;
-		run(SyncKind.PARTIAL, this.target::syncChanges, (success) -> {
-		});
-	}
-
-	private void waitForRetry(boolean becauseOfPause) {
-		this.state = State.RETRY_FULL;
-		this.fullDue = false;
-		this.waitsForResume = becauseOfPause;
-		long retry = this.config.retryInterval().toNanos();
-		timer(retry + stagger(retry));
-	}
-
-	private void timer(long delayNanos) {
+	private void scheduleFull(long delayNanos) {
 		long mine = this.token;
 		this.runtime.schedule(delayNanos, () -> {
-			if (mine == this.token) {
-				this.fullDue = true;
-				pump();
+			if (mine == this.token && this.state != State.STOPPED) {
+				this.state = State.FULL;
+				runFullIfDue();
 			}
 		});
+	}
+
+	private void scheduleHeartbeat() {
+		long interval = this.target.heartbeatNanos();
+		if (interval > 0) {
+			this.runtime.schedule(interval, () -> {
+				if (this.state != State.STOPPED) {
+					run(SyncKind.PARTIAL, () -> this.target.heartbeat(!isPaused()));
+					scheduleHeartbeat();
+				}
+			});
+		}
 	}
 
 	private long stagger(long nanos) {
@@ -273,40 +228,17 @@ public final class StateSyncer {
 		return (range > 0) ? this.runtime.random().nextLong(range) : 0;
 	}
 
-	private void run(SyncKind kind, Supplier<CompletableFuture<@Nullable Void>> sync, Consumer<Boolean> then) {
-		this.running = true;
+	/** Runs and counts a sync. The result is whether it has succeeded. */
+	private CompletableFuture<Boolean> run(SyncKind kind, Supplier<CompletableFuture<@Nullable Void>> sync) {
 		long start = this.runtime.nanoTime();
-		CompletableFuture<@Nullable Void> result;
-		try {
-			result = sync.get();
-		}
-		catch (RuntimeException ex) {
-			result = CompletableFuture.failedFuture(ex);
-		}
-		// Always rescheduled, so that a synchronously completed sync cannot recurse
-		result.whenComplete((ok, failure) -> this.runtime.execute(() -> {
-			this.running = false;
-			ended(kind, failure, this.runtime.nanoTime() - start);
-			if (this.state != State.STOPPED) {
-				then.accept(failure == null);
-				pump();
-			}
-		}));
-	}
-
-	private void ended(SyncKind kind, @Nullable Throwable failure, long nanos) {
-		SyncOutcome outcome = (failure == null) ? SyncOutcome.SUCCESS : SyncOutcome.FAILURE;
-		CatalogMetrics.SyncListener listener = this.metrics.synced(this.backend, kind, outcome,
-				this.runtime.nanoTime());
-		Duration duration = Duration.ofNanos(nanos);
-		this.runtime.blocking().execute(() -> listener.synced(this.backend, kind, outcome, duration));
-		if (failure != null) {
-			logger.atWarn()
-				.addKeyValue("catalog", this.backend)
-				.addKeyValue("kind", kind)
-				.addKeyValue("reason", failure.toString())
-				.log("Could not sync services to catalog '{}', retrying later: {}", this.backend, failure.toString());
-		}
+		return CompletableFuture.completedFuture(sync).thenCompose(Supplier::get).handleAsync((ok, failure) -> {
+			SyncOutcome outcome = (failure == null) ? SyncOutcome.SUCCESS : SyncOutcome.FAILURE;
+			long now = this.runtime.nanoTime();
+			CatalogMetrics.SyncListener listener = this.metrics.synced(this.backend, kind, outcome, now);
+			this.runtime.blocking()
+				.execute(() -> listener.synced(this.backend, kind, outcome, Duration.ofNanos(now - start)));
+			return failure == null;
+		}, this.runtime::execute);
 	}
 
 }

@@ -9,12 +9,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
+import ch.qos.logback.classic.Level;
 import io.membership.catalog.CatalogCluster.Node;
 import io.membership.catalog.CatalogMetrics.SyncKind;
 import io.membership.catalog.CatalogMetrics.SyncOutcome;
+import io.membership.catalog.internal.local.BackendSync;
+import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -81,8 +87,8 @@ class BackendSyncTests {
 		this.cluster.world.advance(Duration.ofSeconds(1));
 		this.catalog.put("web", 81, HealthStatus.CRITICAL);
 		this.cluster.world.advance(Duration.ofMinutes(2));
-		assertThat(this.catalog.entries.get("web"))
-			.isEqualTo(new ServiceEntry(ServiceDefinition.of("web", 80), HealthStatus.PASSING));
+		assertThat(this.catalog.entries.get("web")).isEqualTo(
+				new ServiceEntry(ServiceDefinition.of("web", 80).withAddress(memberAddress()), HealthStatus.PASSING));
 	}
 
 	@Test
@@ -153,7 +159,6 @@ class BackendSyncTests {
 		this.local.setHealth("web", HealthStatus.PASSING);
 		this.cluster.world.advance(Duration.ofMinutes(10));
 		assertThat(this.catalog.writes).containsExactly("register web");
-		assertThat(this.catalog.confirmations).isGreaterThan(3);
 	}
 
 	@Test
@@ -181,15 +186,90 @@ class BackendSyncTests {
 	}
 
 	@Test
-	void aServiceIsConfirmedBeforeItExpiresInACatalog() {
-		this.catalog.timeToLive = Duration.ofSeconds(20);
+	void heartbeatsContinueWhileFullSyncsHangAndDuringAPauseAndEndWithTheClose() {
+		this.catalog.timeToLive = Duration.ofSeconds(30);
+		this.catalog.stuck = "list"::equals;
+		Node other = this.cluster.start("two");
+		other.register("web", 80);
+		this.cluster.world.advance(Duration.ofSeconds(61));
+		assertThat(this.catalog.confirmations).isEqualTo(6);
+		other.services.pause();
+		other.register("later", 80);
+		this.cluster.world.advance(Duration.ofSeconds(60));
+		assertThat(this.catalog.confirmations).isEqualTo(12);
+		assertThat(this.catalog.entries).containsOnlyKeys("web");
+		other.services.close();
+		this.cluster.world.advance(Duration.ofSeconds(60));
+		assertThat(this.catalog.confirmations).isEqualTo(12);
+	}
+
+	@Test
+	void aServiceWithoutAnAddressGetsThatOfItsMember() {
 		this.node.register("web", 80);
-		this.cluster.world.advance(Duration.ofMinutes(3));
-		for (int i = 0; i < 20; i++) {
-			int before = this.catalog.confirmations;
-			this.cluster.world.advance(Duration.ofSeconds(15));
-			assertThat(this.catalog.confirmations).isGreaterThan(before);
+		this.local.register(ServiceRegistration.of(ServiceDefinition.of("db", 80).withAddress("db.example")));
+		this.cluster.world.advance(Duration.ofSeconds(1));
+		assertThat(this.catalog.entries.values()).extracting((entry) -> entry.service().address())
+			.containsExactly("db.example", memberAddress());
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void neitherAFullSyncNorAnotherServiceDelaysAChangeByFailingOrHanging(boolean hanging) {
+		Predicate<String> broken = (call) -> call.equals("list") || call.equals("register bad");
+		this.catalog.refused = hanging ? (call) -> false : broken;
+		this.catalog.stuck = hanging ? broken : (call) -> false;
+		this.node.register("bad", 80);
+		for (int i = 0; i < 100; i++) {
+			this.node.register("web", 80);
+			this.cluster.world.advance(Duration.ofMillis(10));
+			assertThat(this.catalog.entries).containsOnlyKeys("web");
+			this.local.deregister("web");
+			this.cluster.world.advance(Duration.ofMillis(10));
+			assertThat(this.catalog.entries).isEmpty();
+			this.cluster.world.advance(Duration.ofSeconds(3));
 		}
+		assertThat(this.node.services.metrics().syncs(SyncKind.FULL, SyncOutcome.FAILURE)).isPositive();
+	}
+
+	@Test
+	void aRefusedServiceIsLoggedOnceAndCountedUntilItIsAccepted() {
+		try (RecordedLog log = new RecordedLog(BackendSync.class.getName())) {
+			this.catalog.refused = "register bad"::equals;
+			this.node.register("bad", 80);
+			this.cluster.world.advance(Duration.ofMinutes(5));
+			assertThat(log.at(Level.WARN)).singleElement().asString().contains("service 'bad'", "not reached");
+			assertThat(this.node.services.metrics().outOfSync()).isEqualTo(1);
+			this.catalog.refused = (call) -> false;
+			this.cluster.world.advance(Duration.ofSeconds(31));
+			assertThat(this.node.services.metrics().outOfSync()).isZero();
+		}
+	}
+
+	@Test
+	void aServiceHasOneCallAtATimeWhichSendsItsLatestState() {
+		this.catalog.stuck = (call) -> true;
+		for (int port = 1; port <= 50; port++) {
+			this.node.register("web", port);
+			this.cluster.world.advance(Duration.ofMillis(100));
+		}
+		this.catalog.stuck = (call) -> false;
+		assertThat(this.catalog.calls).containsExactly("list", "register web");
+		this.cluster.world.advance(Duration.ofSeconds(6));
+		assertThat(this.catalog.calls).containsExactly("list", "register web", "register web");
+		assertThat(this.catalog.entries.get("web").service().port()).isEqualTo(50);
+	}
+
+	@Test
+	void manyServicesAreSentEightAtATime() {
+		this.catalog.stuck = (call) -> true;
+		for (int i = 0; i < 256; i++) {
+			this.node.register("s" + i, 80);
+		}
+		this.cluster.world.advance(Duration.ofSeconds(1));
+		assertThat(this.catalog.calls).filteredOn((call) -> call.startsWith("register")).hasSize(8);
+		this.catalog.stuck = (call) -> false;
+		this.cluster.world.advance(Duration.ofMinutes(2));
+		assertThat(this.catalog.entries).hasSize(256);
 	}
 
 	@Test
@@ -203,12 +283,22 @@ class BackendSyncTests {
 		assertThat(this.catalog.calledOnLoop).isFalse();
 	}
 
+	private String memberAddress() {
+		return this.node.cluster.memberlist().localMember().address().getAddress().getHostAddress();
+	}
+
 	/** A catalog that does what a test wants. */
 	private static final class FakeCatalog implements CatalogBackend {
 
 		private final Map<String, ServiceEntry> entries = new TreeMap<>();
 
 		private final List<String> writes = new ArrayList<>();
+
+		private final List<String> calls = new ArrayList<>();
+
+		private Predicate<String> refused = (call) -> false;
+
+		private Predicate<String> stuck = (call) -> false;
 
 		private int confirmations;
 
@@ -235,13 +325,13 @@ class BackendSyncTests {
 
 		@Override
 		public CompletableFuture<Collection<ServiceEntry>> list() {
-			return answer(() -> {
+			return answer("list", () -> {
 			}, List.copyOf(this.entries.values()));
 		}
 
 		@Override
 		public CompletableFuture<Void> register(ServiceEntry entry) {
-			return answer(() -> {
+			return answer("register " + entry.service().id(), () -> {
 				this.writes.add("register " + entry.service().id());
 				this.entries.put(entry.service().id(), entry);
 			}, null);
@@ -249,7 +339,7 @@ class BackendSyncTests {
 
 		@Override
 		public CompletableFuture<Void> deregister(String id) {
-			return answer(() -> {
+			return answer("deregister " + id, () -> {
 				this.writes.add("deregister " + id);
 				this.entries.remove(id);
 			}, null);
@@ -257,7 +347,7 @@ class BackendSyncTests {
 
 		@Override
 		public CompletableFuture<Void> confirm(ServiceEntry entry) {
-			return answer(() -> this.confirmations++, null);
+			return answer("confirm", () -> this.confirmations++, null);
 		}
 
 		@Override
@@ -265,15 +355,16 @@ class BackendSyncTests {
 			return this.timeToLive;
 		}
 
-		private <T> CompletableFuture<T> answer(Runnable work, T answer) {
+		private <T> CompletableFuture<T> answer(String call, Runnable work, T answer) {
+			this.calls.add(call);
 			this.calledOnLoop |= this.onLoop.getAsBoolean();
 			if (this.throwing) {
 				throw new IllegalStateException("broken");
 			}
-			if (this.failing) {
+			if (this.failing || this.refused.test(call)) {
 				return CompletableFuture.failedFuture(new IOException("not reached"));
 			}
-			if (this.silent) {
+			if (this.silent || this.stuck.test(call)) {
 				return new CompletableFuture<>();
 			}
 			work.run();

@@ -100,10 +100,9 @@ class StateSyncerTests {
 		start();
 		run(5);
 		assertThat(this.target.calls).isEmpty();
-		assertThat(this.syncer.state()).isEqualTo(State.RETRY_FULL);
 		this.syncer.resume();
 		run(0);
-		assertThat(this.target.calls).containsExactly("full");
+		assertThat(this.target.calls).containsExactly("full", "changes");
 	}
 
 	@Test
@@ -122,13 +121,9 @@ class StateSyncerTests {
 	}
 
 	@Test
-	void changesDuringAFullSyncAreBroughtAfterIt() {
+	void changesDoNotWaitForARunningFullSync() {
 		start();
 		this.syncer.syncChanges();
-		this.syncer.syncChanges();
-		run(5);
-		assertThat(this.target.calls).containsExactly("full");
-		this.target.succeed();
 		run(0);
 		assertThat(this.target.calls).containsExactly("full", "changes");
 	}
@@ -174,18 +169,13 @@ class StateSyncerTests {
 	}
 
 	@Test
-	void changesAreNotBroughtWhileAFullSyncIsToBeRetried() {
+	void changesDoNotWaitForTheRetryOfAFullSync() {
 		start();
 		this.target.fail();
 		run(0);
 		this.syncer.syncChanges();
-		run(14);
-		assertThat(this.target.calls).containsExactly("full");
-		run(16);
-		assertThat(this.target.calls).containsExactly("full", "full");
-		this.target.succeed();
-		run(1);
-		assertThat(this.target.calls).containsExactly("full", "full");
+		run(0);
+		assertThat(this.target.calls).containsExactly("full", "changes");
 	}
 
 	@Test
@@ -218,7 +208,7 @@ class StateSyncerTests {
 		assertThat(this.target.calls).containsExactly("full");
 		this.syncer.resume();
 		run(0);
-		assertThat(this.target.calls).containsExactly("full", "full");
+		assertThat(this.target.calls).containsExactly("full", "full", "changes");
 	}
 
 	// PARTIAL
@@ -248,20 +238,6 @@ class StateSyncerTests {
 		assertThat(this.target.calls).containsExactly("full", "changes", "full");
 	}
 
-	@Test
-	void changesDuringAPartialSyncAreBroughtAfterItInOne() {
-		startInSync();
-		this.syncer.syncChanges();
-		run(0);
-		this.syncer.syncChanges();
-		this.syncer.syncChanges();
-		run(1);
-		assertThat(this.target.calls).containsExactly("full", "changes");
-		this.target.succeed();
-		run(0);
-		assertThat(this.target.calls).containsExactly("full", "changes", "changes");
-	}
-
 	@ParameterizedTest
 	@CsvSource({ "1, 1", "128, 1", "129, 2", "500, 3", "4096, 6" })
 	void theNextFullSyncComesAfterAMinuteAndAStagger(int clusterSize, int factor) {
@@ -270,18 +246,6 @@ class StateSyncerTests {
 		assertThat(delays).allMatch((delay) -> between(delay, 60, 60 + 60 * factor));
 		assertThat(delays).anyMatch((delay) -> delay.toSeconds() > 60 + 40 * factor);
 		assertThat(delays).anyMatch((delay) -> delay.toSeconds() < 60 + 20 * factor);
-	}
-
-	@Test
-	void aFullSyncThatIsDueDuringAPartialOneComesAfterIt() {
-		startInSync();
-		run(59);
-		this.syncer.syncChanges();
-		run(70);
-		assertThat(this.target.calls).containsExactly("full", "changes");
-		this.target.succeed();
-		run(0);
-		assertThat(this.target.calls).containsExactly("full", "changes", "full");
 	}
 
 	@Test
@@ -304,7 +268,7 @@ class StateSyncerTests {
 		assertThat(this.target.calls).containsExactly("full");
 		this.syncer.resume();
 		run(0);
-		assertThat(this.target.calls).containsExactly("full", "full");
+		assertThat(this.target.calls).containsExactly("full", "full", "changes");
 	}
 
 	@Test
@@ -425,6 +389,16 @@ class StateSyncerTests {
 		@Override
 		public CompletableFuture<Void> syncFull() {
 			return call("full");
+		}
+
+		@Override
+		public CompletableFuture<Void> heartbeat(boolean retry) {
+			return call("heartbeat");
+		}
+
+		@Override
+		public long heartbeatNanos() {
+			return 0;
 		}
 
 		@Override

@@ -2,21 +2,17 @@ package io.membership.catalog.consul;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 
 import io.membership.SafeText;
 import io.membership.catalog.CatalogBackend;
@@ -24,23 +20,22 @@ import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceEntry;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Registers the local services with a Consul agent through its HTTP API. Each service
- * carries the member name in its metadata, and the agent's other services are neither
- * listed nor changed. Each service has a TTL check that the member renews, so Consul
- * marks the services critical if the member stops.
+ * Registers the local services with a Consul agent through its HTTP API. Each service has
+ * a TTL check that the member renews, so Consul marks the services critical if the member
+ * stops. The agent's other services and checks, including those of {@code consul maint},
+ * are neither listed nor changed.
  * <p>
- * A service without an address uses the address of the Consul agent, so each machine
- * should run its own agent, as Consul recommends.
+ * Metadata that Consul would reject is renamed or omitted, and the change is logged.
  *
  * @since 0.1.0
  */
 public final class ConsulCatalogBackend implements CatalogBackend {
 
-	private static final String MEMBER = "membership-member";
-
-	private static final String ID = "membership-id";
+	private static final Logger logger = LoggerFactory.getLogger(ConsulCatalogBackend.class);
 
 	private static final int NOT_FOUND = 404;
 
@@ -49,6 +44,9 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 	private final ConsulConfig config;
 
 	private final HttpClient client;
+
+	/** The latest registration of each service, by its local ID. */
+	private final Map<String, ConsulService> registered = new ConcurrentHashMap<>();
 
 	private ConsulCatalogBackend(String member, ConsulConfig config) {
 		this.member = member;
@@ -79,62 +77,91 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 	public CompletableFuture<Collection<ServiceEntry>> list() {
 		return call("GET", "/v1/agent/services", null).thenCombine(call("GET", "/v1/agent/checks", null),
 				(services, checks) -> {
-					Map<String, HealthStatus> health = new LinkedHashMap<>();
-					Json.members(Json.parse(checks))
-						.forEach((id, check) -> health.put(Json.text(check, "CheckID"), status(check)));
+					Object allChecks = Json.parse(checks);
 					Collection<ServiceEntry> entries = new ArrayList<>();
-					Json.members(Json.parse(services)).forEach((id, service) -> {
-						if (isOwn(service)) {
-							entries.add(entry(service, health.getOrDefault(checkId(id), HealthStatus.CRITICAL)));
+					Json.members(Json.parse(services)).forEach((consulId, service) -> {
+						String id = ConsulService.localId(this.member, service);
+						if (id != null) {
+							entries.add(entry(id, service, Json.field(allChecks, checkId(consulId))));
 						}
 					});
 					return entries;
 				});
 	}
 
+	/**
+	 * The translation loses information, so a service that Consul holds as it was sent is
+	 * listed as its original, and any other as a placeholder that equals no entry with an
+	 * address.
+	 */
+	private ServiceEntry entry(String id, @Nullable Object service, @Nullable Object check) {
+		ConsulService sent = this.registered.get(id);
+		return new ServiceEntry((sent != null && sent.matches(service)) ? sent.original() : ServiceDefinition.of(id, 0),
+				switch (Json.text(check, "Status")) {
+					case "passing" -> HealthStatus.PASSING;
+					case "warning" -> HealthStatus.WARNING;
+					default -> HealthStatus.CRITICAL;
+				});
+	}
+
 	@Override
 	public CompletableFuture<@Nullable Void> register(ServiceEntry entry) {
-		ServiceDefinition service = entry.service();
-		Map<String, String> metadata = new TreeMap<>(service.metadata());
-		metadata.put(MEMBER, this.member);
-		metadata.put(ID, service.id());
+		if (entry.service().name().equalsIgnoreCase("consul")) {
+			return CompletableFuture.failedFuture(
+					new IllegalArgumentException("The service name 'consul' is reserved for Consul's servers"));
+		}
+		ConsulService service = new ConsulService(this.member, entry.service());
+		logDifferences(service, this.registered.put(entry.service().id(), service));
 		Map<String, Object> check = new LinkedHashMap<>();
-		check.put("CheckID", checkId(consulId(service.id())));
+		check.put("CheckID", checkId(service.id()));
 		check.put("Name", "Health reported by the member");
-		check.put("TTL", this.config.timeToLive().toSeconds() + "s");
+		check.put("TTL", this.config.timeToLive().toMillis() + "ms");
 		check.put("Status", entry.health().text());
 		if (!this.config.deregisterAfter().isZero()) {
-			check.put("DeregisterCriticalServiceAfter", this.config.deregisterAfter().toSeconds() + "s");
+			check.put("DeregisterCriticalServiceAfter", this.config.deregisterAfter().toMillis() + "ms");
 		}
-		Map<String, Object> body = new LinkedHashMap<>();
-		body.put("ID", consulId(service.id()));
-		body.put("Name", service.name());
-		body.put("Address", service.address());
-		body.put("Port", service.port());
-		body.put("Tags", service.tags());
-		body.put("Meta", metadata);
-		body.put("Check", check);
-		return call("PUT", "/v1/agent/service/register?replace-existing-checks=true", Json.write(body))
-			.thenCompose((done) -> confirm(entry));
+		// Consul keeps the status of a check that is registered again
+		return call("PUT", "/v1/agent/service/register", Json.write(service.registration(check)))
+			.thenCompose((done) -> updateCheck(entry))
+			.thenAccept(this::body);
+	}
+
+	private static void logDifferences(ConsulService service, @Nullable ConsulService before) {
+		String id = SafeText.of(service.original().id());
+		if (!service.renamed().isEmpty() && (before == null || !service.renamed().equals(before.renamed()))) {
+			logger.info("Metadata keys of service '{}' that are renamed in Consul: {}", id, service.renamed());
+		}
+		if (!service.problems().isEmpty() && (before == null || !service.problems().equals(before.problems()))) {
+			logger.warn("Service '{}' is registered in Consul with limitations: {}", id,
+					String.join("; ", service.problems()));
+		}
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> deregister(String id) {
-		return send("PUT", "/v1/agent/service/deregister/" + encode(consulId(id)), null).thenAccept((response) -> {
-			// 404 means that the service is already gone
-			if (response.statusCode() != NOT_FOUND) {
-				body(response);
-			}
-		});
+		this.registered.remove(id);
+		return send("PUT", "/v1/agent/service/deregister/" + ConsulService.id(this.member, id), null)
+			.thenAccept((response) -> {
+				// With ACLs, Consul 1.7 responds with 500 if the service is already gone
+				if (response.statusCode() != NOT_FOUND && !response.body().startsWith("Unknown service")) {
+					body(response);
+				}
+			});
 	}
 
-	/** Renews the TTL check of the service. */
+	/**
+	 * Renews the TTL check of the service, and restores a service that the agent has
+	 * lost.
+	 */
 	@Override
 	public CompletableFuture<@Nullable Void> confirm(ServiceEntry entry) {
-		String update = Json.write(Map.of("Status", entry.health().text()));
-		return call("PUT", "/v1/agent/check/update/" + encode(checkId(consulId(entry.service().id()))), update)
-			.thenAccept((done) -> {
-			});
+		if (entry.health() == HealthStatus.CRITICAL) {
+			// Restarts the time after which Consul removes a critical service, along with
+			// its maintenance mode
+			return register(entry);
+		}
+		return updateCheck(entry)
+			.thenCompose((response) -> isSuccess(response) ? CompletableFuture.completedFuture(null) : register(entry));
 	}
 
 	@Override
@@ -142,39 +169,9 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 		return this.config.timeToLive();
 	}
 
-	/**
-	 * Returns whether this backend has registered a service. The ID is compared too, so
-	 * that an operator's copy with the same metadata is left alone.
-	 */
-	private boolean isOwn(@Nullable Object service) {
-		Object metadata = Json.field(service, "Meta");
-		return this.member.equals(Json.text(metadata, MEMBER))
-				&& consulId(Json.text(metadata, ID)).equals(Json.text(service, "ID"));
-	}
-
-	private static ServiceEntry entry(@Nullable Object service, HealthStatus health) {
-		Map<String, String> metadata = new TreeMap<>();
-		Json.members(Json.field(service, "Meta")).forEach((key, value) -> metadata.put(key, String.valueOf(value)));
-		String id = String.valueOf(metadata.remove(ID));
-		metadata.remove(MEMBER);
-		List<String> tags = new ArrayList<>();
-		Json.elements(Json.field(service, "Tags")).forEach((tag) -> tags.add(String.valueOf(tag)));
-		int port = (Json.field(service, "Port") instanceof Number number) ? number.intValue() : 0;
-		return new ServiceEntry(new ServiceDefinition(id, Json.text(service, "Service"), Json.text(service, "Address"),
-				port, tags, metadata), health);
-	}
-
-	private static HealthStatus status(@Nullable Object check) {
-		return switch (Json.text(check, "Status").toLowerCase(Locale.ROOT)) {
-			case "passing" -> HealthStatus.PASSING;
-			case "warning" -> HealthStatus.WARNING;
-			default -> HealthStatus.CRITICAL;
-		};
-	}
-
-	/** Makes ids unique within a Consul agent, which may serve several members. */
-	private String consulId(String id) {
-		return this.member + ":" + id;
+	private CompletableFuture<HttpResponse<String>> updateCheck(ServiceEntry entry) {
+		return send("PUT", "/v1/agent/check/update/" + checkId(ConsulService.id(this.member, entry.service().id())),
+				Json.write(Map.of("Status", entry.health().text())));
 	}
 
 	private static String checkId(String consulId) {
@@ -182,7 +179,7 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 	}
 
 	private CompletableFuture<String> call(String method, String path, @Nullable String body) {
-		return send(method, path, body).thenApply(ConsulCatalogBackend::body);
+		return send(method, path, body).thenApply(this::body);
 	}
 
 	private CompletableFuture<HttpResponse<String>> send(String method, String path, @Nullable String body) {
@@ -205,16 +202,19 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 		return url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
 	}
 
-	private static String body(HttpResponse<String> response) {
-		if (response.statusCode() / 100 != 2) {
-			throw new CompletionException(new IOException(
-					"Consul responded with " + response.statusCode() + ": " + SafeText.of(response.body())));
-		}
-		return response.body();
+	private static boolean isSuccess(HttpResponse<String> response) {
+		return response.statusCode() / 100 == 2;
 	}
 
-	private static String encode(String segment) {
-		return URLEncoder.encode(segment, StandardCharsets.UTF_8).replace("+", "%20");
+	private String body(HttpResponse<String> response) {
+		if (!isSuccess(response)) {
+			// a proxy may quote the request
+			String token = this.config.token();
+			String reason = (token != null) ? response.body().replace(token, "***") : response.body();
+			throw new CompletionException(
+					new IOException("Consul responded with " + response.statusCode() + ": " + SafeText.of(reason)));
+		}
+		return response.body();
 	}
 
 }

@@ -69,7 +69,7 @@ final class Applications implements AutoCloseable {
 	}
 
 	/** Returns the class path that the build has resolved, and these applications. */
-	private static String read(String classPath) throws IOException {
+	static String read(String classPath) throws IOException {
 		return Path.of("target", "classes").toAbsolutePath() + File.pathSeparator
 				+ Files.readString(Path.of("..", classPath, "target", "class-path.txt")).strip();
 	}

@@ -1,12 +1,17 @@
 package io.membership.compatibility;
 
+import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 import io.membership.testing.ApplicationProcess;
+import io.membership.testing.ConsulCluster;
+import io.membership.testing.RequiresProgram;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,15 +22,30 @@ class OtherRegistryTests {
 
 	private static final String OURS = "membership.services.registration.enabled";
 
-	@ParameterizedTest
-	@CsvSource({ "consul, Consul, spring.cloud.consul.discovery.register",
-			"eureka, Eureka, eureka.client.register-with-eureka" })
-	void anApplicationRegistersWhereItIsToldTo(String classPath, String prefix, String theirs) {
-		try (RegistryStub registry = new RegistryStub(); Applications applications = new Applications()) {
-			Map<String, Object> server = Map.of("spring.cloud.consul.port", registry.port(), "spring.cloud.consul.host",
-					"127.0.0.1", "eureka.client.service-url.defaultZone",
-					"http://127.0.0.1:" + registry.port() + "/eureka/",
-					"eureka.client.initial-instance-info-replication-interval-seconds", 0);
+	@Test
+	@RequiresProgram("consul")
+	void anApplicationRegistersWithConsulOrTheClusterAsConfigured(@TempDir Path folder) {
+		try (ConsulCluster consul = ConsulCluster.start(folder)) {
+			assertRegistrations("consul", "Consul", "spring.cloud.consul.discovery.register",
+					Map.of("spring.cloud.consul.host", "127.0.0.1", "spring.cloud.consul.port",
+							consul.agent().httpPort(), "spring.cloud.consul.discovery.hostname", "127.0.0.1"),
+					() -> consul.get("catalog/services").propertyNames());
+		}
+	}
+
+	@Test
+	void anApplicationRegistersWithEurekaOrTheClusterAsConfigured() {
+		try (EurekaStub eureka = new EurekaStub()) {
+			assertRegistrations("eureka", "Eureka", "eureka.client.register-with-eureka",
+					Map.of("eureka.client.service-url.defaultZone", "http://127.0.0.1:" + eureka.port() + "/eureka/",
+							"eureka.client.initial-instance-info-replication-interval-seconds", 0),
+					eureka::registrations);
+		}
+	}
+
+	private static void assertRegistrations(String classPath, String prefix, String theirs, Map<String, Object> server,
+			Supplier<Collection<String>> registrations) {
+		try (Applications applications = new Applications()) {
 			ApplicationProcess both = applications.start(classPath, DiscoveryApplication.class, server);
 			ApplicationProcess onlyTheirs = applications.start(classPath, DiscoveryApplication.class,
 					with(server, OURS));
@@ -43,7 +63,7 @@ class OtherRegistryTests {
 				.containsKey("Registration");
 			assertThat(injected(none)).containsEntry("DiscoveryClient", "CompositeDiscoveryClient");
 
-			eventually(() -> assertThat(String.join("\n", registry.registrations())).contains("app-0", "app-1")
+			eventually(() -> assertThat(String.join("\n", registrations.get())).contains("app-0", "app-1")
 				.doesNotContain("app-2", "app-3"));
 			eventually(() -> assertThat(none.http().get("services").toString()).contains("app-0", "app-2")
 				.doesNotContain("app-1", "app-3"));

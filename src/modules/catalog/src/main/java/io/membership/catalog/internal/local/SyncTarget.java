@@ -5,7 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs the syncs that a syncer schedules. Called on the event loop, one at a time.
+ * Performs the syncs that a syncer schedules. Called on the event loop; syncs may
+ * overlap.
  */
 public interface SyncTarget {
 
@@ -13,9 +14,13 @@ public interface SyncTarget {
 
 	CompletableFuture<@Nullable Void> syncChanges();
 
-	/** Returns the maximum time between two full syncs. */
-	default long longestPauseNanos() {
-		return Long.MAX_VALUE;
-	}
+	/**
+	 * Renews the entries in the catalog.
+	 * @param retry whether to also send the changes that the catalog does not hold
+	 */
+	CompletableFuture<@Nullable Void> heartbeat(boolean retry);
+
+	/** Returns the time between two heartbeats, or zero if entries do not expire. */
+	long heartbeatNanos();
 
 }

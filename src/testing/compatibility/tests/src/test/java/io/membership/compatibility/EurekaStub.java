@@ -12,16 +12,15 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
 /**
- * Answers the clients of Consul and Eureka as an empty registry, and records
- * registrations.
+ * Answers the client of Eureka as an empty registry, and records registrations.
  */
-final class RegistryStub implements AutoCloseable {
+final class EurekaStub implements AutoCloseable {
 
 	private final HttpServer server;
 
 	private final List<String> registrations = new CopyOnWriteArrayList<>();
 
-	RegistryStub() {
+	EurekaStub() {
 		try {
 			this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 		}
@@ -45,21 +44,17 @@ final class RegistryStub implements AutoCloseable {
 		String path = exchange.getRequestURI().getPath();
 		String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
 		String method = exchange.getRequestMethod();
-		boolean registers = path.equals("/v1/agent/service/register")
-				|| (path.startsWith("/eureka/apps/") && method.equals("POST"));
+		boolean registers = path.startsWith("/eureka/apps/") && method.equals("POST");
 		if (registers) {
 			this.registrations.add(body);
 		}
 		String answer = "";
 		if (method.equals("GET")) {
-			answer = path.startsWith("/eureka/")
-					? "{\"applications\":{\"versions__delta\":\"1\",\"apps__hashcode\":\"\",\"application\":[]}}"
-					: path.startsWith("/v1/catalog/services") ? "{}" : "[]";
+			answer = "{\"applications\":{\"versions__delta\":\"1\",\"apps__hashcode\":\"\",\"application\":[]}}";
 		}
 		exchange.getResponseHeaders().add("Content-Type", "application/json");
-		exchange.getResponseHeaders().add("X-Consul-Index", "1");
 		byte[] bytes = answer.getBytes(StandardCharsets.UTF_8);
-		int status = (registers && path.startsWith("/eureka")) ? 204 : 200;
+		int status = registers ? 204 : 200;
 		exchange.sendResponseHeaders(status, (bytes.length > 0) ? bytes.length : -1);
 		exchange.getResponseBody().write(bytes);
 		exchange.close();

@@ -1,0 +1,129 @@
+package io.membership.testing;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A real Consul server or client agent of a {@link ConsulCluster}. */
+public final class ConsulAgent extends ServerProcess {
+
+	private final @Nullable ConsulAgent server;
+
+	private final boolean acls;
+
+	private final String httpHost;
+
+	private final UnaryOperator<List<String>> onHost;
+
+	private int httpPort = Ports.reserve();
+
+	private int gossipPort = Ports.reserve();
+
+	private int rpcPort = Ports.reserve();
+
+	private int dataFolders;
+
+	/** Creates a client agent of a server, or a server if that is {@code null}. */
+	ConsulAgent(Path folder, @Nullable ConsulAgent server, boolean acls, String httpHost,
+			UnaryOperator<List<String>> onHost) {
+		super(folder, (server != null) ? "consul-agent" : "consul-server");
+		this.server = server;
+		this.acls = acls;
+		this.httpHost = httpHost;
+		this.onHost = onHost;
+	}
+
+	@Override
+	protected List<String> command() {
+		Map<String, Object> config = new LinkedHashMap<>();
+		config.put("node_name", name());
+		config.put("node_id", new UUID(1, (this.server != null) ? 2 : 1).toString());
+		config.put("data_dir", file("data-" + this.dataFolders).toString());
+		config.put("bind_addr", "127.0.0.1");
+		config.put("client_addr", this.httpHost);
+		config.put("disable_update_check", true);
+		config.put("ports", Map.of("http", this.httpPort, "serf_lan", this.gossipPort, "server", this.rpcPort,
+				"serf_wan", -1, "dns", -1));
+		config.put("performance", Map.of("raft_multiplier", 1, "rpc_hold_timeout", "1s"));
+		// an overloaded machine must not make the agents declare each other failed
+		config.put("gossip_lan", Map.of("probe_interval", "10m", "probe_timeout", "1m"));
+		if (this.server != null) {
+			config.put("retry_join", List.of("127.0.0.1:" + this.server.gossipPort));
+			config.put("retry_interval", "1s");
+		}
+		else {
+			config.put("server", true);
+			config.put("bootstrap", true);
+		}
+		if (this.acls) {
+			config.put("primary_datacenter", "dc1");
+			config.put("acl", Map.of("enabled", true, "default_policy", "deny", "tokens",
+					Map.of("master", ConsulCluster.MANAGEMENT_TOKEN, "agent", ConsulCluster.MANAGEMENT_TOKEN)));
+		}
+		try {
+			Path file = Files.writeString(file("json"), JsonMapper.shared().writeValueAsString(config));
+			return this.onHost.apply(List.of("consul", "agent", "-config-file", file.toString()));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	@Override
+	protected boolean isReady() {
+		ProgramResult nodes = run("catalog", "nodes");
+		return nodes.isSuccess() && nodes.output().contains(name());
+	}
+
+	@Override
+	protected boolean forgetPorts() {
+		this.httpPort = Ports.reserve();
+		this.gossipPort = Ports.reserve();
+		this.rpcPort = Ports.reserve();
+		return true;
+	}
+
+	/** Makes the next start begin without data, as in a new container. */
+	public void forgetData() {
+		this.dataFolders++;
+	}
+
+	/**
+	 * Runs a command of the {@code consul} program against this agent, as an operator.
+	 * @param arguments the command and its options, such as {@code maint -enable}
+	 * @return the result
+	 */
+	public ProgramResult run(String... arguments) {
+		List<String> command = new ArrayList<>(List.of("env", "CONSUL_HTTP_ADDR=" + url(),
+				"CONSUL_HTTP_TOKEN=" + ConsulCluster.MANAGEMENT_TOKEN, "consul"));
+		command.addAll(List.of(arguments));
+		return ProgramResult.of(this.onHost.apply(command).toArray(String[]::new));
+	}
+
+	/**
+	 * Returns the port of the HTTP API.
+	 * @return the port
+	 */
+	public int httpPort() {
+		return this.httpPort;
+	}
+
+	/**
+	 * Returns the URL of the HTTP API.
+	 * @return the URL without a path
+	 */
+	public String url() {
+		return "http://" + this.httpHost + ":" + this.httpPort;
+	}
+
+}
