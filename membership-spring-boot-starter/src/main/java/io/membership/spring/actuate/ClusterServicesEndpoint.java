@@ -48,6 +48,9 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 	/** The view of all members' services. */
 	static final String CATALOG = "catalog";
 
+	/** The view for Prometheus' HTTP service discovery. */
+	private static final String PROMETHEUS = "prometheus";
+
 	private static final Duration LIMIT = Duration.ofSeconds(5);
 
 	private static final String PROBLEM = "The service could not be changed";
@@ -77,7 +80,7 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 
 	/**
 	 * Returns one view.
-	 * @param view {@code local} or {@code catalog}
+	 * @param view {@code local}, {@code catalog} or {@code prometheus}
 	 * @param passing whether to list only passing instances; {@code null} for all
 	 * @param cluster name of the cluster within the application; {@code null} for the
 	 * primary one
@@ -89,13 +92,15 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 		return switch (view) {
 			case LOCAL -> ClusterServicesDescriptor.Local.of(in(cluster), isTrue(passing));
 			case CATALOG -> ClusterServicesDescriptor.Catalog.of(in(cluster).catalog(), isTrue(passing));
+			case PROMETHEUS ->
+				new PrometheusTargets(in(cluster).catalog(), in(cluster).catalog().services(), isTrue(passing));
 			default -> null;
 		};
 	}
 
 	/**
 	 * Returns one service in a view.
-	 * @param view {@code local} or {@code catalog}
+	 * @param view {@code local}, {@code catalog} or {@code prometheus}
 	 * @param name name of a service in the catalog, or id of a local one
 	 * @param passing whether to list only passing instances; {@code null} for all
 	 * @param cluster name of the cluster within the application; {@code null} for the
@@ -111,6 +116,7 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 				ServiceCatalog catalog = in(cluster).catalog();
 				yield catalog.instances(name).isEmpty() ? null : ServiceDescriptor.of(catalog, name, isTrue(passing));
 			}
+			case PROMETHEUS -> new PrometheusTargets(in(cluster).catalog(), List.of(name), isTrue(passing));
 			default -> null;
 		};
 	}

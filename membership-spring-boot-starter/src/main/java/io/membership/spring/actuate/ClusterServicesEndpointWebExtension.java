@@ -59,7 +59,7 @@ public final class ClusterServicesEndpointWebExtension
 
 	/**
 	 * Returns one view, or one service in it.
-	 * @param view {@code local} or {@code catalog}
+	 * @param view {@code local}, {@code catalog} or {@code prometheus}
 	 * @param name name of the only service of the catalog to return, or id of the only
 	 * local one, as an alternative to the path variable for names with special
 	 * characters, such as slashes; {@code null} for all
@@ -87,7 +87,7 @@ public final class ClusterServicesEndpointWebExtension
 
 	/**
 	 * Returns one service in a view.
-	 * @param view {@code local} or {@code catalog}
+	 * @param view {@code local}, {@code catalog} or {@code prometheus}
 	 * @param name name of a service in the catalog, or id of a local one
 	 * @param passing whether to list only passing instances; {@code null} for all
 	 * @param index index of the service that the client knows: the answer waits for the

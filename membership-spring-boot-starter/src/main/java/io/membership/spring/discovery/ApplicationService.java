@@ -3,11 +3,14 @@ package io.membership.spring.discovery;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceRegistration;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -33,7 +36,24 @@ public final class ApplicationService
 	/** Metadata key: percentage of its weight that an instance has during slow start. */
 	public static final String SLOW_START = "slow-start";
 
+	/** Metadata key: scheme of the actuator, if it has its own TLS settings. */
+	public static final String MANAGEMENT_SCHEME = "management.scheme";
+
+	/** Metadata key: path at which Prometheus scrapes the instance. */
+	public static final String PROMETHEUS_PATH = "prometheus-path";
+
+	private static final Logger logger = LoggerFactory.getLogger(ApplicationService.class);
+
 	private final RegistrationSettings settings;
+
+	private final Supplier<RegistrationSettings> source;
+
+	private final MetadataOverrides overrides = new MetadataOverrides();
+
+	private final SlowStart slowStart;
+
+	/** The settings as of the last refresh; only their tags and metadata apply. */
+	private volatile RegistrationSettings refreshed;
 
 	private volatile int serverPort;
 
@@ -48,7 +68,46 @@ public final class ApplicationService
 	 * @param settings the configured settings
 	 */
 	public ApplicationService(RegistrationSettings settings) {
+		this(settings, () -> settings);
+	}
+
+	/**
+	 * Creates a service that can be refreshed.
+	 * @param settings the configured settings
+	 * @param source reads the settings again
+	 */
+	public ApplicationService(RegistrationSettings settings, Supplier<RegistrationSettings> source) {
 		this.settings = settings;
+		this.refreshed = settings;
+		this.source = source;
+		this.slowStart = new SlowStart(settings.slowStart(), this.overrides);
+	}
+
+	/** Reads the tags and the metadata again, and publishes them. */
+	public synchronized void refresh() {
+		try {
+			RegistrationSettings before = this.refreshed;
+			this.refreshed = this.source.get();
+			this.overrides.reconfigured(before.metadata(), this.refreshed.metadata());
+		}
+		catch (RuntimeException ex) {
+			logger.warn("Could not refresh the tags and metadata of the application. cause={}", ex.toString());
+		}
+	}
+
+	/**
+	 * Returns the changes of the metadata at run time.
+	 * @return the overrides, which {@link #registration()} includes
+	 */
+	public MetadataOverrides overrides() {
+		return this.overrides;
+	}
+
+	/** Begins the slow start, if the registered application is passing. */
+	void warmUp() {
+		if (health() == HealthStatus.PASSING) {
+			this.slowStart.begin();
+		}
 	}
 
 	/**
@@ -90,7 +149,7 @@ public final class ApplicationService
 	 */
 	public ServiceRegistration registration() {
 		ServiceDefinition service = new ServiceDefinition(id(), this.settings.name(), this.settings.address(), port(),
-				this.settings.tags(), metadata());
+				this.refreshed.tags(), metadata());
 		return ServiceRegistration.of(service).withHealth(health());
 	}
 
@@ -151,8 +210,8 @@ public final class ApplicationService
 		if (this.settings.secure()) {
 			metadata.put(SECURE, "true");
 		}
-		metadata.putAll(this.settings.metadata());
-		return metadata;
+		metadata.putAll(this.refreshed.metadata());
+		return this.overrides.applyTo(metadata);
 	}
 
 	/** Reacts to changes; called by the threads that publish application events. */

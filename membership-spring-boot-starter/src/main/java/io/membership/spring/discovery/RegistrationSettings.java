@@ -22,10 +22,11 @@ import org.jspecify.annotations.Nullable;
  * traffic; otherwise it is passing from the start
  * @param deregisterDelay how long the web server still accepts requests after the other
  * members know of the deregistration
+ * @param slowStart time over which its weight rises; zero for the full weight immediately
  */
 public record RegistrationSettings(String name, @Nullable String id, String node, String address, int port,
 		boolean secure, List<String> tags, Map<String, String> metadata, boolean followReadiness,
-		Duration deregisterDelay) {
+		Duration deregisterDelay, Duration slowStart) {
 
 	/** Copies tags and metadata. */
 	public RegistrationSettings {

@@ -178,6 +178,7 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 			return;
 		}
 		this.registrar.register(this.service);
+		this.service.overrides().publishTo(this.services, this.service::registration);
 		this.registered = true;
 		this.published = true;
 		// the application may have become ready in between
@@ -206,6 +207,7 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 		if (!this.registered) {
 			return;
 		}
+		this.service.warmUp();
 		this.services.setHealth(this.service.id(), this.service.health()).whenComplete((nothing, failure) -> {
 			if (failure != null) {
 				logger.warn("Could not publish the changed readiness of the application. cause={}", failure.toString());

@@ -97,7 +97,7 @@ class ServiceRegistrationLifecycleTests {
 	@Test
 	void thePortOfTheActuatorIsMetadataAndSoIsHttps() {
 		ApplicationService service = new ApplicationService(new RegistrationSettings("orders", "mine", "node", "", 443,
-				true, List.of("blue"), Map.of("zone", "a"), true, Duration.ZERO));
+				true, List.of("blue"), Map.of("zone", "a"), true, Duration.ZERO, Duration.ZERO));
 		service.serverStarted(8443);
 		service.managementPort(8444);
 		assertThat(service.registration().service().metadata())
@@ -234,7 +234,7 @@ class ServiceRegistrationLifecycleTests {
 
 	private static ApplicationService service(boolean followReadiness, Duration delay) {
 		return new ApplicationService(new RegistrationSettings("orders", null, "node", "", 0, false, List.of(),
-				Map.of(), followReadiness, delay));
+				Map.of(), followReadiness, delay, Duration.ZERO));
 	}
 
 	private void ready(ApplicationService service, ReadinessState state) {

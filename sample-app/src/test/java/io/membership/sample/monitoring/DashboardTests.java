@@ -2,6 +2,7 @@ package io.membership.sample.monitoring;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,8 +26,8 @@ import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A real Prometheus watches three members, each a process of its own, of which one is
- * killed: every panel and every alert rule then has data.
+ * A real Prometheus knows the address of one member and discovers the other two, each a
+ * separate process. One is killed: every panel and every alert rule then has data.
  */
 @RequiresProgram("prometheus")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -45,7 +46,8 @@ class DashboardTests {
 			member(logs, name, Map.of("membership.join", seed.address())).launch();
 		}
 		this.members.forEach(SampleProcess::awaitReady);
-		this.prometheus = new PrometheusServer(folder, this.members.stream().map(SampleProcess::httpPort).toList());
+		this.prometheus = new PrometheusServer(folder,
+				URI.create(seed.actuator().base() + "/clusterservices/prometheus"));
 		this.prometheus.start();
 		for (SampleProcess member : this.members) {
 			eventually(() -> assertThat(member.aliveMembers()).isEqualTo(3));

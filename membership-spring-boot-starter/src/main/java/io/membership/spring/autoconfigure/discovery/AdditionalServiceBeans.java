@@ -2,6 +2,7 @@ package io.membership.spring.autoconfigure.discovery;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
@@ -11,6 +12,7 @@ import io.membership.spring.autoconfigure.ClusterBeans;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.discovery.ApplicationService;
 import io.membership.spring.discovery.LocalServiceRegistrar;
+import io.membership.spring.discovery.RegistrationSettings;
 import io.membership.spring.discovery.ServiceDiscoveryLifecycle;
 import io.membership.spring.discovery.ServiceRegistrationLifecycle;
 import io.membership.spring.discovery.WebServerPorts;
@@ -96,8 +98,9 @@ final class AdditionalServiceBeans implements ImportBeanDefinitionRegistrar {
 	}
 
 	static ApplicationService application(String name, ClusterRuntime runtime, Environment environment) {
-		return ClusterBeans.configure(name, () -> new ApplicationService(RegistrationSettingsMapper
-			.map(properties(environment, name).registration(), environment, runtime.cluster().config())));
+		Supplier<RegistrationSettings> settings = () -> RegistrationSettingsMapper
+			.map(properties(environment, name).registration(), environment, runtime.cluster().config());
+		return ClusterBeans.configure(name, () -> new ApplicationService(settings.get(), settings));
 	}
 
 	static ServiceRegistrationLifecycle registration(ApplicationService service, LocalServices services,

@@ -13,9 +13,11 @@ import io.membership.spring.discovery.cloud.MembershipReactiveDiscoveryClient;
 import io.membership.spring.discovery.cloud.MembershipRegistration;
 import io.membership.spring.discovery.cloud.MembershipServiceRegistry;
 import io.membership.spring.discovery.cloud.NoLoadBalancerCache;
+import io.membership.spring.discovery.cloud.RegistrationRefresher;
 import io.membership.spring.discovery.cloud.RoundTrips;
 import reactor.core.publisher.Flux;
 
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -27,6 +29,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.serviceregistry.RegistrationLifecycle;
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClientSpecification;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.context.ApplicationEventPublisher;
@@ -103,7 +106,7 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 		@ConditionalOnMissingBean
 		@ConditionalOnBean(ApplicationService.class)
 		MembershipRegistration membershipRegistration(ApplicationService service, ClusterRuntime runtime) {
-			return new MembershipRegistration(service::registration, runtime.node());
+			return new MembershipRegistration(service::registration, service.overrides(), runtime.node());
 		}
 
 		@Bean
@@ -121,6 +124,18 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 					registry.getIfAvailable(() -> membershipServiceRegistry(catalog)),
 					registration.getIfAvailable(() -> membershipRegistration(service, runtime)),
 					lifecycles.orderedStream().toList(), events);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(EnvironmentChangeEvent.class)
+	static class RefreshConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean
+		RegistrationRefresher membershipRegistrationRefresher(ListableBeanFactory beans) {
+			return new RegistrationRefresher(beans);
 		}
 
 	}

@@ -3,6 +3,7 @@ package io.membership.spring.autoconfigure.discovery;
 import io.membership.catalog.LocalServices;
 import io.membership.cluster.Cluster;
 import io.membership.spring.autoconfigure.ClusterRuntime;
+import io.membership.spring.autoconfigure.discovery.MembershipServicesProperties.Registration;
 import io.membership.spring.discovery.ApplicationService;
 import io.membership.spring.discovery.LocalServiceRegistrar;
 import io.membership.spring.discovery.ServiceRegistrar;
@@ -16,6 +17,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -39,7 +41,10 @@ public final class MembershipRegistrationAutoConfiguration {
 	ApplicationService membershipApplicationService(MembershipServicesProperties properties, Environment environment,
 			ClusterRuntime runtime) {
 		return new ApplicationService(
-				RegistrationSettingsMapper.map(properties.registration(), environment, runtime.cluster().config()));
+				RegistrationSettingsMapper.map(properties.registration(), environment, runtime.cluster().config()),
+				() -> RegistrationSettingsMapper.map(
+						Binder.get(environment).bindOrCreate("membership.services.registration", Registration.class),
+						environment, runtime.cluster().config()));
 	}
 
 	@Bean

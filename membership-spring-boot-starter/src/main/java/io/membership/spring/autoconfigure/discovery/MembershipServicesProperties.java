@@ -96,11 +96,15 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 	 * just chosen this instance. Raise it if callers can pause for longer or keep lists
 	 * of instances themselves; each shutdown takes that much longer. Does not apply to a
 	 * member that is alone.
+	 * @param slowStart Time over which the weight of the instance rises from 10% to its
+	 * full value, starting when it first becomes passing. Set it to the warm-up time of
+	 * the JVM. Applies to callers that use Spring Cloud LoadBalancer. Zero disables it.
 	 */
 	public record Registration(@DefaultValue("true") boolean enabled, @Nullable String name, @Nullable String id,
 			@Nullable String address, @DefaultValue("0") int port, @DefaultValue("auto") Scheme scheme,
 			@DefaultValue List<String> tags, @DefaultValue Map<String, String> metadata,
-			@DefaultValue("true") boolean followReadiness, @DefaultValue("100ms") Duration deregisterDelay) {
+			@DefaultValue("true") boolean followReadiness, @DefaultValue("100ms") Duration deregisterDelay,
+			@DefaultValue("0s") Duration slowStart) {
 
 	}
 

@@ -29,16 +29,21 @@ final class RegistrationSettingsMapper {
 
 	static RegistrationSettings map(Registration properties, Environment environment, ClusterConfig cluster) {
 		String name = text(properties.name(), environment.getProperty("spring.application.name"));
-		Duration delay = properties.deregisterDelay();
-		if (delay.isNegative()) {
-			throw new ConfigException("services.registration.deregister-delay", delay + " is negative.",
-					"Use zero or a positive duration.");
-		}
+		Duration delay = notNegative("deregister-delay", properties.deregisterDelay());
 		String address = address(text(properties.address(), serverAddress(environment)));
 		return new RegistrationSettings(name.isEmpty() ? DEFAULT_NAME : name,
 				StringUtils.hasText(properties.id()) ? properties.id().strip() : null, cluster.memberlist().name(),
 				address, properties.port(), isSecure(properties.scheme(), environment), properties.tags(),
-				metadata(properties, environment, cluster), properties.followReadiness(), delay);
+				metadata(properties, environment, cluster), properties.followReadiness(), delay,
+				notNegative("slow-start", properties.slowStart()));
+	}
+
+	private static Duration notNegative(String property, Duration value) {
+		if (value.isNegative()) {
+			throw new ConfigException("services.registration." + property, value + " is negative.",
+					"Use zero or a positive duration.");
+		}
+		return value;
 	}
 
 	private static String address(String text) {
@@ -54,7 +59,7 @@ final class RegistrationSettingsMapper {
 
 	/**
 	 * Adds the zone of the member, which Spring Cloud's load balancing reads, and the
-	 * path of the actuator, which Spring Boot Admin reads.
+	 * path of the actuator, which Spring Boot Admin and Prometheus read.
 	 */
 	private static Map<String, String> metadata(Registration properties, Environment environment,
 			ClusterConfig cluster) {
@@ -67,6 +72,10 @@ final class RegistrationSettingsMapper {
 		if (!management.equals(ManagementPath.DEFAULT)) {
 			metadata.putIfAbsent(ApplicationService.MANAGEMENT_PATH, management);
 		}
+		ManagementPath.scheme(environment)
+			.ifPresent((scheme) -> metadata.putIfAbsent(ApplicationService.MANAGEMENT_SCHEME, scheme));
+		ManagementPath.prometheus(environment)
+			.ifPresent((path) -> metadata.putIfAbsent(ApplicationService.PROMETHEUS_PATH, path));
 		return metadata;
 	}
 
@@ -87,10 +96,7 @@ final class RegistrationSettingsMapper {
 		return switch (scheme) {
 			case HTTP -> false;
 			case HTTPS -> true;
-			case AUTO -> environment.getProperty("server.ssl.enabled", Boolean.class, true)
-					&& (environment.containsProperty("server.ssl.bundle")
-							|| environment.containsProperty("server.ssl.key-store")
-							|| environment.containsProperty("server.ssl.certificate"));
+			case AUTO -> ManagementPath.hasSsl(environment, "server");
 		};
 	}
 

@@ -9,17 +9,21 @@ import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceRegistration;
 import io.membership.gossip.Memberlist;
 import io.membership.spring.LocalNode;
+import io.membership.spring.discovery.MetadataOverrides;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.cloud.client.serviceregistry.Registration;
 
 /**
  * A service of this member as Spring Cloud sees it. The application's own is a bean; its
- * port is 0 until the web server runs.
+ * port is 0 until the web server runs. Its metadata is mutable, before and after it is
+ * registered.
  */
 public final class MembershipRegistration implements Registration, AopInfrastructureBean {
 
 	private final Supplier<ServiceRegistration> registration;
+
+	private final MetadataOverrides overrides;
 
 	private final LocalNode node;
 
@@ -29,7 +33,19 @@ public final class MembershipRegistration implements Registration, AopInfrastruc
 	 * @param node the local member, whose address is used for a service without one
 	 */
 	public MembershipRegistration(Supplier<ServiceRegistration> registration, LocalNode node) {
+		this(registration, new MetadataOverrides(), node);
+	}
+
+	/**
+	 * Creates a registration that shares its changes of the metadata.
+	 * @param registration supplies the current registration
+	 * @param overrides receives the changes of the metadata
+	 * @param node the local member, whose address is used for a service without one
+	 */
+	public MembershipRegistration(Supplier<ServiceRegistration> registration, MetadataOverrides overrides,
+			LocalNode node) {
 		this.registration = registration;
+		this.overrides = overrides;
 		this.node = node;
 	}
 
@@ -38,7 +54,13 @@ public final class MembershipRegistration implements Registration, AopInfrastruc
 	 * @return the current registration
 	 */
 	public ServiceRegistration serviceRegistration() {
-		return this.registration.get();
+		ServiceRegistration now = this.registration.get();
+		return new ServiceRegistration(now.service().withMetadata(this.overrides.applyTo(now.service().metadata())),
+				now.checks(), now.health(), now.rules());
+	}
+
+	MetadataOverrides overrides() {
+		return this.overrides;
 	}
 
 	@Override
@@ -78,7 +100,7 @@ public final class MembershipRegistration implements Registration, AopInfrastruc
 
 	@Override
 	public Map<String, String> getMetadata() {
-		return instance().getMetadata();
+		return this.overrides.view(() -> instance().getMetadata());
 	}
 
 	/** Returns the same instance that the discovery clients of all members see. */

@@ -53,6 +53,7 @@ public final class MembershipServiceRegistry implements ServiceRegistry<Membersh
 			UriHost.check(address);
 		}
 		this.services.register(service);
+		registration.overrides().publishTo(this.services, registration::serviceRegistration);
 	}
 
 	@Override

@@ -51,6 +51,18 @@ public final class LocalServices {
 	}
 
 	/**
+	 * Changes the attributes of a service, such as its tags and metadata, and keeps its
+	 * health and checks. Has no effect if the service is not registered, so it cannot
+	 * undo a concurrent deregistration.
+	 * @param service the new definition, with the id of the registered one
+	 * @return a future that completes when the change is applied; fails with an
+	 * {@link IllegalArgumentException} if the service would be too large
+	 */
+	public CompletableFuture<@Nullable Void> update(ServiceDefinition service) {
+		return call((parts) -> parts.local().redefine(service));
+	}
+
+	/**
 	 * Deregisters a service.
 	 * @param id its id
 	 * @return a future that completes when it is no longer registered, even if it never

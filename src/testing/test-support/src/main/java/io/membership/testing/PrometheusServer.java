@@ -1,6 +1,7 @@
 package io.membership.testing;
 
 import java.io.IOException;
+import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,6 +30,21 @@ public final class PrometheusServer extends ServerProcess {
 	 * @throws IOException if a file cannot be written
 	 */
 	public PrometheusServer(Path folder, List<Integer> targets) throws IOException {
+		this(folder, "metrics_path: /actuator/prometheus\n    static_configs: [{targets: [%s]}]".formatted(
+				targets.stream().map((target) -> "'127.0.0.1:" + target + "'").collect(Collectors.joining(", "))));
+	}
+
+	/**
+	 * Creates a Prometheus that finds its targets by HTTP service discovery.
+	 * @param folder folder for its files
+	 * @param discovery the URL that lists the targets
+	 * @throws IOException if a file cannot be written
+	 */
+	public PrometheusServer(Path folder, URI discovery) throws IOException {
+		this(folder, "http_sd_configs: [{url: '%s', refresh_interval: 1s}]".formatted(discovery));
+	}
+
+	private PrometheusServer(Path folder, String targets) throws IOException {
 		super(folder, "prometheus");
 		this.data = folder.resolve("data");
 		this.config = Files.writeString(file("yml"), """
@@ -40,11 +56,8 @@ public final class PrometheusServer extends ServerProcess {
 				  - %s
 				scrape_configs:
 				  - job_name: sample
-				    metrics_path: /actuator/prometheus
-				    static_configs:
-				      - targets: [%s]
-				""".formatted(PrometheusQuery.FOLDER.resolve("alerts.yml").toRealPath(),
-				targets.stream().map((target) -> "'127.0.0.1:" + target + "'").collect(Collectors.joining(", "))));
+				    %s
+				""".formatted(PrometheusQuery.FOLDER.resolve("alerts.yml").toRealPath(), targets));
 	}
 
 	@Override

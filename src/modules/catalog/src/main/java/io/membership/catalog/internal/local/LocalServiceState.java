@@ -14,6 +14,7 @@ import io.membership.catalog.CheckResult;
 import io.membership.catalog.CheckRules;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.LocalService;
+import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceEntry;
 import io.membership.catalog.ServiceRegistration;
 import io.membership.runtime.NodeRuntime;
@@ -163,6 +164,17 @@ public final class LocalServiceState {
 		}
 		update(local, before == null);
 		return local;
+	}
+
+	/** Replaces the definition of a service, if it is registered. */
+	public void redefine(ServiceDefinition service) {
+		Local local = this.services.get(service.id());
+		if (local != null) {
+			this.room.check(service);
+			ServiceRegistration before = local.registration;
+			local.registration = new ServiceRegistration(service, before.checks(), before.health(), before.rules());
+			update(local, false);
+		}
 	}
 
 	public boolean deregister(String id) {
