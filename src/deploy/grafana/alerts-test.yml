@@ -216,6 +216,26 @@ tests:
               summary: "b has not brought its services to every catalog since it started"
               description: A catalog was never reached or refuses what it gets. Look at its address, its token, and the log.
 
+  - name: A full catalog is reported after a minute, and no longer when there is room
+    interval: 15s
+    input_series:
+      - series: 'membership_services_omitted{job="app",instance="a"}'
+        values: '0x4 120x12 0x8'
+    alert_rule_test:
+      - alertname: MembershipCatalogFull
+        eval_time: 2m
+        exp_alerts: []
+      - alertname: MembershipCatalogFull
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: app, instance: a}
+            exp_annotations:
+              summary: "The catalog of a has no room for 120 instances"
+              description: Calls go to a subset of the instances of large services. Increase the heap or membership.limits.memory.
+      - alertname: MembershipCatalogFull
+        eval_time: 6m
+        exp_alerts: []
+
   - name: A snapshot that cannot be written is reported after a minute, and no longer when it can
     interval: 15s
     input_series:

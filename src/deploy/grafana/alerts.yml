@@ -226,6 +226,15 @@ groups:
           summary: "{{ $labels.instance }} has not brought its services to every catalog since it started"
           description: A catalog was never reached or refuses what it gets. Look at its address, its token, and the log.
 
+      - alert: MembershipCatalogFull
+        expr: membership_services_omitted > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The catalog of {{ $labels.instance }} has no room for {{ $value }} instances"
+          description: Calls go to a subset of the instances of large services. Increase the heap or membership.limits.memory.
+
       - alert: MembershipMemberGivenUp
         expr: increase(membership_remedies_events_total{outcome="given_up"}[10m]) > 0
         labels:

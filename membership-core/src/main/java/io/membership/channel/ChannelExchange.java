@@ -17,7 +17,6 @@ import io.membership.channel.ChannelMessage.Summary;
 import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.runtime.NodeRuntime;
 import io.membership.runtime.RateLimit;
-import io.membership.wire.Sha256;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -319,18 +318,16 @@ final class ChannelExchange {
 	}
 
 	private void merge(byte[] difference, Runnable then) {
-		this.state.call(difference.length, (replica) -> {
-			byte[] before = hash(replica, replica.digest());
-			replica.merge(difference);
-			boolean changed = !Arrays.equals(before, hash(replica, replica.digest()));
-			this.channel.onLoop(() -> {
-				then.run();
-				if (changed) {
-					// log2 of the cluster size, as gossip needs to reach all members
-					this.followUps = Integer.SIZE - Integer.numberOfLeadingZeros(this.members.size());
-					early(FOLLOW_UP_NANOS);
-				}
-			});
+		this.state.merge(difference, (changed) -> {
+			then.run();
+			if (changed && difference.length >= ReplicatedState.PAGE_BYTES) {
+				begin();
+			}
+			if (changed) {
+				// log2 of the cluster size, as gossip needs to reach all members
+				this.followUps = Integer.SIZE - Integer.numberOfLeadingZeros(this.members.size());
+				early(FOLLOW_UP_NANOS);
+			}
 		}, this::soon);
 	}
 
@@ -345,7 +342,7 @@ final class ChannelExchange {
 	private void withDigest(BiConsumer<byte[], byte[]> then) {
 		this.state.call(0, (replica) -> {
 			byte[] digest = replica.digest();
-			byte[] hash = hash(replica, digest);
+			byte[] hash = StateCalls.hash(replica, digest);
 			this.channel.onLoop(() -> then.accept(digest, hash));
 		}, this::soon);
 	}
@@ -390,11 +387,6 @@ final class ChannelExchange {
 			return false;
 		}
 		return true;
-	}
-
-	/** Hashes a digest; a state without one is compared as a whole. */
-	private static byte[] hash(ReplicatedState replica, byte[] digest) {
-		return Arrays.copyOf(Sha256.of((digest.length > 0) ? digest : replica.snapshot()), ChannelMessage.HASH_BYTES);
 	}
 
 }

@@ -1,5 +1,7 @@
 package io.membership.channel;
 
+import java.util.List;
+
 import io.membership.ClusterMember;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,12 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public interface ReplicatedState {
+
+	/**
+	 * The size at which a {@link #difference} may end early. A member that has learned
+	 * something from a difference of at least this size immediately asks for the rest.
+	 */
+	int PAGE_BYTES = 2 * 1024 * 1024;
 
 	/**
 	 * Merges a change or a state of another member.
@@ -55,6 +63,16 @@ public interface ReplicatedState {
 	 */
 	default byte @Nullable [] difference(byte[] remoteDigest) {
 		return snapshot();
+	}
+
+	/**
+	 * Splits a difference into parts that are merged one by one, so that other work can
+	 * run in between. Needed only for a large state on the event loop.
+	 * @param difference a {@link #difference} of another member, untrusted bytes
+	 * @return at least one part for {@link #merge}; by default the difference itself
+	 */
+	default List<byte[]> split(byte[] difference) {
+		return List.of(difference);
 	}
 
 	/**

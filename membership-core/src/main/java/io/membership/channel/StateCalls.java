@@ -1,5 +1,10 @@
 package io.membership.channel;
 
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 import io.membership.ClusterMember;
@@ -7,6 +12,7 @@ import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.runtime.Mailbox;
 import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.NodeRuntime;
+import io.membership.wire.Sha256;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +27,10 @@ final class StateCalls {
 
 	private static final int MAX_WAITING = 10_000;
 
+	private static final long MAX_SPLIT_BYTES = 4L * ReplicatedState.PAGE_BYTES;
+
+	private static final long PAUSE_NANOS = 500_000L;
+
 	/**
 	 * A pending call.
 	 *
@@ -29,6 +39,11 @@ final class StateCalls {
 	 */
 	private record Call(@Nullable String member, int bytes, Consumer<ReplicatedState> work, Runnable dropped) {
 	}
+
+	/** The size of the parts that wait to be merged. */
+	private final AtomicLong splitBytes = new AtomicLong();
+
+	private final NodeRuntime runtime;
 
 	private final String channel;
 
@@ -39,6 +54,7 @@ final class StateCalls {
 	private final @Nullable Mailbox<Call> mailbox;
 
 	StateCalls(NodeRuntime runtime, StateChannelConfig config, ReplicatedState state, ChannelMetrics metrics) {
+		this.runtime = runtime;
 		this.channel = config.name();
 		this.state = state;
 		this.metrics = metrics;
@@ -60,6 +76,53 @@ final class StateCalls {
 	 */
 	void call(int bytes, Consumer<ReplicatedState> work, Runnable dropped) {
 		submit(new Call(null, bytes, work, dropped));
+	}
+
+	/**
+	 * Merges a difference, one {@linkplain ReplicatedState#split part} in each task.
+	 * @param then receives, on the event loop, whether the state has changed
+	 * @param dropped runs instead if too much is waiting
+	 */
+	void merge(byte[] difference, Consumer<Boolean> then, Runnable dropped) {
+		call(difference.length, (replica) -> {
+			List<byte[]> parts = replica.split(difference);
+			if (parts.size() > 1 && this.splitBytes.get() > MAX_SPLIT_BYTES) {
+				onLoop(dropped);
+				return;
+			}
+			mergeNext(replica, new ArrayDeque<>(parts), hash(replica, replica.digest()), then, dropped);
+		}, dropped);
+	}
+
+	private void mergeNext(ReplicatedState replica, Deque<byte[]> parts, byte[] before, Consumer<Boolean> then,
+			Runnable dropped) {
+		replica.merge(parts.remove());
+		if (parts.isEmpty()) {
+			boolean changed = !Arrays.equals(before, hash(replica, replica.digest()));
+			onLoop(() -> then.accept(changed));
+			return;
+		}
+		int bytes = parts.stream().mapToInt((part) -> part.length).sum();
+		this.splitBytes.addAndGet(bytes);
+		// a timer lets the event loop handle I/O first, which a queued task does not
+		onLoop(() -> this.runtime.schedule(PAUSE_NANOS, () -> {
+			this.splitBytes.addAndGet(-bytes);
+			call(bytes, (same) -> mergeNext(same, parts, before, then, dropped), dropped);
+		}));
+	}
+
+	private void onLoop(Runnable work) {
+		if (this.runtime.inEventLoop()) {
+			work.run();
+		}
+		else {
+			this.runtime.execute(work);
+		}
+	}
+
+	/** Hashes a digest; a state without one is compared as a whole. */
+	static byte[] hash(ReplicatedState replica, byte[] digest) {
+		return Arrays.copyOf(Sha256.of((digest.length > 0) ? digest : replica.snapshot()), ChannelMessage.HASH_BYTES);
 	}
 
 	void memberChanged(ClusterMember member, boolean known) {

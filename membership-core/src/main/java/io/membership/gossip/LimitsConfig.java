@@ -5,11 +5,11 @@ import io.membership.ConfigException;
 /**
  * Limits the memory that remote nodes can cause a member to use.
  *
- * @param memory budget in bytes for all data received from peers: members, their
- * services, events, queries, broadcasts, partially received messages, and events pending
- * for listeners. When it is exceeded, the member rejects new data or evicts the oldest.
- * Zero means a quarter of the heap. Raise it for a large cluster on a small heap; a
- * member takes between 2 and 8 KB
+ * @param memory budget in bytes for all data received from peers: members, events,
+ * queries, broadcasts, partially received messages, and events pending for listeners.
+ * When it is exceeded, the member rejects new data or evicts the oldest. The service
+ * catalog has a separate budget of the same size. Zero means a quarter of the heap. Raise
+ * it for a large cluster on a small heap; a member takes between 2 and 8 KB
  * @since 0.1.0
  */
 public record LimitsConfig(long memory) {

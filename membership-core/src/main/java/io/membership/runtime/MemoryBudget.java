@@ -19,8 +19,11 @@ public final class MemoryBudget {
 
 		/** Known members with their metadata and tags, in all layers. */
 		MEMBERS(25),
-		/** Services of other members in the catalog. */
-		SERVICES(9),
+		/**
+		 * The service catalog. It can be larger than everything else together, so its
+		 * share is in addition to the budget.
+		 */
+		SERVICES(100),
 		/** Members that Serf's layer remembers after gossip has forgotten them. */
 		FORMER_MEMBERS(4),
 		/** Joins and leaves of members that are not known yet. */
@@ -112,11 +115,15 @@ public final class MemoryBudget {
 	}
 
 	/**
-	 * Returns how much is in use, all shares together.
+	 * Returns how much is in use, all shares together except {@link Use#SERVICES}.
 	 * @return the size in bytes
 	 */
 	public long used() {
-		return this.shares.values().stream().mapToLong(Share::used).sum();
+		return this.shares.values()
+			.stream()
+			.filter((share) -> share != share(Use.SERVICES))
+			.mapToLong(Share::used)
+			.sum();
 	}
 
 	/** The memory for one use. */

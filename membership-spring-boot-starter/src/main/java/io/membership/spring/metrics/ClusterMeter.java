@@ -254,6 +254,10 @@ public enum ClusterMeter implements MeterDefinition {
 			"Services of this member whose current state a catalog does not hold yet, or that it still holds after "
 					+ "they were deregistered."),
 
+	/** Instances for which the catalog has no room. */
+	SERVICE_OMITTED("membership.services.omitted", Meter.Type.GAUGE, null,
+			"Instances that are missing from this member's catalog because it is full."),
+
 	/** Bytes of replication. */
 	SERVICE_REPLICATION_BYTES("membership.services.replication.bytes", Meter.Type.COUNTER, "bytes",
 			"Bytes sent and received to replicate the catalog, each transmission counted.",

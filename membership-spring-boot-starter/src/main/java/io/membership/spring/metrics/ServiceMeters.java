@@ -53,6 +53,7 @@ public final class ServiceMeters implements MeterBinder, AopInfrastructureBean {
 		}
 		registry.gauge(ClusterMeter.SERVICE_FULL_SYNC_AGE, Tags.empty(), this.metrics, ServiceMeters::fullSyncAge);
 		registry.gauge(ClusterMeter.SERVICE_OUT_OF_SYNC, Tags.empty(), this.metrics, CatalogMetrics::outOfSync);
+		registry.gauge(ClusterMeter.SERVICE_OMITTED, Tags.empty(), this.metrics, CatalogMetrics::omitted);
 		registry.counter(ClusterMeter.SERVICE_REPLICATION_BYTES, Tags.of("direction", "in"), this.metrics,
 				CatalogMetrics::bytesReceived);
 		registry.counter(ClusterMeter.SERVICE_REPLICATION_BYTES, Tags.of("direction", "out"), this.metrics,

@@ -34,6 +34,18 @@ class ClusterHealthIndicatorTests {
 
 	private final AtomicLong now = new AtomicLong(System.nanoTime());
 
+	private int omitted;
+
+	@Test
+	void aFullCatalogShowsInTheDetailsAndDoesNotChangeTheStatus() {
+		Memberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self, this.other);
+		assertThat(health(memberlist).getDetails()).doesNotContainKey("catalog");
+		this.omitted = 12;
+		assertThat(health(memberlist).getStatus()).isEqualTo(Status.UP);
+		assertThat(health(memberlist).getDetails()).containsEntry("catalog", "full")
+			.containsEntry("omittedInstances", 12);
+	}
+
 	@Test
 	void aMemberThatHasLostItsNameIsDown() {
 		Memberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self, this.other);
@@ -42,7 +54,7 @@ class ClusterHealthIndicatorTests {
 		given(cluster.metrics()).willReturn(ClusterFixture.cluster().metrics());
 		given(cluster.state()).willReturn(LifecycleState.ALIVE);
 		ClusterHealthIndicator indicator = new ClusterHealthIndicator(
-				LocalNodes.of(new Clusters(cluster, Map.of())).primary(), this.now::get);
+				LocalNodes.of(new Clusters(cluster, Map.of())).primary(), () -> this.omitted, this.now::get);
 		assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
 		assertThat(indicator.health().getDetails()).containsEntry("memberState", "alive");
 		given(cluster.state()).willReturn(LifecycleState.NAME_LOST);
@@ -185,7 +197,8 @@ class ClusterHealthIndicatorTests {
 	}
 
 	private Health health(Memberlist memberlist) {
-		return new ClusterHealthIndicator(LocalNodes.of(memberlist).primary(), this.now::get).health();
+		return new ClusterHealthIndicator(LocalNodes.of(memberlist).primary(), () -> this.omitted, this.now::get)
+			.health();
 	}
 
 }

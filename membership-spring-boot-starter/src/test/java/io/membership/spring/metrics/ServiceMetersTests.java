@@ -29,6 +29,7 @@ class ServiceMetersTests {
 	void theySayWhatIsCounted() {
 		given(this.metrics.instances(HealthStatus.CRITICAL)).willReturn(3);
 		given(this.metrics.outOfSync()).willReturn(2L);
+		given(this.metrics.omitted()).willReturn(7);
 		given(this.metrics.bytesSent()).willReturn(100L);
 		given(this.metrics.bytesReceived()).willReturn(70L);
 		given(this.metrics.lastFullSyncAge()).willReturn(null, Duration.ofMillis(1500));
@@ -37,6 +38,7 @@ class ServiceMetersTests {
 		assertThat(registry.get("membership.services.refusals").functionCounter().count()).isEqualTo(5);
 		assertThat(registry.get("membership.services.instances").tag("status", "critical").gauge().value())
 			.isEqualTo(3);
+		assertThat(registry.get("membership.services.omitted").gauge().value()).isEqualTo(7);
 		assertThat(registry.get("membership.services.out.of.sync").gauge().value()).isEqualTo(2);
 		assertThat(
 				registry.get("membership.services.replication.bytes").tag("direction", "out").functionCounter().count())

@@ -2,13 +2,17 @@ package io.membership.spring.autoconfigure.actuate;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.IntSupplier;
 
+import io.membership.spring.LocalNode;
 import io.membership.spring.LocalNodes;
 import io.membership.spring.actuate.ClusterHealthIndicator;
 import io.membership.spring.actuate.QuorumHealthIndicator;
 import io.membership.spring.autoconfigure.ClusterRuntimes;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.autoconfigure.discovery.CatalogRuntime;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -35,14 +39,23 @@ public final class MembershipHealthContributorAutoConfiguration {
 	/** With several clusters, each is a separate component, as with data sources. */
 	@Bean
 	@ConditionalOnMissingBean(name = { "clusterHealthIndicator", "clusterHealthContributor" })
-	HealthContributor clusterHealthIndicator(ClusterRuntimes runtimes) {
+	HealthContributor clusterHealthIndicator(ClusterRuntimes runtimes, ObjectProvider<CatalogRuntime> catalogs) {
 		LocalNodes local = runtimes.nodes();
 		if (local.additional().isEmpty()) {
-			return new ClusterHealthIndicator(local.primary());
+			return indicator(local.primary(), catalogs);
 		}
 		Map<String, HealthIndicator> byCluster = new LinkedHashMap<>();
-		local.all().forEach((node) -> byCluster.put(node.clusterName(), new ClusterHealthIndicator(node)));
+		local.all().forEach((node) -> byCluster.put(node.clusterName(), indicator(node, catalogs)));
 		return CompositeHealthContributor.fromMap(byCluster);
+	}
+
+	private static ClusterHealthIndicator indicator(LocalNode node, ObjectProvider<CatalogRuntime> catalogs) {
+		IntSupplier omitted = catalogs.stream()
+			.filter((catalog) -> catalog.cluster().equals(node.clusterName()))
+			.<IntSupplier>map((catalog) -> catalog.discovery().metrics()::omitted)
+			.findFirst()
+			.orElse(() -> 0);
+		return new ClusterHealthIndicator(node, omitted);
 	}
 
 	@Bean

@@ -6,11 +6,11 @@ import org.springframework.util.unit.DataSize;
 /**
  * Limits for data from other nodes.
  *
- * @param memory Memory budget for data received from other members: members, their
- * services, events, queries, broadcasts, messages that are being received, and events
- * pending for listeners. When it is exceeded, the member rejects new data or evicts the
- * oldest. 0 means a quarter of the heap. Raise it for a large cluster on a small heap; a
- * member takes between 2 and 8 KB.
+ * @param memory Memory budget for data received from other members: members, events,
+ * queries, broadcasts, messages that are being received, and events pending for
+ * listeners. When it is exceeded, the member rejects new data or evicts the oldest. The
+ * service catalog has a separate budget of the same size. 0 means a quarter of the heap.
+ * Raise it for a large cluster on a small heap; a member takes between 2 and 8 KB.
  * @since 0.1.0
  */
 public record LimitsProperties(@DefaultValue("0B") DataSize memory) {

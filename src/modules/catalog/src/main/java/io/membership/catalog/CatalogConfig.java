@@ -214,7 +214,7 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 	/**
 	 * Limits for registrations of this member and for updates from others. Use the same
 	 * limits on all members: a service that a member rejects is missing from its catalog.
-	 * The services of all other members are also limited to a share of
+	 * The whole catalog is also limited, to the size of
 	 * {@link io.membership.gossip.LimitsConfig#memory()}.
 	 *
 	 * @param services number of services of one member

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 
@@ -91,6 +92,8 @@ public final class CatalogMetrics {
 
 	private volatile ToIntFunction<HealthStatus> instances = (status) -> 0;
 
+	private volatile IntSupplier omitted = () -> 0;
+
 	private volatile @Nullable ChannelMetrics channel;
 
 	private volatile SyncListener syncListener = (backend, kind, outcome, duration) -> {
@@ -150,6 +153,14 @@ public final class CatalogMetrics {
 	}
 
 	/**
+	 * Returns the number of instances that are missing because the catalog is full.
+	 * @return the number; 0 if all instances fit
+	 */
+	public int omitted() {
+		return this.omitted.getAsInt();
+	}
+
+	/**
 	 * Returns the bytes sent for replication, including anti-entropy exchanges.
 	 * @return the number since the start
 	 */
@@ -184,7 +195,8 @@ public final class CatalogMetrics {
 	}
 
 	void attach(LongSupplier nanoTime, LongSupplier outOfSyncCount, ToIntFunction<HealthStatus> instanceCount,
-			ChannelMetrics channelMetrics) {
+			IntSupplier omittedCount, ChannelMetrics channelMetrics) {
+		this.omitted = omittedCount;
 		this.clock = nanoTime;
 		this.outOfSync = outOfSyncCount;
 		this.instances = instanceCount;

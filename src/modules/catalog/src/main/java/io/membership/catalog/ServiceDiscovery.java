@@ -138,7 +138,7 @@ public final class ServiceDiscovery implements AutoCloseable {
 		StateChannel channel = this.cluster.channel(
 				StateChannelConfig.of(CHANNEL).withExchangeInterval(this.config.exchangeInterval()).withEventLoop(),
 				replica);
-		this.metrics.attach(runtime::nanoTime, local::outOfSync, view::count, channel.metrics());
+		this.metrics.attach(runtime::nanoTime, local::outOfSync, view::count, replica::omitted, channel.metrics());
 		Runnable opened = () -> this.catalog.opened(view, runtime, stalled, this.cluster.metrics().listeners());
 		if (before == null) {
 			opened.run();

@@ -95,6 +95,7 @@ class CatalogLawTests {
 			.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(4 << 20))));
 		cluster.form(4);
 		long limit = cluster.node(0).cluster.memory().share(MemoryBudget.Use.SERVICES).limit();
+		cluster.node(0).cluster.memory().share(MemoryBudget.Use.SERVICES).add(limit - 300_000);
 		cluster.node(1).register("small", 80);
 		Node rich = cluster.node(2);
 		Node reader = cluster.node(0);
@@ -105,7 +106,7 @@ class CatalogLawTests {
 					.of(ServiceDefinition.of("large" + i, 80).withMetadata(Map.of("text", "x".repeat(1000)))));
 		}
 		cluster.world.advance(Duration.ofMinutes(3));
-		assertThat(reader.cluster.memory().share(MemoryBudget.Use.SERVICES).used()).isBetween(limit / 2, limit);
+		assertThat(reader.cluster.memory().share(MemoryBudget.Use.SERVICES).used()).isBetween(limit - 10_000, limit);
 		assertThat(reader.services.metrics().count(Counter.UPDATES_OVER_LIMIT)).isPositive();
 		assertThat(reader.services.catalog().services()).hasSizeBetween(50, 130).contains("small");
 
@@ -182,7 +183,7 @@ class CatalogLawTests {
 	private static void merge(OwnerRecord record, OwnerUpdate update) {
 		OwnerUpdate.decode(OwnerUpdate.encode(List.of(update)), LIMITS, (refused) -> {
 			throw new AssertionError(refused);
-		}).forEach((decoded) -> record.merge(decoded, LIMITS.memberBytes(), Long.MAX_VALUE));
+		}).forEach((decoded) -> record.merge(decoded, LIMITS.memberBytes()));
 	}
 
 	/** Well-formed, but not necessarily what an owner would publish. */

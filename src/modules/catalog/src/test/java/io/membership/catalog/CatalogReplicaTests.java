@@ -8,7 +8,7 @@ import io.membership.catalog.CatalogCluster.Node;
 import io.membership.catalog.CatalogMetrics.Counter;
 import io.membership.catalog.internal.replica.CatalogReplica;
 import io.membership.catalog.internal.replica.EntryCodec;
-import io.membership.catalog.internal.replica.OwnerRecordsTests;
+import io.membership.catalog.internal.replica.OwnerRecordTests;
 import io.membership.catalog.internal.replica.OwnerUpdate;
 import io.membership.simulation.LinkConditions;
 import org.assertj.core.api.Assertions;
@@ -48,15 +48,15 @@ class CatalogReplicaTests {
 
 	@Test
 	void anUpdateOfAnEarlierLifeIsRefused() {
-		merge(OwnerRecordsTests.update("n1", epochOf(this.owner) / 2, 1));
+		merge(OwnerRecordTests.update("n1", epochOf(this.owner) / 2, 1));
 		assertThat(count(Counter.UPDATES_REFUSED)).isOne();
 		assertThat(this.reader.holds()).isEmpty();
 	}
 
 	@Test
 	void malformedUpdatesAndDigestsAreCounted() {
-		merge(OwnerRecordsTests.update("n1", Long.MAX_VALUE, 1));
-		merge(OwnerRecordsTests.update("", 1, 1));
+		merge(OwnerRecordTests.update("n1", Long.MAX_VALUE, 1));
+		merge(OwnerRecordTests.update("", 1, 1));
 		onLoop(this.reader, (replica) -> replica.merge(new byte[] { 9 }));
 		onLoop(this.reader, (replica) -> replica.difference(new byte[] { 9 }));
 		assertThat(count(Counter.UPDATES_MALFORMED)).isEqualTo(4);
@@ -65,7 +65,7 @@ class CatalogReplicaTests {
 	@Test
 	void aMemberOutbidsAForgedUpdateOfItsServicesAtOnce() {
 		long forged = epochOf(this.reader) + 5;
-		merge(OwnerRecordsTests.update("n0", forged, 1));
+		merge(OwnerRecordTests.update("n0", forged, 1));
 		assertThat(count(Counter.OWN_SUPERSEDED)).isOne();
 		assertThat(this.owner.services.parts().replica().record("n0").epoch()).isGreaterThan(forged);
 	}

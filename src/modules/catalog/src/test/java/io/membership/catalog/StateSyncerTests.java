@@ -327,7 +327,7 @@ class StateSyncerTests {
 
 	@Test
 	void theAgeOfTheLastFullSyncIsKnown() {
-		this.metrics.attach(this.runtime::nanoTime, () -> 0, (status) -> 0, null);
+		this.metrics.attach(this.runtime::nanoTime, () -> 0, (status) -> 0, () -> 0, null);
 		assertThat(this.metrics.lastFullSyncAge()).isNull();
 		startInSync();
 		run(30);

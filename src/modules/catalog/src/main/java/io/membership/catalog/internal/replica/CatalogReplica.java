@@ -2,10 +2,13 @@ package io.membership.catalog.internal.replica;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -58,6 +61,9 @@ public final class CatalogReplica implements ReplicatedState {
 	/** Lower than the epoch of any owner. */
 	private static final long NO_EPOCH = -1;
 
+	/** The size of the parts of a difference that the event loop merges in one task. */
+	private static final int PART_BYTES = 32 * 1024;
+
 	private final String self;
 
 	private final NodeRuntime runtime;
@@ -77,6 +83,8 @@ public final class CatalogReplica implements ReplicatedState {
 
 	private final CatalogView view;
 
+	private final CatalogOverflow overflow;
+
 	private @Nullable StateChannel channel;
 
 	public CatalogReplica(String self, NodeRuntime runtime, CatalogConfig.Limits limits, MemoryBudget.Share memory,
@@ -85,8 +93,8 @@ public final class CatalogReplica implements ReplicatedState {
 		this.self = self;
 		this.runtime = runtime;
 		this.limits = limits;
-		this.records = new OwnerRecords(self, limits, memory, counters, runtime::nanoTime);
-
+		this.records = new OwnerRecords(self, memory, view);
+		this.overflow = new CatalogOverflow(runtime, this.records, this.peers::contains, counters);
 		this.counters = counters;
 		this.own = new OwnerRecord(self, NO_EPOCH);
 	}
@@ -139,18 +147,23 @@ public final class CatalogReplica implements ReplicatedState {
 
 	private void changeOwn(Supplier<OwnerUpdate> work) {
 		broadcast(this.records.change(this.own, work));
-		changed(this.self);
+		grown(this.self);
 	}
 
 	@Override
 	public void merge(byte[] change) {
-		OwnerUpdate.decode(change, this.limits, this::refused).forEach(this::merge);
+		List<OwnerUpdate> updates = OwnerUpdate.decode(change, this.limits, this::refused);
+		updates.forEach((update) -> merge(update, updates.size() == 1));
+	}
 
+	@Override
+	public List<byte[]> split(byte[] difference) {
+		return OwnerUpdate.split(difference, PART_BYTES);
 	}
 
 	private void refused(WireException problem) {
 		if (problem.reason() == WireDrop.TOO_LARGE) {
-			this.records.overLimit(String.valueOf(problem.getMessage()));
+			this.overflow.report(String.valueOf(problem.getMessage()));
 			return;
 		}
 		this.counters.accept(Counter.UPDATES_MALFORMED);
@@ -159,7 +172,7 @@ public final class CatalogReplica implements ReplicatedState {
 			.log("Rejected a catalog update: {}", problem.getMessage());
 	}
 
-	private void merge(OwnerUpdate update) {
+	private void merge(OwnerUpdate update, boolean single) {
 		if (update.epoch() > (this.runtime.wallClock().toEpochMilli() + MAX_AHEAD_MILLIS) << EPOCH_SHIFT) {
 			refused(new WireException(WireDrop.MALFORMED, "epoch too far in the future"));
 			return;
@@ -176,21 +189,42 @@ public final class CatalogReplica implements ReplicatedState {
 		if (owner == null || owner.runId() == 0) {
 			return;
 		}
-		OwnerRecord record = this.records.merge(update, this::hasFailed, this::changed);
-		if (record == null) {
+		OwnerRecord record = Objects.requireNonNullElseGet(this.records.get(update.owner()),
+				() -> this.records.put(new OwnerRecord(update.owner(), NO_EPOCH)));
+		int omitted = this.records.omitted();
+		if (!this.records.change(record, () -> record.merge(update, this.limits.memberBytes()))) {
 			return;
 		}
 		this.counters.accept(Counter.UPDATES_APPLIED);
-		changed(update.owner());
-		if (!record.isComplete() && !record.isFull() && this.channel != null) {
+		if (this.records.omitted() > omitted) {
+			this.overflow.report("the services of " + SafeText.of(update.owner()) + " are over the limit of "
+					+ this.limits.memberBytes() + " bytes");
+		}
+		grown(update.owner());
+		if (!record.isComplete() && this.channel != null && single) {
 			// other members may lack the same entries
 			this.channel.exchangeSoon(update.owner());
 		}
+		else if (!record.isComplete() && this.channel != null) {
+			this.channel.exchangeSoon();
+		}
 	}
 
-	private boolean hasFailed(String name) {
-		ClusterMember member = this.members.get(name);
-		return member != null && member.hasFailed();
+	private void grown(String owner) {
+		changed(owner);
+		int omitted = this.records.omitted();
+		this.records.trim(owner, this::changed);
+		if (this.records.omitted() > omitted) {
+			this.overflow.report("it is full; its size is that of limits.memory, by default a quarter of the heap");
+		}
+		this.overflow.watch(this.channel);
+	}
+
+	/**
+	 * Returns the number of instances that are missing because of a limit. Any thread.
+	 */
+	public int omitted() {
+		return this.records.omitted();
 	}
 
 	/** Returns whether an epoch began before the current run of its owner. */
@@ -238,10 +272,15 @@ public final class CatalogReplica implements ReplicatedState {
 			return null;
 		}
 		List<OwnerUpdate> updates = new ArrayList<>();
-		for (OwnerRecord record : compared()) {
+		List<OwnerRecord> compared = compared();
+		// each peer starts elsewhere, so that full catalogs keep different instances
+		Collections.rotate(compared, Arrays.hashCode(remoteDigest));
+		long bytes = 0;
+		for (OwnerRecord record : compared) {
 			OwnerUpdate unknown = record.since(remote.getOrDefault(record.owner(), OwnerRecord.Version.NONE));
-			if (unknown != null) {
+			if (unknown != null && bytes < PAGE_BYTES) {
 				updates.add(unknown);
+				bytes += unknown.size();
 			}
 		}
 		return updates.isEmpty() ? null : OwnerUpdate.encode(updates);

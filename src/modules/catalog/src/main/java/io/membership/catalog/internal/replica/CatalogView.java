@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -66,7 +67,8 @@ public final class CatalogView {
 	/** The other members that are present. */
 	private final Set<String> present = new HashSet<>();
 
-	private final Set<String> failed = new HashSet<>();
+	/** The failed members that have instances, the longest failed first. */
+	private final Set<String> failedOwners = new LinkedHashSet<>();
 
 	private final Map<String, List<Key>> byOwner = new HashMap<>();
 
@@ -107,9 +109,9 @@ public final class CatalogView {
 	 * @param entries its entries, by number
 	 */
 	void changed(String owner, @Nullable ClusterMember member, Collection<StoredEntry> entries) {
-		boolean isFailed = member != null && member.hasFailed();
+		boolean isFailed = member != null && member.hasFailed() && !entries.isEmpty() && !owner.equals(this.self);
 		boolean exited = member != null && member.failureConfirmed();
-		boolean wasFailed = isFailed ? !this.failed.add(owner) : this.failed.remove(owner);
+		boolean wasFailed = isFailed ? !this.failedOwners.add(owner) : this.failedOwners.remove(owner);
 		if (member != null && member.isPresent() && !owner.equals(this.self)) {
 			this.present.add(owner);
 		}
@@ -171,7 +173,7 @@ public final class CatalogView {
 			HealthStatus published = stored.entry().health();
 			result.put(new Key(owner, service.id()),
 					new CatalogInstance(owner, service.address().isEmpty() ? service.withAddress(host) : service,
-							this.failed.contains(owner) ? HealthStatus.CRITICAL : published, false, published));
+							this.failedOwners.contains(owner) ? HealthStatus.CRITICAL : published, false, published));
 		}
 		return result;
 	}
@@ -257,6 +259,24 @@ public final class CatalogView {
 			service.hold(this.preservation.isHeld(name), this.version.get() + 1);
 		}
 		this.version.incrementAndGet();
+	}
+
+	/** Returns a failed member that has instances, if there is one. */
+	@Nullable String anyFailedOwner() {
+		return this.failedOwners.stream().findFirst().orElse(null);
+	}
+
+	/** Returns the largest service that has an instance on another member. */
+	@Nullable ServiceInstances largest() {
+		return this.bySize.stream()
+			.filter((service) -> service.anyExceptOn(this.self, "") != null)
+			.findFirst()
+			.orElse(null);
+	}
+
+	/** Returns the number of instances of a service on present members. */
+	int present(String service) {
+		return this.silent.present(service);
 	}
 
 	// any thread

@@ -50,20 +50,20 @@ public final class EntryCodec {
 	public static ServiceEntry decode(byte[] bytes) throws WireException {
 		ByteReader in = new ByteReader(bytes, 0);
 		String id = in.text(MAX_TEXT);
-		String name = in.text(MAX_TEXT);
-		String address = in.text(MAX_TEXT);
+		String name = shared(in);
+		String address = shared(in);
 		int port = in.count(MAX_PORT);
 		int health = in.u8();
 		int tagCount = in.count(MAX_ITEMS);
 		List<String> tags = new ArrayList<>();
 		for (int i = 0; i < tagCount; i++) {
-			tags.add(in.text(MAX_TEXT));
+			tags.add(shared(in));
 		}
 		int metadataCount = in.count(MAX_ITEMS);
 		Map<String, String> metadata = new TreeMap<>();
 		for (int i = 0; i < metadataCount; i++) {
-			String key = in.text(MAX_TEXT);
-			metadata.put(key, in.text(MAX_TEXT));
+			String key = shared(in);
+			metadata.put(key, shared(in));
 		}
 		if (id.isEmpty() || name.isEmpty()) {
 			throw new WireException(WireDrop.MALFORMED, "service without id or name");
@@ -71,6 +71,11 @@ public final class EntryCodec {
 		// a later version may define a status worse than critical; treat it as critical
 		HealthStatus status = STATUS[Math.min(health, STATUS.length - 1)];
 		return new ServiceEntry(new ServiceDefinition(id, name, address, port, tags, metadata), status);
+	}
+
+	/** Reads text that many instances have in common. */
+	private static String shared(ByteReader in) throws WireException {
+		return in.text(MAX_TEXT).intern();
 	}
 
 	/**

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * updates. Conflicting updates, which the owner cannot have published, are resolved by
  * byte order so that all members agree until the owner corrects them. Confined to the
  * event loop.
+ * <p>
+ * An entry for which there is no room is <em>omitted</em>. It counts as known, so
+ * anti-entropy does not fetch it again until {@link #forgetOmitted()} is called.
  */
 public final class OwnerRecord {
 
@@ -33,10 +36,16 @@ public final class OwnerRecord {
 		/** The version of a record that a member does not have. */
 		static final Version NONE = new Version(-1, 0, -1);
 
+		/** Replaces the hash of a record with omitted entries, which has no equal. */
+		static final long PARTIAL = 0;
+
 	}
 
 	/** Estimated size of an empty record, excluding the name. */
-	private static final int OBJECTS = 300;
+	private static final int OBJECTS = 500;
+
+	/** Marks an entry that exceeds the limit of its owner, regardless of free memory. */
+	private static final int TOO_LARGE = Integer.MAX_VALUE;
 
 	private final String owner;
 
@@ -45,15 +54,15 @@ public final class OwnerRecord {
 
 	private long[] manifest = {};
 
+	/** For each number of the manifest, the memory of its entry if omitted, or 0. */
+	private int[] omitted = {};
+
 	private long epoch;
 
 	private long sequence;
 
-	/** Whether the latest update had an entry that exceeded a limit. */
-	private boolean full;
-
-	/** The additional memory needed for the entries that were left out. */
-	private long lacking;
+	/** The estimated memory of the entries. */
+	private long memory;
 
 	private @Nullable Version version;
 
@@ -65,75 +74,81 @@ public final class OwnerRecord {
 	/**
 	 * Merges an update.
 	 * @param update the update
-	 * @param maxBytes maximum encoded size of all entries
-	 * @param maxMemory maximum memory of the record. Entries over a limit are left out,
-	 * and {@link #isFull()} reports this; the manifest is always applied, so that no
-	 * service outlives its deregistration
+	 * @param maxBytes maximum encoded size of all entries; those beyond it are omitted.
+	 * The manifest is always applied, so that no service outlives its deregistration
 	 * @return whether the update changed the record
 	 */
-	public boolean merge(OwnerUpdate update, int maxBytes, long maxMemory) {
-		this.full = false;
-		this.lacking = 0;
+	public boolean merge(OwnerUpdate update, int maxBytes) {
 		if (update.epoch() < this.epoch) {
 			return false;
 		}
-		boolean changed = false;
-		if (update.epoch() > this.epoch) {
+		boolean changed = update.epoch() > this.epoch;
+		if (changed) {
 			this.epoch = update.epoch();
 			this.sequence = 0;
-			this.manifest = new long[0];
-			this.entries.clear();
-			changed = true;
+			setManifest(new long[0]);
 		}
 		if (update.sequence() > this.sequence
 				|| (update.sequence() == this.sequence && Arrays.compare(update.manifest(), this.manifest) > 0)) {
 			this.sequence = update.sequence();
-			this.manifest = update.manifest();
-			this.entries.keySet().removeIf((number) -> !isValid(number));
+			setManifest(update.manifest());
 			changed = true;
 		}
-		int bytes = bytes();
-		long memory = memory();
+		int bytes = this.entries.values().stream().mapToInt((entry) -> entry.encoded().length).sum();
 		for (StoredEntry entry : update.entries()) {
+			int index = indexOf(entry.number());
 			StoredEntry known = this.entries.get(entry.number());
-			if (!isValid(entry.number())
+			if (index < 0 || this.omitted[index] > 0
 					|| (known != null && Arrays.compareUnsigned(entry.encoded(), known.encoded()) <= 0)) {
 				continue;
 			}
-			int moreBytes = entry.encoded().length - ((known != null) ? known.encoded().length : 0);
-			int moreMemory = entry.memory() - ((known != null) ? known.memory() : 0);
-			if (bytes + moreBytes > maxBytes) {
-				this.full = true;
-				continue;
+			int more = entry.encoded().length - ((known != null) ? known.encoded().length : 0);
+			if (bytes + more <= maxBytes) {
+				bytes += more;
+				this.entries.put(entry.number(), entry);
+				changed = true;
 			}
-			if (memory + moreMemory > maxMemory) {
-				this.full = true;
-				this.lacking += moreMemory;
-				continue;
+			else if (known == null) {
+				this.omitted[index] = TOO_LARGE;
+				changed = true;
 			}
-			bytes += moreBytes;
-			memory += moreMemory;
-			this.entries.put(entry.number(), entry);
-			changed = true;
 		}
-		if (changed) {
-			this.version = null;
-		}
-		return changed;
+		return changed && touched();
 	}
 
-	/**
-	 * Evicts the newest entries until the record fits into the given memory.
-	 * @return whether any entry was evicted
-	 */
-	boolean shrink(long maxMemory) {
-		int before = this.entries.size();
-		long left = memory();
-		while (left > maxMemory && !this.entries.isEmpty()) {
-			left -= this.entries.pollLastEntry().getValue().memory();
+	private void setManifest(long[] numbers) {
+		int[] kept = new int[numbers.length];
+		for (int i = 0; i < numbers.length; i++) {
+			int index = indexOf(numbers[i]);
+			// an entry that was too large may fit now
+			kept[i] = (index >= 0 && this.omitted[index] != TOO_LARGE) ? this.omitted[index] : 0;
 		}
+		this.manifest = numbers;
+		this.omitted = kept;
+		this.entries.keySet().removeIf((number) -> indexOf(number) < 0);
+	}
+
+	/** Updates the derived values after a change, and returns {@code true}. */
+	private boolean touched() {
 		this.version = null;
-		return this.entries.size() < before;
+		this.memory = this.entries.values().stream().mapToLong(StoredEntry::memory).sum();
+		return true;
+	}
+
+	/** Evicts the entry of a service; returns whether there was one. */
+	boolean omit(String id) {
+		for (StoredEntry stored : this.entries.values()) {
+			if (stored.entry().service().id().equals(id)) {
+				this.omitted[indexOf(stored.number())] = stored.memory();
+			}
+		}
+		return removeId(id) && touched();
+	}
+
+	/** Makes the omitted entries count as missing, so that they are fetched again. */
+	boolean forgetOmitted() {
+		Arrays.fill(this.omitted, 0);
+		return touched();
 	}
 
 	/** Publishes an entry. Called only on the owner. Returns the update to broadcast. */
@@ -174,13 +189,13 @@ public final class OwnerRecord {
 	}
 
 	private OwnerUpdate changed(List<StoredEntry> updated) {
-		this.manifest = this.entries.keySet().stream().mapToLong(Long::longValue).toArray();
-		this.version = null;
+		setManifest(this.entries.keySet().stream().mapToLong(Long::longValue).toArray());
+		touched();
 		return new OwnerUpdate(this.owner, this.epoch, this.sequence, this.manifest, updated);
 	}
 
-	private void removeId(String id) {
-		this.entries.values().removeIf((stored) -> stored.entry().service().id().equals(id));
+	private boolean removeId(String id) {
+		return this.entries.values().removeIf((stored) -> stored.entry().service().id().equals(id));
 	}
 
 	/** Returns the whole record. */
@@ -206,6 +221,9 @@ public final class OwnerRecord {
 		if (remote.epoch() > this.epoch || remote.complete() > this.sequence || remote.equals(version())) {
 			return null;
 		}
+		if (remote.hash() == Version.PARTIAL || version().hash() == Version.PARTIAL) {
+			return (remote.complete() < this.sequence) ? since(remote.complete()) : null;
+		}
 		return (remote.complete() == version().complete()) ? whole() : since(remote.complete());
 	}
 
@@ -220,6 +238,10 @@ public final class OwnerRecord {
 
 	Collection<StoredEntry> entries() {
 		return this.entries.values();
+	}
+
+	StoredEntry newest() {
+		return this.entries.lastEntry().getValue();
 	}
 
 	public String owner() {
@@ -237,48 +259,47 @@ public final class OwnerRecord {
 	public Version version() {
 		Version current = this.version;
 		if (current == null) {
-			byte[] hash = Sha256.of(OwnerUpdate.encode(List.of(whole())));
-			// Dropping a byte keeps the digest small
-			current = new Version(this.epoch, complete(), ByteBuffer.wrap(hash).getLong() >>> Byte.SIZE);
+			current = new Version(this.epoch, complete(), (omitted() > 0) ? Version.PARTIAL : hash());
 			this.version = current;
 		}
 		return current;
 	}
 
-	/** Returns the sequence up to which no valid entry is missing. */
+	private long hash() {
+		// Dropping a byte keeps the digest small
+		return ByteBuffer.wrap(Sha256.of(OwnerUpdate.encode(List.of(whole())))).getLong() >>> Byte.SIZE;
+	}
+
+	/** Returns the sequence up to which every valid entry is known or omitted. */
 	private long complete() {
-		for (long number : this.manifest) {
-			if (!this.entries.containsKey(number)) {
-				return number - 1;
+		for (int i = 0; i < this.manifest.length; i++) {
+			if (this.omitted[i] == 0 && !this.entries.containsKey(this.manifest[i])) {
+				return this.manifest[i] - 1;
 			}
 		}
 		return this.sequence;
 	}
 
 	boolean isComplete() {
-		return this.entries.size() == this.manifest.length;
+		return this.entries.size() + omitted() == this.manifest.length;
 	}
 
-	boolean isFull() {
-		return this.full;
+	int omitted() {
+		return (int) Arrays.stream(this.omitted).filter((bytes) -> bytes > 0).count();
 	}
 
-	long lacking() {
-		return this.lacking;
-	}
-
-	private int bytes() {
-		return this.entries.values().stream().mapToInt((entry) -> entry.encoded().length).sum();
+	long omittedMemory() {
+		return Arrays.stream(this.omitted).asLongStream().sum();
 	}
 
 	/** Estimates the memory used by the record, in bytes. */
 	public long memory() {
-		return OBJECTS + 2L * this.owner.length() + (long) Long.BYTES * this.manifest.length
-				+ this.entries.values().stream().mapToLong(StoredEntry::memory).sum();
+		return OBJECTS + 2L * this.owner.length() + (long) (Long.BYTES + Integer.BYTES) * this.manifest.length
+				+ this.memory;
 	}
 
-	private boolean isValid(long number) {
-		return Arrays.binarySearch(this.manifest, number) >= 0;
+	private int indexOf(long number) {
+		return Arrays.binarySearch(this.manifest, number);
 	}
 
 }

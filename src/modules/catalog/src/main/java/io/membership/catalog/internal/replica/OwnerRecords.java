@@ -1,69 +1,65 @@
 package io.membership.catalog.internal.replica;
 
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
-import io.membership.SafeText;
-import io.membership.catalog.CatalogConfig;
-import io.membership.catalog.CatalogMetrics.Counter;
+import io.membership.catalog.internal.replica.CatalogView.Key;
 import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The records of all owners, within a memory budget. When the budget is exhausted, the
- * records of failed and restarted members are evicted first, since they are only kept in
- * case they are needed again. Then entries of the largest record are evicted in favor of
- * a smaller one, so that no member can displace the services of all others. Anti-entropy
- * restores them once memory is available. Confined to the event loop.
+ * The records of all owners, within a memory budget. Every update is merged, and
+ * {@link #trim} then evicts what is least needed, in this order:
+ * <ol>
+ * <li>the records of restarted and failed members, which are only kept in case they
+ * return;
+ * <li>an instance of the service that has the most, so that every service keeps some;
+ * <li>if all services are down to one instance, a service of the largest owner.
+ * </ol>
+ * Confined to the event loop.
  */
 final class OwnerRecords {
-
-	private static final Duration WARNING_INTERVAL = Duration.ofMinutes(5);
-
-	private static final Logger logger = LoggerFactory.getLogger(OwnerRecords.class);
 
 	private record Suspended(OwnerRecord record, long run) {
 	}
 
 	private final TreeMap<String, OwnerRecord> records = new TreeMap<>();
 
+	/** The visible records, starting with the one that takes the most memory. */
+	private final Set<OwnerRecord> bySize = new TreeSet<>(
+			Comparator.comparingLong(OwnerRecord::memory).reversed().thenComparing(OwnerRecord::owner));
+
 	private final Map<String, Suspended> suspended = new HashMap<>();
+
+	/** The services that have lost some of their instances. */
+	private final Set<String> reduced = new TreeSet<>();
 
 	private final String self;
 
-	private final CatalogConfig.Limits limits;
-
-	/** The memory for the services of all members. */
 	private final MemoryBudget.Share memory;
 
-	private final Consumer<Counter> counters;
+	private final CatalogView view;
 
-	private final LongSupplier clock;
+	/** Whether a service has lost its last instance. */
+	private boolean emptied;
 
-	private final RateLimit warnings = new RateLimit(WARNING_INTERVAL);
+	private volatile int omitted;
 
-	OwnerRecords(String self, CatalogConfig.Limits limits, MemoryBudget.Share memory, Consumer<Counter> counters,
-			LongSupplier clock) {
+	OwnerRecords(String self, MemoryBudget.Share memory, CatalogView view) {
 		this.self = self;
-		this.limits = limits;
 		this.memory = memory;
-		this.counters = counters;
-		this.clock = clock;
+		this.view = view;
 	}
 
 	@Nullable OwnerRecord get(String owner) {
@@ -75,30 +71,37 @@ final class OwnerRecords {
 		return Collections.unmodifiableCollection(this.records.values());
 	}
 
+	/** Returns the number of instances for which there is no room. Any thread. */
+	int omitted() {
+		return this.omitted;
+	}
+
 	/** Takes over the records of an earlier run, with their memory. */
 	void takeOver(OwnerRecords before) {
 		List.copyOf(before.all()).forEach((record) -> {
 			before.remove(record.owner());
+			record.forgetOmitted();
 			put(record);
 		});
 		List.copyOf(before.suspended.keySet()).forEach(before::remove);
 	}
 
 	/** Adds a record, or replaces the one of its owner. */
-	void put(OwnerRecord record) {
+	OwnerRecord put(OwnerRecord record) {
 		remove(record.owner());
 		this.records.put(record.owner(), record);
-		this.memory.add(record.memory());
+		account(record, 1);
+		return record;
 	}
 
 	void remove(String owner) {
 		OwnerRecord removed = this.records.remove(owner);
 		if (removed != null) {
-			this.memory.add(-removed.memory());
+			account(removed, -1);
 		}
-		Suspended suspended = this.suspended.remove(owner);
-		if (suspended != null) {
-			this.memory.add(-suspended.record().memory());
+		Suspended hidden = this.suspended.remove(owner);
+		if (hidden != null) {
+			this.memory.add(-hidden.record().memory());
 		}
 	}
 
@@ -109,9 +112,12 @@ final class OwnerRecords {
 	 * @param run the run of the owner to which the record belongs
 	 */
 	void suspend(String owner, long run) {
-		OwnerRecord record = this.records.remove(owner);
+		OwnerRecord record = this.records.get(owner);
 		if (record != null) {
+			remove(owner);
+			record.forgetOmitted();
 			this.suspended.put(owner, new Suspended(record, run));
+			this.memory.add(record.memory());
 		}
 	}
 
@@ -119,99 +125,115 @@ final class OwnerRecords {
 	void resume(String owner, long run) {
 		Suspended hidden = this.suspended.get(owner);
 		if (hidden != null && hidden.run() == run) {
-			this.suspended.remove(owner);
-			this.records.put(owner, hidden.record());
+			put(hidden.record());
 		}
 	}
 
-	/**
-	 * Merges an update into the record of its owner.
-	 * @param update the update
-	 * @param failed whether the member of a name has failed
-	 * @param shrunk receives the name of each other owner that has lost services
-	 * @return the record, or {@code null} if the update has changed nothing
-	 */
-	@Nullable OwnerRecord merge(OwnerUpdate update, Predicate<String> failed, Consumer<String> shrunk) {
-		OwnerRecord record = this.records.get(update.owner());
-		if (record == null) {
-			record = new OwnerRecord(update.owner(), OwnerRecord.Version.NONE.epoch());
-			put(record);
-		}
-		boolean changed = merge(record, update);
-		while (record.lacking() > 0 && evictAbsent(record, failed, shrunk)) {
-			changed |= merge(record, update);
-		}
-		if (record.lacking() > 0 && shrinkLargest(record, shrunk)) {
-			changed |= merge(record, update);
-		}
-		if (record.isFull()) {
-			overLimit("the memory budget cannot hold all services of " + SafeText.of(record.owner())
-					+ "; the catalog uses " + this.memory.used() + " of " + this.memory.limit()
-					+ " bytes, a share of limits.memory");
-		}
-		return changed ? record : null;
-	}
-
-	private boolean merge(OwnerRecord record, OwnerUpdate update) {
-		long room = Math.max(0, this.memory.limit() - this.memory.used());
-		return change(record, () -> record.merge(update, this.limits.memberBytes(), record.memory() + room));
-	}
-
-	/** Changes a record and updates the memory accounting. */
+	/** Changes a record and updates the accounting. */
 	<T> T change(OwnerRecord record, Supplier<T> work) {
 		long before = record.memory();
+		int omittedBefore = record.omitted();
+		this.bySize.remove(record);
 		T result = work.get();
+		this.bySize.add(record);
 		this.memory.add(record.memory() - before);
+		addOmitted(record.omitted() - omittedBefore);
 		return result;
 	}
 
-	/** Evicts the record of one absent owner; returns whether there was one. */
-	private boolean evictAbsent(OwnerRecord record, Predicate<String> failed, Consumer<String> shrunk) {
-		if (failed.test(record.owner())) {
-			return false;
+	private void account(OwnerRecord record, int sign) {
+		if (sign > 0) {
+			this.bySize.add(record);
 		}
-		Optional<String> absent = Stream
-			.concat(this.suspended.keySet().stream(), this.records.keySet().stream().filter(failed))
-			.filter((owner) -> !owner.equals(record.owner()))
-			.findFirst();
-		absent.ifPresent((owner) -> {
-			remove(owner);
+		else {
+			this.bySize.remove(record);
+		}
+		this.memory.add(sign * record.memory());
+		addOmitted(sign * record.omitted());
+	}
+
+	private void addOmitted(int count) {
+		int total = this.omitted + count;
+		this.omitted = total;
+	}
+
+	/**
+	 * Evicts until the records fit into the budget.
+	 * @param grown the owner whose record has just grown, and who loses a tie
+	 * @param shrunk updates the view for an owner that has lost instances
+	 */
+	void trim(String grown, Consumer<String> shrunk) {
+		while (this.memory.used() > this.memory.limit()) {
+			String owner = evictAbsent();
+			owner = (owner != null) ? owner : evictPresent(grown);
+			if (owner == null) {
+				return;
+			}
 			shrunk.accept(owner);
-		});
-		return absent.isPresent();
+		}
+	}
+
+	private @Nullable String evictAbsent() {
+		String owner = this.suspended.isEmpty() ? this.view.anyFailedOwner()
+				: this.suspended.keySet().iterator().next();
+		if (owner != null) {
+			remove(owner);
+		}
+		return owner;
+	}
+
+	private @Nullable String evictPresent(String grown) {
+		ServiceInstances largest = this.view.largest();
+		Key key = (largest != null && largest.size() > 1) ? largest.anyExceptOn(this.self, grown) : null;
+		OwnerRecord record = (key != null) ? this.records.get(key.member()) : null;
+		if (largest != null && key != null && record != null) {
+			this.reduced.add(largest.name());
+			return evict(record, key.id());
+		}
+		for (OwnerRecord other : this.bySize) {
+			if (!other.owner().equals(this.self) && !other.entries().isEmpty()) {
+				this.emptied = true;
+				return evict(other, other.newest().entry().service().id());
+			}
+		}
+		return null;
+	}
+
+	private @Nullable String evict(OwnerRecord record, String id) {
+		return change(record, () -> record.omit(id)) ? record.owner() : null;
 	}
 
 	/**
-	 * Shrinks the largest record to make room, unless it would become the smaller of the
-	 * two.
+	 * Lets anti-entropy fetch omitted instances again: as many as there is room for, or
+	 * all if a service has fallen far behind the largest one, so that it can displace
+	 * instances of that one.
+	 * @param present whether the member of a name is present
+	 * @return the present owners whose instances are wanted again
 	 */
-	private boolean shrinkLargest(OwnerRecord record, Consumer<String> shrunk) {
-		Optional<OwnerRecord> largest = this.records.values()
-			.stream()
-			.filter((other) -> other != record && !other.owner().equals(this.self))
-			.max(Comparator.comparingLong(OwnerRecord::memory));
-		long wanted = record.memory() + record.lacking();
-		if (largest.isEmpty() || largest.get().memory() - record.lacking() < wanted) {
-			return false;
+	List<String> refill(Predicate<String> present) {
+		ServiceInstances largest = this.view.largest();
+		int most = (largest != null) ? largest.size() : 0;
+		boolean unfair = (this.emptied && most > 1)
+				|| this.reduced.stream().anyMatch((name) -> most > 2 * this.view.present(name) + 1);
+		long room = this.memory.limit() - this.memory.used();
+		List<String> owners = new ArrayList<>();
+		for (OwnerRecord record : this.records.values()) {
+			boolean wanted = present.test(record.owner());
+			long needed = (wanted && !unfair) ? record.omittedMemory() : 0;
+			if (record.omitted() > 0 && (needed == 0 || needed <= room)) {
+				room -= needed;
+				change(record, record::forgetOmitted);
+				if (wanted) {
+					owners.add(record.owner());
+				}
+			}
 		}
-		OwnerRecord other = largest.get();
-		change(other, () -> other.shrink(other.memory() - record.lacking()));
-		shrunk.accept(other.owner());
-		return true;
-	}
-
-	/**
-	 * Counts and logs an update whose services exceed a limit.
-	 * @param problem the entry and the limit that it exceeds
-	 */
-	void overLimit(String problem) {
-		this.counters.accept(Counter.UPDATES_OVER_LIMIT);
-		if (this.warnings.tryAcquire(this.clock.getAsLong())) {
-			logger.atWarn()
-				.addKeyValue("reason", problem)
-				.log("Services are missing in this member's catalog: {}. Publish fewer services, or raise that "
-						+ "limit on all members", problem);
+		if (this.omitted == 0) {
+			this.reduced.clear();
+			this.emptied = false;
 		}
+		this.emptied |= this.reduced.removeIf((name) -> this.view.present(name) == 0);
+		return owners;
 	}
 
 }

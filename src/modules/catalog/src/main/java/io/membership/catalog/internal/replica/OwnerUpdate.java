@@ -50,6 +50,41 @@ public record OwnerUpdate(String owner, long epoch, long sequence, long[] manife
 		return out.toByteArray();
 	}
 
+	/** Splits encoded updates into messages of about the given size. */
+	static List<byte[]> split(byte[] bytes, int size) {
+		if (bytes.length <= size) {
+			return List.of(bytes);
+		}
+		List<byte[]> parts = new ArrayList<>();
+		ByteReader in = new ByteReader(bytes, 1);
+		int start = 1;
+		while (start < bytes.length) {
+			int end = endOfPart(in, bytes.length, start + size);
+			parts.add(new ByteWriter().u8(bytes[0]).raw(Arrays.copyOfRange(bytes, start, end)).toByteArray());
+			start = end;
+		}
+		return parts;
+	}
+
+	private static int endOfPart(ByteReader in, int length, int atLeast) {
+		try {
+			while (!in.isAtEnd() && length - in.remaining() < atLeast) {
+				Raw.next(in);
+			}
+			return length - in.remaining();
+		}
+		catch (WireException ex) {
+			// reported when the part is decoded
+			return length;
+		}
+	}
+
+	/** Returns a lower bound of the encoded size. */
+	int size() {
+		return this.owner.length() + this.manifest.length
+				+ this.entries.stream().mapToInt((entry) -> entry.encoded().length).sum();
+	}
+
 	/**
 	 * Decodes updates. A message can carry the updates of many owners, so one that is
 	 * malformed or exceeds a limit is skipped without affecting the others.

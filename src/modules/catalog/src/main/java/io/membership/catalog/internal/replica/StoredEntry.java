@@ -12,15 +12,15 @@ import io.membership.catalog.ServiceEntry;
 public record StoredEntry(long number, byte[] encoded, ServiceEntry entry) {
 
 	/** Estimated object overhead of an entry and its instance in the view. */
-	private static final int OBJECTS = 600;
+	private static final int OBJECTS = 800;
 
 	/** Estimated overhead of each tag, metadata key and metadata value. */
-	private static final int WORD = 80;
+	private static final int WORD = 48;
 
 	/** Estimates the memory used by the entry, in bytes. */
 	public int memory() {
 		int words = this.entry.service().tags().size() + 2 * this.entry.service().metadata().size();
-		return OBJECTS + WORD * words + 3 * this.encoded.length;
+		return OBJECTS + WORD * words + 2 * this.encoded.length;
 	}
 
 }

@@ -144,7 +144,7 @@ class CatalogCodecTests {
 	}
 
 	private static void merge(OwnerRecord record, OwnerUpdate update) throws WireException {
-		record.merge(decode(OwnerUpdate.encode(List.of(update))).get(0), LIMITS.memberBytes(), Long.MAX_VALUE);
+		record.merge(decode(OwnerUpdate.encode(List.of(update))).get(0), LIMITS.memberBytes());
 	}
 
 	private static List<OwnerUpdate> decode(byte[] bytes) {

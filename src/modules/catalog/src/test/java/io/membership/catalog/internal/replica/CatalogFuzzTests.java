@@ -61,7 +61,7 @@ class CatalogFuzzTests {
 			List<OwnerUpdate> updates = OwnerUpdate.decode(bytes, CatalogConfig.Limits.DEFAULT, refused::add);
 			assertThat(refused).noneMatch((each) -> each.getMessage().chars().anyMatch(Character::isISOControl));
 			OwnerRecord record = new OwnerRecord("one", -1);
-			updates.forEach((update) -> record.merge(update, 10_000, 10_000));
+			updates.forEach((update) -> record.merge(update, 10_000));
 		});
 	}
 

@@ -1,0 +1,168 @@
+package io.membership.catalog;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+
+import io.membership.Addresses;
+import io.membership.MemberStatus;
+import io.membership.channel.StateChannel;
+import io.membership.cluster.AnnouncedTags;
+import io.membership.cluster.Cluster;
+import io.membership.cluster.ClusterConfig;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.netty.NettyTransportFactory;
+import io.membership.runtime.MemoryBudget;
+import io.membership.testing.Allocations;
+import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
+import io.membership.wire.Tags;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import static io.membership.testing.Eventually.await;
+import static io.membership.testing.Eventually.result;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A member joins a cluster of 5,000 members with ten services each, over real sockets and
+ * with the default limits of a 512 MB heap. Only the seed is running; it has received the
+ * other members and their services as data. Logs the measurements.
+ */
+@Tag("slow")
+class CatalogScaleTests {
+
+	private static final Logger logger = LoggerFactory.getLogger(CatalogScaleTests.class);
+
+	private static final int MEMBERS = 5000;
+
+	private static final long HEAP = 512_000_000L;
+
+	private static final List<String> TEN = IntStream.range(0, 10).mapToObj((i) -> "inventory" + i).toList();
+
+	private final NettyTransportFactory transports = new NettyTransportFactory();
+
+	private final List<Cluster> clusters = new ArrayList<>();
+
+	@AfterEach
+	void stop() {
+		this.clusters.forEach(Cluster::close);
+		this.transports.close();
+	}
+
+	@Test
+	void fiftyThousandInstancesFitAndJoiningThemDelaysNoProbe() throws Exception {
+		Cluster seed = start("seed");
+		ServiceDiscovery source = discover(seed);
+		long encoded = populate(seed, source);
+		long heapBefore = usedHeap();
+
+		Cluster joiner = start("joiner");
+		ServiceDiscovery services = discover(joiner);
+		services.catalog().subscribe((event) -> {
+		});
+		AtomicLong joinerTask = watch(joiner);
+		AtomicLong seedTask = watch(seed);
+		long start = System.nanoTime();
+		result(joiner.join(List.of(Addresses.format(seed.memberlist().localMember().address())), false), "the join");
+		await("the catalog").until(() -> services.catalog().count(HealthStatus.PASSING) == 10 * MEMBERS);
+		Duration took = Duration.ofNanos(System.nanoTime() - start);
+		Duration blocked = Duration.ofNanos(Math.max(joinerTask.get(), seedTask.get()));
+		TEN.forEach((name) -> assertThat(services.catalog().passing(name)).hasSize(MEMBERS));
+		long heap = usedHeap() - heapBefore;
+		MemoryBudget.Share memory = joiner.memory().share(MemoryBudget.Use.SERVICES);
+		logger.atWarn()
+			.log("Joined in {}; longest work on an event loop {}; heap {} bytes, estimated {} of {}; catalog {} bytes, received {}, sent {}",
+					took, blocked, heap, memory.used(), memory.limit(), encoded, services.metrics().bytesReceived(),
+					services.metrics().bytesSent());
+		assertThat(joiner.metrics().members(MemberStatus.ALIVE)).isEqualTo(MEMBERS + 2);
+		assertThat(services.metrics().omitted()).isZero();
+		assertThat(heap).isLessThan(memory.used());
+		assertThat(blocked).isLessThan(joiner.config().memberlist().probe().timeout());
+		assertThat(services.metrics().bytesSent()).as("digests only").isLessThan(encoded / 4);
+		assertThat(Allocations.of(() -> {
+			for (int i = 0; i < 100_000; i++) {
+				services.catalog().passing("inventory3");
+			}
+		})).isLessThan(10_000);
+	}
+
+	private Cluster start(String name) throws IOException {
+		MemberlistConfig gossip = MemberlistConfig.lan(name)
+			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
+			.withTransport((transport) -> transport.withStrictSource(false))
+			// the other members would not answer
+			.withProbe((probe) -> probe.withInterval(Duration.ofHours(6)))
+			.withLimits((limits) -> limits.withMemory(MemoryBudget.of(0, HEAP).limit()));
+		Cluster cluster = Cluster.create(ClusterConfig.of(gossip), this.transports);
+		cluster.start();
+		this.clusters.add(cluster);
+		return cluster;
+	}
+
+	private static ServiceDiscovery discover(Cluster cluster) {
+		ServiceDiscovery services = ServiceDiscovery.create(cluster, CatalogConfig.DEFAULT);
+		services.start();
+		return services;
+	}
+
+	/** Returns the encoded size of the catalog. */
+	private static long populate(Cluster seed, ServiceDiscovery services) throws IOException {
+		byte[] tags = Tags.encode(Map.of("zone", "eu-central-1a", "role", "application", StateChannel.TAG,
+				AnnouncedTags.channelsTag(SyntheticMembers.RUN)), 5);
+		try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+			for (int i = 0; i < MEMBERS; i++) {
+				byte[] alive = MessageCodec.encode(new Message.Alive(1, SyntheticMembers.name(i),
+						new byte[] { 127, 0, 0, 1 }, socket.getLocalPort(), tags, new byte[] { 1, 5, 2, 2, 5, 5 }));
+				socket.send(new DatagramPacket(alive, alive.length, seed.memberlist().localMember().address()));
+				int expected = i + 2;
+				if (i % 100 == 99) {
+					await("the members").until(() -> seed.metrics().members(MemberStatus.ALIVE) == expected);
+				}
+			}
+		}
+		long bytes = 0;
+		for (int i = 0; i < MEMBERS; i++) {
+			byte[] record = SyntheticMembers.services(i, TEN);
+			bytes += record.length;
+			seed.runtime().execute(() -> services.parts().replica().merge(record));
+		}
+		// as its periodic exchanges would have
+		result(CompletableFuture.supplyAsync(services.parts().replica()::digest, seed.runtime()::execute), "a digest");
+		assertThat(services.catalog().count(HealthStatus.PASSING)).isEqualTo(10 * MEMBERS);
+		return bytes;
+	}
+
+	/** Tracks the most CPU time that an event loop uses before it runs a due timer. */
+	private static AtomicLong watch(Cluster cluster) {
+		AtomicLong longest = new AtomicLong();
+		cluster.runtime().execute(() -> tick(cluster, longest));
+		return longest;
+	}
+
+	private static void tick(Cluster cluster, AtomicLong longest) {
+		long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+		cluster.runtime().schedule(1_000_000, () -> {
+			longest.accumulateAndGet(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - before, Math::max);
+			tick(cluster, longest);
+		});
+	}
+
+	private static long usedHeap() {
+		System.gc();
+		return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+	}
+
+}
