@@ -664,6 +664,13 @@
 				<module>src/benchmarks/jvm-peers</module>
 			</modules>
 		</profile>
+		<!-- -Pdiscovery: the applications that src/benchmarks/run-discovery.sh runs with Eureka, Consul and this library. -->
+		<profile>
+			<id>discovery</id>
+			<modules>
+				<module>src/benchmarks/discovery</module>
+			</modules>
+		</profile>
 		<!-- -Dfuzz=10m: instead of the tests, Jazzer runs each @Property for ten minutes. -Dfuzz.only=Decoder selects some. -->
 		<profile>
 			<id>fuzz</id>
