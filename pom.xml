@@ -62,6 +62,7 @@
 		<spring-boot-autoconfigure-processor.version>4.1.0</spring-boot-autoconfigure-processor.version>
 		<!-- The newest release that resolves completely; it supports Boot 4.0 and 4.1. -->
 		<spring-cloud-commons.version>5.0.2</spring-cloud-commons.version>
+		<spring-cloud-openfeign.version>5.0.4</spring-cloud-openfeign.version>
 		<spring-boot-admin.version>4.1.5</spring-boot-admin.version>
 		<spring-retry.version>2.0.13</spring-retry.version>
 		<helm-java.version>0.0.21</helm-java.version>

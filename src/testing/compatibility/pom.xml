@@ -24,6 +24,9 @@
 		<module>boot-4.2</module>
 		<module>consul</module>
 		<module>eureka</module>
+		<module>gateway-webflux</module>
+		<module>gateway-webmvc</module>
+		<module>openfeign</module>
 		<module>security</module>
 		<module>tracing</module>
 		<module>webflux</module>

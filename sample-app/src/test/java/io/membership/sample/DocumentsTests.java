@@ -64,8 +64,8 @@ class DocumentsTests {
 	 * own tests check them.
 	 */
 	private static final List<String> ENTRIES = List.of("membership.leadership.",
-			"management.endpoint.clusterleadership.", "membership.tags.", "membership.clusters.",
-			"management.observations.enable.");
+			"management.endpoint.clusterleadership.", "membership.tags.", "membership.services.selector.",
+			"membership.services.registration.metadata.", "membership.clusters.", "management.observations.enable.");
 
 	@Test
 	void everyLinkLeadsToAFileAndAHeadingOfIt() throws IOException {

@@ -109,7 +109,8 @@ public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfr
 	private Snapshot snapshot(CatalogService service, @Nullable Snapshot last) {
 		String selector = this.selectors.getOrDefault(service.name(), this.selectors.getOrDefault("default", ""));
 		InstanceSelector required = new InstanceSelector(selector);
-		Map<CatalogInstance, MembershipServiceInstance> views = new IdentityHashMap<>(service.instances().size());
+		IdentityHashMap<CatalogInstance, MembershipServiceInstance> views = new IdentityHashMap<>(
+				service.instances().size());
 		List<CatalogInstance> matching = new ArrayList<>();
 		for (CatalogInstance instance : service.instances()) {
 			MembershipServiceInstance known = (last != null) ? last.views().get(instance) : null;
@@ -158,7 +159,7 @@ public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfr
 	 * @param views the matching instances of any health, which the next snapshot reuses
 	 * @param instances the instances to call
 	 */
-	private record Snapshot(CatalogService service, Map<CatalogInstance, MembershipServiceInstance> views,
+	private record Snapshot(CatalogService service, IdentityHashMap<CatalogInstance, MembershipServiceInstance> views,
 			List<ServiceInstance> instances) {
 
 		@SuppressWarnings("ReferenceEquality") // the catalog replaces it at each change
