@@ -58,6 +58,10 @@ final class Channel implements StateChannel, Topic.Listener {
 
 	private final RateLimit warnings = new RateLimit(Duration.ofSeconds(30));
 
+	private final String self;
+
+	private @Nullable ClusterMember local;
+
 	private @Nullable Topic topic;
 
 	/** Whether the other members have yet to be asked to exchange states. */
@@ -70,6 +74,7 @@ final class Channel implements StateChannel, Topic.Listener {
 	Channel(String self, NodeRuntime runtime, LoopCalls calls, ChannelNetwork network,
 			Map<String, ClusterMember> members, StateChannelConfig config, ReplicatedState state,
 			Consumer<Channel> onClose) {
+		this.self = self;
 		this.runtime = runtime;
 		this.calls = calls;
 		this.network = network;
@@ -163,6 +168,11 @@ final class Channel implements StateChannel, Topic.Listener {
 	}
 
 	@Override
+	public CompletableFuture<Boolean> catchUp(Duration timeout) {
+		return this.calls.call((result) -> onLoop(() -> this.exchange.catchUp().start(timeout.toNanos(), result)));
+	}
+
+	@Override
 	public void exchangeSoon() {
 		onLoop(this.exchange::soon);
 	}
@@ -183,6 +193,7 @@ final class Channel implements StateChannel, Topic.Listener {
 			if (!this.closed && this.topic != null) {
 				this.closed = true;
 				this.topic.close();
+				this.exchange.catchUp().complete(false);
 				this.onClose.accept(this);
 			}
 		});
@@ -237,7 +248,14 @@ final class Channel implements StateChannel, Topic.Listener {
 		this.exchange.appeared(member, wasAlone);
 	}
 
+	boolean isYoungerThan(ClusterMember other) {
+		return this.local == null || CatchUp.BY_AGE.compare(other, this.local) < 0;
+	}
+
 	void memberChanged(ClusterMember member, boolean known) {
+		if (member.name().equals(this.self)) {
+			this.local = member;
+		}
 		this.state.memberChanged(member, known);
 	}
 

@@ -2,7 +2,6 @@ package io.membership.channel;
 
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,7 +12,9 @@ import java.util.function.BiConsumer;
 import io.membership.ClusterMember;
 import io.membership.channel.ChannelMessage.Difference;
 import io.membership.channel.ChannelMessage.Digest;
+import io.membership.channel.ChannelMessage.Request;
 import io.membership.channel.ChannelMessage.Summary;
+import io.membership.channel.ChannelMessage.Unavailable;
 import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.runtime.NodeRuntime;
 import io.membership.runtime.RateLimit;
@@ -40,11 +41,6 @@ final class ChannelExchange {
 
 	private static final Logger logger = LoggerFactory.getLogger(ChannelExchange.class);
 
-	/** Time after which an exchange without progress is dropped. */
-	private static final long EXPIRY_NANOS = 30_000_000_000L;
-
-	private static final int MAX_WAITING = 64;
-
 	private static final int MAX_EXPECTED = 256;
 
 	/**
@@ -67,10 +63,6 @@ final class ChannelExchange {
 
 	private static final int SCALE_THRESHOLD = 32;
 
-	/** An exchange that waits for the next message of the other side. */
-	private record Waiting(String peer, long since) {
-	}
-
 	private final String self;
 
 	private final NodeRuntime runtime;
@@ -86,16 +78,18 @@ final class ChannelExchange {
 	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(5));
 
 	/** Exchanges that this member began, waiting for a digest. */
-	private final Map<Long, Waiting> begun = new HashMap<>();
+	private final OpenExchanges begun;
 
 	/** Exchanges in which this member has sent its digest. */
-	private final Map<Long, Waiting> answered = new HashMap<>();
+	private final OpenExchanges answered;
 
 	/** Members that have changes which this one lacks. */
 	private final Set<String> ahead = new LinkedHashSet<>();
 
 	/** Members to exchange states with when they appear. */
 	private final Set<String> expected = new LinkedHashSet<>();
+
+	private final CatchUp catchUp;
 
 	private boolean earlyPending;
 
@@ -112,6 +106,14 @@ final class ChannelExchange {
 		this.runtime = runtime;
 		this.channel = channel;
 		this.members = members;
+		this.begun = new OpenExchanges(runtime, channel.metrics());
+		this.answered = new OpenExchanges(runtime, channel.metrics());
+		this.catchUp = new CatchUp(runtime, network, members,
+				(peer, exchange) -> send(peer, new Request(channel.name(), self, exchange)));
+	}
+
+	CatchUp catchUp() {
+		return this.catchUp;
 	}
 
 	void start() {
@@ -168,13 +170,20 @@ final class ChannelExchange {
 			compare(summary);
 		}
 		else if (message instanceof Digest digest) {
-			if (take(this.begun, digest.exchange(), digest.sender())) {
+			if (this.catchUp.includes(digest.exchange(), digest.sender()) ? this.catchUp.beginTransfer()
+					: this.begun.take(digest.exchange(), digest.sender()) != null) {
 				this.channel.metrics().increment(Counter.EXCHANGES_DIFFERENT);
 				notifyDifference(digest);
 			}
 		}
 		else if (message instanceof Difference difference) {
 			receive(difference);
+		}
+		else if (message instanceof Request request) {
+			answer(request);
+		}
+		else if (message instanceof Unavailable unavailable) {
+			this.catchUp.unavailable(unavailable.exchange(), unavailable.sender());
 		}
 	}
 
@@ -185,6 +194,11 @@ final class ChannelExchange {
 		this.earlyPending = true;
 		this.runtime.schedule(withinNanos / 10 + this.runtime.random().nextLong(withinNanos), () -> {
 			this.earlyPending = false;
+			if (this.catchUp.isRunning()) {
+				// do not transfer the whole state twice
+				early(FOLLOW_UP_NANOS);
+				return;
+			}
 			begin();
 			if (!this.ahead.isEmpty()) {
 				early(SOON_NANOS);
@@ -203,9 +217,8 @@ final class ChannelExchange {
 		long interval = scaled(this.channel.config().exchangeInterval().toNanos(), this.members.size() + 1);
 		// 0.5 to 1.5 times the interval, so that members do not synchronize
 		this.runtime.schedule(interval / 2 + this.runtime.random().nextLong(interval), this::tick);
-		long now = this.runtime.nanoTime();
-		this.begun.values().removeIf((waiting) -> now - waiting.since() > EXPIRY_NANOS);
-		this.answered.values().removeIf((waiting) -> now - waiting.since() > EXPIRY_NANOS);
+		this.begun.expire();
+		this.answered.expire();
 		this.retries = 0;
 		begin();
 	}
@@ -266,9 +279,29 @@ final class ChannelExchange {
 
 	private void begin(ClusterMember peer) {
 		long exchange = this.runtime.random().nextLong();
-		remember(this.begun, exchange, peer.name());
+		this.begun.remember(exchange, peer.name(), false);
 		this.channel.metrics().increment(Counter.EXCHANGES);
 		withDigest((digest, hash) -> send(peer, new Summary(this.channel.name(), this.self, exchange, hash)));
+	}
+
+	/**
+	 * While this member catches up itself, younger members wait for it and older ones do
+	 * not, so members that start together never wait for each other.
+	 */
+	private void answer(Request request) {
+		ClusterMember peer = this.members.get(request.sender());
+		if (peer == null || !isSupported(peer)) {
+			return;
+		}
+		if (!this.catchUp.isRunning()) {
+			if (this.answered.remember(request.exchange(), peer.name(), true)) {
+				withDigest((digest, hash) -> send(peer,
+						new Digest(this.channel.name(), this.self, request.exchange(), digest)));
+			}
+		}
+		else if (this.channel.isYoungerThan(peer)) {
+			send(peer, new Unavailable(this.channel.name(), this.self, request.exchange()));
+		}
 	}
 
 	private void compare(Summary summary) {
@@ -278,7 +311,8 @@ final class ChannelExchange {
 		}
 		withDigest((digest, hash) -> {
 			// an exchange that is not remembered cannot continue, so ignore it
-			if (!Arrays.equals(hash, summary.hash()) && remember(this.answered, summary.exchange(), peer.name())) {
+			if (!Arrays.equals(hash, summary.hash())
+					&& this.answered.remember(summary.exchange(), peer.name(), false)) {
 				send(peer, new Digest(this.channel.name(), this.self, summary.exchange(), digest));
 			}
 		});
@@ -289,20 +323,25 @@ final class ChannelExchange {
 		if (peer == null) {
 			return;
 		}
-		remember(this.begun, remote.exchange(), peer.name());
+		this.begun.remember(remote.exchange(), peer.name(), false);
 		difference(remote.digest(), (digest, difference) -> send(peer,
 				new Difference(this.channel.name(), this.self, remote.exchange(), false, digest, difference)));
 	}
 
 	private void receive(Difference remote) {
-		if (!take(remote.last() ? this.begun : this.answered, remote.exchange(), remote.sender())) {
+		OpenExchanges.Waiting waiting = (remote.last() ? this.begun : this.answered).take(remote.exchange(),
+				remote.sender());
+		if (waiting == null) {
 			return;
 		}
 		ClusterMember peer = this.members.get(remote.sender());
 		Runnable then = () -> {
-			if (!remote.last() && peer != null) {
+			if (remote.last() && this.catchUp.includes(remote.exchange(), remote.sender())) {
+				this.catchUp.merged(remote.difference().length);
+			}
+			else if (!remote.last() && peer != null) {
 				difference(remote.digest(), (digest, difference) -> {
-					if (difference.length > 0) {
+					if (difference.length > 0 || waiting.requested()) {
 						send(peer, new Difference(this.channel.name(), this.self, remote.exchange(), true, new byte[0],
 								difference));
 					}
@@ -320,7 +359,7 @@ final class ChannelExchange {
 	private void merge(byte[] difference, Runnable then) {
 		this.state.merge(difference, (changed) -> {
 			then.run();
-			if (changed && difference.length >= ReplicatedState.PAGE_BYTES) {
+			if (changed && difference.length >= ReplicatedState.PAGE_BYTES && !this.catchUp.isRunning()) {
 				begin();
 			}
 			if (changed) {
@@ -366,27 +405,6 @@ final class ChannelExchange {
 			metrics.increment(Counter.EXCHANGES_FAILED);
 			retry();
 		});
-	}
-
-	private boolean remember(Map<Long, Waiting> waiting, long exchange, String peer) {
-		if (waiting.size() >= MAX_WAITING) {
-			long now = this.runtime.nanoTime();
-			waiting.values().removeIf((other) -> now - other.since() > EXPIRY_NANOS);
-		}
-		if (waiting.size() >= MAX_WAITING) {
-			return false;
-		}
-		waiting.put(exchange, new Waiting(peer, this.runtime.nanoTime()));
-		return true;
-	}
-
-	private boolean take(Map<Long, Waiting> waiting, long exchange, String peer) {
-		@Nullable Waiting expected = waiting.remove(exchange);
-		if (expected == null || !expected.peer().equals(peer)) {
-			this.channel.metrics().increment(Counter.REFUSED);
-			return false;
-		}
-		return true;
 	}
 
 }

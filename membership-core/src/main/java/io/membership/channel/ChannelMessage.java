@@ -66,6 +66,27 @@ sealed interface ChannelMessage {
 			byte[] difference) implements ChannelMessage {
 	}
 
+	/**
+	 * Begins the exchange of a {@link CatchUp}. The receiver answers with a
+	 * {@link Digest} in any case, or with {@link Unavailable}.
+	 *
+	 * @param channel name of the channel
+	 * @param sender name of the member that begins
+	 * @param exchange number of the exchange
+	 */
+	record Request(String channel, String sender, long exchange) implements ChannelMessage {
+	}
+
+	/**
+	 * Reports that the sender has no state to catch up with.
+	 *
+	 * @param channel name of the channel
+	 * @param sender name of the sender
+	 * @param exchange number of the exchange
+	 */
+	record Unavailable(String channel, String sender, long exchange) implements ChannelMessage {
+	}
+
 	static byte[] encode(ChannelMessage message) {
 		ByteWriter out = new ByteWriter().u8(VERSION);
 		if (message instanceof Summary summary) {
@@ -83,6 +104,12 @@ sealed interface ChannelMessage {
 				.bytes(difference.digest())
 				.raw(difference.difference());
 		}
+		else if (message instanceof Request request) {
+			out.u8(4).text(request.channel()).text(request.sender()).number(request.exchange());
+		}
+		else if (message instanceof Unavailable unavailable) {
+			out.u8(5).text(unavailable.channel()).text(unavailable.sender()).number(unavailable.exchange());
+		}
 		return out.toByteArray();
 	}
 
@@ -99,6 +126,8 @@ sealed interface ChannelMessage {
 			case 2 -> new Digest(channel, in.text(MAX_NAME), in.number(), in.rest());
 			case 3 -> new Difference(channel, in.text(MAX_NAME), in.number(), in.u8() == 1,
 					in.bytes(Integer.MAX_VALUE - 8), in.rest());
+			case 4 -> new Request(channel, in.text(MAX_NAME), in.number());
+			case 5 -> new Unavailable(channel, in.text(MAX_NAME), in.number());
 			default -> throw new WireException(WireDrop.UNKNOWN_TYPE, "channel message of kind " + kind);
 		};
 	}

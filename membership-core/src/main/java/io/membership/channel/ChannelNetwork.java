@@ -43,9 +43,29 @@ public interface ChannelNetwork {
 	boolean supportsExchanges(String member);
 
 	/**
+	 * Returns the progress of the first attempt to join through the seeds.
+	 * @return the progress
+	 */
+	FirstJoin firstJoin();
+
+	/**
 	 * Sets the handler for the messages of exchanges.
 	 * @param handler called with each message, untrusted bytes
 	 */
 	void receiveWith(Consumer<byte[]> handler);
+
+	/** Progress of the first attempt to join through the seeds. */
+	enum FirstJoin {
+
+		/** No seed has answered yet. */
+		PENDING,
+
+		/** The members of one seed are known, and other seeds may still answer. */
+		REACHED,
+
+		/** All seeds have answered or failed, or there are none. */
+		ENDED
+
+	}
 
 }

@@ -136,12 +136,25 @@ public final class Channels {
 		this.open.values().forEach((channel) -> channel.memberChanged(member, false));
 	}
 
+	/** A member that waits for the state must learn that this one does not have it. */
+	private void decline(ChannelMessage.Request request) {
+		ClusterMember sender = this.capable.get(request.sender());
+		if (sender != null && this.network.supportsExchanges(sender.name())) {
+			this.network.send(sender.address(), ChannelMessage
+				.encode(new ChannelMessage.Unavailable(request.channel(), this.self, request.exchange())), () -> {
+				}, (failure) -> logger.debug("Could not decline a request for a channel's state", failure));
+		}
+	}
+
 	private void receive(byte[] message) {
 		try {
 			ChannelMessage decoded = ChannelMessage.decode(message);
 			Channel channel = this.open.get(decoded.channel());
 			if (channel != null) {
 				channel.receive(decoded, message.length);
+			}
+			else if (decoded instanceof ChannelMessage.Request request) {
+				decline(request);
 			}
 		}
 		catch (WireException ex) {

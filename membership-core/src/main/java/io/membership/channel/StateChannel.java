@@ -1,5 +1,6 @@
 package io.membership.channel;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,18 @@ public interface StateChannel extends AutoCloseable {
 	 * @return completes off the event loop; fails if this member shuts down first
 	 */
 	CompletableFuture<@Nullable Void> flush();
+
+	/**
+	 * Fetches the state from another member immediately, for a member that has just
+	 * started. If the first attempt to join through the seeds is still in progress, waits
+	 * for it, but for no more than half of the timeout.
+	 * @param timeout the longest time to try
+	 * @return completes off the event loop with {@code true} when the state of another
+	 * member has been merged, or with {@code false} if no known member has the state;
+	 * fails with a {@link java.util.concurrent.TimeoutException} if none has sent it in
+	 * time
+	 */
+	CompletableFuture<Boolean> catchUp(Duration timeout);
 
 	/** Exchanges the state with a random member soon. */
 	void exchangeSoon();

@@ -162,6 +162,16 @@ public interface Cluster extends Membership {
 	CompletableFuture<@Nullable Void> leave();
 
 	/**
+	 * Announces that this member is about to {@link #leave()}, for a member that first
+	 * completes its work in progress. From now on all members see it as leaving, so it
+	 * owns no keys and its services get no calls, but it still receives all updates.
+	 * @return completes as soon as all other members have acknowledged the announcement,
+	 * at the latest after {@link LeaveConfig#propagateDelay()}; immediately if this
+	 * member is not alive
+	 */
+	CompletableFuture<@Nullable Void> announceLeave();
+
+	/**
 	 * Marks a failed member as left, so that no member tries to reconnect to it. A member
 	 * that is alive refutes this.
 	 * @param name its name

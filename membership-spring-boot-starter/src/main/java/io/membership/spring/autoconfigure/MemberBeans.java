@@ -3,6 +3,7 @@ package io.membership.spring.autoconfigure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import io.membership.ConfigException;
 import io.membership.SettingRules;
@@ -12,6 +13,8 @@ import io.membership.coordination.Quorum;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.Clusters;
 import io.membership.spring.Payloads;
+import io.membership.spring.lifecycle.LeaveCompletionLifecycle;
+import io.membership.spring.lifecycle.MemberLeave;
 import io.membership.spring.lifecycle.MembershipLeaveLifecycle;
 import io.membership.spring.lifecycle.MembershipTransportLifecycle;
 import io.membership.spring.observation.MessageObserver;
@@ -76,7 +79,9 @@ final class MemberBeans implements ImportBeanDefinitionRegistrar {
 	private static void defineLifecycles(ClusterBeans beans, boolean leaveOnShutdown) {
 		beans.define(MemberBeans.class, "transportLifecycle");
 		if (leaveOnShutdown) {
+			beans.define(MemberBeans.class, "leave");
 			beans.define(MemberBeans.class, "leaveLifecycle");
+			beans.define(MemberBeans.class, "leaveCompletion");
 		}
 	}
 
@@ -104,29 +109,38 @@ final class MemberBeans implements ImportBeanDefinitionRegistrar {
 	static MembershipTransportLifecycle transportLifecycle(ClusterRuntime runtime) {
 		return ClusterBeans.configure(runtime.name(), () -> {
 			MembershipProperties properties = runtime.properties();
-			Duration waitForJoin = properties.waitForJoin();
+			Duration waitForJoin = Objects.requireNonNullElse(properties.waitForJoin(), Duration.ZERO);
 			SettingRules.notNegative("wait-for-join", waitForJoin);
 			if (properties.failFast() && waitForJoin.isZero()) {
 				throw new ConfigException("fail-fast",
-						"it is true, but wait-for-join is 0s, so no member is waited for.",
+						"it is true, but wait-for-join is 0s or not set, so no member is waited for.",
 						"Set wait-for-join to the longest time that joining may take, or fail-fast to false.");
 			}
 			int minMembers = properties.start().minMembers();
 			SettingRules.between("start.min-members", minMembers, 1, Integer.MAX_VALUE);
 			if (minMembers > 2 && waitForJoin.isZero()) {
 				throw new ConfigException("start.min-members",
-						"it is " + minMembers + ", but wait-for-join is 0s, so the start waits for no member.",
+						"it is " + minMembers
+								+ ", but wait-for-join is 0s or not set, so the start waits for no member.",
 						"Set wait-for-join to the longest time that the start may wait.");
 			}
 			return new MembershipTransportLifecycle(runtime.node(), waitForJoin, minMembers, properties.failFast());
 		});
 	}
 
-	static MembershipLeaveLifecycle leaveLifecycle(ClusterRuntime runtime) {
+	static LeaveCompletionLifecycle leaveCompletion(MemberLeave leave) {
+		return new LeaveCompletionLifecycle(leave);
+	}
+
+	static MembershipLeaveLifecycle leaveLifecycle(MemberLeave leave) {
+		return new MembershipLeaveLifecycle(leave);
+	}
+
+	static MemberLeave leave(ClusterRuntime runtime) {
 		return ClusterBeans.configure(runtime.name(), () -> {
 			Duration timeout = runtime.properties().leave().timeout();
 			SettingRules.notNegative("leave.timeout", timeout);
-			return new MembershipLeaveLifecycle(runtime.node(), timeout);
+			return new MemberLeave(runtime.node(), timeout);
 		});
 	}
 

@@ -66,10 +66,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * name/host:port. The port defaults to bind-port, or to 7946 if that is 0. Two or three
  * members that are usually up are enough. The member resolves host names to all their
  * addresses on every attempt.
- * @param waitForJoin Maximum time that startup waits for another member before the
- * application continues alone. Raise it if the application must not serve without knowing
- * the others; the first member of a cluster then starts that much later. Zero does not
- * wait.
+ * @param waitForJoin Maximum time that startup waits for another member, and then again
+ * for the service catalog. Set it if the application must not serve without knowing the
+ * others; the first member of a cluster then starts that much later. If not set, startup
+ * tries the seeds once and waits up to 10 seconds for the catalog. Zero waits for
+ * neither.
  * @param failFast Whether startup fails if no other member was reached within
  * wait-for-join, instead of continuing alone. Set it to true where the platform restarts
  * a failed application, and not on the first member of a cluster.
@@ -111,7 +112,7 @@ public record MembershipProperties(@DefaultValue("true") boolean enabled, @Defau
 		@DefaultValue("lan") Profile profile, @Nullable String nodeName, @Nullable String clusterName,
 		@Nullable String bindAddress, @Nullable String bindInterface, @DefaultValue("7946") int bindPort,
 		@Nullable String advertiseAddress, @DefaultValue("0") int advertisePort, @DefaultValue List<String> join,
-		@DefaultValue("0s") Duration waitForJoin, @DefaultValue("false") boolean failFast,
+		@Nullable Duration waitForJoin, @DefaultValue("false") boolean failFast,
 		@NestedConfigurationProperty StartProperties start, @DefaultValue Map<String, String> tags,
 		@Nullable String metadata, @DefaultValue("true") boolean coordinates,
 		@NestedConfigurationProperty SeedsProperties seeds,

@@ -1,6 +1,7 @@
 package io.membership.spring.discovery;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -14,7 +15,9 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 
 /**
@@ -44,6 +47,8 @@ public final class ApplicationService
 
 	private static final Logger logger = LoggerFactory.getLogger(ApplicationService.class);
 
+	private static final String UNCHECKED = "";
+
 	private final RegistrationSettings settings;
 
 	private final Supplier<RegistrationSettings> source;
@@ -60,6 +65,19 @@ public final class ApplicationService
 	private volatile int managementPort;
 
 	private volatile boolean ready;
+
+	private volatile boolean wasReady;
+
+	private volatile boolean broken;
+
+	/** Whether a health group is followed. */
+	private volatile boolean monitored;
+
+	/** The result of the health group: {@code null} if it is up. */
+	private volatile @Nullable String groupProblem = UNCHECKED;
+
+	/** The context of the web server, if there is one. */
+	private volatile @Nullable ApplicationContext serving;
 
 	private volatile @Nullable Listener listener;
 
@@ -137,10 +155,60 @@ public final class ApplicationService
 
 	/**
 	 * Returns the health of the application.
-	 * @return passing if it accepts traffic, or if readiness is ignored
+	 * @return passing if it accepts traffic, is live and its health group is up, or if
+	 * readiness is ignored
 	 */
 	public HealthStatus health() {
-		return (this.ready || !this.settings.followReadiness()) ? HealthStatus.PASSING : HealthStatus.CRITICAL;
+		boolean healthy = isAvailable() && (!this.monitored || this.groupProblem == null);
+		return (healthy || !this.settings.followReadiness()) ? HealthStatus.PASSING : HealthStatus.CRITICAL;
+	}
+
+	/** Returns whether readiness and liveness allow calls. */
+	boolean isAvailable() {
+		return this.ready && !this.broken;
+	}
+
+	/** Returns whether only the first check of the health group is missing. */
+	boolean awaitsGroup() {
+		return isAvailable() && UNCHECKED.equals(this.groupProblem);
+	}
+
+	/**
+	 * Returns why the service is critical, unless a restart may help: that is only so if
+	 * it is broken or has never been ready.
+	 */
+	@Nullable String reason() {
+		if (this.wasReady && !this.ready && !this.broken && this.settings.followReadiness()) {
+			return "refusing traffic";
+		}
+		String problem = this.groupProblem;
+		return (isAvailable() && !UNCHECKED.equals(problem)) ? problem : null;
+	}
+
+	/** Sets whether the service needs results of a health group to be passing. */
+	synchronized void monitored(boolean value) {
+		this.monitored = value;
+		this.groupProblem = UNCHECKED;
+	}
+
+	/** Sets the result of the health group, and returns whether it has changed. */
+	boolean groupChecked(@Nullable String problem) {
+		synchronized (this) {
+			if (!isAvailable() || Objects.equals(problem, this.groupProblem)) {
+				return false;
+			}
+			this.groupProblem = problem;
+		}
+		notify(Listener::healthChanged);
+		return true;
+	}
+
+	@Nullable ApplicationContext serving() {
+		return this.serving;
+	}
+
+	void serving(@Nullable ApplicationContext context) {
+		this.serving = context;
 	}
 
 	/**
@@ -161,13 +229,26 @@ public final class ApplicationService
 		return this.settings;
 	}
 
-	/** Tracks the readiness of the application. */
+	/** Tracks the readiness and liveness of the application. */
 	@Override
 	public void onApplicationEvent(AvailabilityChangeEvent<?> event) {
 		if (event.getState() instanceof ReadinessState state) {
-			this.ready = state == ReadinessState.ACCEPTING_TRAFFIC;
-			notify(Listener::healthChanged);
+			change(() -> this.ready = state == ReadinessState.ACCEPTING_TRAFFIC);
 		}
+		else if (event.getState() instanceof LivenessState state && this.broken != (state == LivenessState.BROKEN)) {
+			change(() -> this.broken = state == LivenessState.BROKEN);
+		}
+	}
+
+	private void change(Runnable availability) {
+		synchronized (this) {
+			availability.run();
+			this.wasReady = this.wasReady || this.ready;
+			if (!isAvailable()) {
+				this.groupProblem = UNCHECKED;
+			}
+		}
+		notify(Listener::healthChanged);
 	}
 
 	/** Sets the port of a web server that has started. */
@@ -181,9 +262,7 @@ public final class ApplicationService
 	 * the port, unlike later callers.
 	 */
 	void serverStopping() {
-		if (this.settings.port() == 0) {
-			notify(Listener::portLost);
-		}
+		notify(Listener::portLost);
 		this.serverPort = 0;
 	}
 

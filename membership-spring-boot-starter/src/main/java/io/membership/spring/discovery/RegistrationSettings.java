@@ -20,13 +20,16 @@ import org.jspecify.annotations.Nullable;
  * @param metadata additional attributes by name
  * @param followReadiness whether it is critical while the application does not accept
  * traffic; otherwise it is passing from the start
+ * @param healthGroup the health group to follow; {@code null} for the readiness group, if
+ * there is one
+ * @param healthInterval time between checks of that group
  * @param deregisterDelay how long the web server still accepts requests after the other
  * members know of the deregistration
  * @param slowStart time over which its weight rises; zero for the full weight immediately
  */
 public record RegistrationSettings(String name, @Nullable String id, String node, String address, int port,
 		boolean secure, List<String> tags, Map<String, String> metadata, boolean followReadiness,
-		Duration deregisterDelay, Duration slowStart) {
+		@Nullable String healthGroup, Duration healthInterval, Duration deregisterDelay, Duration slowStart) {
 
 	/** Copies tags and metadata. */
 	public RegistrationSettings {

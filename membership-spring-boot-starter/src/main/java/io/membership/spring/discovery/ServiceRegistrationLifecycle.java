@@ -3,6 +3,7 @@ package io.membership.spring.discovery;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.catalog.HealthStatus;
 import io.membership.catalog.LocalServices;
 import io.membership.gossip.Memberlist;
 import io.membership.runtime.Futures;
@@ -31,7 +32,7 @@ import org.springframework.core.Ordered;
 public final class ServiceRegistrationLifecycle extends MembershipLifecycle implements
 		ApplicationListener<ContextClosedEvent>, ApplicationContextAware, Ordered, ApplicationService.Listener {
 
-	/** Stops right after the other members have acknowledged the leave. */
+	/** Stops right after the announcement of the leave. */
 	public static final int PHASE = MembershipLeaveLifecycle.PHASE - 1;
 
 	/**
@@ -58,6 +59,8 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 	private volatile boolean registered;
 
 	private @Nullable ApplicationContext context;
+
+	private @Nullable HealthGroupMonitor monitor;
 
 	/**
 	 * Creates the lifecycle.
@@ -148,19 +151,22 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 	/** Completes when all members and catalogs have been notified, or after a limit. */
 	private CompletableFuture<?> told() {
 		try {
-			return Futures
-				.within(CompletableFuture.allOf(this.services.whenSpread(), this.services.whenInSync()), NOTIFY_TIMEOUT)
-				.exceptionally((failure) -> {
-					logger.warn(
-							"Could not notify all members and catalogs in time that this application is out of service. limit={}",
-							NOTIFY_TIMEOUT);
-					return null;
-				});
+			return Futures.within(acknowledged(), NOTIFY_TIMEOUT).exceptionally((failure) -> {
+				logger.warn(
+						"Could not notify all members and catalogs in time that this application is out of service. limit={}",
+						NOTIFY_TIMEOUT);
+				return null;
+			});
 		}
 		catch (IllegalStateException ex) {
 			// the member is no longer running; others detect that themselves
 			return CompletableFuture.completedFuture(null);
 		}
+	}
+
+	private CompletableFuture<?> acknowledged() {
+		// in this order, because only a published deregistration can be acknowledged
+		return this.services.whenInSync().thenCompose((nothing) -> this.services.whenSpread());
 	}
 
 	@Override
@@ -177,12 +183,24 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 		if (this.registered || !this.running) {
 			return;
 		}
+		ApplicationContext serving = (this.service.serving() != null) ? this.service.serving() : this.context;
+		HealthGroupMonitor created = (serving != null) ? HealthGroupMonitor.of(this.service, serving) : null;
+		this.service.monitored(created != null);
 		this.registrar.register(this.service);
 		this.service.overrides().publishTo(this.services, this.service::registration);
 		this.registered = true;
+		this.monitor = created;
+		if (created != null) {
+			created.start();
+		}
 		this.published = true;
 		// the application may have become ready in between
 		healthChanged();
+		if (!UriHost.isName(this.service.settings().name())) {
+			logger.warn("Spring Cloud cannot call this application, because its name '{}' cannot be the host of a URL. "
+					+ "Set spring.application.name or membership.services.registration.name to a name of letters, "
+					+ "digits and hyphens.", this.service.settings().name());
+		}
 		logger.info("Registered as a service. name={} id={} port={}", this.service.settings().name(), this.service.id(),
 				this.service.port());
 	}
@@ -192,6 +210,9 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 			return;
 		}
 		this.registered = false;
+		if (this.monitor != null) {
+			this.monitor.close();
+		}
 		try {
 			this.registrar.deregister(this.service);
 			logger.info("Deregistered. name={} id={}", this.service.settings().name(), this.service.id());
@@ -203,12 +224,19 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 	}
 
 	@Override
-	public void healthChanged() {
+	public synchronized void healthChanged() {
 		if (!this.registered) {
 			return;
 		}
 		this.service.warmUp();
-		this.services.setHealth(this.service.id(), this.service.health()).whenComplete((nothing, failure) -> {
+		if (this.monitor != null) {
+			this.monitor.availabilityChanged();
+		}
+		String reason = this.service.reason();
+		CompletableFuture<?> set = (reason != null)
+				? this.services.setHealth(this.service.id(), HealthStatus.CRITICAL, reason)
+				: this.services.setHealth(this.service.id(), this.service.health());
+		set.whenComplete((nothing, failure) -> {
 			if (failure != null) {
 				logger.warn("Could not publish the changed readiness of the application. cause={}", failure.toString());
 			}

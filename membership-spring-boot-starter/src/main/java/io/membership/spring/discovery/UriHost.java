@@ -29,6 +29,16 @@ public final class UriHost {
 	}
 
 	/**
+	 * Returns whether the name of a service can be the host of a URI, as in
+	 * {@code lb://name}.
+	 * @param name the name
+	 * @return whether Spring Cloud can call the service by its name
+	 */
+	public static boolean isName(String name) {
+		return name.indexOf(':') < 0 && !of(name).isEmpty();
+	}
+
+	/**
 	 * Returns an address as the host of a URI. The parser of URIs decides what can be
 	 * one, because it also decides whether a call succeeds: it refuses {@code stock_1}.
 	 * @param address a host name or IP address

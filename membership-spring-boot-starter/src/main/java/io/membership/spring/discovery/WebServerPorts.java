@@ -33,8 +33,6 @@ public final class WebServerPorts
 
 	private @Nullable ApplicationContext context;
 
-	private @Nullable ApplicationContext serving;
-
 	/**
 	 * Creates the listener.
 	 * @param service the service
@@ -77,20 +75,20 @@ public final class WebServerPorts
 			this.service.managementPort(port);
 			return;
 		}
-		if (this.serving != null && this.serving != event.getApplicationContext()) {
+		if (this.service.serving() != null && this.service.serving() != event.getApplicationContext()) {
 			logger.info("The application is registered with the port of its first web server; port {} of another one "
 					+ "is not registered", port);
 			return;
 		}
-		this.serving = event.getApplicationContext();
+		this.service.serving(event.getApplicationContext());
 		this.service.serverStarted(port);
 	}
 
 	/** Leaves the close of the own context to the lifecycle, which deregisters first. */
 	private synchronized void closed(ApplicationContext closed) {
-		if (closed == this.serving && closed != this.context) {
+		if (closed == this.service.serving() && closed != this.context) {
 			this.service.serverStopping();
-			this.serving = null;
+			this.service.serving(null);
 		}
 	}
 

@@ -83,8 +83,13 @@ public abstract class ContextSubscriber
 			resume();
 		}
 		else if (event instanceof ContextClosedEvent) {
-			close();
+			closing();
 		}
+	}
+
+	/** Called when the context begins to close. Ends the subscriptions by default. */
+	protected void closing() {
+		close();
 	}
 
 	@Override

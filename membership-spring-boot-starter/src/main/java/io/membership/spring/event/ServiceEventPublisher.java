@@ -18,6 +18,8 @@ public final class ServiceEventPublisher extends ContextSubscriber {
 
 	private final String clusterName;
 
+	private volatile boolean closing;
+
 	/**
 	 * Creates the publisher.
 	 * @param context the context to publish in, whose refresh and close the publisher
@@ -38,6 +40,21 @@ public final class ServiceEventPublisher extends ContextSubscriber {
 	public Subscription subscribe(ServiceCatalog catalog) {
 		return add(catalog.subscribePaused((event) -> this.target
 			.publishEvent(NamedClusterEvent.of(this.clusterName, ServiceEvent.of(catalog, event)))));
+	}
+
+	/** Continues, because requests in progress may depend on the events. */
+	@Override
+	protected void closing() {
+		this.closing = true;
+	}
+
+	/**
+	 * Ends the publication if service discovery has stopped because the context closes.
+	 */
+	public void stopped() {
+		if (this.closing) {
+			destroy();
+		}
 	}
 
 }

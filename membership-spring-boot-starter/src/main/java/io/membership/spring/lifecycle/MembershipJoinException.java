@@ -35,8 +35,11 @@ public final class MembershipJoinException extends RuntimeException {
 				: "Only " + present + " of membership.start.min-members=" + wanted + " members were present";
 	}
 
-	/** Creates the exception for an application that stops while it waits. */
-	static MembershipJoinException interrupted() {
+	/**
+	 * Creates the exception for an application that stops while it waits.
+	 * @return the exception
+	 */
+	public static MembershipJoinException interrupted() {
 		return new MembershipJoinException("The application was stopped while it waited to join the cluster.",
 				"Nothing is wrong with the application. Lower membership.wait-for-join to wait less.");
 	}

@@ -43,7 +43,7 @@ public abstract class MembershipLifecycle implements SmartLifecycle, AopInfrastr
 	}
 
 	/** Initiates the stop; the future always completes normally. */
-	final CompletableFuture<?> endInAnyCase() {
+	private CompletableFuture<?> endInAnyCase() {
 		CompletableFuture<?> end;
 		try {
 			end = end();

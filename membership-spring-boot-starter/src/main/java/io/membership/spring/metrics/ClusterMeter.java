@@ -263,6 +263,10 @@ public enum ClusterMeter implements MeterDefinition {
 			"Bytes sent and received to replicate the catalog, each transmission counted.",
 			MeterTag.of("direction", "in", "out")),
 
+	/** Instances that are hidden from Spring Cloud. */
+	SERVICE_UNUSABLE("membership.services.unusable", Meter.Type.COUNTER, "instances",
+			"Instances that were hidden from Spring Cloud because their name, host or port cannot be part of a URI."),
+
 	/** Updates of other members' services over a limit. */
 	SERVICE_REFUSALS("membership.services.refusals", Meter.Type.COUNTER, "refusals",
 			"Updates of other members' services for which the limits left no room, so that a service is missing here."),

@@ -58,6 +58,8 @@ public final class ServiceMeters implements MeterBinder, AopInfrastructureBean {
 				CatalogMetrics::bytesReceived);
 		registry.counter(ClusterMeter.SERVICE_REPLICATION_BYTES, Tags.of("direction", "out"), this.metrics,
 				CatalogMetrics::bytesSent);
+		registry.counter(ClusterMeter.SERVICE_UNUSABLE, Tags.empty(), this.metrics,
+				(now) -> now.count(Counter.UNUSABLE));
 		registry.counter(ClusterMeter.SERVICE_REFUSALS, Tags.empty(), this.metrics,
 				(now) -> now.count(Counter.UPDATES_OVER_LIMIT));
 		this.timers.add(timers(registry));

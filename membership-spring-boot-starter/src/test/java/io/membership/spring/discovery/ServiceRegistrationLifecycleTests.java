@@ -51,6 +51,7 @@ class ServiceRegistrationLifecycleTests {
 
 	@BeforeEach
 	void recordWhatIsSaid() {
+		this.context.refresh();
 		willAnswer((call) -> {
 			ServiceRegistration registration = call.getArgument(0);
 			return said("register " + registration.service().id() + " " + registration.health().text());
@@ -58,6 +59,7 @@ class ServiceRegistrationLifecycleTests {
 		willAnswer((call) -> said("deregister " + call.getArgument(0))).given(this.services).deregister(anyString());
 		willAnswer((call) -> said(call.<HealthStatus>getArgument(1).text())).given(this.services)
 			.setHealth(anyString(), any());
+		willAnswer((call) -> said(call.getArgument(2))).given(this.services).setHealth(anyString(), any(), anyString());
 		willAnswer((call) -> this.spread).given(this.services).whenSpread();
 		given(this.services.whenInSync()).willReturn(CompletableFuture.completedFuture(null));
 		// this member has left by the time the lifecycle stops
@@ -72,8 +74,10 @@ class ServiceRegistrationLifecycleTests {
 		lifecycle.start();
 		ready(service, ReadinessState.ACCEPTING_TRAFFIC);
 		ready(service, ReadinessState.REFUSING_TRAFFIC);
+		service.onApplicationEvent(new AvailabilityChangeEvent<>(this, LivenessState.CORRECT));
 		service.onApplicationEvent(new AvailabilityChangeEvent<>(this, LivenessState.BROKEN));
-		assertThat(this.said).containsExactly("register orders-4711-node critical", "critical", "passing", "critical");
+		assertThat(this.said).containsExactly("register orders-4711-node critical", "critical", "passing",
+				"refusing traffic", "critical");
 	}
 
 	@Test
@@ -96,8 +100,9 @@ class ServiceRegistrationLifecycleTests {
 
 	@Test
 	void thePortOfTheActuatorIsMetadataAndSoIsHttps() {
-		ApplicationService service = new ApplicationService(new RegistrationSettings("orders", "mine", "node", "", 443,
-				true, List.of("blue"), Map.of("zone", "a"), true, Duration.ZERO, Duration.ZERO));
+		ApplicationService service = new ApplicationService(
+				new RegistrationSettings("orders", "mine", "node", "", 443, true, List.of("blue"), Map.of("zone", "a"),
+						true, null, Duration.ofSeconds(2), Duration.ZERO, Duration.ZERO));
 		service.serverStarted(8443);
 		service.managementPort(8444);
 		assertThat(service.registration().service().metadata())
@@ -234,7 +239,7 @@ class ServiceRegistrationLifecycleTests {
 
 	private static ApplicationService service(boolean followReadiness, Duration delay) {
 		return new ApplicationService(new RegistrationSettings("orders", null, "node", "", 0, false, List.of(),
-				Map.of(), followReadiness, delay, Duration.ZERO));
+				Map.of(), followReadiness, null, Duration.ofSeconds(2), delay, Duration.ZERO));
 	}
 
 	private void ready(ApplicationService service, ReadinessState state) {

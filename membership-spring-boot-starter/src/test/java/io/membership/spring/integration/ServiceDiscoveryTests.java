@@ -52,6 +52,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 
 import static io.membership.testing.Eventually.await;
+import static io.membership.testing.Eventually.eventually;
 import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -99,9 +100,9 @@ class ServiceDiscoveryTests {
 			.containsExactlyInAnyOrder("shop", "stock");
 		assertThat(heard.of(ServiceHealthChangedEvent.class)).extracting(ServiceEvent::getServiceName)
 			.contains("stock");
-		assertThat(heard.of(HeartbeatEvent.class)).extracting(HeartbeatEvent::getValue)
+		eventually(() -> assertThat(heard.of(HeartbeatEvent.class)).extracting(HeartbeatEvent::getValue)
 			.doesNotHaveDuplicates()
-			.hasSameSizeAs(heard.of(ServiceEvent.class));
+			.endsWith((long) heard.of(ServiceEvent.class).size()));
 		assertThat(heard.of(InstancePreRegisteredEvent.class)).hasSize(1);
 		assertThat(heard.of(InstanceRegisteredEvent.class)).hasSize(1);
 	}

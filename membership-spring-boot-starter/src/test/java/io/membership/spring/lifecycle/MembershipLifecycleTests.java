@@ -52,7 +52,7 @@ class MembershipLifecycleTests {
 	void theLeaveIsAnnouncedBeforeAnythingStops() {
 		assertThat(MembershipLeaveLifecycle.PHASE).isGreaterThan(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE)
 			.isEqualTo(SmartLifecycle.DEFAULT_PHASE)
-			.isEqualTo(new MembershipLeaveLifecycle(new LocalNode(this.memberlist), Duration.ZERO).getPhase());
+			.isEqualTo(leave(Duration.ZERO).getPhase());
 	}
 
 	@Test
@@ -60,7 +60,7 @@ class MembershipLifecycleTests {
 		assertThat(
 				new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false).isPauseable())
 			.isFalse();
-		assertThat(new MembershipLeaveLifecycle(new LocalNode(this.memberlist), Duration.ZERO).isPauseable()).isFalse();
+		assertThat(leave(Duration.ZERO).isPauseable()).isFalse();
 	}
 
 	@Test
@@ -68,7 +68,7 @@ class MembershipLifecycleTests {
 		CompletableFuture<Void> left = new CompletableFuture<>();
 		given(this.memberlist.leave(Duration.ofSeconds(5))).willReturn(left);
 		CountDownLatch called = new CountDownLatch(1);
-		new MembershipLeaveLifecycle(new LocalNode(this.memberlist), Duration.ofSeconds(5)).stop(called::countDown);
+		leave(Duration.ofSeconds(5)).stop(called::countDown);
 		assertThat(called.getCount()).isOne();
 		left.complete(null);
 		open(called, "the callback");
@@ -79,7 +79,7 @@ class MembershipLifecycleTests {
 		given(this.memberlist.leave(any())).willReturn(new CompletableFuture<>());
 		AtomicInteger calls = new AtomicInteger();
 		CountDownLatch called = new CountDownLatch(1);
-		new MembershipLeaveLifecycle(new LocalNode(this.memberlist), Duration.ofMillis(10)).stop(() -> {
+		leave(Duration.ofMillis(10)).stop(() -> {
 			calls.incrementAndGet();
 			called.countDown();
 		});
@@ -91,9 +91,9 @@ class MembershipLifecycleTests {
 	@Test
 	void theLeaveCallsBackWhenItFails() {
 		given(this.memberlist.leave(any())).willReturn(CompletableFuture.failedFuture(new TimeoutException()));
-		new MembershipLeaveLifecycle(new LocalNode(this.memberlist), Duration.ofSeconds(5)).stop();
+		leave(Duration.ofSeconds(5)).stop();
 		given(this.memberlist.leave(any())).willThrow(new IllegalStateException("not started"));
-		new MembershipLeaveLifecycle(new LocalNode(this.memberlist), Duration.ofSeconds(5)).stop();
+		leave(Duration.ofSeconds(5)).stop();
 	}
 
 	@Test
@@ -167,6 +167,10 @@ class MembershipLifecycleTests {
 	void aMemberWithoutSeedsDoesNotWait(CapturedOutput output) {
 		new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ofDays(1), 2, false).start();
 		assertThat(output).doesNotContain("continuing alone");
+	}
+
+	private MembershipLeaveLifecycle leave(Duration timeout) {
+		return new MembershipLeaveLifecycle(new MemberLeave(new LocalNode(this.memberlist), timeout));
 	}
 
 	private static Memberlist memberlist(MemberlistConfig config) {

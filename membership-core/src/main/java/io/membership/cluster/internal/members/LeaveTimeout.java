@@ -10,8 +10,8 @@ import io.membership.gossip.Memberlist;
 /**
  * Times out the leaving state. A leave takes a few seconds, so a member that still
  * responds after that is considered alive again, even if its refutation has not arrived.
- * Otherwise it would be leaving forever, and a later crash would look like a leave.
- * Confined to the event loop.
+ * Otherwise it would be leaving forever, and a later crash would look like a leave. A
+ * member that needs longer repeats its intent. Confined to the event loop.
  */
 public final class LeaveTimeout {
 
@@ -31,11 +31,18 @@ public final class LeaveTimeout {
 
 	/**
 	 * Starts the timeout for a leaving member.
-	 * @param name its name
+	 * @param member the member with the time of its intent
 	 * @param stays called if it answers although it should have left
 	 */
-	void begin(String name, Consumer<MemberEntry> stays) {
-		this.context.after(LONGEST_LEAVE, () -> ifLeaving(name, (entry) -> ping(entry, stays)));
+	void begin(MemberEntry member, Consumer<MemberEntry> stays) {
+		this.context.after(LONGEST_LEAVE, () -> ifLeaving(member.name(), (entry) -> {
+			if (entry.statusTime() == member.statusTime()) {
+				ping(entry, stays);
+			}
+			else {
+				begin(entry, stays);
+			}
+		}));
 	}
 
 	private void ping(MemberEntry asked, Consumer<MemberEntry> stays) {
@@ -44,7 +51,7 @@ public final class LeaveTimeout {
 				stays.accept(entry);
 			}
 			else {
-				begin(entry.name(), stays);
+				begin(entry, stays);
 			}
 		}));
 	}

@@ -184,7 +184,7 @@ public final class Members {
 	/** Marks a live member as leaving and starts its leave timeout. */
 	MemberEntry leaving(MemberEntry entry) {
 		if (entry.state() != MemberStatus.LEAVING && !entry.name().equals(this.context.name())) {
-			this.leavings.begin(entry.name(), (staying) -> show(staying.withState(MemberStatus.ALIVE)));
+			this.leavings.begin(entry, (staying) -> show(staying.withState(MemberStatus.ALIVE)));
 		}
 		return entry.withState(MemberStatus.LEAVING);
 	}

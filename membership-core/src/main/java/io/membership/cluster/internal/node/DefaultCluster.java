@@ -194,6 +194,11 @@ public final class DefaultCluster implements Cluster {
 	}
 
 	@Override
+	public CompletableFuture<@Nullable Void> announceLeave() {
+		return onParts((parts) -> parts.departures().announceLeave());
+	}
+
+	@Override
 	public CompletableFuture<@Nullable Void> leave() {
 		return onParts((parts) -> parts.departures().leave());
 	}

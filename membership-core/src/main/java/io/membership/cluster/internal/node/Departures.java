@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.LifecycleState;
 import io.membership.cluster.internal.base.ClusterContext;
@@ -27,6 +28,10 @@ final class Departures {
 	 */
 	private static final Duration HEAD_START = Duration.ofMillis(200);
 
+	private static final Duration TICK = Duration.ofMillis(200);
+
+	private static final int TICKS_PER_INTENT = 25;
+
 	private final ClusterContext context;
 
 	private final Lifecycle lifecycle;
@@ -39,6 +44,9 @@ final class Departures {
 
 	private final LoopCalls calls;
 
+	/** Whether the leave has been announced, but has not begun. */
+	private final AtomicBoolean lingering = new AtomicBoolean();
+
 	Departures(ClusterContext context, Lifecycle lifecycle, LayerContext gossip, Intents intents, OutgoingEvents events,
 			LoopCalls calls) {
 		this.context = context;
@@ -49,12 +57,46 @@ final class Departures {
 		this.calls = calls;
 	}
 
+	/** Announces the leave in advance, see {@link Cluster#announceLeave()}. */
+	CompletableFuture<@Nullable Void> announceLeave() {
+		// set first, so that a concurrent leave does not mistake this for another leave
+		if (this.lifecycle.state() != LifecycleState.ALIVE || this.lingering.getAndSet(true)) {
+			return CompletableFuture.completedFuture(null);
+		}
+		if (!this.lifecycle.change(LifecycleState.ALIVE, LifecycleState.LEAVING)) {
+			this.lingering.set(false);
+			return CompletableFuture.completedFuture(null);
+		}
+		return this.calls.call((result) -> {
+			linger(0, 0);
+			this.gossip.memberlist().flush().whenComplete((nothing, stopped) -> result.complete(null));
+			this.context.after(this.context.config().leave().propagateDelay(), () -> result.complete(null));
+		});
+	}
+
+	/**
+	 * Repeats the intent before it times out on other members, and for new members, which
+	 * do not learn it by push/pull.
+	 */
+	private void linger(int ticks, int knownMembers) {
+		if (this.lingering.get()) {
+			int members = this.gossip.memberlist().count(MemberStatus.ALIVE);
+			if (ticks % TICKS_PER_INTENT == 0 || members > knownMembers) {
+				this.intents.leave(this.context.name(), false, () -> {
+				});
+			}
+			this.context.after(TICK, () -> linger(ticks + 1, members));
+		}
+	}
+
 	/** Leaves the cluster, see {@link Cluster#leave()}. */
 	CompletableFuture<@Nullable Void> leave() {
 		// the cluster associates this name with another node, which must not be reported
 		// as left
 		this.lifecycle.change(LifecycleState.NAME_LOST, LifecycleState.LEFT);
-		if (!this.lifecycle.change(LifecycleState.ALIVE, LifecycleState.LEAVING)) {
+		boolean first = this.lifecycle.change(LifecycleState.ALIVE, LifecycleState.LEAVING);
+		boolean announced = this.lingering.getAndSet(false) && this.lifecycle.state() == LifecycleState.LEAVING;
+		if (!first && !announced) {
 			return switch (this.lifecycle.state()) {
 				case LEFT -> CompletableFuture.completedFuture(null);
 				case LEAVING -> CompletableFuture.failedFuture(new IllegalStateException("Leave already in progress"));

@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
 
 import io.membership.ClusterMember;
+import io.membership.channel.ChannelNetwork.FirstJoin;
 import io.membership.channel.ChannelSupport;
 import io.membership.channel.Channels;
 import io.membership.channel.MemberChannelMetrics;
@@ -222,7 +223,7 @@ public final class GossipParts {
 		// the application
 		Vetoes vetoes = new Vetoes(this.context, new LimitedExecutor(runtime.blocking(), VETO_THREADS));
 		this.channelNetwork = new MemberNetwork(this.context, this.table, this.streams, this.directBroadcast,
-				channelMetrics);
+				channelMetrics, this::firstJoin);
 		this.channels = layered ? null : new Channels(config.name(), runtime, this.channelNetwork,
 				() -> view.all().stream().map(ClusterMember::of).toList(), ChannelSupport.EVERY_MEMBER);
 		this.table.onForgotten(this::forgotten);
@@ -366,6 +367,11 @@ public final class GossipParts {
 			GossipParts.this.context.metrics().add(counter, amount);
 		}
 
+	}
+
+	private FirstJoin firstJoin() {
+		FirstJoin running = this.joiner.hasReachedMember() ? FirstJoin.REACHED : FirstJoin.PENDING;
+		return this.reconnector.isFirstAttemptRunning() ? running : FirstJoin.ENDED;
 	}
 
 	private void forgotten(Member member) {

@@ -3,6 +3,7 @@ package io.membership.gossip.internal.send;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.membership.channel.ChannelNetwork;
 import io.membership.channel.MemberChannelMetrics;
@@ -28,8 +29,11 @@ public final class MemberNetwork implements ChannelNetwork {
 	private Consumer<byte[]> handler = (message) -> {
 	};
 
+	private final Supplier<FirstJoin> firstJoin;
+
 	public MemberNetwork(NodeContext context, MemberTable table, Streams streams, Topics topics,
-			MemberChannelMetrics channelMetrics) {
+			MemberChannelMetrics channelMetrics, Supplier<FirstJoin> firstJoin) {
+		this.firstJoin = firstJoin;
 		this.context = context;
 		this.table = table;
 		this.streams = streams;
@@ -57,6 +61,11 @@ public final class MemberNetwork implements ChannelNetwork {
 	public boolean supportsExchanges(String member) {
 		NodeRecord node = this.table.get(member);
 		return node != null && node.understands(Message.Alive.TOPICS);
+	}
+
+	@Override
+	public FirstJoin firstJoin() {
+		return this.firstJoin.get();
 	}
 
 	@Override

@@ -67,6 +67,8 @@ public final class Joiner {
 
 	private final Map<InetSocketAddress, Diagnosis.Attempt> attempts = new RecentMap<>(MAX_ATTEMPTS);
 
+	private boolean reachedMember;
+
 	public Joiner(NodeContext context, LocalAddress local, SeedResolver resolver, PushPull pushPull, LostMembers lost,
 			OpenJoins joins, Runnable introduction) {
 		this.context = context;
@@ -119,6 +121,11 @@ public final class Joiner {
 	/** Returns the last attempt to join through an address, if it is remembered. */
 	public Diagnosis.@Nullable Attempt lastAttempt(InetSocketAddress address) {
 		return this.attempts.get(address);
+	}
+
+	/** Returns whether any join has merged the state of another member. */
+	public boolean hasReachedMember() {
+		return this.reachedMember;
 	}
 
 	private void remember(InetSocketAddress address, @Nullable String error) {
@@ -273,6 +280,7 @@ public final class Joiner {
 					remember(address, null);
 					if (!merged.onlySelf()) {
 						Run.this.reached++;
+						Joiner.this.reachedMember = true;
 						Run.this.through = (Run.this.through != null) ? Run.this.through : address;
 						Run.this.news |= merged.news();
 						Run.this.unintroduced |= (merged.news() || merged.disagreement()) && !merged.newcomer();

@@ -110,6 +110,8 @@ public final class Reconnector {
 
 	private boolean joined;
 
+	private boolean seedsTried;
+
 	private boolean warned;
 
 	private boolean returning;
@@ -165,6 +167,11 @@ public final class Reconnector {
 		joinSeeds();
 	}
 
+	/** Returns whether a seed or a member of the snapshot has yet to be tried once. */
+	public boolean isFirstAttemptRunning() {
+		return !(this.seedsTried || this.joined) || !this.snapshot.isEmpty();
+	}
+
 	private void joinSeeds() {
 		this.seeds.seeds((addresses) -> {
 			if (!this.joins.isClosed()) {
@@ -188,8 +195,9 @@ public final class Reconnector {
 	/** Tries the members of the snapshot in random order until one is reached. */
 	private void joinSnapshot() {
 		Map.Entry<InetSocketAddress, String> member = this.snapshot
-			.remove(this.context.runtime().random().nextInt(this.snapshot.size()));
+			.get(this.context.runtime().random().nextInt(this.snapshot.size()));
 		this.joiner.exchangeAll(Map.ofEntries(member), new LinkedHashMap<>(), (attempt) -> {
+			this.snapshot.remove(member);
 			if (attempt.through() != null) {
 				this.snapshot.clear();
 				logger.atInfo().log("Joined the cluster of the snapshot through {}", Addresses.format(member.getKey()));
@@ -205,6 +213,7 @@ public final class Reconnector {
 
 	private void firstJoinEnded(Joiner.Attempt attempt) {
 		JoinResult result = attempt.result();
+		this.seedsTried = true;
 		if (this.listener != null) {
 			this.listener.joined(result.reached());
 		}
@@ -213,8 +222,7 @@ public final class Reconnector {
 		}
 		this.context.metrics().increment(Counter.REJOIN_ATTEMPTS);
 		boolean onlySelf = result.reached() == 0 && result.failures().isEmpty();
-		// host names and providers that resolve only to this member, or to nothing, may
-		// soon resolve to more
+		// host names and providers may soon resolve to more than this member
 		this.joined = result.reached() > 0 || (onlySelf && !this.seeds.isChanging());
 		log(attempt, onlySelf);
 		if (this.joined) {

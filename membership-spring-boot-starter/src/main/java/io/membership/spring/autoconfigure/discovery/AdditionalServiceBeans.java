@@ -93,8 +93,10 @@ final class AdditionalServiceBeans implements ImportBeanDefinitionRegistrar {
 		return new ServiceEventPublisher(context, name);
 	}
 
-	static ServiceDiscoveryLifecycle lifecycle(CatalogRuntime runtime, ServiceEventPublisher events) {
-		return new ServiceDiscoveryLifecycle(runtime.discovery(), events::subscribe);
+	static ServiceDiscoveryLifecycle lifecycle(CatalogRuntime runtime, ServiceEventPublisher events,
+			ClusterRuntime member) {
+		return new ServiceDiscoveryLifecycle(runtime.discovery(), events, member.node(),
+				member.properties().waitForJoin());
 	}
 
 	static ApplicationService application(String name, ClusterRuntime runtime, Environment environment) {

@@ -15,6 +15,7 @@ import io.membership.spring.discovery.cloud.MembershipServiceRegistry;
 import io.membership.spring.discovery.cloud.NoLoadBalancerCache;
 import io.membership.spring.discovery.cloud.RegistrationRefresher;
 import io.membership.spring.discovery.cloud.RoundTrips;
+import io.membership.spring.discovery.cloud.UnusableInstances;
 import reactor.core.publisher.Flux;
 
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -68,6 +69,13 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 	@ConditionalOnMissingBean
 	CatalogHeartbeat membershipCatalogHeartbeat(ApplicationEventPublisher events) {
 		return new CatalogHeartbeat(events);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	@ConditionalOnBean(CatalogRuntime.class)
+	UnusableInstances membershipUnusableInstances(CatalogRuntime catalog) {
+		return new UnusableInstances(catalog.discovery().metrics());
 	}
 
 	@Configuration(proxyBeanMethods = false)

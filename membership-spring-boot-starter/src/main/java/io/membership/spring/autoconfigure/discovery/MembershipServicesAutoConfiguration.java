@@ -97,8 +97,9 @@ public final class MembershipServicesAutoConfiguration {
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(ServiceDiscovery.class)
 	ServiceDiscoveryLifecycle membershipServiceDiscoveryLifecycle(CatalogRuntime runtime,
-			ServiceEventPublisher publisher) {
-		return new ServiceDiscoveryLifecycle(runtime.discovery(), publisher::subscribe);
+			ServiceEventPublisher publisher, ClusterRuntime member) {
+		return new ServiceDiscoveryLifecycle(runtime.discovery(), publisher, member.node(),
+				member.properties().waitForJoin());
 	}
 
 }

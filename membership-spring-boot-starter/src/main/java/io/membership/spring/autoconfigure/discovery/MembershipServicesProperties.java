@@ -89,8 +89,14 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 	 * @param metadata Map of additional attributes about the instance. Every member can
 	 * read them, so put no secrets here.
 	 * @param followReadiness Whether the instance is critical, and gets no calls, while
-	 * the application does not accept traffic. Otherwise it is passing as soon as it is
-	 * registered.
+	 * the application does not accept traffic, its liveness is broken, or its health
+	 * group is down. Otherwise it is passing as soon as it is registered.
+	 * @param healthGroup Health group that must be up for the instance to get calls.
+	 * Defaults to readiness, if the health endpoint has that group. Select another one to
+	 * leave out dependencies that all instances share.
+	 * @param healthInterval Time between checks of the health group. Two consecutive
+	 * failures take the instance out of rotation. A check fails after this time, but no
+	 * sooner than after 3 seconds. Raise it if health indicators are slow or expensive.
 	 * @param deregisterDelay Time at shutdown for which the web server still accepts
 	 * requests after the other members know of the deregistration, for callers that have
 	 * just chosen this instance. Raise it if callers can pause for longer or keep lists
@@ -103,7 +109,8 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 	public record Registration(@DefaultValue("true") boolean enabled, @Nullable String name, @Nullable String id,
 			@Nullable String address, @DefaultValue("0") int port, @DefaultValue("auto") Scheme scheme,
 			@DefaultValue List<String> tags, @DefaultValue Map<String, String> metadata,
-			@DefaultValue("true") boolean followReadiness, @DefaultValue("100ms") Duration deregisterDelay,
+			@DefaultValue("true") boolean followReadiness, @Nullable String healthGroup,
+			@DefaultValue("2s") Duration healthInterval, @DefaultValue("100ms") Duration deregisterDelay,
 			@DefaultValue("0s") Duration slowStart) {
 
 	}

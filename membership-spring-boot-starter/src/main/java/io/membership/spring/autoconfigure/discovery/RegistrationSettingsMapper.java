@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.membership.ConfigException;
+import io.membership.SettingRules;
 import io.membership.cluster.ClusterConfig;
 import io.membership.spring.autoconfigure.discovery.MembershipServicesProperties.Registration;
 import io.membership.spring.autoconfigure.discovery.MembershipServicesProperties.Scheme;
@@ -30,12 +31,14 @@ final class RegistrationSettingsMapper {
 	static RegistrationSettings map(Registration properties, Environment environment, ClusterConfig cluster) {
 		String name = text(properties.name(), environment.getProperty("spring.application.name"));
 		Duration delay = notNegative("deregister-delay", properties.deregisterDelay());
+		SettingRules.positive("services.registration.health-interval", properties.healthInterval());
 		String address = address(text(properties.address(), serverAddress(environment)));
 		return new RegistrationSettings(name.isEmpty() ? DEFAULT_NAME : name,
 				StringUtils.hasText(properties.id()) ? properties.id().strip() : null, cluster.memberlist().name(),
 				address, properties.port(), isSecure(properties.scheme(), environment), properties.tags(),
-				metadata(properties, environment, cluster), properties.followReadiness(), delay,
-				notNegative("slow-start", properties.slowStart()));
+				metadata(properties, environment, cluster), properties.followReadiness(),
+				StringUtils.hasText(properties.healthGroup()) ? properties.healthGroup().strip() : null,
+				properties.healthInterval(), delay, notNegative("slow-start", properties.slowStart()));
 	}
 
 	private static Duration notNegative(String property, Duration value) {

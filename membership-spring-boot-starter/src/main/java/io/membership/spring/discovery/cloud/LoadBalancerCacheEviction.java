@@ -2,19 +2,22 @@ package io.membership.spring.discovery.cloud;
 
 import java.util.Objects;
 
+import io.membership.spring.event.ServiceEvent;
+
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cache.Cache;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 
 /**
  * Evicts the load balancer's cache when the catalog has changed, for applications that
  * have enabled the cache.
  */
-public final class LoadBalancerCacheEviction implements ApplicationListener<HeartbeatEvent>, AopInfrastructureBean {
+public final class LoadBalancerCacheEviction implements ApplicationListener<ApplicationEvent>, AopInfrastructureBean {
 
 	private final ObjectProvider<LoadBalancerCacheManager> managers;
 
@@ -27,7 +30,11 @@ public final class LoadBalancerCacheEviction implements ApplicationListener<Hear
 	}
 
 	@Override
-	public void onApplicationEvent(HeartbeatEvent event) {
+	public void onApplicationEvent(ApplicationEvent event) {
+		// heartbeats alone would be too late for an instance that shuts down
+		if (!(event instanceof ServiceEvent || event instanceof HeartbeatEvent)) {
+			return;
+		}
 		this.managers.stream(ObjectProvider.UNFILTERED, true)
 			.map((manager) -> manager.getCache(CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME))
 			.filter(Objects::nonNull)

@@ -13,6 +13,7 @@ import io.membership.catalog.CatalogService;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.spring.discovery.ApplicationService;
 import io.membership.spring.discovery.InstanceSelection;
+import io.membership.spring.discovery.UriHost;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -140,7 +141,8 @@ public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfr
 
 	@Override
 	public List<String> getServices() {
-		return List.copyOf(this.catalog.services());
+		// Gateway loses all its routes if one name cannot be part of a URI
+		return this.catalog.services().stream().filter(UriHost::isName).toList();
 	}
 
 	@Override

@@ -8,6 +8,7 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 
+import io.membership.Internal;
 import io.membership.channel.ChannelMetrics;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,10 @@ public final class CatalogMetrics {
 		 */
 		OWN_SUPERSEDED,
 		/** Checks run. */
-		CHECKS_RUN
+		CHECKS_RUN,
+
+		/** Instances whose name, host or port cannot be part of a URI. */
+		UNUSABLE
 
 	}
 
@@ -205,6 +209,12 @@ public final class CatalogMetrics {
 
 	void backends(int count) {
 		this.backends = count;
+	}
+
+	/** Counts an instance that a client cannot use, see {@link Counter#UNUSABLE}. */
+	@Internal
+	public void unusable() {
+		increment(Counter.UNUSABLE);
 	}
 
 	void increment(Counter counter) {

@@ -89,7 +89,22 @@ public final class LocalServices {
 	 * {@link IllegalArgumentException} if there is no such service
 	 */
 	public CompletableFuture<@Nullable Void> setHealth(String id, HealthStatus health) {
-		return call((parts) -> parts.local().setHealth(local(parts, id), health));
+		return call((parts) -> parts.local().setHealth(local(parts, id), health, null));
+	}
+
+	/**
+	 * Sets the health of a service, with a cause outside of its process, such as a
+	 * database that is down. The member then does not count as one of the
+	 * {@linkplain ServiceCatalog#criticalMembers() critical members}, because a restart
+	 * would not help.
+	 * @param id its id
+	 * @param health the health according to the application
+	 * @param reason the {@linkplain CatalogInstance#reason() reason}, visible to all
+	 * members until the health is set again
+	 * @return a future that completes as for {@link #setHealth(String, HealthStatus)}
+	 */
+	public CompletableFuture<@Nullable Void> setHealth(String id, HealthStatus health, String reason) {
+		return call((parts) -> parts.local().setHealth(local(parts, id), health, SafeText.of(reason)));
 	}
 
 	/**

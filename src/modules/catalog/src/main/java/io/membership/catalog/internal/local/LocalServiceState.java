@@ -35,6 +35,9 @@ public final class LocalServiceState {
 		/** The health set by the application. */
 		private HealthStatus reported;
 
+		/** The reason that the application gave for that health. */
+		private @Nullable String reason;
+
 		private final Map<String, LocalCheck> checks = new LinkedHashMap<>();
 
 		private List<CheckResult> imposed = List.of();
@@ -161,6 +164,7 @@ public final class LocalServiceState {
 			if (registration.health() == before.registration.health()) {
 				local.reported = before.reported;
 			}
+			local.reason = (local.reported == before.reported) ? before.reason : null;
 		}
 		update(local, before == null);
 		return local;
@@ -189,8 +193,9 @@ public final class LocalServiceState {
 	}
 
 	/** Sets the health of a service on behalf of the application. */
-	public void setHealth(Local local, HealthStatus health) {
+	public void setHealth(Local local, HealthStatus health, @Nullable String reason) {
 		local.reported = health;
+		local.reason = reason;
 		update(local, false);
 	}
 
@@ -249,7 +254,7 @@ public final class LocalServiceState {
 			health = health.worse(check.status());
 		}
 		ServiceEntry entry = this.room.entry(local.registration.service(), health,
-				local.imposed.isEmpty() ? null : local.imposed.get(0).output());
+				local.imposed.isEmpty() ? local.reason : local.imposed.get(0).output());
 		if (isNew || !entry.equals(local.entry)) {
 			local.entry = entry;
 			local.revision = ++this.revisions;

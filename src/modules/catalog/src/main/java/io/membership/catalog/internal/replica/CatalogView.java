@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 import io.membership.ClusterMember;
+import io.membership.MemberStatus;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.CatalogService;
@@ -166,6 +167,9 @@ public final class CatalogView {
 	private Map<Key, CatalogInstance> instances(String owner, @Nullable ClusterMember member,
 			Collection<StoredEntry> entries) {
 		Map<Key, CatalogInstance> result = new TreeMap<>();
+		if (member != null && member.status() == MemberStatus.LEAVING) {
+			return result;
+		}
 		String host = (member != null) ? member.address().getAddress().getHostAddress() : "";
 		// Of two entries with the same ID, the newer one has the higher number
 		for (StoredEntry stored : entries) {

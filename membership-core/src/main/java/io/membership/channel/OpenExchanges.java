@@ -1,0 +1,69 @@
+package io.membership.channel;
+
+import java.util.HashMap;
+import java.util.Map;
+
+import io.membership.channel.ChannelMetrics.Counter;
+import io.membership.runtime.NodeRuntime;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A bounded set of exchanges that wait for the next message of the other side. Confined
+ * to the event loop.
+ */
+final class OpenExchanges {
+
+	/** Time after which an exchange without progress is dropped. */
+	private static final long EXPIRY_NANOS = 30_000_000_000L;
+
+	/**
+	 * A member that catches up abandons all answers but one, so they make room sooner.
+	 */
+	private static final long REQUEST_EXPIRY_NANOS = 2_000_000_000L;
+
+	private static final int MAX_WAITING = 64;
+
+	record Waiting(String peer, long since, boolean requested) {
+	}
+
+	private final NodeRuntime runtime;
+
+	private final ChannelMetrics metrics;
+
+	private final Map<Long, Waiting> waiting = new HashMap<>();
+
+	OpenExchanges(NodeRuntime runtime, ChannelMetrics metrics) {
+		this.runtime = runtime;
+		this.metrics = metrics;
+	}
+
+	/** Adds an exchange, and returns whether there was room. */
+	boolean remember(long exchange, String peer, boolean requested) {
+		long now = this.runtime.nanoTime();
+		if (this.waiting.size() >= MAX_WAITING) {
+			this.waiting.values()
+				.removeIf((other) -> now - other.since() > (other.requested() ? REQUEST_EXPIRY_NANOS : EXPIRY_NANOS));
+		}
+		if (this.waiting.size() >= MAX_WAITING) {
+			return false;
+		}
+		this.waiting.put(exchange, new Waiting(peer, now, requested));
+		return true;
+	}
+
+	/** Removes an exchange; counts a refusal if it is not one with this peer. */
+	@Nullable Waiting take(long exchange, String peer) {
+		Waiting expected = this.waiting.remove(exchange);
+		if (expected == null || !expected.peer().equals(peer)) {
+			this.metrics.increment(Counter.REFUSED);
+			return null;
+		}
+		return expected;
+	}
+
+	void expire() {
+		long now = this.runtime.nanoTime();
+		this.waiting.values().removeIf((other) -> now - other.since() > EXPIRY_NANOS);
+	}
+
+}

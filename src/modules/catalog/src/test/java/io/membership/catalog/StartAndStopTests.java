@@ -1,0 +1,155 @@
+package io.membership.catalog;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import io.membership.MemberStatus;
+import io.membership.catalog.CatalogCluster.Node;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannelConfig;
+import io.membership.simulation.cluster.SimulatedMember;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The catalog of a member that has just started, or is about to leave. */
+class StartAndStopTests {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+	private CatalogCluster cluster = new CatalogCluster(1);
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2, 3, 4, 5 })
+	void membersThatStartTogetherAllCatchUpWithTheWholeCatalog(int seed) {
+		this.cluster = new CatalogCluster(seed);
+		form(4);
+		// the seed has no catalog, and a member has crashed unnoticed
+		Node plain = this.cluster.startWithoutCatalog("plain");
+		plain.cluster.channel(StateChannelConfig.of("other"), new NoState());
+		plain.member.join(this.cluster.node(0).member);
+		this.cluster.world.advance(Duration.ofSeconds(5));
+		this.cluster.node(0).member.crash();
+		List<CompletableFuture<Integer>> found = IntStream.range(0, 12).mapToObj((i) -> {
+			ServiceDiscovery services = start("new" + i, plain.member.joinAddress());
+			return services.catchUp(TIMEOUT).thenApply((merged) -> services.catalog().passing("stock").size());
+		}).toList();
+		this.cluster.expect(() -> found.stream().allMatch(CompletableFuture::isDone), 2);
+		assertThat(found).allSatisfy((instances) -> assertThat(instances.join()).isGreaterThanOrEqualTo(3));
+	}
+
+	@Test
+	void aMemberWithAnEmptyCatalogAnswersToo() {
+		Node first = this.cluster.start("first");
+		assertCatchUp(start("new", first.member.joinAddress()), true, 1);
+	}
+
+	@Test
+	void theFirstMemberDoesNotWait() {
+		assertCatchUp(start("alone"), false, 1);
+	}
+
+	@Test
+	void membersWithoutACatalogAreNotWaitedFor() {
+		Node plain = this.cluster.startWithoutCatalog("plain");
+		assertCatchUp(start("one", plain.member.joinAddress()), false, 1);
+		Node other = this.cluster.startWithoutCatalog("other");
+		other.cluster.channel(StateChannelConfig.of("other"), new NoState());
+		assertCatchUp(start("two", other.member.joinAddress()), false, 1);
+	}
+
+	@Test
+	void aSilentSeedIsWaitedForOnlyIfNoOtherAnswers() {
+		form(2);
+		Node silent = this.cluster.start("silent");
+		silent.member.pause(Duration.ofMinutes(5));
+		assertCatchUp(start("one", silent.member.joinAddress(), this.cluster.node(0).member.joinAddress()), true, 1);
+		assertCatchUp(start("two", silent.member.joinAddress()), false, 6);
+	}
+
+	@Test
+	void theMembersOfANewClusterDoNotWaitForEachOther() {
+		SimulatedMember seed = this.cluster.startWithoutCatalog("seed").member;
+		List<CompletableFuture<Boolean>> all = IntStream.range(0, 8)
+			.mapToObj((i) -> start("new" + i, seed.joinAddress()).catchUp(TIMEOUT))
+			.toList();
+		this.cluster.expect(() -> all.stream().allMatch(CompletableFuture::isDone), 2);
+		assertThat(all).noneMatch(CompletableFuture::isCompletedExceptionally);
+	}
+
+	@Test
+	void aMemberThatHasAnnouncedItsLeaveGetsUpdatesButNoCallsForAsLongAsItStays() {
+		form(3);
+		Node leaving = this.cluster.node(2);
+		this.cluster.world.await(leaving.cluster.announceLeave());
+		assertThat(this.cluster.node(0).passing("stock")).containsExactly("n0", "n1");
+
+		Node late = this.cluster.start("late");
+		late.member.join(this.cluster.node(0).member);
+		late.register("stock", 8080);
+		this.cluster.expect(() -> leaving.passing("stock").contains("late"), 1);
+		this.cluster.world.advance(Duration.ofSeconds(1));
+		for (int second = 0; second < 300; second++) {
+			assertThat(List.of(late, this.cluster.node(0))).allSatisfy((node) -> {
+				assertThat(node.member.statusOf("n2")).isEqualTo(MemberStatus.LEAVING);
+				assertThat(node.passing("stock")).containsExactly("late", "n0", "n1");
+			});
+			this.cluster.world.advance(Duration.ofSeconds(1));
+		}
+
+		this.cluster.world.await(leaving.cluster.leave());
+		assertThat(late.member.statusOf("n2")).isEqualTo(MemberStatus.LEFT);
+	}
+
+	@Test
+	void aMemberIsNotCriticalForAReasonOutsideOfItsProcess() {
+		form(2);
+		ServiceCatalog catalog = this.cluster.node(0).services.catalog();
+		LocalServices local = this.cluster.node(1).services.local();
+		local.setHealth("stock", HealthStatus.CRITICAL, "database is down");
+		this.cluster.node(1).register("stock", 8081);
+		this.cluster.expect(() -> catalog.passing("stock").size() == 1, 1);
+		assertThat(catalog.criticalMembers()).isEmpty();
+		local.setHealth("stock", HealthStatus.CRITICAL);
+		this.cluster.expect(() -> catalog.criticalMembers().contains("n1"), 1);
+	}
+
+	private void form(int members) {
+		this.cluster.form(members);
+		this.cluster.nodes.forEach((node) -> node.register("stock", 8080));
+		this.cluster.expect(this.cluster::agreed, 30);
+	}
+
+	private ServiceDiscovery start(String name, String... seeds) {
+		SimulatedMember member = this.cluster.world.start(name, (config) -> config
+			.withMemberlist((gossip) -> gossip.withSeeds((given) -> given.withAddresses(List.of(seeds)))));
+		ServiceDiscovery services = ServiceDiscovery.create(member.cluster(), CatalogConfig.DEFAULT);
+		services.start();
+		return services;
+	}
+
+	private void assertCatchUp(ServiceDiscovery services, boolean merged, int seconds) {
+		CompletableFuture<Boolean> result = services.catchUp(TIMEOUT);
+		this.cluster.expect(result::isDone, seconds);
+		assertThat(result).isCompletedWithValue(merged);
+	}
+
+	private static final class NoState implements ReplicatedState {
+
+		@Override
+		public void merge(byte[] change) {
+		}
+
+		@Override
+		public byte[] snapshot() {
+			return "none".getBytes(StandardCharsets.UTF_8);
+		}
+
+	}
+
+}
