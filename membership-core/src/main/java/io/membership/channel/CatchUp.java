@@ -34,6 +34,8 @@ final class CatchUp {
 
 	private static final int MAX_STEPS = 10;
 
+	private static final long REMAINING_PAGES_NANOS = 10_000_000_000L;
+
 	/** Time for a transfer, after which another one is requested. */
 	private static final long TRANSFER_NANOS = 3_000_000_000L;
 
@@ -55,6 +57,12 @@ final class CatchUp {
 
 	private final Set<String> unavailable = new HashSet<>();
 
+	/** Set while an attempt is in progress. */
+	private boolean running;
+
+	/** Ends the polling of an earlier attempt. */
+	private int generation;
+
 	private int attempts;
 
 	private int offset;
@@ -74,17 +82,47 @@ final class CatchUp {
 	/** Starts to catch up; joins an attempt in progress, whose timeout applies. */
 	void start(long timeoutNanos, LoopCalls.Result<Boolean> result) {
 		this.results.add(result);
-		if (this.results.size() == 1) {
+		start(timeoutNanos);
+	}
+
+	/**
+	 * Called for a full page from any exchange. Takes over the transfer, so that no other
+	 * exchange fetches the same entries while the page is being merged.
+	 */
+	void pageReceived() {
+		start(REMAINING_PAGES_NANOS);
+		this.transferUntil = this.runtime.nanoTime() + TRANSFER_NANOS;
+		this.nextRequest = this.transferUntil;
+	}
+
+	/** Asks for the next page, unless this one was useless and no caller is waiting. */
+	void pageMerged(boolean changed) {
+		if (changed) {
+			start(REMAINING_PAGES_NANOS);
+			merged(ReplicatedState.PAGE_BYTES);
+		}
+		else if (this.results.isEmpty()) {
+			end();
+		}
+	}
+
+	private void start(long timeoutNanos) {
+		if (!this.running) {
+			this.running = true;
 			long now = this.runtime.nanoTime();
 			this.nextRequest = now;
 			this.transferUntil = now;
 			this.offset = this.runtime.random().nextInt(Integer.MAX_VALUE);
-			poll(result, now, timeoutNanos);
+			poll(this.generation, now, timeoutNanos);
 		}
 	}
 
 	boolean isRunning() {
-		return !this.results.isEmpty();
+		return this.running;
+	}
+
+	boolean isTransferring() {
+		return isRunning() && this.runtime.nanoTime() - this.transferUntil < 0;
 	}
 
 	/** Returns whether an exchange is one of the attempt in progress. */
@@ -124,10 +162,11 @@ final class CatchUp {
 		end().forEach((result) -> result.complete(merged));
 	}
 
-	private void poll(LoopCalls.Result<Boolean> first, long since, long timeoutNanos) {
-		if (!this.results.contains(first)) {
+	private void poll(int polled, long since, long timeoutNanos) {
+		if (polled != this.generation) {
 			return;
 		}
+		this.runtime.schedule(POLL_NANOS, () -> poll(polled, since, timeoutNanos));
 		long now = this.runtime.nanoTime();
 		FirstJoin join = this.network.firstJoin();
 		if (now - since >= timeoutNanos) {
@@ -142,7 +181,6 @@ final class CatchUp {
 		else if (now - this.nextRequest >= 0 && (join != FirstJoin.PENDING || now - since >= timeoutNanos / 2)) {
 			ask(now);
 		}
-		this.runtime.schedule(POLL_NANOS, () -> poll(first, since, timeoutNanos));
 	}
 
 	/** Asks the members in turn, beginning with a random one of the older half. */
@@ -164,6 +202,8 @@ final class CatchUp {
 
 	private List<LoopCalls.Result<Boolean>> end() {
 		List<LoopCalls.Result<Boolean>> ended = List.copyOf(this.results);
+		this.running = false;
+		this.generation++;
 		this.results.clear();
 		this.asked.clear();
 		this.unavailable.clear();

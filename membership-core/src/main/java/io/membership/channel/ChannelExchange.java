@@ -306,7 +306,8 @@ final class ChannelExchange {
 
 	private void compare(Summary summary) {
 		ClusterMember peer = this.members.get(summary.sender());
-		if (peer == null || !isSupported(peer)) {
+		// during a transfer, the peer would send the same page again
+		if (peer == null || !isSupported(peer) || this.catchUp.isTransferring()) {
 			return;
 		}
 		withDigest((digest, hash) -> {
@@ -357,10 +358,14 @@ final class ChannelExchange {
 	}
 
 	private void merge(byte[] difference, Runnable then) {
+		boolean page = difference.length >= ReplicatedState.PAGE_BYTES;
+		if (page) {
+			this.catchUp.pageReceived();
+		}
 		this.state.merge(difference, (changed) -> {
 			then.run();
-			if (changed && difference.length >= ReplicatedState.PAGE_BYTES && !this.catchUp.isRunning()) {
-				begin();
+			if (page) {
+				this.catchUp.pageMerged(changed);
 			}
 			if (changed) {
 				// log2 of the cluster size, as gossip needs to reach all members

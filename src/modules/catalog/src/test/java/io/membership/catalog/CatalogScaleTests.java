@@ -28,9 +28,8 @@ import io.membership.wire.MessageCodec;
 import io.membership.wire.Tags;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.result;
@@ -39,12 +38,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A member joins a cluster of 5,000 members with ten services each, over real sockets and
  * with the default limits of a 512 MB heap. Only the seed is running; it has received the
- * other members and their services as data. Logs the measurements.
+ * other members and their services as data. Prints the measurements.
  */
 @Tag("slow")
 class CatalogScaleTests {
-
-	private static final Logger logger = LoggerFactory.getLogger(CatalogScaleTests.class);
 
 	private static final int MEMBERS = 5000;
 
@@ -62,8 +59,9 @@ class CatalogScaleTests {
 		this.transports.close();
 	}
 
-	@Test
-	void fiftyThousandInstancesFitAndJoiningThemDelaysNoProbe() throws Exception {
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void fiftyThousandInstancesFitAndJoiningThemDelaysNoProbe(boolean waitForCatalog) throws Exception {
 		Cluster seed = start("seed");
 		ServiceDiscovery source = discover(seed);
 		long encoded = populate(seed, source);
@@ -77,21 +75,25 @@ class CatalogScaleTests {
 		AtomicLong seedTask = watch(seed);
 		long start = System.nanoTime();
 		result(joiner.join(List.of(Addresses.format(seed.memberlist().localMember().address())), false), "the join");
+		if (waitForCatalog) {
+			result(services.catchUp(Duration.ofMinutes(1)), "the catalog");
+		}
 		await("the catalog").until(() -> services.catalog().count(HealthStatus.PASSING) == 10 * MEMBERS);
 		Duration took = Duration.ofNanos(System.nanoTime() - start);
 		Duration blocked = Duration.ofNanos(Math.max(joinerTask.get(), seedTask.get()));
 		TEN.forEach((name) -> assertThat(services.catalog().passing(name)).hasSize(MEMBERS));
 		long heap = usedHeap() - heapBefore;
 		MemoryBudget.Share memory = joiner.memory().share(MemoryBudget.Use.SERVICES);
-		logger.atWarn()
-			.log("Joined in {}; longest work on an event loop {}; heap {} bytes, estimated {} of {}; catalog {} bytes, received {}, sent {}",
-					took, blocked, heap, memory.used(), memory.limit(), encoded, services.metrics().bytesReceived(),
-					services.metrics().bytesSent());
+		System.out.printf(
+				"Joined in %s; longest work on an event loop %s; heap %d bytes, estimated %d of %d; catalog %d bytes, received %d, sent %d%n",
+				took, blocked, heap, memory.used(), memory.limit(), encoded, services.metrics().bytesReceived(),
+				services.metrics().bytesSent());
 		assertThat(joiner.metrics().members(MemberStatus.ALIVE)).isEqualTo(MEMBERS + 2);
 		assertThat(services.metrics().omitted()).isZero();
 		assertThat(heap).isLessThan(memory.used());
 		assertThat(blocked).isLessThan(joiner.config().memberlist().probe().timeout());
 		assertThat(services.metrics().bytesSent()).as("digests only").isLessThan(encoded / 4);
+		assertThat(services.metrics().bytesReceived()).isLessThan(5 * encoded);
 		assertThat(Allocations.of(() -> {
 			for (int i = 0; i < 100_000; i++) {
 				services.catalog().passing("inventory3");
