@@ -33,6 +33,31 @@
 			<groupId>io.membership</groupId>
 			<artifactId>membership-simulation</artifactId>
 		</dependency>
+		<!-- The discovery client, without the rest of Spring Boot and its logging. -->
+		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-spring-boot-starter</artifactId>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.cloud</groupId>
+			<artifactId>spring-cloud-commons</artifactId>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework</groupId>
+			<artifactId>spring-aop</artifactId>
+		</dependency>
 		<dependency>
 			<groupId>org.jspecify</groupId>
 			<artifactId>jspecify</artifactId>

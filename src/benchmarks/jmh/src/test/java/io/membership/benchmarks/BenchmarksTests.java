@@ -58,6 +58,16 @@ class BenchmarksTests {
 	}
 
 	@Test
+	@Tag("slow")
+	void theDiscoveryBenchmarksRun() throws Exception {
+		MicroBenchmarks.run(new String[] { "DiscoveryBenchmark", "-f", "0", "-wi", "0", "-i", "1", "-r", "50ms", "-p",
+				"members=100", "-foe", "true" }, this.out);
+		assertThat(records()).extracting(Measurement::testCase)
+			.contains("get_instances", "get_instances_during_changes", "change_small_service", "change_large_service",
+					"owner");
+	}
+
+	@Test
 	void aSimulatedClusterIsMeasuredAndDrawn(@TempDir Path folder) throws Exception {
 		GrowthBenchmark.run(new String[] { "4" }, this.out);
 		assertThat(records()).extracting(Measurement::metric)
