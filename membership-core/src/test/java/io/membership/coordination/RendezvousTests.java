@@ -12,6 +12,8 @@ import java.util.stream.IntStream;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
+import io.membership.testing.Allocations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +30,17 @@ class RendezvousTests {
 	@CsvSource({ "billing, node-1", "report, node-1", "'', node-4", "käse, node-3" })
 	void theOwnerOfAKeyIsTheSameInEveryVersion(String key, String owner) {
 		assertThat(owner(key, members(5))).isEqualTo(owner);
+	}
+
+	@Test
+	@Tag("slow")
+	void findingAnOwnerDoesNotAllocate() {
+		Rendezvous assignment = new Rendezvous(members(1000), Map.of());
+		assertThat(Allocations.of(() -> {
+			for (int i = 0; i < 10_000; i++) {
+				assignment.owner("billing");
+			}
+		})).isLessThan(10_000);
 	}
 
 	@Test
