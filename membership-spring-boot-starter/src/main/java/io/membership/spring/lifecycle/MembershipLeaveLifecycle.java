@@ -30,6 +30,8 @@ public final class MembershipLeaveLifecycle extends MembershipLifecycle
 
 	private final Thread earlyLeave = new Thread(this::leaveEarly, "membership-leave");
 
+	private volatile boolean started;
+
 	/**
 	 * Creates the lifecycle.
 	 * @param leave the leave of the local member
@@ -53,6 +55,7 @@ public final class MembershipLeaveLifecycle extends MembershipLifecycle
 	@Override
 	public void start() {
 		this.leave.reset();
+		this.started = true;
 		removeHook();
 	}
 
@@ -71,19 +74,21 @@ public final class MembershipLeaveLifecycle extends MembershipLifecycle
 	}
 
 	private void leaveEarly() {
-		if (isRunning()) {
+		if (this.leave.isMemberRunning()) {
 			this.leave.complete().join();
 		}
 	}
 
 	@Override
 	protected CompletableFuture<?> end() {
+		this.started = false;
 		return this.leave.announce();
 	}
 
+	/** False until the start, because Spring does not start a lifecycle that runs. */
 	@Override
 	public boolean isRunning() {
-		return this.leave.isMemberRunning();
+		return this.started && this.leave.isMemberRunning();
 	}
 
 }

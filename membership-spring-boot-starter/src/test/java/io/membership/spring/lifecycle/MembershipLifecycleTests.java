@@ -23,6 +23,8 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.test.util.ReflectionTestUtils;
 
 import static io.membership.testing.Eventually.open;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,6 +35,7 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.BDDMockito.willThrow;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 
 @ExtendWith(OutputCaptureExtension.class)
@@ -61,6 +64,22 @@ class MembershipLifecycleTests {
 				new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false).isPauseable())
 			.isFalse();
 		assertThat(leave(Duration.ZERO).isPauseable()).isFalse();
+	}
+
+	@Test
+	void onceTheContextHasStartedOnlyItsStopMakesTheMemberLeaveAndDoesSoInEachRun() {
+		given(this.memberlist.isRunning()).willReturn(true);
+		given(this.memberlist.leave(any())).willReturn(CompletableFuture.completedFuture(null));
+		MembershipLeaveLifecycle lifecycle = leave(Duration.ofSeconds(5));
+		try (GenericApplicationContext context = new GenericApplicationContext()) {
+			context.registerBean(MembershipLeaveLifecycle.class, () -> lifecycle);
+			context.refresh();
+			Thread hook = (Thread) ReflectionTestUtils.getField(lifecycle, "earlyLeave");
+			assertThat(Runtime.getRuntime().removeShutdownHook(hook)).as("would leave on SIGTERM").isFalse();
+			context.stop();
+			context.start();
+		}
+		verify(this.memberlist, times(2)).leave(any());
 	}
 
 	@Test
