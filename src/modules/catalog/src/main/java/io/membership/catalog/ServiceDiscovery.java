@@ -50,6 +50,9 @@ public final class ServiceDiscovery implements AutoCloseable {
 	/** Name of the channel that carries the catalog. */
 	public static final String CHANNEL = "catalog";
 
+	/** Far below the 200 connections that a Consul agent accepts from one address. */
+	private static final int MAX_BACKEND_CALLS = 8;
+
 	/** Parts that exist after the start. Confined to the event loop. */
 	record Parts(NodeRuntime runtime, LocalServiceState local, Maintenances maintenances, LoadDrain drain,
 			Checks checks, CatalogReplica replica, StateChannel channel, List<StateSyncer> syncers) {
@@ -121,9 +124,11 @@ public final class ServiceDiscovery implements AutoCloseable {
 				health::healthScore, health::totalStallNanos);
 		local.impose(drain);
 		List<StateSyncer> syncers = new ArrayList<>();
-		addBackend(new GossipCatalogBackend(replica), local, runtime, Runnable::run, () -> "", syncers);
+		// No limit, because whenSpread() expects all changes to be published in one task
+		addBackend(new GossipCatalogBackend(replica), local, runtime, Runnable::run, Integer.MAX_VALUE, () -> "",
+				syncers);
 		for (CatalogBackend backend : this.config.backends()) {
-			addBackend(backend, local, runtime, new LimitedExecutor(runtime.blocking(), 1),
+			addBackend(backend, local, runtime, new LimitedExecutor(runtime.blocking(), 1), MAX_BACKEND_CALLS,
 					() -> this.cluster.memberlist().localMember().address().getAddress().getHostAddress(), syncers);
 		}
 		this.metrics.backends(syncers.size());
@@ -162,8 +167,9 @@ public final class ServiceDiscovery implements AutoCloseable {
 	}
 
 	private void addBackend(CatalogBackend backend, LocalServiceState local, NodeRuntime runtime, Executor calls,
-			Supplier<String> defaultAddress, List<StateSyncer> syncers) {
-		BackendSync sync = new BackendSync(backend, local, runtime, this.config.sync(), calls, defaultAddress);
+			int maxCalls, Supplier<String> defaultAddress, List<StateSyncer> syncers) {
+		BackendSync sync = new BackendSync(backend, local, runtime, this.config.sync(), calls, maxCalls,
+				defaultAddress);
 		StateSyncer syncer = new StateSyncer(backend.name(), this.config.sync(), runtime,
 				() -> this.cluster.memberlist().count(MemberStatus.ALIVE), this.metrics, sync);
 		local.add(sync, syncer::changed);

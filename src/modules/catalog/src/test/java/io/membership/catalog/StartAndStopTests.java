@@ -1,5 +1,6 @@
 package io.membership.catalog;
 
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -104,6 +105,31 @@ class StartAndStopTests {
 
 		this.cluster.world.await(leaving.cluster.leave());
 		assertThat(late.member.statusOf("n2")).isEqualTo(MemberStatus.LEFT);
+	}
+
+	@Test
+	void changesOfManyServicesAreAllAcknowledgedWhenTheyHaveSpread() {
+		form(2);
+		Node owner = this.cluster.node(1);
+		IntStream.range(0, 100).forEach((i) -> owner.register("s" + i, 80));
+		CompletableFuture<Integer> known = owner.services.local()
+			.whenSpread()
+			.thenApply((nothing) -> this.cluster.node(0).services.catalog().services().size());
+		assertThat(this.cluster.world.await(known)).isEqualTo(101);
+	}
+
+	@Test
+	void aMemberThatIsKilledAfterAnnouncingItsLeaveGetsCallsAgainWhenItHasRestarted() {
+		form(3);
+		Node leaving = this.cluster.node(2);
+		InetSocketAddress address = leaving.cluster.memberlist().localMember().address();
+		this.cluster.world.await(leaving.cluster.announceLeave());
+		this.cluster.world.advance(Duration.ofSeconds(30));
+		leaving.member.crash();
+		Node restarted = this.cluster.start("n2", address, true);
+		restarted.member.join(this.cluster.node(0).member);
+		restarted.register("stock", 8080);
+		this.cluster.expect(() -> this.cluster.node(1).passing("stock").contains("n2") && this.cluster.agreed(), 2);
 	}
 
 	@Test

@@ -5,6 +5,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,6 +20,7 @@ import io.membership.catalog.CatalogBackend;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceEntry;
+import io.membership.catalog.internal.local.BodyPrefix;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +40,9 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 	private static final Logger logger = LoggerFactory.getLogger(ConsulCatalogBackend.class);
 
 	private static final int NOT_FOUND = 404;
+
+	/** Enough for thousands of services on one agent. */
+	private static final int MAX_RESPONSE_BYTES = 8 * 1024 * 1024;
 
 	private final String member;
 
@@ -194,7 +199,15 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 		if (token != null) {
 			request.header("X-Consul-Token", token);
 		}
-		return this.client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
+		return this.client.sendAsync(request.build(), (info) -> HttpResponse.BodySubscribers
+			.mapping(new BodyPrefix(MAX_RESPONSE_BYTES), ConsulCatalogBackend::whole));
+	}
+
+	private static String whole(String body) {
+		if (body.getBytes(StandardCharsets.UTF_8).length >= MAX_RESPONSE_BYTES) {
+			throw new IllegalStateException("The response of Consul exceeds " + MAX_RESPONSE_BYTES + " bytes");
+		}
+		return body;
 	}
 
 	private String base() {

@@ -1,14 +1,19 @@
 package io.membership.catalog.consul;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 
+import com.sun.net.httpserver.HttpServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /** The parts of the Consul backend that need no agent. */
@@ -43,6 +48,31 @@ class ConsulConfigTests {
 		assertThat(this.config.timeToLive()).hasSeconds(30);
 		assertThatIllegalArgumentException().isThrownBy(
 				() -> new ConsulConfig(this.config.url(), null, this.config.timeout(), Duration.ZERO, Duration.ZERO));
+	}
+
+	@Test
+	void aResponseTenTimesTheLimitIsAFailure() throws IOException {
+		HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+		server.createContext("/", (exchange) -> {
+			try (exchange) {
+				exchange.sendResponseHeaders(200, 0);
+				byte[] megabyte = new byte[1 << 20];
+				for (int i = 0; i < 80; i++) {
+					exchange.getResponseBody().write(megabyte);
+				}
+			}
+		});
+		server.start();
+		try {
+			URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+			ConsulConfig patient = new ConsulConfig(url, null, Duration.ofMinutes(1), Duration.ofMinutes(1),
+					Duration.ofHours(1));
+			assertThatException().isThrownBy(ConsulCatalogBackend.create("one", patient).deregister("web")::join)
+				.withStackTraceContaining("exceeds 8388608 bytes");
+		}
+		finally {
+			server.stop(0);
+		}
 	}
 
 	@Test

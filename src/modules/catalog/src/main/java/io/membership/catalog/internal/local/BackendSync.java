@@ -34,9 +34,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class BackendSync implements SyncTarget {
 
-	/** Far below the 200 connections that a Consul agent accepts from one address. */
-	private static final int MAX_CALLS = 8;
-
 	private static final int HEARTBEATS_PER_TTL = 3;
 
 	/** The revision of a service that is not registered. */
@@ -58,6 +55,8 @@ public final class BackendSync implements SyncTarget {
 
 	/** Runs calls to external backends, which may block. */
 	private final Executor calls;
+
+	private final int maxCalls;
 
 	/** Supplies the address of services that have none. */
 	private final Supplier<String> defaultAddress;
@@ -81,7 +80,8 @@ public final class BackendSync implements SyncTarget {
 	private final Set<String> busy = new HashSet<>();
 
 	public BackendSync(CatalogBackend backend, LocalServiceState services, NodeRuntime runtime,
-			CatalogConfig.Sync config, Executor calls, Supplier<String> defaultAddress) {
+			CatalogConfig.Sync config, Executor calls, int maxCalls, Supplier<String> defaultAddress) {
+		this.maxCalls = maxCalls;
 		this.defaultAddress = defaultAddress;
 		this.name = backend.name();
 		this.heartbeatNanos = backend.timeToLive().toNanos() / HEARTBEATS_PER_TTL;
@@ -191,7 +191,7 @@ public final class BackendSync implements SyncTarget {
 	private void startCalls() {
 		for (Map<String, CompletableFuture<@Nullable Void>> queue : List.of(this.urgent, this.background)) {
 			var waiting = queue.entrySet().iterator();
-			while (this.busy.size() < MAX_CALLS && waiting.hasNext()) {
+			while (this.busy.size() < this.maxCalls && waiting.hasNext()) {
 				var next = waiting.next();
 				if (this.busy.add(next.getKey())) {
 					call(next.getKey(), next.getValue());

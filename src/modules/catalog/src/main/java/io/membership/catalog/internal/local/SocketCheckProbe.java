@@ -1,22 +1,16 @@
 package io.membership.catalog.internal.local;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Flow;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -102,7 +96,8 @@ public final class SocketCheckProbe implements CheckProbe {
 			.header("User-Agent", "membership-health-check")
 			.GET()
 			.build();
-		CompletableFuture<HttpResponse<String>> sent = client().sendAsync(request, (info) -> new BodyPrefix());
+		CompletableFuture<HttpResponse<String>> sent = client().sendAsync(request,
+				(info) -> new BodyPrefix(MAX_BODY_BYTES));
 		// The request timeout covers only the response headers
 		result.whenComplete((finding, failure) -> sent.cancel(true));
 		sent.whenComplete((response, failure) -> {
@@ -185,59 +180,6 @@ public final class SocketCheckProbe implements CheckProbe {
 			this.client = current;
 		}
 		return current;
-	}
-
-	/** Reads the beginning of a body and discards the rest. */
-	private static final class BodyPrefix implements HttpResponse.BodySubscriber<String> {
-
-		private final CompletableFuture<String> body = new CompletableFuture<>();
-
-		private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-
-		private Flow.@Nullable Subscription subscription;
-
-		@Override
-		public CompletionStage<String> getBody() {
-			return this.body;
-		}
-
-		@Override
-		public void onSubscribe(Flow.Subscription given) {
-			this.subscription = given;
-			given.request(1);
-		}
-
-		@Override
-		public void onNext(List<ByteBuffer> buffers) {
-			for (ByteBuffer buffer : buffers) {
-				int wanted = Math.min(buffer.remaining(), MAX_BODY_BYTES - this.bytes.size());
-				byte[] part = new byte[wanted];
-				buffer.get(part);
-				this.bytes.writeBytes(part);
-			}
-			Flow.Subscription current = this.subscription;
-			if (current == null) {
-				return;
-			}
-			if (this.bytes.size() >= MAX_BODY_BYTES) {
-				current.cancel();
-				onComplete();
-			}
-			else {
-				current.request(1);
-			}
-		}
-
-		@Override
-		public void onError(Throwable failure) {
-			this.body.completeExceptionally(failure);
-		}
-
-		@Override
-		public void onComplete() {
-			this.body.complete(this.bytes.toString(StandardCharsets.UTF_8));
-		}
-
 	}
 
 }
