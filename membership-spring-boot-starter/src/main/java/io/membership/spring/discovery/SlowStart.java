@@ -2,9 +2,10 @@ package io.membership.spring.discovery;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+
+import io.membership.runtime.Futures;
 
 /**
  * Raises the weight of a new instance in steps, so that a cold JVM is not flooded. The
@@ -24,10 +25,8 @@ final class SlowStart {
 	private final BiConsumer<Duration, Runnable> scheduler;
 
 	SlowStart(Duration duration, MetadataOverrides metadata) {
-		this(duration, metadata,
-				(delay, task) -> CompletableFuture
-					.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
-					.execute(task));
+		this(duration, metadata, (delay, task) -> Futures.within(new CompletableFuture<Boolean>(), delay)
+			.whenComplete((never, timeout) -> task.run()));
 	}
 
 	SlowStart(Duration duration, MetadataOverrides metadata, BiConsumer<Duration, Runnable> scheduler) {
