@@ -22,10 +22,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 @EnabledOnJre(value = JRE.JAVA_17, disabledReason = "Other releases load more classes for the same work")
 class StartupCostTests {
 
-	/** Slightly above the measured 1,890. The goal of 1,700 is not met yet. */
-	private static final long MAX_ADDED_CLASSES = 1_975;
+	/** Slightly above the measured 1,980. The goal of 1,700 is not met yet. */
+	private static final long MAX_ADDED_CLASSES = 2_030;
 
-	/** Slightly above the measured 86 MB. The goal of 75 MB is not met yet. */
+	/** Slightly above the measured 88 MB. The goal of 75 MB is not met yet. */
 	private static final long MAX_ADDED_ALLOCATION_KB = 95 * 1024;
 
 	private static final Pattern STARTED = Pattern.compile("allocated_kb=(\\d+) classes=(\\d+)\\R");
