@@ -4,6 +4,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
+import io.membership.catalog.ServiceCatalog;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
@@ -23,18 +25,22 @@ public class DiscoveryApplication {
 
 	private final DiscoveryClient client;
 
+	private final ServiceCatalog catalog;
+
 	private final Map<String, String> injected = new TreeMap<>();
 
 	/**
 	 * Creates the application.
-	 * @param client finds services
+	 * @param client finds services in all registries
+	 * @param catalog the services of the cluster
 	 * @param registration this application as a service, if it registers
 	 * @param registry where it registers
 	 * @param auto registers it
 	 */
-	public DiscoveryApplication(DiscoveryClient client, Optional<Registration> registration,
+	public DiscoveryApplication(DiscoveryClient client, ServiceCatalog catalog, Optional<Registration> registration,
 			Optional<ServiceRegistry<?>> registry, ObjectProvider<AutoServiceRegistration> auto) {
 		this.client = client;
+		this.catalog = catalog;
 		this.injected.put("DiscoveryClient", client.getClass().getSimpleName());
 		registration.ifPresent((bean) -> this.injected.put("Registration", bean.getClass().getSimpleName()));
 		registry.ifPresent((bean) -> this.injected.put("ServiceRegistry", bean.getClass().getSimpleName()));
@@ -57,6 +63,11 @@ public class DiscoveryApplication {
 	@GetMapping("/services")
 	Object services() {
 		return this.client.getServices();
+	}
+
+	@GetMapping("/catalog")
+	Object catalog() {
+		return this.catalog.services();
 	}
 
 }

@@ -65,8 +65,9 @@ class OtherRegistryTests {
 
 			eventually(() -> assertThat(String.join("\n", registrations.get())).contains("app-0", "app-1")
 				.doesNotContain("app-2", "app-3"));
-			eventually(() -> assertThat(none.http().get("services").toString()).contains("app-0", "app-2")
+			eventually(() -> assertThat(none.http().get("catalog").toString()).contains("app-0", "app-2")
 				.doesNotContain("app-1", "app-3"));
+			assertThat(none.http().get("services").toString()).contains("app-0", "app-2").doesNotContain("app-3");
 		}
 	}
 
