@@ -69,7 +69,7 @@ public final class MessageChannel {
 	/**
 	 * Sends a message to all other members, and blocks while too many are waiting. Never
 	 * blocks the event loop.
-	 * @param content the message; must not change
+	 * @param content the message; must not be empty or change
 	 * @throws IllegalArgumentException if it exceeds {@link Topic#MAX_MESSAGE_BYTES}
 	 * @throws IllegalStateException if there is no room within ten seconds, the thread is
 	 * interrupted while it waits, or the channel is closed
@@ -87,13 +87,21 @@ public final class MessageChannel {
 
 	/**
 	 * Sends a message to all other members if there is room for it now.
-	 * @param content the message; must not change
+	 * @param content the message; must not be empty or change
 	 * @return {@code false} if too many messages are waiting
 	 * @throws IllegalArgumentException if it exceeds {@link Topic#MAX_MESSAGE_BYTES}
 	 * @throws IllegalStateException if the channel is closed
 	 */
 	public boolean offer(byte[] content) {
 		return this.outbox.offer(content, Duration.ZERO);
+	}
+
+	/**
+	 * Makes the other members report the loss of one message, which this member could not
+	 * send. Never blocks. On the wire, this is an empty message.
+	 */
+	void skip() {
+		this.outbox.addEmpty();
 	}
 
 	/**
@@ -127,7 +135,12 @@ public final class MessageChannel {
 
 		@Override
 		public void message(Topic.Delivery message) {
-			MessageChannel.this.mailbox.put(new Delivery(message.sender(), message.payload()));
+			if (message.payload().length == 0) {
+				lost(message.sender(), 1);
+			}
+			else {
+				MessageChannel.this.mailbox.put(new Delivery(message.sender(), message.payload()));
+			}
 		}
 
 		@Override

@@ -80,10 +80,7 @@ final class Outbox {
 			if (this.closed) {
 				throw new IllegalStateException("The message was not sent: this member is shutting down");
 			}
-			this.queue.add(message);
-			this.bytes += message.length + OVERHEAD;
-			this.unsent++;
-			startDraining();
+			add(message);
 			return true;
 		}
 		catch (InterruptedException ex) {
@@ -93,6 +90,22 @@ final class Outbox {
 		finally {
 			this.lock.unlock();
 		}
+	}
+
+	/** Queues an empty message even if there is no room. */
+	void addEmpty() {
+		locked(() -> {
+			if (!this.closed) {
+				add(new byte[0]);
+			}
+		});
+	}
+
+	private void add(byte[] message) {
+		this.queue.add(message);
+		this.bytes += message.length + OVERHEAD;
+		this.unsent++;
+		startDraining();
 	}
 
 	/** Accepts no more messages; the result completes when all were acknowledged. */

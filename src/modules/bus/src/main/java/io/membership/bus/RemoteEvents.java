@@ -9,11 +9,12 @@ import io.membership.Internal;
 import io.membership.SafeText;
 import io.membership.cluster.Cluster;
 import io.membership.runtime.Futures;
-import io.membership.spring.PayloadCodec;
+import io.membership.spring.Clusters;
 import io.membership.spring.lifecycle.MembershipLifecycle;
 import io.membership.spring.lifecycle.MembershipTransportLifecycle;
-import io.membership.wire.ByteReader;
-import io.membership.wire.ByteWriter;
+import io.membership.spring.observation.MessageObserver;
+import io.membership.spring.observation.MessageObserver.HandledMessage;
+import io.membership.spring.observation.ObservedMessageType;
 import io.membership.wire.WireException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,10 +38,6 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	private static final String CHANNEL = "remote-events";
 
-	private static final int MAX_TYPE_BYTES = 1024;
-
-	private static final int MAX_EVENT_BYTES = 1024 * 1024;
-
 	private static final int MAX_IGNORED = 100;
 
 	private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(5);
@@ -52,7 +49,9 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	private final Cluster cluster;
 
-	private final PayloadCodec codec;
+	private final EventFormat format = new EventFormat();
+
+	private final MessageObserver observer;
 
 	private final RemoteEventTypes types;
 
@@ -64,14 +63,14 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	 * Creates the bridge between an application context and its cluster.
 	 * @param context the context to publish in
 	 * @param cluster the member
-	 * @param codec encodes and decodes events
+	 * @param observer observes events and propagates their trace context
 	 * @param types the types that other members may send
 	 */
-	public RemoteEvents(ApplicationContext context, Cluster cluster, PayloadCodec codec, RemoteEventTypes types) {
+	public RemoteEvents(ApplicationContext context, Cluster cluster, MessageObserver observer, RemoteEventTypes types) {
 		super(MembershipTransportLifecycle.PHASE + 1);
 		this.context = context;
 		this.cluster = cluster;
-		this.codec = codec;
+		this.observer = observer;
 		this.types = types;
 	}
 
@@ -104,6 +103,12 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 		return this.channel != null;
 	}
 
+	/** The transaction and the trace context belong to the publisher's thread. */
+	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
+	}
+
 	/**
 	 * Sends a locally published event if it is a remote event.
 	 * @param event any application event
@@ -118,7 +123,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 		}
 		if (event instanceof PayloadApplicationEvent<?> published && !(event instanceof ReceivedRemoteEvent)
 				&& RemoteEventTypes.isRemote(published.getPayload().getClass())) {
-			send(published.getPayload());
+			send(published.getPayload(), published.getSource());
 		}
 		else if (event instanceof ContextRefreshedEvent refresh && refresh.getApplicationContext() == this.context) {
 			this.refreshed = true;
@@ -130,36 +135,33 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	}
 
 	/**
-	 * Sends an event to all other members. Blocks while they do not keep up.
+	 * Sends an event to all other members, after the commit if a transaction is in
+	 * progress. Blocks while they do not keep up.
 	 * @param event the event
 	 * @throws IllegalArgumentException if it cannot be encoded or exceeds 1 MiB
 	 * @throws IllegalStateException if the send queue stays full for ten seconds
 	 */
 	public void send(Object event) {
-		String type = event.getClass().getName();
-		byte[] encoded = this.codec.encode(event);
-		if (encoded.length > MAX_EVENT_BYTES) {
-			throw new IllegalArgumentException("A remote event of " + encoded.length + " bytes is over the limit of "
-					+ MAX_EVENT_BYTES + " bytes");
-		}
-		byte[] message = new ByteWriter().text(type).raw(encoded).toByteArray();
-		MessageChannel open = this.channel;
-		if (open == null) {
-			logger.atWarn()
-				.addKeyValue("type", type)
-				.log("Remote event of type {} was not sent because this member is not running", type);
-		}
-		else {
-			open.send(message);
-		}
+		send(event, null);
 	}
 
-	private void publish(String member, byte[] message) throws WireException {
-		ByteReader in = new ByteReader(message, 0);
-		String name = in.text(MAX_TYPE_BYTES);
-		Class<?> type = this.types.find(name);
-		if (type != null) {
-			this.context.publishEvent(new ReceivedRemoteEvent<>(this, member, this.codec.decode(in.rest(), type)));
+	private void send(Object event, @Nullable Object source) {
+		String type = event.getClass().getName();
+		this.observer.publish(Clusters.PRIMARY, type, (traceParent) -> {
+			AfterCommit.send(new Outgoing(type, this.format.encode(event, traceParent)), source);
+			return CompletableFuture.completedFuture(null);
+		}).join();
+	}
+
+	private void publish(String member, EventFormat.Decoded decoded) {
+		String name = decoded.type();
+		Object event = decoded.event();
+		if (event != null) {
+			this.observer.process(new HandledMessage(ObservedMessageType.EVENT, Clusters.PRIMARY, name,
+					"ApplicationEventPublisher.publishEvent", decoded.traceParent()), () -> {
+						this.context.publishEvent(new ReceivedRemoteEvent<>(this, member, event));
+						return CompletableFuture.completedFuture(null);
+					});
 		}
 		else if (this.ignored.size() < MAX_IGNORED && this.ignored.add(name)) {
 			logger.atInfo()
@@ -171,17 +173,77 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 		}
 	}
 
+	private final class Outgoing implements AfterCommit.Message {
+
+		private final String type;
+
+		private final byte[] message;
+
+		private Outgoing(String type, byte[] message) {
+			this.type = type;
+			this.message = message;
+		}
+
+		@Override
+		public void send() {
+			MessageChannel open = RemoteEvents.this.channel;
+			if (open == null) {
+				logger.atWarn()
+					.addKeyValue("type", this.type)
+					.log("Remote event of type {} was not sent because this member is not running", this.type);
+				return;
+			}
+			try {
+				open.send(this.message);
+			}
+			catch (IllegalStateException ex) {
+				open.skip();
+				throw ex;
+			}
+		}
+
+		@Override
+		public void committed() {
+			try {
+				send();
+			}
+			catch (IllegalStateException ex) {
+				logger.atWarn()
+					.setCause(ex)
+					.addKeyValue("type", this.type)
+					.log("Remote event of type {} was not sent although its transaction has committed", this.type);
+			}
+		}
+
+		@Override
+		public void inDoubt() {
+			logger.atWarn()
+				.addKeyValue("type", this.type)
+				.log("Remote event of type {} was not sent because the outcome of its transaction is unknown. "
+						+ "The other members report it as lost", this.type);
+			MessageChannel open = RemoteEvents.this.channel;
+			if (open != null) {
+				open.skip();
+			}
+		}
+
+	}
+
 	private final class Receiver implements MessageChannel.Receiver {
 
 		@Override
 		public void received(String member, byte[] content) {
+			EventFormat.Decoded decoded;
 			try {
-				publish(member, content);
+				decoded = RemoteEvents.this.format.decode(content, RemoteEvents.this.types);
 			}
-			catch (WireException ex) {
+			catch (WireException | RuntimeException | LinkageError ex) {
+				lost(member, 1);
+				// the mailbox logs and counts it
 				throw new IllegalArgumentException("Cannot decode a remote event from '" + SafeText.of(member) + "'",
 						ex);
 			}
+			publish(member, decoded);
 		}
 
 		@Override

@@ -6,10 +6,9 @@ import java.util.List;
 
 import io.membership.bus.RemoteEventsTests.PriceChanged;
 import io.membership.simulation.cluster.SimulatedCluster;
-import io.membership.spring.JacksonPayloadCodec;
+import io.membership.spring.observation.MessageObserver;
 import io.membership.testing.GoldenVectors;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.context.support.GenericApplicationContext;
 
@@ -25,8 +24,7 @@ class RemoteEventVectorTests implements MessageChannel.Receiver {
 		SimulatedCluster cluster = SimulatedCluster.of(2).start();
 		List<Object> received = new ArrayList<>();
 		try (GenericApplicationContext context = new GenericApplicationContext()) {
-			RemoteEvents events = new RemoteEvents(context, cluster.members().get(0).cluster(),
-					new JacksonPayloadCodec(JsonMapper.shared()),
+			RemoteEvents events = new RemoteEvents(context, cluster.members().get(0).cluster(), MessageObserver.NONE,
 					new RemoteEventTypes(getClass().getClassLoader(), List.of(getClass().getPackageName())));
 			context.addApplicationListener(events);
 			context.addApplicationListener((event) -> {

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -151,7 +152,7 @@ class RemoteEventsTests {
 		two.price("tea");
 		new TransactionTemplate(new NoTransactions()).executeWithoutResult((status) -> {
 			one.caches.evict("prices", "tea");
-			one.publish(new PriceChanged("in between", 1));
+			CompletableFuture.runAsync(() -> one.publish(new PriceChanged("in between", 1))).join();
 			eventually(() -> assertThat(two.heard).contains("in between=1"));
 			assertThat(two.isCached("prices", "tea")).isTrue();
 		});

@@ -2,19 +2,20 @@ package io.membership.bus.autoconfigure;
 
 import java.util.Objects;
 
-import io.membership.ConfigException;
 import io.membership.bus.RemoteEventTypes;
 import io.membership.bus.RemoteEvents;
+import io.membership.bus.TransactionManagerPostProcessor;
 import io.membership.bus.cache.CacheManagerPostProcessor;
 import io.membership.bus.cache.ClusterCaches;
 import io.membership.spring.Clusters;
-import io.membership.spring.PayloadCodec;
 import io.membership.spring.autoconfigure.ClusterRuntimes;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.observation.MessageObserver;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -34,16 +35,19 @@ public final class MembershipRemoteEventsAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
+	@ConditionalOnClass(name = "org.springframework.transaction.TransactionManager")
+	static TransactionManagerPostProcessor membershipTransactionManagerPostProcessor() {
+		return new TransactionManagerPostProcessor();
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
 	RemoteEvents membershipRemoteEvents(ConfigurableApplicationContext context, ClusterRuntimes runtimes,
-			ObjectProvider<PayloadCodec> codec, RemoteEventsProperties properties) {
-		PayloadCodec found = codec.getIfUnique(() -> {
-			throw new ConfigException("remote-events.enabled",
-					"remote events require a PayloadCodec to serialize them.",
-					"Add spring-boot-starter-jackson, or define a PayloadCodec bean.");
-		});
+			ObjectProvider<MessageObserver> observer, RemoteEventsProperties properties) {
 		ClassLoader classes = Objects.requireNonNullElse(context.getBeanFactory().getBeanClassLoader(),
 				getClass().getClassLoader());
-		return new RemoteEvents(context, runtimes.clusters().primary(), found,
+		return new RemoteEvents(context, runtimes.clusters().primary(),
+				observer.getIfAvailable(() -> MessageObserver.NONE),
 				new RemoteEventTypes(classes, RemoteEventPackages.of(properties.packages(), context)));
 	}
 

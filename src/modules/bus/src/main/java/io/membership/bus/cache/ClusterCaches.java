@@ -94,7 +94,7 @@ public final class ClusterCaches implements ApplicationListener<ApplicationEvent
 	/** Sends an eviction to the other members. A null key means all entries. */
 	void evicted(String cache, @Nullable Object key) {
 		CacheEviction eviction = (key != null) ? CacheEviction.of(cache, key) : CacheEviction.ofAll(cache);
-		AfterCommit.run(() -> this.events.accept(eviction));
+		this.events.accept(eviction);
 	}
 
 	@Override
