@@ -276,7 +276,13 @@ groups:
             the endpoint clusterleadership of each shows what it waits for.
 
       - alert: MembershipVoterStopped
-        expr: membership_leadership_voter_running == 0
+        # A spare reports 0, too, which is fine while the group is complete.
+        expr: >-
+          membership_leadership_voter_running == 0
+          and on (job, cluster) (
+            sum by (job, cluster) (membership_leadership_voter_running)
+            < max by (job, cluster) (membership_leadership_voter_expected)
+          )
         for: 2m
         labels:
           severity: warning

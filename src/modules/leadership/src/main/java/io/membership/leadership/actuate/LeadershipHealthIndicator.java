@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 import io.membership.leadership.session.Candidacies;
+import io.membership.leadership.voter.LeaderMonitor;
 import io.membership.leadership.voter.VoterRunner;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -11,9 +12,9 @@ import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
 /**
- * Reports this member's roles and the state of its voter. Always {@code UP}, because a
- * restart helps neither a member without a role nor a voter without a majority. Never
- * blocks.
+ * Reports this member's roles and the state of its voter. {@code UNKNOWN} while no leader
+ * of the voters answers, and never {@code DOWN}, because a restart helps neither a member
+ * without a role nor a voter without a majority. Never blocks.
  */
 public final class LeadershipHealthIndicator extends AbstractHealthIndicator implements AopInfrastructureBean {
 
@@ -21,15 +22,19 @@ public final class LeadershipHealthIndicator extends AbstractHealthIndicator imp
 
 	private final Optional<VoterRunner> voter;
 
+	private final LeaderMonitor monitor;
+
 	/**
 	 * Creates the indicator.
 	 * @param candidacies the roles of this member
 	 * @param voter the voter of this member, if it has one
+	 * @param monitor explains why no leader answers
 	 */
-	public LeadershipHealthIndicator(Candidacies candidacies, Optional<VoterRunner> voter) {
+	public LeadershipHealthIndicator(Candidacies candidacies, Optional<VoterRunner> voter, LeaderMonitor monitor) {
 		super("The leadership of the cluster member could not be read");
 		this.candidacies = candidacies;
 		this.voter = voter;
+		this.monitor = monitor;
 	}
 
 	@Override
@@ -37,6 +42,13 @@ public final class LeadershipHealthIndicator extends AbstractHealthIndicator imp
 		TreeMap<String, Boolean> roles = new TreeMap<>();
 		this.candidacies.roles().forEach((role, token) -> roles.put(role, token.isPresent()));
 		builder.up().withDetail("roles", roles);
+		String problem = this.monitor.problem();
+		if (this.monitor.isStandalone()) {
+			builder.withDetail("standalone", true);
+		}
+		else if (!problem.isEmpty()) {
+			builder.unknown().withDetail("problem", problem);
+		}
 		this.voter.ifPresent(
 				(runner) -> builder.withDetail("voter", runner.problem().isEmpty() ? "running" : runner.problem()));
 	}

@@ -52,8 +52,8 @@ public final class LeadershipMeters implements MeterBinder, AopInfrastructureBea
 			.description("Roles that this member has lost because no leader of the voters renewed its lease.")
 			.register(registry);
 		this.voter.ifPresent((runner) -> {
-			gauge(registry, runner, "voter.running", "1 while the voter of this member runs, otherwise 0.",
-					(status) -> status.running() ? 1 : 0);
+			gauge(registry, runner, "voter.running", "1 while the voter of this member is in the group, otherwise 0.",
+					(status) -> runner.isSeated() ? 1 : 0);
 			gauge(registry, runner, "voter.leading", "1 while the voter of this member leads the voters, otherwise 0.",
 					(status) -> status.leading() ? 1 : 0);
 			gauge(registry, runner, "voter.term",

@@ -2,9 +2,11 @@ package io.membership.leadership.autoconfigure;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.cluster.Cluster;
 import io.membership.gossip.MemberlistMetrics;
@@ -20,18 +22,20 @@ import io.membership.leadership.session.VoterConnection;
 import io.membership.leadership.spring.CandidacyLifecycle;
 import io.membership.leadership.spring.LeaderElectedPostProcessor;
 import io.membership.leadership.spring.LeaderNotifier;
+import io.membership.leadership.spring.SeatHandoverLifecycle;
 import io.membership.leadership.spring.SessionLifecycle;
 import io.membership.leadership.voter.GossipedVoters;
+import io.membership.leadership.voter.LeaderMonitor;
+import io.membership.leadership.voter.StandaloneVoter;
 import io.membership.leadership.voter.VoterRunner;
-import io.membership.spring.LocalNodes;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.SslBundles;
@@ -42,13 +46,13 @@ import org.springframework.core.env.Environment;
 
 /**
  * Auto-configuration of {@link Leadership} in the primary cluster: the session of this
- * member, its roles, and with {@code membership.leadership.voter=true} a voter.
+ * member, its roles, and with {@code membership.leadership.voter=true} a voter. A single
+ * instance grants its roles and locks itself.
  *
  * @since 0.1.0
  */
 @AutoConfiguration(after = MembershipAutoConfiguration.class,
 		afterName = "org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration")
-@ConditionalOnSingleCandidate(LocalNodes.class)
 @EnableConfigurationProperties(MembershipLeadershipProperties.class)
 @ImportRuntimeHints(RatisRuntimeHints.class)
 public final class MembershipLeadershipAutoConfiguration {
@@ -59,61 +63,115 @@ public final class MembershipLeadershipAutoConfiguration {
 	 */
 	private static final int TIMEOUTS_PER_LEASE = 5;
 
-	private final Cluster cluster;
+	/** Leases without a leader after which that is logged. */
+	private static final int LEASES_BEFORE_WARNING = 3;
+
+	/** Empty if membership is disabled. */
+	private final Optional<Cluster> cluster;
 
 	private final MembershipLeadershipProperties properties;
 
-	MembershipLeadershipAutoConfiguration(ClusterRuntime runtime, MembershipLeadershipProperties properties) {
-		this.cluster = runtime.node()
+	MembershipLeadershipAutoConfiguration(Optional<ClusterRuntime> primary, MembershipLeadershipProperties properties) {
+		this.cluster = primary.map((runtime) -> runtime.node()
 			.cluster()
 			.orElseThrow(() -> new ConfigException("protocol",
 					"it is memberlist, which has no tags to find voters by, but membership-leadership is on the class path.",
-					"Use membership.protocol=serf, or remove membership-leadership."));
+					"Use membership.protocol=serf, or remove membership-leadership.")));
 		this.properties = properties;
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	GossipedVoters membershipGossipedVoters() {
-		return new GossipedVoters(this.cluster::members);
+		return new GossipedVoters(this::members);
+	}
+
+	private List<ClusterMember> members() {
+		return this.cluster.map(Cluster::members).orElseGet(List::of);
+	}
+
+	/** Voting and certificates show that the member belongs to a larger cluster. */
+	@Bean
+	@ConditionalOnMissingBean
+	StandaloneVoter membershipStandaloneVoter(ObjectProvider<SessionKeeper> sessions) {
+		StandaloneVoter standalone = new StandaloneVoter(name(), this::members,
+				() -> sessions.getObject().invalidate());
+		if (this.cluster.isEmpty()) {
+			standalone.activate("membership is disabled");
+		}
+		else if (this.cluster.get().config().memberlist().seeds().isEmpty() && !this.properties.voter()
+				&& this.properties.ssl().bundle() == null) {
+			standalone.activate("it has no seeds and is not a voter");
+		}
+		return standalone;
+	}
+
+	@Bean
+	StandaloneStartup membershipStandaloneStartup(ApplicationContext context, StandaloneVoter standalone,
+			LeadershipRuntime runtime) {
+		return new StandaloneStartup(context, standalone, runtime.candidacies());
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	LeaderMonitor membershipLeaderMonitor(VoterConnection connection, GossipedVoters voters, StandaloneVoter standalone,
+			Optional<VoterRunner> voter) {
+		return new LeaderMonitor(connection, voters, standalone, voter, name(),
+				this.properties.lease().multipliedBy(LEASES_BEFORE_WARNING));
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	ConsensusEngine membershipConsensusEngine(GossipedVoters voters, ObjectProvider<SslBundles> bundles,
 			ObjectProvider<RatisPropertiesCustomizer> customizers) {
-		String bundle = this.properties.ssl().bundle();
+		String bundle = this.cluster.isPresent() ? this.properties.ssl().bundle() : null;
 		Duration timeout = this.properties.lease().dividedBy(TIMEOUTS_PER_LEASE);
-		return new RatisEngine(new RatisSettings(voters, timeout, timeout,
+		RatisEngine engine = new RatisEngine(new RatisSettings(voters, timeout, timeout,
 				(bundle != null) ? bundles.getObject().getBundle(bundle) : null,
 				(changed) -> customizers.orderedStream().forEach((customizer) -> customizer.customize(changed))));
+		if (bundle != null) {
+			bundles.getObject().addBundleUpdateHandler(bundle, engine::reload);
+		}
+		return engine;
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
-	VoterConnection membershipVoterConnection(ConsensusEngine engine, GossipedVoters voters) {
-		return new VoterConnection(engine, voters::group);
+	VoterConnection membershipVoterConnection(ConsensusEngine engine, GossipedVoters voters,
+			StandaloneVoter standalone) {
+		return new VoterConnection((group) -> group.equals(StandaloneVoter.GROUP) ? standalone : engine.connect(group),
+				() -> standalone.group().or(voters::group));
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	SessionKeeper membershipSessionKeeper(VoterConnection connection) {
 		new LeadershipSettings(this.properties);
-		MemberlistMetrics metrics = this.cluster.memberlist().metrics();
-		LeaseClock clock = new LeaseClock(System::nanoTime, System::currentTimeMillis, metrics::totalStallNanos);
+		Optional<MemberlistMetrics> metrics = this.cluster.map((member) -> member.memberlist().metrics());
+		LeaseClock clock = new LeaseClock(System::nanoTime, System::currentTimeMillis,
+				() -> metrics.map(MemberlistMetrics::totalStallNanos).orElse(0L));
 		return new SessionKeeper(connection, clock, name(), this.properties.lease(), this.properties.lockDelay());
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
+	@ConditionalOnBean(ClusterRuntime.class)
 	@ConditionalOnBooleanProperty("membership.leadership.voter")
 	VoterRunner membershipVoterRunner(ConsensusEngine engine, GossipedVoters voters, VoterConnection connection) {
 		return new VoterRunner(engine, voters, connection, new LeadershipSettings(this.properties).voter(), name(),
 				this::announce);
 	}
 
+	@Bean
+	@ConditionalOnMissingBean
+	@ConditionalOnBean(ClusterRuntime.class)
+	@ConditionalOnBooleanProperty("membership.leadership.voter")
+	SeatHandoverLifecycle membershipSeatHandoverLifecycle(VoterRunner voter) {
+		return new SeatHandoverLifecycle(voter);
+	}
+
 	private String name() {
-		return this.cluster.config().memberlist().name();
+		return this.cluster.map((member) -> member.config().memberlist().name()).orElse("local");
 	}
 
 	/**
@@ -121,13 +179,14 @@ public final class MembershipLeadershipAutoConfiguration {
 	 * lost and the application may replace its tags.
 	 */
 	private void announce(String tag) {
-		boolean shown = this.cluster.member(name())
+		Cluster member = this.cluster.orElseThrow();
+		boolean shown = member.member(name())
 			.filter((self) -> tag.equals(self.tags().get(VoterRunner.TAG)))
 			.isPresent();
 		if (!shown) {
-			Map<String, String> tags = new HashMap<>(this.cluster.tags());
+			Map<String, String> tags = new HashMap<>(member.tags());
 			tags.put(VoterRunner.TAG, tag);
-			this.cluster.updateTags(tags);
+			member.updateTags(tags);
 		}
 	}
 
@@ -159,8 +218,9 @@ public final class MembershipLeadershipAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	SessionLifecycle membershipSessionLifecycle(ObjectProvider<VoterRunner> voter, SessionKeeper sessions,
-			VoterConnection connection) {
-		return new SessionLifecycle(this.cluster, Optional.ofNullable(voter.getIfAvailable()), sessions, connection);
+			VoterConnection connection, LeaderMonitor monitor) {
+		return new SessionLifecycle(this.cluster, monitor, Optional.ofNullable(voter.getIfAvailable()), sessions,
+				connection);
 	}
 
 	@Bean

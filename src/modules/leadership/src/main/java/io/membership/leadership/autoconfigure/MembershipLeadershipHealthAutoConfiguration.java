@@ -4,6 +4,7 @@ import java.util.Optional;
 
 import io.membership.leadership.Leadership;
 import io.membership.leadership.actuate.LeadershipHealthIndicator;
+import io.membership.leadership.voter.LeaderMonitor;
 import io.membership.leadership.voter.VoterRunner;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -30,8 +31,9 @@ public final class MembershipLeadershipHealthAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(name = "clusterLeadershipHealthIndicator")
 	LeadershipHealthIndicator clusterLeadershipHealthIndicator(LeadershipRuntime runtime,
-			ObjectProvider<VoterRunner> voter) {
-		return new LeadershipHealthIndicator(runtime.candidacies(), Optional.ofNullable(voter.getIfAvailable()));
+			ObjectProvider<VoterRunner> voter, LeaderMonitor monitor) {
+		return new LeadershipHealthIndicator(runtime.candidacies(), Optional.ofNullable(voter.getIfAvailable()),
+				monitor);
 	}
 
 }

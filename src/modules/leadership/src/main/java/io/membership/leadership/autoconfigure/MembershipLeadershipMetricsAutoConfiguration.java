@@ -8,6 +8,7 @@ import io.membership.leadership.voter.VoterRunner;
 import io.membership.spring.autoconfigure.MembershipProperties;
 import io.membership.spring.autoconfigure.actuate.ClusterNameTag;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -31,9 +32,9 @@ public final class MembershipLeadershipMetricsAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	LeadershipMeters membershipLeadershipMeters(LeadershipRuntime runtime, ObjectProvider<VoterRunner> voter,
-			MembershipProperties properties) {
+			Optional<MembershipProperties> properties) {
 		return new LeadershipMeters(runtime.candidacies(), Optional.ofNullable(voter.getIfAvailable()),
-				ClusterNameTag.ofPrimary(properties));
+				properties.map(ClusterNameTag::ofPrimary).orElseGet(Tags::empty));
 	}
 
 }

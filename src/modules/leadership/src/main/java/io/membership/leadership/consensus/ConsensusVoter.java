@@ -40,6 +40,14 @@ public interface ConsensusVoter extends AutoCloseable {
 	 */
 	void reconnect();
 
+	/**
+	 * Returns whether the voter has stopped because the group no longer includes it.
+	 * @return whether it was removed; the removal may not be committed yet
+	 */
+	default boolean wasRemoved() {
+		return false;
+	}
+
 	/** Stops the voter and keeps its log. */
 	@Override
 	void close();

@@ -3,6 +3,7 @@ package io.membership.leadership.ratis;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.function.Supplier;
 
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -14,20 +15,20 @@ import javax.net.ssl.X509TrustManager;
  */
 final class AnyNameTrustManager extends X509ExtendedTrustManager {
 
-	private final X509TrustManager delegate;
+	private final Supplier<X509TrustManager> delegate;
 
-	AnyNameTrustManager(X509TrustManager delegate) {
+	AnyNameTrustManager(Supplier<X509TrustManager> delegate) {
 		this.delegate = delegate;
 	}
 
 	@Override
 	public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-		this.delegate.checkClientTrusted(chain, authType);
+		this.delegate.get().checkClientTrusted(chain, authType);
 	}
 
 	@Override
 	public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-		this.delegate.checkServerTrusted(chain, authType);
+		this.delegate.get().checkServerTrusted(chain, authType);
 	}
 
 	@Override
@@ -56,7 +57,7 @@ final class AnyNameTrustManager extends X509ExtendedTrustManager {
 
 	@Override
 	public X509Certificate[] getAcceptedIssuers() {
-		return this.delegate.getAcceptedIssuers();
+		return this.delegate.get().getAcceptedIssuers();
 	}
 
 }

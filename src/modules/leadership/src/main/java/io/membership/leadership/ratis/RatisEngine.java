@@ -5,10 +5,7 @@ import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509TrustManager;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.membership.leadership.consensus.ConsensusClient;
 import io.membership.leadership.consensus.ConsensusEngine;
@@ -26,6 +23,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.util.ExitUtils;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.ssl.SslBundle;
 
@@ -38,13 +36,26 @@ public final class RatisEngine implements ConsensusEngine {
 
 	private final RatisSettings settings;
 
+	private final @Nullable Certificates certificates;
+
 	/**
 	 * Creates the engine.
 	 * @param settings its settings
 	 */
 	public RatisEngine(RatisSettings settings) {
 		this.settings = settings;
+		this.certificates = (settings.ssl() != null) ? new Certificates(settings.ssl()) : null;
 		VoterResolvers.add(settings.addresses());
+	}
+
+	/**
+	 * Uses renewed certificates for all new connections.
+	 * @param bundle the new certificates
+	 */
+	public void reload(SslBundle bundle) {
+		if (this.certificates != null) {
+			this.certificates.reload(bundle);
+		}
 	}
 
 	/**
@@ -69,11 +80,12 @@ public final class RatisEngine implements ConsensusEngine {
 		}
 		RaftProperties properties = RatisProperties.forVoter(this.settings, start.bindHost(), start.port(),
 				start.storage());
+		AtomicBoolean removed = new AtomicBoolean();
 		RaftServer server = RaftServer.newBuilder()
 			.setServerId(RaftPeerId.valueOf(start.id()))
 			.setGroup(group)
 			.setOption(exists ? StartupOption.RECOVER : StartupOption.FORMAT)
-			.setStateMachineRegistry((id) -> new RatisStateMachine(machine))
+			.setStateMachineRegistry((id) -> new RatisStateMachine(machine, () -> removed.set(true)))
 			.setProperties(properties)
 			.setParameters(parameters())
 			.build();
@@ -84,7 +96,7 @@ public final class RatisEngine implements ConsensusEngine {
 			server.close();
 			throw unwrapped(start.id(), ex);
 		}
-		return new RatisVoter(server, group.getGroupId());
+		return new RatisVoter(server, group.getGroupId(), removed::get);
 	}
 
 	private static boolean hasLog(Path directory) {
@@ -108,24 +120,12 @@ public final class RatisEngine implements ConsensusEngine {
 
 	private Parameters parameters() {
 		Parameters parameters = new Parameters();
-		SslBundle ssl = this.settings.ssl();
-		if (ssl != null) {
-			GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(keyManager(ssl), trustManager(ssl), true));
+		Certificates current = this.certificates;
+		if (current != null) {
+			GrpcConfigKeys.TLS.setConf(parameters,
+					new GrpcTlsConfig(current, new AnyNameTrustManager(current::trustManager), true));
 		}
 		return parameters;
-	}
-
-	private static KeyManager keyManager(SslBundle ssl) {
-		return ssl.getManagers().getKeyManagers()[0];
-	}
-
-	private static TrustManager trustManager(SslBundle ssl) {
-		for (TrustManager manager : ssl.getManagers().getTrustManagers()) {
-			if (manager instanceof X509TrustManager certificates) {
-				return new AnyNameTrustManager(certificates);
-			}
-		}
-		throw new IllegalStateException("The SSL bundle has no trust manager for X.509 certificates");
 	}
 
 	static RaftGroup group(VoterGroup group) {

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.leadership.consensus.ReplicatedMachine;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -39,7 +40,10 @@ final class RatisStateMachine extends BaseStateMachine {
 
 	private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
 
-	RatisStateMachine(ReplicatedMachine machine) {
+	private final Runnable removed;
+
+	RatisStateMachine(ReplicatedMachine machine, Runnable removed) {
+		this.removed = removed;
 		this.machine = machine;
 	}
 
@@ -114,6 +118,14 @@ final class RatisStateMachine extends BaseStateMachine {
 	@Override
 	public void notifyNotLeader(Collection<TransactionContext> pending) {
 		this.machine.following();
+	}
+
+	/** Ratis stops a single group of a server when the voter is no longer part of it. */
+	@Override
+	public void notifyServerShutdown(RoleInfoProto role, boolean allGroups) {
+		if (!allGroups) {
+			this.removed.run();
+		}
 	}
 
 	@Override

@@ -3,6 +3,7 @@ package io.membership.leadership.ratis;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 import io.membership.leadership.consensus.ConsensusVoter;
 import org.apache.ratis.protocol.ClientId;
@@ -30,7 +31,10 @@ final class RatisVoter implements ConsensusVoter {
 
 	private final ClientId client = ClientId.randomId();
 
-	RatisVoter(RaftServer server, RaftGroupId group) {
+	private final BooleanSupplier removed;
+
+	RatisVoter(RaftServer server, RaftGroupId group, BooleanSupplier removed) {
+		this.removed = removed;
 		this.server = server;
 		this.group = group;
 	}
@@ -83,6 +87,11 @@ final class RatisVoter implements ConsensusVoter {
 			.map(RaftPeerId::valueOf)
 			.filter((voter) -> !voter.equals(this.server.getId()))
 			.forEach((voter) -> this.server.getServerRpc().handleException(voter, cause, true));
+	}
+
+	@Override
+	public boolean wasRemoved() {
+		return this.removed.getAsBoolean();
 	}
 
 	private static void check(RaftClientReply reply) throws IOException {

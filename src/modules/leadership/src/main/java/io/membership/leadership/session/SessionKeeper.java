@@ -209,6 +209,16 @@ public final class SessionKeeper implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Invalidates the session and its locks immediately, without notifying the voters.
+	 */
+	public void invalidate() {
+		MemberSession current = this.session;
+		if (current != null) {
+			current.end();
+		}
+	}
+
 	private void endInTime(MemberSession current) {
 		Thread closing = new Thread(() -> end(current), "membership-session-end");
 		closing.setDaemon(true);

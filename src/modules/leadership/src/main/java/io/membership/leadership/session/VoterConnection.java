@@ -5,11 +5,14 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.membership.leadership.Consistency;
 import io.membership.leadership.consensus.ConsensusClient;
 import io.membership.leadership.consensus.ConsensusEngine;
-import io.membership.leadership.Consistency;
 import io.membership.leadership.consensus.VoterGroup;
 import io.membership.leadership.table.Answer;
 import io.membership.leadership.table.Command;
@@ -24,9 +27,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VoterConnection implements AutoCloseable {
 
-	private final ConsensusEngine engine;
+	private final Function<VoterGroup, ConsensusClient> clients;
 
 	private final Supplier<Optional<VoterGroup>> voters;
+
+	/** The highest token that this member has seen, in any group. */
+	private final AtomicLong highest = new AtomicLong();
+
+	/** The group that has received {@link #highest}. */
+	private volatile @Nullable UUID informed;
+
+	private volatile boolean failed;
 
 	private @Nullable VoterGroup group;
 
@@ -38,7 +49,16 @@ public final class VoterConnection implements AutoCloseable {
 	 * @param voters finds the voters
 	 */
 	public VoterConnection(ConsensusEngine engine, Supplier<Optional<VoterGroup>> voters) {
-		this.engine = engine;
+		this(engine::connect, voters);
+	}
+
+	/**
+	 * Creates the connection.
+	 * @param clients creates the client of a group
+	 * @param voters finds the voters
+	 */
+	public VoterConnection(Function<VoterGroup, ConsensusClient> clients, Supplier<Optional<VoterGroup>> voters) {
+		this.clients = clients;
 		this.voters = voters;
 	}
 
@@ -50,7 +70,45 @@ public final class VoterConnection implements AutoCloseable {
 	 * applied
 	 */
 	public Answer send(Command command) throws IOException {
-		return CommandCodec.decodeAnswer(client().submit(CommandCodec.encode(command)));
+		VoterGroup current = group();
+		boolean issues = command instanceof Command.Open || command instanceof Command.Acquire;
+		if (issues && this.highest.get() > 0 && !current.id().equals(this.informed)) {
+			inform(current);
+		}
+		Answer answer = submit(current, command);
+		if (issues && answer.done()) {
+			this.highest.accumulateAndGet(answer.value(), Math::max);
+		}
+		return answer;
+	}
+
+	/**
+	 * Contacts the leader if the group is new or a request has failed. A new group
+	 * thereby learns the highest token that this member remembers, even if the member is
+	 * idle.
+	 * @throws IOException if no leader has answered in time
+	 */
+	public void check() throws IOException {
+		VoterGroup current = group();
+		if (this.failed || !current.id().equals(this.informed)) {
+			inform(current);
+		}
+	}
+
+	private void inform(VoterGroup current) throws IOException {
+		submit(current, new Command.Floor(this.highest.get()));
+		this.informed = current.id();
+		this.failed = false;
+	}
+
+	private Answer submit(VoterGroup current, Command command) throws IOException {
+		try {
+			return CommandCodec.decodeAnswer(client(current).submit(CommandCodec.encode(command)));
+		}
+		catch (IOException ex) {
+			this.failed = true;
+			throw ex;
+		}
 	}
 
 	/**
@@ -71,19 +129,29 @@ public final class VoterConnection implements AutoCloseable {
 	 * @throws IOException if no voter that can provide this consistency responded in time
 	 */
 	public LockTable read(String lock, Consistency consistency) throws IOException {
-		byte[] answer = client().read(lock.getBytes(StandardCharsets.UTF_8), consistency);
-		return TableCodec.read(new DataInputStream(new ByteArrayInputStream(answer)));
+		try {
+			byte[] answer = client(group()).read(lock.getBytes(StandardCharsets.UTF_8), consistency);
+			LockTable table = TableCodec.read(new DataInputStream(new ByteArrayInputStream(answer)));
+			this.highest.accumulateAndGet(table.lastNumber(), Math::max);
+			return table;
+		}
+		catch (IOException ex) {
+			this.failed = true;
+			throw ex;
+		}
 	}
 
-	private synchronized ConsensusClient client() throws IOException {
-		VoterGroup current = this.voters.get()
-			.orElseThrow(() -> new IOException("This member sees no group of voters"));
+	private VoterGroup group() throws IOException {
+		return this.voters.get().orElseThrow(() -> new IOException("This member sees no group of voters"));
+	}
+
+	private synchronized ConsensusClient client(VoterGroup current) {
 		ConsensusClient existing = this.client;
 		if (existing != null && current.equals(this.group)) {
 			return existing;
 		}
 		close();
-		ConsensusClient created = this.engine.connect(current);
+		ConsensusClient created = this.clients.apply(current);
 		this.group = current;
 		this.client = created;
 		return created;

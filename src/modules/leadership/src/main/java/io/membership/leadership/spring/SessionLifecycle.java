@@ -9,6 +9,7 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
 import io.membership.leadership.session.SessionKeeper;
 import io.membership.leadership.session.VoterConnection;
+import io.membership.leadership.voter.LeaderMonitor;
 import io.membership.leadership.voter.VoterRunner;
 import io.membership.spring.lifecycle.MembershipLifecycle;
 import io.membership.spring.lifecycle.MembershipTransportLifecycle;
@@ -20,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionLifecycle extends MembershipLifecycle {
 
-	private final Cluster cluster;
+	private final Optional<Cluster> cluster;
+
+	private final LeaderMonitor monitor;
 
 	private final Optional<VoterRunner> voter;
 
@@ -34,15 +37,17 @@ public final class SessionLifecycle extends MembershipLifecycle {
 
 	/**
 	 * Creates the lifecycle.
-	 * @param cluster the member
+	 * @param cluster the member, unless membership is disabled
+	 * @param monitor checks the connection
 	 * @param voter the voter, if this member votes
 	 * @param sessions the session of the member
 	 * @param connection the connection of the session
 	 */
-	public SessionLifecycle(Cluster cluster, Optional<VoterRunner> voter, SessionKeeper sessions,
-			VoterConnection connection) {
+	public SessionLifecycle(Optional<Cluster> cluster, LeaderMonitor monitor, Optional<VoterRunner> voter,
+			SessionKeeper sessions, VoterConnection connection) {
 		super(MembershipTransportLifecycle.PHASE + 3);
 		this.cluster = cluster;
+		this.monitor = monitor;
 		this.voter = voter;
 		this.sessions = sessions;
 		this.connection = connection;
@@ -51,10 +56,11 @@ public final class SessionLifecycle extends MembershipLifecycle {
 	@Override
 	public void start() {
 		this.voter.ifPresent((runner) -> {
-			this.subscription = this.cluster.subscribe((event) -> notice(runner, event));
+			this.subscription = this.cluster.orElseThrow().subscribe((event) -> notice(runner, event));
 			runner.start();
 		});
 		this.sessions.start();
+		this.monitor.start();
 		this.running = true;
 	}
 
@@ -71,8 +77,12 @@ public final class SessionLifecycle extends MembershipLifecycle {
 		if (ended != null) {
 			ended.close();
 		}
+		Runnable checked = this.monitor.stop();
 		this.sessions.close();
 		this.voter.ifPresent(VoterRunner::close);
+		this.connection.close();
+		checked.run();
+		// the check may have reconnected
 		this.connection.close();
 		return CompletableFuture.completedFuture(null);
 	}

@@ -68,6 +68,19 @@ public sealed interface Command {
 	record Release(long session, String lock, long token, long keep) implements Command {
 	}
 
+	/**
+	 * Raises all future tokens above one that a member remembers, possibly from an
+	 * earlier group of voters.
+	 *
+	 * @param token the highest token that the member has seen
+	 */
+	record Floor(long token) implements Command {
+
+		/** Highest floor, which leaves room for further tokens. */
+		public static final long MAX = Long.MAX_VALUE / 2;
+
+	}
+
 	/** Changes nothing but the time, which can end sessions. */
 	record Tick() implements Command {
 	}

@@ -36,6 +36,8 @@ public final class CommandCodec {
 
 	private static final int TICK = 7;
 
+	private static final int FLOOR = 16;
+
 	private CommandCodec() {
 	}
 
@@ -124,6 +126,10 @@ public final class CommandCodec {
 			out.writeLong(release.token());
 			out.writeLong(release.keep());
 		}
+		else if (command instanceof Command.Floor floor) {
+			out.writeByte(FLOOR);
+			out.writeLong(floor.token());
+		}
 		else {
 			out.writeByte(TICK);
 		}
@@ -138,6 +144,7 @@ public final class CommandCodec {
 			case END -> new Command.End(sessions(in));
 			case ACQUIRE -> new Command.Acquire(in.readLong(), name(in));
 			case RELEASE -> new Command.Release(in.readLong(), name(in), in.readLong(), millis(in, 0));
+			case FLOOR -> new Command.Floor(in.readLong());
 			case TICK -> new Command.Tick();
 			default -> throw new IOException("Unknown command " + type);
 		};

@@ -76,6 +76,9 @@ public final class LockTable {
 		if (command instanceof Command.Close close) {
 			return close(close.session());
 		}
+		if (command instanceof Command.Floor floor) {
+			this.lastNumber = Math.max(this.lastNumber, Math.min(floor.token(), Command.Floor.MAX));
+		}
 		if (command instanceof Command.End end) {
 			end.sessions().forEach((id) -> end(id, this.clock));
 		}
@@ -131,7 +134,11 @@ public final class LockTable {
 				List.of(found));
 	}
 
-	long lastNumber() {
+	/**
+	 * Returns the highest token or session id that was issued.
+	 * @return the number
+	 */
+	public long lastNumber() {
 		return this.lastNumber;
 	}
 
@@ -223,8 +230,8 @@ public final class LockTable {
 	}
 
 	/**
-	 * IDs are derived from the time, so that they keep increasing even if all voters lose
-	 * their storage and start with an empty table.
+	 * IDs are derived from the time, so that they usually keep increasing even if no
+	 * member survives to send a {@link Command.Floor} to an empty table.
 	 */
 	private long nextNumber() {
 		this.lastNumber = Math.max(this.lastNumber + 1, this.clock);

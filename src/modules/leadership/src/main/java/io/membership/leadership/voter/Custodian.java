@@ -23,9 +23,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The leader's housekeeping: advances the clock, ends the sessions of members that gossip
- * declares failed, and replaces voters one at a time. A voter is never replaced merely
- * because it is suspected or has failed, only when the cluster has reaped the member, an
- * operator requests it, or the member returns with an empty directory.
+ * declares failed, and replaces voters one at a time. A voter loses its seat when its
+ * member leaves, is reaped, or returns with an empty directory, and after a confirmed
+ * crash if a spare is ready. A voter that is merely silent keeps its seat.
  */
 final class Custodian {
 
@@ -69,8 +69,8 @@ final class Custodian {
 	}
 
 	/**
-	 * Replaces a voter if one has failed. Called periodically on the leader; can take
-	 * long, because a new voter reads the log first.
+	 * Makes the next change of the voters, if any. Called periodically on the leader; can
+	 * take long, because a new voter reads the log first.
 	 * @param voter the voter of this member
 	 * @throws IOException if the voters do not confirm the change; it is retried
 	 */
@@ -109,30 +109,63 @@ final class Custodian {
 	 * @return the ids; empty if nothing needs to change
 	 */
 	Optional<List<String>> next(List<String> voters) {
-		List<Seen> seen = this.gossip.all();
-		Set<String> known = this.gossip.members().stream().map(ClusterMember::name).collect(Collectors.toSet());
+		Map<String, Seen> seen = this.gossip.all().stream().collect(Collectors.toMap(Seen::id, (voter) -> voter));
+		List<String> spares = seen.values()
+			.stream()
+			.filter((other) -> isSpare(other) && !voters.contains(other.id()))
+			.map(Seen::id)
+			.sorted()
+			.toList();
+		long seated = voters.size();
 		for (String id : voters) {
 			String member = VoterFile.member(id);
-			Optional<Seen> successor = seen.stream()
-				.filter((other) -> other.member().name().equals(member) && isReady(other) && !other.id().equals(id))
+			Optional<String> successor = spares.stream()
+				.filter((spare) -> VoterFile.member(spare).equals(member))
 				.findFirst();
 			if (successor.isPresent()) {
 				logger.warn("The voter {} has lost its storage. It comes back as {}", SafeText.of(id),
-						SafeText.of(successor.get().id()));
-				return Optional.of(changed(voters, id, successor.get().id()));
+						SafeText.of(successor.get()));
+				return Optional.of(changed(voters, id, successor.get()));
 			}
-			if (this.forgotten.contains(member) && !known.contains(member) && voters.size() > 1) {
-				return Optional.of(changed(voters, id, null));
+			if (losesSeat(member, seen.get(id), !spares.isEmpty())) {
+				List<String> rest = changed(voters, id, null);
+				if (canDecide(rest, seen)) {
+					return Optional.of(rest);
+				}
+				seated--;
 			}
 		}
-		return (voters.size() < this.expect) ? seen.stream()
-			.filter((other) -> isReady(other) && !voters.contains(other.id()))
-			.findFirst()
-			.map((added) -> changed(voters, null, added.id())) : Optional.empty();
+		return (seated < this.expect) ? spares.stream().findFirst().map((spare) -> changed(voters, null, spare))
+				: Optional.empty();
 	}
 
-	private boolean isReady(Seen voter) {
-		return voter.member().isPresent() && !voter.member().suspect() && this.group.equals(voter.tag().group());
+	private boolean losesSeat(String member, @Nullable Seen voter, boolean spare) {
+		if (voter != null) {
+			return voter.isDeparting() || (spare && voter.member().failureConfirmed());
+		}
+		Optional<ClusterMember> known = this.gossip.members()
+			.stream()
+			.filter((other) -> other.name().equals(member))
+			.findFirst();
+		return known.isEmpty() ? this.forgotten.contains(member) : known.get().hasLeft();
+	}
+
+	/** Whether a majority of these voters runs, and one of them stays. */
+	private static boolean canDecide(List<String> voters, Map<String, Seen> seen) {
+		List<Seen> present = voters.stream()
+			.map(seen::get)
+			.filter((voter) -> voter != null && voter.member().isPresent())
+			.toList();
+		return present.size() > voters.size() / 2 && present.stream().anyMatch(Seen::isStaying);
+	}
+
+	/**
+	 * A voter that has had a seat is never added again, because it may be about to
+	 * discard its log. It becomes a spare under a new id.
+	 */
+	private boolean isSpare(Seen voter) {
+		return voter.isStaying() && !voter.member().suspect() && this.group.equals(voter.tag().group())
+				&& !voter.tag().begun();
 	}
 
 	private static List<String> changed(List<String> voters, @Nullable String removed, @Nullable String added) {

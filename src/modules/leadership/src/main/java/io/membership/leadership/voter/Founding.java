@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -90,16 +91,20 @@ final class Founding {
 		}
 		List<Seen> known = seen.stream().filter((voter) -> !voter.member().hasLeft()).toList();
 		List<Seen> present = known.stream().filter((voter) -> voter.member().isPresent()).toList();
-		Map<UUID, Long> begun = present.stream()
+		Optional<UUID> largest = present.stream()
 			.filter((voter) -> voter.tag().begun())
-			.collect(Collectors.groupingBy((voter) -> voter.tag().group(), TreeMap::new, Collectors.counting()));
-		for (Map.Entry<UUID, Long> group : begun.entrySet()) {
-			if (group.getValue() > this.expect / 2) {
-				return new Decision.Join(group.getKey());
-			}
+			.collect(Collectors.groupingBy((voter) -> voter.tag().group(), TreeMap::new, Collectors.counting()))
+			.entrySet()
+			.stream()
+			.max(Map.Entry.comparingByValue())
+			.map(Map.Entry::getKey);
+		// a group shrinks when voters leave, so one of its voters may be a majority
+		if (largest.isPresent()) {
+			return new Decision.Join(largest.get());
 		}
 		if (known.stream().anyMatch((voter) -> voter.tag().begun())) {
-			return new Decision.Wait("there is a group, but most of its voters are absent");
+			return new Decision.Wait(
+					"there is a group, but its voters have failed. Restart them, or force them to leave");
 		}
 		if (known.size() >= 2 * this.expect) {
 			return new Decision.Wait("there are " + known.size() + " voters, of which " + this.expect
@@ -107,6 +112,19 @@ final class Founding {
 					+ " members vote until the group has begun");
 		}
 		return found(self.id(), known, present.stream().map(Seen::id).toList());
+	}
+
+	/**
+	 * Returns whether all voters of a group have left, so that its spares wait in vain.
+	 * @param group the group
+	 * @param seen all voters that gossip shows
+	 * @return whether the group has ended
+	 */
+	static boolean hasEnded(@Nullable UUID group, List<Seen> seen) {
+		List<Seen> voters = seen.stream()
+			.filter((voter) -> voter.tag().begun() && Objects.equals(group, voter.tag().group()))
+			.toList();
+		return !voters.isEmpty() && voters.stream().allMatch((voter) -> voter.member().hasLeft());
 	}
 
 	private Decision found(String self, List<Seen> known, List<String> present) {

@@ -1,5 +1,6 @@
 package io.membership.leadership.voter;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Comparator;
 import java.util.List;
@@ -90,6 +91,29 @@ public final class GossipedVoters implements AddressBook {
 		return (id != null && voters != null) ? Optional.of(new VoterGroup(id, voters)) : Optional.empty();
 	}
 
+	/**
+	 * Finds a reason in the gossiped state why no leader can be reached.
+	 * @param self name of this member
+	 * @return the reason; empty if there is none
+	 */
+	Optional<String> obstacle(String self) {
+		List<Seen> present = all().stream().filter((voter) -> voter.member().isPresent()).toList();
+		if (present.isEmpty()) {
+			return Optional.of("no voter is present; set membership.leadership.voter=true on three members");
+		}
+		Set<InetAddress> local = members().stream()
+			.filter((member) -> member.name().equals(self))
+			.map((member) -> member.address().getAddress())
+			.collect(Collectors.toSet());
+		return present.stream()
+			.filter((voter) -> voter.tag().address(voter.member()).getAddress().isLoopbackAddress())
+			.map((voter) -> voter.member().address().getAddress())
+			.filter((host) -> !host.isLoopbackAddress() && !local.contains(host))
+			.findFirst()
+			.map((host) -> "the voter on " + host.getHostAddress()
+					+ " listens on loopback only; set membership.leadership.ssl.bundle on all members");
+	}
+
 	private void report(Map<UUID, List<String>> groups) {
 		if (groups.size() > 1 && !groups.keySet().equals(this.visible)) {
 			logger.error(
@@ -119,6 +143,16 @@ public final class GossipedVoters implements AddressBook {
 
 		String id() {
 			return VoterFile.id(this.member.name(), this.tag.storage());
+		}
+
+		/** Whether the member is present and not leaving. */
+		boolean isStaying() {
+			return this.member.status().isAliveOrSuspect();
+		}
+
+		/** Whether the member is shutting down or has left. */
+		boolean isDeparting() {
+			return !isStaying() && !this.member.hasFailed();
 		}
 
 	}

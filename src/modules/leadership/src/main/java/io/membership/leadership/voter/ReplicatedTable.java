@@ -14,6 +14,7 @@ import java.util.function.LongSupplier;
 import io.membership.leadership.consensus.ReplicatedMachine;
 import io.membership.leadership.table.Answer;
 import io.membership.leadership.table.ClockFloor;
+import io.membership.leadership.table.Command;
 import io.membership.leadership.table.CommandCodec;
 import io.membership.leadership.table.LeaderClock;
 import io.membership.leadership.table.LockTable;
@@ -58,6 +59,12 @@ public final class ReplicatedTable implements ReplicatedMachine {
 	public synchronized void leading() {
 		this.clock = new LeaderClock(this.nanoTime,
 				(this.table.clock() == 0) ? this.wallMillis.getAsLong() : this.floor.millis());
+	}
+
+	/** Leads a table that had no predecessor, and so need not wait for earlier leases. */
+	synchronized void leadAlone() {
+		leading();
+		this.table.apply(1, new Command.Tick());
 	}
 
 	@Override

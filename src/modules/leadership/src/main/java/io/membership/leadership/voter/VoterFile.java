@@ -15,9 +15,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Properties;
 import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.membership.ConfigException;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.FileSystemUtils;
 
 /**
  * Identity that a voter keeps beside its log, in the file {@code voter.properties} of its
@@ -34,6 +38,8 @@ import org.jspecify.annotations.Nullable;
 record VoterFile(String member, String storage, @Nullable UUID group, List<String> founders, boolean started) {
 
 	private static final String NAME = "voter.properties";
+
+	private static final Pattern LOG = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
 	private static final int RANDOM_BYTES = 8;
 
@@ -70,12 +76,10 @@ record VoterFile(String member, String storage, @Nullable UUID group, List<Strin
 			if (Files.exists(file)) {
 				return read(file, member);
 			}
-			try (var entries = Files.list(directory)) {
-				if (entries.findAny().isPresent()) {
-					throw new ConfigException("leadership.storage",
-							"the directory " + directory + " is not empty, but has no file " + NAME + ".",
-							"Empty the directory of this one voter, or use another one: the member then becomes a new voter.");
-				}
+			if (!logs(directory).isEmpty()) {
+				throw new ConfigException("leadership.storage",
+						"the directory " + directory + " contains a log, but no file " + NAME + ".",
+						"Empty the directory of this one voter, or use another one: the member then becomes a new voter.");
 			}
 			VoterFile created = create(member);
 			created.write(directory);
@@ -85,6 +89,20 @@ record VoterFile(String member, String storage, @Nullable UUID group, List<Strin
 			throw new ConfigException("leadership.storage",
 					"the directory " + directory + " cannot be read and written: " + ex + ".",
 					"Use a directory that belongs to the user of this process and survives restarts.");
+		}
+	}
+
+	/** A log is named after its group. Other entries, such as lost+found, are ignored. */
+	private static List<Path> logs(Path directory) throws IOException {
+		try (Stream<Path> entries = Files.list(directory)) {
+			return entries.filter((entry) -> LOG.matcher(entry.getFileName().toString()).matches()).toList();
+		}
+	}
+
+	/** Deletes the log. The voter must continue {@linkplain #again() under a new id}. */
+	static void deleteLog(Path directory) throws IOException {
+		for (Path log : logs(directory)) {
+			FileSystemUtils.deleteRecursively(log);
 		}
 	}
 
@@ -147,8 +165,8 @@ record VoterFile(String member, String storage, @Nullable UUID group, List<Strin
 	}
 
 	/**
-	 * Creates a new identity that can agree to another group. Valid only before the log
-	 * exists.
+	 * Creates a new identity that can agree to another group. Valid only while there is
+	 * no log.
 	 */
 	VoterFile again() {
 		return create(this.member);

@@ -14,6 +14,7 @@ import io.membership.leadership.consensus.ConsensusVoter;
 import io.membership.leadership.consensus.VoterGroup;
 import io.membership.leadership.session.VoterConnection;
 import io.membership.leadership.session.Worker;
+import io.membership.leadership.table.Command;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,8 +35,6 @@ public final class VoterRunner implements AutoCloseable {
 
 	/** Delay between attempts, for example while the disk is full. */
 	private static final Duration AFTER_FAULT = Duration.ofSeconds(10);
-
-	private static final Duration TRANSFER = Duration.ofSeconds(3);
 
 	private static final Logger logger = LoggerFactory.getLogger(VoterRunner.class);
 
@@ -118,8 +117,18 @@ public final class VoterRunner implements AutoCloseable {
 	}
 
 	/**
-	 * Returns why the voter does not run.
-	 * @return the reason; empty if it runs
+	 * Returns whether the voter runs and has a seat in the group.
+	 * @return {@code false} for a spare
+	 */
+	public boolean isSeated() {
+		return voter().map(ConsensusVoter::status)
+			.filter((status) -> status.running() && status.voters().contains(id()))
+			.isPresent();
+	}
+
+	/**
+	 * Returns why the voter does not take part in decisions.
+	 * @return the reason; empty if it has a seat in a group with a leader
 	 */
 	public String problem() {
 		return this.problem;
@@ -191,23 +200,29 @@ public final class VoterRunner implements AutoCloseable {
 		if (!current.started() && !current.founders().isEmpty()) {
 			remember(current.begun());
 		}
-		this.problem = "";
-		logger.info("This member votes as {} in the group {}", current.id(), group.id());
+		logger.info("The voter {} has started for the group {}", current.id(), group.id());
 		return LOOK;
 	}
 
 	private Duration watch(ConsensusVoter running) throws IOException {
 		ConsensusVoter.Status status = running.status();
 		if (!status.running()) {
-			report("it has stopped after a fault, and restarts", null);
-			running.close();
-			this.voter = null;
-			return AFTER_FAULT;
+			return stopped(running);
 		}
-		this.problem = "";
-		if (!this.file.started() && !status.voters().isEmpty()) {
-			// the leader has added it, and its log has begun
+		boolean seated = status.voters().contains(id());
+		if (!seated) {
+			report("it is a spare without a seat in the group", null);
+		}
+		else {
+			this.problem = (status.leader() != null) ? "" : "it is in the group, but knows no leader";
+		}
+		if (!this.file.started() && seated) {
+			// the leader has added it
 			remember(this.file.begun());
+		}
+		if (!this.file.started() && Founding.hasEnded(this.file.group(), this.gossip.all())) {
+			logger.info("All voters of the group {} have left", this.file.group());
+			return startOver(running, this.file.again());
 		}
 		String leader = (status.leader() != null) ? status.leader() : "";
 		if (!leader.equals(this.leader)) {
@@ -222,6 +237,36 @@ public final class VoterRunner implements AutoCloseable {
 		return LOOK;
 	}
 
+	private Duration stopped(ConsensusVoter stopped) throws IOException {
+		if (new SeatHandover(this.gossip, stopped, id()).isDeparting()) {
+			return LOOK;
+		}
+		stopped.close();
+		this.voter = null;
+		if (!stopped.wasRemoved()) {
+			report("it has stopped after a fault, and restarts", null);
+			return AFTER_FAULT;
+		}
+		report("it has lost its seat in the group", null);
+		try {
+			this.connection.send(new Command.Tick());
+		}
+		catch (IOException ex) {
+			// the removal may be incomplete, and then the group needs this log
+			logger.debug("No leader confirms that the group works without this voter", ex);
+			return LOOK;
+		}
+		return startOver(stopped, this.file.again().founding(Objects.requireNonNull(this.file.group()), List.of()));
+	}
+
+	private Duration startOver(ConsensusVoter previous, VoterFile identity) throws IOException {
+		previous.close();
+		this.voter = null;
+		VoterFile.deleteLog(this.settings.storage());
+		remember(identity);
+		return Duration.ZERO;
+	}
+
 	/**
 	 * Performs the slow tasks: reconnecting when there is no leader, and replacing a
 	 * voter.
@@ -230,21 +275,39 @@ public final class VoterRunner implements AutoCloseable {
 		ConsensusVoter running = this.voter;
 		Custodian current = this.custodian;
 		if (running == null || current == null) {
-			return CARE;
+			return LOOK;
 		}
 		ConsensusVoter.Status status = running.status();
 		if (status.leader() == null) {
 			running.reconnect();
+			return CARE;
 		}
-		else if (status.leading()) {
+		SeatHandover handover = new SeatHandover(this.gossip, running, id());
+		if (status.leading() && !(handover.isDeparting() && handover.transfer())) {
 			try {
 				current.replaceVoter(running);
 			}
 			catch (IOException ex) {
 				logger.warn("A voter could not be replaced; the leader tries again: {}", SafeText.of(ex.getMessage()));
+				return CARE;
 			}
 		}
-		return CARE;
+		return LOOK;
+	}
+
+	/**
+	 * Waits at most ten seconds until the voter of a leaving member has lost its seat.
+	 */
+	public void handOver() {
+		ConsensusVoter running = this.voter;
+		try {
+			if (running != null) {
+				new SeatHandover(this.gossip, running, id()).await();
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
 	}
 
 	private void report(String reason, @Nullable Exception failure) {
@@ -271,21 +334,7 @@ public final class VoterRunner implements AutoCloseable {
 			return;
 		}
 		this.voter = null;
-		ConsensusVoter.Status status = running.status();
-		if (status.leading()) {
-			status.voters()
-				.stream()
-				.filter((id) -> !id.equals(id()) && this.gossip.isPresent(id))
-				.findFirst()
-				.ifPresent((next) -> {
-					try {
-						running.transfer(next, TRANSFER);
-					}
-					catch (IOException ex) {
-						logger.debug("No other voter took over; the others elect one", ex);
-					}
-				});
-		}
+		new SeatHandover(this.gossip, running, id()).transfer();
 		running.close();
 		cared.run();
 	}

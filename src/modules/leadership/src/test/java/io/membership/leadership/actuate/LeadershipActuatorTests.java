@@ -9,6 +9,7 @@ import io.membership.leadership.session.Candidacies;
 import io.membership.leadership.session.LocalVoter;
 import io.membership.leadership.session.RoleListener;
 import io.membership.leadership.session.SessionKeeper;
+import io.membership.leadership.voter.LeaderMonitor;
 import io.membership.spring.actuate.ErrorDescriptor;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -23,6 +24,7 @@ import org.springframework.boot.health.contributor.Status;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 class LeadershipActuatorTests {
@@ -76,7 +78,9 @@ class LeadershipActuatorTests {
 
 	@Test
 	void healthAndMetersShowTheRole() {
-		Health health = new LeadershipHealthIndicator(this.candidacies, Optional.empty()).health();
+		LeaderMonitor monitor = mock(LeaderMonitor.class);
+		given(monitor.problem()).willReturn("");
+		Health health = new LeadershipHealthIndicator(this.candidacies, Optional.empty(), monitor).health();
 		assertThat(health.getStatus()).isEqualTo(Status.UP);
 		assertThat(health.getDetails()).hasToString("{roles={reports=true}}");
 		SimpleMeterRegistry registry = new SimpleMeterRegistry();

@@ -1,7 +1,6 @@
 package io.membership.leadership.autoconfigure;
 
 import io.membership.leadership.LeaderElected;
-import io.membership.leadership.Leadership;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.LoggerFactory;
@@ -46,13 +45,6 @@ class InvalidApplicationTests {
 	void anElectedMethodThatReturnsAValueIsRefused(CapturedOutput output) {
 		assertRefused(Answering.class);
 		assertThat(output).contains("Let it return void");
-	}
-
-	@Test
-	void withoutAMemberThereIsNoLeadership() {
-		try (ConfigurableApplicationContext context = run(Application.class, "--membership.enabled=false")) {
-			assertThat(context.getBeansOfType(Leadership.class)).isEmpty();
-		}
 	}
 
 	@Test

@@ -21,7 +21,7 @@ class CustodianTests {
 
 	private static final VoterFile C = GossipView.voter("c", 2, GROUP);
 
-	private static final VoterFile D = GossipView.voter("d", 3, GROUP);
+	private static final VoterFile D = GossipView.voter("d", 3, null).founding(GROUP, List.of());
 
 	private static final List<String> ABC = List.of(A.id(), B.id(), C.id());
 
@@ -40,6 +40,43 @@ class CustodianTests {
 		this.gossip.put(C, MemberStatus.FAILED);
 		this.gossip.put(D);
 		assertThat(this.custodian.next(ABC)).isEmpty();
+	}
+
+	@Test
+	void aLeavingVoterIsReplacedByASpare() {
+		this.gossip.put(C, MemberStatus.LEAVING);
+		this.gossip.put(D);
+		assertThat(this.custodian.next(ABC)).contains(List.of(A.id(), B.id()));
+		assertThat(this.custodian.next(List.of(A.id(), B.id()))).contains(List.of(A.id(), B.id(), D.id()));
+	}
+
+	@Test
+	void theLastVoterLeavesOnlyAfterASpareHasASeat() {
+		this.gossip.put(A, MemberStatus.LEAVING);
+		assertThat(this.custodian.next(List.of(A.id()))).isEmpty();
+		this.gossip.put(D);
+		assertThat(this.custodian.next(List.of(A.id()))).contains(List.of(A.id(), D.id()));
+		assertThat(this.custodian.next(List.of(A.id(), D.id()))).contains(List.of(D.id()));
+	}
+
+	@Test
+	void aLeavingVoterKeepsItsSeatIfTheRestWouldHaveNoMajority() {
+		this.gossip.put(B, MemberStatus.FAILED);
+		this.gossip.put(C, MemberStatus.LEAVING);
+		assertThat(this.custodian.next(ABC)).isEmpty();
+	}
+
+	@Test
+	void aCrashedVoterLosesItsSeatOnlyToASpare() {
+		this.gossip.crash(C);
+		assertThat(this.custodian.next(ABC)).isEmpty();
+		this.gossip.put(D);
+		assertThat(this.custodian.next(ABC)).contains(List.of(A.id(), B.id()));
+	}
+
+	@Test
+	void aVoterThatHasHadASeatIsNotAddedUnderTheSameId() {
+		assertThat(this.custodian.next(List.of(A.id(), B.id()))).isEmpty();
 	}
 
 	@Test
@@ -67,15 +104,15 @@ class CustodianTests {
 
 	@Test
 	void aVoterOfAnotherGroupIsNotAdded() {
-		this.gossip.put(GossipView.voter("c", 9, UUID.randomUUID()));
-		this.gossip.put(GossipView.voter("d", 3, UUID.randomUUID()));
+		this.gossip.put(GossipView.voter("c", 9, null).founding(UUID.randomUUID(), List.of()));
+		this.gossip.put(GossipView.voter("d", 3, null).founding(UUID.randomUUID(), List.of()));
 		assertThat(this.custodian.next(ABC)).isEmpty();
 		assertThat(this.custodian.next(List.of(A.id(), B.id()))).isEmpty();
 	}
 
 	@Test
 	void aVoterWithAnEmptyDirectoryTakesItsOldPlace() {
-		VoterFile again = GossipView.voter("c", 9, GROUP);
+		VoterFile again = GossipView.voter("c", 9, null).founding(GROUP, List.of());
 		this.gossip.put(again);
 		assertThat(this.custodian.next(ABC)).contains(List.of(A.id(), B.id(), again.id()));
 	}

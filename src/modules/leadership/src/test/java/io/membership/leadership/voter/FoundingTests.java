@@ -48,8 +48,6 @@ class FoundingTests {
 		agree(2);
 		assertThat(decide(3)).isInstanceOf(Decision.Wait.class);
 		begin(0);
-		assertThat(decide(3)).isInstanceOf(Decision.Wait.class);
-		begin(1);
 		assertThat(decide(3)).isEqualTo(new Decision.Join(this.voters.get(0).group()));
 	}
 
@@ -59,7 +57,19 @@ class FoundingTests {
 		this.gossip.put(GossipView.voter("x", 7, group), MemberStatus.FAILED);
 		this.gossip.put(GossipView.voter("y", 8, group), MemberStatus.FAILED);
 		add("a", "b", "c");
-		assertThat(decide(0)).isEqualTo(new Decision.Wait("there is a group, but most of its voters are absent"));
+		assertThat(decide(0)).isEqualTo(new Decision.Wait(
+				"there is a group, but its voters have failed. Restart them, or force them to leave"));
+	}
+
+	@Test
+	void aGroupHasEndedOnlyWhenAllItsVotersHaveLeft() {
+		UUID group = UUID.randomUUID();
+		assertThat(Founding.hasEnded(group, this.gossip.voters().all())).isFalse();
+		this.gossip.put(GossipView.voter("x", 7, group), MemberStatus.LEFT);
+		this.gossip.put(GossipView.voter("y", 8, group), MemberStatus.FAILED);
+		assertThat(Founding.hasEnded(group, this.gossip.voters().all())).isFalse();
+		this.gossip.put(GossipView.voter("y", 8, group), MemberStatus.LEFT);
+		assertThat(Founding.hasEnded(group, this.gossip.voters().all())).isTrue();
 	}
 
 	@Test

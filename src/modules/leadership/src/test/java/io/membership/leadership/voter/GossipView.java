@@ -37,6 +37,13 @@ final class GossipView {
 				1, new ProtocolVersions(1, 5, 2, 2, 5, 5), null));
 	}
 
+	void crash(VoterFile voter) {
+		put(voter, MemberStatus.FAILED);
+		ClusterMember failed = this.members.get(voter.member());
+		this.members.put(failed.name(), new ClusterMember(failed.name(), failed.address(), failed.tags(),
+				failed.status(), false, failed.since(), 1, failed.versions(), null, true, 0, true));
+	}
+
 	void remove(String name) {
 		this.members.remove(name);
 	}

@@ -39,10 +39,20 @@ class VoterFileTests {
 
 	@Test
 	void refusesALogWithoutItsFile() throws IOException {
-		Files.createDirectory(this.directory.resolve("log"));
+		Files.createDirectory(this.directory.resolve(UUID.randomUUID().toString()));
 		assertThatThrownBy(() -> VoterFile.open(this.directory, "one")).isInstanceOf(ConfigException.class)
-			.hasMessageContaining("is not empty")
+			.hasMessageContaining("contains a log")
 			.hasMessageContaining(ADVICE);
+	}
+
+	@Test
+	void acceptsTheRootOfANewVolume() throws IOException {
+		Files.createDirectory(this.directory.resolve("lost+found"));
+		Files.createDirectory(this.directory.resolve(".snapshot"));
+		Files.writeString(this.directory.resolve("voter.properties.tmp"), "mem");
+		assertThat(VoterFile.open(this.directory, "one").started()).isFalse();
+		VoterFile.deleteLog(this.directory);
+		assertThat(this.directory.resolve("lost+found")).exists();
 	}
 
 	@Test

@@ -47,9 +47,14 @@ class VoterRunnerTests {
 		start();
 		await("its start").until(() -> this.runner.voter().isPresent());
 		assertThat(file().started()).isFalse();
-		this.voters = List.of("a", "b", "c");
+		this.voters = List.of("a", "b");
+		await("its state").until(() -> this.runner.problem().contains("spare"));
+		assertThat(this.runner.isSeated()).isFalse();
+		this.voters = List.of("a", "b", this.runner.id());
 		await("the beginning").until(() -> file().started());
 		assertThat(file().group()).isEqualTo(group);
+		assertThat(this.runner.isSeated()).isTrue();
+		assertThat(this.runner.problem()).contains("knows no leader");
 	}
 
 	@Test

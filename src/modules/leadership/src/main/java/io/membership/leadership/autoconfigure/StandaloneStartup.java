@@ -1,0 +1,56 @@
+package io.membership.leadership.autoconfigure;
+
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+import io.membership.leadership.session.Candidacies;
+import io.membership.leadership.voter.StandaloneVoter;
+
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.core.Ordered;
+
+/**
+ * Completes the startup of a single instance only when it leads its roles, so that a test
+ * or a runner can call a guarded method right away.
+ */
+final class StandaloneStartup implements ApplicationListener<ContextRefreshedEvent>, Ordered {
+
+	/** A parent context can have the role, or a listener can reject it. */
+	private static final Duration LIMIT = Duration.ofSeconds(5);
+
+	private final ApplicationContext context;
+
+	private final StandaloneVoter standalone;
+
+	private final Candidacies candidacies;
+
+	StandaloneStartup(ApplicationContext context, StandaloneVoter standalone, Candidacies candidacies) {
+		this.context = context;
+		this.standalone = standalone;
+		this.candidacies = candidacies;
+	}
+
+	@Override
+	public void onApplicationEvent(ContextRefreshedEvent event) {
+		long end = System.nanoTime() + LIMIT.toNanos();
+		try {
+			while (this.context.equals(event.getApplicationContext()) && this.standalone.isActive()
+					&& System.nanoTime() - end < 0
+					&& this.candidacies.roles().values().stream().anyMatch(OptionalLong::isEmpty)) {
+				TimeUnit.MILLISECONDS.sleep(5);
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	@Override
+	public int getOrder() {
+		return HIGHEST_PRECEDENCE;
+	}
+
+}

@@ -1,0 +1,103 @@
+package io.membership.leadership.ratis;
+
+import java.net.Socket;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedKeyManager;
+import javax.net.ssl.X509TrustManager;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.boot.ssl.SslBundle;
+
+/**
+ * The current keys and authorities of an SSL bundle. Each handshake looks them up, so a
+ * renewed certificate takes effect without a restart of the voter. Thread-safe.
+ */
+final class Certificates extends X509ExtendedKeyManager {
+
+	private static final Logger logger = LoggerFactory.getLogger(Certificates.class);
+
+	private volatile Managers managers;
+
+	Certificates(SslBundle bundle) {
+		this.managers = Managers.of(bundle);
+	}
+
+	void reload(SslBundle bundle) {
+		try {
+			this.managers = Managers.of(bundle);
+			logger.info("Reloaded the certificates for connections to and from voters");
+		}
+		catch (RuntimeException ex) {
+			logger.error("Could not reload the certificates for voters; the previous ones remain in use", ex);
+		}
+	}
+
+	X509TrustManager trustManager() {
+		return this.managers.trust();
+	}
+
+	@Override
+	public String[] getClientAliases(String keyType, Principal[] issuers) {
+		return this.managers.keys().getClientAliases(keyType, issuers);
+	}
+
+	@Override
+	public String[] getServerAliases(String keyType, Principal[] issuers) {
+		return this.managers.keys().getServerAliases(keyType, issuers);
+	}
+
+	@Override
+	public String chooseClientAlias(String[] keyTypes, Principal[] issuers, Socket socket) {
+		return this.managers.keys().chooseClientAlias(keyTypes, issuers, socket);
+	}
+
+	@Override
+	public String chooseServerAlias(String keyType, Principal[] issuers, Socket socket) {
+		return this.managers.keys().chooseServerAlias(keyType, issuers, socket);
+	}
+
+	@Override
+	public String chooseEngineClientAlias(String[] keyTypes, Principal[] issuers, SSLEngine engine) {
+		return this.managers.keys().chooseEngineClientAlias(keyTypes, issuers, engine);
+	}
+
+	@Override
+	public String chooseEngineServerAlias(String keyType, Principal[] issuers, SSLEngine engine) {
+		return this.managers.keys().chooseEngineServerAlias(keyType, issuers, engine);
+	}
+
+	@Override
+	public X509Certificate[] getCertificateChain(String alias) {
+		return this.managers.keys().getCertificateChain(alias);
+	}
+
+	@Override
+	public PrivateKey getPrivateKey(String alias) {
+		return this.managers.keys().getPrivateKey(alias);
+	}
+
+	private record Managers(X509ExtendedKeyManager keys, X509TrustManager trust) {
+
+		static Managers of(SslBundle bundle) {
+			return new Managers(first(bundle.getManagers().getKeyManagers(), X509ExtendedKeyManager.class),
+					first(bundle.getManagers().getTrustManagers(), X509TrustManager.class));
+		}
+
+		private static <T> T first(Object[] managers, Class<T> type) {
+			return Arrays.stream(managers)
+				.filter(type::isInstance)
+				.map(type::cast)
+				.findFirst()
+				.orElseThrow(() -> new IllegalStateException("The SSL bundle has no " + type.getSimpleName()));
+		}
+
+	}
+
+}
