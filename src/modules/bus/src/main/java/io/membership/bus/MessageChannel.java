@@ -48,7 +48,7 @@ public final class MessageChannel {
 				new Mailbox.Limits(WAITING_MESSAGES, bytes), this.losses, cluster.metrics().listeners(),
 				this.runtime::nanoTime);
 		this.mailbox.pause();
-		this.outbox = new Outbox(this.runtime);
+		this.outbox = new Outbox(cluster);
 	}
 
 	/**
@@ -102,6 +102,14 @@ public final class MessageChannel {
 	 */
 	void skip() {
 		this.outbox.addEmpty();
+	}
+
+	/**
+	 * Waits a few seconds for the first join if messages are held for it.
+	 * @return completes on the event loop when no message is held any longer
+	 */
+	CompletableFuture<?> released() {
+		return this.outbox.released();
 	}
 
 	/**

@@ -9,6 +9,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.membership.channel.Topic;
+import io.membership.cluster.Cluster;
 import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -17,7 +18,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Passes messages from application threads to a {@link Topic} on the event loop. It
  * bounds the bytes that have not entered the topic's send buffer yet, so that a fast
- * publisher waits instead of overflowing the topic's queue. Thread-safe.
+ * publisher waits instead of overflowing the topic's queue. Messages are held until the
+ * {@link FirstContact}. Thread-safe.
  */
 final class Outbox {
 
@@ -32,6 +34,8 @@ final class Outbox {
 	private static final Logger logger = LoggerFactory.getLogger(Outbox.class);
 
 	private final NodeRuntime runtime;
+
+	private final FirstContact contact;
 
 	private final ReentrantLock lock = new ReentrantLock();
 
@@ -49,17 +53,39 @@ final class Outbox {
 
 	private int unsent;
 
-	private boolean draining;
+	/** The latest messages that were sent while no other member was reachable. */
+	private long isolated;
+
+	/** Initially set, so that messages are held. */
+	private boolean draining = true;
 
 	private boolean closed;
 
-	Outbox(NodeRuntime runtime) {
-		this.runtime = runtime;
+	Outbox(Cluster cluster) {
+		this.runtime = cluster.runtime();
+		this.contact = new FirstContact(cluster);
 	}
 
 	/** Sets the topic, on the event loop and before any other task of this outbox. */
 	void open(Topic opened) {
 		this.topic = opened;
+		this.contact.ended().thenRun(() -> locked(this::drain));
+		this.contact.start();
+	}
+
+	/** Completes on the event loop when no message waits for the first contact. */
+	CompletableFuture<?> released() {
+		this.lock.lock();
+		try {
+			if (this.queue.isEmpty()) {
+				return CompletableFuture.completedFuture(null);
+			}
+			this.runtime.execute(this.contact::hurry);
+			return this.contact.ended().copy();
+		}
+		finally {
+			this.lock.unlock();
+		}
 	}
 
 	/** Queues a message; returns {@code false} if there was no room in time. */
@@ -105,6 +131,9 @@ final class Outbox {
 		this.queue.add(message);
 		this.bytes += message.length + OVERHEAD;
 		this.unsent++;
+		if (this.bytes >= MAX_BYTES && !this.contact.ended().isDone()) {
+			this.runtime.execute(this.contact::hurry);
+		}
 		startDraining();
 	}
 
@@ -114,8 +143,11 @@ final class Outbox {
 			if (!this.closed) {
 				this.closed = true;
 				this.room.signalAll();
-				this.runtime.execute(() -> Objects.requireNonNull(this.topic).close());
 				startDraining();
+				this.runtime.execute(() -> {
+					Objects.requireNonNull(this.topic).close();
+					this.contact.ended().complete(null);
+				});
 			}
 		});
 		return this.done;
@@ -145,6 +177,7 @@ final class Outbox {
 
 	private void drain() {
 		Topic open = Objects.requireNonNull(this.topic);
+		boolean alone = this.contact.isIsolated();
 		while (!this.queue.isEmpty()) {
 			byte[] message = this.queue.element();
 			int size = message.length + OVERHEAD;
@@ -154,10 +187,17 @@ final class Outbox {
 				return;
 			}
 			this.queue.remove();
+			this.isolated++;
 		}
+		this.isolated = alone ? this.isolated : 0;
 		this.draining = false;
 		if (this.closed) {
-
+			if (this.isolated > 0) {
+				logger.atWarn()
+					.addKeyValue("count", this.isolated)
+					.log("Shutting down with {} remote events and cache evictions that were published while no other "
+							+ "member was reachable. Other members may miss them", this.isolated);
+			}
 			open.flush(() -> this.runtime.blocking().execute(() -> this.done.complete(null)));
 		}
 	}

@@ -21,8 +21,10 @@ import org.springframework.context.event.EventListener;
  * </pre>
  *
  * The type must not extend {@code ApplicationEvent}, because an event source cannot be
- * serialized. The event is sent as JSON and is limited to 1 MiB. A member receives it if
- * it has {@code membership.remote-events.enabled=true} and the same type in one of its
+ * serialized. In a transaction, the event is sent after the commit, and not at all after
+ * a rollback. It is sent as JSON, regardless of the application's JSON settings, and is
+ * limited to 1 MiB. A member receives it if it has
+ * {@code membership.remote-events.enabled=true} and the same type in one of its
  * {@code membership.remote-events.packages}. The receiver publishes it as a
  * {@link ReceivedRemoteEvent} and does not forward it. Serf agents do not receive remote
  * events.

@@ -1,6 +1,8 @@
 package io.membership.bus;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +26,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
@@ -38,12 +41,23 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	private static final String CHANNEL = "remote-events";
 
+	private static final int MAX_EARLY_BYTES = 4 * 1024 * 1024;
+
 	private static final int MAX_IGNORED = 100;
 
 	private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(5);
 
 	/** Ignored types, so that each is logged only once. */
 	private final Set<String> ignored = ConcurrentHashMap.newKeySet();
+
+	/** Events from the initialization of beans. Also guards the next three fields. */
+	private final List<Outgoing> early = new ArrayList<>();
+
+	private long earlyBytes;
+
+	private int earlyLost;
+
+	private volatile boolean started;
 
 	private final ApplicationContext context;
 
@@ -77,7 +91,15 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	@Override
 	public void start() {
 		MessageChannel opened = MessageChannel.open(CHANNEL, this.cluster, new Receiver());
-		this.channel = opened;
+		synchronized (this.early) {
+			this.channel = opened;
+			this.early.forEach(Outgoing::committed);
+			this.early.clear();
+			for (; this.earlyLost > 0; this.earlyLost--) {
+				opened.skip();
+			}
+			this.started = true;
+		}
 		if (this.refreshed) {
 			opened.resume();
 		}
@@ -131,6 +153,35 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 			if (open != null) {
 				open.resume();
 			}
+		}
+		else if (event instanceof ContextClosedEvent close && close.getApplicationContext() == this.context) {
+			awaitJoin();
+		}
+	}
+
+	/** Runs before the lifecycles stop, because a member that has left cannot join. */
+	private void awaitJoin() {
+		MessageChannel open = this.channel;
+		if (open != null) {
+			Futures.within(open.released(), FirstContact.WAIT).exceptionally((timeout) -> null).join();
+		}
+	}
+
+	/** Keeps an event until the first start; returns {@code false} after that. */
+	private boolean keep(Outgoing event) {
+		synchronized (this.early) {
+			if (this.started || this.channel != null) {
+				return false;
+			}
+			this.earlyBytes += event.message.length;
+			if (this.earlyBytes <= MAX_EARLY_BYTES) {
+				this.early.add(event);
+			}
+			else if (this.earlyLost++ == 0) {
+				logger.warn("More than {} bytes of remote events were published before this member started. "
+						+ "The other members report the remaining ones as lost", MAX_EARLY_BYTES);
+			}
+			return true;
 		}
 	}
 
@@ -186,6 +237,9 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 		@Override
 		public void send() {
+			if (!RemoteEvents.this.started && keep(this)) {
+				return;
+			}
 			MessageChannel open = RemoteEvents.this.channel;
 			if (open == null) {
 				logger.atWarn()
@@ -211,7 +265,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 				logger.atWarn()
 					.setCause(ex)
 					.addKeyValue("type", this.type)
-					.log("Remote event of type {} was not sent although its transaction has committed", this.type);
+					.log("Remote event of type {} could not be sent", this.type);
 			}
 		}
 

@@ -6,8 +6,8 @@ import org.springframework.context.ApplicationEvent;
 
 /**
  * Published when remote events from another member are permanently lost, for example
- * because this member was unreachable for several minutes. Listeners can reload the state
- * that the events would have changed.
+ * because this member was unreachable for several minutes or could not decode them.
+ * Listeners can reload the state that the events would have changed.
  *
  * @since 0.1.0
  * @see RemoteEvent

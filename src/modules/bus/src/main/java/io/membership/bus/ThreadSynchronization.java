@@ -3,7 +3,6 @@ package io.membership.bus;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 import io.membership.bus.AfterCommit.Message;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +23,7 @@ final class ThreadSynchronization implements TransactionSynchronization, Priorit
 	private final List<Message> messages = new ArrayList<>();
 
 	/** The number of messages at each savepoint; no entry stands for zero. */
-	private final Map<Object, Integer> savepoints = new IdentityHashMap<>(1);
+	private final IdentityHashMap<Object, Integer> savepoints = new IdentityHashMap<>(1);
 
 	private boolean committed;
 

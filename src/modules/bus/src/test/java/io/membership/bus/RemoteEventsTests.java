@@ -4,13 +4,20 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import io.membership.bus.cache.ClusterCaches;
 import io.membership.cluster.Cluster;
+import io.membership.spring.observation.MessageProcessObservationContext;
+import io.membership.spring.observation.MessageSendObservationContext;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationHandler;
+import io.micrometer.observation.ObservationRegistry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,11 +50,13 @@ import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-/** Three applications that exchange events and cache evictions. */
+/** Three applications with different JSON settings exchange events and evictions. */
 @ExtendWith(OutputCaptureExtension.class)
 class RemoteEventsTests {
 
 	private static final Deque<ConfigurableApplicationContext> contexts = new ArrayDeque<>();
+
+	private static final String TRACE_PARENT = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
 
 	private static Shop one;
 
@@ -160,6 +169,12 @@ class RemoteEventsTests {
 	}
 
 	@Test
+	void theListenersOfOtherMembersContinueTheTrace() {
+		one.publish(new PriceChanged("traced", 1));
+		eventually(() -> assertThat(two.traces).containsEntry("traced", TRACE_PARENT));
+	}
+
+	@Test
 	void allMembersRefreshThemselves() {
 		one.publish(new ClusterRefreshEvent());
 		eventually(() -> assertThat(Stream.of(one, two, three)).allMatch((shop) -> shop.heard.contains("refreshed")));
@@ -169,8 +184,11 @@ class RemoteEventsTests {
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 			.web(WebApplicationType.NONE)
 			.run("--membership.node-name=" + name, "--membership.bind-address=127.0.0.1", "--membership.bind-port=0",
-					"--membership.profile=local", "--spring.main.banner-mode=off",
-					"--membership.remote-events.enabled=true", "--membership.remote-events.caches=prices",
+					"--membership.profile=local",
+					"--spring.jackson.property-naming-strategy="
+							+ (name.equals("one") ? "UPPER_SNAKE_CASE" : "LOWER_CAMEL_CASE"),
+					"--spring.main.banner-mode=off", "--membership.remote-events.enabled=true",
+					"--membership.remote-events.caches=prices",
 					"--membership.remote-events.packages=" + PriceChanged.class.getName(),
 					"--membership.join=" + (contexts.isEmpty() ? "" : address(contexts.getFirst())));
 		contexts.add(context);
@@ -211,6 +229,23 @@ class RemoteEventsTests {
 		@Bean
 		ConcurrentMapCacheManager caches() {
 			return new ConcurrentMapCacheManager("prices", "own");
+		}
+
+		@Bean
+		ObservationHandler<MessageSendObservationContext> tracer() {
+			return new ObservationHandler<>() {
+
+				@Override
+				public boolean supportsContext(Observation.Context context) {
+					return context instanceof MessageSendObservationContext;
+				}
+
+				@Override
+				public void onStart(MessageSendObservationContext context) {
+					context.getSetter().set(context.getCarrier(), "traceparent", TRACE_PARENT);
+				}
+
+			};
 		}
 
 		@Bean
@@ -255,6 +290,8 @@ class RemoteEventsTests {
 
 		private final List<String> heard = new CopyOnWriteArrayList<>();
 
+		private final Map<String, String> traces = new ConcurrentHashMap<>();
+
 		Shop(ConfigurableApplicationContext context, Cluster cluster, CacheManager manager, ClusterCaches caches) {
 			this.context = context;
 			this.cluster = cluster;
@@ -281,6 +318,9 @@ class RemoteEventsTests {
 
 		@EventListener
 		void changedElsewhere(ReceivedRemoteEvent<PriceChanged> event) {
+			Observation current = this.context.getBean(ObservationRegistry.class).getCurrentObservation();
+			this.traces.put(event.getPayload().product(),
+					((MessageProcessObservationContext) current.getContext()).getCarrier().get("traceparent"));
 			this.heard.add(event.getPayload().product() + " of " + event.getMember());
 		}
 

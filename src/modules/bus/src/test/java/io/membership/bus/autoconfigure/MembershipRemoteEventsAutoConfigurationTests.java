@@ -4,6 +4,8 @@ import io.membership.bus.RemoteEvent;
 import io.membership.bus.cache.ClusterCaches;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.aot.generate.ClassNameGenerator;
 import org.springframework.aot.generate.DefaultGenerationContext;
@@ -60,6 +62,18 @@ class MembershipRemoteEventsAutoConfigurationTests {
 			.run());
 		assertThat(output).contains("APPLICATION FAILED TO START", "Set membership.remote-events.enabled=true")
 			.doesNotContain("Consider defining");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "membership.enabled=true", "membership.enabled=false" })
+	void aRemoteEventThatStaysLocalIsLoggedOnce(String property, CapturedOutput output) {
+		try (ConfigurableApplicationContext context = application().properties(property).run()) {
+			context.publishEvent("not remote");
+			context.publishEvent(new PriceChanged("tea"));
+			context.publishEvent(new PriceChanged("milk"));
+		}
+		assertThat(output).containsOnlyOnce("reach only the listeners of this application")
+			.contains(PriceChanged.class.getName(), "set membership.remote-events.enabled=true");
 	}
 
 	private static SpringApplicationBuilder application() {

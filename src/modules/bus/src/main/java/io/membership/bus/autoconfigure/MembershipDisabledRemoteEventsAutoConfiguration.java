@@ -1,0 +1,59 @@
+package io.membership.bus.autoconfigure;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.membership.bus.ReceivedRemoteEvent;
+import io.membership.bus.RemoteEvent;
+import io.membership.bus.RemoteEvents;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.annotation.Bean;
+
+/**
+ * Auto-configuration that logs a warning when a {@link RemoteEvent} is published while
+ * remote events are not enabled.
+ *
+ * @since 0.1.0
+ */
+@AutoConfiguration(after = MembershipRemoteEventsAutoConfiguration.class)
+@ConditionalOnMissingBean(RemoteEvents.class)
+public final class MembershipDisabledRemoteEventsAutoConfiguration {
+
+	@Bean
+	@ConditionalOnMissingBean
+	LocalOnlyWarning membershipLocalOnlyWarning() {
+		return new LocalOnlyWarning();
+	}
+
+	/** Warns once for each type. */
+	static final class LocalOnlyWarning implements ApplicationListener<ApplicationEvent>, AopInfrastructureBean {
+
+		private static final Logger logger = LoggerFactory.getLogger(RemoteEvents.class);
+
+		private final Set<Class<?>> logged = ConcurrentHashMap.newKeySet();
+
+		@Override
+		public void onApplicationEvent(ApplicationEvent event) {
+			Class<?> type = ((event instanceof PayloadApplicationEvent<?> published) ? published.getPayload() : event)
+				.getClass();
+			if (type.isAnnotationPresent(RemoteEvent.class) && !(event instanceof ReceivedRemoteEvent)
+					&& this.logged.add(type)) {
+				logger.atWarn()
+					.addKeyValue("type", type.getName())
+					.log("Remote events of type {} reach only the listeners of this application. To send them to other "
+							+ "members, set membership.remote-events.enabled=true, which requires "
+							+ "membership.enabled=true and membership.protocol=serf", type.getName());
+			}
+		}
+
+	}
+
+}
