@@ -1,14 +1,13 @@
 package io.membership.coordination;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.Membership;
 import io.membership.Subscription;
@@ -40,12 +39,9 @@ public final class Coordination {
 
 	private final Quorum quorum = new Quorum(this::status);
 
-	private final WatchedKeys watched = new WatchedKeys();
+	private final Demand demand = new Demand();
 
 	private final Owners owners;
-
-	/** The keys for which this member is a candidate. */
-	private final Set<String> offered = ConcurrentHashMap.newKeySet();
 
 	private volatile @Nullable Poller poller;
 
@@ -53,7 +49,7 @@ public final class Coordination {
 		config.check();
 		this.membership = membership;
 		this.config = config;
-		this.owners = new Owners(membership, this.quorum, this.watched, Map.of());
+		this.owners = new Owners(membership, this.quorum, this.demand, this::withoutQuorum, Map.of());
 		this.subscribers = new Subscribers<>(Mailbox.Limits.of(WAITING_EVENTS), new LatestState(), new MailboxMetrics(),
 				(work) -> membership.runtime().blocking().execute(work), () -> membership.runtime().nanoTime());
 	}
@@ -75,7 +71,7 @@ public final class Coordination {
 	 * @throws IllegalStateException if the member was not started
 	 */
 	public void start() {
-		Poller started = new Poller(this.membership, this.config, this.watched, this.offered,
+		Poller started = new Poller(this.membership, this.config, this.demand,
 				this.subscribers::publish);
 		this.poller = started;
 		started.start();
@@ -98,31 +94,55 @@ public final class Coordination {
 	}
 
 	/**
-	 * Registers this member as a candidate for a job that only one member should run.
-	 * Only candidates for the same key can own it, which excludes other applications and
-	 * older versions that do not have the job. Candidates are replicated through a
-	 * channel.
-	 * @param key the name of the work, the same on all members
-	 * @return a non-blocking check of whether this member currently owns the key and has
-	 * a quorum
-	 * @throws IllegalArgumentException if this member is a candidate for too many keys
+	 * Registers this member as a candidate for a job that one member should run. Only
+	 * candidates can own it, which excludes other applications and older versions that do
+	 * not have the job.
+	 * @param key the name of the job, the same on all members
+	 * @return the job; the same object for the same key
+	 * @throws IllegalArgumentException if this member has 1,000 jobs already
 	 */
-	public BooleanSupplier offer(String key) {
-		if (this.offered.size() >= OwnerCandidates.MAX_KEYS && !this.offered.contains(key)) {
-			throw new IllegalArgumentException(
-					"A member can offer itself for " + OwnerCandidates.MAX_KEYS + " keys at most");
+	public Job job(String key) {
+		if (this.demand.jobs.size() >= MemberReports.MAX_JOBS && !this.demand.jobs.containsKey(key)) {
+			throw new IllegalArgumentException("A member can have " + MemberReports.MAX_JOBS + " jobs at most");
 		}
-		this.offered.add(key);
-		return () -> this.quorum.isPresent() && isFirst(key);
+		Job job = this.demand.jobs.computeIfAbsent(key, (name) -> new Job(name, () -> this.poller));
+		this.demand.requireReports();
+		return job;
 	}
 
-	private boolean isFirst(String key) {
+	/**
+	 * Returns the jobs for which this member is a candidate.
+	 * @return the jobs, sorted by key
+	 */
+	public List<Job> jobs() {
+		return List.copyOf(this.demand.jobs.values());
+	}
+
+	/**
+	 * Records on all members that a scheduled task has started, so that its next owner
+	 * does not repeat the run.
+	 * @param task the name of the task, the same on all members
+	 * @param scheduled the time for which the run was scheduled; kept to the millisecond
+	 */
+	public void recordRun(String task, Instant scheduled) {
+		this.demand.lastRuns.record(MemberReports.hash(task), scheduled.toEpochMilli());
+		this.demand.requireReports();
 		Poller current = this.poller;
-		List<ClusterMember> able = (current != null) ? this.membership.allMembers()
-			.stream()
-			.filter((member) -> current.isOffered(member.name(), key))
-			.toList() : List.of();
-		return new Rendezvous(able, Map.of()).owner(key).filter(this.owners::isSelf).isPresent();
+		if (current != null) {
+			current.reportSoon();
+		}
+	}
+
+	/**
+	 * Returns the latest time that any member has {@linkplain #recordRun recorded} for a
+	 * task. The times are kept in memory, so they are lost when all members have stopped.
+	 * They are replicated from the first use of this method, a job or an owner.
+	 * @param task the name of the task
+	 * @return the time; empty if this member knows of no run
+	 */
+	public Optional<Instant> lastRun(String task) {
+		this.demand.requireReports();
+		return Optional.ofNullable(this.demand.lastRuns.get(MemberReports.hash(task))).map(Instant::ofEpochMilli);
 	}
 
 	/**
@@ -136,7 +156,12 @@ public final class Coordination {
 		return this.subscribers.add(listener.getClass().getName(), listener, true);
 	}
 
-	private QuorumStatus status() {
+	private Set<String> withoutQuorum() {
+Poller current = this.poller;
+return (current != null) ? current.withoutQuorum() : Set.of();
+}
+
+private QuorumStatus status() {
 		Poller current = this.poller;
 		return (current != null) ? current.status() : QuorumStatus.UNKNOWN;
 	}

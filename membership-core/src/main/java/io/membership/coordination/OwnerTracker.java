@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 import io.membership.ClusterMember;
 
@@ -24,10 +25,11 @@ final class OwnerTracker {
 	/**
 	 * Compares the current assignment with that of the previous poll.
 	 * @param members all known members
+	 * @param excluded names of members that own nothing
 	 * @param quorum whether this member has a quorum; without it there are no owners
 	 * @return the changes
 	 */
-	List<CoordinationEvent> look(List<ClusterMember> members, boolean quorum) {
+	List<CoordinationEvent> look(List<ClusterMember> members, Set<String> excluded, boolean quorum) {
 		List<CoordinationEvent> events = new ArrayList<>();
 		Optional<ClusterMember> first = Owners.oldest(members, Map.of());
 		if (first.isPresent() && !isSame(this.oldest, first)) {
@@ -41,7 +43,7 @@ final class OwnerTracker {
 				this.owners.remove(ownedKey);
 			}
 			Optional<ClusterMember> owner = quorum
-					? assignments.computeIfAbsent(ownedKey.tags(), (tags) -> new Rendezvous(members, tags))
+					? assignments.computeIfAbsent(ownedKey.tags(), (tags) -> new Rendezvous(members, tags, excluded))
 						.owner(ownedKey.key())
 					: Optional.empty();
 			Optional<ClusterMember> before = this.owners.getOrDefault(ownedKey, Optional.empty());

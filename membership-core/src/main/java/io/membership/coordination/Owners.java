@@ -4,6 +4,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
 import io.membership.Membership;
@@ -11,7 +13,7 @@ import io.membership.Subscription;
 
 /**
  * Assigns keys to members, for work that only one or a few of them should do. Members
- * with the same view compute the same owners without communicating. Ownership is
+ * with the same view compute the same owners. A member that reports that it has no quorum owns nothing. Ownership is
  * advisory: after a membership change, two members can both consider themselves the owner
  * for a few seconds. Use a lock where work must never run twice. Thread-safe and
  * non-blocking.
@@ -20,20 +22,26 @@ import io.membership.Subscription;
  */
 public final class Owners {
 
+	/** Oldest first; members that do not announce their start follow, by name. */
+	static final Comparator<ClusterMember> BY_AGE = Comparator.comparingLong(Owners::start).thenComparing(ClusterMember::name);
+
 	private final Membership membership;
 
 	private final Quorum quorum;
 
-	private final WatchedKeys watched;
+	private final Demand demand;
+
+	private final Supplier<Set<String>> withoutQuorum;
 
 	private final Map<String, String> tags;
 
-	private volatile Rendezvous assignment = new Rendezvous(List.of(), Map.of());
+	private volatile Rendezvous assignment = Rendezvous.among(List.of());
 
-	Owners(Membership membership, Quorum quorum, WatchedKeys watched, Map<String, String> tags) {
+	Owners(Membership membership, Quorum quorum, Demand demand, Supplier<Set<String>> withoutQuorum, Map<String, String> tags) {
 		this.membership = membership;
 		this.quorum = quorum;
-		this.watched = watched;
+		this.demand = demand;
+this.withoutQuorum = withoutQuorum;
 		this.tags = tags;
 	}
 
@@ -43,7 +51,7 @@ public final class Owners {
 	 * @return a view limited to those members; keep it, because it caches the assignment
 	 */
 	public Owners withTags(Map<String, String> required) {
-		return new Owners(this.membership, this.quorum, this.watched, Map.copyOf(required));
+		return new Owners(this.membership, this.quorum, this.demand, this.withoutQuorum, Map.copyOf(required));
 	}
 
 	/**
@@ -52,7 +60,7 @@ public final class Owners {
 	 * @return the owner; empty if this member has no quorum, or none has the tags
 	 */
 	public Optional<ClusterMember> owner(String key) {
-		return this.quorum.isPresent() ? assignment().owner(key) : Optional.empty();
+		return hasQuorum() ? assignment().owner(key) : Optional.empty();
 	}
 
 	/**
@@ -66,7 +74,7 @@ public final class Owners {
 		if (count < 0) {
 			throw new IllegalArgumentException("The number of owners is " + count + "; use 0 or more");
 		}
-		return this.quorum.isPresent() ? assignment().owners(key, count) : List.of();
+		return hasQuorum() ? assignment().owners(key, count) : List.of();
 	}
 
 	/**
@@ -98,28 +106,35 @@ public final class Owners {
 	 * @return ends the events
 	 */
 	public Subscription watch(String key) {
-		return this.watched.add(new OwnedKey(key, this.tags));
+		this.demand.requireReports();
+return this.demand.watched.add(new OwnedKey(key, this.tags));
 	}
 
-	/** Rebuilds the assignment at most once for each change of the membership. */
+	private boolean hasQuorum() {
+this.demand.requireReports();
+return this.quorum.isPresent();
+}
+
+/** Rebuilds the assignment at most once for each change of the membership. */
 	private Rendezvous assignment() {
 		List<ClusterMember> members = this.membership.allMembers();
 		Rendezvous current = this.assignment;
-		if (!current.isOf(members)) {
-			current = new Rendezvous(members, this.tags);
+		Set<String> excluded = this.withoutQuorum.get();
+if (!current.isOf(members, excluded)) {
+current = new Rendezvous(members, this.tags, excluded);
 			this.assignment = current;
 		}
 		return current;
 	}
 
-	boolean isSelf(ClusterMember member) {
+	private boolean isSelf(ClusterMember member) {
 		return member.name().equals(this.membership.name());
 	}
 
 	static Optional<ClusterMember> oldest(List<ClusterMember> members, Map<String, String> tags) {
 		return members.stream()
 			.filter((member) -> Rendezvous.isEligible(member, tags))
-			.min(Comparator.comparingLong(Owners::start).thenComparing(ClusterMember::name));
+			.min(BY_AGE);
 	}
 
 	private static long start(ClusterMember member) {

@@ -3,7 +3,7 @@ package io.membership.coordination;
 /**
  * Decides whether there is a quorum from periodic observations. Has no clock.
  * <p>
- * The quorum is lost when it has been missing for the grace period. After a pause so long
+ * The quorum is lost when it is missing and the grace period has passed since the first member stopped answering, so that the smaller side of a partition gives up before the larger one takes over. After a pause so long
  * that peers may have declared the member failed, it is lost immediately, and is restored
  * only after the member has seen a quorum for the grace period.
  */
@@ -11,19 +11,15 @@ final class QuorumTracker {
 
 	/**
 	 * One observation of the cluster.
-	 * 
-	 * @param answering number of members that are alive and not suspected
-	 * @param expected number of members that have not left
-	 * @param formed whether the member may know the whole cluster: it has seen other
-	 * members, or has no seeds
+	 *
+	 * @param count the members that answer, and those that must
+	 * @param formed whether the member may know the whole cluster
 	 * @param takesPart whether the member is running and has not left
 	 * @param doubts whether the member assumes that a local fault causes missing
 	 * responses
 	 */
-	record Sight(int answering, int expected, boolean formed, boolean takesPart, boolean doubts) {
+	record Sight(ExpectedMembers.Count count, boolean formed, boolean takesPart, boolean doubts) {
 	}
-
-	private final QuorumConfig config;
 
 	private final long graceNanos;
 
@@ -38,7 +34,10 @@ final class QuorumTracker {
 	private boolean enough;
 
 	/** When the current condition (quorum or no quorum) began. */
-	private long since;
+private long since;
+
+/** The latest poll at which all members answered. */
+private long complete;
 
 	private boolean woken;
 
@@ -49,29 +48,40 @@ final class QuorumTracker {
 	 * declared this member failed
 	 */
 	QuorumTracker(QuorumConfig config, long patienceNanos) {
-		this.config = config;
 		this.graceNanos = config.grace().toNanos();
 		this.patienceNanos = patienceNanos;
 	}
 
 	QuorumStatus look(long now, Sight sight) {
-		int required = this.config.required(sight.expected());
-		boolean seen = sight.takesPart() && !sight.doubts() && sight.answering() >= required;
-		boolean slept = this.started && now - this.lastLook > this.patienceNanos;
+		ExpectedMembers.Count count = sight.count();
+		boolean seen = sight.takesPart() && !sight.doubts() && count.isEnough();
+		boolean slept = this.started && count.expected() > 1 && now - this.lastLook > this.patienceNanos;
 		if (slept || seen != this.enough || !this.started) {
 			this.since = now;
 		}
-		this.started = true;
+		if (!this.started || (seen && count.answering() >= count.expected())) {
+this.complete = now;
+}
+this.started = true;
 		this.lastLook = now;
 		this.enough = seen;
-		this.state = next(sight, slept, now - this.since >= this.graceNanos);
-		return new QuorumStatus(this.state, sight.answering(), required, sight.expected());
+		this.state = next(sight, slept, seen ? now - this.since >= this.graceNanos : now - this.complete > this.graceNanos);
+		return new QuorumStatus(this.state, count.answering(), count.required(), count.expected());
+	}
+
+	/** Returns the state without the grace period. */
+	QuorumState strictState() {
+		return (this.state == QuorumState.PRESENT && !this.enough) ? QuorumState.LOST : this.state;
+	}
+
+	/** Returns whether the quorum was lost because this member was paused. */
+	boolean wasPaused() {
+		return this.woken;
 	}
 
 	private QuorumState next(Sight sight, boolean slept, boolean settled) {
 		return switch (this.state) {
-			case FORMING -> (this.enough && (sight.formed() || this.config.allowsAlone())) ? QuorumState.PRESENT
-					: QuorumState.FORMING;
+			case FORMING -> (this.enough && sight.formed()) ? QuorumState.PRESENT : QuorumState.FORMING;
 			case PRESENT -> {
 				this.woken = slept;
 				yield (slept || !sight.takesPart() || (!this.enough && settled)) ? QuorumState.LOST

@@ -4,6 +4,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import io.membership.ClusterMember;
@@ -19,6 +21,8 @@ final class Rendezvous {
 
 	private final List<ClusterMember> view;
 
+	private final Set<String> excluded;
+
 	/**
 	 * Sorted by name, which breaks ties. Wrapped once, so that lookups do not allocate.
 	 */
@@ -31,25 +35,36 @@ final class Rendezvous {
 	 * hands its keys over.
 	 * @param view all known members
 	 * @param tags tags that an owner must have
+	 * @param excluded names of members that own nothing
 	 */
-	Rendezvous(List<ClusterMember> view, Map<String, String> tags) {
+	Rendezvous(List<ClusterMember> view, Map<String, String> tags, Set<String> excluded) {
+		this(view, excluded, (member) -> isEligible(member, tags) && !excluded.contains(member.name()));
+	}
+
+	private Rendezvous(List<ClusterMember> view, Set<String> excluded, Predicate<ClusterMember> filter) {
 		List<ClusterMember> eligible = view.stream()
-			.filter((member) -> isEligible(member, tags))
+			.filter(filter)
 			.sorted(Comparator.comparing(ClusterMember::name))
 			.toList();
 		this.view = view;
+		this.excluded = excluded;
 		this.candidates = eligible.stream().map(Optional::of).toList();
 		this.nameHashes = eligible.stream().mapToLong((member) -> StableHash.of(member.name())).toArray();
+	}
+
+	/** Assigns keys to the given members, whatever their status. */
+	static Rendezvous among(List<ClusterMember> candidates) {
+		return new Rendezvous(candidates, Set.of(), (member) -> true);
 	}
 
 	static boolean isEligible(ClusterMember member, Map<String, String> tags) {
 		return member.status().isAliveOrSuspect() && member.tags().entrySet().containsAll(tags.entrySet());
 	}
 
-	/** Returns whether this was built from that very list. */
+	/** Returns whether this was built from these very objects. */
 	@SuppressWarnings("ReferenceEquality")
-	boolean isOf(List<ClusterMember> members) {
-		return this.view == members;
+	boolean isOf(List<ClusterMember> members, Set<String> names) {
+return this.view == members && this.excluded == names;
 	}
 
 	Optional<ClusterMember> owner(String key) {

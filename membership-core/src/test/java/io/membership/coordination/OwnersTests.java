@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -33,13 +32,13 @@ class OwnersTests {
 	/** What gossip can and cannot promise. */
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3 })
-	void aSplitClusterHasTwoOwnersForSomeSecondsAndThenOne(long seed) {
+	void aKeyMovesToTheLargerSideOfASplitAndBack(long seed) {
 		SimulatedCluster cluster = start(5, seed);
 		assertThat(owners(cluster, "billing")).hasSize(1);
 		SimulatedMember owner = owners(cluster, "billing").get(0);
 		SimulatedMember other = cluster.members().get((cluster.members().indexOf(owner) + 1) % 5);
 		cluster.partition(owner, other);
-		cluster.await("the larger part has another owner", () -> owners(cluster, "billing").size() == 2, MINUTE);
+		cluster.await("the larger part has another owner", () -> owners(cluster, "billing").stream().anyMatch((member) -> member != owner), MINUTE);
 		cluster.await("the smaller part gives up", () -> !owners(cluster, "billing").contains(owner), MINUTE);
 		cluster.advance(MINUTE);
 		assertThat(owners(cluster, "billing")).hasSize(1);
@@ -103,7 +102,7 @@ class OwnersTests {
 	void onlyMembersThatOfferToDoSomeWorkOwnIt(long seed) {
 		SimulatedCluster cluster = start(8, seed);
 		List<String> keys = IntStream.range(0, 20).mapToObj((i) -> "work-" + i).toList();
-		Map<SimulatedMember, Map<String, BooleanSupplier>> offers = new LinkedHashMap<>();
+		Map<SimulatedMember, Map<String, Job>> offers = new LinkedHashMap<>();
 		for (SimulatedMember member : cluster.members().subList(0, 3)) {
 			offers.put(member, offer(member, keys));
 		}
@@ -128,15 +127,15 @@ class OwnersTests {
 			.anySatisfy((key) -> assertThat(workers(offers, key)).containsExactly(late));
 	}
 
-	private Map<String, BooleanSupplier> offer(SimulatedMember member, List<String> keys) {
-		return keys.stream().collect(Collectors.toMap((key) -> key, this.coordinations.of(member)::offer));
+	private Map<String, Job> offer(SimulatedMember member, List<String> keys) {
+		return keys.stream().collect(Collectors.toMap((key) -> key, this.coordinations.of(member)::job));
 	}
 
-	private static List<SimulatedMember> workers(Map<SimulatedMember, Map<String, BooleanSupplier>> offers,
+	private static List<SimulatedMember> workers(Map<SimulatedMember, Map<String, Job>> offers,
 			String key) {
 		return offers.entrySet()
 			.stream()
-			.filter((entry) -> entry.getValue().get(key).getAsBoolean())
+			.filter((entry) -> entry.getValue().get(key).owner().filter((owner) -> owner.name().equals(entry.getKey().name())).isPresent())
 			.map(Map.Entry::getKey)
 			.toList();
 	}

@@ -38,7 +38,14 @@ class QuorumTrackerTests {
 	}
 
 	@Test
-	void aShortInterruptionIsForgiven() {
+void theGracePeriodBeginsWhenTheFirstMemberStopsAnswering() {
+look(1, ALL);
+assertThat(look(10, sight(4, 5))).isEqualTo(QuorumState.PRESENT);
+assertThat(look(1, MINORITY)).isEqualTo(QuorumState.LOST);
+}
+
+@Test
+void aShortInterruptionIsForgiven() {
 		look(1, ALL);
 		look(8, MINORITY);
 		look(1, ALL);
@@ -56,26 +63,27 @@ class QuorumTrackerTests {
 	@Test
 	void aMemberThatLeavesLosesItsQuorumAtOnce() {
 		look(1, ALL);
-		assertThat(look(1, new Sight(5, 5, true, false, false))).isEqualTo(QuorumState.LOST);
+		assertThat(look(1, new Sight(count(5, 5), true, false, false))).isEqualTo(QuorumState.LOST);
 	}
 
 	@Test
 	void aMemberThatTakesItselfForTheCauseOfMissingAnswersHasNoQuorum() {
 		look(1, ALL);
-		assertThat(look(11, new Sight(5, 5, true, true, true))).isEqualTo(QuorumState.LOST);
+		assertThat(look(11, new Sight(count(5, 5), true, true, true))).isEqualTo(QuorumState.LOST);
 	}
 
 	@Test
 	void aMemberThatHasNotMetTheOthersYetIsForming() {
-		assertThat(look(60, new Sight(1, 1, false, true, false))).isEqualTo(QuorumState.FORMING);
+		assertThat(look(60, new Sight(count(1, 1), false, true, false))).isEqualTo(QuorumState.FORMING);
 		assertThat(look(1, sight(2, 2))).isEqualTo(QuorumState.PRESENT);
 	}
 
-	@Test
-	void aMemberAloneIsEnoughWhereTheSettingsSaySo() {
-		QuorumTracker modest = new QuorumTracker(QuorumConfig.DEFAULT.withSize(1), 1);
-		assertThat(modest.look(0, new Sight(1, 1, false, true, false)).state()).isEqualTo(QuorumState.PRESENT);
-	}
+@Test
+void aPauseDoesNotCostASingleMemberItsQuorum() {
+look(1, sight(1, 1));
+this.now += Duration.ofSeconds(10).toNanos();
+assertThat(look(1, sight(1, 1))).isEqualTo(QuorumState.PRESENT);
+}
 
 	@Test
 	void anInvalidSettingIsNamed() {
@@ -94,7 +102,11 @@ class QuorumTrackerTests {
 	}
 
 	private static Sight sight(int answering, int expected) {
-		return new Sight(answering, expected, true, true, false);
+		return new Sight(count(answering, expected), true, true, false);
 	}
+
+private static ExpectedMembers.Count count(int answering, int expected) {
+return new ExpectedMembers.Count(answering, expected / 2 + 1, expected);
+}
 
 }

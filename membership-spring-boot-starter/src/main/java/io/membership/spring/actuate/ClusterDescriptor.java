@@ -26,19 +26,19 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param total number of members in this answer
  * @param counts number of known members by status, regardless of the requested statuses
  * @param quorum whether the local member sees enough of the cluster to act for it
+ * @param jobs the jobs for which the local member is a candidate, with their owners
  * @param broadcastQueue broadcasts waiting to be gossiped
  * @param directBroadcast retransmissions, losses and back pressure of direct broadcast
  * @param serf details of Serf's protocol; absent with memberlist's
  * @since 0.1.0
  */
-public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int total, Counts counts, Quorum quorum,
-		BroadcastQueue broadcastQueue, DirectBroadcast directBroadcast,
+public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int total, Counts counts, Quorum quorum, List<Job> jobs, BroadcastQueue broadcastQueue, DirectBroadcast directBroadcast,
 		@Nullable Serf serf) implements OperationResponseBody {
 
 	static ClusterDescriptor of(LocalNode node, List<MemberDescriptor> members) {
 		LocalNode.Counts counts = node.counts();
 		return new ClusterDescriptor(Self.of(node.memberlist()), members, members.size(), Counts.of(counts),
-				Quorum.of(node.coordination().quorum().status()), BroadcastQueue.of(node.memberlist().metrics()),
+				Quorum.of(node.coordination().quorum().status()), node.coordination().jobs().stream().map((job) -> new Job(job.key(), job.owner().map(ClusterMember::name).orElse(null))).toList(), BroadcastQueue.of(node.memberlist().metrics()),
 				DirectBroadcast.of(node.memberlist().metrics()),
 				node.cluster().map((cluster) -> Serf.of(node.clusterName(), cluster)).orElse(null));
 	}
@@ -86,7 +86,7 @@ public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int t
 	 * @param state forming, present or lost
 	 * @param answering members that are alive and not suspected
 	 * @param required members that must answer
-	 * @param expected members that have not left
+	 * @param expected members that count
 	 */
 	public record Quorum(String state, int answering, int required, int expected) {
 
@@ -94,6 +94,15 @@ public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int t
 			return new Quorum(status.state().text(), status.answering(), status.required(), status.expected());
 		}
 
+	}
+
+	/**
+	 * A job that one member runs.
+	 *
+	 * @param key its name
+	 * @param owner the member that runs it; absent without a quorum and during a failover
+	 */
+	public record Job(String key, @Nullable String owner) {
 	}
 
 	/**

@@ -193,7 +193,12 @@ public final class DefaultMemberlist implements Memberlist {
 	}
 
 	@Override
-	public int healthScore() {
+	public boolean isOnlySeed() {
+return isRunning() && !config().seeds().isEmpty() && this.core.parts().reconnector.isOnlySeed();
+}
+
+@Override
+public int healthScore() {
 		return this.core.metrics().healthScore();
 	}
 

@@ -118,6 +118,8 @@ public final class Reconnector {
 
 	private boolean toldAlone;
 
+	private volatile boolean onlySeed;
+
 	private final long startedAt;
 
 	/** The addresses to which the seeds last resolved. */
@@ -172,7 +174,12 @@ public final class Reconnector {
 		return !(this.seedsTried || this.joined) || !this.snapshot.isEmpty();
 	}
 
-	private void joinSeeds() {
+	/** Returns whether the seeds last led only to this member. Thread-safe. */
+public boolean isOnlySeed() {
+return this.onlySeed;
+}
+
+private void joinSeeds() {
 		this.seeds.seeds((addresses) -> {
 			if (!this.joins.isClosed()) {
 				if (this.listener != null) {
@@ -222,7 +229,8 @@ public final class Reconnector {
 		}
 		this.context.metrics().increment(Counter.REJOIN_ATTEMPTS);
 		boolean onlySelf = result.reached() == 0 && result.failures().isEmpty();
-		// host names and providers may soon resolve to more than this member
+		this.onlySeed = onlySelf;
+// host names and providers may soon resolve to more than this member
 		this.joined = result.reached() > 0 || (onlySelf && !this.seeds.isChanging());
 		log(attempt, onlySelf);
 		if (this.joined) {
