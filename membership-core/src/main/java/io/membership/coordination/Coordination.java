@@ -71,8 +71,7 @@ public final class Coordination {
 	 * @throws IllegalStateException if the member was not started
 	 */
 	public void start() {
-		Poller started = new Poller(this.membership, this.config, this.demand,
-				this.subscribers::publish);
+		Poller started = new Poller(this.membership, this.config, this.demand, this.subscribers::publish);
 		this.poller = started;
 		started.start();
 	}
@@ -157,11 +156,11 @@ public final class Coordination {
 	}
 
 	private Set<String> withoutQuorum() {
-Poller current = this.poller;
-return (current != null) ? current.withoutQuorum() : Set.of();
-}
+		Poller current = this.poller;
+		return (current != null) ? current.withoutQuorum() : Set.of();
+	}
 
-private QuorumStatus status() {
+	private QuorumStatus status() {
 		Poller current = this.poller;
 		return (current != null) ? current.status() : QuorumStatus.UNKNOWN;
 	}

@@ -103,8 +103,8 @@ final class ExpectedMembers {
 	 * Updates the set.
 	 * @param members all listed members
 	 * @param now the time
-	 * @param peerHasQuorum whether a member that answers reports a quorum. Its history may
-	 * differ, and this member then adopts its result
+	 * @param peerHasQuorum whether a member that answers reports a quorum. Its history
+	 * may differ, and this member then adopts its result
 	 * @return the numbers that decide on the quorum
 	 */
 	Count look(List<ClusterMember> members, Instant now, boolean peerHasQuorum) {
@@ -135,7 +135,8 @@ final class ExpectedMembers {
 	/** Returns whether the member still counts. */
 	private boolean update(Entry entry, @Nullable ClusterMember member, Instant now) {
 		if (member == null) {
-			// one that disappears before it is due to be reaped was removed by an operator
+			// one that disappears before it is due to be reaped was removed by an
+			// operator
 			Failure failure = entry.failure;
 			return failure != null && !now.isBefore(failure.listedUntil.minus(TOLERANCE))
 					&& now.isBefore(failure.countsUntil);

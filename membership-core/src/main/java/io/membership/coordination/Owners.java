@@ -13,17 +13,18 @@ import io.membership.Subscription;
 
 /**
  * Assigns keys to members, for work that only one or a few of them should do. Members
- * with the same view compute the same owners. A member that reports that it has no quorum owns nothing. Ownership is
- * advisory: after a membership change, two members can both consider themselves the owner
- * for a few seconds. Use a lock where work must never run twice. Thread-safe and
- * non-blocking.
+ * with the same view compute the same owners. A member that reports that it has no quorum
+ * owns nothing. Ownership is advisory: after a membership change, two members can both
+ * consider themselves the owner for a few seconds. Use a lock where work must never run
+ * twice. Thread-safe and non-blocking.
  *
  * @since 0.1.0
  */
 public final class Owners {
 
 	/** Oldest first; members that do not announce their start follow, by name. */
-	static final Comparator<ClusterMember> BY_AGE = Comparator.comparingLong(Owners::start).thenComparing(ClusterMember::name);
+	static final Comparator<ClusterMember> BY_AGE = Comparator.comparingLong(Owners::start)
+		.thenComparing(ClusterMember::name);
 
 	private final Membership membership;
 
@@ -37,11 +38,12 @@ public final class Owners {
 
 	private volatile Rendezvous assignment = Rendezvous.among(List.of());
 
-	Owners(Membership membership, Quorum quorum, Demand demand, Supplier<Set<String>> withoutQuorum, Map<String, String> tags) {
+	Owners(Membership membership, Quorum quorum, Demand demand, Supplier<Set<String>> withoutQuorum,
+			Map<String, String> tags) {
 		this.membership = membership;
 		this.quorum = quorum;
 		this.demand = demand;
-this.withoutQuorum = withoutQuorum;
+		this.withoutQuorum = withoutQuorum;
 		this.tags = tags;
 	}
 
@@ -107,21 +109,21 @@ this.withoutQuorum = withoutQuorum;
 	 */
 	public Subscription watch(String key) {
 		this.demand.requireReports();
-return this.demand.watched.add(new OwnedKey(key, this.tags));
+		return this.demand.watched.add(new OwnedKey(key, this.tags));
 	}
 
 	private boolean hasQuorum() {
-this.demand.requireReports();
-return this.quorum.isPresent();
-}
+		this.demand.requireReports();
+		return this.quorum.isPresent();
+	}
 
-/** Rebuilds the assignment at most once for each change of the membership. */
+	/** Rebuilds the assignment at most once for each change of the membership. */
 	private Rendezvous assignment() {
 		List<ClusterMember> members = this.membership.allMembers();
 		Rendezvous current = this.assignment;
 		Set<String> excluded = this.withoutQuorum.get();
-if (!current.isOf(members, excluded)) {
-current = new Rendezvous(members, this.tags, excluded);
+		if (!current.isOf(members, excluded)) {
+			current = new Rendezvous(members, this.tags, excluded);
 			this.assignment = current;
 		}
 		return current;
@@ -132,9 +134,7 @@ current = new Rendezvous(members, this.tags, excluded);
 	}
 
 	static Optional<ClusterMember> oldest(List<ClusterMember> members, Map<String, String> tags) {
-		return members.stream()
-			.filter((member) -> Rendezvous.isEligible(member, tags))
-			.min(BY_AGE);
+		return members.stream().filter((member) -> Rendezvous.isEligible(member, tags)).min(BY_AGE);
 	}
 
 	private static long start(ClusterMember member) {

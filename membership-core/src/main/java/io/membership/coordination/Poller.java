@@ -271,7 +271,9 @@ final class Poller {
 		return this.config.allowsAlone() || now - this.aloneSince >= this.config.grace().toNanos();
 	}
 
-	/** Returns whether this member has fetched the reports of the others, or needs none. */
+	/**
+	 * Returns whether this member has fetched the reports of the others, or needs none.
+	 */
 	private boolean catchUp() {
 		if (this.channel != null && !this.catchingUp) {
 			this.catchingUp = true;

@@ -10,11 +10,15 @@ import io.membership.SettingRules;
  *
  * @param size number of members that must be reachable, including this one; 0 to use the
  * share
- * @param share percentage of the expected members; more than this must be
- * reachable. 50 means a majority or the half with the oldest member, and 0 means that a member alone is enough
- * @param grace how long after the first member has stopped answering a missing quorum does not count as lost, and how long a
- * member must see one after a long pause before it counts as restored. Also how long the jobs of a member that has stopped responding wait after its failure
- * @param window how long the half that has lost a tie waits. A smaller side waits for as long as the failed members are listed, and at least this long
+ * @param share percentage of the expected members; more than this must be reachable. 50
+ * means a majority or the half with the oldest member, and 0 means that a member alone is
+ * enough
+ * @param grace how long after the first member has stopped answering a missing quorum
+ * does not count as lost, and how long a member must see one after a long pause before it
+ * counts as restored. Also how long the jobs of a member that has stopped responding wait
+ * after its failure
+ * @param window how long the half that has lost a tie waits. A smaller side waits for as
+ * long as the failed members are listed, and at least this long
  * @since 0.1.0
  */
 public record QuorumConfig(int size, int share, Duration grace, Duration window) {
@@ -67,11 +71,11 @@ public record QuorumConfig(int size, int share, Duration grace, Duration window)
 	}
 
 	/** Whether the quorum is a simple majority, which has a tie-breaker. */
-boolean isMajority() {
-return this.size == 0 && this.share == ALL / 2;
-}
+	boolean isMajority() {
+		return this.size == 0 && this.share == ALL / 2;
+	}
 
-/** Whether a member that has not met any other yet may be the whole cluster. */
+	/** Whether a member that has not met any other yet may be the whole cluster. */
 	boolean allowsAlone() {
 		return this.size > 0 || this.share == 0;
 	}

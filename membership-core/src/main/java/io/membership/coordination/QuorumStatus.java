@@ -6,7 +6,8 @@ package io.membership.coordination;
  * @param state whether there is a quorum
  * @param answering number of members that are alive and not suspected, including this one
  * @param required number of members that must answer
- * @param expected number of members that count: those that answer, and those that may be on the other side of a partition
+ * @param expected number of members that count: those that answer, and those that may be
+ * on the other side of a partition
  * @since 0.1.0
  */
 public record QuorumStatus(QuorumState state, int answering, int required, int expected) {

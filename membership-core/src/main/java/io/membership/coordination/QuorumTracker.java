@@ -3,9 +3,11 @@ package io.membership.coordination;
 /**
  * Decides whether there is a quorum from periodic observations. Has no clock.
  * <p>
- * The quorum is lost when it is missing and the grace period has passed since the first member stopped answering, so that the smaller side of a partition gives up before the larger one takes over. After a pause so long
- * that peers may have declared the member failed, it is lost immediately, and is restored
- * only after the member has seen a quorum for the grace period.
+ * The quorum is lost when it is missing and the grace period has passed since the first
+ * member stopped answering, so that the smaller side of a partition gives up before the
+ * larger one takes over. After a pause so long that peers may have declared the member
+ * failed, it is lost immediately, and is restored only after the member has seen a quorum
+ * for the grace period.
  */
 final class QuorumTracker {
 
@@ -34,10 +36,10 @@ final class QuorumTracker {
 	private boolean enough;
 
 	/** When the current condition (quorum or no quorum) began. */
-private long since;
+	private long since;
 
-/** The latest poll at which all members answered. */
-private long complete;
+	/** The latest poll at which all members answered. */
+	private long complete;
 
 	private boolean woken;
 
@@ -60,12 +62,13 @@ private long complete;
 			this.since = now;
 		}
 		if (!this.started || (seen && count.answering() >= count.expected())) {
-this.complete = now;
-}
-this.started = true;
+			this.complete = now;
+		}
+		this.started = true;
 		this.lastLook = now;
 		this.enough = seen;
-		this.state = next(sight, slept, seen ? now - this.since >= this.graceNanos : now - this.complete > this.graceNanos);
+		this.state = next(sight, slept,
+				seen ? now - this.since >= this.graceNanos : now - this.complete > this.graceNanos);
 		return new QuorumStatus(this.state, count.answering(), count.required(), count.expected());
 	}
 

@@ -64,7 +64,7 @@ final class Rendezvous {
 	/** Returns whether this was built from these very objects. */
 	@SuppressWarnings("ReferenceEquality")
 	boolean isOf(List<ClusterMember> members, Set<String> names) {
-return this.view == members && this.excluded == names;
+		return this.view == members && this.excluded == names;
 	}
 
 	Optional<ClusterMember> owner(String key) {

@@ -38,7 +38,8 @@ class OwnersTests {
 		SimulatedMember owner = owners(cluster, "billing").get(0);
 		SimulatedMember other = cluster.members().get((cluster.members().indexOf(owner) + 1) % 5);
 		cluster.partition(owner, other);
-		cluster.await("the larger part has another owner", () -> owners(cluster, "billing").stream().anyMatch((member) -> member != owner), MINUTE);
+		cluster.await("the larger part has another owner",
+				() -> owners(cluster, "billing").stream().anyMatch((member) -> member != owner), MINUTE);
 		cluster.await("the smaller part gives up", () -> !owners(cluster, "billing").contains(owner), MINUTE);
 		cluster.advance(MINUTE);
 		assertThat(owners(cluster, "billing")).hasSize(1);
@@ -131,11 +132,14 @@ class OwnersTests {
 		return keys.stream().collect(Collectors.toMap((key) -> key, this.coordinations.of(member)::job));
 	}
 
-	private static List<SimulatedMember> workers(Map<SimulatedMember, Map<String, Job>> offers,
-			String key) {
+	private static List<SimulatedMember> workers(Map<SimulatedMember, Map<String, Job>> offers, String key) {
 		return offers.entrySet()
 			.stream()
-			.filter((entry) -> entry.getValue().get(key).owner().filter((owner) -> owner.name().equals(entry.getKey().name())).isPresent())
+			.filter((entry) -> entry.getValue()
+				.get(key)
+				.owner()
+				.filter((owner) -> owner.name().equals(entry.getKey().name()))
+				.isPresent())
 			.map(Map.Entry::getKey)
 			.toList();
 	}

@@ -64,7 +64,8 @@ class QuorumTests {
 		SimulatedCluster cluster = start(4, 1);
 		cluster.partition(cluster.member(1), cluster.member(2));
 		cluster.advance(MINUTE.multipliedBy(2));
-		assertThat(cluster.members()).extracting(this.coordinations::stateOf).containsExactly(QuorumState.PRESENT, QuorumState.PRESENT, QuorumState.LOST, QuorumState.LOST);
+		assertThat(cluster.members()).extracting(this.coordinations::stateOf)
+			.containsExactly(QuorumState.PRESENT, QuorumState.PRESENT, QuorumState.LOST, QuorumState.LOST);
 	}
 
 	@Test
@@ -152,30 +153,35 @@ class QuorumTests {
 		cluster.advance(MINUTE.multipliedBy(15));
 		assertThat(cluster.member(1).memberlist().allMembers()).hasSize(2);
 		assertThat(all.get(0).quorum().status()).isEqualTo(new QuorumStatus(QuorumState.LOST, 2, 3, 5));
-		
+
 		assertThat(all.get(4).quorum().status()).isEqualTo(new QuorumStatus(QuorumState.PRESENT, 3, 2, 3));
 	}
 
-@Test
-void aMemberThatAnOperatorRemovesDoesNotCount() {
-SimulatedCluster cluster = start(3, 1);
-cluster.partition(cluster.member(3));
-cluster.advance(Duration.ofHours(2));
-assertThat(this.coordinations.of(cluster.member(3)).quorum().status()).isEqualTo(new QuorumStatus(QuorumState.LOST, 1, 2, 3));
-cluster.await(cluster.member(3).cluster().forceLeave("member-1", true));
-cluster.await(cluster.member(3).cluster().forget("member-2"));
-cluster.advance(Duration.ofSeconds(2));
-assertThat(this.coordinations.of(cluster.member(3)).quorum().status()).isEqualTo(new QuorumStatus(QuorumState.PRESENT, 1, 1, 1));
-}
+	@Test
+	void aMemberThatAnOperatorRemovesDoesNotCount() {
+		SimulatedCluster cluster = start(3, 1);
+		cluster.partition(cluster.member(3));
+		cluster.advance(Duration.ofHours(2));
+		assertThat(this.coordinations.of(cluster.member(3)).quorum().status())
+			.isEqualTo(new QuorumStatus(QuorumState.LOST, 1, 2, 3));
+		cluster.await(cluster.member(3).cluster().forceLeave("member-1", true));
+		cluster.await(cluster.member(3).cluster().forget("member-2"));
+		cluster.advance(Duration.ofSeconds(2));
+		assertThat(this.coordinations.of(cluster.member(3)).quorum().status())
+			.isEqualTo(new QuorumStatus(QuorumState.PRESENT, 1, 1, 1));
+	}
 
-@Test
-void aMemberAloneIsEnoughWhereTheSettingsSaySo() {
-SimulatedCluster cluster = SimulatedCluster.of(1).settings((config) -> config.withMemberlist((gossip) -> gossip.withSeeds((seeds) -> seeds.withAddresses(List.of("10.9.9.9:7946"))))).start();
-Coordination coordination = Coordination.of(cluster.member(1).cluster(), QuorumConfig.DEFAULT.withSize(1));
-coordination.start();
-cluster.advance(Duration.ofSeconds(1));
-assertThat(coordination.quorum().isPresent()).isTrue();
-}
+	@Test
+	void aMemberAloneIsEnoughWhereTheSettingsSaySo() {
+		SimulatedCluster cluster = SimulatedCluster.of(1)
+			.settings((config) -> config
+				.withMemberlist((gossip) -> gossip.withSeeds((seeds) -> seeds.withAddresses(List.of("10.9.9.9:7946")))))
+			.start();
+		Coordination coordination = Coordination.of(cluster.member(1).cluster(), QuorumConfig.DEFAULT.withSize(1));
+		coordination.start();
+		cluster.advance(Duration.ofSeconds(1));
+		assertThat(coordination.quorum().isPresent()).isTrue();
+	}
 
 	@Test
 	void aMemberThatMeetsNoOtherSaysOnceThatItHasNoQuorum() {

@@ -38,14 +38,14 @@ class QuorumTrackerTests {
 	}
 
 	@Test
-void theGracePeriodBeginsWhenTheFirstMemberStopsAnswering() {
-look(1, ALL);
-assertThat(look(10, sight(4, 5))).isEqualTo(QuorumState.PRESENT);
-assertThat(look(1, MINORITY)).isEqualTo(QuorumState.LOST);
-}
+	void theGracePeriodBeginsWhenTheFirstMemberStopsAnswering() {
+		look(1, ALL);
+		assertThat(look(10, sight(4, 5))).isEqualTo(QuorumState.PRESENT);
+		assertThat(look(1, MINORITY)).isEqualTo(QuorumState.LOST);
+	}
 
-@Test
-void aShortInterruptionIsForgiven() {
+	@Test
+	void aShortInterruptionIsForgiven() {
 		look(1, ALL);
 		look(8, MINORITY);
 		look(1, ALL);
@@ -78,12 +78,12 @@ void aShortInterruptionIsForgiven() {
 		assertThat(look(1, sight(2, 2))).isEqualTo(QuorumState.PRESENT);
 	}
 
-@Test
-void aPauseDoesNotCostASingleMemberItsQuorum() {
-look(1, sight(1, 1));
-this.now += Duration.ofSeconds(10).toNanos();
-assertThat(look(1, sight(1, 1))).isEqualTo(QuorumState.PRESENT);
-}
+	@Test
+	void aPauseDoesNotCostASingleMemberItsQuorum() {
+		look(1, sight(1, 1));
+		this.now += Duration.ofSeconds(10).toNanos();
+		assertThat(look(1, sight(1, 1))).isEqualTo(QuorumState.PRESENT);
+	}
 
 	@Test
 	void anInvalidSettingIsNamed() {
@@ -105,8 +105,8 @@ assertThat(look(1, sight(1, 1))).isEqualTo(QuorumState.PRESENT);
 		return new Sight(count(answering, expected), true, true, false);
 	}
 
-private static ExpectedMembers.Count count(int answering, int expected) {
-return new ExpectedMembers.Count(answering, expected / 2 + 1, expected);
-}
+	private static ExpectedMembers.Count count(int answering, int expected) {
+		return new ExpectedMembers.Count(answering, expected / 2 + 1, expected);
+	}
 
 }

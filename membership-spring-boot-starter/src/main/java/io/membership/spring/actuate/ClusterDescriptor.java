@@ -32,14 +32,20 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param serf details of Serf's protocol; absent with memberlist's
  * @since 0.1.0
  */
-public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int total, Counts counts, Quorum quorum, List<Job> jobs, BroadcastQueue broadcastQueue, DirectBroadcast directBroadcast,
+public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int total, Counts counts, Quorum quorum,
+		List<Job> jobs, BroadcastQueue broadcastQueue, DirectBroadcast directBroadcast,
 		@Nullable Serf serf) implements OperationResponseBody {
 
 	static ClusterDescriptor of(LocalNode node, List<MemberDescriptor> members) {
 		LocalNode.Counts counts = node.counts();
 		return new ClusterDescriptor(Self.of(node.memberlist()), members, members.size(), Counts.of(counts),
-				Quorum.of(node.coordination().quorum().status()), node.coordination().jobs().stream().map((job) -> new Job(job.key(), job.owner().map(ClusterMember::name).orElse(null))).toList(), BroadcastQueue.of(node.memberlist().metrics()),
-				DirectBroadcast.of(node.memberlist().metrics()),
+				Quorum.of(node.coordination().quorum().status()),
+				node.coordination()
+					.jobs()
+					.stream()
+					.map((job) -> new Job(job.key(), job.owner().map(ClusterMember::name).orElse(null)))
+					.toList(),
+				BroadcastQueue.of(node.memberlist().metrics()), DirectBroadcast.of(node.memberlist().metrics()),
 				node.cluster().map((cluster) -> Serf.of(node.clusterName(), cluster)).orElse(null));
 	}
 

@@ -194,11 +194,11 @@ public final class DefaultMemberlist implements Memberlist {
 
 	@Override
 	public boolean isOnlySeed() {
-return isRunning() && !config().seeds().isEmpty() && this.core.parts().reconnector.isOnlySeed();
-}
+		return isRunning() && !config().seeds().isEmpty() && this.core.parts().reconnector.isOnlySeed();
+	}
 
-@Override
-public int healthScore() {
+	@Override
+	public int healthScore() {
 		return this.core.metrics().healthScore();
 	}
 

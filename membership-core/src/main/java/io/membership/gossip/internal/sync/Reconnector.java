@@ -175,11 +175,11 @@ public final class Reconnector {
 	}
 
 	/** Returns whether the seeds last led only to this member. Thread-safe. */
-public boolean isOnlySeed() {
-return this.onlySeed;
-}
+	public boolean isOnlySeed() {
+		return this.onlySeed;
+	}
 
-private void joinSeeds() {
+	private void joinSeeds() {
 		this.seeds.seeds((addresses) -> {
 			if (!this.joins.isClosed()) {
 				if (this.listener != null) {
@@ -230,7 +230,7 @@ private void joinSeeds() {
 		this.context.metrics().increment(Counter.REJOIN_ATTEMPTS);
 		boolean onlySelf = result.reached() == 0 && result.failures().isEmpty();
 		this.onlySeed = onlySelf;
-// host names and providers may soon resolve to more than this member
+		// host names and providers may soon resolve to more than this member
 		this.joined = result.reached() > 0 || (onlySelf && !this.seeds.isChanging());
 		log(attempt, onlySelf);
 		if (this.joined) {

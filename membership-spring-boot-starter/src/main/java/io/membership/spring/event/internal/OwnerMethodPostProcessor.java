@@ -143,15 +143,16 @@ public final class OwnerMethodPostProcessor extends AbstractBeanFactoryAwareAdvi
 				throw new IllegalStateException(method + " has no annotation @OnOwner");
 			}
 			String cluster = this.placeholders.apply(annotation.cluster());
-			io.membership.coordination.Job job = this.nodes.get().get(cluster)
+			io.membership.coordination.Job job = this.nodes.get()
+				.get(cluster)
 				.orElseThrow(() -> new InvalidHandlerMethodException(method, OnOwner.class,
 						"refers to unknown cluster '" + cluster + "'.", "Use one of " + this.nodes.get().names() + "."))
 				.coordination()
 				.job(this.placeholders.apply(annotation.value()));
-return () -> job.tryStart().map((run) -> {
-run.close();
-return true;
-}).orElse(false);
+			return () -> job.tryStart().map((run) -> {
+				run.close();
+				return true;
+			}).orElse(false);
 		}
 
 	}

@@ -155,8 +155,8 @@ final class ConsoleStub implements AutoCloseable {
 		return switch (path) {
 			case "clusterconsole" -> new ConsoleDescriptor("clusterconsole", List.of("primary"), true, this.endpoints);
 			case "cluster" -> new ClusterDescriptor(new Self(SELF, "10.20.0.2:7946", "alive", 1, 0), all, all.size(),
-					new Counts(all.size(), 0, 0, 0, 0), new Quorum("present", all.size(), 1, all.size()),
-					List.of(), new BroadcastQueue(0, 0, 0, 0, 0), new ClusterDescriptor.DirectBroadcast(0, 0, 0, 0, 0, 0), null);
+					new Counts(all.size(), 0, 0, 0, 0), new Quorum("present", all.size(), 1, all.size()), List.of(),
+					new BroadcastQueue(0, 0, 0, 0, 0), new ClusterDescriptor.DirectBroadcast(0, 0, 0, 0, 0, 0), null);
 			case "clusterkeys" -> this.encrypted
 					? new Keys(all.size(), all.size() - 1, 0, null,
 							List.of(new Key("5f3a9c01", all.size() - 1, all.size() - 1), new Key("b81e77d2", 2, 0)), Map
