@@ -174,7 +174,8 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 	 * A lock.
 	 * 
 	 * @param name its name; that of a role begins with {@code leader/}
-	 * @param member name of the member that holds it; {@code null} during the lock delay
+	 * @param member name of the member that holds it; {@code null} during the lock delay,
+	 * and for a lock with a time to live
 	 * @param token fencing token of the latest holder
 	 */
 	public record Held(String name, @Nullable String member, long token) {

@@ -7,6 +7,7 @@ import io.membership.leadership.session.SessionKeeper;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationEventPublisher;
@@ -24,6 +25,7 @@ import org.springframework.integration.support.locks.LockRegistry;
 public final class MembershipIntegrationLocksAutoConfiguration {
 
 	@Bean
+	@ConditionalOnBooleanProperty("membership.leadership.lock-registry.enabled")
 	@ConditionalOnMissingBean(LockRegistry.class)
 	VoterLockRegistry membershipLockRegistry(SessionKeeper sessions) {
 		return new VoterLockRegistry(sessions);

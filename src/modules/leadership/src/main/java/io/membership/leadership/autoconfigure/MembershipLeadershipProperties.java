@@ -30,12 +30,23 @@ import org.springframework.util.StringUtils;
  * failed, so that the holder can stop its work. Raise it if the work takes longer to
  * stop; a failed holder is then replaced that much later.
  * @param ssl Certificates of the voters and their clients.
+ * @param lockRegistry The LockRegistry for Spring Integration.
+ * @param shedlock The LockProvider for ShedLock.
  * @since 0.1.0
  */
 @ConfigurationProperties("membership.leadership")
 public record MembershipLeadershipProperties(@DefaultValue("false") boolean voter, @DefaultValue("3") int expect,
 		@DefaultValue("7947") int port, @Nullable String bindAddress, @Nullable Path storage,
-		@DefaultValue("5s") Duration lease, @DefaultValue("1s") Duration lockDelay, @DefaultValue Ssl ssl) {
+		@DefaultValue("5s") Duration lease, @DefaultValue("1s") Duration lockDelay, @DefaultValue Ssl ssl,
+		@DefaultValue Adapter lockRegistry, @DefaultValue Adapter shedlock) {
+
+	/**
+	 * An adapter that offers the locks of the voters to another framework.
+	 *
+	 * @param enabled Whether to provide this adapter as a bean.
+	 */
+	public record Adapter(@DefaultValue("false") boolean enabled) {
+	}
 
 	/**
 	 * Certificates of the voters and their clients.

@@ -7,6 +7,7 @@ import net.javacrumbs.shedlock.core.LockProvider;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
@@ -18,6 +19,7 @@ import org.springframework.context.annotation.Bean;
  */
 @AutoConfiguration(after = MembershipLeadershipAutoConfiguration.class)
 @ConditionalOnClass(LockProvider.class)
+@ConditionalOnBooleanProperty("membership.leadership.shedlock.enabled")
 @ConditionalOnBean(Leadership.class)
 public final class MembershipShedLockAutoConfiguration {
 

@@ -1,50 +1,47 @@
 package io.membership.leadership.integration;
 
-import java.io.IOException;
-import java.util.ConcurrentModificationException;
-import java.util.Map;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 
-import io.membership.leadership.session.HeldLock;
 import io.membership.leadership.session.SessionKeeper;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** A lock that is acquired first within this process and then in the cluster. */
-final class VoterLock implements Lock {
+import org.springframework.integration.support.locks.DistributedLock;
 
-	private static final long RETRY_NANOS = 200_000_000;
+/** Maps the methods of a {@link DistributedLock} to the {@link Holds} of a registry. */
+final class VoterLock implements DistributedLock {
 
-	private static final Logger logger = LoggerFactory.getLogger(VoterLock.class);
+	private static final Duration LONG = Duration.ofDays(1);
+
+	/** A shorter timeout would keep a caller from getting even a free lock. */
+	private static final Duration ROUND_TRIP = Duration.ofMillis(250);
 
 	private final String name;
 
-	private final SessionKeeper sessions;
+	private final Holds holds;
 
-	private final Map<String, VoterLock> registry;
-
-	private final ReentrantLock local = new ReentrantLock();
-
-	/** Guarded by the local lock. */
-	private @Nullable HeldLock lock;
-
-	VoterLock(String name, SessionKeeper sessions, Map<String, VoterLock> registry) {
+	VoterLock(String name, Holds holds) {
 		this.name = name;
-		this.sessions = sessions;
-		this.registry = registry;
+		this.holds = holds;
 	}
 
 	@Override
 	public void lock() {
+		lockUninterruptibly(null);
+	}
+
+	@Override
+	public void lock(Duration ttl) {
+		lockUninterruptibly(ttl);
+	}
+
+	private void lockUninterruptibly(@Nullable Duration ttl) {
 		boolean interrupted = false;
-		while (true) {
+		boolean locked = false;
+		while (!locked) {
 			try {
-				lockInterruptibly();
-				break;
+				locked = this.holds.acquire(this.name, ttl, LONG, ROUND_TRIP);
 			}
 			catch (InterruptedException ex) {
 				interrupted = true;
@@ -57,97 +54,36 @@ final class VoterLock implements Lock {
 
 	@Override
 	public void lockInterruptibly() throws InterruptedException {
-		while (!tryLock(1, TimeUnit.DAYS)) {
-			logger.debug("The lock {} is still taken", this.name);
+		boolean locked = false;
+		while (!locked) {
+			locked = this.holds.acquire(this.name, null, LONG, ROUND_TRIP);
 		}
 	}
 
 	@Override
 	public boolean tryLock() {
-		return this.local.tryLock() && takeOrUnlock();
+		try {
+			return this.holds.acquire(this.name, null, Duration.ZERO, SessionKeeper.NO_DEADLINE);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			return false;
+		}
 	}
 
 	@Override
 	public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
-		long end = System.nanoTime() + unit.toNanos(time);
-		if (!this.local.tryLock(time, unit)) {
-			return false;
-		}
-		boolean taken = false;
-		try {
-			taken = take();
-			for (long left = end - System.nanoTime(); !taken && left > 0; left = end - System.nanoTime()) {
-				TimeUnit.NANOSECONDS.sleep(Math.min(left, RETRY_NANOS));
-				taken = take();
-			}
-			return taken;
-		}
-		finally {
-			if (!taken) {
-				this.local.unlock();
-			}
-		}
+		return this.holds.acquire(this.name, null, Duration.ofNanos(unit.toNanos(time)), ROUND_TRIP);
 	}
 
-	private boolean takeOrUnlock() {
-		boolean taken = false;
-		try {
-			taken = take();
-			return taken;
-		}
-		finally {
-			if (!taken) {
-				this.local.unlock();
-			}
-		}
+	@Override
+	public boolean tryLock(Duration waitTime, Duration ttl) throws InterruptedException {
+		return this.holds.acquire(this.name, ttl, waitTime, ROUND_TRIP);
 	}
 
-	/** The lock is reentrant, even when the voters are unreachable. */
-	private boolean take() {
-		if (this.local.getHoldCount() > 1) {
-			return true;
-		}
-		try {
-			this.lock = this.sessions.tryLock(this.name).orElse(null);
-		}
-		catch (IOException ex) {
-			logger.debug("No voter answers the request for the lock {}", this.name, ex);
-			return false;
-		}
-		if (this.lock != null) {
-			this.registry.put(this.name, this);
-		}
-		return this.lock != null;
-	}
-
-	/**
-	 * Releases the lock.
-	 * @throws IllegalMonitorStateException if this thread does not hold it
-	 * @throws ConcurrentModificationException if the lease expired, so that another
-	 * member may have held the lock in the meantime
-	 */
 	@Override
 	public void unlock() {
-		HeldLock current = this.lock;
-		if (!this.local.isHeldByCurrentThread() || current == null) {
-			throw new IllegalMonitorStateException("This thread does not hold the lock " + this.name);
-		}
-		boolean last = this.local.getHoldCount() == 1;
-		boolean valid = current.isValid();
-		try {
-			if (last) {
-				this.lock = null;
-				this.registry.remove(this.name);
-				current.close();
-			}
-		}
-		finally {
-			this.local.unlock();
-		}
-		if (last && !valid) {
-			throw new ConcurrentModificationException("The lease of the lock " + this.name
-					+ " ended before the work did, so another member may have done the same work");
-		}
+		this.holds.release(this.name);
 	}
 
 	@Override

@@ -1,6 +1,8 @@
 package io.membership.leadership.session;
 
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 
 /** A lock that this member has acquired. Thread-safe. */
 public final class HeldLock implements AutoCloseable {
@@ -46,6 +48,34 @@ public final class HeldLock implements AutoCloseable {
 	}
 
 	/**
+	 * Returns whether this lock has a time to live that ends within a given time.
+	 * @param time the time
+	 * @return {@code false} also if the lock is renewed with the member's session
+	 */
+	public boolean expiresWithin(Duration time) {
+		return this.session.isTimed() && this.session.remaining().compareTo(time) < 0;
+	}
+
+	/**
+	 * Sets a new time to live for a lock that has one.
+	 * @param timeToLive the time to live, from now
+	 * @param timeout how long to wait for the voters
+	 * @return the lock that replaces this one; empty if this one has expired
+	 * @throws IOException if no leader has answered in time, or the thread is interrupted
+	 */
+	public Optional<HeldLock> extend(Duration timeToLive, Duration timeout) throws IOException {
+		return this.keeper.extend(this.session.id(), this.name, this.token, timeToLive, timeout);
+	}
+
+	/**
+	 * Forgets a lock that is no longer valid, instead of releasing it. The voters free it
+	 * after its delay. Does not block.
+	 */
+	public void abandon() {
+		this.keeper.forget(this.session, this.name);
+	}
+
+	/**
 	 * Releases the lock, retrying in the background if no voter responds. Call it once.
 	 */
 	@Override
@@ -59,6 +89,11 @@ public final class HeldLock implements AutoCloseable {
 	 */
 	public void release(Duration keep) {
 		this.keeper.release(new Release(this.session, this.name, this.token, keep));
+	}
+
+	/** For request threads, which must not wait for each other. */
+	void releaseOnThisThread() {
+		this.keeper.releaseNow(new Release(this.session, this.name, this.token, Duration.ZERO));
 	}
 
 	/**

@@ -3,7 +3,8 @@ package io.membership.leadership.session;
 import java.time.Duration;
 
 /**
- * This member's local view of its session. Once it has expired, it stays expired.
+ * This member's local view of its session. Once it has expired, it stays expired. A lock
+ * with a time to live has a separate one, with a negative id, that is never renewed.
  * Thread-safe.
  */
 final class MemberSession {
@@ -45,6 +46,14 @@ final class MemberSession {
 	 */
 	void renewed(long sent) {
 		this.until = sent + this.leaseNanos;
+	}
+
+	boolean isTimed() {
+		return this.id < 0;
+	}
+
+	Duration remaining() {
+		return Duration.ofNanos(this.until - this.clock.nanos());
 	}
 
 	void end() {

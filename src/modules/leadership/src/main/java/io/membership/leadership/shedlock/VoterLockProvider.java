@@ -2,38 +2,29 @@ package io.membership.leadership.shedlock;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 import io.membership.leadership.session.HeldLock;
 import io.membership.leadership.session.SessionKeeper;
-import io.membership.leadership.session.Worker;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
+import net.javacrumbs.shedlock.core.ClockProvider;
+import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
-import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.support.LockException;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 
 /**
- * A ShedLock provider backed by the cluster's locks. A lock is released a few seconds
- * after its process crashes, rather than after {@code lockAtMostFor}, which only limits a
- * task that hangs. Thread-safe.
+ * A ShedLock provider backed by the voters. As with a database, a lock that is not
+ * released stays taken for {@code lockAtMostFor}, whatever happens to its holder:
+ * ShedLock cannot stop a task that has lost its lock. Thread-safe.
  */
-public final class VoterLockProvider implements LockProvider, AutoCloseable, AopInfrastructureBean {
+public final class VoterLockProvider implements ExtensibleLockProvider, AopInfrastructureBean {
 
 	private static final String PREFIX = "shedlock/";
 
-	private static final Duration LOOK = Duration.ofMillis(200);
-
 	private final SessionKeeper sessions;
-
-	private final Map<HeldLock, Instant> limits = new ConcurrentHashMap<>();
-
-	private final Worker worker = new Worker("membership-shedlock", this::endHanging);
 
 	/**
 	 * Creates the provider.
@@ -50,40 +41,18 @@ public final class VoterLockProvider implements LockProvider, AutoCloseable, Aop
 	@Override
 	public Optional<SimpleLock> lock(LockConfiguration configuration) {
 		try {
-			return this.sessions.tryLock(PREFIX + configuration.getName()).map((lock) -> {
-				this.limits.put(lock, configuration.getLockAtMostUntil());
-				this.worker.start();
-				return new Taken(configuration, lock);
-			});
+			return this.sessions
+				.tryLockFor(PREFIX + configuration.getName(), configuration.getLockAtMostFor(),
+						SessionKeeper.NO_DEADLINE)
+				.map((lock) -> new Taken(configuration, lock));
 		}
 		catch (IOException ex) {
-			throw new LockException("No voter answers the request for the lock '" + configuration.getName() + "'", ex);
+			throw new LockException("Could not acquire the lock '" + configuration.getName() + "'", ex);
 		}
 	}
 
-	private Duration endHanging() {
-		Instant now = Instant.now();
-		this.limits.forEach((lock, limit) -> {
-			if (limit.isBefore(now)) {
-				release(lock, Duration.ZERO);
-			}
-		});
-		return LOOK;
-	}
-
-	private void release(HeldLock lock, Duration keep) {
-		if (this.limits.remove(lock) != null) {
-			lock.release(keep);
-		}
-	}
-
-	@Override
-	public void close() {
-		this.worker.stop();
-	}
-
-	/** A lock of a task that runs. */
-	private final class Taken extends AbstractSimpleLock {
+	/** The lock of a running task. */
+	private static final class Taken extends AbstractSimpleLock {
 
 		private final HeldLock lock;
 
@@ -94,8 +63,21 @@ public final class VoterLockProvider implements LockProvider, AutoCloseable, Aop
 
 		@Override
 		protected void doUnlock() {
-			Duration keep = Duration.between(Instant.now(), this.lockConfiguration.getLockAtLeastUntil());
-			release(this.lock, keep.isNegative() ? Duration.ZERO : keep);
+			Duration least = this.lockConfiguration.getLockAtLeastFor();
+			Duration left = Duration.between(ClockProvider.now(), this.lockConfiguration.getLockAtLeastUntil());
+			// ShedLock's clock is rounded down, and can be set back
+			this.lock.release((left.compareTo(least) < 0) ? left : least);
+		}
+
+		@Override
+		protected Optional<SimpleLock> doExtend(LockConfiguration configuration) {
+			try {
+				return this.lock.extend(configuration.getLockAtMostFor(), SessionKeeper.NO_DEADLINE)
+					.map((extended) -> new Taken(configuration, extended));
+			}
+			catch (IOException ex) {
+				throw new LockException("Could not extend the lock '" + configuration.getName() + "'", ex);
+			}
 		}
 
 	}

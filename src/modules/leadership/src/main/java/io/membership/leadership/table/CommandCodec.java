@@ -38,6 +38,8 @@ public final class CommandCodec {
 
 	private static final int FLOOR = 16;
 
+	private static final int HOLD = 8;
+
 	private CommandCodec() {
 	}
 
@@ -118,6 +120,15 @@ public final class CommandCodec {
 			out.writeByte(ACQUIRE);
 			out.writeLong(acquire.session());
 			out.writeUTF(acquire.lock());
+			out.writeLong(acquire.extraDelay());
+		}
+		else if (command instanceof Command.Hold hold) {
+			out.writeByte(HOLD);
+			out.writeLong(hold.owner());
+			out.writeUTF(hold.lock());
+			out.writeLong(hold.token());
+			out.writeLong(hold.timeToLive());
+			out.writeLong(hold.startupDelay());
 		}
 		else if (command instanceof Command.Release release) {
 			out.writeByte(RELEASE);
@@ -142,12 +153,21 @@ public final class CommandCodec {
 			case RENEW -> new Command.Renew(in.readLong());
 			case CLOSE -> new Command.Close(in.readLong());
 			case END -> new Command.End(sessions(in));
-			case ACQUIRE -> new Command.Acquire(in.readLong(), name(in));
+			case ACQUIRE -> new Command.Acquire(in.readLong(), name(in), millis(in, 0));
+			case HOLD -> new Command.Hold(owner(in), name(in), in.readLong(), millis(in, 1), millis(in, 0));
 			case RELEASE -> new Command.Release(in.readLong(), name(in), in.readLong(), millis(in, 0));
 			case FLOOR -> new Command.Floor(in.readLong());
 			case TICK -> new Command.Tick();
 			default -> throw new IOException("Unknown command " + type);
 		};
+	}
+
+	private static long owner(DataInputStream in) throws IOException {
+		long owner = in.readLong();
+		if (owner >= 0) {
+			throw new IOException("The owner " + owner + " is not negative");
+		}
+		return owner;
 	}
 
 	private static String name(DataInputStream in) throws IOException {

@@ -70,6 +70,9 @@ public final class LockTable {
 		if (command instanceof Command.Acquire acquire) {
 			return acquire(acquire);
 		}
+		if (command instanceof Command.Hold hold) {
+			return hold(hold);
+		}
 		if (command instanceof Command.Release release) {
 			return release(release);
 		}
@@ -92,7 +95,7 @@ public final class LockTable {
 	 */
 	public boolean isDue(long time) {
 		return this.sessions.values().stream().anyMatch((session) -> session.deadline() <= time)
-				|| this.locks.values().stream().anyMatch((lock) -> !lock.held() && lock.freeAt() <= time);
+				|| this.locks.values().stream().anyMatch((lock) -> lock.isOverAt(time));
 	}
 
 	/**
@@ -156,7 +159,7 @@ public final class LockTable {
 			}
 		}
 		over.forEach((session) -> end(session.id(), session.deadline()));
-		this.locks.values().removeIf((lock) -> !lock.held() && lock.freeAt() <= this.clock);
+		this.locks.values().removeIf((lock) -> lock.isOverAt(this.clock));
 	}
 
 	private Answer open(Command.Open open) {
@@ -178,24 +181,40 @@ public final class LockTable {
 			// a holder that this table does not know has the same lease
 			return Answer.of(Answer.Status.TAKEN);
 		}
-		Lock lock = this.locks.get(acquire.lock());
-		if (lock != null && lock.session() != acquire.session()) {
+		return grant(acquire.lock(), acquire.session(), 0, acquire.extraDelay());
+	}
+
+	private Answer hold(Command.Hold hold) {
+		Lock lock = this.locks.get(hold.lock());
+		// a request that arrives late must not undo a later extension
+		if (hold.token() != ((lock != null) ? lock.token() : 0) || this.clock < this.begin + hold.startupDelay()) {
+			return Answer.of(Answer.Status.TAKEN);
+		}
+		// the clock is rounded down
+		return grant(hold.lock(), hold.owner(), this.clock + hold.timeToLive() + 1, 0);
+	}
+
+	private Answer grant(String name, long holder, long freeAt, long extraDelay) {
+		Lock lock = this.locks.get(name);
+		if (lock != null && lock.session() != holder) {
 			return Answer.of(Answer.Status.TAKEN);
 		}
 		if (lock == null && this.locks.size() >= MAX_LOCKS) {
 			return Answer.of(Answer.Status.FULL);
 		}
 		long token = nextNumber();
-		this.locks.put(acquire.lock(), new Lock(acquire.lock(), acquire.session(), token, 0));
+		this.locks.put(name, new Lock(name, holder, token, freeAt, extraDelay));
 		return new Answer(Answer.Status.DONE, token);
 	}
 
 	private Answer release(Command.Release release) {
 		Lock lock = this.locks.get(release.lock());
-		if (lock == null || lock.session() != release.session() || lock.token() != release.token()) {
+		boolean timed = release.session() < 0;
+		if (lock == null || lock.session() != release.session() || (!timed && lock.token() != release.token())) {
 			return Answer.of(Answer.Status.NO_SESSION);
 		}
-		free(lock, this.clock + release.keep());
+		long freeAt = this.clock + release.keep();
+		free(lock, timed ? Math.min(freeAt, lock.freeAt()) : freeAt);
 		return Answer.DONE;
 	}
 
@@ -212,7 +231,7 @@ public final class LockTable {
 		Session session = this.sessions.remove(id);
 		if (session != null) {
 			long freeAt = Math.max(session.deadline(), time + session.lockDelay());
-			held(id).forEach((lock) -> free(lock, freeAt));
+			held(id).forEach((lock) -> free(lock, freeAt + lock.extraDelay()));
 		}
 	}
 

@@ -1,6 +1,7 @@
 package io.membership.leadership.integration;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +12,11 @@ import io.membership.leadership.session.SessionKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.integration.leader.DefaultCandidate;
+import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
+import org.springframework.integration.support.locks.DistributedLock;
+
+import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -64,6 +70,90 @@ class VoterLockRegistryTests {
 		this.voter.advance(LocalVoter.LEASE);
 		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(lock::unlock);
 		assertThatExceptionOfType(IllegalMonitorStateException.class).isThrownBy(lock::unlock);
+	}
+
+	@Test
+	void aThreadCannotReenterALockWhoseLeaseIsOver() throws IOException {
+		Lock lock = this.locks.obtain("a");
+		lock.lock();
+		lock.lock();
+		this.voter.advance(Duration.ofSeconds(11));
+		assertThat(this.others.obtain("a").tryLock()).isTrue();
+		assertThat(lock.tryLock()).isFalse();
+		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(lock::unlock);
+		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(lock::unlock);
+		assertThatExceptionOfType(IllegalMonitorStateException.class).isThrownBy(lock::unlock);
+	}
+
+	@Test
+	void aPausedHolderIsProtectedForAsLongAsWithTheJdbcRegistry() throws IOException {
+		this.locks.obtain("a").lock();
+		this.voter.advance(Duration.ofSeconds(10));
+		assertThat(this.others.obtain("a").tryLock()).isFalse();
+		this.voter.advance(LocalVoter.LEASE);
+		assertThat(this.others.obtain("a").tryLock()).isTrue();
+	}
+
+	@Test
+	void aLeaderInitiatorStepsDownAfterAPauseAndReleasesTheLockAfterItsNextElection() throws IOException {
+		LockRegistryLeaderInitiator initiator = new LockRegistryLeaderInitiator(this.locks,
+				new DefaultCandidate("one", "a"));
+		initiator.setHeartBeatMillis(10);
+		initiator.setBusyWaitMillis(10);
+		initiator.start();
+		try {
+			await("the election").until(initiator.getContext()::isLeader);
+			this.voter.advance(LocalVoter.LEASE);
+			await("the revocation").until(() -> !initiator.getContext().isLeader());
+			this.voter.advanceWithoutTick(Duration.ofSeconds(11));
+			this.voter.advance(Duration.ofMillis(100));
+			await("the next election").until(initiator.getContext()::isLeader);
+		}
+		finally {
+			initiator.stop();
+		}
+		await("the release").until(() -> this.others.obtain("a").tryLock());
+	}
+
+	@Test
+	void aLockWithATimeToLiveOutlastsTheLeaseAndThenExpires() throws IOException {
+		DistributedLock lock = this.locks.obtain("a");
+		lock.lock(Duration.ofMinutes(1));
+		this.voter.advance(Duration.ofSeconds(59));
+		assertThat(this.others.obtain("a").tryLock()).isFalse();
+		this.voter.advance(Duration.ofSeconds(2));
+		assertThat(this.others.obtain("a").tryLock()).isTrue();
+		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(lock::unlock);
+		assertThat(lock.tryLock()).isFalse();
+	}
+
+	@Test
+	void reenteringWithATimeToLiveExtendsTheLockButNeverShortensIt() throws Exception {
+		Duration minute = Duration.ofMinutes(1);
+		DistributedLock lock = this.locks.obtain("a");
+		assertThat(lock.tryLock(minute, Duration.ofSeconds(1))).isTrue();
+		assertThat(lock.tryLock(minute, minute)).isTrue();
+		assertThat(lock.tryLock(minute, Duration.ofSeconds(1))).isTrue();
+		lock.unlock();
+		lock.unlock();
+		this.voter.advance(Duration.ofSeconds(50));
+		assertThat(this.others.obtain("a").tryLock(Duration.ZERO, minute)).isFalse();
+		lock.unlock();
+		assertThat(this.others.obtain("a").tryLock(minute, minute)).isTrue();
+	}
+
+	@Test
+	void aCallerDoesNotWaitForVotersThatHang() throws InterruptedException {
+		CompletableFuture<Void> answer = new CompletableFuture<>();
+		this.voter.beforeCommand = (command) -> answer.join();
+		try {
+			assertThat(this.locks.obtain("a").tryLock(100, TimeUnit.MILLISECONDS)).isFalse();
+			Thread.currentThread().interrupt();
+			assertThatExceptionOfType(InterruptedException.class).isThrownBy(this.locks.obtain("b")::lockInterruptibly);
+		}
+		finally {
+			answer.complete(null);
+		}
 	}
 
 	@Test

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 import io.membership.leadership.consensus.ConsensusClient;
 import io.membership.leadership.consensus.ConsensusEngine;
@@ -34,6 +35,10 @@ public final class LocalVoter implements ConsensusEngine {
 
 	/** How long answers are on their way. */
 	volatile Duration answerTime = Duration.ZERO;
+
+	/** Runs on the sender's thread before a command is applied. */
+	public volatile Consumer<Command> beforeCommand = (command) -> {
+	};
 
 	/** A voter that began long ago. */
 	public LocalVoter() {
@@ -66,6 +71,11 @@ public final class LocalVoter implements ConsensusEngine {
 		}
 	}
 
+	/** Lets time pass before the leader's next tick. */
+	public void advanceWithoutTick(Duration time) {
+		this.nanos.addAndGet(time.toNanos());
+	}
+
 	@Override
 	public ConsensusClient connect(VoterGroup group) {
 		return new ConsensusClient() {
@@ -73,6 +83,7 @@ public final class LocalVoter implements ConsensusEngine {
 			@Override
 			public byte[] submit(byte[] command) throws IOException {
 				check(LocalVoter.this.reachable);
+				LocalVoter.this.beforeCommand.accept(CommandCodec.decode(command));
 				byte[] answer = LocalVoter.this.table.apply(1, LocalVoter.this.table.prepare(command));
 				LocalVoter.this.nanos.addAndGet(LocalVoter.this.answerTime.toNanos());
 				check(!LocalVoter.this.mute);

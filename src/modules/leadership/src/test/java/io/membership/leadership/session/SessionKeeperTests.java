@@ -1,13 +1,19 @@
 package io.membership.leadership.session;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.membership.leadership.table.Command;
 import io.membership.leadership.table.Session;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.testing.Eventually.await;
+import static io.membership.testing.Eventually.open;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -19,8 +25,11 @@ class SessionKeeperTests {
 
 	private final SessionKeeper two = this.voter.member("two");
 
+	private final CompletableFuture<Void> answer = new CompletableFuture<>();
+
 	@AfterEach
 	void stop() {
+		this.answer.complete(null);
 		this.voter.mute = false;
 		this.voter.reachable = true;
 		this.one.close();
@@ -114,6 +123,91 @@ class SessionKeeperTests {
 		assertThat(this.one.tryLock("a")).isEmpty();
 		this.voter.answerTime = Duration.ZERO;
 		assertThat(this.two.tryLock("a")).isPresent();
+	}
+
+	@Test
+	void aReleaseThatHangsDoesNotDelayRenewals() throws IOException {
+		HeldLock role = this.one.tryLock("role").orElseThrow();
+		HeldLock lock = this.one.tryLock("a").orElseThrow();
+		this.voter.reachable = false;
+		lock.close();
+		this.voter.reachable = true;
+		CountDownLatch hanging = hang(Command.Release.class);
+		this.one.start();
+		open(hanging, "the release");
+		for (int i = 0; i < 3; i++) {
+			long before = deadline();
+			this.voter.advance(Duration.ofMillis(100));
+			await("a renewal").until(() -> deadline() > before);
+		}
+		assertThat(role.isValid()).isTrue();
+	}
+
+	@Test
+	void aCallerStopsWaitingAtItsDeadlineAndALateGrantIsReleased() throws IOException {
+		CountDownLatch hanging = hang(Command.Acquire.class);
+		while (hanging.getCount() > 0) {
+			try {
+				assertThat(this.one.tryLock("a", Duration.ZERO, Duration.ofMillis(20))).isEmpty();
+			}
+			catch (IOException ex) {
+				assertThat(ex).hasMessage("No voter answered within 20 ms");
+			}
+		}
+		AtomicBoolean released = new AtomicBoolean();
+		this.voter.beforeCommand = (command) -> released.compareAndSet(false, command instanceof Command.Release);
+		this.answer.complete(null);
+		await("the release").untilTrue(released);
+		await("the lock").until(() -> this.two.tryLock("a").isPresent());
+	}
+
+	@Test
+	void interruptsNeverReachTheConnection() throws IOException {
+		HeldLock lock = this.one.tryLock("a").orElseThrow();
+		AtomicBoolean reached = new AtomicBoolean();
+		this.voter.beforeCommand = (command) -> reached.compareAndSet(false, Thread.currentThread().isInterrupted());
+		Thread.currentThread().interrupt();
+		lock.close();
+		assertThat(Thread.interrupted()).isTrue();
+		assertThat(reached).isFalse();
+		assertThat(this.two.tryLock("a")).isPresent();
+
+		hang(Command.Acquire.class);
+		Thread.currentThread().interrupt();
+		assertThatIOException().isThrownBy(() -> this.one.tryLock("b")).isInstanceOf(InterruptedIOException.class);
+		assertThat(Thread.interrupted()).isTrue();
+	}
+
+	@Test
+	void aTimedLockWhoseAnswerWasLostIsGivenBack() throws IOException {
+		Duration hour = Duration.ofHours(1);
+		this.voter.mute = true;
+		assertThatIOException().isThrownBy(() -> this.one.tryLockFor("a", hour, hour));
+		this.voter.mute = false;
+		assertThat(this.two.tryLock("a")).isEmpty();
+		this.one.start();
+		await("the lock").until(() -> this.two.tryLock("a").isPresent());
+	}
+
+	@Test
+	void anExtensionThatArrivesLateDoesNotShortenALaterOne() throws IOException {
+		Duration hour = Duration.ofHours(1);
+		HeldLock lock = this.one.tryLockFor("a", hour, hour).orElseThrow();
+		assertThat(lock.extend(hour, hour)).isPresent();
+		assertThat(lock.extend(Duration.ofMillis(1), hour)).isEmpty();
+		this.voter.advance(Duration.ofSeconds(1));
+		assertThat(this.two.tryLock("a")).isEmpty();
+	}
+
+	private CountDownLatch hang(Class<? extends Command> type) {
+		CountDownLatch hanging = new CountDownLatch(1);
+		this.voter.beforeCommand = (command) -> {
+			if (type.isInstance(command)) {
+				hanging.countDown();
+				this.answer.join();
+			}
+		};
+		return hanging;
 	}
 
 	private long deadline() {
