@@ -14,7 +14,6 @@ membership:
   profile: local
   # The stock evicts changed prices from this cache.
   remote-events:
-    enabled: true
     caches: prices
 
 management:

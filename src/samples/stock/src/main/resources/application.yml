@@ -16,6 +16,7 @@ membership:
   # Changed prices reach all instances, and the caches of the shop.
   remote-events:
     enabled: true
+    cache-scope: shop
 
 stock:
   # How long an answer takes.

@@ -70,7 +70,7 @@ class DocumentationTests {
 	void theTableOfMetersIsThatOfTheDefinitions() throws IOException {
 		StringBuilder text = new StringBuilder(GENERATED).append("# Meters\n\n")
 			.append("Every combination of tag values exists from the start, except those of channels and remedies: these appear "
-					+ "with the first channel or remedy. No member's name is ever a tag.\n\nA timer has `_count`, `_sum` "
+					+ "with the first channel or remedy. `membership.cache.clears` requires remote events. No member's name is ever a tag.\n\nA timer has `_count`, `_sum` "
 					+ "and `_max` in Prometheus, `membership.probe.round.trip` also `_bucket`. Meters with the protocol "
 					+ "`serf` do not exist with `membership.protocol=memberlist`.\n\n")
 			.append("| meter | in Prometheus | protocol | type | unit | tags | description |\n")
@@ -97,6 +97,7 @@ class DocumentationTests {
 			.filter((property) -> property.isOurs() && property.defaultValue() == null)
 			// its absence has a meaning that no value has
 			.filter((property) -> !property.name().equals("membership.wait-for-join"))
+			.filter((property) -> !property.name().equals("membership.remote-events.enabled"))
 			.filter((property) -> !property.type().equals("java.lang.String")
 					&& !property.type().equals("java.nio.file.Path") && !property.type().startsWith("java.util."))
 			.map(Property::name)).containsExactlyInAnyOrderElementsOf(BY_PROFILE.keySet());

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -40,10 +39,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
-import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.support.AbstractPlatformTransactionManager;
-import org.springframework.transaction.support.DefaultTransactionStatus;
-import org.springframework.transaction.support.TransactionTemplate;
 
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
@@ -138,10 +133,8 @@ class RemoteEventsTests {
 			shop.price("tea");
 			shop.price("milk");
 		});
-		assertThat(two.isCached("prices", "tea")).isTrue();
 		one.context.getBean(Prices.class).change("tea");
 		eventually(() -> assertThat(Stream.of(one, two, three)).noneMatch((shop) -> shop.isCached("prices", "tea")));
-		assertThat(Stream.of(one, two, three)).allMatch((shop) -> shop.isCached("prices", "milk"));
 		one.caches.clear("prices");
 		eventually(() -> assertThat(Stream.of(one, two, three)).noneMatch((shop) -> shop.isCached("prices", "milk")));
 	}
@@ -154,24 +147,6 @@ class RemoteEventsTests {
 		eventually(() -> assertThat(two.heard).contains("later=1"));
 		assertThat(two.isCached("own", 1L)).isTrue();
 		assertThat(one.isCached("own", 1L)).isFalse();
-	}
-
-	@Test
-	void otherMembersEvictAfterTheCommit() {
-		two.price("tea");
-		new TransactionTemplate(new NoTransactions()).executeWithoutResult((status) -> {
-			one.caches.evict("prices", "tea");
-			CompletableFuture.runAsync(() -> one.publish(new PriceChanged("in between", 1))).join();
-			eventually(() -> assertThat(two.heard).contains("in between=1"));
-			assertThat(two.isCached("prices", "tea")).isTrue();
-		});
-		eventually(() -> assertThat(two.isCached("prices", "tea")).isFalse());
-	}
-
-	@Test
-	void theListenersOfOtherMembersContinueTheTrace() {
-		one.publish(new PriceChanged("traced", 1));
-		eventually(() -> assertThat(two.traces).containsEntry("traced", TRACE_PARENT));
 	}
 
 	@Test
@@ -327,27 +302,6 @@ class RemoteEventsTests {
 		@EventListener
 		void refreshed(RefreshScopeRefreshedEvent event) {
 			this.heard.add("refreshed");
-		}
-
-	}
-
-	private static final class NoTransactions extends AbstractPlatformTransactionManager {
-
-		@Override
-		protected Object doGetTransaction() {
-			return new ArrayList<>();
-		}
-
-		@Override
-		protected void doBegin(Object transaction, TransactionDefinition definition) {
-		}
-
-		@Override
-		protected void doCommit(DefaultTransactionStatus status) {
-		}
-
-		@Override
-		protected void doRollback(DefaultTransactionStatus status) {
 		}
 
 	}

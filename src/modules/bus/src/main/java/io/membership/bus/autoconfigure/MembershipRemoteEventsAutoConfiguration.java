@@ -6,21 +6,26 @@ import io.membership.bus.RemoteEventTypes;
 import io.membership.bus.RemoteEvents;
 import io.membership.bus.TransactionManagerPostProcessor;
 import io.membership.bus.cache.CacheManagerPostProcessor;
+import io.membership.bus.cache.CacheMeters;
 import io.membership.bus.cache.ClusterCaches;
+import io.membership.bus.cache.MissedEvictionDetector;
 import io.membership.spring.Clusters;
 import io.membership.spring.autoconfigure.ClusterRuntimes;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.autoconfigure.MembershipProperties;
+import io.membership.spring.autoconfigure.actuate.ClusterNameTag;
 import io.membership.spring.observation.MessageObserver;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.core.env.Environment;
 
 /**
  * Auto-configuration for remote events and cluster-wide cache eviction.
@@ -28,7 +33,7 @@ import org.springframework.context.annotation.Bean;
  * @since 0.1.0
  */
 @AutoConfiguration(after = MembershipAutoConfiguration.class)
-@ConditionalOnBooleanProperty("membership.remote-events.enabled")
+@Conditional(OnRemoteEventsCondition.class)
 @ConditionalOnSingleCandidate(Clusters.class)
 @EnableConfigurationProperties(RemoteEventsProperties.class)
 public final class MembershipRemoteEventsAutoConfiguration {
@@ -53,8 +58,23 @@ public final class MembershipRemoteEventsAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterCaches membershipClusterCaches(RemoteEventsProperties properties, ObjectProvider<RemoteEvents> events) {
-		return new ClusterCaches(properties.caches(), (event) -> events.getObject().send(event));
+	ClusterCaches membershipClusterCaches(RemoteEventsProperties properties, Environment environment,
+			ObjectProvider<RemoteEvents> events) {
+		String scope = Objects.requireNonNullElse(properties.cacheScope(),
+				environment.getProperty("spring.application.name", "application"));
+		return new ClusterCaches(scope, properties.caches(), (event) -> events.getObject().send(event));
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	MissedEvictionDetector membershipMissedEvictionDetector(ClusterRuntimes runtimes, ClusterCaches caches) {
+		return new MissedEvictionDetector(runtimes.clusters().primary(), caches);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	CacheMeters membershipCacheMeters(ClusterCaches caches, MembershipProperties properties) {
+		return new CacheMeters(caches, ClusterNameTag.ofPrimary(properties));
 	}
 
 	@Bean

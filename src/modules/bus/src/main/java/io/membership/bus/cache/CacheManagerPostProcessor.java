@@ -5,8 +5,6 @@ import java.util.function.Supplier;
 
 import io.membership.Internal;
 import org.aopalliance.intercept.MethodInterceptor;
-import org.aopalliance.intercept.MethodInvocation;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.ProxyFactory;
@@ -15,13 +13,15 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 
 /**
- * Proxies the application's cache managers so that evictions are propagated to the other
- * members. A proxy keeps the class of its manager unless that class is final.
+ * Proxies the application's cache managers so that they decorate the listed caches. A
+ * proxy keeps the class of its manager unless that class is final.
  */
 @Internal
 public final class CacheManagerPostProcessor implements BeanPostProcessor, AopInfrastructureBean {
 
 	private final Supplier<ClusterCaches> caches;
+
+	private final CacheSubclasses subclasses = new CacheSubclasses();
 
 	/**
 	 * Creates the post-processor.
@@ -34,7 +34,7 @@ public final class CacheManagerPostProcessor implements BeanPostProcessor, AopIn
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		if (!(bean instanceof CacheManager manager)) {
+		if (!(bean instanceof CacheManager manager) || this.caches.get().names().isEmpty()) {
 			return bean;
 		}
 		ClusterCaches all = this.caches.get();
@@ -43,39 +43,18 @@ public final class CacheManagerPostProcessor implements BeanPostProcessor, AopIn
 		factory.setProxyTargetClass(!Modifier.isFinal(manager.getClass().getModifiers()));
 		factory.addAdvice((MethodInterceptor) (call) -> {
 			Object result = call.proceed();
-			return (result instanceof Cache cache && all.contains(cache.getName())) ? propagating(cache, all) : result;
+			return (result instanceof Cache cache) ? decorate(cache, all) : result;
 		});
 		return factory.getProxy(manager.getClass().getClassLoader());
 	}
 
-	private static Object propagating(Cache cache, ClusterCaches all) {
-		ProxyFactory factory = new ProxyFactory(cache);
-		factory.addAdvice((MethodInterceptor) (call) -> intercept(call, cache.getName(), all));
-		return factory.getProxy(Cache.class.getClassLoader());
-	}
-
-	private static @Nullable Object intercept(MethodInvocation call, String cache, ClusterCaches all) throws Throwable {
-		return switch (call.getMethod().getName()) {
-			case "evict", "evictIfPresent" -> intercept(call, cache, call.getArguments()[0], all);
-			case "clear", "invalidate" -> intercept(call, cache, null, all);
-			default -> call.proceed();
-		};
-	}
-
-	private static @Nullable Object intercept(MethodInvocation call, String cache, @Nullable Object key,
-			ClusterCaches all) throws Throwable {
-		if (!all.begin(cache)) {
-			return call.proceed();
+	private Cache decorate(Cache cache, ClusterCaches all) {
+		ListedCache listed = all.listed(cache.getName());
+		if (listed == null) {
+			return cache;
 		}
-		Object result;
-		try {
-			result = call.proceed();
-		}
-		finally {
-			all.end(cache);
-		}
-		all.evicted(cache, key);
-		return result;
+		CacheHandle inner = CacheSubclasses.handleOf(cache);
+		return this.subclasses.proxy(new CacheHandle((inner != null) ? inner.target() : cache, listed, all));
 	}
 
 }

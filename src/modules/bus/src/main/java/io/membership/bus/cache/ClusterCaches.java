@@ -1,23 +1,31 @@
 package io.membership.bus.cache;
 
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
+import io.membership.Internal;
+import io.membership.SafeText;
 import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEventsLostEvent;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
-import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Evicts cache entries on all members. Evictions from the caches listed in
+ * Evicts cache entries on all members with the same
+ * {@code membership.remote-events.cache-scope}. Evictions from the caches listed in
  * {@code membership.remote-events.caches} are propagated automatically, whether they are
  * triggered by an annotation or by a call. Use this bean to evict entries from a member
  * that does not have the cache itself. Inside a transaction, the other members evict
@@ -27,35 +35,55 @@ import org.springframework.context.ApplicationListener;
  */
 public final class ClusterCaches implements ApplicationListener<ApplicationEvent>, AopInfrastructureBean {
 
-	private final Set<String> names;
+	private static final Logger logger = LoggerFactory.getLogger(ClusterCaches.class);
+
+	private static final int MAX_WARNINGS = 100;
+
+	private final String scope;
 
 	private final Consumer<Object> events;
 
 	private final List<CacheManager> managers = new CopyOnWriteArrayList<>();
 
-	/** The caches for which the current thread has an eviction in progress. */
-	private final ThreadLocal<Set<String>> evicting = ThreadLocal.withInitial(HashSet::new);
+	private final Map<String, ListedCache> listed;
+
+	private final CacheKeys keys = new CacheKeys();
+
+	private final AtomicLongArray clears = new AtomicLongArray(ClearReason.values().length);
+
+	private final Set<String> warnings = ConcurrentHashMap.newKeySet();
+
+	/** The name of this member, once it is running. */
+	private volatile @Nullable String member;
+
+	private volatile boolean hasEvicted;
+
+	/** Whether the caches were used since they were last cleared. */
+	private volatile boolean used;
 
 	/**
 	 * Creates an instance.
+	 * @param scope evictions apply only to members with the same scope
 	 * @param names the local caches to which remote evictions apply
-	 * @param events sends an event to all other members
+	 * @param events sends an event to all other members, after the commit
 	 */
-	public ClusterCaches(Set<String> names, Consumer<Object> events) {
-		this.names = Set.copyOf(names);
+	@Internal
+	public ClusterCaches(String scope, Set<String> names, Consumer<Object> events) {
+		this.scope = scope;
 		this.events = events;
+		this.listed = names.stream()
+			.collect(Collectors.toUnmodifiableMap((name) -> name, (name) -> new ListedCache(name, this.managers)));
 	}
 
 	/**
-	 * Evicts an entry on all members. If the key is not a {@code String},
-	 * {@code Integer}, {@code Long} or {@code UUID}, the other members clear the whole
-	 * cache.
+	 * Evicts an entry on all members. A key can be a string, a number, a {@code UUID}, an
+	 * enum or a {@code java.time} value, or a {@code SimpleKey}, record or collection of
+	 * such values. For any other key, the other members clear the whole cache.
 	 * @param cache name of the cache
 	 * @param key the key of the entry
 	 */
 	public void evict(String cache, Object key) {
-		evictHere(cache, key);
-		evicted(cache, key);
+		evictEverywhere(cache, key);
 	}
 
 	/**
@@ -63,8 +91,116 @@ public final class ClusterCaches implements ApplicationListener<ApplicationEvent
 	 * @param cache name of the cache
 	 */
 	public void clear(String cache) {
-		evictHere(cache, null);
-		evicted(cache, null);
+		evictEverywhere(cache, null);
+	}
+
+	private void evictEverywhere(String cache, @Nullable Object key) {
+		ListedCache local = this.listed.get(cache);
+		if (local != null) {
+			local.evict(key);
+		}
+		evicted(cache, key);
+	}
+
+	/** Completes a local eviction. A null key means all entries. */
+	void evicted(String cache, @Nullable Object key) {
+		ListedCache local = this.listed.get(cache);
+		if (local != null) {
+			// until the commit, other threads can cache the old value again
+			Transactions.afterCompletion((committed) -> local.evict(key));
+		}
+		send(cache, key);
+	}
+
+	/** Sends an eviction to the other members. A null key means all entries. */
+	void send(String cache, @Nullable Object key) {
+		List<String> encoded = null;
+		try {
+			encoded = (key != null) ? this.keys.encode(key) : null;
+		}
+		catch (IllegalArgumentException ex) {
+			unsupported(cache, "the other members", ex);
+		}
+		this.hasEvicted = true;
+		this.events.accept(new CacheEviction(this.scope, cache, encoded));
+	}
+
+	/** Called when the member can send and receive evictions. */
+	void started(String name) {
+		this.member = name;
+		clearAll(ClearReason.DISCONNECTED, "this member was not running yet");
+		reportEarlierEvictions(null);
+	}
+
+	/** Notifies a member, or all if it is {@code null}, of evictions that it missed. */
+	void reportEarlierEvictions(@Nullable String to) {
+		if (this.hasEvicted) {
+			this.events.accept(new EvictionsMissed(this.scope, to));
+		}
+	}
+
+	@Override
+	public void onApplicationEvent(ApplicationEvent event) {
+		if (event instanceof RemoteEventsLostEvent lost) {
+			clearAll(ClearReason.MISSED_EVICTIONS, "events from " + SafeText.of(lost.getMember()) + " were lost");
+		}
+		else if (event instanceof ReceivedRemoteEvent<?> received) {
+			if (received.getPayload() instanceof CacheEviction eviction && this.scope.equals(eviction.scope())) {
+				apply(eviction);
+			}
+			else if (received.getPayload() instanceof EvictionsMissed missed && this.scope.equals(missed.scope())
+					&& (missed.member() == null || missed.member().equals(this.member))) {
+				clearAll(ClearReason.MISSED_EVICTIONS,
+						SafeText.of(received.getMember()) + " made evictions that it could not send to this member");
+			}
+		}
+	}
+
+	private void apply(CacheEviction eviction) {
+		ListedCache local = this.listed.get(String.valueOf(eviction.cache()));
+		if (local == null) {
+			return;
+		}
+		Object key = null;
+		try {
+			key = (eviction.key() != null) ? this.keys.decode(eviction.key()) : null;
+		}
+		catch (IllegalArgumentException ex) {
+			unsupported(local.name(), "this member", ex);
+		}
+		local.evict(key);
+	}
+
+	private void unsupported(String cache, String where, IllegalArgumentException cause) {
+		this.clears.incrementAndGet(ClearReason.UNSUPPORTED_KEY.ordinal());
+		String problem = SafeText.of(String.valueOf(cause.getMessage()));
+		boolean first = this.warnings.size() < MAX_WARNINGS && this.warnings.add(cache + " " + problem);
+		logger.atLevel(first ? Level.WARN : Level.DEBUG)
+			.addKeyValue("cache", cache)
+			.log("Clearing the whole cache '{}' on {} instead of evicting one key: {}", cache, where, problem);
+	}
+
+	/** Clears the listed caches of this member, which may have missed an eviction. */
+	void clearAll(ClearReason reason, String cause) {
+		if (this.listed.isEmpty()) {
+			return;
+		}
+		logger.atLevel(this.used ? Level.INFO : Level.DEBUG)
+			.log("Clearing the caches {}, which may have missed evictions: {}", names(), cause);
+		this.used = false;
+		for (ListedCache cache : this.listed.values()) {
+			try {
+				cache.evict(null);
+			}
+			catch (RuntimeException ex) {
+				logger.error("Could not clear the cache '{}', which may now be stale", cache.name(), ex);
+			}
+		}
+		this.clears.incrementAndGet(reason.ordinal());
+	}
+
+	long clears(ClearReason reason) {
+		return this.clears.get(reason.ordinal());
 	}
 
 	/** Adds a cache manager of this application. */
@@ -72,59 +208,21 @@ public final class ClusterCaches implements ApplicationListener<ApplicationEvent
 		this.managers.add(manager);
 	}
 
-	boolean contains(String cache) {
-		return this.names.contains(cache);
+	Set<String> names() {
+		return this.listed.keySet();
 	}
 
-	/**
-	 * Marks the start of an eviction on the current thread. A cache manager may delegate
-	 * to other managers, and their nested evictions must not be sent again.
-	 * @param cache name of the cache
-	 * @return {@code true} if this is the outermost eviction, in which case the caller
-	 * must call {@link #end}
-	 */
-	boolean begin(String cache) {
-		return this.evicting.get().add(cache);
+	/** Returns a cache that is about to be used, or {@code null} if it is not listed. */
+	@Nullable ListedCache listed(String cache) {
+		ListedCache found = this.listed.get(cache);
+		if (found != null && !this.used) {
+			this.used = true;
+		}
+		return found;
 	}
 
-	void end(String cache) {
-		this.evicting.get().remove(cache);
-	}
-
-	/** Sends an eviction to the other members. A null key means all entries. */
-	void evicted(String cache, @Nullable Object key) {
-		CacheEviction eviction = (key != null) ? CacheEviction.of(cache, key) : CacheEviction.ofAll(cache);
-		this.events.accept(eviction);
-	}
-
-	@Override
-	public void onApplicationEvent(ApplicationEvent event) {
-		if (event instanceof ReceivedRemoteEvent<?> received && received.getPayload() instanceof CacheEviction remote) {
-			evictHere(remote.cache(), remote.decodedKey());
-		}
-		else if (event instanceof RemoteEventsLostEvent) {
-			this.names.forEach((name) -> evictHere(name, null));
-		}
-	}
-
-	private void evictHere(String name, @Nullable Object key) {
-		if (!contains(name) || !begin(name)) {
-			return;
-		}
-		try {
-			for (CacheManager manager : this.managers) {
-				Cache cache = manager.getCache(name);
-				if (cache != null && key != null) {
-					cache.evict(key);
-				}
-				else if (cache != null) {
-					cache.clear();
-				}
-			}
-		}
-		finally {
-			end(name);
-		}
+	CacheKeys keys() {
+		return this.keys;
 	}
 
 }

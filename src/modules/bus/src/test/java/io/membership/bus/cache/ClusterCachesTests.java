@@ -10,8 +10,10 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.support.CompositeCacheManager;
+import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,7 +21,7 @@ class ClusterCachesTests {
 
 	private final List<Object> sent = new ArrayList<>();
 
-	private final ClusterCaches caches = new ClusterCaches(Set.of("prices"), this.sent::add);
+	private final ClusterCaches caches = new ClusterCaches("shop", Set.of("prices"), this.sent::add);
 
 	private final CacheManagerPostProcessor processor = new CacheManagerPostProcessor(() -> this.caches);
 
@@ -28,11 +30,12 @@ class ClusterCachesTests {
 	@Test
 	void managersThatAreBuiltOnOthersDoNotSendAReceivedEvictionAgain() {
 		bean(new CompositeCacheManager(this.manager));
-		bean(new CompositeCacheManager(this.manager));
+		bean(new TransactionAwareCacheManagerProxy(this.manager));
 		cache(this.manager).put("tea", 3);
-		this.caches.onApplicationEvent(new ReceivedRemoteEvent<>(this, "one", CacheEviction.of("prices", "tea")));
+		this.caches.onApplicationEvent(new ReceivedRemoteEvent<>(this, "one", eviction("tea")));
 		assertThat(cache(this.manager).get("tea")).isNull();
-		this.caches.onApplicationEvent(new ReceivedRemoteEvent<>(this, "one", CacheEviction.ofAll("prices")));
+		this.caches
+			.onApplicationEvent(new ReceivedRemoteEvent<>(this, "one", new CacheEviction("shop", "prices", null)));
 		assertThat(this.sent).isEmpty();
 	}
 
@@ -42,8 +45,8 @@ class ClusterCachesTests {
 		cache(bean(new CompositeCacheManager(composite))).evict("tea");
 		cache(composite).clear();
 		this.caches.evict("prices", "milk");
-		assertThat(this.sent).containsExactly(CacheEviction.of("prices", "tea"), CacheEviction.ofAll("prices"),
-				CacheEviction.of("prices", "milk"));
+		assertThat(this.sent).containsExactly(eviction("tea"), new CacheEviction("shop", "prices", null),
+				eviction("milk"));
 	}
 
 	@Test
@@ -54,6 +57,59 @@ class ClusterCachesTests {
 		assertThat(cache(this.manager).get("tea")).isNull();
 		assertThat(this.manager.getCache("own").get("tea")).isNotNull();
 		assertThat(this.sent).isEmpty();
+	}
+
+	@Test
+	void aListedCacheKeepsItsClass() {
+		ConcurrentMapCache cache = (ConcurrentMapCache) cache(bean(new CompositeCacheManager(this.manager)));
+		cache.put("tea", 3);
+		assertThat(cache.getNativeCache()).containsEntry("tea", 3);
+		assertThat(cache.isStoreByValue()).isFalse();
+	}
+
+	@Test
+	void aCacheThatCannotBeExtendedStillSendsItsEvictions() {
+		final class FinalCache extends ConcurrentMapCache {
+
+			FinalCache() {
+				super("prices");
+			}
+
+		}
+		CacheManager manager = bean(new ConcurrentMapCacheManager() {
+
+			@Override
+			protected Cache createConcurrentMapCache(String name) {
+				return new FinalCache();
+			}
+
+		});
+		cache(manager).evict("tea");
+		assertThat(this.sent).containsExactly(eviction("tea"));
+	}
+
+	@Test
+	void aKeyThatCannotBeDecodedClearsTheCache() {
+		cache(this.manager).put("tea", 3);
+		this.caches.onApplicationEvent(
+				new ReceivedRemoteEvent<>(this, "one", new CacheEviction("shop", "prices", List.of("Unknown", "0"))));
+		assertThat(cache(this.manager).get("tea")).isNull();
+		assertThat(this.caches.clears(ClearReason.UNSUPPORTED_KEY)).isEqualTo(1);
+	}
+
+	@Test
+	void aCacheThatTheApplicationKeepsDropsOnlyTheLoadThatWasOvertaken() {
+		Cache cache = cache(this.manager);
+		assertThat(cache.get("tea")).isNull();
+		this.caches.evict("prices", "tea");
+		cache.put("tea", 3);
+		assertThat(cache.get("tea")).isNull();
+		cache.put("tea", 4);
+		assertThat(cache.get("tea", Integer.class)).isEqualTo(4);
+	}
+
+	private static CacheEviction eviction(String key) {
+		return new CacheEviction("shop", "prices", List.of("String", key));
 	}
 
 	private CacheManager bean(CacheManager bean) {

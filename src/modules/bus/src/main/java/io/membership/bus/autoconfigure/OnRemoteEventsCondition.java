@@ -1,0 +1,47 @@
+package io.membership.bus.autoconfigure;
+
+import java.util.Set;
+
+import io.membership.spring.autoconfigure.MembershipProperties.Protocol;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
+import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/**
+ * Matches if remote events are enabled, which they are by default if a cache is listed.
+ * Warns if another setting keeps the list from taking effect.
+ */
+final class OnRemoteEventsCondition extends SpringBootCondition {
+
+	private static final Logger log = LoggerFactory.getLogger(OnRemoteEventsCondition.class);
+
+	private static final String ENABLED = "membership.remote-events.enabled";
+
+	@Override
+	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
+		Binder binder = Binder.get(context.getEnvironment());
+		Set<String> caches = binder.bind("membership.remote-events.caches", Bindable.setOf(String.class))
+			.orElse(Set.of());
+		String obstacle = null;
+		if (!binder.bind(ENABLED, Boolean.class).orElse(!caches.isEmpty())) {
+			obstacle = ENABLED + " is false";
+		}
+		else if (binder.bind("membership.protocol", Protocol.class).orElse(Protocol.SERF) != Protocol.SERF) {
+			obstacle = "membership.protocol is not serf";
+		}
+		if (obstacle == null) {
+			return ConditionOutcome.match("remote events are enabled, or a cache is listed");
+		}
+		if (!caches.isEmpty()) {
+			log.warn("Evictions from the caches {} do not reach other members, because {}", caches, obstacle);
+		}
+		return ConditionOutcome.noMatch(obstacle);
+	}
+
+}
