@@ -81,6 +81,29 @@ tests:
                 membership.members.reconnect-timeout; `serf force-leave -prune NAME` or
                 DELETE /actuator/clustermembers/{name}?prune=true makes all members forget it at once.
 
+  - name: A job without an owner is reported after two minutes
+    interval: 15s
+    input_series:
+      - series: 'membership_job_owner{job="app",instance="a",name="billing"}'
+        values: '0x40'
+      - series: 'membership_job_owner{job="app",instance="a",name="reports"}'
+        values: '0x40'
+      - series: 'membership_job_owner{job="app",instance="b",name="reports"}'
+        values: '1x40'
+    alert_rule_test:
+      - alertname: MembershipJobWithoutOwner
+        eval_time: 1m45s
+        exp_alerts: []
+      - alertname: MembershipJobWithoutOwner
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: app, name: billing}
+            exp_annotations:
+              summary: "billing of app has no owner"
+              description: >-
+                No member runs its methods. For @OnOwner, the candidates have no quorum; for a name that starts with
+                leader:, the voters have no majority. The latest missed run is made up when a member takes over.
+
   - name: A member without a quorum is reported after two minutes
     interval: 15s
     input_series:

@@ -42,6 +42,17 @@ groups:
             Other members of the job are scraped, but this one knows only itself: its seeds are not reachable, or its label
             or keys are not theirs. Look at its log, and at the drops by reason.
 
+      - alert: MembershipJobWithoutOwner
+        expr: (max by (job, cluster, name) (membership_job_owner) or vector(1)) < 1
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.name }} of {{ $labels.job }} has no owner"
+          description: >-
+            No member runs its methods. For @OnOwner, the candidates have no quorum; for a name that starts with
+            leader:, the voters have no majority. The latest missed run is made up when a member takes over.
+
       - alert: MembershipNoQuorum
         expr: membership_quorum < 1
         for: 2m

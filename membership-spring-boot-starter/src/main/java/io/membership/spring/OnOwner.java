@@ -12,10 +12,14 @@ import java.lang.annotation.Target;
  * applications in the cluster are never selected. Use it for scheduled methods that only
  * one instance of an application should run: <pre class="code">
  * &#64;OnOwner("billing") &#64;Scheduled(cron = "0 0 2 * * *") void bill()
- * </pre> The method must return {@code void} and must not be final, private or static.
- * While all members have the same view of the cluster, exactly one runs it. For a few
- * seconds after a failure or a partition it can run twice or not at all, so use a lock if
- * it must never run twice. It does not run without a quorum. With
+ * </pre> The method must return {@code void}, and neither it nor its class may be final.
+ * It must not be private or static.
+ * <p>
+ * A scheduled run that no member could start, for example during startup or a failover,
+ * runs late unless {@link #skipIfMissed()} is set. Direct calls are never deferred. The
+ * job does not move while a call is running, and a shutdown waits for the call. If the
+ * member loses its quorum, the call is interrupted. During a network partition, runs can
+ * overlap until then, so use a lock if that must never happen. With
  * {@code membership.enabled=false}, the annotation has no effect.
  * <p>
  * Can also be used as a meta-annotation.
@@ -40,5 +44,12 @@ public @interface OnOwner {
 	 * @return a name under {@code membership.clusters}, or {@code primary}
 	 */
 	String cluster() default Clusters.PRIMARY;
+
+	/**
+	 * Whether to skip a scheduled run that no member could start on time, for example
+	 * during startup or a failover. By default, it runs late.
+	 * @return {@code true} to wait for the next trigger instead
+	 */
+	boolean skipIfMissed() default false;
 
 }

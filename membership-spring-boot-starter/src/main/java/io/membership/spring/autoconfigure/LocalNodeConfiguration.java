@@ -6,9 +6,11 @@ import io.membership.coordination.Owners;
 import io.membership.coordination.Quorum;
 import io.membership.gossip.Memberlist;
 import io.membership.spring.LocalNodes;
+import io.membership.spring.OnOwner;
 import io.membership.spring.event.MembershipEventPublisher;
 import io.membership.spring.event.ParentEvents;
-import io.membership.spring.event.internal.OwnerMethodPostProcessor;
+import io.membership.spring.guard.GuardPostProcessor;
+import io.membership.spring.guard.JobLease;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -20,7 +22,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.core.env.Environment;
 
 /** Configures the runtimes of the local members, and publishes their events. */
 @Configuration(proxyBeanMethods = false)
@@ -66,12 +67,10 @@ class LocalNodeConfiguration {
 	 * child's beans.
 	 */
 	@Bean
-	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-	static OwnerMethodPostProcessor membershipOwnerMethodPostProcessor(Environment environment,
+	static GuardPostProcessor membershipOnOwnerGuard(ApplicationContext context,
 			ObjectProvider<ClusterRuntimes> runtimes) {
-		return new OwnerMethodPostProcessor(() -> runtimes.getObject().nodes(),
-				environment::resolveRequiredPlaceholders,
-				environment.getProperty("spring.aop.proxy-target-class", Boolean.class, true));
+		return new GuardPostProcessor(OnOwner.class, context,
+				(method, attributes) -> new JobLease(method, attributes, runtimes.getObject().nodes()));
 	}
 
 	@Bean

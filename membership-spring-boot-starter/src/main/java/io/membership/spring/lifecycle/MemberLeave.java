@@ -46,10 +46,15 @@ public final class MemberLeave implements AopInfrastructureBean {
 		this.leave.set(null);
 	}
 
-	/** Announces the leave; leaves with memberlist's protocol, which has no such step. */
+	/**
+	 * Announces the leave. Memberlist's protocol has no such step, so the member leaves
+	 * immediately, unless it has jobs whose runs must end first.
+	 */
 	CompletableFuture<?> announce() {
-		return this.node.cluster().isPresent() ? limited(() -> this.node.cluster().orElseThrow().announceLeave())
-				: complete();
+		if (this.node.cluster().isPresent()) {
+			return limited(() -> this.node.cluster().orElseThrow().announceLeave());
+		}
+		return this.node.coordination().jobs().isEmpty() ? complete() : CompletableFuture.completedFuture(null);
 	}
 
 	/** Leaves, once in each run. */

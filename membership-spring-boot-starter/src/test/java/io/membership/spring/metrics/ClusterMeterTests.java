@@ -14,7 +14,9 @@ import io.membership.channel.MemberChannelMetrics;
 import io.membership.cluster.ClusterFixture;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistFixture;
+import io.membership.spring.Clusters;
 import io.membership.spring.LocalNode;
+import io.membership.spring.guard.TestLease;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -110,12 +112,13 @@ class ClusterMeterTests {
 			.doesNotContain("channel-99");
 	}
 
-	/** Binds the meters of an application that has a channel. */
+	/** Binds the meters of an application that has a channel and a job. */
 	private static <R extends MeterRegistry> R bindAll(R registry) {
 		return bind(bindOptional(registry));
 	}
 
 	private static <R extends MeterRegistry> R bindOptional(R registry) {
+		new JobMeters(List.of(TestLease.guardOf("flags")), Clusters.PRIMARY, Tags.empty()).bindTo(registry);
 		new ChannelMeters(ChannelFixture.figures("flags", ServiceDiscovery.CHANNEL), Tags.empty()).bindTo(registry);
 		return registry;
 	}

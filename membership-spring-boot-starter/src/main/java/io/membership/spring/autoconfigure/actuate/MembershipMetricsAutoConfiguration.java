@@ -5,13 +5,16 @@ import io.membership.spring.autoconfigure.ClusterBeans;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.MembershipProperties;
+import io.membership.spring.guard.GuardPostProcessor;
 import io.membership.spring.metrics.ChannelMeters;
 import io.membership.spring.metrics.ClusterMeters;
 import io.membership.spring.metrics.ClusterTimers;
 import io.membership.spring.metrics.GossipMeters;
+import io.membership.spring.metrics.JobMeters;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -42,6 +45,7 @@ public final class MembershipMetricsAutoConfiguration {
 			for (ClusterBeans beans : ClusterBeans.all(registry)) {
 				beans.defineUnqualified(Meters.class, "gossip");
 				beans.defineUnqualified(Meters.class, "channels");
+				beans.defineUnqualified(Meters.class, "jobs");
 				if (beans.registry().containsBean("membershipClusters")) {
 					beans.defineUnqualified(Meters.class, "cluster");
 				}
@@ -59,6 +63,11 @@ public final class MembershipMetricsAutoConfiguration {
 		static ChannelMeters channels(ClusterRuntime runtime, MembershipProperties properties) {
 			return new ChannelMeters(runtime.node().memberlist().channelMetrics(),
 					ClusterNameTag.of(properties, runtime.name()));
+		}
+
+		static JobMeters jobs(String cluster, ObjectProvider<GuardPostProcessor> guards,
+				MembershipProperties properties) {
+			return new JobMeters(guards.stream().toList(), cluster, ClusterNameTag.of(properties, cluster));
 		}
 
 		static ClusterMeters cluster(ClusterRuntime runtime, MembershipProperties properties) {

@@ -16,7 +16,7 @@ import org.springframework.util.ReflectionUtils;
  * annotations. Few beans do, and this costs far less than Spring's search, which looks
  * through all supertypes for each method. Thread-safe.
  */
-final class AnnotatedTypes {
+public final class AnnotatedTypes {
 
 	/** Packages of many types with many methods, none of which has the annotations. */
 	private static final List<String> INFRASTRUCTURE = List.of("java.", "org.springframework.boot.",
@@ -26,11 +26,20 @@ final class AnnotatedTypes {
 
 	private final List<Class<? extends Annotation>> annotations;
 
-	AnnotatedTypes(List<Class<? extends Annotation>> annotations) {
+	/**
+	 * Creates the search.
+	 * @param annotations the annotations to look for
+	 */
+	public AnnotatedTypes(List<Class<? extends Annotation>> annotations) {
 		this.annotations = annotations;
 	}
 
-	boolean includes(@Nullable Class<?> type) {
+	/**
+	 * Returns whether a type has an annotated method.
+	 * @param type the type
+	 * @return whether the type declares or inherits one
+	 */
+	public boolean includes(@Nullable Class<?> type) {
 		if (type == null) {
 			return false;
 		}

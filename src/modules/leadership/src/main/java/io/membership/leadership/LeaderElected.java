@@ -12,11 +12,15 @@ import java.lang.annotation.Target;
  * An annotated method runs only on the leader; on other members, calls do nothing. For
  * example, with a scheduled method: <pre class="code">
  * &#64;LeaderElected("reports") &#64;Scheduled(cron = "0 0 * * * *") void write()
- * </pre> The method must return {@code void}. A long run can outlast the leadership, so
- * it should check {@link Leadership#isLeader} between steps.
+ * </pre> The method must return {@code void}, and neither it nor its class may be final.
+ * It must not be private or static. A scheduled run that no member could start runs late
+ * unless {@link #skipIfMissed()} is set. On shutdown and on {@link Leadership#yield}, the
+ * member keeps the role until running calls have returned. If it loses its lease, they
+ * are interrupted.
  * <p>
- * On a class that implements {@link org.springframework.context.SmartLifecycle}, the bean
- * is started when this member becomes the leader and stopped when it loses the role.
+ * On the class or the {@code @Bean} method of a
+ * {@link org.springframework.context.Lifecycle}, the bean is started when this member
+ * becomes the leader and stopped when it loses the role.
  * <p>
  * Can also be used as a meta-annotation.
  *
@@ -33,5 +37,12 @@ public @interface LeaderElected {
 	 * @return the name, the same on all members
 	 */
 	String value();
+
+	/**
+	 * Whether to skip a scheduled run that no member could start on time, for example
+	 * during startup or a failover. By default, it runs late.
+	 * @return {@code true} to wait for the next trigger instead
+	 */
+	boolean skipIfMissed() default false;
 
 }

@@ -40,8 +40,10 @@ public interface Leadership {
 	OptionalLong token(String role);
 
 	/**
-	 * Relinquishes a role and stays out of the election for one lease period. Does
-	 * nothing if this member does not hold the role.
+	 * Relinquishes a role and stays out of the election for one lease period. Returns
+	 * immediately. No new {@link LeaderElected} call starts, and the role is released
+	 * when the running ones have returned. Does nothing if this member does not hold the
+	 * role.
 	 * @param role name of the role
 	 */
 	@SuppressWarnings("NamedLikeContextualKeyword") // as Spring Integration calls it

@@ -2,6 +2,7 @@ package io.membership.leadership.autoconfigure;
 
 import io.membership.leadership.Leadership;
 import io.membership.leadership.integration.IntegrationLeaderEvents;
+import io.membership.leadership.integration.IntegrationRoles;
 import io.membership.leadership.integration.VoterLockRegistry;
 import io.membership.leadership.session.SessionKeeper;
 
@@ -10,6 +11,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.integration.support.locks.LockRegistry;
@@ -35,6 +37,11 @@ public final class MembershipIntegrationLocksAutoConfiguration {
 	@ConditionalOnMissingBean
 	IntegrationLeaderEvents membershipIntegrationLeaderEvents(ApplicationEventPublisher publisher) {
 		return new IntegrationLeaderEvents(publisher);
+	}
+
+	@Bean
+	IntegrationRoles membershipIntegrationRoles(ApplicationContext context, LeadershipRuntime runtime) {
+		return new IntegrationRoles(context, runtime.candidacies());
 	}
 
 }

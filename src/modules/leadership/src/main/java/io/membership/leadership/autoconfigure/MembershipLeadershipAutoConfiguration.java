@@ -10,6 +10,7 @@ import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.cluster.Cluster;
 import io.membership.gossip.MemberlistMetrics;
+import io.membership.leadership.LeaderElected;
 import io.membership.leadership.Leadership;
 import io.membership.leadership.consensus.ConsensusEngine;
 import io.membership.leadership.ratis.RatisEngine;
@@ -20,8 +21,9 @@ import io.membership.leadership.session.LeaseClock;
 import io.membership.leadership.session.SessionKeeper;
 import io.membership.leadership.session.VoterConnection;
 import io.membership.leadership.spring.CandidacyLifecycle;
-import io.membership.leadership.spring.LeaderElectedPostProcessor;
+import io.membership.leadership.spring.ElectedBeanPostProcessor;
 import io.membership.leadership.spring.LeaderNotifier;
+import io.membership.leadership.spring.RoleLease;
 import io.membership.leadership.spring.SeatHandoverLifecycle;
 import io.membership.leadership.spring.SessionLifecycle;
 import io.membership.leadership.voter.GossipedVoters;
@@ -30,6 +32,7 @@ import io.membership.leadership.voter.StandaloneVoter;
 import io.membership.leadership.voter.VoterRunner;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.guard.GuardPostProcessor;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -37,12 +40,13 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.boot.autoconfigure.context.LifecycleProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
-import org.springframework.core.env.Environment;
 
 /**
  * Auto-configuration of {@link Leadership} in the primary cluster: the session of this
@@ -191,11 +195,16 @@ public final class MembershipLeadershipAutoConfiguration {
 	}
 
 	@Bean
-	static LeaderElectedPostProcessor membershipLeaderElectedPostProcessor(Environment environment,
-			ObjectProvider<LeadershipRuntime> leadership) {
-		return new LeaderElectedPostProcessor(() -> leadership.getObject().candidacies(),
-				environment::resolveRequiredPlaceholders,
-				environment.getProperty("spring.aop.proxy-target-class", Boolean.class, true));
+	static GuardPostProcessor membershipLeaderElectedGuard(ApplicationContext context,
+			ObjectProvider<LeadershipRuntime> leadership, ObjectProvider<ClusterRuntime> runtime) {
+		return new GuardPostProcessor(LeaderElected.class, context,
+				(method, attributes) -> new RoleLease(attributes.apply("value"), leadership.getObject().candidacies(),
+						Optional.ofNullable(runtime.getIfAvailable()).map((member) -> member.node().coordination())));
+	}
+
+	@Bean
+	static ElectedBeanPostProcessor membershipElectedBeanPostProcessor(ConfigurableApplicationContext context) {
+		return new ElectedBeanPostProcessor(context);
 	}
 
 	/**
@@ -210,7 +219,7 @@ public final class MembershipLeadershipAutoConfiguration {
 
 	@Bean
 	LeadershipRuntime membershipLeadershipRuntime(ApplicationContext context, SessionKeeper sessions,
-			VoterConnection connection, LeaderElectedPostProcessor elected, ObjectProvider<Leadership> leadership) {
+			VoterConnection connection, ElectedBeanPostProcessor elected, ObjectProvider<Leadership> leadership) {
 		return new LeadershipRuntime(new Candidacies(sessions, connection,
 				new LeaderNotifier(context, elected.beans(), leadership::getObject), this.properties.lease()));
 	}
@@ -225,7 +234,10 @@ public final class MembershipLeadershipAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-	CandidacyLifecycle membershipCandidacyLifecycle(LeadershipRuntime runtime, LeaderElectedPostProcessor elected) {
+	CandidacyLifecycle membershipCandidacyLifecycle(LeadershipRuntime runtime, ElectedBeanPostProcessor elected,
+			ObjectProvider<LifecycleProperties> lifecycle) {
+		lifecycle
+			.ifAvailable((shutdown) -> runtime.candidacies().setDrainTimeout(shutdown.getTimeoutPerShutdownPhase()));
 		return new CandidacyLifecycle(runtime.candidacies(), elected.beans());
 	}
 

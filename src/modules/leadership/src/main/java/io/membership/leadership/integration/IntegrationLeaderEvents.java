@@ -30,12 +30,16 @@ public final class IntegrationLeaderEvents implements ApplicationListener<Leader
 	@Override
 	public void onApplicationEvent(LeadershipEvent event) {
 		Context context = new Role((Leadership) event.getSource(), event.getRole());
+		if (event instanceof LeadershipGrantedEvent && !context.isLeader()) {
+			// an earlier listener has outlasted the term
+			return;
+		}
 		this.publisher
 			.publishEvent((event instanceof LeadershipGrantedEvent) ? new OnGrantedEvent(this, context, event.getRole())
 					: new OnRevokedEvent(this, context, event.getRole()));
 	}
 
-	/** Roles are published in order, by the thread of the role. */
+	/** Roles are published in order, by the event thread of the role. */
 	@Override
 	public boolean supportsAsyncExecution() {
 		return false;

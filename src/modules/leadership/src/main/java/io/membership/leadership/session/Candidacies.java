@@ -13,6 +13,7 @@ import io.membership.leadership.Leadership;
 import io.membership.leadership.VotersUnavailableException;
 import io.membership.leadership.table.CommandCodec;
 import io.membership.leadership.table.Session;
+import io.membership.spring.guard.Lease;
 import org.jspecify.annotations.Nullable;
 
 /** The roles for which this member is a candidate. Each role is a lock. */
@@ -29,6 +30,8 @@ public final class Candidacies implements Leadership {
 	private final Duration lease;
 
 	private final Map<String, Candidate> roles = new TreeMap<>();
+
+	private Duration drainTimeout = Duration.ofSeconds(30);
 
 	private boolean running;
 
@@ -56,17 +59,41 @@ public final class Candidacies implements Leadership {
 		Candidate candidate = this.roles.computeIfAbsent(role,
 				(name) -> new Candidate(name, PREFIX + name, this.sessions, this.listener, this.lease));
 		if (this.running) {
-			candidate.start();
+			start(candidate);
 		}
 	}
 
 	/** Starts competing for the roles. */
 	public synchronized void start() {
 		this.running = true;
-		this.roles.values().forEach(Candidate::start);
+		this.roles.values().forEach(this::start);
 	}
 
-	/** Relinquishes all roles and waits for the listener to return. */
+	private synchronized void start(Candidate candidate) {
+		candidate.setDrainTimeout(this.drainTimeout);
+		candidate.start();
+	}
+
+	/**
+	 * Limits the wait for running calls when a role is relinquished. Call it before the
+	 * start.
+	 * @param timeout the time after which the calls are interrupted
+	 */
+	public synchronized void setDrainTimeout(Duration timeout) {
+		this.drainTimeout = timeout;
+	}
+
+	/**
+	 * Permits a guarded call, during which the role is not relinquished. Never blocks.
+	 * @param role name of the role
+	 * @return the permit; empty unless this member leads and intends to continue
+	 */
+	public Optional<Lease.Permit> tryEnter(String role) {
+		Candidate candidate = candidate(role);
+		return (candidate != null) ? candidate.tryEnter() : Optional.empty();
+	}
+
+	/** Relinquishes all roles and waits until they are released. */
 	public void stop() {
 		List<Runnable> ends;
 		synchronized (this) {

@@ -7,7 +7,7 @@ import io.membership.spring.lifecycle.MembershipLifecycle;
 
 /**
  * Starts competing for this member's roles once the application has started, and
- * relinquishes them before anything else stops.
+ * relinquishes them before anything else stops, but after guarded calls have returned.
  */
 public final class CandidacyLifecycle extends MembershipLifecycle {
 
@@ -20,7 +20,7 @@ public final class CandidacyLifecycle extends MembershipLifecycle {
 	/**
 	 * Creates the lifecycle.
 	 * @param candidacies the roles
-	 * @param beans the roles of annotated beans and methods
+	 * @param beans the roles of annotated beans
 	 */
 	public CandidacyLifecycle(Candidacies candidacies, ElectedBeans beans) {
 		super(DEFAULT_PHASE);
@@ -38,8 +38,12 @@ public final class CandidacyLifecycle extends MembershipLifecycle {
 	@Override
 	protected CompletableFuture<?> end() {
 		this.running = false;
-		this.candidacies.stop();
-		return CompletableFuture.completedFuture(null);
+		// asynchronously, so that Spring's shutdown timeout applies
+		return CompletableFuture.runAsync(this.candidacies::stop, (task) -> {
+			Thread thread = new Thread(task, "membership-leader-stop");
+			thread.setDaemon(true);
+			thread.start();
+		});
 	}
 
 	@Override

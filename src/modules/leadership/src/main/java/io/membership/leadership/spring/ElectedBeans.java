@@ -8,23 +8,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-import org.springframework.context.SmartLifecycle;
+import org.springframework.context.Lifecycle;
+import org.springframework.context.Phased;
 
-/** The roles of annotated methods and beans, with the beans to start. Thread-safe. */
+/** The annotated lifecycle beans by role. Thread-safe. */
 public final class ElectedBeans {
 
 	private final Map<String, Set<String>> byRole = new TreeMap<>();
 
-	synchronized void add(String role) {
-		beansOf(role);
-	}
-
 	synchronized void add(String role, String beanName) {
-		beansOf(role).add(beanName);
-	}
-
-	private Set<String> beansOf(String role) {
-		return this.byRole.computeIfAbsent(role, (name) -> new TreeSet<>());
+		this.byRole.computeIfAbsent(role, (name) -> new TreeSet<>()).add(beanName);
 	}
 
 	synchronized Set<String> roles() {
@@ -32,12 +25,16 @@ public final class ElectedBeans {
 	}
 
 	/** Returns the beans of a role in the order in which they start. */
-	List<SmartLifecycle> of(String role, Function<String, SmartLifecycle> beans) {
+	List<Lifecycle> of(String role, Function<String, Lifecycle> beans) {
 		Set<String> names;
 		synchronized (this) {
 			names = Set.copyOf(this.byRole.getOrDefault(role, Set.of()));
 		}
-		return names.stream().sorted().map(beans).sorted(Comparator.comparingInt(SmartLifecycle::getPhase)).toList();
+		return names.stream()
+			.sorted()
+			.map(beans)
+			.sorted(Comparator.comparingInt((bean) -> (bean instanceof Phased phased) ? phased.getPhase() : 0))
+			.toList();
 	}
 
 }

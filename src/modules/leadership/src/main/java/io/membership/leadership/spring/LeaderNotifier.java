@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.SmartLifecycle;
+import org.springframework.context.Lifecycle;
 
 /** Starts and stops the beans of a role, and publishes events. */
 public final class LeaderNotifier implements RoleListener {
@@ -39,28 +39,43 @@ public final class LeaderNotifier implements RoleListener {
 	}
 
 	@Override
-	public void granted(String role, long token) {
-		beans(role).forEach(SmartLifecycle::start);
-		this.context.publishEvent(new LeadershipGrantedEvent(this.leadership.get(), role, token));
+	public void start(String role) {
+		for (Lifecycle bean : beans(role)) {
+			if (!Thread.currentThread().isInterrupted()) {
+				bean.start();
+			}
+		}
 	}
 
-	/** Stops all beans, even if some of them or some listeners fail. */
+	/** Stops all beans, even if some of them fail. */
 	@Override
-	public void revoked(String role, long token) {
-		List<SmartLifecycle> stopping = new ArrayList<>(beans(role));
+	public void stop(String role) {
+		this.context.getBeansOfType(RoleParticipant.class, false, false)
+			.values()
+			.forEach((participant) -> attempt(role, () -> participant.stop(role)));
+		List<Lifecycle> stopping = new ArrayList<>(beans(role));
 		Collections.reverse(stopping);
-		for (SmartLifecycle bean : stopping) {
+		for (Lifecycle bean : stopping) {
 			attempt(role, () -> {
 				if (bean.isRunning()) {
 					bean.stop();
 				}
 			});
 		}
+	}
+
+	@Override
+	public void granted(String role, long token) {
+		this.context.publishEvent(new LeadershipGrantedEvent(this.leadership.get(), role, token));
+	}
+
+	@Override
+	public void revoked(String role, long token) {
 		attempt(role, () -> this.context.publishEvent(new LeadershipRevokedEvent(this.leadership.get(), role, token)));
 	}
 
-	private List<SmartLifecycle> beans(String role) {
-		return this.beans.of(role, (name) -> this.context.getBean(name, SmartLifecycle.class));
+	private List<Lifecycle> beans(String role) {
+		return this.beans.of(role, (name) -> this.context.getBean(name, Lifecycle.class));
 	}
 
 	private static void attempt(String role, Runnable action) {

@@ -42,6 +42,12 @@ class InvalidApplicationTests {
 	}
 
 	@Test
+	void anElectedMethodThatNoProxyCanGuardIsRefused(CapturedOutput output) {
+		assertRefused(Final.class);
+		assertThat(output).contains("@LeaderElected and is final, private or static");
+	}
+
+	@Test
 	void anElectedMethodThatReturnsAValueIsRefused(CapturedOutput output) {
 		assertRefused(Answering.class);
 		assertThat(output).contains("Let it return void");
@@ -92,6 +98,16 @@ class InvalidApplicationTests {
 		@LeaderElected("reports")
 		static class Reports {
 
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Final {
+
+		@LeaderElected("reports")
+		final void write() {
 		}
 
 	}

@@ -76,7 +76,7 @@ class CandidateTests {
 		hasty.get().start();
 		await("its end").until(() -> this.heard.contains("hasty does not"));
 		this.two.start();
-		await("the second").until(() -> this.two.held() != null);
+		await("the second").until(() -> this.heard.contains("two leads"));
 		hasty.get().stop().run();
 		assertThat(this.heard).containsExactly("hasty leads", "hasty does not", "two leads");
 	}
