@@ -6,11 +6,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.membership.cluster.Cluster;
 import io.membership.gossip.SeedProvider;
 import io.membership.testing.TestProcess;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
@@ -27,7 +30,7 @@ import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** A process that publishes an event and ends before it has found its seeds. */
+/** Applications that publish events and end before they have joined. */
 @Tag("slow")
 class ShortLivedApplicationTests {
 
@@ -52,6 +55,17 @@ class ShortLivedApplicationTests {
 		}
 	}
 
+	@Test
+	void eventsFromTheInitializationOfBeansBeyondTheLimitAreReportedAsLost() {
+		try (ConfigurableApplicationContext server = application("server").run()) {
+			int port = server.getBean(Cluster.class).memberlist().localMember().address().getPort();
+			application("job").sources(Migration.class).properties("membership.join=127.0.0.1:" + port).run().close();
+			Application application = server.getBean(Application.class);
+			eventually(() -> assertThat(application.lost).hasValue(36));
+			assertThat(application.large).hasValue(4);
+		}
+	}
+
 	private static SpringApplicationBuilder application(String name) {
 		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.properties("spring.main.banner-mode=off", "membership.bind-address=127.0.0.1", "membership.bind-port=0",
@@ -60,6 +74,20 @@ class ShortLivedApplicationTests {
 
 	@RemoteEvent
 	record Done(int rows) {
+	}
+
+	@RemoteEvent
+	record Large(String text) {
+	}
+
+	static class Migration {
+
+		Migration(ApplicationEventPublisher events) {
+			for (int i = 0; i < 40; i++) {
+				events.publishEvent(new Large("x".repeat(1_000_000)));
+			}
+		}
+
 	}
 
 	static final class Job {
@@ -86,6 +114,20 @@ class ShortLivedApplicationTests {
 	static class Application {
 
 		private final List<Done> received = new CopyOnWriteArrayList<>();
+
+		private final AtomicLong large = new AtomicLong();
+
+		private final AtomicLong lost = new AtomicLong();
+
+		@EventListener(Large.class)
+		void large() {
+			this.large.incrementAndGet();
+		}
+
+		@EventListener
+		void lost(RemoteEventsLostEvent event) {
+			this.lost.addAndGet(event.getCount());
+		}
 
 		@EventListener
 		void done(Done event) {
