@@ -150,6 +150,13 @@ class RemoteEventsTests {
 	}
 
 	@Test
+	void theListenersOfOtherMembersContinueTheTrace() {
+		one.publish(new PriceChanged("traced", 1));
+		eventually(() -> assertThat(two.traces).containsEntry("traced", TRACE_PARENT));
+		eventually(() -> assertThat(List.of(two, three)).allMatch((shop) -> shop.heard.contains("traced of one")));
+	}
+
+	@Test
 	void allMembersRefreshThemselves() {
 		one.publish(new ClusterRefreshEvent());
 		eventually(() -> assertThat(Stream.of(one, two, three)).allMatch((shop) -> shop.heard.contains("refreshed")));
