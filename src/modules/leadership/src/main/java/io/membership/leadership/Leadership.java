@@ -33,7 +33,8 @@ public interface Leadership {
 	boolean isLeader(String role);
 
 	/**
-	 * Returns the fencing token of this member. Tokens increase with each new leader.
+	 * Returns the fencing token of this member. Tokens increase with each new leader, as
+	 * long as the voters or any member remember the previous token.
 	 * @param role name of the role
 	 * @return the token; empty if this member does not hold the role
 	 */

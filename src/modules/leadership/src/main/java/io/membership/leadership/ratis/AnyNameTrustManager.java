@@ -55,9 +55,13 @@ final class AnyNameTrustManager extends X509ExtendedTrustManager {
 		checkServerTrusted(chain, authType);
 	}
 
+	/**
+	 * Names no authority. OpenSSL reads the list only once, so after a reload it would
+	 * keep asking clients for certificates of the previous ones.
+	 */
 	@Override
 	public X509Certificate[] getAcceptedIssuers() {
-		return this.delegate.get().getAcceptedIssuers();
+		return new X509Certificate[0];
 	}
 
 }

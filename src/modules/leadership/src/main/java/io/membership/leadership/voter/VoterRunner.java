@@ -63,6 +63,9 @@ public final class VoterRunner implements AutoCloseable {
 	/** The leader at the last check; confined to the worker. */
 	private String leader = "";
 
+	/** Whether the voter had a seat at the last check; confined to the worker. */
+	private boolean seated;
+
 	private volatile String problem = "it has not started yet";
 
 	/**
@@ -200,16 +203,20 @@ public final class VoterRunner implements AutoCloseable {
 		if (!current.started() && !current.founders().isEmpty()) {
 			remember(current.begun());
 		}
-		logger.info("The voter {} has started for the group {}", current.id(), group.id());
+		this.seated = false;
 		return LOOK;
 	}
 
 	private Duration watch(ConsensusVoter running) throws IOException {
 		ConsensusVoter.Status status = running.status();
-		if (!status.running()) {
-			return stopped(running);
+		if (!status.running() || isUnseated(status)) {
+			return leaveGroup(running);
 		}
 		boolean seated = status.voters().contains(id());
+		if (seated && !this.seated) {
+			logger.info("This member votes as {} in the group {}", id(), this.file.group());
+		}
+		this.seated = seated;
 		if (!seated) {
 			report("it is a spare without a seat in the group", null);
 		}
@@ -237,13 +244,23 @@ public final class VoterRunner implements AutoCloseable {
 		return LOOK;
 	}
 
-	private Duration stopped(ConsensusVoter stopped) throws IOException {
-		if (new SeatHandover(this.gossip, stopped, id()).isDeparting()) {
+	/** Whether the log shows that this voter has lost the seat that it had. */
+	private boolean isUnseated(ConsensusVoter.Status status) {
+		return this.file.started() && !status.voters().isEmpty() && !status.voters().contains(id());
+	}
+
+	/** Handles a voter that has stopped or lost its seat. */
+	private Duration leaveGroup(ConsensusVoter previous) throws IOException {
+		if (new SeatHandover(this.gossip, previous, id()).isDeparting()) {
+			this.problem = "its member is leaving";
 			return LOOK;
 		}
-		stopped.close();
-		this.voter = null;
-		if (!stopped.wasRemoved()) {
+		boolean stopped = !previous.status().running();
+		if (stopped) {
+			previous.close();
+			this.voter = null;
+		}
+		if (stopped && !previous.wasRemoved()) {
 			report("it has stopped after a fault, and restarts", null);
 			return AFTER_FAULT;
 		}
@@ -256,7 +273,9 @@ public final class VoterRunner implements AutoCloseable {
 			logger.debug("No leader confirms that the group works without this voter", ex);
 			return LOOK;
 		}
-		return startOver(stopped, this.file.again().founding(Objects.requireNonNull(this.file.group()), List.of()));
+		return (stopped || isUnseated(previous.status()))
+				? startOver(previous, this.file.again().founding(Objects.requireNonNull(this.file.group()), List.of()))
+				: LOOK;
 	}
 
 	private Duration startOver(ConsensusVoter previous, VoterFile identity) throws IOException {

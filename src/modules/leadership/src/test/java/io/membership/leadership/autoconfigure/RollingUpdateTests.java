@@ -88,7 +88,19 @@ class RollingUpdateTests {
 		startVoters(3);
 		Object group = group();
 		for (int i = 0; i < 3; i++) {
-			this.applications.stop(this.applications.running.get(0));
+			ConfigurableApplicationContext old = this.applications.running.get(0);
+			if (i == 1) {
+				// this one does not learn of its removal
+				old.getBean(VoterRunner.class).close();
+			}
+			this.applications.stop(old);
+			await("its removal").until(() -> this.applications.running.get(0)
+				.getBean(VoterRunner.class)
+				.voter()
+				.orElseThrow()
+				.status()
+				.voters()
+				.size() == 2);
 			this.applications.start("pod-" + i, Applications.VOTER);
 			awaitSeats(3);
 		}

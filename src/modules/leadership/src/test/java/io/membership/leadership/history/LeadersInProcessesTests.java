@@ -126,6 +126,26 @@ class LeadersInProcessesTests {
 		assertThat(changes).isZero();
 	}
 
+	@Test
+	void votersThatGetSigtermHandTheirSeatsToTheirReplacements() {
+		for (int i = 0; i < 3; i++) {
+			this.members.add(start("old-" + i, true));
+		}
+		awaitLeaderAfter(0);
+		for (int i = 0; i < 3; i++) {
+			this.members.add(start("new-" + i, true));
+			ApplicationProcess old = this.members.get(i);
+			old.process().signal("-TERM");
+			await("its exit").until(() -> !old.process().isAlive());
+			assertThat(old.log()).doesNotContain("before it has handed over its seat");
+		}
+		await("a new leader")
+			.until(() -> history().tenures().stream().anyMatch((tenure) -> tenure.member().startsWith("new")));
+		await("their seats")
+			.until(() -> this.members.stream().allMatch((member) -> member.log().contains("This member votes as ")));
+		assertThat(history().contradictions()).isEmpty();
+	}
+
 	private ApplicationProcess leaderOfVoters() {
 		String log = this.members.get(0).log();
 		String name = log.substring(log.lastIndexOf(LEADER_OF_VOTERS) + LEADER_OF_VOTERS.length());
@@ -163,7 +183,7 @@ class LeadersInProcessesTests {
 						"membership.leadership.storage", this.directory.resolve("log-" + name), "test.protected",
 						System.getProperty("leadership.protected", "true")));
 		if (!this.members.isEmpty()) {
-			properties.put("membership.join", this.members.get(0).address());
+			properties.put("membership.join", this.members.get(this.members.size() - 1).address());
 		}
 		ApplicationProcess member = new ApplicationProcess(this.directory, name, LeaderProgram.class.getName(),
 				System.getProperty("java.class.path"), properties);

@@ -1,9 +1,14 @@
 package io.membership.leadership.voter;
 
+import java.net.InetSocketAddress;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
+import io.membership.ClusterMember;
 import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -23,6 +28,20 @@ class GossipedVotersTests {
 	private final GossipView gossip = new GossipView();
 
 	private final GossipedVoters voters = this.gossip.voters();
+
+	@Test
+	void aVoterThatListensOnTheLoopbackOfAnotherHostIsNamedAsTheObstacle() {
+		GossipedVoters view = new GossipedVoters(() -> List.of(onHost("a", "192.0.2.1"), onHost("b", "192.0.2.2")));
+		assertThat(view.obstacle("a").orElseThrow()).contains("192.0.2.2", "membership.leadership.ssl.bundle");
+		assertThat(new GossipedVoters(() -> List.of(onHost("a", "192.0.2.1"), onHost("b", "192.0.2.1"))).obstacle("a"))
+			.isEmpty();
+	}
+
+	private static ClusterMember onHost(String name, String host) {
+		return new ClusterMember(name, new InetSocketAddress(host, 7946),
+				Map.of(VoterTag.NAME, "127.0.0.1:7947/0000000000000001/"), MemberStatus.ALIVE, false, Instant.EPOCH, 1,
+				new ProtocolVersions(1, 5, 2, 2, 5, 5), null);
+	}
 
 	@Test
 	void aMemberStaysWithItsGroupWhenAnotherIsLarger() {

@@ -1,0 +1,67 @@
+package io.membership.leadership.autoconfigure;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+import io.membership.leadership.session.SessionKeeper;
+import io.membership.testing.ProgramResult;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import static io.membership.testing.Eventually.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+@Tag("slow")
+@ExtendWith(OutputCaptureExtension.class)
+class CertificateRenewalTests {
+
+	@TempDir
+	Path directory;
+
+	@Test
+	void aVoterUsesARenewedCertificateAndAuthorityWithoutARestart(CapturedOutput output) throws IOException {
+		Path old = store("old");
+		Path renewed = store("renewed");
+		Path mounted = Files.copy(old, Files.createDirectory(this.directory.resolve("mount")).resolve("tls.p12"));
+		try (Applications applications = new Applications(this.directory)) {
+			start(applications, "voter", mounted, true);
+			await("a leader").until(() -> applications.token() > 0);
+			Files.copy(renewed, mounted, StandardCopyOption.REPLACE_EXISTING);
+			await("the reload").until(() -> output.getAll().contains("Reloaded the certificates for connections"));
+			SessionKeeper sessions = start(applications, "new", renewed, false).getBean(SessionKeeper.class);
+			await("a lock").ignoreExceptionsInstanceOf(IOException.class)
+				.until(() -> sessions.tryLock("free").isPresent());
+			ConfigurableApplicationContext outdated = start(applications, "outdated", old, false);
+			await("the problem").untilAsserted(
+					() -> assertThat(Applications.health(outdated).getDetails().toString()).contains("certificates"));
+		}
+	}
+
+	private static ConfigurableApplicationContext start(Applications applications, String name, Path store,
+			boolean voter) {
+		String bundle = "spring.ssl.bundle.jks.cluster.";
+		return applications.start(name, "membership.leadership.voter=" + voter, "membership.leadership.expect=1",
+				"membership.leadership.bind-address=127.0.0.1", "membership.leadership.ssl.bundle=cluster",
+				"spring.ssl.bundle.watch.file.quiet-period=200ms", bundle + "reload-on-update=true",
+				bundle + "keystore.location=file:" + store, bundle + "keystore.password=secret",
+				bundle + "truststore.location=file:" + store, bundle + "truststore.password=secret");
+	}
+
+	private Path store(String name) {
+		Path file = this.directory.resolve(name + ".p12");
+		ProgramResult made = ProgramResult.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+				"-genkeypair", "-alias", name, "-keyalg", "EC", "-dname", "CN=" + name, "-validity", "2", "-storetype",
+				"PKCS12", "-keystore", file.toString(), "-storepass", "secret");
+		assertThat(made.isSuccess()).as(made.output()).isTrue();
+		return file;
+	}
+
+}
