@@ -77,12 +77,9 @@ public final class SessionLifecycle extends MembershipLifecycle {
 		if (ended != null) {
 			ended.close();
 		}
-		Runnable checked = this.monitor.stop();
+		this.monitor.stop();
 		this.sessions.close();
 		this.voter.ifPresent(VoterRunner::close);
-		this.connection.close();
-		checked.run();
-		// the check may have reconnected
 		this.connection.close();
 		return CompletableFuture.completedFuture(null);
 	}

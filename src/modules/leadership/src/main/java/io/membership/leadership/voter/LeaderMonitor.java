@@ -68,12 +68,9 @@ public final class LeaderMonitor {
 		this.worker.start();
 	}
 
-	/**
-	 * Stops checking.
-	 * @return waits for a check in progress
-	 */
-	public Runnable stop() {
-		return this.worker.end();
+	/** Stops checking, without waiting for voters that do not answer. */
+	public void stop() {
+		this.worker.end();
 	}
 
 	/**
