@@ -29,17 +29,6 @@
 			<artifactId>spring-tx</artifactId>
 			<optional>true</optional>
 		</dependency>
-		<!-- Listed caches remain instances of CaffeineCache. -->
-		<dependency>
-			<groupId>org.springframework</groupId>
-			<artifactId>spring-context-support</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>com.github.ben-manes.caffeine</groupId>
-			<artifactId>caffeine</artifactId>
-			<optional>true</optional>
-		</dependency>
 		<!-- Refreshes the configuration. -->
 		<dependency>
 			<groupId>org.springframework.cloud</groupId>
@@ -102,6 +91,16 @@
 		<dependency>
 			<groupId>org.postgresql</groupId>
 			<artifactId>postgresql</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework</groupId>
+			<artifactId>spring-context-support</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>com.github.ben-manes.caffeine</groupId>
+			<artifactId>caffeine</artifactId>
 			<scope>test</scope>
 		</dependency>
 	</dependencies>

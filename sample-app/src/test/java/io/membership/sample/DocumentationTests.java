@@ -97,7 +97,6 @@ class DocumentationTests {
 			.filter((property) -> property.isOurs() && property.defaultValue() == null)
 			// its absence has a meaning that no value has
 			.filter((property) -> !property.name().equals("membership.wait-for-join"))
-			.filter((property) -> !property.name().equals("membership.remote-events.enabled"))
 			.filter((property) -> !property.type().equals("java.lang.String")
 					&& !property.type().equals("java.nio.file.Path") && !property.type().startsWith("java.util."))
 			.map(Property::name)).containsExactlyInAnyOrderElementsOf(BY_PROFILE.keySet());

@@ -13,7 +13,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param enabled Whether to exchange RemoteEvent-annotated application events and cache
  * evictions with the other members of the primary cluster. Enable it on all participating
- * members. Defaults to true if caches are listed. Requires Serf's protocol.
+ * members. Listing a cache also enables it, unless this property is set to false.
+ * Requires Serf's protocol.
  * @param packages Comma-separated list of packages (including subpackages) or individual
  * types that other members may send. Defaults to the package of the application class.
  * Keep the list short: any node that can join the cluster can instantiate the annotated
@@ -27,7 +28,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @since 0.1.0
  */
 @ConfigurationProperties("membership.remote-events")
-public record RemoteEventsProperties(@Nullable Boolean enabled, @DefaultValue List<String> packages,
+public record RemoteEventsProperties(@DefaultValue("false") boolean enabled, @DefaultValue List<String> packages,
 		@DefaultValue Set<String> caches, @Nullable String cacheScope) {
 
 }

@@ -163,7 +163,20 @@ final class CacheHandle implements Cache {
 	/** Handles {@code @CachePut}: the other members evict their outdated values. */
 	private void update(Object key, @Nullable Object value) {
 		try {
-			store(key, value, this.listed.replace(key, this.created));
+			long time = this.listed.replace(key, this.created);
+			write(key, value);
+			discardIfChanged(key, time);
+			// if the entry is removed before the commit, a load can cache the old value
+			Transactions.afterCompletion((committed) -> {
+				long completed = this.listed.replace(key, time);
+				if (committed && !this.listed.hasChangedSince(key, completed)) {
+					write(key, value);
+					discardIfChanged(key, completed);
+				}
+				else {
+					this.listed.discard(key);
+				}
+			});
 		}
 		finally {
 			this.caches.send(this.listed.name(), key);
@@ -171,11 +184,15 @@ final class CacheHandle implements Cache {
 	}
 
 	private void store(Object key, @Nullable Object value, long time) {
+		write(key, value);
+		stored(key, time);
+	}
+
+	private void write(Object key, @Nullable Object value) {
 		this.listed.locally(() -> {
 			this.target.put(key, value);
 			return true;
 		});
-		stored(key, time);
 	}
 
 	/**

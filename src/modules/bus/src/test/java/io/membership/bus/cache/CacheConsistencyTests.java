@@ -115,6 +115,16 @@ class CacheConsistencyTests {
 	}
 
 	@Test
+	void aCachePutReplacesAValueThatWasCachedBeforeTheCommit() {
+		this.shops.inTransaction(true, () -> {
+			this.one.prices().raiseAndPut(KEY, Shops.NOTHING);
+			((CaffeineCache) this.one.cache()).getNativeCache().invalidateAll();
+			this.shops.concurrently(() -> assertThat(this.one.price(0)).isZero());
+		});
+		assertThat(this.one.price(0)).isEqualTo(1);
+	}
+
+	@Test
 	void aCachePutThatWasOvertakenIsNotKept() {
 		this.two.prices().raiseAndPut(KEY, this::raiseElsewhere);
 		assertThat(this.two.price(0)).isEqualTo(2);

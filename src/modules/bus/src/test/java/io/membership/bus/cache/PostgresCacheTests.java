@@ -5,6 +5,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -83,7 +84,10 @@ class PostgresCacheTests {
 	@AfterEach
 	void stop() {
 		this.threads.shutdownNow();
-		IntStream.range(0, MEMBERS).mapToObj(this.shops::get).filter((shop) -> shop != null).forEach(ConfigurableApplicationContext::close);
+		IntStream.range(0, MEMBERS)
+			.mapToObj(this.shops::get)
+			.filter((shop) -> shop != null)
+			.forEach(ConfigurableApplicationContext::close);
 		this.connections.forEach(SingleConnectionDataSource::destroy);
 		this.sockets.close();
 		this.postgres.close();
@@ -91,7 +95,6 @@ class PostgresCacheTests {
 
 	@Test
 	void everyCacheAgreesWithPostgresAfterConcurrentWritesRestartsAndPartitions() throws Exception {
-		this.postgres.start();
 		Prices.createTable(this.database);
 		IntStream.range(0, MEMBERS).forEach(this::start);
 		awaitMembers(0, MEMBERS);
@@ -163,7 +166,7 @@ class PostgresCacheTests {
 	}
 
 	private void compare() {
-		await("the caches").pollInSameThread().untilAsserted(() -> {
+		await("the caches").pollInSameThread().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
 			for (int shop = 0; shop < MEMBERS; shop++) {
 				Prices prices = this.shops.get(shop).getBean(Prices.class);
 				for (int item = 0; item < Prices.ITEMS; item++) {
@@ -176,15 +179,16 @@ class PostgresCacheTests {
 	private void start(int index) {
 		int seed = (this.started < MEMBERS) ? 0 : (index + 1) % MEMBERS;
 		String join = (this.started > 0) ? "127.0.0.1:" + address(seed).getPort() : "";
-		this.shops.set(index, new SpringApplicationBuilder(ListedCacheAutoConfigurationTests.Application.class)
-			.web(WebApplicationType.NONE)
-			.initializers((GenericApplicationContext context) -> {
-				context.registerBean(Prices.class, () -> new Prices(this.database));
-				context.registerBean(TransportFactory.class, () -> this::bind);
-			})
-			.run("--membership.node-name=shop-" + this.started++, "--membership.bind-address=127.0.0.1",
-					"--membership.bind-port=0", "--membership.profile=local", "--spring.main.banner-mode=off",
-					"--membership.remote-events.caches=prices", "--membership.join=" + join));
+		this.shops.set(index,
+				new SpringApplicationBuilder(ListedCacheAutoConfigurationTests.Application.class)
+					.web(WebApplicationType.NONE)
+					.initializers((GenericApplicationContext context) -> {
+						context.registerBean(Prices.class, () -> new Prices(this.database));
+						context.registerBean(TransportFactory.class, () -> this::bind);
+					})
+					.run("--membership.node-name=shop-" + this.started++, "--membership.bind-address=127.0.0.1",
+							"--membership.bind-port=0", "--membership.profile=local", "--spring.main.banner-mode=off",
+							"--membership.remote-events.caches=prices", "--membership.join=" + join));
 	}
 
 	/** Binds a transport that sends nothing to or from the isolated member. */
