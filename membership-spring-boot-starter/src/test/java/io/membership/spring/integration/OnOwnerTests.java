@@ -10,6 +10,7 @@ import io.membership.spring.LocalNodes;
 import io.membership.spring.OnOwner;
 import io.membership.spring.event.OldestMemberChangedEvent;
 import io.membership.spring.event.OwnershipChangedEvent;
+import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -38,6 +39,10 @@ class OnOwnerTests {
 		try (ConfigurableApplicationContext one = run(Application.class, "one")) {
 			Work alone = one.getBean(Work.class);
 			await("the work of a member alone").until(() -> alone.runs() > 0);
+			MeterRegistry meters = one.getBean(MeterRegistry.class);
+			assertThat(meters.get("membership.job.owner").tag("name", "billing").gauge().value()).isOne();
+			assertThat(meters.get("membership.job.runs").tag("name", "billing").functionCounters())
+				.anyMatch((runs) -> runs.count() > 0);
 			try (ConfigurableApplicationContext two = run(Application.class, "two",
 					"--membership.join=127.0.0.1:" + port(one), "--membership.wait-for-join=1m")) {
 				Owners owners = one.getBean(Owners.class);

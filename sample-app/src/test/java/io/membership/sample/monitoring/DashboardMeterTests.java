@@ -53,8 +53,11 @@ class DashboardMeterTests {
 				while (matcher.find()) {
 					if (!Set.of("job", "cluster", "instance").contains(matcher.group(1))) {
 						assertThat(tags).as(query.toString()).containsKey(matcher.group(1));
+						// the application chooses the values of a tag that lists none
 						assertThat(tags.get(matcher.group(1))).as(query.toString())
-							.containsAll(List.of(matcher.group(2).split("\\|")));
+							.satisfiesAnyOf((values) -> assertThat(values).isEmpty(),
+									(values) -> assertThat(List.of(matcher.group(2).split("\\|")))
+										.allMatch(values::contains));
 					}
 				}
 			}
