@@ -55,8 +55,8 @@ class MockedBeansTests {
 	/** Packages of beans that applications do not inject. */
 	private static final Set<String> INTERNAL = Set.of("io.membership.agent.autoconfigure",
 			"io.membership.spring.discovery", "io.membership.spring.discovery.cloud", "io.membership.spring.event",
-			"io.membership.spring.event.internal", "io.membership.spring.lifecycle", "io.membership.spring.metrics",
-			"io.membership.spring.observation", "io.membership.spring.web");
+			"io.membership.spring.event.internal", "io.membership.spring.guard", "io.membership.spring.lifecycle",
+			"io.membership.spring.metrics", "io.membership.spring.observation", "io.membership.spring.web");
 
 	@Nested
 	@SpringBootTest

@@ -135,7 +135,7 @@ class LeadersInProcessesTests {
 		for (int i = 0; i < 3; i++) {
 			this.members.add(start("new-" + i, true));
 			ApplicationProcess old = this.members.get(i);
-			old.process().signal("-TERM");
+			old.process().terminate();
 			await("its exit").until(() -> !old.process().isAlive());
 			assertThat(old.log()).doesNotContain("before it has handed over its seat");
 		}
