@@ -136,7 +136,7 @@ class LeadersInProcessesTests {
 			this.members.add(start("new-" + i, true));
 			ApplicationProcess old = this.members.get(i);
 			old.process().terminate();
-			await("its exit").until(() -> !old.process().isAlive());
+			old.process().awaitEnd();
 			assertThat(old.log()).doesNotContain("before it has handed over its seat");
 		}
 		await("a new leader")
