@@ -26,9 +26,9 @@ class BehaviourTableTests {
 	private static final Path SOURCES = Path.of("src", "test", "java", "io", "membership");
 
 	/** The modules other than the core, by the first package of a test's name. */
-	private static final Map<String, String> MODULES = Map.of("leadership", "../src/modules/leadership", "campaign",
-			"../src/testing/campaign", "agent", "../src/modules/agent", "bus", "../src/modules/bus", "catalog",
-			"../src/modules/catalog", "spring", "../membership-spring-boot-starter");
+	private static final Map<String, String> MODULES = Map.of("test", "../src/modules/starter-test", "leadership",
+			"../src/modules/leadership", "campaign", "../src/testing/campaign", "agent", "../src/modules/agent", "bus",
+			"../src/modules/bus", "catalog", "../src/modules/catalog", "spring", "../membership-spring-boot-starter");
 
 	private static final Pattern ROW = Pattern.compile("^\\| *([A-Z]{1,2}\\d+) *\\|.*\\|(.*)\\|$");
 

@@ -47,7 +47,7 @@ class LeadersInProcessesTests {
 
 	@AfterEach
 	void endAll() {
-		this.members.forEach((member) -> {
+		this.members.stream().filter((member) -> member.process().isAlive()).forEach((member) -> {
 			member.process().signal("-CONT");
 			member.process().kill();
 		});
