@@ -164,12 +164,14 @@ final class CacheHandle implements Cache {
 	private void update(Object key, @Nullable Object value) {
 		try {
 			long time = this.listed.replace(key, this.created);
+			this.listed.discard(key, this.target);
 			write(key, value);
 			discardIfChanged(key, time);
 			// if the entry is removed before the commit, a load can cache the old value
 			Transactions.afterCompletion((committed) -> {
 				long completed = this.listed.replace(key, time);
 				if (committed && !this.listed.hasChangedSince(key, completed)) {
+					this.listed.discard(key, this.target);
 					write(key, value);
 					discardIfChanged(key, completed);
 				}
@@ -265,7 +267,9 @@ final class CacheHandle implements Cache {
 		}
 		this.listed.change(key);
 		try {
-			return this.listed.locally(eviction);
+			boolean present = this.listed.locally(eviction);
+			this.listed.discard(key, this.target);
+			return present;
 		}
 		finally {
 			this.caches.evicted(this.listed.name(), key);

@@ -43,16 +43,20 @@ public final class CacheManagerPostProcessor implements BeanPostProcessor, AopIn
 		factory.setProxyTargetClass(!Modifier.isFinal(manager.getClass().getModifiers()));
 		factory.addAdvice((MethodInterceptor) (call) -> {
 			Object result = call.proceed();
-			return (result instanceof Cache cache) ? decorate(cache, all) : result;
+			if (call.getMethod().getName().equals("resetCaches")) {
+				all.reset(manager);
+			}
+			return (result instanceof Cache cache) ? decorate(cache, manager, all) : result;
 		});
 		return factory.getProxy(manager.getClass().getClassLoader());
 	}
 
-	private Cache decorate(Cache cache, ClusterCaches all) {
+	private Cache decorate(Cache cache, CacheManager manager, ClusterCaches all) {
 		ListedCache listed = all.listed(cache.getName());
 		if (listed == null) {
 			return cache;
 		}
+		listed.foundIn(manager);
 		CacheHandle inner = CacheSubclasses.handleOf(cache);
 		return this.subclasses.proxy(new CacheHandle((inner != null) ? inner.target() : cache, listed, all));
 	}

@@ -22,6 +22,8 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 
 /**
  * Evicts cache entries on all members with the same
@@ -33,6 +35,7 @@ import org.springframework.context.ApplicationListener;
  *
  * @since 0.1.0
  */
+@Order(Ordered.HIGHEST_PRECEDENCE)
 public final class ClusterCaches implements ApplicationListener<ApplicationEvent>, AopInfrastructureBean {
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterCaches.class);
@@ -102,6 +105,15 @@ public final class ClusterCaches implements ApplicationListener<ApplicationEvent
 		evicted(cache, key);
 	}
 
+	/** Completes {@link CacheManager#resetCaches}, which bypasses the decorators. */
+	void reset(CacheManager manager) {
+		for (ListedCache cache : this.listed.values()) {
+			if (cache.isIn(manager)) {
+				clear(cache.name());
+			}
+		}
+	}
+
 	/** Completes a local eviction. A null key means all entries. */
 	void evicted(String cache, @Nullable Object key) {
 		ListedCache local = this.listed.get(cache);
@@ -128,6 +140,10 @@ public final class ClusterCaches implements ApplicationListener<ApplicationEvent
 	/** Called when the member can send and receive evictions. */
 	void started(String name) {
 		this.member = name;
+		if (!this.listed.isEmpty() && this.managers.isEmpty()) {
+			logger.warn("Evictions from the caches {} are not propagated, because no CacheManager bean was found. "
+					+ "Enable caching, and declare a custom cache manager with @Bean", names());
+		}
 		clearAll(ClearReason.DISCONNECTED, "this member was not running yet");
 		reportEarlierEvictions(null);
 	}
@@ -137,6 +153,12 @@ public final class ClusterCaches implements ApplicationListener<ApplicationEvent
 		if (this.hasEvicted) {
 			this.events.accept(new EvictionsMissed(this.scope, to));
 		}
+	}
+
+	/** Evictions apply before the application's listeners run, which may also fail. */
+	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
 	}
 
 	@Override

@@ -1,6 +1,8 @@
 package io.membership.bus.cache;
 
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Supplier;
@@ -22,6 +24,8 @@ final class ListedCache {
 	private final String name;
 
 	private final List<CacheManager> managers;
+
+	private final Set<CacheManager> owners = ConcurrentHashMap.newKeySet();
 
 	private final AtomicLong clock = new AtomicLong();
 
@@ -90,18 +94,44 @@ final class ListedCache {
 
 	/** Removes a value that must not be kept, without invalidating other loads. */
 	void discard(@Nullable Object key) {
+		discard(key, null);
+	}
+
+	/** Removes a key from the local caches of this name, except the given one. */
+	void discard(@Nullable Object key, @Nullable Cache except) {
 		locally(() -> {
 			for (CacheManager manager : this.managers) {
-				Cache cache = manager.getCache(this.name);
-				if (cache != null && key != null) {
+				Cache cache = isIn(manager) ? manager.getCache(this.name) : null;
+				if (cache == null || (except != null && isSame(cache, except))) {
+					continue;
+				}
+				if (key != null) {
 					cache.evict(key);
 				}
-				else if (cache != null) {
+				else {
 					cache.clear();
 				}
 			}
 			return true;
 		});
+	}
+
+	@SuppressWarnings("ReferenceEquality")
+	private static boolean isSame(Cache one, Cache other) {
+		return one.getNativeCache() == other.getNativeCache();
+	}
+
+	/** Records that a manager has this cache, even if it does not report the name. */
+	void foundIn(CacheManager manager) {
+		// unlike add, contains takes no lock
+		if (!this.owners.contains(manager)) {
+			this.owners.add(manager);
+		}
+	}
+
+	/** Avoids {@code getCache}, which creates a missing cache in most managers. */
+	boolean isIn(CacheManager manager) {
+		return this.owners.contains(manager) || manager.getCacheNames().contains(this.name);
 	}
 
 	/**

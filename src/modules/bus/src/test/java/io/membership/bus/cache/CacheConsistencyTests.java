@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
@@ -52,6 +53,32 @@ class CacheConsistencyTests {
 		this.one.cache().evict(new SimpleKey(Prices.key(7), LocalDate.EPOCH));
 		this.shops.settle();
 		assertThat(((CaffeineCache) this.two.cache()).getNativeCache().asMap()).hasSize(99).doesNotContainValue(7);
+	}
+
+	@Test
+	void aKeyWithUnusualCharactersOrNullsEvictsExactlyItsEntry() {
+		List<Object> keys = List.of("\ud800", "\ud800a", "a\udc00", "\ud83d\ude00", "\0".repeat(60_000), '\ud800',
+				new SimpleKey(null, null), new SimpleKey(null, "null"), new SimpleKey(new Prices.Key(1, null), ""));
+		this.two.price(0);
+		keys.forEach((key) -> this.two.cache().put(key, 1));
+		keys.forEach(this.one.cache()::evict);
+		this.shops.settle();
+		assertThat(((CaffeineCache) this.two.cache()).getNativeCache().asMap()).containsOnlyKeys(KEY);
+	}
+
+	@Test
+	void aCachePutEvictsTheSameNameInOtherLocalManagers() {
+		Cache other = ((CacheManager) new CacheManagerPostProcessor(this.one::caches)
+			.postProcessAfterInitialization(new CaffeineCacheManager(), "other")).getCache("prices");
+		other.put(KEY, 0);
+		this.one.prices().raiseAndPut(KEY, Shops.NOTHING);
+		assertThat(other.get(KEY)).isNull();
+		this.shops.inTransaction(true, () -> {
+			this.one.prices().raiseAndPut(KEY, Shops.NOTHING);
+			this.shops.concurrently(() -> other.put(KEY, 1));
+		});
+		assertThat(other.get(KEY)).isNull();
+		assertThat(this.one.cache().get(KEY, Integer.class)).isEqualTo(2);
 	}
 
 	@Test

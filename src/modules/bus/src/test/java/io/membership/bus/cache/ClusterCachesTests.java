@@ -14,8 +14,10 @@ import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.support.CompositeCacheManager;
 import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
+import org.springframework.context.event.SimpleApplicationEventMulticaster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 class ClusterCachesTests {
 
@@ -47,6 +49,73 @@ class ClusterCachesTests {
 		this.caches.evict("prices", "milk");
 		assertThat(this.sent).containsExactly(eviction("tea"), new CacheEviction("shop", "prices", null),
 				eviction("milk"));
+	}
+
+	@Test
+	void anEvictionAppliesToTheSameNameInAllLocalManagers() {
+		Cache other = cache(bean(new ConcurrentMapCacheManager()));
+		other.put("tea", 3);
+		other.put("milk", 2);
+		cache(this.manager).evict("tea");
+		assertThat(((ConcurrentMapCache) other).getNativeCache()).containsOnlyKeys("milk");
+		cache(this.manager).clear();
+		assertThat(other.get("milk")).isNull();
+		assertThat(this.sent).hasSize(2);
+	}
+
+	@Test
+	void aListedCacheIsNotCreatedInAnUnrelatedManager() {
+		CacheManager unrelated = bean(new ConcurrentMapCacheManager());
+		this.caches.started("one");
+		this.caches.evict("prices", "tea");
+		assertThat(unrelated.getCacheNames()).isEmpty();
+	}
+
+	@Test
+	void aManagerThatDoesNotReportItsCacheNamesReceivesEvictions() {
+		Cache cache = cache(bean(new ConcurrentMapCacheManager() {
+
+			@Override
+			public List<String> getCacheNames() {
+				return List.of();
+			}
+
+		}));
+		cache.put("tea", 3);
+		this.caches.onApplicationEvent(new ReceivedRemoteEvent<>(this, "one", eviction("tea")));
+		assertThat(cache.get("tea")).isNull();
+	}
+
+	@Test
+	void resettingAManagerClearsItsListedCachesOnAllMembers() {
+		bean(new ConcurrentMapCacheManager("own")).resetCaches();
+		assertThat(this.sent).isEmpty();
+		this.manager.resetCaches();
+		assertThat(this.sent).containsExactly(new CacheEviction("shop", "prices", null));
+	}
+
+	@Test
+	void aFailingListenerOfTheApplicationDoesNotKeepACacheStale() {
+		SimpleApplicationEventMulticaster multicaster = new SimpleApplicationEventMulticaster();
+		multicaster.addApplicationListener((event) -> {
+			throw new IllegalStateException("Expected by the test");
+		});
+		multicaster.addApplicationListener(this.caches);
+		cache(this.manager).put("tea", 3);
+		assertThatIllegalStateException()
+			.isThrownBy(() -> multicaster.multicastEvent(new RemoteEventsLostEvent(this, "one", 1)));
+		assertThat(cache(this.manager).get("tea")).isNull();
+	}
+
+	@Test
+	void anEvictionDoesNotWaitForTheExecutorOfAnAsynchronousMulticaster() {
+		SimpleApplicationEventMulticaster multicaster = new SimpleApplicationEventMulticaster();
+		multicaster.setTaskExecutor((task) -> {
+		});
+		multicaster.addApplicationListener(this.caches);
+		cache(this.manager).put("tea", 3);
+		multicaster.multicastEvent(new ReceivedRemoteEvent<>(this, "one", eviction("tea")));
+		assertThat(cache(this.manager).get("tea")).isNull();
 	}
 
 	@Test

@@ -10,11 +10,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
@@ -67,6 +69,22 @@ class ListedCacheAutoConfigurationTests {
 			.run((context) -> assertThat(context).doesNotHaveBean(ClusterCaches.class));
 		assertThat(output).contains("Evictions from the caches [prices] do not reach other members, because "
 				+ setting.substring(0, setting.indexOf('=')));
+	}
+
+	@Test
+	void aListedCacheWithoutACacheManagerBeanIsLogged(CapturedOutput output) {
+		String warning = "Evictions from the caches [prices] are not propagated, because no CacheManager bean";
+		this.runner.run((context) -> assertThat(output).doesNotContain(warning));
+		this.runner.withPropertyValues("spring.autoconfigure.exclude=" + CacheAutoConfiguration.class.getName())
+			.withBean(CachingConfigurer.class, () -> new CachingConfigurer() {
+
+				@Override
+				public CacheManager cacheManager() {
+					return new CaffeineCacheManager();
+				}
+
+			})
+			.run((context) -> assertThat(output).contains(warning));
 	}
 
 	private boolean evicts(ConfigurableApplicationContext context, String scope) {

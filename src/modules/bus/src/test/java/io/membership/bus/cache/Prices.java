@@ -64,6 +64,11 @@ class Prices {
 		this.jdbc.update("update price set cents = cents + 1 where item = ?", key.item());
 	}
 
+	@CacheEvict(cacheNames = "prices", allEntries = true)
+	public void raiseAll() {
+		this.jdbc.update("update price set cents = cents + 1");
+	}
+
 	@CachePut(cacheNames = "prices", key = "#p0")
 	public int raiseAndPut(Key key, Runnable afterWrite) {
 		raise(key);

@@ -93,6 +93,8 @@ final class Shops implements AutoCloseable {
 
 	@Override
 	public void close() {
+		// a context that still holds events would wait for them in real time
+		settle();
 		this.contexts.forEach(AnnotationConfigApplicationContext::close);
 		this.keepAlive.destroy();
 	}
