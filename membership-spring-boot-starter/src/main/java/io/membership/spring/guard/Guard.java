@@ -3,6 +3,7 @@ package io.membership.spring.guard;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.time.Clock;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -152,7 +153,7 @@ final class Guard implements MethodInterceptor {
 	private Clock clock() {
 		ScheduledTaskRegistrar current = this.registrar;
 		TaskScheduler scheduler = (current != null) ? current.getScheduler() : null;
-		return (scheduler != null) ? scheduler.getClock() : Clock.systemDefaultZone();
+		return (scheduler != null) ? scheduler.getClock() : Clock.system(ZoneId.systemDefault());
 	}
 
 	private void watch() {
