@@ -91,7 +91,7 @@ function lockRow({name, member, token}) {
   const role = name.startsWith(ROLE);
   const text = role ? name.slice(ROLE.length) : name;
   return el('tr', {}, el('th', {scope: 'row', class: 'name'}, text), el('td', {}, role ? 'role' : 'lock'),
-    el('td', {'data-label': 'Member'}, member ? memberLink(member) : 'free soon'), el('td', {'data-label': 'Token'}, String(token)),
+    el('td', {'data-label': 'Member'}, member ? memberLink(member) : role ? 'free soon' : 'taken until it expires'), el('td', {'data-label': 'Token'}, String(token)),
     el('td', {class: 'actions'}, role && member === store.cluster.self.name && can('clusterleadership', 'POST') && button('Give up\u2026', 'yield', text,
       {title: `Give up the role ${text}?`, text: 'This member stops its work, and another one may lead.', action: 'Give up'})));
 }

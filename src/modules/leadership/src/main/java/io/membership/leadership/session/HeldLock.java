@@ -15,11 +15,14 @@ public final class HeldLock implements AutoCloseable {
 
 	private final long token;
 
+	private final int generation;
+
 	HeldLock(SessionKeeper keeper, MemberSession session, String name, long token) {
 		this.keeper = keeper;
 		this.session = session;
 		this.name = name;
 		this.token = token;
+		this.generation = keeper.generation();
 	}
 
 	/**
@@ -44,7 +47,7 @@ public final class HeldLock implements AutoCloseable {
 	 * @return {@code false} permanently, once the lease has expired
 	 */
 	public boolean isValid() {
-		return this.session.isValid();
+		return this.session.isValid() && this.generation == this.keeper.generation();
 	}
 
 	/**

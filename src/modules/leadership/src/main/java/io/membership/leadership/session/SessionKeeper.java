@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.leadership.Consistency;
 import io.membership.leadership.session.HeldLock.Release;
@@ -61,6 +62,8 @@ public final class SessionKeeper implements AutoCloseable {
 	private final Worker releaser = new Worker("membership-lock-release", this::repeatReleases);
 
 	private final Requests requests = new Requests();
+
+	private final AtomicInteger generation = new AtomicInteger();
 
 	private volatile @Nullable MemberSession session;
 
@@ -315,13 +318,19 @@ public final class SessionKeeper implements AutoCloseable {
 	}
 
 	/**
-	 * Invalidates the session and its locks immediately, without notifying the voters.
+	 * Invalidates the session and all locks immediately, without notifying the voters.
 	 */
 	public void invalidate() {
+		this.generation.incrementAndGet();
 		MemberSession current = this.session;
 		if (current != null) {
 			current.end();
 		}
+	}
+
+	/** Returns a number that changes whenever all locks are invalidated. */
+	int generation() {
+		return this.generation.get();
 	}
 
 	private void endInTime(MemberSession current) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 import io.membership.testing.PostgresServer;
@@ -13,6 +14,7 @@ import io.membership.testing.RequiresVirtualNetwork;
 import io.membership.testing.VirtualHost;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +45,7 @@ class LockRegistryBesideJdbcTests {
 	private VotersOnHosts hosts;
 
 	@Test
+	@Timeout(value = 15, unit = TimeUnit.MINUTES)
 	void theVotersNeverHaveTwoLeadersForLongerThanPostgres() throws Exception {
 		try (VotersOnHosts created = new VotersOnHosts(this.directory, 0, "--test.directory=" + this.directory,
 				"--spring.main.sources=" + LockProgram.class.getName(),

@@ -199,6 +199,15 @@ class SessionKeeperTests {
 		assertThat(this.two.tryLock("a")).isEmpty();
 	}
 
+	@Test
+	void invalidationIncludesLocksWithATimeToLive() throws IOException {
+		Duration hour = Duration.ofHours(1);
+		HeldLock lock = this.one.tryLockFor("a", hour, hour).orElseThrow();
+		assertThat(lock.isValid()).isTrue();
+		this.one.invalidate();
+		assertThat(lock.isValid()).isFalse();
+	}
+
 	private CountDownLatch hang(Class<? extends Command> type) {
 		CountDownLatch hanging = new CountDownLatch(1);
 		this.voter.beforeCommand = (command) -> {
