@@ -14,12 +14,13 @@ import java.util.function.Consumer;
 
 /**
  * Runs lock requests on separate threads. A caller can therefore stop waiting at its
- * deadline, and its interrupts never reach the connection that also renews the lease.
+ * deadline, and its interrupts never reach the connection, which they would reset.
  * Thread-safe; idle threads end after a second.
  */
 final class Requests {
 
-	private static final int THREADS = 32;
+	/** Also limits the load that abandoned requests put on the voters. */
+	private static final int THREADS = 8;
 
 	private final ThreadPoolExecutor executor = new ThreadPoolExecutor(THREADS, THREADS, 1, TimeUnit.SECONDS,
 			new LinkedBlockingQueue<>(), (task) -> {

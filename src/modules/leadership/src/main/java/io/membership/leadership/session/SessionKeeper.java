@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a session of this member alive, and acquires and releases locks with it. Opens
  * the session for the first lock, and a new one after it has expired. Renewals have a
- * dedicated thread, so no number of requests or releases delays them. Thread-safe.
+ * dedicated thread and connection, so no number of requests or releases delays them. Thread-safe.
  */
 public final class SessionKeeper implements AutoCloseable {
 
@@ -42,6 +42,9 @@ public final class SessionKeeper implements AutoCloseable {
 	private static final Logger logger = LoggerFactory.getLogger(SessionKeeper.class);
 
 	private final VoterConnection voters;
+
+	/** Separate, because a request that times out resets its whole connection. */
+	private final VoterConnection renewals;
 
 	private final LeaseClock clock;
 
@@ -80,6 +83,7 @@ public final class SessionKeeper implements AutoCloseable {
 	 */
 	public SessionKeeper(VoterConnection voters, LeaseClock clock, String member, Duration lease, Duration lockDelay) {
 		this.voters = voters;
+		this.renewals = voters.separate();
 		this.clock = clock;
 		this.member = member;
 		this.lease = lease;
@@ -217,7 +221,7 @@ public final class SessionKeeper implements AutoCloseable {
 			return current;
 		}
 		long sent = this.clock.nanos();
-		Answer answer = this.voters
+		Answer answer = this.renewals
 			.send(new Command.Open(this.member, this.lease.toMillis(), this.lockDelay.toMillis()));
 		if (!answer.done()) {
 			throw new IOException("The voters have reached their limit of sessions");
@@ -308,7 +312,7 @@ public final class SessionKeeper implements AutoCloseable {
 			return;
 		}
 		long sent = this.clock.nanos();
-		if (this.voters.send(new Command.Renew(current.id())).done()) {
+		if (this.renewals.send(new Command.Renew(current.id())).done()) {
 			current.renewed(sent);
 		}
 		else {
@@ -378,6 +382,7 @@ public final class SessionKeeper implements AutoCloseable {
 			logger.warn(
 					"This member stops before the voters confirmed its releases; these locks stay taken until they expire");
 		}
+		this.renewals.close();
 		this.busy.clear();
 		this.unconfirmed.clear();
 	}

@@ -62,6 +62,11 @@ public final class VoterConnection implements AutoCloseable {
 		this.voters = voters;
 	}
 
+	/** Returns a separate connection to the same voters, which the caller must close. */
+	VoterConnection separate() {
+		return new VoterConnection(this.clients, this.voters);
+	}
+
 	/**
 	 * Sends a command to the leader.
 	 * @param command the command

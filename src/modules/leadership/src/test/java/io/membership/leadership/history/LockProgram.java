@@ -140,7 +140,7 @@ class LockProgram {
 		return PAIRS * 1e9 / (System.nanoTime() - begin);
 	}
 
-	/** Interrupts three threads in {@code tryLock} 400 times a second, for 15 seconds. */
+	/** Interrupts three threads in {@code tryLock} every 2 ms, for 15 seconds. */
 	private static String interrupt(LockRegistry<?> registry) throws InterruptedException {
 		AtomicBoolean running = new AtomicBoolean(true);
 		List<Thread> threads = IntStream.range(0, 3).mapToObj((thread) -> new Thread(() -> {

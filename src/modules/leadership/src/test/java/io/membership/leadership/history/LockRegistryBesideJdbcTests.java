@@ -15,6 +15,8 @@ import io.membership.testing.VirtualHost;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,14 +41,35 @@ class LockRegistryBesideJdbcTests {
 
 	private static final Logger logger = LoggerFactory.getLogger(LockRegistryBesideJdbcTests.class);
 
-	@TempDir
+	@TempDir(cleanup = CleanupMode.ON_SUCCESS)
 	Path directory;
 
 	private VotersOnHosts hosts;
 
 	@Test
 	@Timeout(value = 15, unit = TimeUnit.MINUTES)
-	void theVotersNeverHaveTwoLeadersForLongerThanPostgres() throws Exception {
+	void theVotersNeverHaveTwoLeadersForLongerThanPostgres() throws Throwable {
+		withMembers(() -> {
+			compare("a pause of 8 s", (member) -> pause(member, 8));
+			compare("a pause of 15 s", (member) -> pause(member, 15));
+			compare("a partition of 15 s", this::isolate);
+		});
+	}
+
+	@Test
+	@Timeout(value = 15, unit = TimeUnit.MINUTES)
+	void aLeaderKeepsItsLockUnderInterruptsAndLoadAndHandsOverAtShutdown() throws Throwable {
+		withMembers(() -> {
+			String leader = leader(LockProgram.VOTERS);
+			List<Change> before = changes(LockProgram.VOTERS);
+			logger.info("{} interrupts", run(leader, "interrupt"));
+			logger.info("Lock and unlock: {}", run(leader, "rate"));
+			assertThat(changes(LockProgram.VOTERS)).isEqualTo(before);
+			aLeaderThatIsTerminatedHandsOver();
+		});
+	}
+
+	private void withMembers(Executable scenario) throws Throwable {
 		try (VotersOnHosts created = new VotersOnHosts(this.directory, 0, "--test.directory=" + this.directory,
 				"--spring.main.sources=" + LockProgram.class.getName(),
 				"--membership.leadership.lock-registry.enabled=true")) {
@@ -56,12 +79,7 @@ class LockRegistryBesideJdbcTests {
 				database.run("psql", postgres.jdbcUrl().substring("jdbc:".length()), "-c", SCHEMA);
 				Files.writeString(this.directory.resolve("url"), postgres.jdbcUrl());
 				created.start();
-				compare("a pause of 8 s", (member) -> pause(member, 8));
-				compare("a pause of 15 s", (member) -> pause(member, 15));
-				compare("a partition of 15 s", this::isolate);
-				interruptsCostNoLock();
-				logger.info("Lock and unlock: {}", run(leader(LockProgram.VOTERS), "rate"));
-				aLeaderThatIsTerminatedHandsOver();
+				scenario.execute();
 			}
 		}
 	}
@@ -108,13 +126,6 @@ class LockRegistryBesideJdbcTests {
 		assertThat(millis).isLessThan(1500);
 		Thread.sleep(Math.max(0, 15_000 - (System.nanoTime() - begin) / 1_000_000));
 		this.hosts.network().unite(part);
-	}
-
-	private void interruptsCostNoLock() throws IOException {
-		String leader = leader(LockProgram.VOTERS);
-		List<Change> before = changes(LockProgram.VOTERS);
-		logger.info("{} interrupts", run(leader, "interrupt"));
-		assertThat(changes(LockProgram.VOTERS)).isEqualTo(before);
 	}
 
 	private void aLeaderThatIsTerminatedHandsOver() {
