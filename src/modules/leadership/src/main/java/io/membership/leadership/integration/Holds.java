@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.membership.leadership.session.HeldLock;
@@ -27,6 +27,8 @@ final class Holds {
 
 	private static final long RETRY_NANOS = 100_000_000;
 
+	private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
+
 	private static final Logger logger = LoggerFactory.getLogger(Holds.class);
 
 	private final SessionKeeper sessions;
@@ -37,7 +39,7 @@ final class Holds {
 	@SuppressWarnings("ThreadLocalUsage")
 	private final ThreadLocal<Map<String, Integer>> lost = ThreadLocal.withInitial(HashMap::new);
 
-	private final AtomicBoolean failing = new AtomicBoolean();
+	private final AtomicLong nextWarning = new AtomicLong(System.nanoTime());
 
 	Holds(SessionKeeper sessions) {
 		this.sessions = sessions;
@@ -98,14 +100,15 @@ final class Holds {
 						: this.sessions.tryLockFor(name, ttl, timeout))
 					.orElse(null);
 			}
-			this.failing.set(false);
 			return hold.lock != null;
 		}
 		catch (IOException ex) {
 			if (Thread.interrupted()) {
 				throw new InterruptedException();
 			}
-			if (!this.failing.getAndSet(true)) {
+			long now = System.nanoTime();
+			long due = this.nextWarning.get();
+			if (now - due >= 0 && this.nextWarning.compareAndSet(due, now + WARNING_NANOS)) {
 				logger.warn("Could not acquire '{}', and other locks fail too until the voters answer: {}", name,
 						ex.getMessage());
 			}

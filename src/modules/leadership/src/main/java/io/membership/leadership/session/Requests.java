@@ -22,6 +22,8 @@ final class Requests {
 	/** Also limits the load that abandoned requests put on the voters. */
 	private static final int THREADS = 8;
 
+	private static final int PATIENCE_SECONDS = 5;
+
 	private final ThreadPoolExecutor executor = new ThreadPoolExecutor(THREADS, THREADS, 1, TimeUnit.SECONDS,
 			new LinkedBlockingQueue<>(), (task) -> {
 				Thread thread = new Thread(task, "membership-lock-request");
@@ -76,9 +78,16 @@ final class Requests {
 		result.thenAcceptAsync((lock) -> lock.ifPresent(unwanted), this.executor);
 	}
 
-	/** Runs a task and waits for it, even if the thread is interrupted. */
+	/**
+	 * Runs a task and waits for it, even if the thread is interrupted. After five
+	 * seconds, the task continues without its caller.
+	 */
 	void run(Runnable task) {
-		CompletableFuture.runAsync(task, this.executor).join();
+		CompletableFuture<Boolean> done = CompletableFuture.supplyAsync(() -> {
+			task.run();
+			return true;
+		}, this.executor);
+		done.copy().completeOnTimeout(false, PATIENCE_SECONDS, TimeUnit.SECONDS).join();
 	}
 
 	/** Asks the voters for a lock. */

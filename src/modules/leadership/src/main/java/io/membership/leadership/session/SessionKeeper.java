@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a session of this member alive, and acquires and releases locks with it. Opens
  * the session for the first lock, and a new one after it has expired. Renewals have a
- * dedicated thread and connection, so no number of requests or releases delays them. Thread-safe.
+ * dedicated thread and connection, so no number of requests or releases delays them.
+ * Thread-safe.
  */
 public final class SessionKeeper implements AutoCloseable {
 
@@ -117,7 +118,7 @@ public final class SessionKeeper implements AutoCloseable {
 	 */
 	public Optional<HeldLock> tryLock(String name, Duration protection, Duration timeout) throws IOException {
 		// the latest renewal can be a whole interval old
-		Duration covered = this.lease.minus(this.lease.dividedBy(RENEWALS)).plus(this.lockDelay);
+		Duration covered = this.lease.minus(this.lease.dividedBy(RENEWALS));
 		long extraDelay = protection.isZero() ? 0 : Math.max(0, protection.minus(covered).toMillis());
 		return this.requests.await(() -> acquireIfFree(name, extraDelay), timeout, HeldLock::releaseOnThisThread);
 	}
@@ -132,6 +133,11 @@ public final class SessionKeeper implements AutoCloseable {
 	 * @throws IOException if no leader has answered in time, or the thread is interrupted
 	 */
 	public Optional<HeldLock> tryLockFor(String name, Duration timeToLive, Duration timeout) throws IOException {
+		if (name.length() > CommandCodec.MAX_NAME) {
+			// the voters would also reject each attempt to release it
+			throw new IOException(
+					"The name has " + name.length() + " characters; the limit is " + CommandCodec.MAX_NAME);
+		}
 		long owner = ThreadLocalRandom.current().nextLong(Long.MIN_VALUE, 0);
 		return this.requests.await(() -> hold(owner, name, 0, timeToLive), timeout, HeldLock::releaseOnThisThread);
 	}
@@ -308,7 +314,7 @@ public final class SessionKeeper implements AutoCloseable {
 		this.idle = this.busy.isEmpty() ? this.idle + 1 : 0;
 		if (this.idle > RENEWALS) {
 			current.end();
-			this.voters.send(new Command.Close(current.id()));
+			this.renewals.send(new Command.Close(current.id()));
 			return;
 		}
 		long sent = this.clock.nanos();

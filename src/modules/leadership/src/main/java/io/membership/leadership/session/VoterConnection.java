@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -32,12 +33,13 @@ public final class VoterConnection implements AutoCloseable {
 	private final Supplier<Optional<VoterGroup>> voters;
 
 	/** The highest token that this member has seen, in any group. */
-	private final AtomicLong highest = new AtomicLong();
+	private final AtomicLong highest;
 
 	/** The group that has received {@link #highest}. */
 	private volatile @Nullable UUID informed;
 
-	private volatile boolean failed;
+	/** Whether a request has failed since the latest check. */
+	private final AtomicBoolean failed;
 
 	private @Nullable VoterGroup group;
 
@@ -58,13 +60,20 @@ public final class VoterConnection implements AutoCloseable {
 	 * @param voters finds the voters
 	 */
 	public VoterConnection(Function<VoterGroup, ConsensusClient> clients, Supplier<Optional<VoterGroup>> voters) {
+		this(clients, voters, new AtomicLong(), new AtomicBoolean());
+	}
+
+	private VoterConnection(Function<VoterGroup, ConsensusClient> clients, Supplier<Optional<VoterGroup>> voters,
+			AtomicLong highest, AtomicBoolean failed) {
 		this.clients = clients;
 		this.voters = voters;
+		this.highest = highest;
+		this.failed = failed;
 	}
 
 	/** Returns a separate connection to the same voters, which the caller must close. */
 	VoterConnection separate() {
-		return new VoterConnection(this.clients, this.voters);
+		return new VoterConnection(this.clients, this.voters, this.highest, this.failed);
 	}
 
 	/**
@@ -95,7 +104,7 @@ public final class VoterConnection implements AutoCloseable {
 	 */
 	public void check() throws IOException {
 		VoterGroup current = group();
-		if (this.failed || !current.id().equals(this.informed)) {
+		if (this.failed.get() || !current.id().equals(this.informed)) {
 			inform(current);
 		}
 	}
@@ -103,16 +112,15 @@ public final class VoterConnection implements AutoCloseable {
 	private void inform(VoterGroup current) throws IOException {
 		submit(current, new Command.Floor(this.highest.get()));
 		this.informed = current.id();
-		this.failed = false;
+		this.failed.set(false);
 	}
 
 	private Answer submit(VoterGroup current, Command command) throws IOException {
 		try {
 			return CommandCodec.decodeAnswer(client(current).submit(CommandCodec.encode(command)));
 		}
-		catch (IOException ex) {
-			this.failed = true;
-			throw ex;
+		catch (IOException | RuntimeException ex) {
+			throw failure(ex);
 		}
 	}
 
@@ -140,10 +148,15 @@ public final class VoterConnection implements AutoCloseable {
 			this.highest.accumulateAndGet(table.lastNumber(), Math::max);
 			return table;
 		}
-		catch (IOException ex) {
-			this.failed = true;
-			throw ex;
+		catch (IOException | RuntimeException ex) {
+			throw failure(ex);
 		}
+	}
+
+	/** Callers must clean up after an unchecked exception of the client, too. */
+	private IOException failure(Exception cause) {
+		this.failed.set(true);
+		return (cause instanceof IOException checked) ? checked : new IOException(cause);
 	}
 
 	private VoterGroup group() throws IOException {

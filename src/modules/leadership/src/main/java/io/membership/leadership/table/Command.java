@@ -53,7 +53,8 @@ public sealed interface Command {
 	 * 
 	 * @param session id of the session
 	 * @param lock name of the lock
-	 * @param extraDelay added to the session's lock delay for this lock
+	 * @param extraDelay how long the lock stays taken after its session's deadline, at
+	 * least
 	 */
 	record Acquire(long session, String lock, long extraDelay) implements Command {
 

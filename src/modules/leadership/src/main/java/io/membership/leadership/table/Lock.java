@@ -9,7 +9,7 @@ package io.membership.leadership.table;
  * @param token fencing token of the latest grant
  * @param freeAt when its delay or time to live ends, by the table's clock in
  * milliseconds; 0 while a session has the lock
- * @param extraDelay added to the session's lock delay for this lock
+ * @param extraDelay how long the lock stays taken after its session's deadline, at least
  */
 public record Lock(String name, long session, long token, long freeAt, long extraDelay) {
 

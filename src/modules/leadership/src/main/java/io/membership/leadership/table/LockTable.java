@@ -230,8 +230,8 @@ public final class LockTable {
 	private void end(long id, long time) {
 		Session session = this.sessions.remove(id);
 		if (session != null) {
-			long freeAt = Math.max(session.deadline(), time + session.lockDelay());
-			held(id).forEach((lock) -> free(lock, freeAt + lock.extraDelay()));
+			long delayed = time + session.lockDelay();
+			held(id).forEach((lock) -> free(lock, Math.max(session.deadline() + lock.extraDelay(), delayed)));
 		}
 	}
 

@@ -11,7 +11,10 @@ import io.membership.leadership.session.LocalVoter;
 import io.membership.leadership.session.SessionKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.integration.leader.DefaultCandidate;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 import org.springframework.integration.support.locks.DistributedLock;
@@ -154,6 +157,17 @@ class VoterLockRegistryTests {
 		finally {
 			answer.complete(null);
 		}
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void votersThatAnswerOnlySometimesDoNotFloodTheLog(CapturedOutput output) {
+		this.others.obtain("flooded").lock();
+		for (int i = 0; i < 10; i++) {
+			this.voter.reachable = i % 2 == 1;
+			assertThat(this.locks.obtain("flooded").tryLock()).isFalse();
+		}
+		assertThat(output.getAll()).containsOnlyOnce("Could not acquire 'lock/flooded'");
 	}
 
 	@Test

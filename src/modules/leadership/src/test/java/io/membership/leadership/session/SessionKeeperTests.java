@@ -3,6 +3,7 @@ package io.membership.leadership.session;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -10,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.membership.leadership.table.Command;
 import io.membership.leadership.table.Session;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.testing.Eventually.await;
@@ -206,6 +208,66 @@ class SessionKeeperTests {
 		assertThat(lock.isValid()).isTrue();
 		this.one.invalidate();
 		assertThat(lock.isValid()).isFalse();
+	}
+
+	@Test
+	void aNameThatTheVotersRejectDoesNotBlockTheReleaseOfOtherLocks() throws IOException {
+		Duration hour = Duration.ofHours(1);
+		HeldLock lock = this.one.tryLockFor("a", hour, hour).orElseThrow();
+		assertThatIOException().isThrownBy(() -> this.one.tryLockFor("x".repeat(5000), hour, hour))
+			.withMessageContaining("5000");
+		this.voter.reachable = false;
+		lock.close();
+		this.voter.reachable = true;
+		this.one.start();
+		await("the release").until(() -> this.two.tryLock("a").isPresent());
+	}
+
+	@Test
+	void aLockIsAvailableAfterAnUncheckedFailureOfTheClient() throws IOException {
+		this.voter.beforeCommand = (command) -> {
+			if (command instanceof Command.Acquire) {
+				throw new IllegalStateException("The channel is closed");
+			}
+		};
+		assertThatIOException().isThrownBy(() -> this.one.tryLock("a"));
+		this.voter.beforeCommand = (command) -> {
+		};
+		this.one.start();
+		await("the lock").until(() -> this.one.tryLock("a").isPresent());
+	}
+
+	@Test
+	void theProtectionOfALockAlsoHoldsWhenGossipEndsItsSession() throws IOException {
+		this.one.tryLock("a", Duration.ofSeconds(10), SessionKeeper.NO_DEADLINE).orElseThrow();
+		// the member stops just before its next renewal
+		this.voter.advance(LocalVoter.LEASE.dividedBy(4));
+		this.voter.connection().send(new Command.End(List.of(this.voter.table.sessions().get(0).id())));
+		this.voter.advance(Duration.ofMillis(9900));
+		assertThat(this.two.tryLock("a")).isEmpty();
+		this.voter.advance(Duration.ofMillis(100));
+		assertThat(this.two.tryLock("a")).isPresent();
+	}
+
+	@Test
+	@Tag("slow")
+	void aReleaseThatHangsContinuesWithoutItsCaller() throws IOException {
+		HeldLock lock = this.one.tryLock("a").orElseThrow();
+		hang(Command.Release.class);
+		CompletableFuture<Void> closed = CompletableFuture.runAsync(lock::close);
+		await("the caller").until(closed::isDone);
+		this.answer.complete(null);
+		await("the release").until(() -> this.two.tryLock("a").isPresent());
+	}
+
+	@Test
+	void renewalsHaveASeparateConnectionWhoseFailureIsNoticed() throws IOException {
+		VoterConnection connection = this.voter.connection();
+		VoterConnection separate = connection.separate();
+		connection.check();
+		this.voter.reachable = false;
+		assertThatIOException().isThrownBy(() -> separate.send(new Command.Renew(1)));
+		assertThatIOException().isThrownBy(connection::check);
 	}
 
 	private CountDownLatch hang(Class<? extends Command> type) {
