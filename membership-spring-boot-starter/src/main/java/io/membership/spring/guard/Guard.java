@@ -138,9 +138,9 @@ final class Guard implements MethodInterceptor {
 	}
 
 	/** Creates the advice that recognizes the scheduler's calls of a bean. */
-	TriggerInterceptor triggers(String bean, Supplier<List<Task>> tasks) {
-		TriggerInterceptor interceptor = new TriggerInterceptor(tasks, (invocation, schedules) -> {
-			Method method = method(invocation);
+	TriggerInterceptor triggers(String bean, Class<?> type, Supplier<List<Task>> tasks) {
+		TriggerInterceptor interceptor = new TriggerInterceptor(tasks, (invoked, schedules) -> {
+			Method method = AopUtils.getMostSpecificMethod(invoked, type);
 			boolean skip = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)
 				.get(this.annotation)
 				.getBoolean("skipIfMissed");

@@ -4,7 +4,6 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
@@ -61,8 +60,8 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 
 	private final Set<Method> found = ConcurrentHashMap.newKeySet();
 
-	/** The trigger advice of each singleton, until scheduling starts. */
-	private final Map<Advisor, Advised> scheduled = new ConcurrentHashMap<>();
+	/** What remains to be done for each singleton when scheduling starts. */
+	private final Set<Runnable> beforeScheduling = ConcurrentHashMap.newKeySet();
 
 	private final Guard guard;
 
@@ -133,19 +132,29 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 		}
 		methods.forEach((method) -> checkExposed(method, proxy));
 		moveInsideAsync(advised);
-		if (methods.stream().anyMatch(GuardPostProcessor::isScheduled)) {
-			Advisor triggers = new DefaultPointcutAdvisor(new GuardedMethods(true),
-					this.guard.triggers(beanName, this::tasks));
-			advised.addAdvisor(0, triggers);
-			if (!this.running) {
-				this.scheduled.put(triggers, advised);
-			}
+		List<Method> scheduled = methods.stream().filter(GuardPostProcessor::isScheduled).toList();
+		if (!scheduled.isEmpty()) {
+			addTriggers(advised, scheduled, this.guard.triggers(beanName, type, this::tasks));
 		}
 		this.found.addAll(methods);
 		if (this.complete) {
 			methods.forEach(this.guard::job);
 		}
 		return proxy;
+	}
+
+	private void addTriggers(Advised proxy, List<Method> methods, TriggerInterceptor interceptor) {
+		Advisor triggers = new DefaultPointcutAdvisor(new GuardedMethods(true), interceptor);
+		proxy.addAdvisor(0, triggers);
+		if (!this.running) {
+			this.beforeScheduling.add(() -> {
+				proxy.removeAdvisor(triggers);
+				proxy.addAdvisor(0, triggers);
+				// a run that another member has missed can be due before the first trigger
+				methods.forEach(
+						(method) -> interceptor.runs(proxy, AopUtils.selectInvocableMethod(method, proxy.getClass())));
+			});
+		}
 	}
 
 	private void check(Method method, Class<?> type, Object bean) {
@@ -224,12 +233,9 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 	/** Called before the first trigger, when all other advice has been added. */
 	@Override
 	public void configureTasks(ScheduledTaskRegistrar registrar) {
-		this.scheduled.forEach((triggers, advised) -> {
-			advised.removeAdvisor(triggers);
-			advised.addAdvisor(0, triggers);
-		});
-		this.scheduled.clear();
 		this.guard.scheduleWith(registrar);
+		this.beforeScheduling.forEach(Runnable::run);
+		this.beforeScheduling.clear();
 	}
 
 	@Override

@@ -1,6 +1,7 @@
 package io.membership.spring.guard;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -20,9 +21,13 @@ import org.springframework.scheduling.config.TriggerTask;
 /**
  * Decides which triggers of one scheduled method run on this member. A trigger that
  * cannot run stays pending until a run by any member covers it, or until this member
- * acquires the lease and runs it late. Thread-safe.
+ * acquires the lease and runs it late. A pending cron trigger is shared, because the next
+ * owner may be a member that starts after it. Thread-safe.
  */
 final class ScheduledRuns {
+
+	/** How long the owner has to report a run before the trigger is shared. */
+	private static final Duration OVERDUE = Duration.ofSeconds(1);
 
 	private static final Logger logger = LoggerFactory.getLogger(ScheduledRuns.class);
 
@@ -37,11 +42,19 @@ final class ScheduledRuns {
 
 	private final String task;
 
+	/** The name under which the latest overdue trigger is shared. */
+	private final String overdueTask;
+
 	private final boolean skipIfMissed;
 
 	private final List<Task> schedules;
 
 	private final Clock clock;
+
+	private final Instant created;
+
+	/** Shared triggers up to this time need no attention. */
+	private Instant seen = Instant.MIN;
 
 	private @Nullable Occurrence pending;
 
@@ -64,9 +77,11 @@ final class ScheduledRuns {
 		this.job = job;
 		this.method = method;
 		this.task = job.name() + "/" + method;
+		this.overdueTask = this.task + "/overdue";
 		this.skipIfMissed = skipIfMissed;
 		this.schedules = schedules;
 		this.clock = clock;
+		this.created = clock.instant();
 	}
 
 	/**
@@ -81,6 +96,7 @@ final class ScheduledRuns {
 				this.lateRunEnded.awaitUninterruptibly();
 			}
 			this.lateRunSubmitted = false;
+			this.seen = this.created;
 			Call call = this.job.tryEnter(this.method);
 			Instant last = lastRun();
 			dropIfCovered(last);
@@ -126,10 +142,12 @@ final class ScheduledRuns {
 	boolean poll() {
 		this.lock.lock();
 		try {
+			adoptOverdue();
 			if (this.pending == null) {
 				return false;
 			}
 			dropIfCovered(lastRun());
+			shareOverdue();
 			if (this.pending == null || this.lateRunSubmitted || this.running > 0 || !this.job.isAvailable()) {
 				return false;
 			}
@@ -143,6 +161,32 @@ final class ScheduledRuns {
 		finally {
 			this.lock.unlock();
 		}
+	}
+
+	/** Takes on a trigger that fired on other members before this one started. */
+	private void adoptOverdue() {
+		Instant due = (this.seen.isBefore(this.created) && isCron()) ? overdue() : Instant.MIN;
+		if (due.isAfter(this.seen) && due.isBefore(this.created)) {
+			this.seen = due;
+			this.pending = new Occurrence(due, due);
+			this.missed = 1;
+		}
+	}
+
+	private void shareOverdue() {
+		Occurrence due = this.pending;
+		if (due != null && isCron() && due.time().plus(OVERDUE).isBefore(this.clock.instant())
+				&& due.time().isAfter(overdue())) {
+			this.job.lease().recordRun(this.overdueTask, due.time());
+		}
+	}
+
+	private Instant overdue() {
+		return this.job.lease().lastRun(this.overdueTask).orElse(Instant.MIN);
+	}
+
+	private boolean isCron() {
+		return !this.schedules.isEmpty() && this.schedules.stream().allMatch(TriggerTask.class::isInstance);
 	}
 
 	/**
@@ -165,8 +209,7 @@ final class ScheduledRuns {
 			}
 			logger.info("{} of job '{}' runs late; it was due at {}", this.method, this.job.name(), due.time());
 			skip(this.missed - 1);
-			boolean cron = this.schedules.stream().allMatch(TriggerTask.class::isInstance);
-			return start(call, cron ? due.time() : this.clock.instant(), Outcome.LATE);
+			return start(call, isCron() ? due.time() : this.clock.instant(), Outcome.LATE);
 		}
 		finally {
 			this.lock.unlock();

@@ -32,15 +32,16 @@ final class TriggerInterceptor implements MethodInterceptor {
 
 	private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-	private static final ThreadLocal<@Nullable Method> LATE = new ThreadLocal<>();
+	private static final ThreadLocal<@Nullable String> LATE = new ThreadLocal<>();
 
-	private final Map<Method, Triggered> methods = new ConcurrentHashMap<>();
+	/** By name, because scheduled methods have no parameters. */
+	private final Map<String, Triggered> methods = new ConcurrentHashMap<>();
 
 	private final Supplier<List<Task>> tasks;
 
-	private final BiFunction<MethodInvocation, List<Task>, ScheduledRuns> factory;
+	private final BiFunction<Method, List<Task>, ScheduledRuns> factory;
 
-	TriggerInterceptor(Supplier<List<Task>> tasks, BiFunction<MethodInvocation, List<Task>, ScheduledRuns> factory) {
+	TriggerInterceptor(Supplier<List<Task>> tasks, BiFunction<Method, List<Task>, ScheduledRuns> factory) {
 		this.tasks = tasks;
 		this.factory = factory;
 	}
@@ -54,11 +55,16 @@ final class TriggerInterceptor implements MethodInterceptor {
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		if (isCalledByScheduler()) {
 			ProxyMethodInvocation call = (ProxyMethodInvocation) invocation;
-			ScheduledRuns runs = this.methods.computeIfAbsent(call.getMethod(), (method) -> triggered(call)).runs();
-			Trigger trigger = call.getMethod().equals(LATE.get()) ? runs::beginLate : runs::begin;
+			ScheduledRuns runs = runs(call.getProxy(), call.getMethod());
+			Trigger trigger = call.getMethod().getName().equals(LATE.get()) ? runs::beginLate : runs::begin;
 			call.setUserAttribute(ATTRIBUTE, trigger);
 		}
 		return invocation.proceed();
+	}
+
+	/** Returns the runs of a method, which can run late from the first call on. */
+	ScheduledRuns runs(Object proxy, Method method) {
+		return this.methods.computeIfAbsent(method.getName(), (name) -> triggered(proxy, method)).runs();
 	}
 
 	private static boolean isCalledByScheduler() {
@@ -71,13 +77,13 @@ final class TriggerInterceptor implements MethodInterceptor {
 	}
 
 	/** A task reveals its method only through its description. */
-	private Triggered triggered(ProxyMethodInvocation call) {
-		String description = new ScheduledMethodRunnable(call.getProxy(), call.getMethod()).toString();
+	private Triggered triggered(Object proxy, Method method) {
+		String description = new ScheduledMethodRunnable(proxy, method).toString();
 		List<Task> schedules = this.tasks.get().stream().filter((task) -> description.equals(task.toString())).toList();
 		String qualifier = (!schedules.isEmpty()
 				&& schedules.get(0).getRunnable() instanceof SchedulingAwareRunnable runnable) ? runnable.getQualifier()
 						: null;
-		return new Triggered(call.getProxy(), call.getMethod(), qualifier, this.factory.apply(call, schedules));
+		return new Triggered(proxy, method, qualifier, this.factory.apply(method, schedules));
 	}
 
 	void submitLateRuns(ScheduledTaskRegistrar registrar) {
@@ -113,7 +119,7 @@ final class TriggerInterceptor implements MethodInterceptor {
 
 		@Override
 		public void run() {
-			LATE.set(getMethod());
+			LATE.set(getMethod().getName());
 			try {
 				super.run();
 			}

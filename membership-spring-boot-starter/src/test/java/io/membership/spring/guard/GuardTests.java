@@ -1,6 +1,7 @@
 package io.membership.spring.guard;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -75,6 +76,21 @@ class GuardTests {
 		this.lease.held = true;
 		await("the late run").until(() -> !this.probe.events.isEmpty());
 		assertThat(this.probe.events).singleElement().asString().startsWith("reports-");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "true", "false" })
+	void aCronRunThatAnotherMemberMissedRunsBeforeTheFirstTrigger(String proxyTargetClass) {
+		this.context.getEnvironment()
+			.getPropertySources()
+			.addFirst(new MapPropertySource("test", Map.of("spring.aop.proxy-target-class", proxyTargetClass)));
+		Instant due = Instant.parse("2024-02-29T00:00:00Z");
+		this.lease.recordRun("billing/work.run/overdue", due);
+		this.lease.held = true;
+		this.context.registerBean("work", LeapDay.class);
+		start(Scheduling.class);
+		await("the late run").until(() -> !this.probe.events.isEmpty());
+		assertThat(this.lease.lastRun("billing/work.run")).hasValue(due);
 	}
 
 	@Test
@@ -238,6 +254,23 @@ class GuardTests {
 		@OnOwner("billing")
 		@Scheduled(initialDelayString = "365d", fixedRateString = "365d")
 		void run() {
+			this.probe.run();
+		}
+
+	}
+
+	static class LeapDay implements Runnable {
+
+		private final Probe probe;
+
+		LeapDay(Probe probe) {
+			this.probe = probe;
+		}
+
+		@Override
+		@OnOwner("billing")
+		@Scheduled(cron = "0 0 0 29 2 *")
+		public void run() {
 			this.probe.run();
 		}
 

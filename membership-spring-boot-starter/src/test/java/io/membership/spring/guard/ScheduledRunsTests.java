@@ -69,6 +69,36 @@ class ScheduledRunsTests {
 		assertThat(third.trigger("11:00:00")).isTrue();
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "false, 1, 0", "true, 0, 1" })
+	void aReplacementThatStartsAfterAMissedCronTriggerHandlesItOnce(boolean skip, long late, long skipped) {
+		Member survivor = new Member(ON_THE_HOUR, skip);
+		assertThat(survivor.trigger("10:00:00")).isFalse();
+		assertThat(survivor.catchUp("10:00:02")).isFalse();
+		Member replacement = new Member(ON_THE_HOUR, skip, time("10:05:00"));
+		replacement.lease.held = true;
+		assertThat(replacement.catchUp("10:05:02")).isEqualTo(!skip);
+		assertThat(replacement.catchUp("10:05:03")).isFalse();
+		assertThat(replacement.job.count(Outcome.LATE)).isEqualTo(late);
+		assertThat(replacement.job.count(Outcome.SKIPPED)).isEqualTo(skipped);
+		assertThat(replacement.trigger("11:00:00")).isTrue();
+	}
+
+	@Test
+	void aSharedTriggerDoesNotRunOnAMemberThatWillFireItOrKnowsOfItsRun() {
+		Member slow = new Member(ON_THE_HOUR, false, time("09:30:00"));
+		slow.lease.held = true;
+		Member fast = new Member(ON_THE_HOUR, false);
+		assertThat(fast.trigger("10:00:00")).isFalse();
+		assertThat(fast.catchUp("10:00:02")).isFalse();
+		assertThat(slow.catchUp("09:59:50")).isFalse();
+		assertThat(slow.trigger("10:00:00")).isTrue();
+		Member replacement = new Member(ON_THE_HOUR, false, time("10:05:00"));
+		replacement.lease.held = true;
+		assertThat(replacement.catchUp("10:05:02")).isFalse();
+		assertThat(replacement.job.count(Outcome.SKIPPED)).isZero();
+	}
+
 	@Test
 	void aNewOwnerWithASlowClockDoesNotRepeatARunEvenIfItRanThePreviousOne() {
 		Member slow = new Member(ON_THE_HOUR, false);
@@ -167,9 +197,14 @@ class ScheduledRunsTests {
 
 		private final ScheduledRuns runs;
 
-		private volatile Instant now = Instant.EPOCH;
+		private volatile Instant now;
 
 		Member(Task schedule, boolean skip) {
+			this(schedule, skip, Instant.EPOCH);
+		}
+
+		Member(Task schedule, boolean skip, Instant start) {
+			this.now = start;
 			this.runs = new ScheduledRuns(this.job, "work.run", skip, List.of(schedule), this);
 		}
 

@@ -8,6 +8,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.membership.coordination.Owners;
 import io.membership.spring.LocalNodes;
 import io.membership.spring.OnOwner;
+import io.membership.spring.actuate.ClusterDescriptor;
+import io.membership.spring.actuate.ClusterEndpoint;
 import io.membership.spring.event.OldestMemberChangedEvent;
 import io.membership.spring.event.OwnershipChangedEvent;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -57,11 +59,23 @@ class OnOwnerTests {
 					await("some runs").until(() -> working.runs() >= target);
 					return idle.runs() == before;
 				});
+				List<ClusterDescriptor.Job> expected = List
+					.of(new ClusterDescriptor.Job("billing", owners.isOwner("billing") ? "one" : "two"));
+				await("the owner in both endpoints")
+					.until(() -> jobs(one).equals(expected) && jobs(two).equals(expected));
 			}
 			int before = alone.runs();
 			await("the work of the member that is left").until(() -> alone.runs() > before);
 			await("the events").until(() -> alone.heard().contains("owner one"));
 			assertThat(alone.heard()).contains("oldest one");
+		}
+	}
+
+	@Test
+	void theEndpointListsAJobWithoutAnOwner() {
+		try (ConfigurableApplicationContext context = run(Application.class, "one", "--membership.quorum.size=2")) {
+			assertThat(jobs(context)).containsExactly(new ClusterDescriptor.Job("billing", null));
+			assertThat(context.getBean(MeterRegistry.class).get("membership.job.owner").gauge().value()).isZero();
 		}
 	}
 
@@ -91,6 +105,10 @@ class OnOwnerTests {
 		assertThat(output).contains("APPLICATION FAILED TO START").contains("refers to unknown cluster 'elsewhere'");
 	}
 
+	private static List<ClusterDescriptor.Job> jobs(ConfigurableApplicationContext context) {
+		return context.getBean(ClusterEndpoint.class).cluster(null, null, null, null).jobs();
+	}
+
 	private static int port(ConfigurableApplicationContext context) {
 		return context.getBean(LocalNodes.class).primary().memberlist().localMember().address().getPort();
 	}
@@ -100,6 +118,7 @@ class OnOwnerTests {
 			.properties(
 					Map.of("membership.bind-address", "127.0.0.1", "membership.bind-port", "0", "membership.profile",
 							"local", "membership.node-name", name, "spring.main.banner-mode", "off", "work", "billing"))
+			.properties("management.endpoints.web.exposure.include=cluster", "spring.jmx.enabled=false")
 			.run(more);
 	}
 
