@@ -7,12 +7,14 @@ import io.membership.leadership.LeaderElected;
 import io.membership.leadership.Leadership;
 import io.membership.leadership.session.HeldLock;
 import io.membership.leadership.session.SessionKeeper;
+import io.membership.spring.OnOwner;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Import;
 
+import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The configuration file has seeds and votes, as in production. */
@@ -32,7 +34,22 @@ class LeadershipInTestsTests {
 		}
 	}
 
+	@Test
+	void anApplicationInATestOwnsItsJobsWithoutSettings(@Autowired Reports reports) {
+		AtomicInteger sent = new AtomicInteger();
+		await("the job").until(() -> {
+			reports.send(sent);
+			return sent.get() > 0;
+		});
+		assertThat(sent).hasValue(1);
+	}
+
 	static class Reports {
+
+		@OnOwner("mail")
+		void send(AtomicInteger sent) {
+			sent.incrementAndGet();
+		}
 
 		@LeaderElected("reports")
 		void write(AtomicInteger written) {
