@@ -150,7 +150,8 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 			this.beforeScheduling.add(() -> {
 				proxy.removeAdvisor(triggers);
 				proxy.addAdvisor(0, triggers);
-				// a run that another member has missed can be due before the first trigger
+				// a run that another member has missed can be due before the first
+				// trigger
 				methods.forEach(
 						(method) -> interceptor.runs(proxy, AopUtils.selectInvocableMethod(method, proxy.getClass())));
 			});
