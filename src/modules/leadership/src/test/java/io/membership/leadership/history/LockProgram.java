@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.Lock;
 import java.util.stream.IntStream;
 
@@ -40,7 +41,7 @@ class LockProgram {
 
 	static final String JDBC = "jdbc";
 
-	private static final int PAIRS = 200;
+	private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(1500);
 
 	@Bean
 	HikariDataSource dataSource(@Value("${test.directory}/url") String url) throws IOException {
@@ -92,12 +93,21 @@ class LockProgram {
 			while (true) {
 				for (Map.Entry<String, Callable<String>> command : commands.entrySet()) {
 					if (Files.deleteIfExists(Path.of(prefix + command.getKey()))) {
-						System.out.println("RESULT " + command.getKey() + " " + command.getValue().call());
+						System.out.println("RESULT " + command.getKey() + " " + result(command.getValue()));
 					}
 				}
 				Thread.sleep(200);
 			}
 		});
+	}
+
+	private static String result(Callable<String> command) {
+		try {
+			return command.call();
+		}
+		catch (Exception ex) {
+			return "failed: " + ex;
+		}
 	}
 
 	/** Alternates between the registries, so that both see the same load. */
@@ -126,18 +136,20 @@ class LockProgram {
 
 	private static double rate(LockRegistry<?> registry, int threads) throws Exception {
 		long begin = System.nanoTime();
+		LongAdder pairs = new LongAdder();
 		List<FutureTask<Void>> tasks = IntStream.range(0, threads).mapToObj((thread) -> start(() -> {
 			Lock lock = registry.obtain("rate-" + thread);
-			for (int i = 0; i < PAIRS / threads; i++) {
+			while (System.nanoTime() - begin < SAMPLE_NANOS) {
 				lock.lock();
 				lock.unlock();
+				pairs.increment();
 			}
 			return null;
 		})).toList();
 		for (FutureTask<Void> task : tasks) {
 			task.get();
 		}
-		return PAIRS * 1e9 / (System.nanoTime() - begin);
+		return pairs.sum() * 1e9 / (System.nanoTime() - begin);
 	}
 
 	/** Interrupts three threads in {@code tryLock} every 2 ms, for 15 seconds. */

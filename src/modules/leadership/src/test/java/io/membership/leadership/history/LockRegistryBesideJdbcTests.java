@@ -3,6 +3,7 @@ package io.membership.leadership.history;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,8 +19,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,7 +38,7 @@ class LockRegistryBesideJdbcTests {
 			CREATE TABLE int_lock (lock_key CHAR(36), region VARCHAR(100), client_id CHAR(36),
 			created_date TIMESTAMP, expired_after TIMESTAMP, PRIMARY KEY (lock_key, region))""";
 
-	private static final Logger logger = LoggerFactory.getLogger(LockRegistryBesideJdbcTests.class);
+	private static final Path REPORT = Path.of("target", "locks-beside-jdbc.txt");
 
 	@TempDir(cleanup = CleanupMode.ON_SUCCESS)
 	Path directory;
@@ -62,8 +61,8 @@ class LockRegistryBesideJdbcTests {
 		withMembers(() -> {
 			String leader = leader(LockProgram.VOTERS);
 			List<Change> before = changes(LockProgram.VOTERS);
-			logger.info("{} interrupts", run(leader, "interrupt"));
-			logger.info("Lock and unlock: {}", run(leader, "rate"));
+			report("%s interrupts", run(leader, "interrupt"));
+			report("Lock and unlock: %s", run(leader, "rate"));
 			assertThat(changes(LockProgram.VOTERS)).isEqualTo(before);
 			aLeaderThatIsTerminatedHandsOver();
 		});
@@ -87,7 +86,7 @@ class LockRegistryBesideJdbcTests {
 	private void compare(String name, Fault fault) throws Exception {
 		long ours = overlap(LockProgram.VOTERS, fault);
 		long theirs = overlap(LockProgram.JDBC, fault);
-		logger.info("Two leaders after {}: {} ms on the voters, {} ms on PostgreSQL", name, ours, theirs);
+		report("Two leaders after %s: %d ms on the voters, %d ms on PostgreSQL", name, ours, theirs);
 		// the former leader needs a moment to run again after a pause
 		assertThat(ours).as(name).isLessThanOrEqualTo((theirs > 0) ? theirs + 500 : 0);
 	}
@@ -122,18 +121,18 @@ class LockRegistryBesideJdbcTests {
 		long begin = System.nanoTime();
 		Thread.sleep(2000);
 		long millis = Long.parseLong(run(member, "deadline"));
-		logger.info("tryLock(100 ms) took {} ms in the minority", millis);
+		report("tryLock(100 ms) took %d ms in the minority", millis);
 		assertThat(millis).isLessThan(1500);
 		Thread.sleep(Math.max(0, 15_000 - (System.nanoTime() - begin) / 1_000_000));
 		this.hosts.network().unite(part);
 	}
 
-	private void aLeaderThatIsTerminatedHandsOver() {
+	private void aLeaderThatIsTerminatedHandsOver() throws IOException {
 		String leader = leader(LockProgram.VOTERS);
 		long begin = System.nanoTime();
 		this.hosts.process(leader).terminate();
 		await("a successor").until(() -> leaders(LockProgram.VOTERS).stream().anyMatch((next) -> !next.equals(leader)));
-		logger.info("The next leader started {} ms after SIGTERM", (System.nanoTime() - begin) / 1_000_000);
+		report("The next leader started %d ms after SIGTERM", (System.nanoTime() - begin) / 1_000_000);
 		assertThat(leaders(LockProgram.VOTERS)).hasSize(1);
 	}
 
@@ -143,7 +142,15 @@ class LockRegistryBesideJdbcTests {
 		Files.createFile(this.directory.resolve(member + "." + command));
 		await(command).until(() -> this.hosts.process(member).log().indexOf(prefix, start) >= 0);
 		String log = this.hosts.process(member).log();
-		return log.substring(log.indexOf(prefix, start) + prefix.length()).lines().findFirst().orElseThrow();
+		String result = log.substring(log.indexOf(prefix, start) + prefix.length()).lines().findFirst().orElseThrow();
+		assertThat(result).as(command).doesNotStartWith("failed");
+		return result;
+	}
+
+	/** Appends a measurement to a file, because a test that passes shows no output. */
+	private static void report(String format, Object... values) throws IOException {
+		Files.writeString(REPORT, format.formatted(values) + "\n", StandardOpenOption.CREATE,
+				StandardOpenOption.APPEND);
 	}
 
 	private String leader(String role) {
