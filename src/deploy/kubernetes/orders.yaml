@@ -1,9 +1,44 @@
-# An application named orders whose pods form a cluster. src/docs/operations.md explains the choices. The Helm chart renders
-# the same.
+# An application named orders whose pods form a cluster; see src/docs/guides/kubernetes.md.
+# Generated from the Helm chart by render.sh. In your copy, change the names, the image and MEMBERSHIP_CLUSTERNAME.
 # First create the key, once:
 #   kubectl create secret generic orders-gossip --from-literal=key="$(openssl rand -base64 32)"
-
-# Finds the members to join. Pods are in it before they are ready, because members may wait for each other to become ready.
+---
+# Only members of the cluster reach its ports. The web server is open to all.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: "orders"
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: "orders"
+      app.kubernetes.io/instance: "orders"
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              membership.io/cluster: "orders"
+      ports:
+        - {port: 7946, protocol: UDP}
+        - {port: 7946, protocol: TCP}
+    - ports:
+        - {port: 8080, protocol: TCP}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: orders-member
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: "orders"
+      app.kubernetes.io/instance: "orders"
+      app.kubernetes.io/component: member
+---
+# The seeds: all pods of the cluster. They are listed before they are ready, because members may wait for each other.
 apiVersion: v1
 kind: Service
 metadata:
@@ -12,7 +47,7 @@ spec:
   clusterIP: None
   publishNotReadyAddresses: true
   selector:
-    app: orders
+    membership.io/cluster: "orders"
   ports:
     - {name: gossip-udp, port: 7946, protocol: UDP}
     - {name: gossip-tcp, port: 7946, protocol: TCP, appProtocol: tcp}
@@ -21,56 +56,99 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: orders
+  name: "orders"
 spec:
   selector:
-    app: orders
+    app.kubernetes.io/name: "orders"
+    app.kubernetes.io/instance: "orders"
   ports:
     - {name: http, port: 80, targetPort: http}
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: orders
+  name: "orders"
 spec:
   replicas: 3
   selector:
     matchLabels:
-      app: orders
+      app.kubernetes.io/name: "orders"
+      app.kubernetes.io/instance: "orders"
+      app.kubernetes.io/component: member
   strategy:
     rollingUpdate:
       maxUnavailable: 0
   template:
     metadata:
       labels:
-        app: orders
+        app.kubernetes.io/component: member
+        app.kubernetes.io/instance: orders
+        app.kubernetes.io/name: orders
+        membership.io/cluster: orders
     spec:
-      # Longer than the graceful shutdown of the web server (30 s) and the leave together.
-      terminationGracePeriodSeconds: 45
+      terminationGracePeriodSeconds: 60
+      # Service links would define variables such as SERVER_PORT, which Spring Boot reads as properties.
+      enableServiceLinks: false
+      automountServiceAccountToken: false
+      securityContext:
+        fsGroup: 1000
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      topologySpreadConstraints:
+        - topologyKey: "kubernetes.io/hostname"
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: "orders"
+              app.kubernetes.io/instance: "orders"
+              app.kubernetes.io/component: member
+          matchLabelKeys: [pod-template-hash]
+        - topologyKey: "topology.kubernetes.io/zone"
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: "orders"
+              app.kubernetes.io/instance: "orders"
+              app.kubernetes.io/component: member
+          matchLabelKeys: [pod-template-hash]
       containers:
-        - name: orders
-          image: registry.example/orders:1.0.0
+        - name: application
+          image: "registry.example/orders:1.0.0"
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+              - ALL
+            readOnlyRootFilesystem: true
           ports:
             - {name: http, containerPort: 8080}
             - {name: gossip-udp, containerPort: 7946, protocol: UDP}
             - {name: gossip-tcp, containerPort: 7946, protocol: TCP}
           env:
-            - name: POD_IP
+            - name: "MEMBERSHIP_BINDPORT"
+              value: "7946"
+            - name: "MEMBERSHIP_CLUSTERNAME"
+              value: "orders.default"
+            - name: "MEMBERSHIP_ENCRYPTION_KEYS"
+              valueFrom:
+                secretKeyRef:
+                  key: key
+                  name: orders-gossip
+            - name: "MEMBERSHIP_ENCRYPTION_REQUIRED"
+              value: "true"
+            - name: "MEMBERSHIP_JOIN"
+              value: "orders-gossip:7946"
+            - name: "POD_IP"
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            - name: MEMBERSHIP_JOIN
-              value: orders-gossip:7946
-            - name: MEMBERSHIP_ENCRYPTION_KEYS
-              valueFrom:
-                secretKeyRef:
-                  name: orders-gossip
-                  key: key
-            # A pod of a Deployment never returns under its name.
-            - name: MEMBERSHIP_MEMBERS_TOMBSTONETIMEOUT
-              value: 5m
-            - name: MEMBERSHIP_MEMBERS_RECONNECTTIMEOUT
-              value: 5m
+            - name: "SERVER_PORT"
+              value: "8080"
           startupProbe:
             httpGet: {path: /actuator/health/liveness, port: http}
             periodSeconds: 2
@@ -79,28 +157,17 @@ spec:
             httpGet: {path: /actuator/health/liveness, port: http}
           readinessProbe:
             httpGet: {path: /actuator/health/readiness, port: http}
-          # No limit for the CPU: a throttled member looks as if it had failed.
+          # The pod keeps serving until it has been removed from the Service on every node.
+          lifecycle:
+            preStop:
+              sleep: {seconds: 5}
           resources:
-            requests: {cpu: 500m, memory: 512Mi}
-            limits: {memory: 512Mi}
----
-# Only the members reach the gossip port.
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: orders
-spec:
-  podSelector:
-    matchLabels:
-      app: orders
-  policyTypes: [Ingress]
-  ingress:
-    - from:
-        - podSelector:
-            matchLabels:
-              app: orders
-      ports:
-        - {port: 7946, protocol: UDP}
-        - {port: 7946, protocol: TCP}
-    - ports:
-        - {port: 8080, protocol: TCP}
+            limits:
+              memory: 512Mi
+            requests:
+              cpu: 500m
+              memory: 512Mi
+          volumeMounts:
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - {name: tmp, emptyDir: {}}

@@ -1,21 +1,78 @@
-# The name of the release is the name of the application.
+# The release name is the name of the application. See src/docs/guides/kubernetes.md.
 
 # Required: the image of the application, with its tag.
 image: ""
+imagePullSecrets: []
 
 replicas: 3
 
-# Port of the web server, with the actuator endpoints.
+# Port of the web server and the probes.
 port: 8080
 
-# Name of the secret whose entry "key" encrypts the gossip; by default NAME-gossip. Create it first:
-#   kubectl create secret generic orders-gossip --from-literal=key="$(openssl rand -base64 32)"
-secret: ""
+# Releases in one namespace with the same value form one cluster. Defaults to the release name.
+cluster: ""
 
-# Further environment variables, by name.
+encryption:
+  # Secret whose entry "key" holds the gossip keys. By default, the first release of a cluster generates CLUSTER-gossip.
+  # Set it if a tool renders the chart without access to the API server, as helm template and Argo CD do.
+  existingSecret: ""
+
+# Requires membership-leadership in the image.
+leadership:
+  enabled: false
+  # Pods of the StatefulSet RELEASE-voter, in addition to replicas. Use 0 if another release of the cluster has the voters.
+  voters: 3
+  # Secret with tls.crt, tls.key and ca.crt. By default, the first release of a cluster generates CLUSTER-leadership.
+  existingSecret: ""
+  storage: 1Gi
+  storageClassName: ""
+
+# Environment variables by name. Each is a value, or a source such as {secretKeyRef: {name: db, key: password}}.
+# They replace the chart's variables for the same property, in any spelling.
 env: {}
+envFrom: []
 
-# No limit for the CPU: a throttled member looks as if it had failed.
+# Time for load balancers and kube-proxy to stop routing to a pod before it receives SIGTERM.
+preStopSeconds: 5
+# Time from SIGTERM to SIGKILL. It covers the web server's graceful shutdown (30 s), a voter's handover (10 s) and the leave.
+shutdownSeconds: 55
+
+# No CPU limit: a throttled member looks as if it had failed.
 resources:
   requests: {cpu: 500m, memory: 512Mi}
   limits: {memory: 512Mi}
+
+networkPolicy:
+  enabled: true
+  # Members outside this namespace or this chart, as entries of a NetworkPolicy's "from".
+  additionalPeers: []
+
+podDisruptionBudget:
+  enabled: true
+
+# Pods are spread evenly over each of these node labels where possible.
+topologySpread:
+  keys: [kubernetes.io/hostname, topology.kubernetes.io/zone]
+  whenUnsatisfiable: ScheduleAnyway
+
+# These two satisfy the restricted Pod Security Standard.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 1000
+  runAsGroup: 1000
+  fsGroup: 1000
+  seccompProfile: {type: RuntimeDefault}
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: {drop: [ALL]}
+
+# The library does not use the Kubernetes API, so a token is mounted only for an account that is named here.
+serviceAccountName: ""
+podLabels: {}
+podAnnotations: {}
+nodeSelector: {}
+tolerations: []
+affinity: {}
+volumes: []
+volumeMounts: []

@@ -1,4 +1,5 @@
-# Finds the members to join. Pods are in it before they are ready, because members may wait for each other to become ready.
+{{- $ports := include "membership.ports" . | fromJson -}}
+# The seeds: all pods of the cluster. They are listed before they are ready, because members may wait for each other.
 apiVersion: v1
 kind: Service
 metadata:
@@ -6,19 +7,17 @@ metadata:
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
-  selector:
-    app: {{ .Release.Name }}
+  selector: {{- include "membership.clusterSelector" . | nindent 4 }}
   ports:
-    - {name: gossip-udp, port: 7946, protocol: UDP}
-    - {name: gossip-tcp, port: 7946, protocol: TCP, appProtocol: tcp}
+    - {name: gossip-udp, port: {{ $ports.gossip }}, protocol: UDP}
+    - {name: gossip-tcp, port: {{ $ports.gossip }}, protocol: TCP, appProtocol: tcp}
 ---
 # For the clients of the application.
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ .Release.Name | quote }}
 spec:
-  selector:
-    app: {{ .Release.Name }}
+  selector: {{- include "membership.releaseSelector" . | nindent 4 }}
   ports:
     - {name: http, port: 80, targetPort: http}

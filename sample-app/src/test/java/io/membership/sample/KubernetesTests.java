@@ -23,7 +23,7 @@ import org.springframework.core.env.StandardEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The Kubernetes manifests agree with the defaults and with the documentation. */
+/** The plain Kubernetes manifest agrees with the starter's properties and defaults. */
 class KubernetesTests {
 
 	private static final Path SRC = Path.of("..", "src");
@@ -59,27 +59,19 @@ class KubernetesTests {
 		assertThat(properties.join())
 			.containsExactly(manifest("Service").at("/metadata/name").asString() + ":" + properties.bindPort());
 		assertThat(properties.encryption().keys()).containsExactly("a-key");
-		assertThat(properties.members().tombstoneTimeout()).isEqualTo(Duration.ofMinutes(5));
-		assertThat(properties.members().reconnectTimeout()).isEqualTo(Duration.ofMinutes(5));
+		assertThat(properties.encryption().required()).isTrue();
+		assertThat(properties.clusterName()).isEqualTo("orders.default");
 	}
 
 	@Test
-	void theProbesAreThoseThatTheDocumentationRecommends() throws IOException {
-		String liveness = container().at("/livenessProbe/httpGet/path").asString();
-		String readiness = container().at("/readinessProbe/httpGet/path").asString();
-
-		assertThat(Files.readString(SRC.resolve("docs/operations.md")))
-			.contains("Use `" + liveness + "` and `" + readiness + "` for the probes");
-		assertThat(container().at("/startupProbe/httpGet/path").asString()).isEqualTo(liveness);
-	}
-
-	@Test
-	void aPodHasTimeForTheGracefulShutdownAndTheLeave() {
+	void aPodHasTimeForThePreStopDelayTheGracefulShutdownAndTheLeave() {
 		Duration shutdown = new LifecycleProperties().getTimeoutPerShutdownPhase();
 		Duration leave = bound(new StandardEnvironment()).leave().timeout();
+		long delay = container().at("/lifecycle/preStop/sleep/seconds").asLong();
 
+		assertThat(delay).isPositive();
 		assertThat(manifest("Deployment").at("/spec/template/spec/terminationGracePeriodSeconds").asLong())
-			.isGreaterThan(shutdown.plus(leave).toSeconds());
+			.isGreaterThan(delay + shutdown.plus(leave).toSeconds());
 	}
 
 	/** The first manifest of this kind. */

@@ -1,0 +1,97 @@
+{{- define "membership.cluster" -}}
+{{ .Values.cluster | default .Release.Name }}
+{{- end }}
+
+{{/* Selects the pods of all releases that form the cluster. */}}
+{{- define "membership.clusterSelector" -}}
+membership.io/cluster: {{ include "membership.cluster" . | quote }}
+{{- end }}
+
+{{- define "membership.releaseSelector" -}}
+app.kubernetes.io/name: {{ .Release.Name | quote }}
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{/* Selects the pods of one workload. Takes the root context and the component, "member" or "voter". */}}
+{{- define "membership.selector" -}}
+{{ include "membership.releaseSelector" (first .) }}
+app.kubernetes.io/component: {{ last . }}
+{{- end }}
+
+{{- define "membership.keySecret" -}}
+{{ .Values.encryption.existingSecret | default (printf "%s-gossip" (include "membership.cluster" .)) }}
+{{- end }}
+
+{{- define "membership.certificateSecret" -}}
+{{ .Values.leadership.existingSecret | default (printf "%s-leadership" (include "membership.cluster" .)) }}
+{{- end }}
+
+{{/* Reduces the spellings of one property to one: Spring Boot binds A_B_C, A_BC, a.b-c and the list element A_BC_0 alike. */}}
+{{- define "membership.property" -}}
+{{ regexReplaceAll "(_[0-9]+_?|\\[[0-9]+\\])$|[-_.]" (upper .) "" }}
+{{- end }}
+
+{{/* The ports as JSON. Probes, Services and the network policy follow a port that env moves. */}}
+{{- define "membership.ports" -}}
+{{- $names := dict "SERVERPORT" "http" "MANAGEMENTSERVERPORT" "management" "MEMBERSHIPBINDPORT" "gossip" "MEMBERSHIPLEADERSHIPPORT" "voter" }}
+{{- $ports := dict "http" .Values.port "gossip" 7946 "voter" 7947 }}
+{{- range $variable, $value := .Values.env }}
+  {{- with get $names (include "membership.property" $variable) }}
+    {{- if le (int $value) 0 }}
+      {{- fail (printf "Set env.%s to a port number, because the chart must know the port." $variable) }}
+    {{- end }}
+    {{- $_ := set $ports . (int $value) }}
+  {{- end }}
+{{- end }}
+{{- if eq (int $ports.management) (int $ports.http) }}
+  {{- $_ := unset $ports "management" }}
+{{- end }}
+{{- toJson $ports }}
+{{- end }}
+
+{{/* The container's variables. Those of env come last, so that they can refer to the others as $(NAME). */}}
+{{- define "membership.env" -}}
+{{- $root := first . }}
+{{- $values := $root.Values }}
+{{- $ports := include "membership.ports" $root | fromJson }}
+{{- $defaults := dict
+  "POD_IP" (dict "fieldRef" (dict "fieldPath" "status.podIP"))
+  "SERVER_PORT" $ports.http
+  "MEMBERSHIP_BINDPORT" $ports.gossip
+  "MEMBERSHIP_JOIN" (printf "%s-gossip:%d" $root.Release.Name (int $ports.gossip))
+  "MEMBERSHIP_CLUSTERNAME" (printf "%s.%s" (include "membership.cluster" $root) $root.Release.Namespace)
+  "MEMBERSHIP_ENCRYPTION_REQUIRED" true
+  "MEMBERSHIP_ENCRYPTION_KEYS" (dict "secretKeyRef" (dict "name" (include "membership.keySecret" $root) "key" "key")) }}
+{{- if $values.leadership.enabled }}
+  {{- $_ := merge $defaults (dict
+    "MEMBERSHIP_LEADERSHIP_VOTER" (eq (last .) "voter" | toString)
+    "MEMBERSHIP_LEADERSHIP_SSL_BUNDLE" "leadership"
+    "SPRING_SSL_BUNDLE_PEM_LEADERSHIP_KEYSTORE_CERTIFICATE" "file:/etc/leadership/tls.crt"
+    "SPRING_SSL_BUNDLE_PEM_LEADERSHIP_KEYSTORE_PRIVATEKEY" "file:/etc/leadership/tls.key"
+    "SPRING_SSL_BUNDLE_PEM_LEADERSHIP_TRUSTSTORE_CERTIFICATE" "file:/etc/leadership/ca.crt"
+    "SPRING_SSL_BUNDLE_PEM_LEADERSHIP_RELOADONUPDATE" true) }}
+{{- end }}
+{{- if eq (last .) "voter" }}
+  {{- $_ := merge $defaults (dict
+    "MEMBERSHIP_LEADERSHIP_EXPECT" $values.leadership.voters
+    "MEMBERSHIP_LEADERSHIP_PORT" $ports.voter
+    "MEMBERSHIP_LEADERSHIP_STORAGE" "/var/lib/voter") }}
+{{- end }}
+{{- range $variable, $_ := $values.env }}
+  {{- range $default := keys $defaults }}
+    {{- if eq (include "membership.property" $default) (include "membership.property" $variable) }}
+      {{- $_ := unset $defaults $default }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- range list $defaults $values.env }}
+{{- range $variable, $value := . }}
+- name: {{ $variable | quote }}
+  {{- if kindIs "map" $value }}
+  valueFrom: {{- toYaml $value | nindent 4 }}
+  {{- else }}
+  value: {{ kindIs "string" $value | ternary $value (toJson $value) | quote }}
+  {{- end }}
+{{- end }}
+{{- end }}
+{{- end }}

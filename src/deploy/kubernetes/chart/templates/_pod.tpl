@@ -1,0 +1,107 @@
+{{/* The pod template. Takes the root context and the component, "member" or "voter". */}}
+{{- define "membership.pod" -}}
+{{- $root := first . }}
+{{- $values := $root.Values }}
+{{- $voter := eq (last .) "voter" }}
+{{- $selector := include "membership.selector" . }}
+{{- $labels := merge (fromYaml $selector) (include "membership.clusterSelector" $root | fromYaml) ($values.podLabels | default dict) }}
+{{- $ports := include "membership.ports" $root | fromJson }}
+{{- $probed := hasKey $ports "management" | ternary "management" "http" -}}
+metadata:
+  labels: {{- toYaml $labels | nindent 4 }}
+  {{- with $values.podAnnotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
+spec:
+  terminationGracePeriodSeconds: {{ add $values.preStopSeconds $values.shutdownSeconds }}
+  # Service links would define variables such as SERVER_PORT, which Spring Boot reads as properties.
+  enableServiceLinks: false
+  automountServiceAccountToken: {{ not (empty $values.serviceAccountName) }}
+  {{- range $field := list "serviceAccountName" "imagePullSecrets" "nodeSelector" "tolerations" "affinity" }}
+  {{- with get $values $field }}
+  {{ $field }}: {{- toYaml . | nindent 4 }}
+  {{- end }}
+  {{- end }}
+  securityContext: {{- toYaml $values.podSecurityContext | nindent 4 }}
+  {{- with $values.topologySpread.keys }}
+  topologySpreadConstraints:
+    {{- range . }}
+    - topologyKey: {{ quote . }}
+      maxSkew: 1
+      whenUnsatisfiable: {{ $values.topologySpread.whenUnsatisfiable }}
+      labelSelector:
+        matchLabels: {{- $selector | nindent 10 }}
+      {{- if not $voter }}
+      matchLabelKeys: [pod-template-hash]
+      {{- end }}
+    {{- end }}
+  {{- end }}
+  containers:
+    - name: application
+      image: {{ required "Set image to the image of the application." $values.image | quote }}
+      securityContext: {{- toYaml $values.securityContext | nindent 8 }}
+      ports:
+        - {name: http, containerPort: {{ $ports.http }}}
+        {{- with $ports.management }}
+        - {name: management, containerPort: {{ . }}}
+        {{- end }}
+        - {name: gossip-udp, containerPort: {{ $ports.gossip }}, protocol: UDP}
+        - {name: gossip-tcp, containerPort: {{ $ports.gossip }}, protocol: TCP}
+        {{- if $voter }}
+        - {name: voter, containerPort: {{ $ports.voter }}}
+        {{- end }}
+      env: {{- include "membership.env" . | trim | nindent 8 }}
+      {{- with $values.envFrom }}
+      envFrom: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      startupProbe:
+        httpGet: {path: /actuator/health/liveness, port: {{ $probed }}}
+        periodSeconds: 2
+        failureThreshold: 60
+      livenessProbe:
+        httpGet: {path: /actuator/health/liveness, port: {{ $probed }}}
+      readinessProbe:
+        httpGet: {path: /actuator/health/readiness, port: {{ $probed }}}
+      {{- with $values.preStopSeconds }}
+      # The pod keeps serving until it has been removed from the Service on every node.
+      lifecycle:
+        preStop:
+          sleep: {seconds: {{ . }}}
+      {{- end }}
+      resources: {{- toYaml $values.resources | nindent 8 }}
+      volumeMounts:
+        - {name: tmp, mountPath: /tmp}
+        {{- if $values.leadership.enabled }}
+        - {name: leadership, mountPath: /etc/leadership, readOnly: true}
+        {{- end }}
+        {{- if $voter }}
+        - {name: voter, mountPath: /var/lib/voter}
+        {{- end }}
+        {{- with $values.volumeMounts }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+  volumes:
+    - {name: tmp, emptyDir: {}}
+    {{- if $values.leadership.enabled }}
+    - {name: leadership, secret: {secretName: {{ include "membership.certificateSecret" $root | quote }}}}
+    {{- end }}
+    {{- with $values.volumes }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+{{- end }}
+
+{{/* The disruption budget of a workload. Takes the same arguments. */}}
+{{- define "membership.disruptionBudget" -}}
+{{- if (first .).Values.podDisruptionBudget.enabled }}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: {{ (first .).Release.Name }}-{{ last . }}
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels: {{- include "membership.selector" . | nindent 6 }}
+{{- end }}
+{{- end }}
