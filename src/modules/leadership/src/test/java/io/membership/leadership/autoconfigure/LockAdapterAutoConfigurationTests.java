@@ -1,6 +1,7 @@
 package io.membership.leadership.autoconfigure;
 
 import io.membership.leadership.Leadership;
+import io.membership.leadership.session.Candidacies;
 import io.membership.leadership.session.LocalVoter;
 import io.membership.leadership.session.SessionKeeper;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -19,6 +20,7 @@ class LockAdapterAutoConfigurationTests {
 		.withConfiguration(AutoConfigurations.of(MembershipIntegrationLocksAutoConfiguration.class,
 				MembershipShedLockAutoConfiguration.class))
 		.withBean(Leadership.class, () -> mock(Leadership.class))
+		.withBean(LeadershipRuntime.class, () -> new LeadershipRuntime(mock(Candidacies.class)))
 		.withBean(SessionKeeper.class, () -> new LocalVoter().member("one"));
 
 	@Test
