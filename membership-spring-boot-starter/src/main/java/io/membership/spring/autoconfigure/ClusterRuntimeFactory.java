@@ -194,6 +194,7 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 	}
 
 	private ClusterConfig createClusterConfig() {
+		PlatformDefaults.log(this.properties, this.environment);
 		return customize(Clusters.PRIMARY, new ClusterConfigMapper(this.properties).map(memberlistConfig()));
 	}
 

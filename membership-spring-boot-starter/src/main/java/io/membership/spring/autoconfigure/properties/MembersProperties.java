@@ -23,12 +23,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * listed for this time: raise it to see them for longer, at the cost of memory. With
  * Serf's protocol, reconnect-timeout and tombstone-timeout decide that, and the default
  * suits nearly every cluster.
- * @param reconnectTimeout Time after which a failed member is reaped. Lower it to a few
- * minutes where members come back under new names, as pods of a Deployment do. Requires
- * Serf's protocol, like the following properties of this group.
- * @param tombstoneTimeout Time after which a member that left is reaped. Lower it to a
- * few minutes where members come back under new names, as pods of a Deployment do; until
- * then the member stays listed.
+ * @param reconnectTimeout Time after which a failed member is reaped. Defaults to 5m on
+ * Kubernetes and other cloud platforms, where members come back under new names. The
+ * minority of a partition waits this long before it forms a quorum, and at least for
+ * quorum.window. Requires Serf's protocol, like the following properties of this group.
+ * @param tombstoneTimeout Time after which a member that left is reaped. Defaults to 5m
+ * on Kubernetes and other cloud platforms, where members come back under new names.
  * @param nameConflictResolution Whether the member asks the cluster which node is the
  * real one when another node uses its name. The member that loses the vote withdraws from
  * the cluster until the other node is gone. Set it to false if it should only report the

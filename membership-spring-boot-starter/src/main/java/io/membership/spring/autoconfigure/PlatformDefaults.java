@@ -1,0 +1,100 @@
+package io.membership.spring.autoconfigure;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+import io.membership.spring.autoconfigure.properties.MembersProperties;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.boot.EnvironmentPostProcessor;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.cloud.CloudPlatform;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.boot.env.DefaultPropertiesPropertySource;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
+
+/**
+ * Shortens the retention of failed and left members on a {@link CloudPlatform}, where a
+ * replaced instance never returns under its name. Every other property source takes
+ * precedence.
+ */
+final class PlatformDefaults implements EnvironmentPostProcessor, Ordered {
+
+	private static final String RETENTION = "5m";
+
+	private static final ConfigurationPropertyName CLUSTERS = ConfigurationPropertyName.of("membership.clusters");
+
+	@Override
+	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
+		if (platform(environment) != null) {
+			setDefaults(environment, "membership");
+			additionalClusters(environment).forEach((cluster) -> setDefaults(environment, cluster));
+		}
+	}
+
+	private static void setDefaults(ConfigurableEnvironment environment, String prefix) {
+		for (String name : List.of(prefix + ".members.reconnect-timeout", prefix + ".members.tombstone-timeout")) {
+			if (!environment.containsProperty(name)) {
+				DefaultPropertiesPropertySource.addOrMerge(Map.of(name, RETENTION), environment.getPropertySources());
+			}
+		}
+	}
+
+	/** Returns the prefixes in their original spelling, because they are map keys. */
+	private static List<String> additionalClusters(Environment environment) {
+		List<String> prefixes = new ArrayList<>();
+		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+			if (source instanceof IterableConfigurationPropertySource names) {
+				names.stream().filter(CLUSTERS::isAncestorOf).forEach((name) -> prefixes.add(prefix(name)));
+			}
+		}
+		return prefixes;
+	}
+
+	private static String prefix(ConfigurationPropertyName name) {
+		String key = name.getElement(CLUSTERS.getNumberOfElements(), ConfigurationPropertyName.Form.ORIGINAL);
+		return CLUSTERS + (key.contains(".") ? "[" + key + "]" : "." + key);
+	}
+
+	/** Logs the retention that is in effect, if a platform is detected. */
+	static void log(MembershipProperties properties, Environment environment) {
+		CloudPlatform platform = platform(environment);
+		if (platform != null) {
+			MembersProperties members = properties.members();
+			Duration minority = Collections.max(List.of(members.reconnectTimeout(), properties.quorum().window()));
+			LoggerFactory.getLogger(PlatformDefaults.class)
+				.atInfo()
+				.addKeyValue("platform", platform)
+				.log("Detected the platform {}: failed members are listed for {} "
+						+ "(membership.members.reconnect-timeout) and left members for {} "
+						+ "(membership.members.tombstone-timeout). The minority of a partition waits {} before it "
+						+ "forms a quorum (membership.quorum.window)", platform, text(members.reconnectTimeout()),
+						text(members.tombstoneTimeout()), text(minority));
+		}
+	}
+
+	private static String text(Duration duration) {
+		return duration.toString().substring(2).toLowerCase(Locale.ROOT);
+	}
+
+	private static @Nullable CloudPlatform platform(Environment environment) {
+		CloudPlatform platform = CloudPlatform.getActive(environment);
+		return (platform != CloudPlatform.NONE) ? platform : null;
+	}
+
+	@Override
+	public int getOrder() {
+		return LOWEST_PRECEDENCE;
+	}
+
+}
