@@ -312,8 +312,7 @@ public final class SessionKeeper implements AutoCloseable {
 	/** Lets a session expire if it has held no lock for a whole lease. */
 	private void renew(MemberSession current) throws IOException {
 		this.idle = this.busy.isEmpty() ? this.idle + 1 : 0;
-		if (this.idle > RENEWALS) {
-			current.end();
+		if (this.idle > RENEWALS && endIfUnused(current)) {
 			this.renewals.send(new Command.Close(current.id()));
 			return;
 		}
@@ -325,6 +324,15 @@ public final class SessionKeeper implements AutoCloseable {
 			current.end();
 			logger.warn("The voters have ended the session of this member, which loses its locks");
 		}
+	}
+
+	/** Excludes {@link #open()}, so that a new lock never gets a closing session. */
+	private synchronized boolean endIfUnused(MemberSession current) {
+		if (!this.busy.isEmpty()) {
+			return false;
+		}
+		current.end();
+		return true;
 	}
 
 	/**
