@@ -65,7 +65,6 @@
 		<spring-cloud-openfeign.version>5.0.4</spring-cloud-openfeign.version>
 		<spring-boot-admin.version>4.1.5</spring-boot-admin.version>
 		<spring-retry.version>2.0.13</spring-retry.version>
-		<helm-java.version>0.0.21</helm-java.version>
 		<axe-core.version>4.6.3</axe-core.version>
 		<!-- Consensus, for membership-leadership. -->
 		<ratis.version>3.2.2</ratis.version>

@@ -77,31 +77,6 @@
 			<artifactId>archunit</artifactId>
 			<scope>test</scope>
 		</dependency>
-		<!-- Helm as a library, to render the chart. Each platform has 27 MB. -->
-		<dependency>
-			<groupId>com.marcnuri.helm-java</groupId>
-			<artifactId>helm-java</artifactId>
-			<version>${helm-java.version}</version>
-			<scope>test</scope>
-			<exclusions>
-				<exclusion>
-					<groupId>com.marcnuri.helm-java</groupId>
-					<artifactId>darwin-amd64</artifactId>
-				</exclusion>
-				<exclusion>
-					<groupId>com.marcnuri.helm-java</groupId>
-					<artifactId>darwin-arm64</artifactId>
-				</exclusion>
-				<exclusion>
-					<groupId>com.marcnuri.helm-java</groupId>
-					<artifactId>linux-arm64</artifactId>
-				</exclusion>
-				<exclusion>
-					<groupId>com.marcnuri.helm-java</groupId>
-					<artifactId>windows-amd64</artifactId>
-				</exclusion>
-			</exclusions>
-		</dependency>
 	</dependencies>
 
 	<build>

@@ -21,7 +21,7 @@ jobs:
       fail-fast: false
       matrix:
         java: ['17', '21', '25']
-    # The peers come from Debian's packages, and Consul from conda-forge. Tests with a virtual network need the rights of root.
+    # The peers come from Debian's packages, and Consul and Kubernetes from conda-forge. Tests with a virtual network need the rights of root.
     container:
       image: debian:12
       options: --privileged

@@ -30,6 +30,7 @@ leadership:
 # Environment variables by name. Each is a value, or a source such as {secretKeyRef: {name: db, key: password}}.
 # They replace the chart's variables for the same property, in any spelling.
 env: {}
+# ConfigMaps and Secrets with more variables. Kubernetes gives precedence to env and to the chart's variables.
 envFrom: []
 
 # Time for load balancers and kube-proxy to stop routing to a pod before it receives SIGTERM.

@@ -1,84 +1,383 @@
 package io.membership.sample;
 
 import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-import com.marcnuri.helm.Helm;
-import com.marcnuri.helm.LintResult;
-import org.junit.jupiter.api.Tag;
+import javax.net.ssl.X509TrustManager;
+
+import io.membership.spring.autoconfigure.MembershipProperties;
+import io.membership.testing.Eventually;
+import io.membership.testing.KubernetesControlPlane;
+import io.membership.testing.ProgramResult;
+import io.membership.testing.RequiresProgram;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-import org.yaml.snakeyaml.Yaml;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.pem.PemContent;
+import org.springframework.boot.ssl.pem.PemSslStoreBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreDetails;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/** The chart, rendered by Helm's own code, which the tests have for one platform. */
-@EnabledOnOs(value = OS.LINUX, architectures = "amd64")
-@Tag("slow")
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Installs the chart with Helm on a real API server, in namespaces that enforce the
+ * restricted Pod Security Standard. The controller manager creates the pods, and Spring
+ * Boot binds their variables. The pods do not run.
+ */
+@RequiresProgram("kube-apiserver")
 class HelmChartTests {
 
 	private static final Path FOLDER = Path.of("..", "src", "deploy", "kubernetes").toAbsolutePath().normalize();
 
-	private static final String IMAGE = "registry.example/orders:1.0.0";
+	private static final String CHART = FOLDER.resolve("chart").toString();
 
-	private final Helm chart = new Helm(FOLDER.resolve("chart"));
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
-	@Test
-	void theChartRendersTheManifestsOfTheExample() throws IOException {
-		assertThat(resources(this.chart.template().withName("orders").set("image", IMAGE).call()))
-			.isEqualTo(resources(Files.readString(FOLDER.resolve("orders.yaml"))));
+	private static KubernetesControlPlane kubernetes;
+
+	private static int namespaces;
+
+	private String namespace;
+
+	@BeforeAll
+	static void start(@TempDir Path directory) {
+		kubernetes = new KubernetesControlPlane(directory);
+		kubernetes.startControllerManager("--controllers=serviceaccount,deployment,replicaset,statefulset");
+	}
+
+	@AfterAll
+	static void stop() {
+		if (kubernetes != null) {
+			kubernetes.close();
+		}
+	}
+
+	@BeforeEach
+	void useNewNamespace() {
+		namespaces++;
+		this.namespace = "team-" + namespaces;
+		kubectl("create", "namespace", this.namespace);
+		kubectl("label", "namespace", this.namespace, "pod-security.kubernetes.io/enforce=restricted",
+				"pod-security.kubernetes.io/warn=restricted");
 	}
 
 	@Test
-	void eachValueChangesWhatItDescribes() {
-		Map<String, JsonNode> resources = resources(this.chart.template()
-			.withName("shop")
-			.set("image", IMAGE)
-			.set("replicas", 5)
-			.set("port", 9000)
-			.set("secret", "own")
-			.set("env.MEMBERSHIP_TAGS_ROLE", "web")
-			.set("resources.limits.memory", "1Gi")
-			.call());
-		JsonNode deployment = resources.get("Deployment shop");
-		JsonNode container = deployment.at("/spec/template/spec/containers/0");
+	void theDefaultsCreateRestrictedPodsThatRequireEncryption() {
+		install("orders");
+		List<JsonNode> pods = pods("orders", 3);
+		JsonNode pod = pods.get(0);
+		MembershipProperties properties = properties(pod);
 
-		assertThat(deployment.at("/spec/replicas").asInt()).isEqualTo(5);
-		assertThat(container.at("/ports/0/containerPort").asInt()).isEqualTo(9000);
-		assertThat(container.at("/env/2/valueFrom/secretKeyRef/name").asString()).isEqualTo("own");
-		assertThat(container.at("/env/5").toString())
-			.isEqualTo("{\"name\":\"MEMBERSHIP_TAGS_ROLE\",\"value\":\"web\"}");
-		assertThat(container.at("/resources/limits/memory").asString()).isEqualTo("1Gi");
-		assertThat(resources.get("NetworkPolicy shop").at("/spec/ingress/1/ports/0/port").asInt()).isEqualTo(9000);
+		assertThat(properties.encryption().required()).isTrue();
+		assertThat(Base64.getDecoder().decode(properties.encryption().keys().get(0))).hasSize(32);
+		assertThat(properties.join()).containsExactly("orders-gossip:7946");
+		assertThat(container(pod).at("/lifecycle/preStop/sleep/seconds").asInt()).isEqualTo(5);
+		assertThat(pod.at("/spec/topologySpreadConstraints").findValuesAsString("topologyKey"))
+			.containsExactly("kubernetes.io/hostname", "topology.kubernetes.io/zone");
+		assertThat(selected("pdb/orders-member", "/spec/selector/matchLabels")).isEqualTo(names(pods));
 	}
 
 	@Test
-	void withoutAnImageTheChartSaysWhatToSet() {
-		assertThatThrownBy(() -> this.chart.template().withName("orders").call())
-			.hasMessageContaining("Set image to the image of the application.");
+	void podSecurityRefusesAPodThatTheValuesMakeLessSecure() {
+		// the status keeps only the first refusal, which must not be for a missing
+		// account
+		await("the service account", () -> !get("serviceaccounts").path("items").isEmpty());
+		install("orders", "securityContext.allowPrivilegeEscalation=true");
+
+		await("the refusal", () -> get("deployment/orders").path("status").toString().contains("violates PodSecurity"));
+		assertThat(get("pods").path("items")).isEmpty();
+	}
+
+	@Test
+	void releasesWithTheSameKeyHaveDifferentClusterNames() {
+		List<MembershipProperties> members = new ArrayList<>();
+		for (List<String> releases : List.of(List.of("orders", "stock"), List.of("orders"))) {
+			useNewNamespace();
+			kubectl("create", "secret", "generic", "company", "--from-literal=key=shared");
+			for (String release : releases) {
+				install(release, "replicas=1", "encryption.existingSecret=company");
+				members.add(properties(pods(release, 1).get(0)));
+			}
+		}
+
+		assertThat(members).allSatisfy((it) -> assertThat(it.encryption().keys()).containsExactly("shared"));
+		assertThat(members).extracting(MembershipProperties::clusterName).doesNotHaveDuplicates();
+	}
+
+	@Test
+	void applicationsOfOneClusterShareNameKeySeedsAndNetworkPolicy() {
+		install("orders", "replicas=1", "cluster=shop");
+		install("stock", "replicas=1", "cluster=shop");
+		install("mail", "replicas=1");
+		JsonNode orders = pods("orders", 1).get(0);
+		JsonNode stock = pods("stock", 1).get(0);
+		MembershipProperties first = properties(orders);
+		MembershipProperties second = properties(stock);
+
+		assertThat(second.clusterName()).isEqualTo(first.clusterName());
+		assertThat(second.encryption().keys()).isEqualTo(first.encryption().keys())
+			.isNotEqualTo(properties(pods("mail", 1).get(0)).encryption().keys());
+		for (String release : List.of("orders", "stock")) {
+			assertThat(selected("service/" + release + "-gossip", "/spec/selector"))
+				.isEqualTo(selected("networkpolicy/" + release, "/spec/ingress/0/from/0/podSelector/matchLabels"))
+				.isEqualTo(names(List.of(orders, stock)));
+		}
+		assertThat(selected("service/stock", "/spec/selector")).isEqualTo(names(List.of(stock)));
+
+		helm("uninstall", "orders");
+		helm("upgrade", "stock", CHART, "--reuse-values");
+		assertThat(properties(stock).encryption().keys()).isEqualTo(first.encryption().keys());
+	}
+
+	@Test
+	void envReplacesTheVariablesOfTheChartInAnySpelling() {
+		kubectl("create", "secret", "generic", "own", "--from-literal=keys=new,old");
+		install("orders", "replicas=1", "env.MEMBERSHIP_JOIN=stock-gossip:7000", "env.MEMBERSHIP_CLUSTER_NAME=shop",
+				"env.membership\\.encryption\\.required=false", "env.MEMBERSHIP_TAGS_LIMIT=10000000",
+				"env.MEMBERSHIP_ENCRYPTION_KEYS.secretKeyRef.name=own",
+				"env.MEMBERSHIP_ENCRYPTION_KEYS.secretKeyRef.key=keys", "env.POD_IP=192.0.2.1");
+		install("stock", "replicas=1", "env.MEMBERSHIP_JOIN_0=a", "env.MEMBERSHIP_JOIN_1=b");
+		MembershipProperties properties = properties(pods("orders", 1).get(0));
+
+		assertThat(properties.join()).containsExactly("stock-gossip:7000");
+		assertThat(properties.clusterName()).isEqualTo("shop");
+		assertThat(properties.encryption().required()).isFalse();
+		assertThat(properties.encryption().keys()).containsExactly("new", "old");
+		assertThat(properties.tags()).containsEntry("limit", "10000000");
+		assertThat(properties(pods("stock", 1).get(0)).join()).containsExactly("a", "b");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "port=9090, 9090, 9090, 7946", "env.SERVER_PORT=9091, 9091, 9091, 7946",
+			"'env.MANAGEMENT_SERVER_PORT=9092,env.MEMBERSHIP_BIND_PORT=7000', 8080, 9092, 7000" })
+	void serverProbesSeedsAndNetworkPolicyAgreeOnThePorts(String values, int http, int probed, int gossip) {
+		install("orders", "replicas=1", values);
+		JsonNode pod = pods("orders", 1).get(0);
+		JsonNode policy = get("networkpolicy/orders").at("/spec/ingress");
+		MembershipProperties properties = properties(pod);
+
+		assertThat(binder(pod).bind("server.port", Integer.class).get()).isEqualTo(port(pod, "http")).isEqualTo(http);
+		assertThat(container(pod).findValues("httpGet")).hasSize(3)
+			.allSatisfy((probe) -> assertThat(port(pod, probe.path("port").asString())).isEqualTo(probed));
+		assertThat(properties.bindPort()).isEqualTo(gossip);
+		assertThat(properties.join()).containsExactly("orders-gossip:" + gossip);
+		assertThat(policy.path(0).findValues("port")).map(JsonNode::asInt).containsOnly(gossip);
+		assertThat(policy.path(1).findValues("port")).map(JsonNode::asInt).containsOnly(http, probed);
+	}
+
+	@Test
+	void unknownAndInvalidValuesFailTheInstallation() {
+		Map.of("replicaCount=2", "replicaCount", "encryption.secret=own", "secret", "resources.limit.cpu=1", "limit",
+				"port=70000", "port", "leadership.voters=2", "voters", "cluster=My_Shop", "cluster",
+				"env.KEY.secretRef.name=own", "secretRef", "env.SERVER_PORT=0", "env.SERVER_PORT", "image=",
+				"Set image")
+			.forEach((value, hint) -> {
+				ProgramResult result = kubernetes.tryHelm("install", "orders", CHART, "--namespace", this.namespace,
+						"--set", "image=orders:1," + value);
+				assertThat(result.isSuccess()).as(value).isFalse();
+				assertThat(result.output()).contains(hint);
+			});
+	}
+
+	@Test
+	void votersHaveVolumesAPortAndCertificates() throws Exception {
+		install("orders", "replicas=1", "leadership.enabled=true");
+		List<JsonNode> pods = pods("orders", 4);
+		List<JsonNode> voters = pods.stream()
+			.filter((pod) -> binder(pod).bind("membership.leadership.voter", Boolean.class).get())
+			.toList();
+		JsonNode voter = voters.get(0);
+		Binder binder = binder(voter);
+		String bundle = "spring.ssl.bundle.pem." + binder.bind("membership.leadership.ssl.bundle", String.class).get();
+		String certificate = mounted(voter, binder.bind(bundle + ".keystore.certificate", String.class).get());
+		String key = mounted(voter, binder.bind(bundle + ".keystore.private-key", String.class).get());
+		String authority = mounted(voter, binder.bind(bundle + ".truststore.certificate", String.class).get());
+		X509TrustManager trust = (X509TrustManager) SslBundle
+			.of(new PemSslStoreBundle(PemSslStoreDetails.forCertificate(certificate).withPrivateKey(key),
+					PemSslStoreDetails.forCertificate(authority)))
+			.getManagers()
+			.getTrustManagers()[0];
+		X509Certificate[] chain = PemContent.of(certificate).getCertificates().toArray(X509Certificate[]::new);
+
+		trust.checkClientTrusted(chain, "EC");
+		trust.checkServerTrusted(chain, "ECDHE_ECDSA");
+		assertThat(PemContent.of(key).getPrivateKey().getAlgorithm()).isEqualTo("EC");
+		assertThat(names(voters)).containsExactly("orders-voter-0", "orders-voter-1", "orders-voter-2")
+			.isEqualTo(selected("pdb/orders-voter", "/spec/selector/matchLabels"));
+		assertThat(binder.bind("membership.leadership.expect", Integer.class).get()).isEqualTo(3);
+		assertThat(volume(voter, binder.bind("membership.leadership.storage", String.class).get())
+			.at("/persistentVolumeClaim/claimName")
+			.asString()).isEqualTo("voter-orders-voter-0");
+		assertThat(get("networkpolicy/orders").at("/spec/ingress/0").findValues("port")).map(JsonNode::asInt)
+			.contains(binder.bind("membership.leadership.port", Integer.class).get());
+	}
+
+	@Test
+	void keysAndCertificatesSurviveUpgradeRollbackAndReinstallation() {
+		install("orders", "replicas=1", "leadership.enabled=true", "leadership.voters=1");
+		pods("orders", 2);
+		List<JsonNode> secrets = secrets();
+
+		helm("upgrade", "orders", CHART, "--reuse-values", "--set", "image=orders:2");
+		await("a pod of the new version", () -> get("pods").findValuesAsString("image").contains("orders:2"));
+		assertThat(secrets()).hasSize(2).isEqualTo(secrets);
+		helm("rollback", "orders");
+		assertThat(secrets()).isEqualTo(secrets);
+		helm("uninstall", "orders");
+		install("orders", "leadership.enabled=true");
+		assertThat(secrets()).isEqualTo(secrets);
+	}
+
+	@Test
+	void anUpgradeKeepsARotatedKey() {
+		install("orders", "replicas=1");
+		kubectl("patch", "secret", "orders-gossip", "--patch", "{\"stringData\": {\"key\": \"new,old\"}}");
+		helm("upgrade", "orders", CHART, "--reuse-values");
+
+		assertThat(properties(pods("orders", 1).get(0)).encryption().keys()).containsExactly("new", "old");
+	}
+
+	@Test
+	void thePlainManifestPassesStrictServerSideValidation() {
+		assertThat(kubectl("apply", "--server-side", "--validate=strict", "--warnings-as-errors", "--filename",
+				FOLDER.resolve("orders.yaml").toString()))
+			.contains("deployment.apps/orders");
+		assertThat(pods("orders", 3)).hasSize(3);
+	}
+
+	@Test
+	void thePlainManifestIsUpToDate() throws IOException {
+		assertThat(Files.readString(FOLDER.resolve("orders.yaml"))).as("orders.yaml; regenerate it with render.sh")
+			.isEqualTo(ProgramResult.of("bash", FOLDER.resolve("render.sh").toString()).output());
 	}
 
 	@Test
 	void helmFindsNoFaultInTheChart() {
-		LintResult result = this.chart.lint().strict().call();
-		assertThat(result.isFailed()).as("%s", result.getMessages()).isFalse();
+		assertThat(kubernetes.helm("lint", "--strict", CHART, "--set", "image=orders:1")).contains("0 chart(s) failed");
 	}
 
-	/** The resources by kind and name. */
-	private static Map<String, JsonNode> resources(String manifests) {
-		Map<String, JsonNode> resources = new TreeMap<>();
-		for (Object manifest : new Yaml().loadAll(manifests)) {
-			JsonNode resource = JsonMapper.shared().valueToTree(manifest);
-			resources.put(resource.path("kind").asString() + " " + resource.at("/metadata/name").asString(), resource);
+	private void install(String release, String... values) {
+		helm("install", release, CHART, "--set", "image=orders:1", "--set", String.join(",", values));
+	}
+
+	private void helm(String... arguments) {
+		kubernetes.helm(inNamespace(arguments));
+	}
+
+	private String kubectl(String... arguments) {
+		return kubernetes.kubectl(inNamespace(arguments));
+	}
+
+	private String[] inNamespace(String... arguments) {
+		return Stream.concat(Stream.of(arguments), Stream.of("--namespace", this.namespace)).toArray(String[]::new);
+	}
+
+	private JsonNode get(String resource, String... options) {
+		return JsonMapper.shared()
+			.readTree(kubectl(Stream.concat(Stream.of("get", resource, "--output=json"), Stream.of(options))
+				.toArray(String[]::new)));
+	}
+
+	private List<JsonNode> secrets() {
+		return get("secrets", "--field-selector=type!=helm.sh/release.v1").findValues("data");
+	}
+
+	private String secret(String name, String entry) {
+		return new String(Base64.getDecoder().decode(get("secret/" + name).path("data").path(entry).asString()),
+				StandardCharsets.UTF_8);
+	}
+
+	/** Waits until the controller manager has created the pods of a release. */
+	private List<JsonNode> pods(String release, int count) {
+		return Eventually.await(count + " pods of " + release)
+			.pollInterval(POLL_INTERVAL)
+			.until(() -> podsWith("app.kubernetes.io/instance=" + release), (pods) -> pods.size() == count);
+	}
+
+	private List<JsonNode> podsWith(String selector) {
+		return get("pods", "--selector=" + selector).path("items").valueStream().toList();
+	}
+
+	/** Returns the names of the pods that a selector in a resource matches. */
+	private List<String> selected(String resource, String selector) {
+		return names(podsWith(get(resource).at(selector)
+			.propertyStream()
+			.map((label) -> label.getKey() + "=" + label.getValue().asString())
+			.collect(Collectors.joining(","))));
+	}
+
+	private MembershipProperties properties(JsonNode pod) {
+		return binder(pod).bindOrCreate("membership", MembershipProperties.class);
+	}
+
+	private Binder binder(JsonNode pod) {
+		Map<String, Object> variables = new HashMap<>();
+		for (JsonNode variable : container(pod).path("env")) {
+			JsonNode source = variable.at("/valueFrom/secretKeyRef");
+			String value = source.isMissingNode() ? variable.path("value").asString("")
+					: secret(source.path("name").asString(), source.path("key").asString());
+			assertThat(variables.put(variable.path("name").asString(), value)).as("a duplicate of %s", variable)
+				.isNull();
 		}
-		return resources;
+		return new Binder(ConfigurationPropertySources.from(new SystemEnvironmentPropertySource(
+				StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, variables)));
+	}
+
+	/** Returns the content of a file that a pod mounts from a Secret. */
+	private String mounted(JsonNode pod, String location) {
+		Path file = Path.of(URI.create(location));
+		return secret(volume(pod, file.getParent().toString()).at("/secret/secretName").asString(),
+				file.getFileName().toString());
+	}
+
+	private static JsonNode volume(JsonNode pod, String mountPath) {
+		JsonNode mount = find(container(pod).path("volumeMounts"), "mountPath", mountPath);
+		return find(pod.at("/spec/volumes"), "name", mount.path("name").asString());
+	}
+
+	private static int port(JsonNode pod, String name) {
+		return find(container(pod).path("ports"), "name", name).path("containerPort").asInt();
+	}
+
+	private static JsonNode find(JsonNode list, String field, String value) {
+		return list.valueStream().filter((it) -> it.path(field).asString().equals(value)).findFirst().orElseThrow();
+	}
+
+	private static JsonNode container(JsonNode pod) {
+		return pod.at("/spec/containers/0");
+	}
+
+	private static List<String> names(List<JsonNode> pods) {
+		return pods.stream().map((pod) -> pod.at("/metadata/name").asString()).toList();
+	}
+
+	private static void await(String what, Callable<Boolean> condition) {
+		Eventually.await(what).pollInterval(POLL_INTERVAL).until(condition);
 	}
 
 }
