@@ -52,6 +52,10 @@ tests:
         values: '1x80'
       - series: 'membership_encryption_key_usage_ratio{job="app",instance="a"}'
         values: '0.01x80'
+      - series: 'membership_certificate_expiry_seconds{job="app",instance="a"}'
+        values: '700000-15x80'
+      - series: 'membership_certificate_expiry_seconds{job="app",instance="b"}'
+        values: 'NaN+0x80'
       - series: 'membership_services_full_sync_age_seconds{job="app",instance="a"}'
         values: 'NaN NaN 0+15x19 0+15x19 0+15x19 0+15x19'
     promql_expr_test:
@@ -180,6 +184,8 @@ tests:
         values: '0x80'
       - series: 'membership_encryption_key_usage_ratio{job="app",instance="a"}'
         values: '0.6x80'
+      - series: 'membership_certificate_expiry_seconds{job="app",instance="a"}'
+        values: '604900-15x80'
       - series: 'membership_services_full_sync_age_seconds{job="app",instance="a"}'
         values: '0+15x80'
       - series: 'membership_services_full_sync_age_seconds{job="app",instance="b"}'
@@ -205,6 +211,7 @@ tests:
           - {labels: '{alertname="MembershipEventsPileUp", alertstate="firing"}', value: 1}
           - {labels: '{alertname="MembershipUnencrypted", alertstate="firing"}', value: 1}
           - {labels: '{alertname="MembershipKeyWornOut", alertstate="firing"}', value: 1}
+          - {labels: '{alertname="MembershipCertificateExpiring", alertstate="firing"}', value: 1}
           - {labels: '{alertname="MembershipServicesNotSynced", alertstate="firing"}', value: 1}
           - {labels: '{alertname="MembershipServicesNeverSynced", alertstate="firing"}', value: 1}
 

@@ -217,6 +217,17 @@ groups:
           summary: "The primary key of {{ $labels.job }} is half used up"
           description: Rotate it. Random nonces are safe for 2^32 messages of the whole cluster with one key.
 
+      - alert: MembershipCertificateExpiring
+        expr: membership_certificate_expiry_seconds < 604800
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
+          description: >-
+            The other members refuse this one as soon as it has expired. Renew it, and check that the SSL bundle is reloaded.
+            Lower the threshold if your certificates are renewed later than a week before they expire.
+
       - alert: MembershipServicesNotSynced
         expr: membership_services_full_sync_age_seconds > 300
         labels:

@@ -59,6 +59,9 @@ final class NettyTransport implements Transport {
 
 	private final PacketOutput packets;
 
+	/** Admits datagrams; {@code null} without TLS or without UDP. */
+	private final @Nullable AuthenticatedDatagrams datagrams;
+
 	private final AtomicBoolean started = new AtomicBoolean();
 
 	private final AtomicBoolean closing = new AtomicBoolean();
@@ -76,7 +79,7 @@ final class NettyTransport implements Transport {
 		Boundary boundary = new Boundary();
 		this.runtime = new LoopRuntime(loop, blocking, boundary);
 		this.streams = new StreamContext(options, this.runtime, boundary, new ByteBudget(options.inboundByteBudget()));
-		this.tls = new StreamTls(options.tls(), this.runtime, boundary);
+		this.tls = new StreamTls(this.streams);
 		this.connector = new Connector(loop, sockets::client, this.tls, options.packets() == PacketProtocol.TCP);
 		this.receiver = new PacketReceiver(boundary, this.runtime.blocking());
 		StreamLimits limits = new StreamLimits(options.maxInboundStreams(), options.maxInboundStreamsPerAddress());
@@ -92,10 +95,14 @@ final class NettyTransport implements Transport {
 		Channel udp = bound.udp();
 		if (udp != null) {
 			this.sockets = List.of(udp, bound.tcp());
-			this.packets = new PacketSender(udp, this.runtime, this.address);
+			PacketSender sender = new PacketSender(udp, this.runtime, this.address);
+			this.datagrams = (options.tls() != null) ? new AuthenticatedDatagrams(sender, this.connector, this.streams)
+					: null;
+			this.packets = (this.datagrams != null) ? this.datagrams : sender;
 		}
 		else {
 			this.sockets = List.of(bound.tcp());
+			this.datagrams = null;
 			this.packets = new PacketConnections(this.connector, this.streams, this.address);
 		}
 		boundary.failure().thenRun(this::close);
@@ -125,6 +132,7 @@ final class NettyTransport implements Transport {
 		this.runtime.execute(() -> {
 			this.handler = handler;
 			this.streams.boundary().handler(handler);
+			this.receiver.admission(this.datagrams);
 			this.receiver.handler(handler);
 			this.sockets.forEach((socket) -> socket.config().setAutoRead(true));
 		});
@@ -135,6 +143,9 @@ final class NettyTransport implements Transport {
 		stream.closeFuture().addListener((future) -> this.inbound.remove(stream));
 		TransportHandler receiver = Objects.requireNonNull(this.handler, "accepting before start");
 		this.tls.accept(stream);
+		if (this.datagrams != null) {
+			stream.pipeline().addLast(this.datagrams.issuer());
+		}
 		if (this.streams.options().packets() == PacketProtocol.TCP) {
 			PacketFrameDecoder decoder = new PacketFrameDecoder();
 			stream.pipeline()

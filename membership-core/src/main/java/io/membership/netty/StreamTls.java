@@ -3,6 +3,7 @@ package io.membership.netty;
 import java.net.InetSocketAddress;
 
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 
 import io.membership.runtime.FrameRefusedException;
 import io.membership.runtime.TlsEngines;
@@ -39,43 +40,46 @@ final class StreamTls {
 
 	private final @Nullable TlsEngines engines;
 
-	private final LoopRuntime runtime;
+	private final StreamContext streams;
 
-	private final Boundary boundary;
-
-	StreamTls(@Nullable TlsEngines engines, LoopRuntime runtime, Boundary boundary) {
-		this.engines = engines;
-		this.runtime = runtime;
-		this.boundary = boundary;
+	StreamTls(StreamContext streams) {
+		this.engines = streams.options().tls();
+		this.streams = streams;
 	}
 
 	/** Protects a connection that a peer has opened. */
 	void accept(Channel stream) {
 		if (this.engines != null) {
 			InetSocketAddress from = AddressFamilies.normalize((InetSocketAddress) stream.remoteAddress());
-			SSLEngine engine = this.engines.create(from);
-			engine.setUseClientMode(false);
-			engine.setNeedClientAuth(true);
-			protect(stream, engine, from, true);
+			protect(stream, this.engines, from, true);
 		}
 	}
 
 	/** Protects a connection that this member opens. */
 	void connect(Channel stream, InetSocketAddress to) {
 		if (this.engines != null) {
-			SSLEngine engine = this.engines.create(to);
-			engine.setUseClientMode(true);
-			protect(stream, engine, to, false);
+			protect(stream, this.engines, to, false);
 		}
 	}
 
-	private void protect(Channel stream, SSLEngine engine, InetSocketAddress peer, boolean inbound) {
-		TlsGuard guard = new TlsGuard(peer, inbound, this.runtime, this.boundary);
+	private void protect(Channel stream, TlsEngines source, InetSocketAddress peer, boolean inbound) {
+		TrustMonitor monitor = new TrustMonitor(source, peer, this.streams);
+		SSLEngine engine = monitor.engine();
+		engine.setUseClientMode(!inbound);
+		if (inbound) {
+			engine.setNeedClientAuth(true);
+		}
+		TlsGuard guard = new TlsGuard(peer, inbound, this.streams.runtime(), this.streams.boundary());
 		SslHandler handler = new SslHandler(engine, guard);
 		// Alertmanager drops what follows a frame in the same TLS record
 		handler.setWrapDataSize(0);
-		handler.handshakeFuture().addListener((handshake) -> guard.handshake(stream, handshake));
-		stream.pipeline().addLast(guard).addLast(HANDLER, handler);
+		handler.handshakeFuture().addListener((handshake) -> {
+			guard.handshake(stream, handshake);
+			if (handshake.isSuccess()) {
+				monitor.checkLater(stream);
+			}
+		});
+		stream.pipeline().addLast(guard).addLast(HANDLER, handler).addLast(monitor);
 	}
 
 	/**
@@ -92,12 +96,17 @@ final class StreamTls {
 				secure.setFailure(connection.cause());
 				return;
 			}
+			TrustMonitor monitor = connection.channel().pipeline().get(TrustMonitor.class);
 			connection.channel().pipeline().get(SslHandler.class).handshakeFuture().addListener((handshake) -> {
-				if (handshake.isSuccess()) {
-					secure.setSuccess();
+				if (!handshake.isSuccess()) {
+					secure.setFailure(Failures.tls(to, handshake.cause()));
+				}
+				else if (monitor.trust().isExpired()) {
+					secure.setFailure(Failures.tls(to, new SSLException("its certificate has expired")));
+					monitor.close(connection.channel());
 				}
 				else {
-					secure.setFailure(Failures.tls(to, handshake.cause()));
+					secure.setSuccess();
 				}
 			});
 		});

@@ -1,6 +1,9 @@
 package io.membership.runtime;
 
 import java.net.InetSocketAddress;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Optional;
 
 import javax.net.ssl.SSLEngine;
 
@@ -24,5 +27,32 @@ public interface TlsEngines {
 	 * @return a new engine
 	 */
 	SSLEngine create(InetSocketAddress peer);
+
+	/**
+	 * Returns a number that changes after the trusted authorities may have changed. The
+	 * transport then requires a new handshake of every peer, so new engines must come
+	 * from a new {@code SSLContext}, which cannot resume earlier sessions. Must not
+	 * block.
+	 * @return the current generation
+	 */
+	default long generation() {
+		return 0;
+	}
+
+	/**
+	 * Returns when the certificate chain of this member expires.
+	 * @return the time, or empty if it is unknown
+	 */
+	default Optional<Instant> expiry() {
+		return Optional.empty();
+	}
+
+	/**
+	 * Returns the clock by which the certificates of admitted peers expire.
+	 * @return the clock
+	 */
+	default Clock clock() {
+		return Clock.systemUTC();
+	}
 
 }

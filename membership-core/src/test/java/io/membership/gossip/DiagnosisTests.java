@@ -18,6 +18,7 @@ import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
+import io.membership.wire.Message;
 import io.membership.wire.WireDrop;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,29 @@ class DiagnosisTests {
 		assertThat(diagnosis.findings()).isEmpty();
 		this.cluster.advance(Duration.ofMinutes(1));
 		assertThat(this.log.at(Level.WARN)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "100", "3000" })
+	void gossipThatMemberlistPiggybacksOnItsAnswerIsIgnored(long delayMillis) {
+		SimulatedMember a = this.cluster.startMemberlist("a", (config) -> seeds("10.0.0.2:7946").apply(config)
+			.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withEnabled(false))));
+		this.cluster.advance(Duration.ofSeconds(20));
+		ScriptedPeer peer = new ScriptedPeer(this.cluster, "b");
+		CompletableFuture<Diagnosis> diagnosis = a.memberlist().diagnose();
+		this.cluster.advance(Duration.ofMillis(delayMillis));
+		Message.Ping ping = (Message.Ping) peer.heard.stream()
+			.filter((heard) -> heard.packet() >= 0)
+			.findFirst()
+			.orElseThrow()
+			.message();
+		peer.tell(a, new Message.Ack(ping.seqNo(), null), peer.alive(1));
+		this.cluster.await(diagnosis);
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertThat(a.memberlist().member("b")).isEmpty();
+		peer.tell(a, peer.alive(1));
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertThat(a.memberlist().member("b")).isPresent();
 	}
 
 	@Test

@@ -24,7 +24,8 @@ class ConnectorTests {
 		EventLoop loop = loops.next();
 		try {
 			Boundary boundary = new Boundary();
-			StreamTls plain = new StreamTls(null, new LoopRuntime(loop, Runnable::run, boundary), boundary);
+			StreamTls plain = new StreamTls(new StreamContext(TestNode.options(),
+					new LoopRuntime(loop, Runnable::run, boundary), boundary, new ByteBudget(1)));
 			Connector connector = new Connector(loop, (family) -> () -> {
 				throw new ChannelException("too many open files");
 			}, plain, true);

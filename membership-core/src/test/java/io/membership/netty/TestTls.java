@@ -74,7 +74,7 @@ final class TestTls {
 				options.tls(), options.packets());
 	}
 
-	private static SSLContext context(TestCertificates own) throws IOException {
+	static SSLContext context(TestCertificates own) throws IOException {
 		try (InputStream certificate = own.certificate();
 				InputStream key = own.key();
 				InputStream authority = TestCertificates.authority()) {

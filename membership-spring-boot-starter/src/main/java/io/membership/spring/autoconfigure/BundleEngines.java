@@ -2,6 +2,12 @@ package io.membership.spring.autoconfigure;
 
 import java.net.InetSocketAddress;
 import java.security.KeyStore;
+import java.security.KeyStoreException;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Optional;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -24,7 +30,7 @@ import org.springframework.util.StringUtils;
 
 /**
  * Protects the connections of a member with an SSL bundle. After the bundle has been
- * reloaded, new connections use its new certificates.
+ * reloaded, every peer needs a new handshake with its certificates and authorities.
  */
 final class BundleEngines implements TlsEngines {
 
@@ -44,7 +50,7 @@ final class BundleEngines implements TlsEngines {
 		this.name = name;
 		this.peerName = StringUtils.hasText(properties.peerName()) ? properties.peerName().strip() : null;
 		this.verifies = this.peerName != null || properties.verifyAddress();
-		this.loaded = load(bundles.getBundle(name));
+		this.loaded = load(bundles.getBundle(name), 0);
 		bundles.addBundleUpdateHandler(name, this::reload);
 	}
 
@@ -82,13 +88,35 @@ final class BundleEngines implements TlsEngines {
 						+ ", or correct the name.");
 	}
 
-	private Loaded load(SslBundle bundle) {
+	private Loaded load(SslBundle bundle, long generation) {
 		SslStoreBundle stores = bundle.getStores();
 		if (stores != null && stores != SslStoreBundle.NONE) {
 			check(stores.getKeyStore(), "has no certificate for this member", "keystore");
 			check(stores.getTrustStore(), "does not say which authorities to trust", "truststore");
 		}
-		return new Loaded(bundle.createSslContext(), bundle.getOptions());
+		return new Loaded(bundle.createSslContext(), bundle.getOptions(), generation, expiryOf(bundle));
+	}
+
+	/** Returns the earliest expiry in the chains that the bundle may present. */
+	private static @Nullable Instant expiryOf(SslBundle bundle) {
+		KeyStore keys = (bundle.getStores() != null) ? bundle.getStores().getKeyStore() : null;
+		if (keys == null) {
+			return null;
+		}
+		Instant earliest = null;
+		try {
+			for (String alias : Collections.list(keys.aliases())) {
+				Certificate[] chain = keys.getCertificateChain(alias);
+				for (int i = 0; chain != null && i < chain.length; i++) {
+					Instant notAfter = ((X509Certificate) chain[i]).getNotAfter().toInstant();
+					earliest = (earliest == null || notAfter.isBefore(earliest)) ? notAfter : earliest;
+				}
+			}
+		}
+		catch (KeyStoreException ex) {
+			throw new IllegalStateException("Cannot read the key store", ex);
+		}
+		return earliest;
 	}
 
 	private void check(@Nullable KeyStore store, String problem, String part) {
@@ -98,9 +126,9 @@ final class BundleEngines implements TlsEngines {
 		}
 	}
 
-	private void reload(SslBundle bundle) {
+	private synchronized void reload(SslBundle bundle) {
 		try {
-			this.loaded = load(bundle);
+			this.loaded = load(bundle, this.loaded.generation + 1);
 			logger.info("New connections to members use the reloaded SSL bundle {}", this.name);
 		}
 		catch (RuntimeException ex) {
@@ -127,8 +155,18 @@ final class BundleEngines implements TlsEngines {
 		return engine;
 	}
 
+	@Override
+	public long generation() {
+		return this.loaded.generation;
+	}
+
+	@Override
+	public Optional<Instant> expiry() {
+		return Optional.ofNullable(this.loaded.expiry);
+	}
+
 	/** One version of the bundle. */
-	private record Loaded(SSLContext context, SslOptions options) {
+	private record Loaded(SSLContext context, SslOptions options, long generation, @Nullable Instant expiry) {
 	}
 
 }

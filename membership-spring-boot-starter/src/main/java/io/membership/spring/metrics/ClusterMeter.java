@@ -51,6 +51,10 @@ public enum ClusterMeter implements MeterDefinition {
 			"Estimated share of the primary key's safe use that the whole cluster has consumed: encryptions of this "
 					+ "member since it started, times members, divided by 2^32. Rotate the key well before 1."),
 
+	/** Time until the member's certificate expires. */
+	CERTIFICATE_EXPIRY("membership.certificate.expiry", Meter.Type.GAUGE, "seconds",
+			"Time until the certificate chain of this member expires; negative once it has. No value without TLS."),
+
 	/** Broadcasts waiting to be gossiped. */
 	BROADCAST_QUEUE_DEPTH("membership.broadcast.queue.depth", Meter.Type.GAUGE, null,
 			"Broadcasts that wait to be gossiped.", MeterTag.of("kind", "membership", "user")),

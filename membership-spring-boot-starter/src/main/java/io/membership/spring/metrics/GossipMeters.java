@@ -1,5 +1,6 @@
 package io.membership.spring.metrics;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntFunction;
@@ -13,6 +14,7 @@ import io.membership.gossip.MemberlistMetrics.Direction;
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
 import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
 import io.membership.runtime.DropReason;
+import io.membership.runtime.TlsEngines;
 import io.membership.spring.LocalNode;
 import io.membership.wire.MessageType;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -145,6 +147,7 @@ public final class GossipMeters implements MeterBinder, AopInfrastructureBean {
 		gauge(registry, ClusterMeter.HEALTH_SCORE, Tags.empty(), Memberlist::healthScore);
 		gauge(registry, ClusterMeter.ENCRYPTED, Tags.empty(), (member) -> member.isEncrypted() ? 1 : 0);
 		gauge(registry, ClusterMeter.ENCRYPTION_KEY_USAGE, Tags.empty(), GossipMeters::keyUsage);
+		gauge(registry, ClusterMeter.CERTIFICATE_EXPIRY, Tags.empty(), GossipMeters::certificateExpiry);
 		gauge(registry, ClusterMeter.PUSH_PULL_AGE, Tags.empty(),
 				(member) -> secondsSince(member, MemberlistMetrics::lastPushPullNanoTime));
 		gauge(registry, ClusterMeter.HEARTBEAT_AGE, Tags.empty(),
@@ -194,6 +197,13 @@ public final class GossipMeters implements MeterBinder, AopInfrastructureBean {
 			.mapToInt(memberlist::count)
 			.sum();
 		return memberlist.keyring().encryptions() * (double) Math.max(1, members) / MAX_ENCRYPTIONS;
+	}
+
+	private static double certificateExpiry(Memberlist memberlist) {
+		TlsEngines tls = memberlist.config().transport().tls();
+		return (tls != null) ? tls.expiry()
+			.map((expiry) -> (double) Duration.between(tls.clock().instant(), expiry).toSeconds())
+			.orElse(Double.NaN) : Double.NaN;
 	}
 
 	/** Returns the age, or no value while the member is not running. */

@@ -1,6 +1,10 @@
 package io.membership.spring.integration;
 
 import java.nio.file.Path;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,6 +17,7 @@ import io.membership.gossip.Diagnosis;
 import io.membership.gossip.Member;
 import io.membership.testing.Eventually;
 import io.membership.testing.TestCertificates;
+import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +40,7 @@ import org.springframework.context.annotation.Configuration;
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 /** Members that protect their TCP connections with SSL bundles. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -55,6 +61,22 @@ class MemberTlsTests {
 		Cluster one = start("one", TestCertificates.MEMBER, "membership.ssl.verify-address=true");
 		Cluster two = start("two", TestCertificates.RENEWED, "membership.ssl.peer-name=member.test", join(one));
 		awaitEachOther(one, two);
+		await("an answer by UDP").ignoreExceptions()
+			.until(() -> one.memberlist().ping(one.memberlist().member("two").orElseThrow()).join().toNanos() > 0);
+	}
+
+	@Test
+	void aMeterShowsTheTimeUntilTheCertificateExpires() throws Exception {
+		start("one", TestCertificates.MEMBER);
+		X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
+			.generateCertificate(TestCertificates.MEMBER.certificate());
+		double seconds = this.contexts.getLast()
+			.getBean(MeterRegistry.class)
+			.get("membership.certificate.expiry")
+			.gauge()
+			.value();
+		assertThat(Instant.now().plusSeconds((long) seconds)).isCloseTo(certificate.getNotAfter().toInstant(),
+				within(1, ChronoUnit.HOURS));
 	}
 
 	@ParameterizedTest

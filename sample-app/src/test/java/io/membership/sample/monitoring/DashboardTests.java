@@ -151,8 +151,11 @@ class DashboardTests {
 		}
 	}
 
+	/** These members have neither voters nor certificates. */
 	private static List<PrometheusQuery> withData(List<PrometheusQuery> queries) {
-		return queries.stream().filter((query) -> !query.isOfLeadership()).toList();
+		return queries.stream()
+			.filter((query) -> !query.isOfLeadership() && !query.expression().contains("membership_certificate_"))
+			.toList();
 	}
 
 	private SampleProcess member(Path logs, String name, Map<String, Object> properties) {

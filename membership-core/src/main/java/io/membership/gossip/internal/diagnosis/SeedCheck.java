@@ -35,6 +35,9 @@ public final class SeedCheck {
 	/** Maximum number of addresses that one check pings. */
 	private static final int MAX_TARGETS = 32;
 
+	/** With TLS, the first ping and its ack each wait for a handshake. */
+	private static final int PINGS_WITH_TLS = 6;
+
 	private static final String NO_ANSWER = "no answer in time";
 
 	private final NodeContext context;
@@ -89,7 +92,7 @@ public final class SeedCheck {
 				seed.targets.add(target);
 				if (!target.isSelf) {
 					this.pending += 2;
-					ping(target);
+					ping(target, (this.context.config().transport().tls() != null) ? PINGS_WITH_TLS : 1);
 					pingByStream(target);
 				}
 			}
@@ -97,12 +100,16 @@ public final class SeedCheck {
 		answered();
 	}
 
-	private void ping(Target target) {
+	private void ping(Target target, int attempts) {
 		// every node answers a ping that carries no name
 		this.tools.pinger().ping("", target.address, (roundTrip) -> {
 			target.udp = roundTrip;
 			answered();
 		}, (cause) -> {
+			if (cause instanceof PingTimeoutException && attempts > 1 && !this.over) {
+				ping(target, attempts - 1);
+				return;
+			}
 			target.udpError = (cause instanceof PingTimeoutException) ? NO_ANSWER : String.valueOf(cause.getMessage());
 			answered();
 		});

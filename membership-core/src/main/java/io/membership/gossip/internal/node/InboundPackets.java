@@ -101,8 +101,12 @@ final class InboundPackets {
 
 		private final InetSocketAddress from;
 
-		/** Whether the packet is meant for a former owner of this member's address. */
-		private boolean misdirected;
+		/**
+		 * Whether the rest of the packet is ignored: it is meant for a former owner of
+		 * this member's address, or memberlist has piggybacked it on the answer to a
+		 * diagnosis, which must not change the member table.
+		 */
+		private boolean ignored;
 
 		Packet(InetSocketAddress from) {
 			this.from = from;
@@ -111,12 +115,13 @@ final class InboundPackets {
 		@Override
 		public void message(Message message) {
 			InboundPackets.this.context.metrics().messageReceived(message.type());
-			if (!this.misdirected && Recipient.isOtherThan(InboundPackets.this.context.name(), message)) {
-				this.misdirected = true;
+			if (!this.ignored && Recipient.isOtherThan(InboundPackets.this.context.name(), message)) {
+				this.ignored = true;
 				dropped(GossipDrop.WRONG_NODE);
 			}
-			if (!this.misdirected) {
+			if (!this.ignored) {
 				dispatch(this.from, message);
+				this.ignored = message instanceof Message.Ack ack && InboundPackets.this.acks.isDiagnostic(ack.seqNo());
 			}
 		}
 

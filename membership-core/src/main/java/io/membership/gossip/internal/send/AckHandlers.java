@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
+import io.membership.gossip.internal.table.RecentMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,9 @@ public final class AckHandlers {
 	private static final long SEQUENCE_MASK = 0xffff_ffffL;
 
 	private final Map<Long, Entry> entries = new HashMap<>();
+
+	/** The latest pings of a diagnosis, kept after their timeout for late acks. */
+	private final Map<Long, Boolean> diagnostic = new RecentMap<>(256);
 
 	private long sequence;
 
@@ -78,6 +82,15 @@ public final class AckHandlers {
 		if (entry != null) {
 			entry.ack().acked(payload);
 		}
+	}
+
+	void markDiagnostic(long sequence) {
+		this.diagnostic.put(sequence, true);
+	}
+
+	/** Returns whether an ack answers the ping of a diagnosis. */
+	public boolean isDiagnostic(long sequence) {
+		return this.diagnostic.containsKey(sequence);
 	}
 
 	public void nacked(long sequence) {

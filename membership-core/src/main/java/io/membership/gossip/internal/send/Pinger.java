@@ -60,21 +60,27 @@ public final class Pinger {
 	public void ping(String name, InetSocketAddress address, Consumer<Duration> answered,
 			Consumer<IOException> failed) {
 		long start = this.context.now();
-		awaitAck((sequence) -> this.sender.sendAlone(address, MessageCodec.encode(newPing(sequence, name)), false,
-				(cause) -> {
-					if (this.acks.remove(sequence)) {
-						failed.accept(new IOException(
-								"Cannot send a ping to " + Addresses.format(address) + ": " + cause.getMessage(),
-								cause));
-					}
-				}), (payload) -> {
-					Duration roundTrip = Duration.ofNanos(Math.max(1, this.context.now() - start));
-					NodeRecord node = this.table.get(name);
-					if (node != null) {
-						this.delegateDispatcher.reportPing(node, roundTrip, payload);
-					}
-					answered.accept(roundTrip);
-				}, () -> failed.accept(new PingTimeoutException(name)));
+		awaitAck((sequence) -> this.sender.sendAlone(address, encodePing(sequence, name), false, (cause) -> {
+			if (this.acks.remove(sequence)) {
+				failed.accept(new IOException(
+						"Cannot send a ping to " + Addresses.format(address) + ": " + cause.getMessage(), cause));
+			}
+		}), (payload) -> {
+			Duration roundTrip = Duration.ofNanos(Math.max(1, this.context.now() - start));
+			NodeRecord node = this.table.get(name);
+			if (node != null) {
+				this.delegateDispatcher.reportPing(node, roundTrip, payload);
+			}
+			answered.accept(roundTrip);
+		}, () -> failed.accept(new PingTimeoutException(name)));
+	}
+
+	/** A diagnosis pings without a name. */
+	private byte[] encodePing(long sequence, String name) {
+		if (name.isEmpty()) {
+			this.acks.markDiagnostic(sequence);
+		}
+		return MessageCodec.encode(newPing(sequence, name));
 	}
 
 	/**

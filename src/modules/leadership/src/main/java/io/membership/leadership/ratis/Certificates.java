@@ -4,7 +4,13 @@ import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -25,8 +31,26 @@ final class Certificates extends X509ExtendedKeyManager {
 
 	private volatile Managers managers;
 
-	Certificates(SslBundle bundle) {
+	private final AnyNameTrustManager trustManager;
+
+	private final ScheduledExecutorService rechecks = Executors.newSingleThreadScheduledExecutor((task) -> {
+		Thread thread = new Thread(task, "membership-voter-certificates");
+		thread.setDaemon(true);
+		return thread;
+	});
+
+	private final Future<?> recheck;
+
+	Certificates(SslBundle bundle, Clock clock, Duration recheckInterval) {
 		this.managers = Managers.of(bundle);
+		this.trustManager = new AnyNameTrustManager(() -> this.managers.trust(), clock);
+		this.recheck = this.rechecks.scheduleWithFixedDelay(this.trustManager::recheck, recheckInterval.toNanos(),
+				recheckInterval.toNanos(), TimeUnit.NANOSECONDS);
+	}
+
+	void close() {
+		this.recheck.cancel(false);
+		this.rechecks.shutdown();
 	}
 
 	void reload(SslBundle bundle) {
@@ -40,7 +64,7 @@ final class Certificates extends X509ExtendedKeyManager {
 	}
 
 	X509TrustManager trustManager() {
-		return this.managers.trust();
+		return this.trustManager;
 	}
 
 	@Override

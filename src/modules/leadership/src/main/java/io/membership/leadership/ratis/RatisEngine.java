@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -34,6 +36,9 @@ public final class RatisEngine implements ConsensusEngine {
 		keepTheProcess();
 	}
 
+	/** How often the certificates of open connections are verified again. */
+	private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
+
 	private final RatisSettings settings;
 
 	private final @Nullable Certificates certificates;
@@ -43,13 +48,18 @@ public final class RatisEngine implements ConsensusEngine {
 	 * @param settings its settings
 	 */
 	public RatisEngine(RatisSettings settings) {
+		this(settings, Clock.systemUTC(), RECHECK_INTERVAL);
+	}
+
+	RatisEngine(RatisSettings settings, Clock clock, Duration recheckInterval) {
 		this.settings = settings;
-		this.certificates = (settings.ssl() != null) ? new Certificates(settings.ssl()) : null;
+		this.certificates = (settings.ssl() != null) ? new Certificates(settings.ssl(), clock, recheckInterval) : null;
 		VoterResolvers.add(settings.addresses());
 	}
 
 	/**
-	 * Uses renewed certificates for all new connections.
+	 * Uses renewed certificates for all new connections. Open connections end if their
+	 * peers are no longer trusted.
 	 * @param bundle the new certificates
 	 */
 	public void reload(SslBundle bundle) {
@@ -122,8 +132,9 @@ public final class RatisEngine implements ConsensusEngine {
 		Parameters parameters = new Parameters();
 		Certificates current = this.certificates;
 		if (current != null) {
-			GrpcConfigKeys.TLS.setConf(parameters,
-					new GrpcTlsConfig(current, new AnyNameTrustManager(current::trustManager), true));
+			GrpcTlsConfig tls = new GrpcTlsConfig(current, current.trustManager(), true);
+			GrpcConfigKeys.TLS.setConf(parameters, tls);
+			GrpcConfigKeys.Server.setServicesCustomizer(parameters, FullHandshakes.forServer(tls));
 		}
 		return parameters;
 	}
@@ -140,6 +151,9 @@ public final class RatisEngine implements ConsensusEngine {
 
 	@Override
 	public void close() {
+		if (this.certificates != null) {
+			this.certificates.close();
+		}
 		VoterResolvers.remove(this.settings.addresses());
 	}
 

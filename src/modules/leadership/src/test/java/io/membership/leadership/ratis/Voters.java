@@ -3,6 +3,7 @@ package io.membership.leadership.ratis;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,9 +47,14 @@ final class Voters implements AutoCloseable {
 	}
 
 	Voters(Path directory, int count, @Nullable SslBundle ssl, Consumer<RaftProperties> customizer) {
+		this(directory, count, ssl, customizer, Clock.systemUTC());
+	}
+
+	Voters(Path directory, int count, @Nullable SslBundle ssl, Consumer<RaftProperties> customizer, Clock clock) {
 		this.directory = directory;
 		this.engine = new RatisEngine(
-				new RatisSettings(this::find, Duration.ofMillis(500), Duration.ofSeconds(1), ssl, customizer));
+				new RatisSettings(this::find, Duration.ofMillis(500), Duration.ofSeconds(1), ssl, customizer), clock,
+				Duration.ofMillis(200));
 		this.group = new VoterGroup(UUID.randomUUID(),
 				IntStream.range(0, count).mapToObj((i) -> "voter " + i + "/" + i).toList());
 	}
@@ -60,6 +66,10 @@ final class Voters implements AutoCloseable {
 
 	DeafPort port(String voter) {
 		return this.ports.get(voter);
+	}
+
+	void reload(SslBundle ssl) {
+		this.engine.reload(ssl);
 	}
 
 	VoterGroup group() {
