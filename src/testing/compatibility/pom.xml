@@ -24,6 +24,7 @@
 		<module>boot-4.2</module>
 		<module>consul</module>
 		<module>eureka</module>
+		<module>eureka-server</module>
 		<module>gateway-webflux</module>
 		<module>gateway-webmvc</module>
 		<module>openfeign</module>

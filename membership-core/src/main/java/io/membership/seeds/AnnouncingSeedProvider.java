@@ -20,6 +20,14 @@ public interface AnnouncingSeedProvider extends SeedProvider, AutoCloseable {
 	 */
 	void announce(String name, InetSocketAddress advertised);
 
+	/**
+	 * Counts the failures that {@link #seeds()} does not throw, for monitoring.
+	 * @return how often an announcement has failed
+	 */
+	default long backgroundFailures() {
+		return 0;
+	}
+
 	/** Withdraws the announcement. Idempotent. */
 	@Override
 	void close();

@@ -142,6 +142,8 @@ class DocumentationTests {
 				"`auto`, `http` or `https`";
 			case "io.membership.spring.autoconfigure.discovery.MembershipServicesProperties$DrainStatus" ->
 				"`warning` or `critical`";
+			case "io.membership.spring.autoconfigure.properties.SeedsProperties$InitializeSchema" ->
+				"`embedded`, `always` or `never`";
 			case "java.nio.file.Path" -> "path";
 			case "java.util.Map<java.lang.String,io.membership.spring.autoconfigure.MembershipProperties>" ->
 				"map of clusters";

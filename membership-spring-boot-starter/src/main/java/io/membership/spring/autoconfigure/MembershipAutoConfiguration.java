@@ -6,8 +6,10 @@ import io.membership.gossip.Memberlist;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 
 /**
@@ -24,7 +26,13 @@ import org.springframework.core.env.Environment;
 @EnableConfigurationProperties(MembershipProperties.class)
 // each of these depends on the beans that earlier ones define
 @Import({ MemberConfiguration.class, LocalNodeConfiguration.class, MessagingConfiguration.class })
+@ImportRuntimeHints(JdbcSeedsFactory.Hints.class)
 public final class MembershipAutoConfiguration {
+
+	@Bean
+	static JdbcSeedsFactory membershipJdbcSeeds(ApplicationContext context, MembershipProperties properties) {
+		return new JdbcSeedsFactory(context, properties);
+	}
 
 	@Bean
 	static OptionalModules membershipOptionalModules(Environment environment) {

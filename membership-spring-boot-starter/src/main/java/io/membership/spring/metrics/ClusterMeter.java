@@ -151,6 +151,10 @@ public enum ClusterMeter implements MeterDefinition {
 	PUSH_PULL_AGE("membership.push.pull.age", Meter.Type.GAUGE, "seconds",
 			"Time since a full state exchange last succeeded in either direction, or since the start if none has."),
 
+	/** Failures of seed providers. */
+	SEED_FAILURES("membership.seeds.failures", Meter.Type.COUNTER, null,
+			"Failed attempts of seed providers to look up seeds or to announce this member."),
+
 	/** Attempts to reach seeds and lost members. */
 	REJOIN_ATTEMPTS("membership.rejoin.attempts", Meter.Type.COUNTER, "attempts",
 			"Attempts to reach seeds and lost members in the background."),

@@ -16,6 +16,7 @@ import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
 import io.membership.runtime.DropReason;
 import io.membership.runtime.TlsEngines;
 import io.membership.spring.LocalNode;
+import io.membership.spring.lifecycle.JoinDiscovery;
 import io.membership.wire.MessageType;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -71,6 +72,8 @@ public final class GossipMeters implements MeterBinder, AopInfrastructureBean {
 		members(registry, "failed", LocalNode.Counts::failed);
 		registry.gauge(ClusterMeter.QUORUM, Tags.empty(), this.node.coordination().quorum(),
 				(quorum) -> quorum.isPresent() ? 1 : 0);
+		registry.counter(ClusterMeter.SEED_FAILURES, Tags.empty(), this.memberlist,
+				(member) -> (member.config().seeds().provider() instanceof JoinDiscovery seeds) ? seeds.failures() : 0);
 		counter(registry, ClusterMeter.REJOIN_ATTEMPTS, Counter.REJOIN_ATTEMPTS);
 		counter(registry, ClusterMeter.NAME_CONFLICTS, Counter.NAME_CONFLICTS);
 	}

@@ -23,12 +23,49 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param beans Whether the member also joins the members that SeedProvider beans of the
  * application find. Set it to false where the application must stay alone, as the test
  * starter does in tests.
+ * @param jdbc Discovery through a table in the database of the application.
  * @param retry Attempts to reach seeds and lost members.
  * @since 0.1.0
  */
 public record SeedsProperties(@DefaultValue List<String> dns, @DefaultValue List<String> srv,
 		@DefaultValue List<String> nameServers, @Nullable Path file, @DefaultValue("true") boolean beans,
-		@DefaultValue Retry retry) {
+		@DefaultValue Jdbc jdbc, @DefaultValue Retry retry) {
+
+	/**
+	 * Discovery through a table in the database of the application.
+	 *
+	 * @param enabled Whether the member writes its address into a table of the
+	 * application's DataSource, and joins the addresses that it finds there.
+	 * @param initializeSchema Databases in which the member creates the table if it is
+	 * missing.
+	 * @param schema Location of the SQL script that creates the table.
+	 * @param platform Platform that replaces the placeholder in the location of the
+	 * script. Detected by default.
+	 * @param tableName Name of the table. All clusters can share one table.
+	 * @param expiry Time after which the row of a crashed member expires, by the clock of
+	 * the database. Each member refreshes its row after a third of this time.
+	 */
+	public record Jdbc(@DefaultValue("false") boolean enabled,
+			@DefaultValue("embedded") InitializeSchema initializeSchema,
+			@DefaultValue("classpath:io/membership/jdbc/schema-@@platform@@.sql") String schema,
+			@Nullable String platform, @DefaultValue("MEMBERSHIP_SEEDS") String tableName,
+			@DefaultValue("60s") Duration expiry) {
+
+	}
+
+	/** Databases in which the table is created. */
+	public enum InitializeSchema {
+
+		/** In an in-memory database only. */
+		EMBEDDED,
+
+		/** In every database. */
+		ALWAYS,
+
+		/** In none. */
+		NEVER
+
+	}
 
 	/**
 	 * Attempts to reach seeds and lost members.

@@ -34,12 +34,13 @@ final class TestDefaultsEnvironmentPostProcessor implements EnvironmentPostProce
 			Map.entry("bind-interface", ""), Map.entry("bind-port", "0"), Map.entry("advertise-address", ""),
 			Map.entry("advertise-port", "0"), Map.entry("profile", "local"), Map.entry("join", ""),
 			Map.entry("seeds.dns", ""), Map.entry("seeds.srv", ""), Map.entry("seeds.mdns", ""),
-			Map.entry("seeds.file", ""), Map.entry("seeds.beans", "false"), Map.entry("wait-for-join", "0s"),
-			Map.entry("start.min-members", "2"), Map.entry("fail-fast", "false"), Map.entry("quorum.size", "0"),
-			Map.entry("snapshot.path", ""), Map.entry("encryption.keys", ""), Map.entry("encryption.keyring-file", ""),
-			Map.entry("encryption.required", "false"), Map.entry("transport.cidrs-allowed", ""),
-			Map.entry("ssl.bundle", ""), Map.entry("ssl.peer-name", ""), Map.entry("ssl.verify-address", "false"),
-			Map.entry("event-handlers", ""), Map.entry("rpc.enabled", "false"));
+			Map.entry("seeds.file", ""), Map.entry("seeds.jdbc.enabled", "false"), Map.entry("seeds.beans", "false"),
+			Map.entry("wait-for-join", "0s"), Map.entry("start.min-members", "2"), Map.entry("fail-fast", "false"),
+			Map.entry("quorum.size", "0"), Map.entry("snapshot.path", ""), Map.entry("encryption.keys", ""),
+			Map.entry("encryption.keyring-file", ""), Map.entry("encryption.required", "false"),
+			Map.entry("transport.cidrs-allowed", ""), Map.entry("ssl.bundle", ""), Map.entry("ssl.peer-name", ""),
+			Map.entry("ssl.verify-address", "false"), Map.entry("event-handlers", ""),
+			Map.entry("rpc.enabled", "false"));
 
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {

@@ -1,0 +1,124 @@
+package io.membership.spring.autoconfigure;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import javax.sql.DataSource;
+
+import io.membership.ConfigException;
+import io.membership.seeds.AnnouncingSeedProvider;
+import io.membership.spring.Clusters;
+import io.membership.spring.autoconfigure.properties.SeedsProperties;
+import io.membership.spring.jdbc.JdbcSeeds;
+import io.membership.spring.jdbc.SeedSchema;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.ApplicationContext;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Maps the properties under {@code seeds.jdbc} to a seed provider. Looks the
+ * {@link DataSource} up after all beans exist, so it may itself depend on the member.
+ */
+final class JdbcSeedsFactory implements SeedProviderFactory, SmartInitializingSingleton, AopInfrastructureBean {
+
+	private static final String DEDICATED = "membershipDataSource";
+
+	private static final Duration MIN_EXPIRY = Duration.ofSeconds(3);
+
+	private final ApplicationContext context;
+
+	private final MembershipProperties properties;
+
+	private final Supplier<DataSource> dataSource = SingletonSupplier.of(this::findDataSource);
+
+	JdbcSeedsFactory(ApplicationContext context, MembershipProperties properties) {
+		this.context = context;
+		this.properties = properties;
+	}
+
+	@Override
+	public @Nullable AnnouncingSeedProvider create(String cluster) {
+		MembershipProperties from = of(cluster);
+		SeedsProperties.Jdbc jdbc = from.seeds().jdbc();
+		if (!jdbc.enabled()) {
+			return null;
+		}
+		check(jdbc);
+		Predicate<String> initializes = switch (jdbc.initializeSchema()) {
+			case ALWAYS -> (url) -> true;
+			case EMBEDDED -> SeedSchema::isEmbedded;
+			case NEVER -> (url) -> false;
+		};
+		String label = from.clusterName();
+		return new JdbcSeeds(this.dataSource,
+				new SeedSchema(jdbc.tableName(), jdbc.schema(), jdbc.platform(), initializes, this.context),
+				StringUtils.hasText(label) ? label.strip() : cluster, jdbc.expiry());
+	}
+
+	private MembershipProperties of(String cluster) {
+		return cluster.equals(Clusters.PRIMARY) ? this.properties
+				: Objects.requireNonNull(this.properties.clusters().get(cluster));
+	}
+
+	private void check(SeedsProperties.Jdbc jdbc) {
+		if (!ClassUtils.isPresent("org.springframework.jdbc.datasource.init.ScriptUtils",
+				this.context.getClassLoader())) {
+			throw new ConfigException("seeds.jdbc.enabled", "it requires spring-jdbc, which is not on the class path.",
+					"Add the dependency org.springframework.boot:spring-boot-starter-jdbc.");
+		}
+		if (!jdbc.tableName().matches("\\w+(\\.\\w+){0,2}")) {
+			throw new ConfigException("seeds.jdbc.table-name", "'" + jdbc.tableName() + "' is not a table name.",
+					"Use letters, digits and underscores, optionally after a schema and a dot.");
+		}
+		if (jdbc.expiry().compareTo(MIN_EXPIRY) < 0) {
+			throw new ConfigException("seeds.jdbc.expiry", jdbc.expiry() + " is too short.", "Set it to 3s or more.");
+		}
+		String script = jdbc.schema().replace("@@platform@@", Objects.toString(jdbc.platform(), "").strip());
+		boolean detected = jdbc.schema().contains("@@platform@@") && !StringUtils.hasText(jdbc.platform());
+		if (!detected && jdbc.initializeSchema() != SeedsProperties.InitializeSchema.NEVER
+				&& !this.context.getResource(script).exists()) {
+			throw new ConfigException("seeds.jdbc.schema", "there is no script at " + script + ".",
+					"Correct the location or seeds.jdbc.platform.");
+		}
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		Stream.concat(Stream.of(Clusters.PRIMARY), this.properties.clusters().keySet().stream())
+			.filter((cluster) -> of(cluster).seeds().jdbc().enabled())
+			.findFirst()
+			.ifPresent((cluster) -> ClusterBeans.configure(cluster, this.dataSource));
+	}
+
+	private DataSource findDataSource() {
+		DataSource found = this.context.containsBean(DEDICATED) ? this.context.getBean(DEDICATED, DataSource.class)
+				: this.context.getBeanProvider(DataSource.class).getIfUnique();
+		if (found == null) {
+			throw new ConfigException("seeds.jdbc.enabled",
+					"it requires a DataSource, and the application has none, or several of which none is primary.",
+					"Set spring.datasource.url, or name the DataSource bean to use '" + DEDICATED + "'.");
+		}
+		return found;
+	}
+
+	/** Includes the scripts in a native image. */
+	static final class Hints implements RuntimeHintsRegistrar {
+
+		@Override
+		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+			hints.resources().registerPattern("io/membership/jdbc/schema-*.sql");
+		}
+
+	}
+
+}

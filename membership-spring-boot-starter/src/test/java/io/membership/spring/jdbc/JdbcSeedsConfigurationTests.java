@@ -1,0 +1,148 @@
+package io.membership.spring.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+import javax.sql.DataSource;
+
+import io.membership.ConfigException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static io.membership.spring.jdbc.JdbcMembers.awaitCluster;
+import static io.membership.spring.jdbc.JdbcMembers.failures;
+import static io.membership.testing.Eventually.await;
+import static io.membership.testing.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchException;
+
+/** The properties of JDBC seeds, and their isolation from the application. */
+@ExtendWith(OutputCaptureExtension.class)
+class JdbcSeedsConfigurationTests {
+
+	private final JdbcMembers members = new JdbcMembers();
+
+	private final DataSource database = new DriverManagerDataSource(
+			"jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+
+	@AfterEach
+	void stopMembers() {
+		this.members.close();
+	}
+
+	@Test
+	void oneTableWithACustomNameSeparatesClustersByName() {
+		String table = "membership.seeds.jdbc.table-name=PUBLIC.PEERS";
+		this.members.start(this.database, table, "membership.clusters.wan.bind-address=127.0.0.1",
+				"membership.clusters.wan.bind-port=0", "membership.clusters.wan.leave.on-shutdown=false",
+				"membership.clusters.wan.seeds.jdbc.enabled=true",
+				"membership.clusters.wan.seeds.jdbc.table-name=PEERS");
+		awaitCluster(List.of(this.members.start(this.database, table, "membership.cluster-name=orders"),
+				this.members.start(this.database, table, "membership.cluster-name=orders")));
+		eventually(() -> assertThat(clusters("PEERS")).containsExactlyInAnyOrder("primary", "wan", "orders", "orders"));
+	}
+
+	@Test
+	void aMissingTableIsReportedWithTheRemedy(CapturedOutput output) {
+		AnnotationConfigApplicationContext context = this.members.start(this.database,
+				"membership.seeds.jdbc.initialize-schema=never");
+		eventually(() -> assertThat(output).contains("initialize-schema=always, or run", "schema-h2.sql"));
+		eventually(() -> assertThat(failures(context)).isPositive());
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "jdbc:h2:mem:a, true", "jdbc:h2:tcp://db/mem:a, false", "jdbc:h2:file:./a, false",
+			"jdbc:postgresql://db/a, false" })
+	void onlyADatabaseInMemoryIsEmbedded(String url, boolean embedded) {
+		assertThat(SeedSchema.isEmbedded(url)).isEqualTo(embedded);
+	}
+
+	@Test
+	void aDatabaseThatNeverAnswersBlocksNeitherStartupNorShutdown() {
+		CompletableFuture<Void> released = new CompletableFuture<>();
+		CompletableFuture<Thread> blocked = new CompletableFuture<>();
+		try {
+			AnnotationConfigApplicationContext context = this.members.start(new DelegatingDataSource(this.database) {
+
+				@Override
+				public Connection getConnection() throws SQLException {
+					blocked.complete(Thread.currentThread());
+					released.join();
+					return super.getConnection();
+				}
+
+			});
+			assertThat(JdbcMembers.member(context).isRunning()).isTrue();
+			context.close();
+			assertThat(blocked.join().isDaemon()).isTrue();
+		}
+		finally {
+			released.complete(null);
+		}
+	}
+
+	@Test
+	void theRowSurvivesTheRollbackOfATransactionOfTheApplication() {
+		new TransactionTemplate(new DataSourceTransactionManager(this.database)).executeWithoutResult((status) -> {
+			this.members.start(new TransactionAwareDataSourceProxy(this.database));
+			status.setRollbackOnly();
+		});
+		await("the row").ignoreExceptions().until(() -> clusters("MEMBERSHIP_SEEDS").size() == 1);
+	}
+
+	@Test
+	void aDedicatedDataSourceIsPreferred() {
+		AnnotationConfigApplicationContext context = this.members.create(new DriverManagerDataSource("jdbc:none"));
+		context.getBeanFactory().registerSingleton("membershipDataSource", this.database);
+		context.refresh();
+		await("the row").ignoreExceptions().until(() -> clusters("MEMBERSHIP_SEEDS").size() == 1);
+	}
+
+	@Test
+	void theStartupFailsWithoutADataSource() {
+		assertRefused(this.members.create(), "it requires a DataSource");
+	}
+
+	@Test
+	void theStartupFailsWithoutSpringJdbc() {
+		AnnotationConfigApplicationContext context = this.members.create(this.database);
+		context.setClassLoader(new FilteredClassLoader("org.springframework.jdbc"));
+		assertRefused(context, "spring-boot-starter-jdbc");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "table-name=a;b, is not a table name", "expiry=60, too short", "platform=unknown, schema-unknown.sql",
+			"schema=classpath:missing.sql, missing.sql" })
+	void theStartupFailsWithAnInvalidProperty(String property, String message) {
+		assertRefused(this.members.create(this.database, "membership.seeds.jdbc." + property), message);
+	}
+
+	private static void assertRefused(AnnotationConfigApplicationContext context, String message) {
+		assertThat(NestedExceptionUtils.getMostSpecificCause(catchException(context::refresh)))
+			.isInstanceOf(ConfigException.class)
+			.hasMessageContaining(message);
+	}
+
+	private List<String> clusters(String table) {
+		return new JdbcTemplate(this.database).queryForList("SELECT CLUSTER_NAME FROM " + table, String.class);
+	}
+
+}
