@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.membership.Addresses;
@@ -12,7 +13,9 @@ import io.membership.Internal;
 
 /**
  * An address to join, as configured: {@code host}, {@code host:port}, {@code [v6]:port}
- * or a bare IPv6 address, each optionally prefixed with {@code name/}.
+ * or a bare IPv6 address, each optionally prefixed with {@code name/}. Also accepts
+ * Loki's {@code dns+host:port} and JGroups' {@code host[port]}; the notations of other
+ * tools are rejected with the spelling to use instead.
  *
  * @param host name or literal address
  * @param port the port
@@ -20,8 +23,18 @@ import io.membership.Internal;
 @Internal
 public record JoinAddress(String host, int port) {
 
-	/** Characters that occur in a URL or a list, but not in a host name. */
-	private static final Pattern SEPARATOR = Pattern.compile("[/;\\s]");
+	private static final Pattern HOST = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.-]*");
+
+	private static final Pattern JGROUPS = Pattern.compile("([^\\[\\]]+)\\[(\\d+)]");
+
+	private static final Pattern SRV = Pattern
+		.compile("(?:dnssrv(?:noa)?\\+|(?:dns\\+)?(?=_[^.]+\\._(?:tcp|udp)\\.))([^:]+)(?::\\d+)?");
+
+	/** A URL, an Akka address or an Erlang node name; the group is the host. */
+	private static final Pattern URL = Pattern.compile("(?:.*://+(?:[^/@]*@)?|[^/@]*@)(\\[[^]]*]|[^:/?]+).*");
+
+	/** Digits that are no IP address: a range, a wildcard, a prefix length or a port. */
+	private static final Pattern NUMBERS = Pattern.compile("\\d{1,5}|[\\d*-]+\\.[\\d.*-]+");
 
 	/** Resolves host names; blocking. Replaced in tests. */
 	@FunctionalInterface
@@ -38,9 +51,15 @@ public record JoinAddress(String host, int port) {
 	 */
 	public static JoinAddress parse(String text, int defaultPort) {
 		String address = text.trim();
+		rejectOtherNotations(address);
+		address = address.startsWith("dns+") ? address.substring("dns+".length()) : address;
 		int slash = address.indexOf('/');
 		if (slash >= 0) {
 			address = address.substring(slash + 1);
+		}
+		Matcher jgroups = JGROUPS.matcher(address);
+		if (jgroups.matches()) {
+			address = "[" + jgroups.group(1) + "]:" + jgroups.group(2);
 		}
 		String host = address;
 		String port = "";
@@ -63,11 +82,33 @@ public record JoinAddress(String host, int port) {
 		if (host.isEmpty()) {
 			throw new IllegalArgumentException("'" + text + "' names no host; use host, host:port or [v6]:port");
 		}
-		if (SEPARATOR.matcher(host).find() || (host.indexOf(':') >= 0 && !isIpv6(host))) {
+		if (NUMBERS.matcher(host).matches() && (!host.contains(".") || Addresses.literal(host) == null)) {
+			throw new IllegalArgumentException("'" + text + "' is not an IP address, and ranges are not scanned; "
+					+ "use host:port for two or three members, with commas between them");
+		}
+		if ((host.indexOf(':') >= 0) ? !isIpv6(host) : !HOST.matcher(host).matches()) {
 			throw new IllegalArgumentException("'" + text
 					+ "' is not one address; use host, host:port or [v6]:port, and commas between several addresses");
 		}
 		return new JoinAddress(host, port.isEmpty() ? defaultPort : parsePort(text, port));
+	}
+
+	private static void rejectOtherNotations(String text) {
+		Matcher srv = SRV.matcher(text);
+		if (srv.matches()) {
+			throw new IllegalArgumentException(
+					"'" + text + "' names SRV records; use membership.seeds.srv=" + srv.group(1));
+		}
+		// the rest of these notations can contain credentials, so it is not repeated
+		if (text.contains("provider=")) {
+			throw new IllegalArgumentException("go-discover's 'provider=...' is not supported; "
+					+ "use membership.seeds.jdbc.enabled=true, membership.seeds.dns or a SeedProvider");
+		}
+		Matcher url = URL.matcher(text);
+		if (url.matches()) {
+			throw new IllegalArgumentException("A seed has no scheme, user or path; use " + url.group(1) + " or "
+					+ url.group(1) + ":port with the gossip port of that member");
+		}
 	}
 
 	/** An IPv6 address may name the interface of this machine, as in fe80::1%eth0. */

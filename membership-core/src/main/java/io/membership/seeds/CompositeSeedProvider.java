@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Combines several providers. All are queried concurrently on separate threads, so a
- * provider that fails or takes longer than four seconds does not delay the others. A late
- * result is used for the next attempt.
+ * provider that fails or is slow delays the others by a second at most. A late result is
+ * used for the next attempt.
  *
  * @since 0.1.0
  */
@@ -52,12 +52,11 @@ public final class CompositeSeedProvider implements SeedProvider {
 	 */
 	@Override
 	public List<String> seeds() throws IOException, InterruptedException {
-		this.parts.forEach(Part::ask);
-		long deadline = System.nanoTime() + PATIENCE.toNanos();
+		Lookups.await(this.parts.stream().map(Part::ask).toList(), PATIENCE);
 		Set<String> all = new LinkedHashSet<>();
 		List<String> problems = new ArrayList<>();
 		for (Part part : this.parts) {
-			String problem = part.take(all, deadline);
+			String problem = part.take(all);
 			if (problem != null) {
 				problems.add(problem);
 			}
@@ -85,6 +84,8 @@ public final class CompositeSeedProvider implements SeedProvider {
 
 		private @Nullable CompletableFuture<List<String>> pending;
 
+		private long askedAt;
+
 		private boolean failing;
 
 		private volatile Diagnosis.@Nullable Provider last;
@@ -93,10 +94,12 @@ public final class CompositeSeedProvider implements SeedProvider {
 			this.provider = provider;
 		}
 
-		private synchronized void ask() {
+		private synchronized CompletableFuture<List<String>> ask() {
 			if (this.pending != null) {
-				return;
+				// waiters must not accumulate on a call that never returns
+				return this.pending.isDone() ? this.pending : new CompletableFuture<>();
 			}
+			this.askedAt = System.nanoTime();
 			CompletableFuture<List<String>> answer = new CompletableFuture<>();
 			this.pending = answer;
 			Thread thread = new Thread(() -> {
@@ -109,17 +112,18 @@ public final class CompositeSeedProvider implements SeedProvider {
 			}, "membership-discovery");
 			thread.setDaemon(true);
 			thread.start();
+			return answer;
 		}
 
-		private synchronized @Nullable String take(Set<String> all, long deadline) throws InterruptedException {
+		private synchronized @Nullable String take(Set<String> all) throws InterruptedException {
 			CompletableFuture<List<String>> answer = this.pending;
-			if (answer == null) {
+			if (answer == null || (!answer.isDone() && System.nanoTime() - this.askedAt < PATIENCE.toNanos())) {
 				return null;
 			}
 			String problem = null;
 			int found = 0;
 			try {
-				List<String> seeds = answer.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
+				List<String> seeds = answer.get(0, TimeUnit.NANOSECONDS);
 				seeds.forEach((seed) -> {
 					if (seed != null) {
 						all.add(seed);

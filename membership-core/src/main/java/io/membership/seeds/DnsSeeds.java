@@ -1,14 +1,24 @@
 package io.membership.seeds;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 import io.membership.Addresses;
 import io.membership.SafeText;
 import io.membership.gossip.SeedProvider;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +34,11 @@ public final class DnsSeeds implements SeedProvider {
 
 	private static final String SERVICE_PREFIX = "_gossip._tcp.";
 
+	/** Hosts of a service that are resolved concurrently. */
+	private static final int MAX_LOOKUPS = 64;
+
+	private static final Duration LOOKUP_LIMIT = Duration.ofMinutes(1);
+
 	private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_]([A-Za-z0-9_.-]{0,251}[A-Za-z0-9_.])?");
 
 	private static final Pattern SERVER = Pattern
@@ -37,7 +52,14 @@ public final class DnsSeeds implements SeedProvider {
 
 	private final DnsLookup lookup;
 
-	DnsSeeds(String name, int port, boolean service, DnsLookup lookup) {
+	private final Supplier<SearchDomains> search;
+
+	private final AtomicBoolean warned = new AtomicBoolean();
+
+	/** The name that had records last time, which is queried first. */
+	private volatile @Nullable String found;
+
+	DnsSeeds(String name, int port, boolean service, DnsLookup lookup, Supplier<SearchDomains> search) {
 		if (!NAME.matcher(name).matches()) {
 			throw new IllegalArgumentException(
 					"'" + SafeText.of(name) + "' is not a valid DNS name; use one such as members.example.org");
@@ -49,6 +71,7 @@ public final class DnsSeeds implements SeedProvider {
 		this.port = port;
 		this.service = service;
 		this.lookup = lookup;
+		this.search = search;
 	}
 
 	/**
@@ -60,53 +83,123 @@ public final class DnsSeeds implements SeedProvider {
 	 * @throws IllegalArgumentException if the name, the port or a server is invalid
 	 */
 	public static DnsSeeds ofAddresses(String name, int port, List<String> servers) {
-		return new DnsSeeds(name, port, false, client(servers));
+		// the system's resolver applies the search domains itself
+		return new DnsSeeds(name, port, false, client(servers),
+				servers.isEmpty() ? () -> SearchDomains.parse("") : SearchDomains::system);
 	}
 
 	/**
 	 * Hosts and ports from SRV records.
-	 * @param name the name, to which {@code _gossip._tcp.} is prepended unless it begins
-	 * with an underscore
+	 * @param name the name, to which the search domains apply. Unless it begins with an
+	 * underscore, it is tried with the prefix {@code _gossip._tcp.} and then without.
+	 * Loki's {@code dnssrv+} and {@code dnssrvnoa+} are ignored
 	 * @param servers name servers to ask, as host or host:port; empty for the system's
 	 * @return a provider
 	 * @throws IllegalArgumentException if the name or a server is invalid
 	 */
 	public static DnsSeeds ofServices(String name, List<String> servers) {
-		return new DnsSeeds(name.startsWith("_") ? name : SERVICE_PREFIX + name, 0, true, client(servers));
+		String plain = name.replaceFirst("^dnssrv(noa)?\\+", "");
+		if (plain.matches("[^:]+:\\d+")) {
+			throw new IllegalArgumentException(
+					"SRV records contain the port; use " + SafeText.of(plain.substring(0, plain.indexOf(':'))));
+		}
+		return new DnsSeeds(plain, 0, true, client(servers), SearchDomains::system);
 	}
 
 	@Override
 	public List<String> seeds() throws IOException {
-		List<String> seeds = new ArrayList<>();
-		if (!this.service) {
-			for (String address : this.lookup.addresses(this.name)) {
-				seeds.add(join(address, this.port));
-			}
-			return seeds;
-		}
-		List<DnsLookup.Service> services = new ArrayList<>(this.lookup.services(this.name));
-		services.sort(Comparator.comparingInt(DnsLookup.Service::priority));
+		Set<String> names = candidates();
 		IOException failure = null;
-		for (DnsLookup.Service each : services) {
+		for (String candidate : names) {
 			try {
-				for (String address : this.lookup.addresses(each.host())) {
-					seeds.add(join(address, each.port()));
+				List<String> seeds = this.service ? services(candidate) : addresses(candidate, this.port);
+				if (!seeds.isEmpty()) {
+					this.found = candidate;
+					this.warned.set(false);
+					return seeds;
 				}
 			}
 			catch (IOException ex) {
-				failure = ex;
-				logger.atDebug()
-					.addKeyValue("host", SafeText.of(each.host()))
-					.addKeyValue("error", SafeText.of(ex.getMessage()))
-					.log("A host of a service has no address");
+				// servers refuse names outside their zones, and another name may be
+				// inside
+				failure = (failure != null) ? failure : ex;
 			}
 		}
-		if (seeds.isEmpty() && failure != null) {
-			throw new IOException(
-					"No host of the service " + this.name + " has an address: " + SafeText.of(failure.getMessage()),
-					failure);
+		if (failure != null) {
+			throw failure;
 		}
-		return seeds;
+		if (!this.warned.getAndSet(true)) {
+			logger.atWarn()
+				.addKeyValue("name", this.name)
+				.log("DNS has no {}, so this name yields no seeds. Tried {}", description(),
+						SafeText.of(String.join(", ", names)));
+		}
+		return List.of();
+	}
+
+	private Set<String> candidates() {
+		SearchDomains domains = this.search.get();
+		Set<String> names = new LinkedHashSet<>();
+		String last = this.found;
+		if (last != null) {
+			names.add(last);
+		}
+		// first, because Kubernetes answers the plain name with all ports of a service
+		if (this.service && !this.name.startsWith("_")) {
+			names.addAll(domains.expand(SERVICE_PREFIX + this.name));
+		}
+		names.addAll(domains.expand(this.name));
+		return names;
+	}
+
+	private List<String> addresses(String host, int hostPort) throws IOException {
+		return this.lookup.addresses(host).stream().map((address) -> join(address, hostPort)).toList();
+	}
+
+	private List<String> services(String candidate) throws IOException {
+		List<DnsLookup.Service> services = new ArrayList<>(this.lookup.services(candidate));
+		services.sort(Comparator.comparingInt(DnsLookup.Service::priority));
+		AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
+		ExecutorService threads = Executors.newFixedThreadPool(MAX_LOOKUPS, (task) -> {
+			Thread thread = new Thread(task, "membership-dns");
+			thread.setDaemon(true);
+			return thread;
+		});
+		try {
+			List<CompletableFuture<List<String>>> lookups = services.stream()
+				.map((each) -> CompletableFuture.supplyAsync(() -> addresses(each, failure), threads))
+				.toList();
+			Lookups.await(lookups, LOOKUP_LIMIT);
+			List<String> seeds = lookups.stream().flatMap((each) -> each.getNow(List.of()).stream()).toList();
+			IOException cause = failure.get();
+			if (seeds.isEmpty() && cause != null) {
+				throw new IOException(
+						"No host of the service " + candidate + " has an address: " + SafeText.of(cause.getMessage()),
+						cause);
+			}
+			return seeds;
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new IOException("The lookup of " + candidate + " was interrupted", ex);
+		}
+		finally {
+			threads.shutdownNow();
+		}
+	}
+
+	private List<String> addresses(DnsLookup.Service target, AtomicReference<@Nullable IOException> failure) {
+		try {
+			return addresses(target.host(), target.port());
+		}
+		catch (IOException ex) {
+			failure.set(ex);
+			logger.atDebug()
+				.addKeyValue("host", SafeText.of(target.host()))
+				.addKeyValue("error", SafeText.of(ex.getMessage()))
+				.log("A host of a service has no address");
+			return List.of();
+		}
 	}
 
 	@Override

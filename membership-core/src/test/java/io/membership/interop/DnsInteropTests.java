@@ -56,6 +56,12 @@ class DnsInteropTests {
 	}
 
 	@Test
+	void aPlainSrvNameIsFoundAlthoughTheServerRefusesTheOtherSpellings() throws IOException {
+		serve("--host-record=one.node.consul,10.0.0.1", "--srv-host=orders.service.consul,one.node.consul,7001");
+		assertThat(DnsSeeds.ofServices("orders.service.consul", servers()).seeds()).containsExactly("10.0.0.1:7001");
+	}
+
+	@Test
 	void aNameThatComesLaterIsFoundThen() throws IOException {
 		Path hosts = Files.writeString(this.folder.resolve("hosts"), "10.0.0.1 early.test\n");
 		TestProcess server = serve("--addn-hosts=" + hosts);

@@ -175,7 +175,7 @@ class SeedProvidersTests {
 				return List.of(new Service("bad", 1, 0), new Service("good", 2, 0));
 			}
 
-		});
+		}, () -> SearchDomains.parse(""));
 		assertThat(seeds.seeds()).containsExactly("10.0.0.1:2");
 	}
 

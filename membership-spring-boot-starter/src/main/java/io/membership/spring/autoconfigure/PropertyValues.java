@@ -35,7 +35,7 @@ public final class PropertyValues {
 		return new InetSocketAddress(AddressProperty.resolve(setting, host.isEmpty() ? "0.0.0.0" : host), port);
 	}
 
-	static int port(String setting, String text, String port) {
+	private static int port(String setting, String text, String port) {
 		if (!port.matches("[0-9]{1,5}") || Integer.parseInt(port) > 65535) {
 			throw new ConfigException(setting, "'" + SafeText.of(text) + "' has no valid port.",
 					"Use a number from 0 to 65535 after the colon.");

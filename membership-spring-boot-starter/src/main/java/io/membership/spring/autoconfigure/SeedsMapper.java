@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.membership.gossip.JoinAddress;
 import io.membership.gossip.SeedProvider;
 import io.membership.seeds.AnnouncingSeedProvider;
 import io.membership.seeds.DnsSeeds;
@@ -31,11 +32,10 @@ final class SeedsMapper {
 		List<SeedProvider> providers = new ArrayList<>(seeds.beans() ? beans : List.of());
 		List<String> servers = PropertyValues.withText(seeds.nameServers());
 		for (String name : PropertyValues.withText(seeds.dns())) {
-			int colon = name.lastIndexOf(':');
-			String host = (colon < 0) ? name : name.substring(0, colon);
-			int port = (colon < 0) ? 0 : PropertyValues.port("seeds.dns", name, name.substring(colon + 1));
-			providers.add(PropertyValues.valid("seeds.dns", "Write it as host or host:port.",
-					() -> DnsSeeds.ofAddresses(host, port, servers)));
+			providers.add(PropertyValues.valid("seeds.dns", "Write it as host or host:port.", () -> {
+				JoinAddress address = JoinAddress.parse(name, 0);
+				return DnsSeeds.ofAddresses(address.host(), address.port(), servers);
+			}));
 		}
 		for (String name : PropertyValues.withText(seeds.srv())) {
 			providers.add(PropertyValues.valid("seeds.srv", "Use a name with SRV records.",

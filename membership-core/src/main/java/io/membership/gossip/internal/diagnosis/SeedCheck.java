@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-import org.jspecify.annotations.Nullable;
-
 import io.membership.Addresses;
 import io.membership.SafeText;
 import io.membership.gossip.Diagnosis;
@@ -17,9 +15,11 @@ import io.membership.gossip.PingTimeoutException;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.sync.SeedResolver;
+import io.membership.gossip.internal.sync.SeedSource;
 import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.wire.Message;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves all seeds and concurrently pings each address over UDP and TCP. Single use.
@@ -33,7 +33,7 @@ public final class SeedCheck {
 	private static final Duration TCP_TIMEOUT = Duration.ofSeconds(4);
 
 	/** Maximum number of addresses that one check pings. */
-	private static final int MAX_TARGETS = 32;
+	private static final int MAX_TARGETS = SeedSource.MAX_PROVIDED;
 
 	/** With TLS, the first ping and its ack each wait for a handshake. */
 	private static final int PINGS_WITH_TLS = 6;

@@ -267,7 +267,8 @@ public final class GossipParts {
 				this.context, this.table, this.streams, localState, new StateMerger(this.context, this.table, gate,
 						this.addressValidator, aliveValidator, this.broadcasts, this.delegateDispatcher),
 				this.delegateDispatcher);
-		this.joiner = new Joiner(this.context, local, resolver, this.pushPull, this.lost, joins, this.self::introduce);
+		this.joiner = new Joiner(this.context, local, this.table, resolver, this.pushPull, this.lost, joins,
+				this.self::introduce);
 		this.leaving = new LeaveAnnouncement(this.context, joins, this.self, this.broadcasts, this.table);
 		SeedSource seeds = new SeedSource(this.context, resolver);
 		this.reconnector = new Reconnector(this.context, this.table, joins, seeds, this.joiner, this.lost,

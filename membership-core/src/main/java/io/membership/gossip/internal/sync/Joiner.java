@@ -2,18 +2,14 @@ package io.membership.gossip.internal.sync;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import io.membership.Addresses;
 import io.membership.SafeText;
@@ -25,15 +21,19 @@ import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.table.AddressRules;
 import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.LostMembers;
+import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.OpenJoins;
 import io.membership.gossip.internal.table.RecentMap;
 import io.membership.gossip.internal.table.RefusalAdvice;
 import io.membership.wire.Message;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Joins through addresses: resolves each to all its IP addresses, and exchanges the full
- * state with every one of them, with limited concurrency. An address that is only
+ * state with every one of them, paced by a {@link JoinRun}. An address that is only
  * remembered as that of a member is joined only if that member is still there, because it
  * may have been reassigned to a node of another cluster. Confined to the event loop.
  */
@@ -44,16 +44,22 @@ public final class Joiner {
 
 	private static final Logger logger = LoggerFactory.getLogger(Joiner.class);
 
-	private static final int PARALLEL = 8;
+	/** Maximum number of open exchanges of one run. */
+	static final int MAX_CONCURRENCY = 512;
+
+	/** Each open exchange holds a copy of the member table; this limits their entries. */
+	private static final int MAX_COPIED_MEMBERS = 32_768;
 
 	private static final int MAX_REASONS = 5;
 
 	/** Addresses whose last attempt is remembered. */
-	private static final int MAX_ATTEMPTS = 256;
+	private static final int MAX_ATTEMPTS = 2 * MAX_CONCURRENCY;
 
 	private final NodeContext context;
 
 	private final LocalAddress local;
+
+	private final MemberTable table;
 
 	private final SeedResolver resolver;
 
@@ -69,10 +75,11 @@ public final class Joiner {
 
 	private boolean reachedMember;
 
-	public Joiner(NodeContext context, LocalAddress local, SeedResolver resolver, PushPull pushPull, LostMembers lost,
-			OpenJoins joins, Runnable introduction) {
+	public Joiner(NodeContext context, LocalAddress local, MemberTable table, SeedResolver resolver, PushPull pushPull,
+			LostMembers lost, OpenJoins joins, Runnable introduction) {
 		this.context = context;
 		this.local = local;
+		this.table = table;
 		this.resolver = resolver;
 		this.pushPull = pushPull;
 		this.lost = lost;
@@ -86,36 +93,52 @@ public final class Joiner {
 	 * @param done receives the result on the event loop
 	 */
 	public void join(Collection<String> addresses, Consumer<Attempt> done) {
-		resolve(addresses, (resolved, failures) -> exchangeAll(resolved, failures, done));
+		begin(Integer.MAX_VALUE, (address) -> true, done).addSeeds(addresses).seal();
+	}
+
+	JoinRun begin(int enough, Predicate<InetSocketAddress> wanted, Consumer<Attempt> done) {
+		return new JoinRun(this, this.context, enough, wanted, done);
 	}
 
 	/**
-	 * Resolves addresses off the event loop.
-	 * @param done called on the event loop with the targets for {@link #exchangeAll},
-	 * without this member's own addresses, and the failures
+	 * Resolves seeds off the event loop.
+	 * @param results called on the event loop, once for all IP addresses and once for
+	 * each host name; the lookups omit this member's own addresses
 	 */
-	void resolve(Collection<String> addresses, BiConsumer<Map<InetSocketAddress, String>, Map<String, String>> done) {
-		this.resolver.resolveAll(addresses).thenAcceptAsync((lookups) -> {
-			Map<InetSocketAddress, String> targets = new LinkedHashMap<>();
-			Map<String, String> failures = new LinkedHashMap<>();
-			for (SeedResolver.Lookup lookup : lookups) {
-				lookup.addresses().forEach((address) -> targets.put(address, ANY_NODE));
-				if (lookup.error() != null) {
-					failures.put(lookup.seed(), lookup.error());
-				}
-			}
-			targets.keySet().removeIf(this.local::isReachedBy);
-			this.context.runtime().execute(() -> done.accept(targets, failures));
-		}, this.context.runtime().blocking());
+	void resolve(List<String> seeds, Consumer<List<SeedResolver.Lookup>> results) {
+		Map<Boolean, List<String>> byKind = seeds.stream().collect(Collectors.partitioningBy(SeedSource::isHostName));
+		List<List<String>> batches = new ArrayList<>();
+		batches.add(byKind.getOrDefault(false, List.of()));
+		byKind.getOrDefault(true, List.of()).forEach((name) -> batches.add(List.of(name)));
+		batches.removeIf(List::isEmpty);
+		for (List<String> batch : batches) {
+			this.resolver.resolveAll(batch).thenAcceptAsync((lookups) -> {
+				List<SeedResolver.Lookup> others = lookups.stream().map(this::withoutSelf).toList();
+				this.context.runtime().execute(() -> results.accept(others));
+			}, this.context.runtime().blocking());
+		}
 	}
 
-	/**
-	 * Exchanges the full state with every target.
-	 * @param targets the name that the node at each address must have, or
-	 * {@link #ANY_NODE}
-	 */
-	void exchangeAll(Map<InetSocketAddress, String> targets, Map<String, String> failures, Consumer<Attempt> done) {
-		new Run(targets, failures, done).next();
+	private SeedResolver.Lookup withoutSelf(SeedResolver.Lookup lookup) {
+		return new SeedResolver.Lookup(lookup.seed(),
+				lookup.addresses().stream().filter((address) -> !this.local.isReachedBy(address)).toList(),
+				lookup.error());
+	}
+
+	boolean isClosed() {
+		return this.joins.isClosed();
+	}
+
+	int maxConcurrency() {
+		return Math.min(MAX_CONCURRENCY, MAX_COPIED_MEMBERS / Math.max(1, this.table.size()));
+	}
+
+	/** Catches up after a join, and announces this member if no seed does. */
+	void followUp(boolean introduce) {
+		this.pushPull.afterJoin();
+		if (introduce) {
+			this.introduction.run();
+		}
 	}
 
 	/** Returns the last attempt to join through an address, if it is remembered. */
@@ -128,6 +151,96 @@ public final class Joiner {
 		return this.reachedMember;
 	}
 
+	/**
+	 * Exchanges the full state with the node at an address.
+	 * @param name the name that the node must have, or {@link #ANY_NODE}
+	 */
+	void exchange(InetSocketAddress address, String name, JoinRun run) {
+		if (name.equals(ANY_NODE)) {
+			start(address, run);
+			return;
+		}
+		this.pushPull.peek(address, new Streams.ReplyHandler() {
+
+			@Override
+			public void replied(Message reply) {
+				if (!(reply instanceof Message.PushPull state)) {
+					failed(new IOException("expected a push/pull reply, got " + reply.type()));
+				}
+				else if (state.nodes()
+					.stream()
+					.anyMatch((node) -> node.name().equals(name) && StateMerger.isPresent(node)
+							&& address.equals(AddressRules.ofWire(node.addr(), node.port())))) {
+					start(address, run);
+				}
+				else {
+					refuse(address, name, run);
+				}
+			}
+
+			@Override
+			public void failed(IOException cause) {
+				fail(address, cause, run);
+			}
+
+		});
+	}
+
+	private void start(InetSocketAddress address, JoinRun run) {
+		this.pushPull.exchange(address, true, new PushPull.Outcome() {
+
+			private boolean open;
+
+			@Override
+			public boolean connected() {
+				this.open = Joiner.this.joins.begin(address);
+				return this.open;
+			}
+
+			@Override
+			public void succeeded(PushPull.Merged merged) {
+				remember(address, null);
+				Joiner.this.reachedMember |= !merged.onlySelf();
+				close();
+				run.succeeded(address, merged);
+			}
+
+			@Override
+			public void failed(IOException cause) {
+				close();
+				fail(address, cause, run);
+			}
+
+			private void close() {
+				if (this.open) {
+					this.open = false;
+					Joiner.this.joins.end(address);
+				}
+			}
+
+		});
+	}
+
+	private void refuse(InetSocketAddress address, String name, JoinRun run) {
+		String text = Addresses.format(address);
+		this.lost.forget(name);
+		this.context.metrics().increment(GossipDrop.ADDRESS_REUSED);
+		logger.atInfo()
+			.addKeyValue("member", SafeText.of(name))
+			.addKeyValue("address", text)
+			.log("Another node now has the address {} of member {}; it is joined only if the seeds lead to it", text,
+					SafeText.of(name));
+		run.failed(address, "member " + SafeText.of(name) + " is no longer at this address", true);
+	}
+
+	private void fail(InetSocketAddress address, IOException cause, JoinRun run) {
+		String text = Addresses.format(address);
+		String error = RefusalAdvice.explain(cause, text, this.context.config());
+		remember(address, error);
+		logger.atDebug().addKeyValue("address", text).setCause(cause).log("Join failed");
+		run.failed(address, error, false);
+	}
+
 	private void remember(InetSocketAddress address, @Nullable String error) {
 		this.attempts.put(address, new Diagnosis.Attempt(this.context.runtime().wallClock(), error));
 	}
@@ -136,11 +249,13 @@ public final class Joiner {
 	 * Outcome of a join attempt.
 	 * 
 	 * @param result the result; this member's own addresses are not in it
+	 * @param seeds the addresses to which the seeds resolved
 	 * @param through the first address that was reached, or {@code null}
 	 * @param news whether it discovered new live members
 	 * @param reused whether it found another node at the address of a member
 	 */
-	public record Attempt(JoinResult result, @Nullable InetSocketAddress through, boolean news, boolean reused) {
+	public record Attempt(JoinResult result, Set<InetSocketAddress> seeds, @Nullable InetSocketAddress through,
+			boolean news, boolean reused) {
 
 		/** Formats the failures as one line of bounded length that is safe to log. */
 		String reasons() {
@@ -157,157 +272,6 @@ public final class Joiner {
 		/** Most reasons name the address already. */
 		private static String reason(String address, String failure) {
 			return failure.contains(address) ? failure : address + ": " + failure;
-		}
-
-	}
-
-	private final class Run {
-
-		private final Deque<Map.Entry<InetSocketAddress, String>> left;
-
-		private final Map<String, String> failures;
-
-		private final Consumer<Attempt> done;
-
-		private int running;
-
-		private int reached;
-
-		private @Nullable InetSocketAddress through;
-
-		private boolean news;
-
-		private boolean reused;
-
-		/** Whether it found members to which no seed announces this one. */
-		private boolean unintroduced;
-
-		private Run(Map<InetSocketAddress, String> targets, Map<String, String> failures, Consumer<Attempt> done) {
-			this.left = new ArrayDeque<>(targets.entrySet());
-			this.failures = failures;
-			this.done = done;
-		}
-
-		private void next() {
-			if (Joiner.this.joins.isClosed()) {
-				this.left.clear();
-			}
-			while (this.running < PARALLEL && !this.left.isEmpty()) {
-				this.running++;
-				Map.Entry<InetSocketAddress, String> target = this.left.remove();
-				if (target.getValue().equals(ANY_NODE)) {
-					start(target.getKey());
-				}
-				else {
-					verify(target.getKey(), target.getValue());
-				}
-			}
-			if (this.running == 0) {
-				if (this.reached > 0) {
-					Joiner.this.pushPull.afterJoin();
-				}
-				if (this.unintroduced) {
-					Joiner.this.introduction.run();
-				}
-				this.done.accept(
-						new Attempt(new JoinResult(this.reached, this.failures), this.through, this.news, this.reused));
-			}
-		}
-
-		private void verify(InetSocketAddress address, String name) {
-			Joiner.this.pushPull.peek(address, new Streams.ReplyHandler() {
-
-				@Override
-				public void replied(Message reply) {
-					if (!(reply instanceof Message.PushPull state)) {
-						failed(new IOException("expected a push/pull reply, got " + reply.type()));
-					}
-					else if (state.nodes()
-						.stream()
-						.anyMatch((node) -> node.name().equals(name) && StateMerger.isPresent(node)
-								&& address.equals(AddressRules.ofWire(node.addr(), node.port())))) {
-						start(address);
-					}
-					else {
-						refuse(address, name);
-					}
-				}
-
-				@Override
-				public void failed(IOException cause) {
-					fail(address, cause);
-					ended();
-				}
-
-			});
-		}
-
-		private void refuse(InetSocketAddress address, String name) {
-			String text = Addresses.format(address);
-			this.reused = true;
-			this.failures.put(text, "member " + SafeText.of(name) + " is no longer at this address");
-			Joiner.this.lost.forget(name);
-			Joiner.this.context.metrics().increment(GossipDrop.ADDRESS_REUSED);
-			logger.atInfo()
-				.addKeyValue("member", SafeText.of(name))
-				.addKeyValue("address", text)
-				.log("Another node now has the address {} of member {}; it is joined only if the seeds lead to it",
-						text, SafeText.of(name));
-			ended();
-		}
-
-		private void fail(InetSocketAddress address, IOException cause) {
-			String text = Addresses.format(address);
-			String error = RefusalAdvice.explain(cause, text, Joiner.this.context.config());
-			this.failures.put(text, error);
-			remember(address, error);
-			logger.atDebug().addKeyValue("address", text).setCause(cause).log("Join failed");
-		}
-
-		private void start(InetSocketAddress address) {
-			Joiner.this.pushPull.exchange(address, true, new PushPull.Outcome() {
-
-				private boolean open;
-
-				@Override
-				public boolean connected() {
-					this.open = Joiner.this.joins.begin(address);
-					return this.open;
-				}
-
-				@Override
-				public void succeeded(PushPull.Merged merged) {
-					remember(address, null);
-					if (!merged.onlySelf()) {
-						Run.this.reached++;
-						Joiner.this.reachedMember = true;
-						Run.this.through = (Run.this.through != null) ? Run.this.through : address;
-						Run.this.news |= merged.news();
-						Run.this.unintroduced |= (merged.news() || merged.disagreement()) && !merged.newcomer();
-					}
-					ended();
-				}
-
-				@Override
-				public void failed(IOException cause) {
-					fail(address, cause);
-					ended();
-				}
-
-				private void ended() {
-					if (this.open) {
-						this.open = false;
-						Joiner.this.joins.end(address);
-					}
-					Run.this.ended();
-				}
-
-			});
-		}
-
-		private void ended() {
-			this.running--;
-			next();
 		}
 
 	}

@@ -7,14 +7,11 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 import io.membership.Addresses;
 import io.membership.gossip.JoinResult;
@@ -26,6 +23,10 @@ import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.gossip.internal.table.OpenJoins;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Joins seeds, lost members and the members of a snapshot in the background for as long
@@ -180,18 +181,11 @@ public final class Reconnector {
 	}
 
 	private void joinSeeds() {
-		this.seeds.seeds((addresses) -> {
-			if (!this.joins.isClosed()) {
-				if (this.listener != null) {
-					this.listener.joining();
-				}
-				this.joiner.resolve(addresses, (targets, failures) -> {
-					this.seedAddresses = Set.copyOf(targets.keySet());
-					known().forEach((node) -> targets.putIfAbsent(node.address(), node.name));
-					this.joiner.exchangeAll(targets, failures, this::firstJoinEnded);
-				});
-			}
-		});
+		if (this.listener != null) {
+			this.listener.joining();
+		}
+		this.seeds.feed(this.joiner.begin(SeedSource.MAX_JOINED, (address) -> true, this::firstJoinEnded)
+			.addMembers(known().stream().map((node) -> Map.entry(node.address(), node.name)).toList()));
 	}
 
 	/** Returns a few members known from the previous run. */
@@ -201,26 +195,23 @@ public final class Reconnector {
 
 	/** Tries the members of the snapshot in random order until one is reached. */
 	private void joinSnapshot() {
-		Map.Entry<InetSocketAddress, String> member = this.snapshot
-			.get(this.context.runtime().random().nextInt(this.snapshot.size()));
-		this.joiner.exchangeAll(Map.ofEntries(member), new LinkedHashMap<>(), (attempt) -> {
-			this.snapshot.remove(member);
+		Collections.shuffle(this.snapshot, new Random(this.context.runtime().random().nextLong()));
+		this.joiner.begin(1, (address) -> true, (attempt) -> {
+			this.snapshot.clear();
 			if (attempt.through() != null) {
-				this.snapshot.clear();
-				logger.atInfo().log("Joined the cluster of the snapshot through {}", Addresses.format(member.getKey()));
-			}
-			else if (this.snapshot.isEmpty()) {
-				logger.atWarn().log("None of the members of the snapshot can be reached");
+				logger.atInfo()
+					.log("Joined the cluster of the snapshot through {}", Addresses.format(attempt.through()));
 			}
 			else if (!this.joins.isClosed()) {
-				joinSnapshot();
+				logger.atWarn().log("None of the members of the snapshot can be reached");
 			}
-		});
+		}).addMembers(this.snapshot).seal();
 	}
 
 	private void firstJoinEnded(Joiner.Attempt attempt) {
 		JoinResult result = attempt.result();
 		this.seedsTried = true;
+		this.seedAddresses = attempt.seeds();
 		if (this.listener != null) {
 			this.listener.joined(result.reached());
 		}
@@ -336,10 +327,10 @@ public final class Reconnector {
 			return;
 		}
 		this.joined = true;
-		this.seeds.seeds((addresses) -> this.joiner.resolve(addresses, (targets, failures) -> {
-			this.seedAddresses = Set.copyOf(targets.keySet());
-			targets.keySet().removeAll(this.table.presentAddresses());
-			reconnect(targets, (attempt) -> scheduleNext());
+		Set<InetSocketAddress> present = this.table.presentAddresses();
+		this.seeds.feed(reconnect((address) -> !present.contains(address), (attempt) -> {
+			this.seedAddresses = attempt.seeds();
+			scheduleNext();
 		}));
 	}
 
@@ -360,12 +351,12 @@ public final class Reconnector {
 		if (random.nextInt(ROUNDS_PER_OLD_LOSS) == 0) {
 			this.lost.next(count, false).forEach((member) -> targets.putIfAbsent(member.address(), member.name()));
 		}
-		reconnect(targets, (attempt) -> {
+		reconnect((address) -> true, (attempt) -> {
 			// the seeds may lead to the new node: a deployment can rename all of them
 			if (attempt.reused() && this.timer != null) {
 				scheduleSeeds(0);
 			}
-		});
+		}).addMembers(targets.entrySet()).seal();
 	}
 
 	/**
@@ -387,11 +378,11 @@ public final class Reconnector {
 		}
 	}
 
-	private void reconnect(Map<InetSocketAddress, String> targets, Consumer<Joiner.Attempt> done) {
-		if (!targets.isEmpty()) {
-			this.context.metrics().increment(Counter.REJOIN_ATTEMPTS);
-		}
-		this.joiner.exchangeAll(targets, new LinkedHashMap<>(), (attempt) -> {
+	private JoinRun reconnect(Predicate<InetSocketAddress> wanted, Consumer<Joiner.Attempt> done) {
+		return this.joiner.begin(SeedSource.MAX_JOINED, wanted, (attempt) -> {
+			if (attempt.result().reached() > 0 || !attempt.result().failures().isEmpty()) {
+				this.context.metrics().increment(Counter.REJOIN_ATTEMPTS);
+			}
 			if (attempt.news()) {
 				logger.atInfo()
 					.addKeyValue("reached", attempt.result().reached())

@@ -26,15 +26,18 @@ import org.slf4j.LoggerFactory;
  */
 public final class SeedSource {
 
-	/** Timeout after which the configured seeds are joined without the provider's. */
+	/** Timeout after which an attempt ends without the provider's seeds. */
 	static final Duration PATIENCE = Duration.ofSeconds(5);
 
 	/**
-	 * Maximum number of discovered addresses used per attempt: enough for members that
-	 * pick different subsets to form one cluster, and few enough that a large cluster
-	 * starting together does not exchange state between all pairs.
+	 * Maximum number of seeds that one attempt joins: enough for members that pick
+	 * different subsets to form one cluster, and few enough that a large cluster starting
+	 * together does not exchange state between all pairs.
 	 */
-	public static final int MAX_PROVIDED = 64;
+	static final int MAX_JOINED = 64;
+
+	/** Maximum number of discovered addresses per attempt, most of which may be stale. */
+	public static final int MAX_PROVIDED = Joiner.MAX_CONCURRENCY;
 
 	private static final int MAX_ADDRESS_LENGTH = 512;
 
@@ -91,7 +94,7 @@ public final class SeedSource {
 		return this.provider != null || this.fixed.stream().anyMatch(SeedSource::isHostName);
 	}
 
-	private static boolean isHostName(String address) {
+	static boolean isHostName(String address) {
 		try {
 			return Addresses.literal(JoinAddress.parse(address, 1).host()) == null;
 		}
@@ -122,13 +125,15 @@ public final class SeedSource {
 				: List.of();
 	}
 
-	/**
-	 * Finds the addresses to join. One caller at a time.
-	 * @param done receives them on the event loop; immediately if there is no provider
-	 */
-	void seeds(Consumer<List<String>> done) {
+	/** Adds all seeds to a run and seals it; the configured ones start immediately. */
+	void feed(JoinRun run) {
+		run.addSeeds(this.fixed);
+		discover((addresses) -> run.addSeeds(addresses).seal());
+	}
+
+	private void discover(Consumer<List<String>> done) {
 		if (this.provider == null) {
-			done.accept(this.fixed);
+			done.accept(List.of());
 			return;
 		}
 		this.waiting = done;
@@ -192,8 +197,7 @@ public final class SeedSource {
 	private void answer(List<String> said) {
 		Consumer<List<String>> done = this.waiting;
 		this.waiting = null;
-		Set<String> all = new LinkedHashSet<>(this.fixed);
-		all.addAll(someOf(this.late));
+		Set<String> all = new LinkedHashSet<>(someOf(this.late));
 		all.addAll(someOf(said));
 		this.late = List.of();
 		if (done != null) {
@@ -202,15 +206,16 @@ public final class SeedSource {
 	}
 
 	private List<String> someOf(List<String> said) {
-		if (said.size() <= MAX_PROVIDED) {
+		if (said.size() <= MAX_JOINED) {
 			return said;
 		}
 		List<String> some = new ArrayList<>(said);
-		for (int i = 0; i < MAX_PROVIDED; i++) {
+		int count = Math.min(MAX_PROVIDED, some.size());
+		for (int i = 0; i < count; i++) {
 			int other = i + this.context.runtime().random().nextInt(some.size() - i);
 			some.set(i, some.set(other, some.get(i)));
 		}
-		return some.subList(0, MAX_PROVIDED);
+		return some.subList(0, count);
 	}
 
 	private void warn(String problem) {

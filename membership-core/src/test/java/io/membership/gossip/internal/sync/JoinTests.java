@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.ConfigException;
 import io.membership.Keyring;
 import io.membership.MemberStatus;
 import io.membership.gossip.CidrBlock;
@@ -35,11 +36,41 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Who gets into a cluster, by which address, and who does not. */
 class JoinTests {
 
 	private final SimulatedCluster cluster = Memberlists.cluster(17);
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			dnssrv+_gossip._tcp.orders            | membership.seeds.srv=_gossip._tcp.orders
+			dnssrvnoa+orders.service.consul:7946  | membership.seeds.srv=orders.service.consul
+			_gossip._tcp.orders                   | membership.seeds.srv=_gossip._tcp.orders
+			akka://system@10.0.0.1:2552           | use 10.0.0.1 or 10.0.0.1:port
+			akka.tcp://system@[fd00::1]:2552      | use [fd00::1] or [fd00::1]:port
+			rabbit@orders                         | use orders or orders:port
+			http://user:secret@orders:8761/eureka | use orders or orders:port
+			dns:///orders:7946                    | use orders or orders:port
+			infra0=https://orders:2380            | use orders or orders:port
+			provider=aws secret_access_key=secret | membership.seeds.jdbc.enabled=true
+			10.0.0.1-10                           | ranges are not scanned
+			10.0.0.*:5701                         | ranges are not scanned
+			10.0.0.0/24                           | ranges are not scanned
+			10.0.0.256                            | is not an IP address
+			7946                                  | is not an IP address
+			orders:5701-5703                      | invalid port
+			one,two                               | commas between several addresses
+			other+orders:7946                     | use host, host:port
+			""")
+	void theNotationOfAnotherToolIsRejectedAtStartupWithTheRightSpelling(String text, String advice) {
+		assertThatExceptionOfType(ConfigException.class)
+			.isThrownBy(() -> this.cluster.startMemberlist("a",
+					(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of(text)))))
+			.withMessageContaining(advice)
+			.withMessageNotContaining("secret");
+	}
 
 	// M11
 	@ParameterizedTest
@@ -47,7 +78,9 @@ class JoinTests {
 			"host:8000, host, 8000", "[fd00::1]:8000, fd00::1, 8000", "[fd00::1], fd00::1, 7946",
 			"fd00::1, fd00::1, 7946", "name/10.9.9.9:8000, 10.9.9.9, 8000", "name/host, host, 7946",
 			"name/[fd00::1]:8000, fd00::1, 8000", "[fe80::1%eth0]:8000, fe80::1%eth0, 8000",
-			"'  host:8000 ', host, 8000" })
+			"'  host:8000 ', host, 8000", "dns+host:8000, host, 8000", "10.0.0.1[7600], 10.0.0.1, 7600",
+			"host[7600], host, 7600", "fd00::1[7600], fd00::1, 7600", "my_host., my_host., 7946",
+			"123456789012, 123456789012, 7946" })
 	void anAddressToJoinHasOneOfTheseForms(String text, String host, int port) {
 		assertThat(JoinAddress.parse(text, 7946)).isEqualTo(new JoinAddress(host, port));
 	}

@@ -52,7 +52,7 @@ class FailureAnalysisTests {
 			"events.size-limit=10KB|The property membership.events.size-limit is invalid|Send larger data reliably",
 			"members.reconnect-timeout=0s|The property membership.members.reconnect-timeout is invalid|Use a positive duration",
 			"queries.buffer=0|The property membership.queries.buffer is invalid: 0 is out of range|Use a number from 1",
-			"seeds.dns=a:b|The property membership.seeds.dns is invalid: 'a:b' has no valid port|after the colon",
+			"seeds.dns=a:b|The property membership.seeds.dns is invalid: 'a:b' has an invalid port|host or host:port",
 			"join=127.0.0.1:abc|The property membership.join is invalid: '127.0.0.1:abc' has an invalid port 'abc'|Correct or remove",
 			"join=:7946|The property membership.join is invalid: ':7946' names no host|Correct or remove",
 			"join=http://10.0.0.1:7946|The property membership.join is invalid: 'http://10.0.0.1:7946' is not one|Correct",

@@ -1,0 +1,56 @@
+package io.membership.seeds;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The search list of {@code resolv.conf}, which the JDK's DNS client ignores.
+ *
+ * @param domains the domains to append to a relative name
+ * @param ndots number of dots from which a name is first tried as it is
+ */
+record SearchDomains(List<String> domains, int ndots) {
+
+	/** Reads the system's list, which is empty where there is no such file. */
+	static SearchDomains system() {
+		try {
+			return parse(Files.readString(Path.of("/etc/resolv.conf")));
+		}
+		catch (IOException ex) {
+			return parse("");
+		}
+	}
+
+	static SearchDomains parse(String text) {
+		List<String> domains = List.of();
+		int ndots = 1;
+		for (String line : text.lines().toList()) {
+			List<String> words = List.of(line.replaceFirst("[#;].*", "").strip().split("\\s+", -1));
+			if (words.get(0).equals("search") || words.get(0).equals("domain")) {
+				domains = words.stream().skip(1).filter((domain) -> !domain.equals(".")).toList();
+			}
+			for (String word : words) {
+				if (word.matches("ndots:\\d{1,2}")) {
+					ndots = Integer.parseInt(word.substring("ndots:".length()));
+				}
+			}
+		}
+		return new SearchDomains(domains, ndots);
+	}
+
+	/** Returns the names to query, in the order of the system's resolver. */
+	List<String> expand(String name) {
+		if (name.endsWith(".")) {
+			return List.of(name);
+		}
+		List<String> names = new ArrayList<>();
+		this.domains.forEach((domain) -> names.add(name + "." + domain));
+		boolean qualified = name.chars().filter((character) -> character == '.').count() >= this.ndots;
+		names.add(qualified ? 0 : names.size(), name);
+		return names;
+	}
+
+}

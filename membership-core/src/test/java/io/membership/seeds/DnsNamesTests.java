@@ -1,0 +1,119 @@
+package io.membership.seeds;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.membership.gossip.SeedProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+/** DNS names resolve as users write them, and slow lookups do not delay the others. */
+class DnsNamesTests {
+
+	private static final SearchDomains POD = SearchDomains.parse("""
+			# written by the kubelet
+			search shop.svc.cluster.local svc.cluster.local cluster.local
+			nameserver 10.96.0.10
+			options ndots:5
+			""");
+
+	@ParameterizedTest
+	@ValueSource(strings = { "orders", "_gossip._tcp.orders", "orders.shop", "_gossip._tcp.orders.shop.svc",
+			"orders.shop.svc.cluster.local", "orders.shop.svc.cluster.local." })
+	void theSearchDomainsApplyAndThePortNamedGossipIsPreferred(String name) throws IOException {
+		try (TinyDnsServer dns = new TinyDnsServer()) {
+			dns.service("_gossip._tcp.orders.shop.svc.cluster.local", 0, 7946, "pod.test")
+				.service("orders.shop.svc.cluster.local", 0, 8080, "pod.test")
+				.address("pod.test", "10.0.0.1");
+			assertThat(inPod(name, dns).seeds()).containsExactly("10.0.0.1:7946");
+		}
+	}
+
+	@Test
+	void aNameWithEnoughDotsIsFirstTriedAsItIs() {
+		SearchDomains domains = SearchDomains.parse("domain old.test\nsearch one.test . ; comment");
+		assertThat(domains.expand("a.b")).containsExactly("a.b", "a.b.one.test");
+		assertThat(domains.expand("a")).containsExactly("a.one.test", "a");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "dnssrv+", "dnssrvnoa+" })
+	void aNameWithoutAServiceLabelIsAlsoTriedAsItIs(String prefix) throws IOException {
+		try (TinyDnsServer dns = new TinyDnsServer()) {
+			dns.service("orders.service.consul", 0, 7001, "one.node.consul").address("one.node.consul", "10.0.0.1");
+			assertThat(DnsSeeds.ofServices(prefix + "orders.service.consul", dns.servers()).seeds())
+				.containsExactly("10.0.0.1:7001");
+		}
+	}
+
+	@Test
+	void aPortAfterAnSrvNameIsRejected() {
+		assertThatIllegalArgumentException().isThrownBy(() -> DnsSeeds.ofServices("dnssrv+orders:7946", List.of()))
+			.withMessageEndingWith("use orders");
+	}
+
+	@Test
+	void aNameWithoutRecordsIsReportedOnceWithTheNamesThatWereTried() throws IOException {
+		Logger logger = (Logger) LoggerFactory.getLogger(DnsSeeds.class);
+		ListAppender<ILoggingEvent> log = new ListAppender<>();
+		log.start();
+		logger.addAppender(log);
+		logger.setLevel(Level.WARN);
+		try (TinyDnsServer dns = new TinyDnsServer()) {
+			DnsSeeds seeds = inPod("misspelled", dns);
+			assertThat(seeds.seeds()).isEmpty();
+			assertThat(seeds.seeds()).isEmpty();
+			assertThat(log.list).extracting(ILoggingEvent::getFormattedMessage)
+				.filteredOn((line) -> line.contains("misspelled"))
+				.singleElement()
+				.asString()
+				.contains("DNS has no SRV records of misspelled", "_gossip._tcp.misspelled.shop.svc.cluster.local");
+		}
+		finally {
+			logger.detachAppender(log);
+			logger.setLevel(null);
+		}
+	}
+
+	@Test
+	void neitherHangingHostsOfAServiceNorAHangingProviderWithholdAnAddress() throws Exception {
+		CompletableFuture<List<String>> hanging = new CompletableFuture<>();
+		DnsSeeds dns = new DnsSeeds("_gossip._tcp.orders", 0, true, new DnsLookup() {
+
+			@Override
+			public List<String> addresses(String host) {
+				return host.equals("host-40") ? List.of("10.0.0.1") : hanging.join();
+			}
+
+			@Override
+			public List<Service> services(String name) {
+				return IntStream.rangeClosed(0, 40).mapToObj((i) -> new Service("host-" + i, 7946, i)).toList();
+			}
+
+		}, () -> POD);
+		try {
+			assertThat(dns.seeds()).containsExactly("10.0.0.1:7946");
+			assertThat(new CompositeSeedProvider(List.<SeedProvider>of(hanging::join, () -> List.of("a"))).seeds())
+				.containsExactly("a");
+		}
+		finally {
+			hanging.complete(List.of());
+		}
+	}
+
+	private static DnsSeeds inPod(String name, TinyDnsServer dns) {
+		return new DnsSeeds(name, 0, true, new JndiDns(dns.servers()), () -> POD);
+	}
+
+}
