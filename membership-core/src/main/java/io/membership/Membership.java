@@ -10,6 +10,7 @@ import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.channel.Topics;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.NetworkConfig;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
 
@@ -36,6 +37,16 @@ public interface Membership extends AutoCloseable {
 	 * @throws IllegalStateException if it is running, or its shutdown has not ended
 	 */
 	void start() throws IOException;
+
+	/**
+	 * Changes the name and the addresses for the next start, as each copy of a process
+	 * that is restored from a checkpoint must. Listeners and tags are retained.
+	 * @param name the name
+	 * @param network the addresses
+	 * @throws IllegalStateException if it is running, or its shutdown has not ended
+	 * @throws ConfigException if the name or an address is invalid
+	 */
+	void setIdentity(String name, NetworkConfig network);
 
 	/**
 	 * Returns whether the local member takes part in the cluster.

@@ -14,9 +14,11 @@ import org.springframework.aop.framework.AopInfrastructureBean;
  *
  * @param node the local member
  * @param properties the properties of its cluster
+ * @param beforeStart prepares the member for each start
  */
 @Internal
-public record ClusterRuntime(LocalNode node, MembershipProperties properties) implements AopInfrastructureBean {
+public record ClusterRuntime(LocalNode node, MembershipProperties properties,
+		Runnable beforeStart) implements AopInfrastructureBean {
 
 	/**
 	 * Returns the name of the cluster within the application.

@@ -1,7 +1,9 @@
 package io.membership.spring.autoconfigure;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -38,6 +40,7 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.thread.Threading;
 import org.springframework.context.ApplicationEventPublisher;
@@ -67,6 +70,9 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 
 	/** Injected, so that it omits the observers of additional clusters. */
 	private final ObjectProvider<GossipObserver> observers;
+
+	/** The settings of each cluster before the customizers. */
+	private final Map<String, MemberlistConfig> derived = new ConcurrentHashMap<>();
 
 	private final SingletonSupplier<TransportFactory> transports;
 
@@ -115,7 +121,18 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 					() -> AvailabilityChangeEvent.publish(this.events, cause, LivenessState.BROKEN),
 					"membership-liveness")
 				.start());
-		return new ClusterRuntime(node, from);
+		String name = node.clusterName();
+		MemberlistConfig derived = this.derived.get(name);
+		return new ClusterRuntime(node, from,
+				(derived != null) ? new MemberIdentity(node.membership(), derived, () -> deriveAgain(name)) : () -> {
+				});
+	}
+
+	/** Binds the properties again, because a restore can change the environment. */
+	private MemberlistConfig deriveAgain(String cluster) {
+		MembershipProperties all = Binder.get(this.environment).bindOrCreate("membership", MembershipProperties.class);
+		MembershipProperties from = all.clusters().getOrDefault(cluster, all);
+		return new MembershipConfigMapper(from).mapIdentity(NodeName.of(from, this.environment));
 	}
 
 	private LocalNode primaryNode() {
@@ -199,6 +216,7 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 	}
 
 	private MemberlistConfig customize(String cluster, MemberlistConfig config) {
+		this.derived.put(cluster, config);
 		MemberlistConfig result = config;
 		for (MemberlistConfigCustomizer customizer : all(MemberlistConfigCustomizer.class)) {
 			result = customizer.appliesTo(cluster) ? customizer.customize(result) : result;

@@ -124,7 +124,8 @@ final class MemberBeans implements ImportBeanDefinitionRegistrar {
 								+ ", but wait-for-join is 0s or not set, so the start waits for no member.",
 						"Set wait-for-join to the longest time that the start may wait.");
 			}
-			return new MembershipTransportLifecycle(runtime.node(), waitForJoin, minMembers, properties.failFast());
+			return new MembershipTransportLifecycle(runtime.node(), waitForJoin, minMembers, properties.failFast(),
+					runtime.beforeStart());
 		});
 	}
 

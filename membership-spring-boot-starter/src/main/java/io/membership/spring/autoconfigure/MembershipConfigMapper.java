@@ -62,6 +62,11 @@ final class MembershipConfigMapper {
 				preset.versions().withGossip(from.versions().gossip()), limits());
 	}
 
+	/** Maps only the addresses; the other settings have their defaults. */
+	MemberlistConfig mapIdentity(String nodeName) {
+		return MemberlistConfig.lan(nodeName).withNetwork(this::network);
+	}
+
 	private NetworkConfig network(NetworkConfig preset) {
 		MembershipProperties from = this.properties;
 		String advertise = from.advertiseAddress();

@@ -57,7 +57,7 @@ public final class ApplicationService
 
 	private final SlowStart slowStart;
 
-	/** The settings as of the last refresh; only their tags and metadata apply. */
+	/** The settings as of the last refresh; only their node, tags and metadata apply. */
 	private volatile RegistrationSettings refreshed;
 
 	private volatile int serverPort;
@@ -150,7 +150,11 @@ public final class ApplicationService
 	 */
 	public String id() {
 		String configured = this.settings.id();
-		return (configured != null) ? configured : this.settings.name() + "-" + port() + "-" + this.settings.node();
+		return (configured != null) ? configured : this.settings.name() + "-" + port() + "-" + node();
+	}
+
+	String node() {
+		return this.refreshed.node();
 	}
 
 	/**

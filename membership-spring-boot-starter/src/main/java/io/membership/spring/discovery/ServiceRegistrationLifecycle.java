@@ -87,6 +87,8 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 	/** Registers the application if its port is known; otherwise waits for the port. */
 	@Override
 	public void start() {
+		// the member may have started under a new name
+		this.service.refresh();
 		this.running = true;
 		if (this.service.hasPort()) {
 			register();
@@ -140,7 +142,7 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 	}
 
 	private boolean isAlone() {
-		String self = this.service.settings().node();
+		String self = this.service.node();
 		return this.memberlist.members().stream().allMatch((member) -> member.name().equals(self));
 	}
 

@@ -40,6 +40,8 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 
 	private final int minMembers;
 
+	private final Runnable beforeStart;
+
 	/**
 	 * Creates the lifecycle.
 	 * @param node the local member
@@ -47,13 +49,16 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	 * to not wait
 	 * @param minMembers number of members to wait for, the local one included
 	 * @param failFast whether the start fails if that time passes
+	 * @param beforeStart prepares the member for each start
 	 */
-	public MembershipTransportLifecycle(LocalNode node, Duration waitForJoin, int minMembers, boolean failFast) {
+	public MembershipTransportLifecycle(LocalNode node, Duration waitForJoin, int minMembers, boolean failFast,
+			Runnable beforeStart) {
 		super(PHASE);
 		this.node = node;
 		this.waitForJoin = waitForJoin;
 		this.failFast = failFast;
 		this.minMembers = minMembers;
+		this.beforeStart = beforeStart;
 	}
 
 	/**
@@ -76,6 +81,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	}
 
 	private void startMember() {
+		this.beforeStart.run();
 		MemberlistConfig config = this.node.memberlist().config();
 		try {
 			this.node.start();

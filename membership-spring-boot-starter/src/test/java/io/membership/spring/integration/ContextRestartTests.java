@@ -6,9 +6,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.membership.MemberStatus;
+import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.cluster.Cluster;
 import io.membership.spring.ClusterTemplate;
@@ -20,10 +22,12 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.web.server.servlet.context.ServletWebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.env.MapPropertySource;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -73,6 +77,34 @@ class ContextRestartTests {
 		await("the user event").until(() -> application.deployed.contains("v2"));
 		await("the own join").until(() -> application.joined.size() == 3);
 		assertThat(application.joined).containsOnlyOnce("stays").endsWith("restarts");
+	}
+
+	@Test
+	void aCopyOfACheckpointStartsWithItsOwnNameAddressAndServiceId() {
+		ConfigurableApplicationContext stays = start("stays");
+		ConfigurableApplicationContext copy = start("copy", "--membership.join=" + address(stays));
+		Cluster cluster = copy.getBean(Cluster.class);
+		cluster.updateTags(Map.of("role", "web")).join();
+		ServiceCatalog catalog = stays.getBean(ServiceCatalog.class);
+		await("the service").until(() -> catalog.passing("copy").size() == 1);
+		copy.stop();
+		// another copy keeps the name
+		start("copy", "--membership.join=" + address(stays));
+		copy.getEnvironment()
+			.getPropertySources()
+			.addFirst(new MapPropertySource("restored",
+					Map.of("membership.node-name", "renamed", "membership.advertise-address", "localhost")));
+		ConfigurationPropertySources.attach(copy.getEnvironment());
+		copy.start();
+		assertThat(cluster.name()).isEqualTo("renamed");
+		assertThat(cluster.config().memberlist().network().advertiseAddress()).isNotNull();
+		await("both services")
+			.untilAsserted(() -> assertThat(catalog.passing("copy")).extracting(CatalogInstance::member)
+				.containsExactlyInAnyOrder("copy", "renamed"));
+		assertThat(catalog.passing("copy")).allMatch((instance) -> instance.service().id().endsWith(instance.member()));
+		assertThat(stays.getBean(Cluster.class).member("renamed").orElseThrow().tags()).containsEntry("role", "web");
+		await("the other copy").until(() -> copy.getBean(ServiceCatalog.class).passing("copy").size() == 2);
+		assertThat(cluster.isActive()).isTrue();
 	}
 
 	private static MemberStatus stateSeenBy(ConfigurableApplicationContext context) {

@@ -41,14 +41,18 @@ import static org.mockito.Mockito.verify;
 @ExtendWith(OutputCaptureExtension.class)
 class MembershipLifecycleTests {
 
+	private static final Runnable NOTHING = () -> {
+	};
+
 	private final Memberlist memberlist = memberlist(MemberlistConfig.lan("self"));
 
 	@Test
 	void theTransportStartsBeforeAndStopsAfterTheWebServer() {
 		assertThat(MembershipTransportLifecycle.PHASE)
 			.isLessThan(WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE)
-			.isEqualTo(new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false)
-				.getPhase());
+			.isEqualTo(
+					new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false, NOTHING)
+						.getPhase());
 	}
 
 	@Test
@@ -60,9 +64,8 @@ class MembershipLifecycleTests {
 
 	@Test
 	void aPausedTestContextStaysInTheCluster() {
-		assertThat(
-				new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false).isPauseable())
-			.isFalse();
+		assertThat(new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false, NOTHING)
+			.isPauseable()).isFalse();
 		assertThat(leave(Duration.ZERO).isPauseable()).isFalse();
 	}
 
@@ -118,9 +121,9 @@ class MembershipLifecycleTests {
 	@Test
 	void theTransportCallsBackWhenTheShutdownFails(CapturedOutput output) {
 		given(this.memberlist.shutdown()).willReturn(CompletableFuture.failedFuture(new IOException("broken")));
-		new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false).stop();
+		new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false, NOTHING).stop();
 		given(this.memberlist.shutdown()).willThrow(new IllegalStateException("broken"));
-		new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false).stop();
+		new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false, NOTHING).stop();
 		assertThat(output).contains("did not shut down cleanly");
 	}
 
@@ -128,8 +131,8 @@ class MembershipLifecycleTests {
 	void aPortThatIsInUseIsAnErrorThatNamesIt() throws IOException {
 		willThrow(new BindException("Address already in use")).given(this.memberlist).start();
 		assertThatExceptionOfType(MembershipStartException.class)
-			.isThrownBy(
-					new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false)::start)
+			.isThrownBy(new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false,
+					NOTHING)::start)
 			.withMessageContaining(":7946: ")
 			.withMessageContaining("Address already in use")
 			.satisfies((ex) -> {
@@ -143,7 +146,7 @@ class MembershipLifecycleTests {
 		Memberlist joining = memberlist(
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withAddresses(List.of("seed"))));
 		given(joining.count(MemberStatus.ALIVE)).willReturn(1, 1, 2);
-		new MembershipTransportLifecycle(new LocalNode(joining), Duration.ofMinutes(2), 2, false).start();
+		new MembershipTransportLifecycle(new LocalNode(joining), Duration.ofMinutes(2), 2, false, NOTHING).start();
 		verify(joining).start();
 		assertThat(joining.count(MemberStatus.ALIVE)).isEqualTo(2);
 	}
@@ -152,7 +155,7 @@ class MembershipLifecycleTests {
 	void theStartGoesOnAloneWhenNobodyIsReachedInTime(CapturedOutput output) {
 		Memberlist joining = memberlist(
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withAddresses(List.of("seed\nforged"))));
-		new MembershipTransportLifecycle(new LocalNode(joining), Duration.ofMillis(30), 2, false).start();
+		new MembershipTransportLifecycle(new LocalNode(joining), Duration.ofMillis(30), 2, false, NOTHING).start();
 		assertThat(output).contains("continuing alone").doesNotContain("\nforged");
 	}
 
@@ -160,7 +163,7 @@ class MembershipLifecycleTests {
 	void aMemberThatOnlyAProviderLeadsToOthersWaitsToo(CapturedOutput output) {
 		Memberlist joining = memberlist(
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withProvider(() -> List.of("seed"))));
-		new MembershipTransportLifecycle(new LocalNode(joining), Duration.ofMillis(30), 2, false).start();
+		new MembershipTransportLifecycle(new LocalNode(joining), Duration.ofMillis(30), 2, false, NOTHING).start();
 		assertThat(output).contains("continuing alone");
 	}
 
@@ -175,7 +178,7 @@ class MembershipLifecycleTests {
 		given(joining.count(MemberStatus.ALIVE)).willAnswer((call) -> announced.get() ? 2 : 1);
 		given(joining.shutdown()).willReturn(CompletableFuture.completedFuture(null));
 		MembershipTransportLifecycle lifecycle = new MembershipTransportLifecycle(new LocalNode(joining),
-				Duration.ofDays(1), 2, true);
+				Duration.ofDays(1), 2, true, NOTHING);
 		lifecycle.start();
 		assertThat(joining.count(MemberStatus.ALIVE)).isEqualTo(2);
 		lifecycle.stop();
@@ -184,7 +187,7 @@ class MembershipLifecycleTests {
 
 	@Test
 	void aMemberWithoutSeedsDoesNotWait(CapturedOutput output) {
-		new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ofDays(1), 2, false).start();
+		new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ofDays(1), 2, false, NOTHING).start();
 		assertThat(output).doesNotContain("continuing alone");
 	}
 

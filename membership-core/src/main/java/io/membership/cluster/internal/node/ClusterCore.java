@@ -19,6 +19,7 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.UserDelegate;
 import io.membership.gossip.internal.node.LayerContext;
 import io.membership.gossip.internal.node.ProtocolLayer;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClusterCore implements ProtocolLayer {
 
-	private final ClusterConfig config;
+	private volatile ClusterConfig config;
 
 	/**
 	 * Number of listeners that can block at the same time without delaying others.
@@ -117,6 +118,16 @@ final class ClusterCore implements ProtocolLayer {
 			return CompletableFuture.completedFuture(null);
 		}
 		return present.shutdown().begin();
+	}
+
+	ClusterConfig config() {
+		return this.config;
+	}
+
+	void setIdentity(String name, NetworkConfig network) {
+		memberlist().setIdentity(name, network);
+		ClusterConfig before = this.config;
+		this.config = before.withMemberlist((gossip) -> gossip.withName(name).withNetwork((former) -> network));
 	}
 
 	PersistentParts persistent() {

@@ -48,6 +48,7 @@ import io.membership.cluster.keys.KeyManager;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.runtime.Futures;
 import io.membership.runtime.LoopCalls;
@@ -62,8 +63,6 @@ import org.jspecify.annotations.Nullable;
 public final class DefaultCluster implements Cluster {
 
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
-
-	private final ClusterConfig config;
 
 	private final ClusterCore core;
 
@@ -84,8 +83,7 @@ public final class DefaultCluster implements Cluster {
 
 	}
 
-	private DefaultCluster(ClusterConfig config, ClusterCore core, Memberlist memberlist) {
-		this.config = config;
+	private DefaultCluster(ClusterCore core, Memberlist memberlist) {
 		this.core = core;
 		this.memberlist = memberlist;
 		this.reader = new MemberReader(core.persistent().view(), memberlist);
@@ -104,7 +102,7 @@ public final class DefaultCluster implements Cluster {
 				.withDelegateCurrent(config.protocolVersion()));
 		Memberlist memberlist = DefaultMemberlist.create(gossip, core, transports);
 		core.memberlist(memberlist);
-		Cluster cluster = new DefaultCluster(config, core, memberlist);
+		Cluster cluster = new DefaultCluster(core, memberlist);
 		memberlist.whenFailed((cause) -> cluster.shutdown());
 		return cluster;
 	}
@@ -114,12 +112,17 @@ public final class DefaultCluster implements Cluster {
 		End last = this.end;
 		if (last.begun.get()) {
 			if (!last.reached.isDone()) {
-				throw new IllegalStateException("Member '" + this.config.memberlist().name()
+				throw new IllegalStateException("Member '" + this.core.config().memberlist().name()
 						+ "' is shutting down; wait until the future of shutdown() completes");
 			}
 			this.end = new End();
 		}
 		this.core.start();
+	}
+
+	@Override
+	public void setIdentity(String name, NetworkConfig network) {
+		this.core.setIdentity(name, network);
 	}
 
 	@Override
@@ -160,7 +163,7 @@ public final class DefaultCluster implements Cluster {
 
 	@Override
 	public Set<String> remembered() {
-		return this.core.persistent().snapshot().others(this.config.memberlist().name()).keySet();
+		return this.core.persistent().snapshot().others(this.core.config().memberlist().name()).keySet();
 	}
 
 	@Override
@@ -188,7 +191,7 @@ public final class DefaultCluster implements Cluster {
 			@Nullable String traceParent) {
 		EventContent content = new EventContent(name, payload.clone(), coalesce, TraceParent.orNull(traceParent));
 		return Futures.attempt(() -> {
-			UserEvents.checkSize(this.config, name, content.payload());
+			UserEvents.checkSize(this.core.config(), name, content.payload());
 			return call((parts, result) -> parts.outgoing().publish(content, result));
 		});
 	}
@@ -230,7 +233,7 @@ public final class DefaultCluster implements Cluster {
 
 	@Override
 	public Duration defaultQueryTimeout() {
-		return QueryTimeout.of(this.config, this.memberlist);
+		return QueryTimeout.of(this.core.config(), this.memberlist);
 	}
 
 	@Override
@@ -284,7 +287,7 @@ public final class DefaultCluster implements Cluster {
 	private ClusterContext context() {
 		ClusterParts parts = this.core.parts();
 		if (parts == null) {
-			throw new IllegalStateException("Member '" + this.config.memberlist().name() + "' was not started");
+			throw new IllegalStateException("Member '" + this.core.config().memberlist().name() + "' was not started");
 		}
 		return parts.context();
 	}
@@ -296,7 +299,7 @@ public final class DefaultCluster implements Cluster {
 
 	@Override
 	public ClusterConfig config() {
-		return this.config;
+		return this.core.config();
 	}
 
 	@Override

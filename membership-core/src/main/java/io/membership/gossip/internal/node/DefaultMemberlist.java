@@ -33,6 +33,7 @@ import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistListener;
 import io.membership.gossip.MemberlistMetrics;
+import io.membership.gossip.NetworkConfig;
 import io.membership.runtime.Futures;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
@@ -46,23 +47,20 @@ public final class DefaultMemberlist implements Memberlist {
 
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
-	private final MemberlistConfig config;
-
 	private final GossipCore core;
 
 	private volatile Sorted sorted = new Sorted(List.of(), List.of());
 
 	private final Calls calls;
 
-	DefaultMemberlist(MemberlistConfig config, GossipCore core, Calls calls) {
-		this.config = config;
+	DefaultMemberlist(GossipCore core, Calls calls) {
 		this.core = core;
 		this.calls = calls;
 	}
 
 	public static Memberlist create(MemberlistConfig config, Delegates delegates, TransportFactory transports) {
 		config.check();
-		return of(new GossipCore(config, delegates, null, transports, InetAddress::getAllByName), config);
+		return of(new GossipCore(config, delegates, null, transports, InetAddress::getAllByName));
 	}
 
 	/**
@@ -75,16 +73,21 @@ public final class DefaultMemberlist implements Memberlist {
 	 */
 	public static Memberlist create(MemberlistConfig config, ProtocolLayer layer, TransportFactory transports) {
 		config.check();
-		return of(new GossipCore(config, layer.delegates(), layer, transports, InetAddress::getAllByName), config);
+		return of(new GossipCore(config, layer.delegates(), layer, transports, InetAddress::getAllByName));
 	}
 
-	private static Memberlist of(GossipCore core, MemberlistConfig config) {
-		return new DefaultMemberlist(config, core, core.calls());
+	private static Memberlist of(GossipCore core) {
+		return new DefaultMemberlist(core, core.calls());
 	}
 
 	@Override
 	public void start() throws IOException {
 		this.core.start();
+	}
+
+	@Override
+	public void setIdentity(String name, NetworkConfig network) {
+		this.core.setIdentity(name, network);
 	}
 
 	@Override
@@ -289,17 +292,17 @@ public final class DefaultMemberlist implements Memberlist {
 
 	@Override
 	public Keyring keyring() {
-		return this.config.encryption().keyring();
+		return this.core.config().encryption().keyring();
 	}
 
 	@Override
 	public boolean isEncrypted() {
-		return this.config.isEncrypted();
+		return this.core.config().isEncrypted();
 	}
 
 	@Override
 	public MemberlistConfig config() {
-		return this.config;
+		return this.core.config();
 	}
 
 	@Override
@@ -324,7 +327,7 @@ public final class DefaultMemberlist implements Memberlist {
 
 	@Override
 	public String toString() {
-		return "Memberlist[" + this.config.name() + "]";
+		return "Memberlist[" + this.core.config().name() + "]";
 	}
 
 	private record Sorted(List<Member> source, List<ClusterMember> members) {

@@ -23,6 +23,7 @@ import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistListener;
 import io.membership.gossip.MetadataDelegate;
+import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.internal.sync.SeedResolver;
 import io.membership.gossip.internal.table.GossipCounters;
 import io.membership.gossip.internal.table.LocalAddress;
@@ -69,7 +70,7 @@ public final class GossipCore {
 
 	}
 
-	private final MemberlistConfig config;
+	private volatile MemberlistConfig config;
 
 	private final Delegates delegates;
 
@@ -160,6 +161,17 @@ public final class GossipCore {
 		}
 	}
 
+	void setIdentity(String name, NetworkConfig network) {
+		if (this.run.get() != null) {
+			throw new IllegalStateException("Member '" + this.config.name() + "' is running; shut it down first");
+		}
+		Member self = this.view.get(this.config.name());
+		byte[] tags = (self != null) ? self.metadata() : this.config.metadata();
+		MemberlistConfig changed = this.config.withName(name).withNetwork((before) -> network).withMetadata(tags);
+		changed.check();
+		this.config = changed;
+	}
+
 	void whenFailed(Consumer<Throwable> action) {
 		this.failureActions.add(action);
 	}
@@ -199,7 +211,7 @@ public final class GossipCore {
 		this.applicationCalls.open(runtime, new LimitedExecutor(runtime.blocking(), COMPLETION_THREADS));
 		this.layerCalls.open(runtime, Runnable::run);
 		if (this.layer != null) {
-			Memberlist onLoop = new DefaultMemberlist(this.config, this, new Calls(this.layerCalls, this::parts));
+			Memberlist onLoop = new DefaultMemberlist(this, new Calls(this.layerCalls, this::parts));
 			this.layer.bound(runtime, new LayerContext(onLoop, started));
 		}
 		// makes the local member visible to readers; the event loop repeats this

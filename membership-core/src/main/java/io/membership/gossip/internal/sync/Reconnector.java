@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -195,7 +194,9 @@ public final class Reconnector {
 
 	/** Tries the members of the snapshot in random order until one is reached. */
 	private void joinSnapshot() {
-		Collections.shuffle(this.snapshot, new Random(this.context.runtime().random().nextLong()));
+		for (int i = 1; i < this.snapshot.size(); i++) {
+			Collections.swap(this.snapshot, i, this.context.runtime().random().nextInt(i + 1));
+		}
 		this.joiner.begin(1, (address) -> true, (attempt) -> {
 			this.snapshot.clear();
 			if (attempt.through() != null) {

@@ -71,9 +71,8 @@ final class AdditionalServiceBeans implements ImportBeanDefinitionRegistrar {
 		Cluster cluster = runtime.cluster();
 		// the member may have the same name, and use the same Consul agent, in each
 		// cluster
-		ServiceDiscovery discovery = ClusterBeans.configure(name,
-				() -> ServiceDiscovery.create(cluster, CatalogConfigMapper.map(properties(environment, name),
-						cluster.config().memberlist().name() + "." + name)));
+		ServiceDiscovery discovery = ClusterBeans.configure(name, () -> ServiceDiscovery.create(cluster,
+				CatalogConfigMapper.map(properties(environment, name), () -> cluster.name() + "." + name)));
 		return new CatalogRuntime(name, discovery, discovery::local);
 	}
 

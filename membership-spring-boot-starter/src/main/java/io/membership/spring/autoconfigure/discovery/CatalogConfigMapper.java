@@ -2,6 +2,7 @@ package io.membership.spring.autoconfigure.discovery;
 
 import java.net.URI;
 import java.util.List;
+import java.util.function.Supplier;
 
 import io.membership.ConfigException;
 import io.membership.catalog.CatalogBackend;
@@ -25,7 +26,7 @@ final class CatalogConfigMapper {
 	 * @param properties the properties
 	 * @param member name of this member
 	 */
-	static CatalogConfig map(MembershipServicesProperties properties, String member) {
+	static CatalogConfig map(MembershipServicesProperties properties, Supplier<String> member) {
 		MembershipServicesProperties.Sync sync = properties.sync();
 		MembershipServicesProperties.Preservation preservation = properties.preservation();
 		// only checked here: callers use it, not the catalog
@@ -57,7 +58,8 @@ final class CatalogConfigMapper {
 		return percent / PERCENT;
 	}
 
-	private static List<CatalogBackend> consul(MembershipServicesProperties.Consul properties, String member) {
+	private static List<CatalogBackend> consul(MembershipServicesProperties.Consul properties,
+			Supplier<String> member) {
 		if (!StringUtils.hasText(properties.url())) {
 			return List.of();
 		}

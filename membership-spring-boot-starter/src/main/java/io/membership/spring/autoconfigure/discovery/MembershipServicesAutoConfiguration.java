@@ -56,7 +56,7 @@ public final class MembershipServicesAutoConfiguration {
 
 	private static CatalogConfig settings(MembershipServicesProperties properties, Cluster cluster,
 			ObjectProvider<CatalogConfigCustomizer> customizers) {
-		CatalogConfig config = CatalogConfigMapper.map(properties, cluster.config().memberlist().name());
+		CatalogConfig config = CatalogConfigMapper.map(properties, cluster::name);
 		for (CatalogConfigCustomizer customizer : customizers.orderedStream().toList()) {
 			config = customizer.customize(config);
 		}

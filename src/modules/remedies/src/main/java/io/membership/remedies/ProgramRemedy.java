@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
 import io.membership.SafeText;
@@ -31,7 +32,7 @@ public final class ProgramRemedy implements Remedy {
 
 	private final String name;
 
-	private final String selfName;
+	private final Supplier<String> selfName;
 
 	private final Map<RemedyStep, RemedyProgram> programs = new EnumMap<>(RemedyStep.class);
 
@@ -44,7 +45,8 @@ public final class ProgramRemedy implements Remedy {
 	 * @throws IllegalArgumentException if there is no script, or a script cannot be
 	 * parsed
 	 */
-	public ProgramRemedy(String name, String selfName, Map<RemedyStep, String> scripts, EventHandlerSettings settings) {
+	public ProgramRemedy(String name, Supplier<String> selfName, Map<RemedyStep, String> scripts,
+			EventHandlerSettings settings) {
 		if (scripts.isEmpty()) {
 			throw new IllegalArgumentException("The remedy has no program");
 		}
@@ -88,7 +90,7 @@ public final class ProgramRemedy implements Remedy {
 
 	private void run(RemedyStep step, ClusterMember member) {
 		try {
-			Objects.requireNonNull(this.programs.get(step)).run(step.text(), member, this.selfName);
+			Objects.requireNonNull(this.programs.get(step)).run(step.text(), member, this.selfName.get());
 		}
 		catch (IOException ex) {
 			throw new CompletionException(ex);

@@ -39,7 +39,7 @@ class ProgramRemedyTests {
 	@Test
 	void aProgramIsToldWhichMemberIsUnhealthy() throws Exception {
 		Path out = this.folder.resolve("out");
-		ProgramRemedy remedy = new ProgramRemedy("restart", "self",
+		ProgramRemedy remedy = new ProgramRemedy("restart", () -> "self",
 				Map.of(RemedyStep.RECOVER, "{ env | grep ^SERF_ | sort; cat; } > " + out), SHELL);
 		assertThat(remedy.steps()).containsExactly(RemedyStep.RECOVER);
 		remedy.recover(UNHEALTHY).toCompletableFuture().join();
@@ -54,7 +54,7 @@ class ProgramRemedyTests {
 
 	@Test
 	void aProgramThatFailsOrHangsHasFailed() {
-		ProgramRemedy remedy = new ProgramRemedy("restart", "self",
+		ProgramRemedy remedy = new ProgramRemedy("restart", () -> "self",
 				Map.of(RemedyStep.ISOLATE, "echo no such host >&2; exit 3", RemedyStep.RECOVER, "sleep 1000"),
 				new EventHandlerSettings(true, Duration.ofSeconds(1), 1, 1, List.of()));
 		assertThatExceptionOfType(CompletionException.class)
@@ -67,10 +67,10 @@ class ProgramRemedyTests {
 
 	@Test
 	void aScriptIsCheckedAtTheStart() {
-		assertThatIllegalArgumentException().isThrownBy(() -> new ProgramRemedy("restart", "self",
+		assertThatIllegalArgumentException().isThrownBy(() -> new ProgramRemedy("restart", () -> "self",
 				Map.of(RemedyStep.RECOVER, "restart 'x"), EventHandlerSettings.DEFAULT));
 		assertThatIllegalArgumentException()
-			.isThrownBy(() -> new ProgramRemedy("restart", "self", Map.of(), EventHandlerSettings.DEFAULT));
+			.isThrownBy(() -> new ProgramRemedy("restart", () -> "self", Map.of(), EventHandlerSettings.DEFAULT));
 	}
 
 }

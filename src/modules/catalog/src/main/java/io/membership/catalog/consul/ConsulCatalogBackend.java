@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 import io.membership.SafeText;
 import io.membership.catalog.CatalogBackend;
@@ -44,7 +45,7 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 	/** Enough for thousands of services on one agent. */
 	private static final int MAX_RESPONSE_BYTES = 8 * 1024 * 1024;
 
-	private final String member;
+	private final Supplier<String> member;
 
 	private final ConsulConfig config;
 
@@ -53,7 +54,7 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 	/** The latest registration of each service, by its local ID. */
 	private final Map<String, ConsulService> registered = new ConcurrentHashMap<>();
 
-	private ConsulCatalogBackend(String member, ConsulConfig config) {
+	private ConsulCatalogBackend(Supplier<String> member, ConsulConfig config) {
 		this.member = member;
 		this.config = config;
 		this.client = HttpClient.newBuilder()
@@ -65,11 +66,11 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 
 	/**
 	 * Creates the backend.
-	 * @param member name of this member
+	 * @param member supplies the name of this member, which can change between its runs
 	 * @param config the connection settings
 	 * @return the backend
 	 */
-	public static ConsulCatalogBackend create(String member, ConsulConfig config) {
+	public static ConsulCatalogBackend create(Supplier<String> member, ConsulConfig config) {
 		return new ConsulCatalogBackend(member, config);
 	}
 
@@ -85,7 +86,7 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 					Object allChecks = Json.parse(checks);
 					Collection<ServiceEntry> entries = new ArrayList<>();
 					Json.members(Json.parse(services)).forEach((consulId, service) -> {
-						String id = ConsulService.localId(this.member, service);
+						String id = ConsulService.localId(this.member.get(), service);
 						if (id != null) {
 							entries.add(entry(id, service, Json.field(allChecks, checkId(consulId))));
 						}
@@ -115,7 +116,7 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 			return CompletableFuture.failedFuture(
 					new IllegalArgumentException("The service name 'consul' is reserved for Consul's servers"));
 		}
-		ConsulService service = new ConsulService(this.member, entry.service());
+		ConsulService service = new ConsulService(this.member.get(), entry.service());
 		logDifferences(service, this.registered.put(entry.service().id(), service));
 		Map<String, Object> check = new LinkedHashMap<>();
 		check.put("CheckID", checkId(service.id()));
@@ -145,7 +146,7 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 	@Override
 	public CompletableFuture<@Nullable Void> deregister(String id) {
 		this.registered.remove(id);
-		return send("PUT", "/v1/agent/service/deregister/" + ConsulService.id(this.member, id), null)
+		return send("PUT", "/v1/agent/service/deregister/" + ConsulService.id(this.member.get(), id), null)
 			.thenAccept((response) -> {
 				// With ACLs, Consul 1.7 responds with 500 if the service is already gone
 				if (response.statusCode() != NOT_FOUND && !response.body().startsWith("Unknown service")) {
@@ -175,7 +176,8 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 	}
 
 	private CompletableFuture<HttpResponse<String>> updateCheck(ServiceEntry entry) {
-		return send("PUT", "/v1/agent/check/update/" + checkId(ConsulService.id(this.member, entry.service().id())),
+		return send("PUT",
+				"/v1/agent/check/update/" + checkId(ConsulService.id(this.member.get(), entry.service().id())),
 				Json.write(Map.of("Status", entry.health().text())));
 	}
 

@@ -98,7 +98,7 @@ public final class MembershipLeadershipAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	StandaloneVoter membershipStandaloneVoter(ObjectProvider<SessionKeeper> sessions) {
-		StandaloneVoter standalone = new StandaloneVoter(name(), this::members,
+		StandaloneVoter standalone = new StandaloneVoter(this::name, this::members,
 				() -> sessions.getObject().invalidate());
 		if (this.cluster.isEmpty()) {
 			standalone.activate("membership is disabled");
@@ -120,7 +120,7 @@ public final class MembershipLeadershipAutoConfiguration {
 	@ConditionalOnMissingBean
 	LeaderMonitor membershipLeaderMonitor(VoterConnection connection, GossipedVoters voters, StandaloneVoter standalone,
 			Optional<VoterRunner> voter) {
-		return new LeaderMonitor(connection, voters, standalone, voter, name(),
+		return new LeaderMonitor(connection, voters, standalone, voter, this::name,
 				this.properties.lease().multipliedBy(LEASES_BEFORE_WARNING));
 	}
 
@@ -154,7 +154,7 @@ public final class MembershipLeadershipAutoConfiguration {
 		Optional<MemberlistMetrics> metrics = this.cluster.map((member) -> member.memberlist().metrics());
 		LeaseClock clock = new LeaseClock(System::nanoTime, System::currentTimeMillis,
 				() -> metrics.map(MemberlistMetrics::totalStallNanos).orElse(0L));
-		return new SessionKeeper(connection, clock, name(), this.properties.lease(), this.properties.lockDelay());
+		return new SessionKeeper(connection, clock, this::name, this.properties.lease(), this.properties.lockDelay());
 	}
 
 	@Bean

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 import io.membership.leadership.Consistency;
 import io.membership.leadership.session.HeldLock.Release;
@@ -49,7 +50,7 @@ public final class SessionKeeper implements AutoCloseable {
 
 	private final LeaseClock clock;
 
-	private final String member;
+	private final Supplier<String> member;
 
 	private final Duration lease;
 
@@ -82,7 +83,8 @@ public final class SessionKeeper implements AutoCloseable {
 	 * @param lease how long the session lives after each renewal
 	 * @param lockDelay how long its locks stay taken after it has ended without a release
 	 */
-	public SessionKeeper(VoterConnection voters, LeaseClock clock, String member, Duration lease, Duration lockDelay) {
+	public SessionKeeper(VoterConnection voters, LeaseClock clock, Supplier<String> member, Duration lease,
+			Duration lockDelay) {
 		this.voters = voters;
 		this.renewals = voters.separate();
 		this.clock = clock;
@@ -228,7 +230,7 @@ public final class SessionKeeper implements AutoCloseable {
 		}
 		long sent = this.clock.nanos();
 		Answer answer = this.renewals
-			.send(new Command.Open(this.member, this.lease.toMillis(), this.lockDelay.toMillis()));
+			.send(new Command.Open(this.member.get(), this.lease.toMillis(), this.lockDelay.toMillis()));
 		if (!answer.done()) {
 			throw new IOException("The voters have reached their limit of sessions");
 		}

@@ -55,6 +55,7 @@ public final class SessionLifecycle extends MembershipLifecycle {
 
 	@Override
 	public void start() {
+		this.cluster.ifPresent((member) -> this.voter.ifPresent((runner) -> runner.checkMember(member.name())));
 		this.voter.ifPresent((runner) -> {
 			this.subscription = this.cluster.orElseThrow().subscribe((event) -> notice(runner, event));
 			runner.start();

@@ -3,6 +3,7 @@ package io.membership.leadership.voter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 import io.membership.SafeText;
 import io.membership.leadership.session.VoterConnection;
@@ -31,7 +32,7 @@ public final class LeaderMonitor {
 
 	private final Optional<VoterRunner> voter;
 
-	private final String self;
+	private final Supplier<String> self;
 
 	private final Duration patience;
 
@@ -54,7 +55,7 @@ public final class LeaderMonitor {
 	 * @param patience how long a problem must last before it is logged
 	 */
 	public LeaderMonitor(VoterConnection connection, GossipedVoters gossip, StandaloneVoter standalone,
-			Optional<VoterRunner> voter, String self, Duration patience) {
+			Optional<VoterRunner> voter, Supplier<String> self, Duration patience) {
 		this.connection = connection;
 		this.gossip = gossip;
 		this.standalone = standalone;
@@ -106,7 +107,7 @@ public final class LeaderMonitor {
 	}
 
 	private String explain(IOException failure) {
-		return this.gossip.obstacle(this.self)
+		return this.gossip.obstacle(this.self.get())
 			.or(() -> this.voter.filter((runner) -> runner.voter().isEmpty())
 				.map((runner) -> SafeText.of(runner.problem())))
 			.filter((reason) -> !reason.isEmpty())

@@ -33,7 +33,7 @@ public final class StandaloneVoter implements ConsensusClient {
 
 	private final AtomicBoolean active = new AtomicBoolean();
 
-	private final String self;
+	private final Supplier<String> self;
 
 	private final Supplier<List<ClusterMember>> members;
 
@@ -45,7 +45,7 @@ public final class StandaloneVoter implements ConsensusClient {
 	 * @param members returns all known members
 	 * @param revoke invalidates the roles and locks of this member
 	 */
-	public StandaloneVoter(String self, Supplier<List<ClusterMember>> members, Runnable revoke) {
+	public StandaloneVoter(Supplier<String> self, Supplier<List<ClusterMember>> members, Runnable revoke) {
 		this.self = self;
 		this.members = members;
 		this.revoke = revoke;
@@ -71,7 +71,7 @@ public final class StandaloneVoter implements ConsensusClient {
 		if (this.active.get()) {
 			this.members.get()
 				.stream()
-				.filter((member) -> !member.name().equals(this.self))
+				.filter((member) -> !member.name().equals(this.self.get()))
 				.findFirst()
 				.ifPresent(this::resign);
 		}

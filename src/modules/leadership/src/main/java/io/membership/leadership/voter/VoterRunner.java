@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
+import io.membership.ConfigException;
 import io.membership.SafeText;
 import io.membership.leadership.consensus.ConsensusEngine;
 import io.membership.leadership.consensus.ConsensusEngine.VoterStart;
@@ -87,6 +88,20 @@ public final class VoterRunner implements AutoCloseable {
 		this.announce = announce;
 		this.founding = new Founding(settings.expect());
 		this.file = VoterFile.open(settings.storage(), member);
+	}
+
+	/**
+	 * Rejects a copy of a checkpoint, which would share the id and the vote of another.
+	 * @param member the current name of this member
+	 * @throws ConfigException if the storage directory belongs to another name
+	 */
+	public void checkMember(String member) {
+		if (!this.file.member().equals(member)) {
+			throw new ConfigException("leadership.voter",
+					"the voter belongs to the member '" + this.file.member() + "', which is now called '" + member
+							+ "'.",
+					"Do not restore a voter from a checkpoint, or set a membership.node-name that does not change.");
+		}
 	}
 
 	/** Starts looking for the other voters. */

@@ -54,7 +54,7 @@ public final class LocalVoter implements ConsensusEngine {
 
 	public SessionKeeper member(String name) {
 		LeaseClock clock = new LeaseClock(this.nanos::get, () -> this.nanos.get() / 1_000_000, () -> 0);
-		return new SessionKeeper(connection(), clock, name, LEASE, Duration.ofMillis(100));
+		return new SessionKeeper(connection(), clock, () -> name, LEASE, Duration.ofMillis(100));
 	}
 
 	public VoterConnection connection() {

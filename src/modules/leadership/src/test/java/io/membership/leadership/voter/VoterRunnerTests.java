@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
+import io.membership.ConfigException;
 import io.membership.MemberStatus;
 import io.membership.leadership.consensus.ConsensusClient;
 import io.membership.leadership.consensus.ConsensusEngine;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 class VoterRunnerTests {
 
@@ -37,6 +39,16 @@ class VoterRunnerTests {
 	@AfterEach
 	void stop() {
 		this.runner.close();
+	}
+
+	@Test
+	void aVoterWhoseMemberHasANewNameIsRejected() {
+		VoterRunner copy = new VoterRunner(new Engine(), null, null,
+				new VoterSettings(3, "127.0.0.1", "", 1, this.storage), "c", (tag) -> {
+				});
+		copy.checkMember("c");
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> copy.checkMember("d"))
+			.withMessageContaining("checkpoint");
 	}
 
 	@Test

@@ -134,7 +134,7 @@ public final class MembershipRemediesAutoConfiguration {
 			EventHandlerProperties handler = agent.eventHandler();
 			EventHandlerSettings settings = new EventHandlerSettings(handler.shell(), properties.stepTimeout(), 1, 1,
 					handler.environment().stream().map(String::strip).toList());
-			String self = runtime.node().memberlist().config().name();
+			Supplier<String> self = runtime.node().membership()::name;
 			return RemedyMapper.valid("remedies.program",
 					"Specify a program and its arguments, for example /opt/restart.sh --soft.",
 					() -> new ProgramRemedy("program", self, RemedyMapper.scripts(properties.program()), settings));

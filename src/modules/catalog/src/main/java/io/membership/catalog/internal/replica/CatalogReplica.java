@@ -111,6 +111,8 @@ public final class CatalogReplica implements ReplicatedState {
 				| this.runtime.random().nextInt(1 << EPOCH_SHIFT);
 		if (before != null) {
 			this.records.takeOver(before.records);
+		}
+		if (before != null && before.own.owner().equals(this.self)) {
 			this.own = before.own;
 			this.own.supersede(Math.max(epoch, this.own.epoch()));
 		}
