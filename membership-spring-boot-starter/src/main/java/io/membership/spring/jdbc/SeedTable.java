@@ -90,6 +90,7 @@ final class SeedTable {
 		return name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH));
 	}
 
+	@SuppressWarnings("try")
 	private <T> T execute(Work<T> work) throws SQLException {
 		try (Connection connection = this.dataSource.get().getConnection();
 				Reset timeout = limitNetworkWait(connection);

@@ -3,6 +3,7 @@ package io.membership.compatibility;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -12,6 +13,8 @@ import io.membership.testing.RequiresProgram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.web.client.RestClient;
 
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,12 +38,65 @@ class OtherRegistryTests {
 
 	@Test
 	void anApplicationRegistersWithEurekaOrTheClusterAsConfigured() {
-		try (EurekaStub eureka = new EurekaStub()) {
-			assertRegistrations("eureka", "Eureka", "eureka.client.register-with-eureka",
-					Map.of("eureka.client.service-url.defaultZone", "http://127.0.0.1:" + eureka.port() + "/eureka/",
-							"eureka.client.initial-instance-info-replication-interval-seconds", 0),
-					eureka::registrations);
+		try (Applications servers = new Applications()) {
+			ApplicationProcess eureka = startEureka(servers);
+			assertRegistrations("eureka", "Eureka", "eureka.client.register-with-eureka", clientOf(eureka),
+					() -> List.of(registry(eureka)));
 		}
+	}
+
+	@Test
+	void membersFindEachOtherThroughEureka() {
+		try (Applications servers = new Applications()) {
+			ApplicationProcess eureka = startEureka(servers);
+			assertJoin("eureka", clientOf(eureka));
+		}
+	}
+
+	@Test
+	@RequiresProgram("consul")
+	void membersFindEachOtherThroughConsul(@TempDir Path folder) {
+		try (ConsulCluster consul = ConsulCluster.start(folder)) {
+			assertJoin("consul", Map.of("spring.cloud.consul.host", "127.0.0.1", "spring.cloud.consul.port",
+					consul.agent().httpPort(), "spring.cloud.consul.discovery.hostname", "127.0.0.1"));
+		}
+	}
+
+	/** The gossip ports differ, and the second member has a random HTTP port. */
+	private static void assertJoin(String classPath, Map<String, Object> server) {
+		try (Applications applications = new Applications()) {
+			Map<String, Object> properties = new HashMap<>(server);
+			properties.putAll(Map.of("membership.join", "", "membership.seeds.retry.max-delay", "2s",
+					"membership.seeds.discovery-client", "app-1"));
+			ApplicationProcess first = applications.launch(classPath, DiscoveryApplication.class, properties);
+			properties.putAll(Map.of("membership.seeds.discovery-client", "none", "server.port", 0));
+			ApplicationProcess second = applications.start(classPath, DiscoveryApplication.class, properties);
+			first.awaitReady();
+			eventually(() -> assertThat(first.http().get("catalog").toString()).contains("app-0", "app-1"));
+			second.process().terminate();
+			second.process().awaitEnd();
+			assertThat(second.log()).doesNotContain("Cannot add membership-address");
+		}
+	}
+
+	private static ApplicationProcess startEureka(Applications servers) {
+		return servers.start("eureka-server", EurekaServerApplication.class,
+				Map.of("membership.enabled", false, "eureka.client.register-with-eureka", false,
+						"eureka.client.fetch-registry", false, "eureka.server.use-read-only-response-cache", false,
+						"eureka.server.wait-time-in-ms-when-sync-empty", 0));
+	}
+
+	private static String registry(ApplicationProcess eureka) {
+		return RestClient.create()
+			.get()
+			.uri("http://127.0.0.1:" + eureka.httpPort() + "/eureka/apps")
+			.retrieve()
+			.body(String.class);
+	}
+
+	private static Map<String, Object> clientOf(ApplicationProcess eureka) {
+		return Map.of("eureka.client.service-url.defaultZone", "http://127.0.0.1:" + eureka.httpPort() + "/eureka/",
+				"eureka.client.registry-fetch-interval-seconds", 1);
 	}
 
 	private static void assertRegistrations(String classPath, String prefix, String theirs, Map<String, Object> server,
