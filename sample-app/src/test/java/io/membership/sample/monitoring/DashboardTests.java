@@ -94,7 +94,7 @@ class DashboardTests {
 		files.start();
 		List<String> others = PrometheusQuery.ofDashboard()
 			.stream()
-			.filter(PrometheusQuery::isOfLeadership)
+			.filter(DashboardTests::hasNoData)
 			.map(PrometheusQuery::where)
 			.toList();
 		try (Browser browser = new Browser(folder)) {
@@ -152,10 +152,12 @@ class DashboardTests {
 	}
 
 	/** These members have neither voters nor certificates. */
+	private static boolean hasNoData(PrometheusQuery query) {
+		return query.isOfLeadership() || query.expression().contains("membership_certificate_");
+	}
+
 	private static List<PrometheusQuery> withData(List<PrometheusQuery> queries) {
-		return queries.stream()
-			.filter((query) -> !query.isOfLeadership() && !query.expression().contains("membership_certificate_"))
-			.toList();
+		return queries.stream().filter((query) -> !hasNoData(query)).toList();
 	}
 
 	private SampleProcess member(Path logs, String name, Map<String, Object> properties) {
