@@ -99,15 +99,17 @@ public record JoinAddress(String host, int port) {
 			throw new IllegalArgumentException(
 					"'" + text + "' names SRV records; use membership.seeds.srv=" + srv.group(1));
 		}
-		// the rest of these notations can contain credentials, so it is not repeated
+		// these notations can contain credentials, which are not repeated
 		if (text.contains("provider=")) {
 			throw new IllegalArgumentException("go-discover's 'provider=...' is not supported; "
 					+ "use membership.seeds.jdbc.enabled=true, membership.seeds.dns or a SeedProvider");
 		}
 		Matcher url = URL.matcher(text);
 		if (url.matches()) {
-			throw new IllegalArgumentException("A seed has no scheme, user or path; use " + url.group(1) + " or "
-					+ url.group(1) + ":port with the gossip port of that member");
+			String masked = text.replaceFirst(":[^:/]*@", ":***@");
+			throw new IllegalArgumentException(
+					"'" + masked + "' is not one host: a seed has no scheme, user or path; use " + url.group(1) + " or "
+							+ url.group(1) + ":port with the gossip port of that member");
 		}
 	}
 

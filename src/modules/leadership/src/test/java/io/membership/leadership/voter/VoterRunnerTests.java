@@ -43,11 +43,11 @@ class VoterRunnerTests {
 
 	@Test
 	void aVoterWhoseMemberHasANewNameIsRejected() {
-		VoterRunner copy = new VoterRunner(new Engine(), null, null,
-				new VoterSettings(3, "127.0.0.1", "", 1, this.storage), "c", (tag) -> {
+		this.runner = new VoterRunner(new Engine(), null, null, new VoterSettings(3, "127.0.0.1", "", 1, this.storage),
+				"c", (tag) -> {
 				});
-		copy.checkMember("c");
-		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> copy.checkMember("d"))
+		this.runner.checkMember("c");
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> this.runner.checkMember("d"))
 			.withMessageContaining("checkpoint");
 	}
 
