@@ -743,7 +743,7 @@
 				</plugins>
 			</build>
 		</profile>
-		<!-- What a release ships besides the jars. src/docs/releasing.md describes how to publish it. -->
+		<!-- What a release ships besides the jars. src/docs/internals/releasing.md describes how to publish it. -->
 		<profile>
 			<id>release</id>
 			<build>

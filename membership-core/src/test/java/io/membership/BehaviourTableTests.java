@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The table that maps each behaviour to its test names tests that exist. */
 class BehaviourTableTests {
 
-	private static final Path TABLE = Path.of("..", "src", "docs", "behaviours.md");
+	private static final Path TABLE = Path.of("..", "src", "docs", "internals", "behaviors.md");
 
 	private static final Path SOURCES = Path.of("src", "test", "java", "io", "membership");
 
@@ -36,7 +36,7 @@ class BehaviourTableTests {
 	private static final Pattern TEST = Pattern.compile("`([\\w.]+)#(\\w+)`");
 
 	@ParameterizedTest
-	@CsvSource({ "behaviours.md, 100", "guarantees.md, 9" })
+	@CsvSource({ "behaviors.md, 100", "../reference/guarantees.md, 9" })
 	void everyTestInTheTableExists(String page, int atLeast) throws IOException {
 		List<String> missing = new ArrayList<>();
 		int found = 0;

@@ -3,7 +3,7 @@ spring:
     # The name by which others call this application.
     name: stock
 
-# Only this machine can reach the application and the cluster. Before you open this up, configure keys: see src/docs/security.md.
+# Only this machine can reach the application and the cluster. Before you open this up, configure keys: see src/docs/guides/security.md.
 server:
   address: 127.0.0.1
   port: 8091

@@ -161,7 +161,7 @@ class DocumentationTests {
 	}
 
 	private static void check(String file, String expected) throws IOException {
-		Path path = Path.of(System.getProperty("basedir", "."), "..", "src", "docs", file);
+		Path path = Path.of(System.getProperty("basedir", "."), "..", "src", "docs", "reference", file);
 		if (Boolean.getBoolean("docs.rewrite")) {
 			Files.createDirectories(path.getParent());
 			Files.writeString(path, expected);

@@ -47,8 +47,8 @@ class DocumentsTests {
 	 * The documents that lead through the code, of which the pictures name classes as
 	 * well.
 	 */
-	private static final List<String> GUIDES = List.of("algorithm.md", "architecture.md", "images/gossip-parts.svg",
-			"images/cluster-parts.svg");
+	private static final List<String> GUIDES = List.of("internals/algorithms.md", "internals/architecture.md",
+			"images/gossip-parts.svg", "images/cluster-parts.svg");
 
 	private static final Pattern CLASS = Pattern
 		.compile("(?<=`)[A-Z][a-z]+(?=`)|(?<![\\w@.-])[A-Z][a-z]+(?:[A-Z][a-z]+)+\\b");

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The page about problems quotes the texts that the code really logs. */
 class TroubleshootingTests {
 
-	private static final Path PAGE = Path.of("../src/docs/troubleshooting.md");
+	private static final Path PAGE = Path.of("../src/docs/reference/troubleshooting.md");
 
 	/** The first cell of a row. */
 	private static final Pattern QUOTE = Pattern.compile("(?m)^\\| `([^`]+)` \\|");

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class DetectorExperimentTests {
 
-	private static final Path TABLE = Path.of("../src/docs/false-positives.md");
+	private static final Path TABLE = Path.of("../src/docs/internals/false-positives.md");
 
 	private static final String BEGIN = "<!-- begin of the generated tables -->\n";
 

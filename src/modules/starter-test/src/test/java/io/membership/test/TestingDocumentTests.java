@@ -21,7 +21,7 @@ class TestingDocumentTests {
 
 	@Test
 	void everyExampleIsATestThatRuns() throws IOException {
-		List<String> examples = EXAMPLE.matcher(Files.readString(Path.of("../../docs/testing.md")))
+		List<String> examples = EXAMPLE.matcher(Files.readString(Path.of("../../docs/guides/testing.md")))
 			.results()
 			.map((match) -> match.group(1))
 			.toList();
@@ -35,7 +35,7 @@ class TestingDocumentTests {
 
 	@Test
 	void everyTestAmongTheExamplesIsInTheDocument() throws IOException {
-		String document = Files.readString(Path.of("../../docs/testing.md"));
+		String document = Files.readString(Path.of("../../docs/guides/testing.md"));
 		try (Stream<Path> files = Files.list(SOURCES)) {
 			assertThat(files.map((file) -> file.getFileName().toString()).filter((name) -> name.endsWith("Tests.java")))
 				.allSatisfy((name) -> assertThat(document).contains("class " + name.replace(".java", "") + " {"));

@@ -90,7 +90,7 @@ class CampaignTests {
 				"# Campaign of " + count + " seeds from " + start + "\n\nReports that a running member has failed: "
 						+ campaign.report().falseFailures() + "\n" + campaign.report() + campaign.reached());
 		if (Boolean.getBoolean("docs.rewrite")) {
-			Files.writeString(MODULE.resolve("../src/docs/recovery-times.md"), campaign.report().page());
+			Files.writeString(MODULE.resolve("../src/docs/internals/recovery-times.md"), campaign.report().page());
 		}
 		assertThat(campaign.failures()).isEmpty();
 		String branches = "branches that no member has taken";

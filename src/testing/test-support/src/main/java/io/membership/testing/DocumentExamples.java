@@ -18,7 +18,7 @@ import javax.tools.ToolProvider;
 /**
  * The Java examples in the README and the user guide. Each is a complete source file, so
  * that a reader can paste it. The examples of {@code testing.md} and
- * {@code leadership.md} are left to the modules that these pages describe.
+ * {@code leaders-and-locks.md} are left to the modules that these pages describe.
  */
 public final class DocumentExamples {
 
@@ -68,10 +68,10 @@ public final class DocumentExamples {
 	}
 
 	private static List<Path> documents() throws IOException {
-		try (Stream<Path> files = Files.list(Path.of("../src/docs"))) {
+		try (Stream<Path> files = Files.walk(Path.of("../src/docs"))) {
 			return Stream.concat(Stream.of(Path.of("../README.md")), files)
 				.filter((file) -> file.toString().endsWith(".md") && !file.endsWith("testing.md")
-						&& !file.endsWith("leadership.md"))
+						&& !file.endsWith("leaders-and-locks.md") && !file.startsWith("../src/docs/site"))
 				.sorted()
 				.toList();
 		}
