@@ -46,7 +46,7 @@ abstract class AbstractJdbcSeedsTests {
 
 	private JdbcMembers members;
 
-	private HikariDataSource pool;
+	HikariDataSource pool;
 
 	private JdbcTemplate sql;
 

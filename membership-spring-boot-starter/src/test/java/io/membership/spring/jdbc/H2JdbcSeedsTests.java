@@ -1,5 +1,9 @@
 package io.membership.spring.jdbc;
 
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
@@ -23,6 +27,15 @@ class H2JdbcSeedsTests extends AbstractJdbcSeedsTests {
 	@Override
 	void startDatabase() {
 		this.exclusive.destroy();
+		// the pool does not recognize H2's error for a closed session as fatal
+		this.pool.getHikariPoolMXBean().softEvictConnections();
+	}
+
+	@Test
+	@Tag("slow")
+	@Override
+	void anOutageIsReportedAndOnlyDelaysTheJoinOfNewMembers(CapturedOutput output) {
+		super.anOutageIsReportedAndOnlyDelaysTheJoinOfNewMembers(output);
 	}
 
 	@Override
