@@ -56,6 +56,8 @@ class GossipMetersTests {
 		MemberlistFixture.countEverything(this.memberlist);
 		ClusterFixture.countEverything(this.cluster);
 		assertThat(registry.getMeters()).filteredOn((meter) -> meter.getId().getType() == Meter.Type.COUNTER)
+			// the seed providers count these themselves
+			.filteredOn((meter) -> !meter.getId().getName().equals(ClusterMeter.SEED_FAILURES.meterName()))
 			.isNotEmpty()
 			.allSatisfy((meter) -> assertThat(meter.measure().iterator().next().getValue()).isOne());
 	}
