@@ -158,8 +158,9 @@ public record Diagnosis(Self self, List<Seed> seeds, List<Provider> providers, L
 	 * 
 	 * @param problem the problem, as a sentence
 	 * @param action the advice, as a sentence
+	 * @param at when the problem was last observed
 	 */
-	public record Finding(String problem, String action) {
+	public record Finding(String problem, String action, Instant at) {
 
 		@Override
 		public String toString() {

@@ -128,7 +128,10 @@ public final class Diagnoser {
 
 	/** Stays silent for a member that is meant to be the first of its cluster. */
 	private void warn(Diagnosis diagnosis) {
-		if (!isAlone() || hasMetOthers() || diagnosis.findings().contains(Findings.ONLY_SELF)) {
+		if (!isAlone() || hasMetOthers()
+				|| diagnosis.findings()
+					.stream()
+					.anyMatch((finding) -> finding.problem().equals(Findings.ONLY_SELF.problem()))) {
 			return;
 		}
 		logger.atWarn()

@@ -11,6 +11,7 @@ import io.membership.SafeText;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
+import io.membership.gossip.internal.table.Advice;
 import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.RefusalAdvice;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class Findings {
 
 	/** Expected for the first member of a cluster. */
-	public static final Diagnosis.Finding ONLY_SELF = new Diagnosis.Finding("All seeds lead to this member itself.",
+	public static final Advice ONLY_SELF = new Advice("All seeds lead to this member itself.",
 			"Add the address of another member to membership.join.");
 
 	private static final String BOTH_DIRECTIONS = "Let UDP pass between the members in both directions.";
@@ -34,7 +35,7 @@ public final class Findings {
 
 	private final boolean alone;
 
-	private final List<Diagnosis.Finding> all = new ArrayList<>();
+	private final List<Advice> all = new ArrayList<>();
 
 	Findings(NodeContext context, LocalAddress local, boolean alone) {
 		this.context = context;
@@ -44,7 +45,7 @@ public final class Findings {
 
 	/** Returns the distinct problems, starting with those that isolate the member. */
 	List<Diagnosis.Finding> all() {
-		return this.all.stream().distinct().toList();
+		return this.all.stream().distinct().map((advice) -> advice.at(this.context.runtime().wallClock())).toList();
 	}
 
 	void ofProviders(List<Diagnosis.Provider> providers) {
@@ -99,27 +100,26 @@ public final class Findings {
 		}
 	}
 
-	private Diagnosis.Finding ofFailure(String address, @Nullable IOException failure, boolean answersByUdp) {
-		Diagnosis.Finding refusal = (failure != null) ? RefusalAdvice.of(failure, address, this.context.config())
-				: null;
+	private Advice ofFailure(String address, @Nullable IOException failure, boolean answersByUdp) {
+		Advice refusal = (failure != null) ? RefusalAdvice.of(failure, address, this.context.config()) : null;
 		if (refusal != null) {
 			return refusal;
 		}
 		if (answersByUdp) {
-			return new Diagnosis.Finding(address + " answers by UDP, but not by TCP.",
+			return new Advice(address + " answers by UDP, but not by TCP.",
 					"Let TCP pass between the members in both directions.");
 		}
 		if (failure instanceof ConnectException || failure instanceof NoRouteToHostException) {
-			return new Diagnosis.Finding("There is no member at " + address + ": " + failure.getMessage() + ".",
+			return new Advice("There is no member at " + address + ": " + failure.getMessage() + ".",
 					"Start it, or correct its address in membership.join.");
 		}
-		return new Diagnosis.Finding(address + " does not answer, neither by TCP nor by UDP.",
+		return new Advice(address + " does not answer, neither by TCP nor by UDP.",
 				"Check that the member runs, and that firewalls let TCP and UDP pass to its port.");
 	}
 
 	void ofRefusals(List<Diagnosis.Refusal> refusals) {
 		for (Diagnosis.Refusal refusal : refusals) {
-			Diagnosis.Finding finding = refusal.peers().isEmpty() ? null
+			Advice finding = refusal.peers().isEmpty() ? null
 					: RefusalAdvice.of(refusal.reason(), refusal.peers().get(0), this.context.config());
 			if (finding != null) {
 				this.all.add(finding);
@@ -157,7 +157,7 @@ public final class Findings {
 	}
 
 	private void add(String problem, String action) {
-		this.all.add(new Diagnosis.Finding(problem, action));
+		this.all.add(new Advice(problem, action));
 	}
 
 }

@@ -4,7 +4,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.util.Map;
 
-import io.membership.gossip.Diagnosis;
 import io.membership.gossip.GossipDrop;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.runtime.DropReason;
@@ -27,55 +26,51 @@ public final class RefusalAdvice {
 	private static final String ALL_OR_NONE = "Set membership.ssl.bundle of all members, or of none.";
 
 	/** Explanation and advice for each reason to drop a peer's traffic. */
-	private static final Map<DropReason, Diagnosis.Finding> PEERS = Map.ofEntries(
+	private static final Map<DropReason, Advice> PEERS = Map.ofEntries(
 			entry(WireDrop.DECRYPTION_FAILED,
-					new Diagnosis.Finding("uses another encryption key",
-							"Compare membership.encryption.keys of both members.")),
+					new Advice("uses another encryption key", "Compare membership.encryption.keys of both members.")),
 			entry(WireDrop.NOT_ENCRYPTED,
-					new Diagnosis.Finding("sends plaintext, but this member requires encryption",
+					new Advice("sends plaintext, but this member requires encryption",
 							"Set membership.encryption.keys of both members to the same keys.")),
 			entry(WireDrop.UNEXPECTED_ENCRYPTION,
-					new Diagnosis.Finding("encrypts, but this member has no key",
+					new Advice("encrypts, but this member has no key",
 							"Set membership.encryption.keys of both members to the same keys.")),
 			entry(WireDrop.LABEL_MISMATCH,
-					new Diagnosis.Finding("belongs to a cluster of another name",
+					new Advice("belongs to a cluster of another name",
 							"Compare membership.cluster-name of both members.")),
 			entry(WireDrop.VERSION_INVALID,
-					new Diagnosis.Finding("speaks another version of the protocol",
+					new Advice("speaks another version of the protocol",
 							"Compare membership.protocol and membership.versions of both members.")),
 			entry(GossipDrop.METADATA_TOO_LARGE,
-					new Diagnosis.Finding("has more than 512 bytes of tags or metadata", "Shorten them there.")),
-			entry(GossipDrop.ADDRESS_REUSED, new Diagnosis.Finding(
+					new Advice("has more than 512 bytes of tags or metadata", "Shorten them there.")),
+			entry(GossipDrop.ADDRESS_REUSED, new Advice(
 					"has no member in common with this cluster, so its state is not merged",
 					"An address was probably reassigned. If clusters share a network, give each its own membership.cluster-name.")),
 			entry(GossipDrop.MEMBER_LIMIT,
-					new Diagnosis.Finding("does not fit into the list of members", "Raise membership.members.max.")),
+					new Advice("does not fit into the list of members", "Raise membership.members.max.")),
 			entry(GossipDrop.MEMORY_LIMIT,
-					new Diagnosis.Finding("does not fit into the memory for members",
-							"Raise membership.limits.memory.")),
+					new Advice("does not fit into the memory for members", "Raise membership.limits.memory.")),
 			entry(GossipDrop.WATCH_REFUSED,
-					new Diagnosis.Finding("tries to watch another member at this address",
+					new Advice("tries to watch another member at this address",
 							"Unless the address was just reused, check membership.advertise-address of that member.")),
 			entry(GossipDrop.WATCH_FAILED,
-					new Diagnosis.Finding("cannot be watched, so its crash may take seconds to detect",
+					new Advice("cannot be watched, so its crash may take seconds to detect",
 							"Let TCP pass between the members in both directions.")),
-			entry(TransportDrop.NOT_ENCRYPTED,
-					new Diagnosis.Finding("speaks no TLS, but this member requires it", ALL_OR_NONE)),
-			entry(TransportDrop.UNEXPECTED_ENCRYPTION,
-					new Diagnosis.Finding("speaks TLS, but this member does not", ALL_OR_NONE)),
+			entry(TransportDrop.NOT_ENCRYPTED, new Advice("speaks no TLS, but this member requires it", ALL_OR_NONE)),
+			entry(TransportDrop.UNEXPECTED_ENCRYPTION, new Advice("speaks TLS, but this member does not", ALL_OR_NONE)),
 			entry(TransportDrop.TLS_REFUSED,
-					new Diagnosis.Finding("and this member do not accept each other's certificates",
+					new Advice("and this member do not accept each other's certificates",
 							"Check that the SSL bundles of both are valid, and trust the authority of the other.")),
 			entry(TransportDrop.VERSION_INVALID,
-					new Diagnosis.Finding("and this member do not both send their packets by TCP",
+					new Advice("and this member do not both send their packets by TCP",
 							"Set membership.transport.packets of all members to the same value.")),
 			entry(TransportDrop.STREAM_LIMIT,
-					new Diagnosis.Finding("opens more connections than this member takes",
+					new Advice("opens more connections than this member takes",
 							"Raise membership.transport.max-inbound-streams and max-inbound-streams-per-address.")),
 			entry(TransportDrop.CONNECTION_STALLED,
-					new Diagnosis.Finding("stopped receiving on an open connection, which was replaced",
+					new Advice("stopped receiving on an open connection, which was replaced",
 							"Unless that member was paused or has failed, check for firewalls that drop connections.")),
-			entry(TransportDrop.BYTE_BUDGET, new Diagnosis.Finding("sends more than this member has memory for",
+			entry(TransportDrop.BYTE_BUDGET, new Advice("sends more than this member has memory for",
 					"Raise membership.limits.memory and TransportConfig.inboundByteBudget.")));
 
 	private RefusalAdvice() {
@@ -88,19 +83,19 @@ public final class RefusalAdvice {
 	 * @param config the settings of this member
 	 * @return the explanation; {@code null} if it is not a mistake of an operator
 	 */
-	public static Diagnosis.@Nullable Finding of(DropReason reason, String peer, MemberlistConfig config) {
-		Diagnosis.Finding finding = PEERS.get(reason);
+	public static @Nullable Advice of(DropReason reason, String peer, MemberlistConfig config) {
+		Advice advice = PEERS.get(reason);
 		if (reason == GossipDrop.ADDRESS_NOT_ALLOWED) {
-			finding = config.transport().cidrsAllowed().isEmpty()
-					? new Diagnosis.Finding("advertises an unusable address", "Set membership.advertise-address there.")
-					: new Diagnosis.Finding("has an address outside of the allowed networks",
+			advice = config.transport().cidrsAllowed().isEmpty()
+					? new Advice("advertises an unusable address", "Set membership.advertise-address there.")
+					: new Advice("has an address outside of the allowed networks",
 							"Add its network to membership.transport.cidrs-allowed.");
 		}
 		else if (reason == WireDrop.LABEL_MISMATCH && config.transport().skipInboundLabelCheck()) {
-			finding = new Diagnosis.Finding("sends a cluster name that no proxy has removed",
+			advice = new Advice("sends a cluster name that no proxy has removed",
 					"Set membership.transport.skip-inbound-label-check=false.");
 		}
-		return (finding != null) ? new Diagnosis.Finding(peer + " " + finding.problem() + ".", finding.action()) : null;
+		return (advice != null) ? new Advice(peer + " " + advice.problem() + ".", advice.action()) : null;
 	}
 
 	/**
@@ -110,9 +105,9 @@ public final class RefusalAdvice {
 	 * @param config the settings of this member
 	 * @return the explanation; {@code null} if the failure explains itself
 	 */
-	public static Diagnosis.@Nullable Finding of(IOException cause, String peer, MemberlistConfig config) {
+	public static @Nullable Advice of(IOException cause, String peer, MemberlistConfig config) {
 		if (cause instanceof EOFException) {
-			return new Diagnosis.Finding(peer + " closes the connection without an answer.", CLOSED);
+			return new Advice(peer + " closes the connection without an answer.", CLOSED);
 		}
 		return (cause instanceof FrameRefusedException refusal) ? of(refusal.reason(), peer, config) : null;
 	}
@@ -124,8 +119,8 @@ public final class RefusalAdvice {
 	 * @param config the settings of this member
 	 */
 	public static String explain(IOException cause, String peer, MemberlistConfig config) {
-		Diagnosis.Finding finding = of(cause, peer, config);
-		return (finding != null) ? finding + " (" + cause.getMessage() + ")" : String.valueOf(cause.getMessage());
+		Advice advice = of(cause, peer, config);
+		return (advice != null) ? advice + " (" + cause.getMessage() + ")" : String.valueOf(cause.getMessage());
 	}
 
 }

@@ -74,12 +74,12 @@ public final class Refusals {
 		if (!known.isNews(peer, this.runtime.nanoTime())) {
 			return;
 		}
-		Diagnosis.Finding finding = RefusalAdvice.of(reason, peer, this.config);
-		if (finding != null) {
+		Advice advice = RefusalAdvice.of(reason, peer, this.config);
+		if (advice != null) {
 			logger.atWarn()
 				.addKeyValue("peer", peer)
 				.addKeyValue("reason", reason)
-				.log("{}{}", finding, details.isEmpty() ? "" : " (" + details + ")");
+				.log("{}{}", advice, details.isEmpty() ? "" : " (" + details + ")");
 		}
 		else {
 			logger.atDebug().addKeyValue("peer", peer).addKeyValue("reason", reason).log("Dropped traffic of {}", peer);
