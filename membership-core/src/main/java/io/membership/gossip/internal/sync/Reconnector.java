@@ -221,7 +221,7 @@ public final class Reconnector {
 		}
 		this.context.metrics().increment(Counter.REJOIN_ATTEMPTS);
 		boolean onlySelf = result.reached() == 0 && result.failures().isEmpty();
-		this.onlySeed = onlySelf;
+		this.onlySeed = onlySelf && !this.seeds.hasFailed();
 		// host names and providers may soon resolve to more than this member
 		this.joined = result.reached() > 0 || (onlySelf && !this.seeds.isChanging());
 		log(attempt, onlySelf);
