@@ -1,6 +1,6 @@
 // The pages are src/docs as they are. This file adds the navigation, and files beside the pages to which they link.
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { join, relative } from 'node:path'
+import { basename, dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitepress'
 
@@ -8,17 +8,18 @@ const root = fileURLToPath(new URL('../../../..', import.meta.url))
 const docs = join(root, 'src/docs')
 const version = readFileSync(join(root, 'pom.xml'), 'utf8').match(/<version>([^<]+)<\/version>/)[1]
 
-const groups = {
-  Use: ['getting-started', 'serf', 'memberlist', 'service-discovery', 'acting', 'leadership', 'guarantees', 'testing'],
-  Operate: ['operations', 'console', 'security', 'troubleshooting', 'properties', 'meters'],
-  Understand: ['algorithm', 'architecture', 'protocol', 'differences-from-memberlist', 'differences-from-serf', 'performance',
-    'recovery-times', 'false-positives', 'mutation-testing', 'findings', 'behaviours', 'releasing']
+/** Lists the pages of a folder: first the named ones, and then the rest in alphabetical order. */
+function pages(folder, ...first) {
+  const all = readdirSync(join(docs, folder)).filter((file) => file.endsWith('.md')).map((file) => basename(file, '.md'))
+  return [...new Set([...first, ...all.sort()])].map((page) => folder + '/' + page)
 }
 
-const missing = readdirSync(docs).filter((file) => file.endsWith('.md'))
-  .filter((file) => !Object.values(groups).flat().includes(file.slice(0, -'.md'.length)))
-if (missing.length > 0) {
-  throw new Error('Add to a group of src/docs/site/.vitepress/config.mjs: ' + missing)
+const groups = {
+  'Getting started': ['getting-started'],
+  Guides: pages('guides', 'member-events', 'messaging', 'service-discovery', 'scheduled-jobs', 'leaders-and-locks', 'caching',
+    'testing', 'security', 'monitoring', 'kubernetes'),
+  Reference: pages('reference', 'guarantees', 'properties', 'endpoints', 'meters', 'troubleshooting'),
+  Internals: pages('internals', 'architecture', 'algorithms', 'benchmarks')
 }
 
 const title = (page) => readFileSync(join(docs, page + '.md'), 'utf8').match(/^# (.+)$/m)[1]
@@ -31,10 +32,12 @@ function copyFiles(markdown) {
     self.renderToken(tokens, index, options))
   markdown.renderer.rules.link_open = (tokens, index, options, env, self) => {
     const href = tokens[index].attrGet('href')
-    if (href.startsWith('../')) {
-      const file = relative(root, join(docs, href))
+    const folder = dirname(env.path ?? join(docs, 'index.md'))
+    const target = join(folder, href.split('#')[0])
+    if (href.startsWith('../') && relative(docs, target).startsWith('..')) {
+      const file = relative(root, target)
       files.add(file)
-      tokens[index].attrSet('href', 'files/' + file)
+      tokens[index].attrSet('href', relative(folder, join(docs, 'files', file)))
       tokens[index].attrSet('target', '_blank')
     }
     return open(tokens, index, options, env, self)
