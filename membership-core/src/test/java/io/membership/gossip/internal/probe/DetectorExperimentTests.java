@@ -63,7 +63,7 @@ class DetectorExperimentTests {
 	@EnabledIfSystemProperty(named = "membership.detector.report", matches = "true")
 	void thePageShowsTheWholeExperiment() throws IOException {
 		StringBuilder runs = new StringBuilder();
-		runs.append("| unwell | anomaly | detector | false positives at healthy members | at unwell members |\n");
+		runs.append("| unhealthy | anomaly | detector | false positives at healthy members | at unhealthy members |\n");
 		runs.append("| --- | --- | --- | --- | --- |\n");
 		Map<Detector, Result> totals = new EnumMap<>(Detector.class);
 		for (int unwell : new int[] { 4, 16 }) {
@@ -85,10 +85,10 @@ class DetectorExperimentTests {
 		}
 		String page = Files.readString(TABLE);
 		Files.writeString(TABLE,
-				page.substring(0, page.indexOf(BEGIN) + BEGIN.length()) + "\n## All runs together\n" + summary(totals)
-						+ "\n## Each setup\n" + runs + "\n## Stopped processes\n"
-						+ "16 members are stopped for 16384 ms, again and again.\n\n"
-						+ "| detector | false positives at healthy members | at unwell members |\n| --- | --- | --- |\n"
+				page.substring(0, page.indexOf(BEGIN) + BEGIN.length()) + "\n## Summary\n" + summary(totals)
+						+ "\n## Results by configuration\n" + runs + "\n## Paused processes\n"
+						+ "16 members are repeatedly paused for 16384 ms.\n\n"
+						+ "| detector | false positives at healthy members | at unhealthy members |\n| --- | --- | --- |\n"
 						+ stopped + "\n" + page.substring(page.indexOf(END)));
 		long swim = totals.get(Detector.SWIM).falsePositives();
 		assertThat(totals.get(Detector.LIFEGUARD).falsePositives()).isLessThanOrEqualTo(swim / 50);
@@ -110,7 +110,7 @@ class DetectorExperimentTests {
 
 	private static String summary(Map<Detector, Result> totals) {
 		StringBuilder table = new StringBuilder();
-		table.append("| detector | false positives at healthy members | at unwell members | all, in % of SWIM "
+		table.append("| detector | false positives at healthy members | at unhealthy members | all, in % of SWIM "
 				+ "| first detection, median and 99 % | known to all healthy members, median and 99 % "
 				+ "| packets, in % of SWIM | bytes, in % of SWIM |\n");
 		table.append("| --- | --- | --- | --- | --- | --- | --- | --- |\n");

@@ -39,7 +39,7 @@ final class Catalogs implements Checker {
 
 	@Override
 	public String toString() {
-		return "Catalogs are the same";
+		return "Catalogs converge";
 	}
 
 	private static boolean isCriticalOfAbsent(String key, String value, List<Life> up) {

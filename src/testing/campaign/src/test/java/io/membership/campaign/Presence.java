@@ -35,7 +35,7 @@ final class Presence implements Checker {
 
 	@Override
 	public String toString() {
-		return "Members see each other";
+		return "Member views converge";
 	}
 
 }

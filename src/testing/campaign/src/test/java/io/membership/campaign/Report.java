@@ -40,9 +40,9 @@ final class Report {
 	String page() {
 		return """
 				# Recovery times
-				How many seconds members need to agree again after each kind of fault, in virtual time with the defaults of \
-				the profile `lan`: median / 99 % / longest. `CampaignTests` measures them from the end of the faults, \
-				or from the crash, and writes this page with `-Ddocs.rewrite=true`. Where a fault harms nothing, the time is 0.
+				The time that members need to converge after each kind of fault, in seconds of virtual time with the `lan` \
+				profile: median / 99th percentile / maximum. `CampaignTests` measures from the end of the fault, or from the \
+				crash, and generates this page with `-Ddocs.rewrite=true`. A time of 0 means that the fault had no effect.
 				"""
 				+ this;
 	}

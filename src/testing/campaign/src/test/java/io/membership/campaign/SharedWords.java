@@ -27,7 +27,7 @@ final class SharedWords implements Checker {
 
 	@Override
 	public String toString() {
-		return "States of a channel are the same";
+		return "State channels converge";
 	}
 
 }

@@ -29,7 +29,7 @@ final class Tags implements Checker {
 
 	@Override
 	public String toString() {
-		return "Members know each other's tags";
+		return "Member tags converge";
 	}
 
 }

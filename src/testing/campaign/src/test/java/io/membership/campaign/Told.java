@@ -34,7 +34,7 @@ final class Told implements Checker {
 
 	@Override
 	public String toString() {
-		return "All know of a crash";
+		return "A crash is detected";
 	}
 
 }
