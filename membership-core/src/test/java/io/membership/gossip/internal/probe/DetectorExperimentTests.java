@@ -84,12 +84,11 @@ class DetectorExperimentTests {
 					result.atUnwell()));
 		}
 		String page = Files.readString(TABLE);
-		Files.writeString(TABLE,
-				page.substring(0, page.indexOf(BEGIN) + BEGIN.length()) + "\n## Summary\n" + summary(totals)
-						+ "\n## Results by configuration\n" + runs + "\n## Paused processes\n"
-						+ "16 members are repeatedly paused for 16384 ms.\n\n"
-						+ "| detector | false positives at healthy members | at unhealthy members |\n| --- | --- | --- |\n"
-						+ stopped + "\n" + page.substring(page.indexOf(END)));
+		Files.writeString(TABLE, page.substring(0, page.indexOf(BEGIN) + BEGIN.length()) + "\n## Summary\n"
+				+ summary(totals) + "\n## Results by configuration\n" + runs + "\n## Paused processes\n"
+				+ "16 members are repeatedly paused for 16384 ms.\n\n"
+				+ "| detector | false positives at healthy members | at unhealthy members |\n| --- | --- | --- |\n"
+				+ stopped + "\n" + page.substring(page.indexOf(END)));
 		long swim = totals.get(Detector.SWIM).falsePositives();
 		assertThat(totals.get(Detector.LIFEGUARD).falsePositives()).isLessThanOrEqualTo(swim / 50);
 		assertThat(totals.get(Detector.GUARD).falsePositives()).isLessThanOrEqualTo(swim / 200);
