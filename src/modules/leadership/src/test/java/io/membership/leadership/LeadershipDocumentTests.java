@@ -32,7 +32,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
-/** The page of this artifact names what there is, and its example compiles. */
+/** The reference lists every property and meter, and the guide's example compiles. */
 class LeadershipDocumentTests {
 
 	private static final String PREFIX = "membership.leadership";
@@ -48,14 +48,15 @@ class LeadershipDocumentTests {
 	}
 
 	@Test
-	void theTablesNameEachPropertyAndMeter() {
+	void theTablesNameEachPropertyAndMeter() throws IOException {
+		String reference = Files.readString(Path.of("../../docs/reference/voters.md"));
 		Set<String> expected = new TreeSet<>();
 		addProperties(PREFIX, MembershipLeadershipProperties.class, expected);
 		SimpleMeterRegistry registry = new SimpleMeterRegistry();
 		new LeadershipMeters(mock(Candidacies.class), Optional.of(mock(VoterRunner.class)), Tags.empty())
 			.bindTo(registry);
 		registry.getMeters().forEach((meter) -> expected.add(meter.getId().getName()));
-		assertThat(new TreeSet<>(NAME.matcher(this.page).results().map((name) -> name.group(1)).toList()))
+		assertThat(new TreeSet<>(NAME.matcher(reference).results().map((name) -> name.group(1)).toList()))
 			.isEqualTo(expected);
 	}
 

@@ -24,8 +24,9 @@ class TestingDocumentTests {
 		List<String> examples = EXAMPLE.matcher(Files.readString(Path.of("../../docs/guides/testing.md")))
 			.results()
 			.map((match) -> match.group(1))
+			.filter((example) -> example.contains("Tests {"))
 			.toList();
-		assertThat(examples).hasSizeGreaterThan(2).allSatisfy((example) -> {
+		assertThat(examples).hasSizeGreaterThan(1).allSatisfy((example) -> {
 			MatchResult name = Pattern.compile("class (\\w+)").matcher(example).results().findFirst().orElseThrow();
 			Path source = SOURCES.resolve(name.group(1) + ".java");
 			assertThat(source).exists();
@@ -34,11 +35,12 @@ class TestingDocumentTests {
 	}
 
 	@Test
-	void everyTestAmongTheExamplesIsInTheDocument() throws IOException {
+	void everyTestAmongTheExamplesIsShownOrLinked() throws IOException {
 		String document = Files.readString(Path.of("../../docs/guides/testing.md"));
 		try (Stream<Path> files = Files.list(SOURCES)) {
 			assertThat(files.map((file) -> file.getFileName().toString()).filter((name) -> name.endsWith("Tests.java")))
-				.allSatisfy((name) -> assertThat(document).contains("class " + name.replace(".java", "") + " {"));
+				.allSatisfy((name) -> assertThat(document).containsAnyOf("class " + name.replace(".java", " {"),
+						"/" + name + ")"));
 		}
 	}
 

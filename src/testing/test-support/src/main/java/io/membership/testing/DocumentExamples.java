@@ -17,7 +17,7 @@ import javax.tools.ToolProvider;
 
 /**
  * The Java examples in the README and the user guide. Each is a complete source file, so
- * that a reader can paste it. The examples of {@code testing.md} and
+ * that a reader can paste it. The tests in {@code testing.md} and the examples of
  * {@code leaders-and-locks.md} are left to the modules that these pages describe.
  */
 public final class DocumentExamples {
@@ -42,6 +42,9 @@ public final class DocumentExamples {
 		for (Path document : documents()) {
 			for (MatchResult example : EXAMPLE.matcher(Files.readString(document)).results().toList()) {
 				String source = example.group(1);
+				if (document.endsWith("testing.md") && source.contains("Tests {")) {
+					continue;
+				}
 				Matcher name = CLASS.matcher(source);
 				if (!name.find()) {
 					throw new AssertionError("An example of " + document + " is not a class:\n" + source);
@@ -70,8 +73,8 @@ public final class DocumentExamples {
 	private static List<Path> documents() throws IOException {
 		try (Stream<Path> files = Files.walk(Path.of("../src/docs"))) {
 			return Stream.concat(Stream.of(Path.of("../README.md")), files)
-				.filter((file) -> file.toString().endsWith(".md") && !file.endsWith("testing.md")
-						&& !file.endsWith("leaders-and-locks.md") && !file.startsWith("../src/docs/site"))
+				.filter((file) -> file.toString().endsWith(".md") && !file.endsWith("leaders-and-locks.md")
+						&& !file.startsWith("../src/docs/site"))
 				.sorted()
 				.toList();
 		}
