@@ -20,6 +20,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.core.env.Environment;
 
 /**
@@ -75,7 +76,11 @@ class MemberConfiguration {
 		return runtime.cluster();
 	}
 
+	/**
+	 * A fallback, so that an injection point of type {@code Membership} gets the cluster.
+	 */
 	@Bean(destroyMethod = "")
+	@Fallback
 	@ConditionalOnProtocol(Protocol.SERF)
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(Cluster.class)

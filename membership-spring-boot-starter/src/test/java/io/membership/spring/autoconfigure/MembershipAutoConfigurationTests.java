@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.MemberStatus;
+import io.membership.Membership;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.AliveDelegate;
@@ -113,6 +114,14 @@ class MembershipAutoConfigurationTests {
 			assertThat(context.getBean(Memberlist.class).isRunning()).isTrue();
 			assertThat(context.getBean(Memberlist.class).localMember().status()).isEqualTo(MemberStatus.ALIVE);
 		});
+	}
+
+	@Test
+	void membershipCanBeInjectedWithEitherProtocol() {
+		this.runner
+			.run((context) -> assertThat(context.getBean(Membership.class)).isSameAs(context.getBean(Cluster.class)));
+		this.memberlistRunner.run(
+				(context) -> assertThat(context.getBean(Membership.class)).isSameAs(context.getBean(Memberlist.class)));
 	}
 
 	@Test
