@@ -41,7 +41,8 @@ public interface ConsensusVoter extends AutoCloseable {
 	void reconnect();
 
 	/**
-	 * Returns whether the voter has stopped because the group no longer includes it.
+	 * Returns whether the voter has stopped because the group no longer includes it. Can
+	 * take a few seconds.
 	 * @return whether it was removed; the removal may not be committed yet
 	 */
 	default boolean wasRemoved() {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CompletableFuture;
 
 import io.membership.leadership.consensus.ConsensusClient;
 import io.membership.leadership.consensus.ConsensusEngine;
@@ -90,12 +90,12 @@ public final class RatisEngine implements ConsensusEngine {
 		}
 		RaftProperties properties = RatisProperties.forVoter(this.settings, start.bindHost(), start.port(),
 				start.storage());
-		AtomicBoolean removed = new AtomicBoolean();
+		CompletableFuture<Boolean> removed = new CompletableFuture<>();
 		RaftServer server = RaftServer.newBuilder()
 			.setServerId(RaftPeerId.valueOf(start.id()))
 			.setGroup(group)
 			.setOption(exists ? StartupOption.RECOVER : StartupOption.FORMAT)
-			.setStateMachineRegistry((id) -> new RatisStateMachine(machine, () -> removed.set(true)))
+			.setStateMachineRegistry((id) -> new RatisStateMachine(machine, () -> removed.complete(true)))
 			.setProperties(properties)
 			.setParameters(parameters())
 			.build();
@@ -106,7 +106,7 @@ public final class RatisEngine implements ConsensusEngine {
 			server.close();
 			throw unwrapped(start.id(), ex);
 		}
-		return new RatisVoter(server, group.getGroupId(), removed::get);
+		return new RatisVoter(server, group.getGroupId(), removed);
 	}
 
 	private static boolean hasLog(Path directory) {

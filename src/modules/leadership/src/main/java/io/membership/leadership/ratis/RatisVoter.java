@@ -3,7 +3,8 @@ package io.membership.leadership.ratis;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 import io.membership.leadership.consensus.ConsensusVoter;
 import org.apache.ratis.protocol.ClientId;
@@ -23,6 +24,8 @@ import org.slf4j.LoggerFactory;
 /** A server of Ratis with one group. */
 final class RatisVoter implements ConsensusVoter {
 
+	private static final long REMOVAL_REPORT_SECONDS = 5;
+
 	private static final Logger logger = LoggerFactory.getLogger(RatisVoter.class);
 
 	private final RaftServer server;
@@ -31,9 +34,9 @@ final class RatisVoter implements ConsensusVoter {
 
 	private final ClientId client = ClientId.randomId();
 
-	private final BooleanSupplier removed;
+	private final CompletableFuture<Boolean> removed;
 
-	RatisVoter(RaftServer server, RaftGroupId group, BooleanSupplier removed) {
+	RatisVoter(RaftServer server, RaftGroupId group, CompletableFuture<Boolean> removed) {
 		this.removed = removed;
 		this.server = server;
 		this.group = group;
@@ -89,9 +92,10 @@ final class RatisVoter implements ConsensusVoter {
 			.forEach((voter) -> this.server.getServerRpc().handleException(voter, cause, true));
 	}
 
+	/** Ratis reports a removal only after it has stopped the group, which takes time. */
 	@Override
 	public boolean wasRemoved() {
-		return this.removed.getAsBoolean();
+		return this.removed.copy().completeOnTimeout(false, REMOVAL_REPORT_SECONDS, TimeUnit.SECONDS).join();
 	}
 
 	private static void check(RaftClientReply reply) throws IOException {

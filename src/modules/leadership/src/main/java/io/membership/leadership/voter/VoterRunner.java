@@ -271,11 +271,12 @@ public final class VoterRunner implements AutoCloseable {
 			return LOOK;
 		}
 		boolean stopped = !previous.status().running();
+		boolean failed = stopped && !previous.wasRemoved();
 		if (stopped) {
 			previous.close();
 			this.voter = null;
 		}
-		if (stopped && !previous.wasRemoved()) {
+		if (failed) {
 			report("it has stopped after a fault, and restarts", null);
 			return AFTER_FAULT;
 		}
