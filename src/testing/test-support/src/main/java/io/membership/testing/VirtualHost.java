@@ -110,6 +110,15 @@ public final class VirtualHost {
 	}
 
 	/**
+	 * Replaces the configuration of the host's DNS resolver.
+	 * @param lines lines of {@code /etc/resolv.conf}
+	 * @return this host
+	 */
+	public VirtualHost resolver(String... lines) {
+		return file("resolv.conf", String.join("\n", lines) + "\n");
+	}
+
+	/**
 	 * Sets an environment variable for programs that are started later.
 	 * @param variable its name
 	 * @param value its value
@@ -149,7 +158,7 @@ public final class VirtualHost {
 	 * @param command program and arguments
 	 * @return the command
 	 */
-	List<String> command(List<String> command) {
+	public List<String> command(List<String> command) {
 		List<String> all = new ArrayList<>(List.of("ip", "netns", "exec", this.namespace, "unshare", "--uts", "sh",
 				"-c", NAMED, this.name, "env"));
 		all.addAll(this.variables);

@@ -72,6 +72,21 @@ public final class VirtualNetwork implements AutoCloseable {
 		return host;
 	}
 
+	/**
+	 * Kills the processes of a host and removes it, so that its name and its addresses
+	 * can be used again.
+	 * @param host the host
+	 */
+	public void removeHost(VirtualHost host) {
+		// the kernel keeps a deleted namespace until its last socket has timed out
+		for (Port port : this.ports.getOrDefault(host.namespace(), List.of())) {
+			ip("-n", port.ofSwitch(), "link", "del", port.name());
+		}
+		this.ports.remove(host.namespace());
+		this.hosts.remove(host);
+		host.remove();
+	}
+
 	/** Lays a cable from an interface of a host to a switch, which may be new. */
 	void connect(String namespace, String interfaceName, String toSwitch) {
 		String other = this.prefix + "switch-" + toSwitch;

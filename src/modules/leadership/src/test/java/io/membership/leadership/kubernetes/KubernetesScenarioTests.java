@@ -1,0 +1,214 @@
+package io.membership.leadership.kubernetes;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+
+import io.membership.testing.Eventually;
+import io.membership.testing.Patience;
+import io.membership.testing.RequiresProgram;
+import io.membership.testing.RequiresVirtualNetwork;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Operates the Helm chart on a {@link KubernetesCluster} under request load. The release
+ * {@code orders} has one ordinary pod and three voters, all with jobs, and the release
+ * {@code shop} calls it. The scenarios share one installation because it is expensive.
+ */
+@Tag("slow")
+@RequiresVirtualNetwork
+@RequiresProgram("kube-proxy")
+@Timeout(1800)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class KubernetesScenarioTests {
+
+	private static final List<String> JOBS = List.of("billing", "cleanup");
+
+	private static final List<String> ORDERS = List.of("image=orders:1", "replicas=1", "leadership.enabled=true",
+			"nodeSelector.pool=workers", "env.SPRING_APPLICATION_NAME=orders", "env.POD_JOBS=true");
+
+	private Path folder;
+
+	private KubernetesCluster cluster;
+
+	private long start;
+
+	@BeforeAll
+	@Timeout(1800)
+	void install() throws IOException {
+		this.folder = Files.createTempDirectory(Path.of("target"), "kubernetes-");
+		this.cluster = new KubernetesCluster(this.folder);
+		List.of("node-1", "node-2", "node-3").forEach((node) -> this.cluster.kubelet().addNode(node, "workers"));
+		this.cluster.kubelet().addNode("edge", "edge");
+		this.cluster.helm("install", "orders", ORDERS);
+		this.cluster.helm("install", "shop",
+				List.of("image=shop:1", "replicas=1", "cluster=orders", "leadership.enabled=true",
+						"leadership.voters=0", "nodeSelector.pool=edge", "env.SPRING_APPLICATION_NAME=shop",
+						"env.POD_CALLER=true"));
+		awaitSteadyState("orders:1", 4);
+	}
+
+	@BeforeEach
+	void beginScenario() {
+		this.start = System.currentTimeMillis();
+	}
+
+	@AfterEach
+	void noHealthyMemberWasDeclaredFailedAndNoTwoMembersLed() {
+		note("Calls: %d through the Service, %d by name, %d lost. Longest pauses: %s, %s, leader %s".formatted(
+				seen("service").size(), seen("catalog").size(), seen("lost").size(), longestPause("billing"),
+				longestPause("cleanup"), longestPause("leader")));
+		assertThat(this.cluster.kubelet().problems()).isEmpty();
+		assertThat(seen("failed", 0)).isEmpty();
+		List<Observation> leaders = seen("leader", 0);
+		assertThat(leaders.stream().map((each) -> Long.parseLong(each.detail())).toList()).as("tokens").isSorted();
+		assertThat(leaders.stream()
+			.map((each) -> List.of(each.detail(), each.pod()))
+			.distinct()
+			.map((each) -> each.get(0))).as("tokens of different leaders").doesNotHaveDuplicates();
+	}
+
+	@AfterAll
+	void removeCluster() {
+		if (this.cluster != null) {
+			this.cluster.close();
+		}
+	}
+
+	@Test
+	@Order(1)
+	void anInstallationFormsOneClusterWithOneOwnerForEachJobAndOneLeader() {
+		awaitSteadyState("orders:1", 4);
+		assertThat(seen("lost")).isEmpty();
+		assertThat(running("orders-voter")).extracting(Pod::node).hasSize(3).doesNotHaveDuplicates();
+		for (String work : List.of("billing", "cleanup", "leader")) {
+			assertThat(seen(work).stream().map(Observation::pod).distinct()).as(work).hasSize(1);
+		}
+	}
+
+	@Test
+	@Order(2)
+	void aRollingUpdateLosesNoCallAndKeepsOwnersAndALeader() {
+		List<String> values = new ArrayList<>(ORDERS);
+		values.add("image=orders:2");
+		this.cluster.helm("upgrade", "orders", values);
+		awaitSteadyState("orders:2", 4);
+		assertThat(seen("lost")).isEmpty();
+		assertWorkPausedLessThan(Duration.ofSeconds(5));
+	}
+
+	/**
+	 * Waits until exactly these pods run, see each other, answer calls and do the work.
+	 */
+	private void awaitSteadyState(String image, int count) {
+		await(count + " ready pods of " + image,
+				() -> running("orders").size() == count
+						&& running("orders").stream().allMatch((pod) -> pod.isReady() && pod.image().equals(image))
+						&& running("shop").stream().anyMatch(Pod::isReady));
+		Set<String> names = running("orders").stream().map(Pod::member).collect(Collectors.toSet());
+		for (Pod pod : running("orders")) {
+			await("all members in the view of " + pod, () -> {
+				String view = this.cluster.get(pod, "/members");
+				return names.stream().allMatch((name) -> view.contains(name + "=ALIVE"));
+			});
+		}
+		for (Pod pod : running("orders-voter")) {
+			await("a seat for " + pod, () -> this.cluster.get(pod, "/seated").equals("true"));
+		}
+		long now = System.currentTimeMillis();
+		await("an answer from each pod through the Service", () -> details("service", now).containsAll(names));
+		for (String work : List.of("catalog", "billing", "cleanup", "leader")) {
+			await("ten runs of " + work, () -> seen(work, now).size() >= 10);
+		}
+	}
+
+	private void assertWorkPausedLessThan(Duration limit) {
+		for (String work : JOBS) {
+			assertThat(longestPause(work)).as("longest pause of %s", work).isLessThan(Patience.of(limit));
+		}
+		assertThat(longestPause("leader")).as("longest time without a leader")
+			.isLessThan(Patience.of(limit.plusSeconds(15)));
+	}
+
+	private Duration longestPause(String work) {
+		long previous = this.start;
+		long longest = 0;
+		for (Observation run : seen(work)) {
+			longest = Math.max(longest, run.time() - previous);
+			previous = run.time();
+		}
+		return Duration.ofMillis(longest);
+	}
+
+	private List<Pod> running(String prefix) {
+		return this.cluster.kubelet()
+			.pods()
+			.stream()
+			.filter((pod) -> pod.name().startsWith(prefix) && pod.isRunning())
+			.toList();
+	}
+
+	private Set<String> details(String kind, long since) {
+		return seen(kind, since).stream().map(Observation::detail).collect(Collectors.toSet());
+	}
+
+	private List<Observation> seen(String kind) {
+		return seen(kind, this.start);
+	}
+
+	private List<Observation> seen(String kind, long since) {
+		return this.cluster.kubelet()
+			.pods()
+			.stream()
+			.flatMap(Observation::of)
+			.filter((each) -> each.kind().equals(kind) && each.time() >= since)
+			.sorted(Comparator.comparingLong(Observation::time))
+			.toList();
+	}
+
+	/** Keeps a timeline with the measurements beside the logs of the pods. */
+	private void note(String text) {
+		try {
+			Files.writeString(this.folder.resolve("timeline.txt"), Instant.now() + " " + text + "\n",
+					StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	private void await(String what, Callable<Boolean> condition) {
+		note("Waiting for " + what);
+		Eventually.await(what)
+			.atMost(Patience.of(Duration.ofMinutes(4)))
+			.pollInterval(Duration.ofSeconds(1))
+			.until(() -> {
+				assertThat(this.cluster.kubelet().problems()).isEmpty();
+				return condition.call();
+			});
+	}
+
+}

@@ -1,0 +1,52 @@
+package io.membership.leadership.kubernetes;
+
+import io.membership.testing.VirtualHost;
+import io.membership.testing.VirtualNetwork;
+
+/**
+ * Stands in for the network plugin. Each pod has a network namespace, and all its traffic
+ * passes through a gateway, where kube-proxy installs its rules. Thread-safe.
+ */
+final class PodNetwork implements AutoCloseable {
+
+	static final String GATEWAY = "10.244.0.1";
+
+	private final VirtualNetwork network = new VirtualNetwork();
+
+	private final VirtualHost gateway = this.network.host("gateway").connect("eth0", "pods", GATEWAY + "/24");
+
+	private int lastAddress = 1;
+
+	PodNetwork() {
+		this.gateway.ip("route", "add", "default", "dev", "eth0");
+		this.gateway.run("sh", "-c", "cd /proc/sys/net/ipv4 && echo 1 > ip_forward"
+				+ " && echo 0 > conf/all/send_redirects && echo 0 > conf/eth0/send_redirects");
+	}
+
+	VirtualHost gateway() {
+		return this.gateway;
+	}
+
+	synchronized String nextAddress() {
+		return "10.244.0." + ++this.lastAddress;
+	}
+
+	synchronized VirtualHost add(String name, String namespace, String address) {
+		return this.network.host(name)
+			.connect("eth0", "pods", address + "/32")
+			.ip("route", "add", "default", "via", GATEWAY, "dev", "eth0", "onlink")
+			.hosts("127.0.0.1 localhost", address + " " + name)
+			.resolver("nameserver " + GATEWAY,
+					"search " + namespace + ".svc.cluster.local svc.cluster.local cluster.local", "options ndots:5");
+	}
+
+	synchronized void remove(VirtualHost pod) {
+		this.network.removeHost(pod);
+	}
+
+	@Override
+	public synchronized void close() {
+		this.network.close();
+	}
+
+}

@@ -1,0 +1,7 @@
+/**
+ * The Helm chart on a real Kubernetes control plane, with a stand-in for the kubelet.
+ */
+@NullMarked
+package io.membership.leadership.kubernetes;
+
+import org.jspecify.annotations.NullMarked;
