@@ -10,17 +10,17 @@ tests:
     input_series:
       - series: 'membership_members{job="app",instance="a",status="alive"}'
         values: '2x80'
-      - series: 'membership_members{job="app",instance="b",status="alive"}'
+      - series: 'membership_members{job="other",instance="b",status="alive"}'
         values: '2x80'
       - series: 'membership_members{job="app",instance="a",status="suspect"}'
         values: '0x80'
       - series: 'membership_members{job="app",instance="a",status="failed"}'
         values: '0x80'
-      - series: 'membership_members{job="app",instance="b",status="failed"}'
+      - series: 'membership_members{job="other",instance="b",status="failed"}'
         values: '0x80'
       - series: 'membership_health_score{job="app",instance="a"}'
         values: '0x80'
-      - series: 'membership_health_score{job="app",instance="b"}'
+      - series: 'membership_health_score{job="other",instance="b"}'
         values: '1x80'
       - series: 'membership_suspicions_total{job="app",instance="a",outcome="started"}'
         values: '0+0x80'
@@ -54,7 +54,7 @@ tests:
         values: '0.01x80'
       - series: 'membership_certificate_expiry_seconds{job="app",instance="a"}'
         values: '700000-15x80'
-      - series: 'membership_certificate_expiry_seconds{job="app",instance="b"}'
+      - series: 'membership_certificate_expiry_seconds{job="other",instance="b"}'
         values: 'NaN+0x80'
       - series: 'membership_services_full_sync_age_seconds{job="app",instance="a"}'
         values: 'NaN NaN 0+15x19 0+15x19 0+15x19 0+15x19'
@@ -63,12 +63,12 @@ tests:
         eval_time: 15m
         exp_samples: []
 
-  - name: A failed member is reported after a minute, once for the job
+  - name: A failed member is reported after a minute, once for all applications
     interval: 15s
     input_series:
       - series: 'membership_members{job="app",instance="a",status="failed"}'
         values: '1x40'
-      - series: 'membership_members{job="app",instance="b",status="failed"}'
+      - series: 'membership_members{job="other",instance="b",status="failed"}'
         values: '1x40'
     alert_rule_test:
       - alertname: MembershipMemberFailed
@@ -77,13 +77,13 @@ tests:
       - alertname: MembershipMemberFailed
         eval_time: 2m
         exp_alerts:
-          - exp_labels: {severity: warning, job: app}
+          - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "1 member(s) of app failed"
+              summary: "1 member(s) of the cluster failed"
               description: >-
-                A member stopped without saying goodbye, or cannot be reached. It is remembered for
+                A member crashed or is unreachable. It is remembered for
                 membership.members.reconnect-timeout; `serf force-leave -prune NAME` or
-                DELETE /actuator/clustermembers/{name}?prune=true makes all members forget it at once.
+                DELETE /actuator/clustermembers/{name}?prune=true removes it from all members immediately.
 
   - name: A job without an owner is reported after two minutes
     interval: 15s
@@ -92,7 +92,7 @@ tests:
         values: '0x40'
       - series: 'membership_job_owner{job="app",instance="a",name="reports"}'
         values: '0x40'
-      - series: 'membership_job_owner{job="app",instance="b",name="reports"}'
+      - series: 'membership_job_owner{job="other",instance="b",name="reports"}'
         values: '1x40'
     alert_rule_test:
       - alertname: MembershipJobWithoutOwner
@@ -101,9 +101,9 @@ tests:
       - alertname: MembershipJobWithoutOwner
         eval_time: 3m
         exp_alerts:
-          - exp_labels: {severity: critical, job: app, name: billing}
+          - exp_labels: {severity: critical, name: billing}
             exp_annotations:
-              summary: "billing of app has no owner"
+              summary: "billing of the cluster has no owner"
               description: >-
                 No member runs its methods. For @OnOwner, the candidates have no quorum; for a name that starts with
                 leader:, the voters have no majority. The latest missed run is made up when a member takes over.
@@ -113,7 +113,7 @@ tests:
     input_series:
       - series: 'membership_quorum{job="app",instance="a"}'
         values: '1x40'
-      - series: 'membership_quorum{job="app",instance="b"}'
+      - series: 'membership_quorum{job="other",instance="b"}'
         values: '0x40'
     alert_rule_test:
       - alertname: MembershipNoQuorum
@@ -122,23 +122,23 @@ tests:
       - alertname: MembershipNoQuorum
         eval_time: 3m
         exp_alerts:
-          - exp_labels: {severity: warning, job: app, instance: b}
+          - exp_labels: {severity: warning, job: other, instance: b}
             exp_annotations:
               summary: "b has no quorum"
               description: >-
                 It sees too few members to act for the cluster, so it does no work that only one member should do. The
                 network is split and it is in the smaller part, many members have failed, or it has met no other.
 
-  - name: Two clusters with members of the same job do not disagree
+  - name: Two clusters of different sizes do not disagree
     interval: 15s
     input_series:
       - series: 'membership_members{job="app",instance="a",cluster="primary",status="alive"}'
         values: '2x40'
-      - series: 'membership_members{job="app",instance="b",cluster="primary",status="alive"}'
+      - series: 'membership_members{job="other",instance="b",cluster="primary",status="alive"}'
         values: '2x40'
       - series: 'membership_members{job="app",instance="a",cluster="wan",status="alive"}'
         values: '5x40'
-      - series: 'membership_members{job="app",instance="b",cluster="wan",status="alive"}'
+      - series: 'membership_members{job="other",instance="b",cluster="wan",status="alive"}'
         values: '5x40'
     promql_expr_test:
       - expr: ALERTS
@@ -150,11 +150,11 @@ tests:
     input_series:
       - series: 'membership_members{job="app",instance="a",status="alive"}'
         values: '3x80'
-      - series: 'membership_members{job="app",instance="b",status="alive"}'
+      - series: 'membership_members{job="other",instance="b",status="alive"}'
         values: '1x80'
       - series: 'membership_health_score{job="app",instance="a"}'
         values: '5x80'
-      - series: 'membership_health_score{job="app",instance="b"}'
+      - series: 'membership_health_score{job="other",instance="b"}'
         values: '0x80'
       - series: 'membership_suspicions_total{job="app",instance="a",outcome="started"}'
         values: '0+1x80'
@@ -188,7 +188,7 @@ tests:
         values: '604900-15x80'
       - series: 'membership_services_full_sync_age_seconds{job="app",instance="a"}'
         values: '0+15x80'
-      - series: 'membership_services_full_sync_age_seconds{job="app",instance="b"}'
+      - series: 'membership_services_full_sync_age_seconds{job="other",instance="b"}'
         values: 'NaN+0x80'
     promql_expr_test:
       - expr: count by (alertname, alertstate) (ALERTS)
@@ -220,7 +220,7 @@ tests:
     input_series:
       - series: 'membership_services_full_sync_age_seconds{job="app",instance="a"}'
         values: '0+15x40'
-      - series: 'membership_services_full_sync_age_seconds{job="app",instance="b"}'
+      - series: 'membership_services_full_sync_age_seconds{job="other",instance="b"}'
         values: 'NaN+0x40'
     alert_rule_test:
       - alertname: MembershipServicesNotSynced
@@ -231,9 +231,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: app, instance: a}
             exp_annotations:
-              summary: "a has not brought its services to every catalog for 6m 0s"
+              summary: "a has not synced its services with every catalog for 6m 0s"
               description: >-
-                Full syncs fail, so what differs is not put right. The log and the endpoint clusterservices name the catalog.
+                Full syncs fail, so differences are not repaired. The log and the endpoint clusterservices name the catalog.
                 With more than 1000 members or a longer membership.services.sync.interval, raise the limit.
       - alertname: MembershipServicesNeverSynced
         eval_time: 4m45s
@@ -241,10 +241,10 @@ tests:
       - alertname: MembershipServicesNeverSynced
         eval_time: 6m
         exp_alerts:
-          - exp_labels: {severity: warning, job: app, instance: b}
+          - exp_labels: {severity: warning, job: other, instance: b}
             exp_annotations:
-              summary: "b has not brought its services to every catalog since it started"
-              description: A catalog was never reached or refuses what it gets. Look at its address, its token, and the log.
+              summary: "b has not synced its services with every catalog since it started"
+              description: A catalog was never reached or rejects the updates. Look at its address, its token, and the log.
 
   - name: A full catalog is reported after a minute, and no longer when there is room
     interval: 15s
@@ -299,7 +299,7 @@ tests:
         values: '0+1x300'
       - series: 'membership_remedies_paused{job="app",instance="a"}'
         values: '0x4 1x300'
-      - series: 'membership_remedies_paused{job="app",instance="b"}'
+      - series: 'membership_remedies_paused{job="other",instance="b"}'
         values: '0x5 1x300'
     alert_rule_test:
       - alertname: MembershipMemberGivenUp
@@ -310,16 +310,16 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: app, instance: a, outcome: given_up}
             exp_annotations:
-              summary: "a has given up a sick member"
+              summary: "a has given up on an unhealthy member"
               description: No remedy has helped, or one could not be undone. The endpoint clusterremedies names the member and what was tried.
       - alertname: MembershipRemediesHeldBack
         eval_time: 6m
         exp_alerts:
           - exp_labels: {severity: warning, job: app, instance: a, outcome: held_back}
             exp_annotations:
-              summary: "A brake keeps a from treating sick members"
+              summary: "A brake keeps a from remediating unhealthy members"
               description: >-
-                Too many members are sick, or much was done already. The endpoint clusterremedies shows the reason. Look for a
+                Too many members are unhealthy, or too many remedies have run recently. The endpoint clusterremedies shows the reason. Look for a
                 cause that the members share, such as the network.
       - alertname: MembershipRemediesHeldBack
         eval_time: 30m
@@ -330,9 +330,9 @@ tests:
       - alertname: MembershipRemediesPaused
         eval_time: 4h10m
         exp_alerts:
-          - exp_labels: {severity: info, job: app}
+          - exp_labels: {severity: info}
             exp_annotations:
-              summary: "The remedies of app have been paused for hours"
+              summary: "The remedies of the cluster have been paused for hours"
               description: If that is an oversight, POST to resume of the endpoint clusterremedies.
 
   - name: Voters without a leader, a voter that stopped and too few voters are reported
@@ -340,11 +340,11 @@ tests:
     input_series:
       - series: 'membership_leadership_voter_leading{job="app",instance="a"}'
         values: '1x8 0x40'
-      - series: 'membership_leadership_voter_leading{job="app",instance="b"}'
+      - series: 'membership_leadership_voter_leading{job="other",instance="b"}'
         values: '0x48'
       - series: 'membership_leadership_voter_running{job="app",instance="a"}'
         values: '1x48'
-      - series: 'membership_leadership_voter_running{job="app",instance="b"}'
+      - series: 'membership_leadership_voter_running{job="other",instance="b"}'
         values: '1x8 0x40'
       - series: 'membership_leadership_voter_expected{job="app",instance="a"}'
         values: '3x48'
@@ -353,13 +353,13 @@ tests:
         eval_time: 3m
         exp_alerts: []
       - alertname: MembershipNoLeader
-        eval_time: 4m
+        eval_time: 5m
         exp_alerts:
-          - exp_labels: {severity: critical, job: app}
+          - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "The voters of app have no leader"
+              summary: "The voters of the cluster have no leader"
               description: >-
-                No member can begin to lead, and no lock can be taken. A majority of the voters must run and reach each other;
+                No member can become a leader, and no lock can be taken. A majority of the voters must run and reach each other;
                 the endpoint clusterleadership of each shows what it waits for.
       - alertname: MembershipVoterStopped
         eval_time: 4m
@@ -367,7 +367,7 @@ tests:
       - alertname: MembershipVoterStopped
         eval_time: 5m
         exp_alerts:
-          - exp_labels: {severity: warning, job: app, instance: b}
+          - exp_labels: {severity: warning, job: other, instance: b}
             exp_annotations:
               summary: "The voter of b does not run"
               description: >-
@@ -379,9 +379,9 @@ tests:
       - alertname: MembershipVotersMissing
         eval_time: 6m
         exp_alerts:
-          - exp_labels: {severity: warning, job: app}
+          - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "Only 1 voters of app run"
+              summary: "Only 1 voters of the cluster run"
               description: >-
                 Without a majority there is no leader. Start the members that are missing, or others with
                 membership.leadership.voter=true.
@@ -391,11 +391,11 @@ tests:
     input_series:
       - series: 'membership_leadership_voter_leading{job="app",instance="a"}'
         values: '1x8 0 0 0x110'
-      - series: 'membership_leadership_voter_leading{job="app",instance="b"}'
+      - series: 'membership_leadership_voter_leading{job="other",instance="b"}'
         values: '0x8 0 0 1x110'
       - series: 'membership_leadership_voter_running{job="app",instance="a"}'
         values: '1x120'
-      - series: 'membership_leadership_voter_running{job="app",instance="b"}'
+      - series: 'membership_leadership_voter_running{job="other",instance="b"}'
         values: '1x120'
       - series: 'membership_leadership_voter_running{job="app",instance="c"}'
         values: '1x120'
@@ -411,7 +411,25 @@ tests:
       - alertname: MembershipVotersRestless
         eval_time: 25m
         exp_alerts:
-          - exp_labels: {severity: warning, job: app, instance: a}
+          - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "The voters of app elect a leader again and again"
-              description: Look for a voter without processor time, with a slow disk, or with a bad network.
+              summary: "The voters of the cluster hold frequent elections"
+              description: Look for a voter with CPU starvation, a slow disk, or an unreliable network.
+
+  - name: A leader or owner in one cluster does not hide its absence in another
+    interval: 15s
+    input_series:
+      - series: 'membership_job_owner{job="app",instance="a",cluster="eu",name="billing"}'
+        values: '1x40'
+      - series: 'membership_job_owner{job="app",instance="b",cluster="us",name="billing"}'
+        values: '0x40'
+      - series: 'membership_leadership_voter_leading{job="app",instance="a",cluster="eu"}'
+        values: '1x40'
+      - series: 'membership_leadership_voter_leading{job="app",instance="b",cluster="us"}'
+        values: '0x40'
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="MembershipJobWithoutOwner", cluster="us"}', value: 1}
+          - {labels: '{alertname="MembershipNoLeader", cluster="us"}', value: 1}

@@ -1,54 +1,53 @@
-# Prometheus alert rules for members of a cluster. Load with rule_files; every member is one instance of one job.
-# The label cluster exists only if the members are in several clusters or have membership.metrics.cluster-name-tag=true.
+# Prometheus alert rules. Load them with rule_files. They support scrape intervals of up to 60 seconds.
+# Members with the same cluster label (membership.cluster-name) form one cluster, regardless of their job label.
 # One comparison a line, with spaces around the operator: the build's test relies on it to evaluate each.
 # `promtool test rules alerts-test.yml` shows when each fires and when it does not.
 groups:
   - name: membership
     rules:
       - alert: MembershipMemberFailed
-        expr: max by (job, cluster) (membership_members{status="failed"}) > 0
+        expr: max by (cluster) (membership_members{status="failed"}) > 0
         for: 1m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} member(s) of {{ $labels.job }} failed"
+          summary: "{{ $value }} member(s) of {{ or $labels.cluster `the cluster` }} failed"
           description: >-
-            A member stopped without saying goodbye, or cannot be reached. It is remembered for
+            A member crashed or is unreachable. It is remembered for
             membership.members.reconnect-timeout; `serf force-leave -prune NAME` or
-            DELETE /actuator/clustermembers/{name}?prune=true makes all members forget it at once.
+            DELETE /actuator/clustermembers/{name}?prune=true removes it from all members immediately.
 
       - alert: MembershipViewsDiffer
         expr: >-
-          max by (job, cluster) (membership_members{status="alive"}) - min by (job, cluster) (membership_members{status="alive"}) > 0
+          max by (cluster) (membership_members{status="alive"}) - min by (cluster) (membership_members{status="alive"}) > 0
         for: 3m
         labels:
           severity: critical
         annotations:
-          summary: "Members of {{ $labels.job }} do not agree on who is alive"
+          summary: "Members of {{ or $labels.cluster `the cluster` }} do not agree on who is alive"
           description: >-
             For minutes, some members have seen {{ $value }} more alive members than others: the network is probably
-            partitioned. Compare the panel "Alive members, as each member sees it".
+            partitioned. Compare the panel "Alive count by member".
 
       - alert: MembershipAlone
         expr: >-
           sum by (job, cluster, instance) (membership_members{status=~"alive|suspect"}) <= 1
-          and on (job, cluster) count by (job, cluster) (membership_health_score) > 1
+          and on (cluster) count by (cluster) (membership_health_score) > 1
         for: 2m
         labels:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} sees no other member"
           description: >-
-            Other members of the job are scraped, but this one knows only itself: its seeds are not reachable, or its label
-            or keys are not theirs. Look at its log, and at the drops by reason.
+            Other members of the cluster are scraped, but this one knows only itself: its seeds are not reachable, or its keys differ. Look at its log, and at the drops by reason.
 
       - alert: MembershipJobWithoutOwner
-        expr: (max by (job, cluster, name) (membership_job_owner) or vector(1)) < 1
+        expr: max by (cluster, name) (membership_job_owner) < 1
         for: 2m
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.name }} of {{ $labels.job }} has no owner"
+          summary: "{{ $labels.name }} of {{ or $labels.cluster `the cluster` }} has no owner"
           description: >-
             No member runs its methods. For @OnOwner, the candidates have no quorum; for a name that starts with
             leader:, the voters have no majority. The latest missed run is made up when a member takes over.
@@ -66,23 +65,23 @@ groups:
 
       - alert: MembershipSuspicionStorm
         expr: >-
-          sum by (job, cluster) (increase(membership_suspicions_total{outcome="started"}[5m]))
-          / count by (job, cluster) (membership_health_score) > 5
+          sum by (cluster) (increase(membership_suspicions_total{outcome="started"}[5m]))
+          / count by (cluster) (membership_health_score) > 5
         for: 2m
         labels:
           severity: warning
         annotations:
-          summary: "Members of {{ $labels.job }} suspect each other"
+          summary: "Members of {{ or $labels.cluster `the cluster` }} suspect each other"
           description: >-
-            Each member has learnt of {{ $value | printf "%.0f" }} suspicions in 5 minutes on average. Look for loss in the
-            network, overload, or throttled containers: health scores and stalls show which members are unwell.
+            Each member has seen {{ $value | printf "%.0f" }} suspicions in 5 minutes on average. Look for loss in the
+            network, overload, or throttled containers: health scores and stalls show which members are unhealthy.
 
       - alert: MembershipFalselyAccused
         expr: increase(membership_refutations_total[10m]) > 5
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} is suspected again and again though it runs"
+          summary: "{{ $labels.instance }} is running but repeatedly suspected"
           description: It answers too late or its packets are lost. Look at its stalls, its CPU limit, and its network.
 
       - alert: MembershipUdpBlocked
@@ -100,7 +99,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} doubts its own health (score {{ $value }})"
+          summary: "{{ $labels.instance }} is locally unhealthy (score {{ $value }})"
           description: Its probes fail or it must refute accusations, so it has slowed down its probing. It detects failures late.
 
       - alert: MembershipLoopStalled
@@ -155,7 +154,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} refuses what it receives: {{ $labels.reason }}"
+          summary: "{{ $labels.instance }} drops inbound messages: {{ $labels.reason }}"
           description: >-
             A label, a key or a version that differs, a broken peer, or an attack. {{ $value | printf "%.1f" }} a second for
             minutes.
@@ -175,7 +174,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Two addresses claim one member's name, says {{ $labels.instance }}"
+          summary: "{{ $labels.instance }} sees two addresses with the same member name"
           description: Give each member its own membership.node-name. The log names both addresses.
 
       - alert: MembershipSnapshotNotWritten
@@ -210,11 +209,11 @@ groups:
             is closed.
 
       - alert: MembershipKeyWornOut
-        expr: membership_encryption_key_usage_ratio > 0.5
+        expr: max by (cluster) (membership_encryption_key_usage_ratio) > 0.5
         labels:
           severity: warning
         annotations:
-          summary: "The primary key of {{ $labels.job }} is half used up"
+          summary: "The primary key of {{ or $labels.cluster `the cluster` }} has reached half of its usage limit"
           description: Rotate it. Random nonces are safe for 2^32 messages of the whole cluster with one key.
 
       - alert: MembershipCertificateExpiring
@@ -233,9 +232,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has not brought its services to every catalog for {{ $value | humanizeDuration }}"
+          summary: "{{ $labels.instance }} has not synced its services with every catalog for {{ $value | humanizeDuration }}"
           description: >-
-            Full syncs fail, so what differs is not put right. The log and the endpoint clusterservices name the catalog.
+            Full syncs fail, so differences are not repaired. The log and the endpoint clusterservices name the catalog.
             With more than 1000 members or a longer membership.services.sync.interval, raise the limit.
 
       # Before the first full sync the age is not a number, which is the only one that differs from itself.
@@ -245,8 +244,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has not brought its services to every catalog since it started"
-          description: A catalog was never reached or refuses what it gets. Look at its address, its token, and the log.
+          summary: "{{ $labels.instance }} has not synced its services with every catalog since it started"
+          description: A catalog was never reached or rejects the updates. Look at its address, its token, and the log.
 
       - alert: MembershipCatalogFull
         expr: membership_services_omitted > 0
@@ -262,7 +261,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} has given up a sick member"
+          summary: "{{ $labels.instance }} has given up on an unhealthy member"
           description: >-
             No remedy has helped, or one could not be undone. The endpoint clusterremedies names the member and what was tried.
 
@@ -271,39 +270,40 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "A brake keeps {{ $labels.instance }} from treating sick members"
+          summary: "A brake keeps {{ $labels.instance }} from remediating unhealthy members"
           description: >-
-            Too many members are sick, or much was done already. The endpoint clusterremedies shows the reason. Look for a
+            Too many members are unhealthy, or too many remedies have run recently. The endpoint clusterremedies shows the reason. Look for a
             cause that the members share, such as the network.
 
       - alert: MembershipRemediesPaused
-        expr: max by (job) (membership_remedies_paused) == 1
+        expr: max by (cluster) (membership_remedies_paused) == 1
         for: 4h
         labels:
           severity: info
         annotations:
-          summary: "The remedies of {{ $labels.job }} have been paused for hours"
+          summary: "The remedies of {{ or $labels.cluster `the cluster` }} have been paused for hours"
           description: If that is an oversight, POST to resume of the endpoint clusterremedies.
 
-      # Only with membership-leadership. All voters of a cluster belong to one job.
+      # Only with membership-leadership.
       - alert: MembershipNoLeader
-        expr: sum by (job, cluster) (membership_leadership_voter_leading) == 0
-        for: 1m
+        expr: sum by (cluster) (membership_leadership_voter_leading) == 0
+        # A normal election can look like a whole scrape interval without a leader.
+        for: 2m
         labels:
           severity: critical
         annotations:
-          summary: "The voters of {{ $labels.job }} have no leader"
+          summary: "The voters of {{ or $labels.cluster `the cluster` }} have no leader"
           description: >-
-            No member can begin to lead, and no lock can be taken. A majority of the voters must run and reach each other;
+            No member can become a leader, and no lock can be taken. A majority of the voters must run and reach each other;
             the endpoint clusterleadership of each shows what it waits for.
 
       - alert: MembershipVoterStopped
         # A spare reports 0, too, which is fine while the group is complete.
         expr: >-
           membership_leadership_voter_running == 0
-          and on (job, cluster) (
-            sum by (job, cluster) (membership_leadership_voter_running)
-            < max by (job, cluster) (membership_leadership_voter_expected)
+          and on (cluster) (
+            sum by (cluster) (membership_leadership_voter_running)
+            < max by (cluster) (membership_leadership_voter_expected)
           )
         for: 2m
         labels:
@@ -316,21 +316,21 @@ groups:
 
       - alert: MembershipVotersMissing
         expr: >-
-          sum by (job, cluster) (membership_leadership_voter_running)
-          < max by (job, cluster) (membership_leadership_voter_expected)
+          sum by (cluster) (membership_leadership_voter_running)
+          < max by (cluster) (membership_leadership_voter_expected)
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "Only {{ $value }} voters of {{ $labels.job }} run"
+          summary: "Only {{ $value }} voters of {{ or $labels.cluster `the cluster` }} run"
           description: >-
             Without a majority there is no leader. Start the members that are missing, or others with
             membership.leadership.voter=true.
 
       - alert: MembershipVotersRestless
-        expr: delta(membership_leadership_voter_term[10m]) > 5
+        expr: max by (cluster) (delta(membership_leadership_voter_term[10m])) > 5
         labels:
           severity: warning
         annotations:
-          summary: "The voters of {{ $labels.job }} elect a leader again and again"
-          description: Look for a voter without processor time, with a slow disk, or with a bad network.
+          summary: "The voters of {{ or $labels.cluster `the cluster` }} hold frequent elections"
+          description: Look for a voter with CPU starvation, a slow disk, or an unreliable network.

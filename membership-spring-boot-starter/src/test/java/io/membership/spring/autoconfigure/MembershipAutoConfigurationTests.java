@@ -410,9 +410,20 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void theClustersNameBecomesATagIfAskedFor() {
+	void theClusterTagCanBeDisabled() {
 		this.runner.withBean(SimpleMeterRegistry.class)
-			.withPropertyValues("membership.cluster-name=orders", "membership.metrics.cluster-name-tag=true")
+			.withPropertyValues("membership.cluster-name=orders", "membership.metrics.cluster-name-tag=false")
+			.run((context) -> {
+				MeterRegistry registry = context.getBean(MeterRegistry.class);
+				context.getBean(GossipMeters.class).bindTo(registry);
+				assertThat(registry.get("membership.health.score").gauge().getId().getTags()).isEmpty();
+			});
+	}
+
+	@Test
+	void theClusterNameIsATagByDefault() {
+		this.runner.withBean(SimpleMeterRegistry.class)
+			.withPropertyValues("membership.cluster-name=orders")
 			.run((context) -> {
 				MeterRegistry registry = context.getBean(MeterRegistry.class);
 				context.getBean(GossipMeters.class).bindTo(registry);

@@ -79,12 +79,13 @@ class DashboardMeterTests {
 	void everyPanelUsesTheDataSourceJobAndMemberThatAreChosen() throws IOException {
 		JsonNode dashboard = PrometheusQuery.dashboard();
 		assertThat(dashboard.path("templating").path("list").valueStream().map((it) -> it.path("name").asString()))
-			.containsExactly("datasource", "job", "cluster", "instance");
+			.containsExactly("datasource", "cluster", "job", "instance");
 		for (JsonNode panel : PrometheusQuery.panels()) {
 			for (JsonNode target : panel.path("targets")) {
 				assertThat(target.path("datasource").path("uid").asString()).isEqualTo("${datasource}");
 				assertThat(target.path("expr").asString())
-					.contains("job=~\"$job\", cluster=~\"$cluster\", instance=~\"$instance\"");
+					.contains(panel.path("description").asString("").contains("whole cluster") ? "cluster=~\"$cluster\""
+							: "job=~\"$job\", cluster=~\"$cluster\", instance=~\"$instance\"");
 			}
 		}
 	}
@@ -101,30 +102,35 @@ class DashboardMeterTests {
 	}
 
 	@Test
-	void onlyTheFirstRowIsOpen() throws IOException {
+	void onlyTheOverviewIsOpenAndItHasAtMostADozenPanels() throws IOException {
 		assertThat(PrometheusQuery.panels()).filteredOn((panel) -> "row".equals(panel.path("type").asString()))
 			.extracting((row) -> row.path("collapsed").asBoolean())
 			.startsWith(false)
 			.filteredOn((collapsed) -> !collapsed)
 			.hasSize(1);
+		assertThat(PrometheusQuery.dashboard().path("panels").valueStream())
+			.filteredOn((panel) -> !"row".equals(panel.path("type").asString()))
+			.hasSizeBetween(1, 12);
 	}
 
 	@Test
 	void wholeNumbersAreShownAsSuch() throws IOException {
 		assertThat(PrometheusQuery.panels())
-			.filteredOn((panel) -> panel.path("targets").toString().contains("increase("))
+			.filteredOn((panel) -> panel.path("targets").toString().contains("offset $__interval"))
 			.isNotEmpty()
-			.allSatisfy((panel) -> {
-				assertThat(panel.path("fieldConfig").path("defaults").path("decimals").asInt(-1)).isZero();
-				assertThat(panel.path("targets").valueStream())
-					.allMatch((target) -> target.path("expr").asString().startsWith("round("));
-			});
+			.allSatisfy((panel) -> assertThat(panel.path("fieldConfig").path("defaults").path("decimals").asInt(-1))
+				.isZero());
+	}
+
+	@Test
+	void noQueryInventsASeriesWithoutLabels() throws IOException {
+		assertThat(queries()).noneMatch((query) -> query.expression().contains("vector("));
 	}
 
 	private static List<PrometheusQuery> queries() throws IOException {
 		return Stream.of(PrometheusQuery.ofDashboard(), PrometheusQuery.ofAlertRules(), PrometheusQuery.ofAlertTests())
 			.flatMap(List::stream)
-			.filter((query) -> !query.isOfLeadership())
+			.filter((query) -> !query.isOfLeadership() && !query.expression().contains("ALERTS{"))
 			.toList();
 	}
 

@@ -6,10 +6,15 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 import com.sun.net.httpserver.HttpServer;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannelConfig;
+import io.membership.cluster.Cluster;
+import io.membership.spring.OnOwner;
 import io.membership.testing.Browser;
 import io.membership.testing.BrowserTab;
 import io.membership.testing.PrometheusQuery;
@@ -21,6 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
+
+import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.context.event.EventListener;
 
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -60,6 +68,7 @@ class DashboardTests {
 		}
 		this.members.get(2).kill();
 		awaitValues(2, "membership_members{status=\"failed\"} == 1");
+		awaitValues(2, "membership_job_owner == 1");
 	}
 
 	@AfterAll
@@ -83,6 +92,8 @@ class DashboardTests {
 	@Test
 	@RequiresProgram("chromium")
 	void thePreviewDrawsEveryPanel(@TempDir Path folder) throws Exception {
+		// the page asks only once, and a rate needs two scrapes
+		everyPanelShowsData();
 		HttpServer files = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 		files.createContext("/", (exchange) -> {
 			byte[] file = Files
@@ -102,15 +113,17 @@ class DashboardTests {
 			String address = "http://127.0.0.1:%d/preview.html?seconds=60&prometheus=%s"
 				.formatted(files.getAddress().getPort(), this.prometheus.address());
 			for (String rows : List.of("", "&open")) {
-				try (BrowserTab page = browser.open(address + rows, 1400, rows.isEmpty() ? 1000 : 9000, "dark")) {
+				try (BrowserTab page = browser.open(address + rows, 1400, rows.isEmpty() ? 1120 : 12000, "dark")) {
 					page.await("document.title.endsWith(' panels')");
 					assertThat(page.evaluate("document.querySelectorAll('line[stroke-dasharray]').length").asInt())
 						.as("marks of the failure")
 						.isPositive();
+					assertThat(page.evaluate("document.querySelector('header').textContent").asString())
+						.startsWith("Preview");
 					page.screenshot(Path.of("target", "monitoring", "dashboard" + rows.replace("&", "-") + ".png"));
 					assertThat(page.evaluate("""
 							[...document.querySelectorAll('section')]
-								.filter((it) => /No data/.test(it.textContent) || it.querySelector('.error'))
+								.filter((it) => it.querySelector('.empty, .error'))
 								.map((it) => `panel '${it.querySelector('h2').textContent}'`)
 							""").valueStream().map(JsonNode::asString)).isSubsetOf(others);
 				}
@@ -136,8 +149,10 @@ class DashboardTests {
 	@Test
 	void theFailureShowsInThePanelsAndRaisesItsAlert() throws Exception {
 		eventually(() -> assertThat(this.prometheus.alerts()).contains("MembershipMemberFailed"));
-		assertThat(this.prometheus.values("max(membership_members{status=\"failed\"})")).singleElement()
-			.satisfies((count) -> assertThat(count).isPositive());
+		awaitPanel("Alive", 2.0);
+		awaitPanel("Failed", 1.0);
+		awaitPanel("Quorum", 1.0);
+		awaitPanel("Job owners and leaders", 1.0, 1.0);
 	}
 
 	@Test
@@ -161,13 +176,53 @@ class DashboardTests {
 	}
 
 	private SampleProcess member(Path logs, String name, Map<String, Object> properties) {
-		SampleProcess member = new SampleProcess(logs, name, properties);
+		Map<String, Object> all = new HashMap<>(properties);
+		all.put("membership.cluster-name", "shop");
+		all.put("membership.remote-events.enabled", true);
+		all.put("spring.main.sources", Workload.class.getName());
+		SampleProcess member = new SampleProcess(logs, name, all);
 		this.members.add(member);
 		return member;
 	}
 
+	private void awaitPanel(String title, Double... values) throws Exception {
+		PrometheusQuery query = PrometheusQuery.ofDashboard()
+			.stream()
+			.filter((candidate) -> candidate.where().equals("panel '" + title + "'"))
+			.findFirst()
+			.orElseThrow();
+		eventually(() -> assertThat(this.prometheus.values(query.expression())).as(title).containsExactly(values));
+	}
+
 	private void awaitValues(int count, String expression) {
 		eventually(() -> assertThat(this.prometheus.values(expression)).as(expression).hasSize(count));
+	}
+
+	/** Adds two jobs and a channel, which the sample application does not have. */
+	public static class Workload implements ReplicatedState {
+
+		@EventListener
+		public void openChannel(ApplicationStartedEvent event) {
+			event.getApplicationContext().getBean(Cluster.class).channel(StateChannelConfig.of("prices"), this);
+		}
+
+		@OnOwner("billing")
+		public void bill() {
+		}
+
+		@OnOwner("reports")
+		public void report() {
+		}
+
+		@Override
+		public void merge(byte[] change) {
+		}
+
+		@Override
+		public byte[] snapshot() {
+			return new byte[0];
+		}
+
 	}
 
 }

@@ -78,7 +78,8 @@ public record PrometheusQuery(String where, String expression) {
 		return expression.replace("$job", ".*")
 			.replace("$cluster", ".*")
 			.replace("$instance", ".*")
-			.replace("$__rate_interval", "10s");
+			.replace("$__interval", "2s")
+			.replace("$__rate_interval", "30s");
 	}
 
 	/**

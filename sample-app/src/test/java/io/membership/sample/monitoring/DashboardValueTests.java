@@ -1,0 +1,247 @@
+package io.membership.sample.monitoring;
+
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntToDoubleFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import io.membership.sample.AllMeters;
+import io.membership.spring.metrics.MeterDefinition;
+import io.membership.spring.metrics.MeterTag;
+import io.membership.testing.JsonApi;
+import io.membership.testing.ProgramResult;
+import io.membership.testing.PrometheusQuery;
+import io.membership.testing.PrometheusServer;
+import io.membership.testing.RequiresProgram;
+import io.micrometer.core.instrument.Meter;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+
+/**
+ * The values of the dashboard in a real Prometheus that holds ten minutes of synthetic
+ * data. Two clusters behave identically: {@code fast} is one application that is scraped
+ * every 15 seconds, and {@code slow} is two applications that are scraped every minute.
+ */
+@RequiresProgram("prometheus")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class DashboardValueTests {
+
+	private static final long START = 1_700_000_040;
+
+	private static final int END = 600;
+
+	/** The default scrape interval of a Grafana data source, in seconds. */
+	private static final int DATA_SOURCE_INTERVAL = 15;
+
+	private static final Pattern LABEL = Pattern.compile("\\{\\{(\\w+)}}");
+
+	private final StringBuilder samples = new StringBuilder();
+
+	private PrometheusServer prometheus;
+
+	@BeforeAll
+	void backfill(@TempDir Path folder) throws Exception {
+		List.of(new Member("fast", "orders", "a", 15, 3), new Member("fast", "orders", "b", 15, 11),
+				new Member("slow", "orders", "a", 60, 7), new Member("slow", "billing", "b", 60, 41))
+			.forEach(this::scrape);
+		add(new Member("", "legacy", "c", 60, 20), "membership_members", ",status=\"alive\"", (time) -> 7);
+		Path file = Files.writeString(folder.resolve("samples.txt"), this.samples + "# EOF\n");
+		ProgramResult result = ProgramResult.of(new ProcessBuilder("promtool", "tsdb", "create-blocks-from",
+				"openmetrics", file.toString(), folder.resolve("data").toString())
+			.redirectErrorStream(true));
+		assertThat(result.exitCode()).as(result::output).isZero();
+		this.prometheus = new PrometheusServer(folder, List.of());
+		this.prometheus.start();
+	}
+
+	@AfterAll
+	void stop() {
+		if (this.prometheus != null) {
+			this.prometheus.close();
+		}
+	}
+
+	@Test
+	void noValueDependsOnTheScrapeIntervalTheApplicationsOrAnotherCluster() throws IOException {
+		for (JsonNode panel : PrometheusQuery.panels()) {
+			for (JsonNode target : panel.path("targets")) {
+				Map<String, Double> fast = values(target, "fast", END);
+				assertThat(fast).as("%s", target).isNotEmpty();
+				Map<String, Double> expected = new TreeMap<>(fast);
+				fast.forEach((labels, value) -> expected.put(labels.replace("fast", "slow"), value));
+				assertThat(values(target, "fast|slow", END)).as("%s", target).isEqualTo(expected);
+			}
+		}
+	}
+
+	@Test
+	void everyLineHasAUniqueName() throws IOException {
+		for (JsonNode panel : PrometheusQuery.panels()) {
+			if ("timeseries".equals(panel.path("type").asString())) {
+				List<String> names = new ArrayList<>();
+				for (JsonNode target : panel.path("targets")) {
+					for (JsonNode series : query(target, "fast|slow", END)) {
+						names.add(LABEL.matcher(target.path("legendFormat").asString())
+							.replaceAll((label) -> series.path("metric").path(label.group(1)).asString("?")));
+					}
+				}
+				assertThat(names).as(panel.path("title").asString())
+					.doesNotHaveDuplicates()
+					.noneMatch((name) -> name.isBlank() || name.contains("?"));
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "fast", "slow" })
+	void theOverviewCountsEachMemberOnce(String cluster) throws IOException {
+		assertThat(values(target("Alive"), cluster, END)).containsOnly(entry(cluster, 2.0));
+		assertThat(values(target("Suspected"), cluster, END)).containsOnly(entry(cluster, 0.0));
+		assertThat(values(target("Failed"), cluster, END)).containsOnly(entry(cluster, 1.0));
+		assertThat(values(target("Alive counts differ by"), cluster, END)).containsOnly(entry(cluster, 0.0));
+		assertThat(values(target("Quorum"), cluster, END)).containsOnly(entry(cluster, 0.0));
+		assertThat(values(target("Job owners and leaders"), cluster, END))
+			.containsOnly(entry(cluster + " a billing", 1.0), entry(cluster + " orphan", 0.0));
+	}
+
+	@Test
+	void aClusterWithoutANameIsShownSeparately() throws IOException {
+		assertThat(values(target("Alive"), ".*", END)).containsOnly(entry("fast", 2.0), entry("slow", 2.0),
+				entry("unnamed", 7.0));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "fast", "slow" })
+	void ratesAndCountsAreSummedOverTheMembers(String cluster) throws IOException {
+		assertThat(values(target("Traffic"), cluster, END)).containsEntry(cluster + " in", 2.0);
+		assertThat(values(target("Suspicions"), cluster, END)).containsEntry(cluster + " started", 120.0);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "fast", "slow" })
+	void everyLostBroadcastIsCountedOnceEvenAcrossARestart(String cluster) throws IOException {
+		double total = 0;
+		for (int time = 120; time <= END; time += 60) {
+			total += values(target("Broadcast losses"), cluster, time).getOrDefault(cluster + " lost", 0.0);
+		}
+		assertThat(total).isEqualTo(2 * (3 + 2));
+	}
+
+	/**
+	 * Gauges are 1 and counters rise by 1 per second, unless a test needs other values.
+	 */
+	private void scrape(Member member) {
+		boolean first = member.instance().equals("a");
+		for (MeterDefinition meter : AllMeters.list()) {
+			String name = meter.prometheusName();
+			for (String tags : combinations(meter.tags())) {
+				if (meter.type() == Meter.Type.TIMER) {
+					add(member, name + "_count", tags, (time) -> 1000 + time);
+					add(member, name + "_max", tags, (time) -> 1);
+					add(member, name + "_bucket", tags + ",le=\"0.1\"", (time) -> 1000 + time);
+					add(member, name + "_bucket", tags + ",le=\"+Inf\"", (time) -> 1000 + time);
+					continue;
+				}
+				add(member, name, tags, switch (name) {
+					case "membership_members" -> (time) -> tags.contains("alive") ? 2 : tags.contains("failed") ? 1 : 0;
+					case "membership_quorum", "membership_job_owner" -> (time) -> first ? 1 : 0;
+					// three losses, then a restart, then two more
+					case "membership_broadcast_undelivered_total" ->
+						(time) -> (time < 150) ? 10 : (time < 330) ? 13 : 2;
+					default -> (time) -> (meter.type() == Meter.Type.COUNTER) ? 1000 + time : 1;
+				});
+			}
+		}
+		add(member, "membership_job_owner", ",name=\"orphan\"", (time) -> 0);
+		add(member, "membership_leadership_lost_total", "", (time) -> time);
+		Stream.of("roles", "voter_leading", "voter_running", "voter_expected", "voter_term")
+			.forEach((name) -> add(member, "membership_leadership_" + name, "", (time) -> 1));
+		add(member, "ALERTS", ",alertname=\"MembershipNoQuorum\",alertstate=\"firing\"", (time) -> 1);
+	}
+
+	private static List<String> combinations(List<MeterTag> tags) {
+		List<String> combinations = List.of("");
+		for (MeterTag tag : tags) {
+			List<String> values = tag.values().isEmpty() ? List.of("billing") : tag.values();
+			combinations = combinations.stream()
+				.flatMap((start) -> values.stream().map((value) -> "%s,%s=\"%s\"".formatted(start, tag.key(), value)))
+				.toList();
+		}
+		return combinations;
+	}
+
+	private void add(Member member, String name, String tags, IntToDoubleFunction value) {
+		String series = "%s{job=\"%s\",instance=\"%s\"%s%s} ".formatted(name, member.job(), member.instance(),
+				member.cluster().isEmpty() ? "" : ",cluster=\"" + member.cluster() + "\"", tags);
+		for (int time = member.firstScrape(); time <= END; time += member.interval()) {
+			this.samples.append(series).append(value.applyAsDouble(time)).append(' ').append(START + time).append('\n');
+		}
+	}
+
+	private static JsonNode target(String title) throws IOException {
+		return PrometheusQuery.panels()
+			.stream()
+			.filter((panel) -> title.equals(panel.path("title").asString()))
+			.findFirst()
+			.orElseThrow()
+			.path("targets")
+			.path(0);
+	}
+
+	/** Returns the rounded values by their label values, without the job. */
+	private Map<String, Double> values(JsonNode target, String cluster, int time) {
+		Map<String, Double> values = new TreeMap<>();
+		for (JsonNode series : query(target, cluster, time)) {
+			Map<String, String> labels = new TreeMap<>();
+			series.path("metric").forEachEntry((key, value) -> labels.put(key, value.asString()));
+			labels.keySet().removeAll(List.of("job", "__name__"));
+			double value = Double.parseDouble(series.path("value").path(1).asString());
+			assertThat(value).as("%s", target).isFinite();
+			assertThat(values.put(String.join(" ", labels.values()), Math.round(value * 1000) / 1000.0))
+				.as("a second series that differs only in its job: %s", target)
+				.isNull();
+		}
+		return values;
+	}
+
+	/**
+	 * Sets the intervals as Grafana does for a short time range: from the query's minimum
+	 * step.
+	 */
+	private JsonNode query(JsonNode target, String cluster, int time) {
+		int step = "1m".equals(target.path("interval").asString("")) ? 60 : DATA_SOURCE_INTERVAL;
+		String expression = target.path("expr")
+			.asString()
+			.replace("$cluster", cluster)
+			.replace("$job", ".*")
+			.replace("$instance", ".*")
+			.replace("$__interval", step + "s")
+			.replace("$__rate_interval", (4 * step) + "s");
+		return new JsonApi(this.prometheus.address())
+			.get("api/v1/query?time=" + (START + time) + "&query="
+					+ URLEncoder.encode(expression, StandardCharsets.UTF_8))
+			.path("data")
+			.path("result");
+	}
+
+	private record Member(String cluster, String job, String instance, int interval, int firstScrape) {
+	}
+
+}
