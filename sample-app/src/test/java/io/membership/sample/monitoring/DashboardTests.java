@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +46,8 @@ class DashboardTests {
 
 	private PrometheusServer prometheus;
 
+	private long scrapedSince;
+
 	@BeforeAll
 	void threeMembersAreWatchedAndOneIsKilled(@TempDir Path folder) throws Exception {
 		Path logs = Files.createDirectories(Path.of("target", "monitoring"));
@@ -57,6 +60,7 @@ class DashboardTests {
 		this.prometheus = new PrometheusServer(folder,
 				URI.create(seed.actuator().base() + "/clusterservices/prometheus"));
 		this.prometheus.start();
+		this.scrapedSince = System.nanoTime();
 		for (SampleProcess member : this.members) {
 			eventually(() -> assertThat(member.aliveMembers()).isEqualTo(3));
 		}
@@ -92,8 +96,6 @@ class DashboardTests {
 	@Test
 	@RequiresProgram("chromium")
 	void thePreviewDrawsEveryPanel(@TempDir Path folder) throws Exception {
-		// the page asks only once, and a rate needs two scrapes
-		everyPanelShowsData();
 		HttpServer files = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 		files.createContext("/", (exchange) -> {
 			byte[] file = Files
@@ -110,23 +112,32 @@ class DashboardTests {
 			.toList();
 		try (Browser browser = new Browser(folder)) {
 			browser.start();
-			String address = "http://127.0.0.1:%d/preview.html?seconds=60&prometheus=%s"
-				.formatted(files.getAddress().getPort(), this.prometheus.address());
+			String address = "http://127.0.0.1:%d/preview.html?prometheus=%s".formatted(files.getAddress().getPort(),
+					this.prometheus.address());
 			for (String rows : List.of("", "&open")) {
-				try (BrowserTab page = browser.open(address + rows, 1400, rows.isEmpty() ? 1120 : 12000, "dark")) {
-					page.await("document.title.endsWith(' panels')");
-					assertThat(page.evaluate("document.querySelectorAll('line[stroke-dasharray]').length").asInt())
-						.as("marks of the failure")
-						.isPositive();
-					assertThat(page.evaluate("document.querySelector('header').textContent").asString())
-						.startsWith("Preview");
-					page.screenshot(Path.of("target", "monitoring", "dashboard" + rows.replace("&", "-") + ".png"));
-					assertThat(page.evaluate("""
-							[...document.querySelectorAll('section')]
-								.filter((it) => it.querySelector('.empty, .error'))
-								.map((it) => `panel '${it.querySelector('h2').textContent}'`)
-							""").valueStream().map(JsonNode::asString)).isSubsetOf(others);
-				}
+				// the page queries only once, and any single scrape may time out
+				eventually(() -> {
+					String range = "&seconds="
+							+ (Duration.ofNanos(System.nanoTime() - this.scrapedSince).toSeconds() + 1);
+					try (BrowserTab page = browser.open(address + range + rows, 1400, rows.isEmpty() ? 1120 : 12000,
+							"dark")) {
+						page.await("document.title.endsWith(' panels')");
+						assertThat(page.evaluate("document.querySelectorAll('line[stroke-dasharray]').length").asInt())
+							.as("marks of the failure")
+							.isPositive();
+						assertThat(page.evaluate("document.querySelector('header').textContent").asString())
+							.startsWith("Preview");
+						assertThat(page.evaluate("document.querySelector('main').textContent").asString())
+							.contains("owned")
+							.doesNotContain("no owner");
+						page.screenshot(Path.of("target", "monitoring", "dashboard" + rows.replace("&", "-") + ".png"));
+						assertThat(page.evaluate("""
+								[...document.querySelectorAll('section')]
+									.filter((it) => it.querySelector('.empty, .error'))
+									.map((it) => `panel '${it.querySelector('h2').textContent}'`)
+								""").valueStream().map(JsonNode::asString)).isSubsetOf(others);
+					}
+				});
 			}
 		}
 		finally {
