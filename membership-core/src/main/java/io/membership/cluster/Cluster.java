@@ -12,6 +12,7 @@ import java.util.concurrent.TimeoutException;
 
 import io.membership.ClusterMember;
 import io.membership.ConfigException;
+import io.membership.Internal;
 import io.membership.Membership;
 import io.membership.Subscription;
 import io.membership.channel.ReplicatedState;
@@ -265,6 +266,13 @@ public interface Cluster extends Membership {
 	 */
 	@Override
 	StateChannel channel(StateChannelConfig settings, ReplicatedState state);
+
+	/**
+	 * Sets the location of this member's console, for its {@link ViewReport}.
+	 * @param location the location, or an empty string for none
+	 */
+	@Internal
+	void setConsole(String location);
 
 	/**
 	 * Returns the counters and gauges of this member.

@@ -80,11 +80,13 @@ public record LocalNode(String clusterName, Membership membership, Coordination 
 	/**
 	 * Estimates the round-trip time between the local and another member.
 	 * @param name name of the other member
-	 * @return the estimate; empty for the local member, until the network coordinates of
-	 * both members are known, and always with memberlist's protocol
+	 * @return the estimate; empty for the local member, for a failed or left one, until
+	 * the network coordinates of both members are known, and always with memberlist's
+	 * protocol
 	 */
 	public Optional<Duration> roundTrip(String name) {
-		if (!(this.membership instanceof Cluster cluster) || name.equals(cluster.name())) {
+		if (!(this.membership instanceof Cluster cluster) || name.equals(cluster.name())
+				|| cluster.member(name).filter(ClusterMember::isPresent).isEmpty()) {
 			return Optional.empty();
 		}
 		Coordinate own = cluster.coordinate(cluster.name()).orElse(null);

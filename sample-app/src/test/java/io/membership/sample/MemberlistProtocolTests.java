@@ -45,13 +45,18 @@ class MemberlistProtocolTests {
 			other.start();
 			browser.start();
 			try (BrowserTab page = browser.open("http://127.0.0.1:" + this.port + "/", 1200, 900, "light")) {
+				page.await("document.querySelector('.tile .value')?.textContent === '2 of 2 alive'");
+				page.await("document.querySelector('.trend svg') !== null");
+				assertThat(page.evaluate("document.querySelector('.tiles').textContent").asString())
+					.doesNotContain("Agreement");
+				page.evaluate("location.hash = 'members'");
 				page.await("document.querySelectorAll('.members tbody tr').length === 2");
 				assertThat(
 						page.evaluate("[...document.querySelectorAll('thead th')].map((it) => it.textContent).join()")
 							.asString())
-					.isEqualTo("Name,Status,For,Address");
+					.isEqualTo("Name,Status,Changed,Address");
 				assertThat(page.evaluate("[...document.querySelectorAll('nav a')].map((it) => it.textContent).join()")
-					.asString()).isEqualTo("Members,Services,Remedies,Diagnosis");
+					.asString()).isEqualTo("Overview,Members,Services,Remedies,Diagnosis");
 			}
 		}
 	}

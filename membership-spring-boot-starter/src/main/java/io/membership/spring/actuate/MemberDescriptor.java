@@ -35,7 +35,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param serfProtocol version of Serf's protocol that it speaks
  * @param reapAt when it will be reaped, if it has failed or left
  * @param rttMillis estimate of the round-trip time from the local member, in
- * milliseconds, if it is another member and the network coordinates of both are known
+ * milliseconds, if it is another present member and the network coordinates of both are
+ * known
  * @param coordinate its network coordinate, if requested: distances between members are
  * round-trip times in seconds
  * @since 0.1.0

@@ -3,6 +3,7 @@ package io.membership.cluster.internal.node;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
@@ -80,7 +81,7 @@ final class ClusterCore implements ProtocolLayer {
 				(work) -> running().listeners().execute(work), () -> running().context().now());
 		this.persistent = new PersistentParts(new Lifecycle(), new LocalTags(config.tags()), view, subscribers,
 				new ClusterSnapshot(config.snapshot().path(), config.snapshot().rejoinAfterLeave()),
-				new LoopCalls("Member '" + config.memberlist().name() + "' is not running"));
+				new LoopCalls("Member '" + config.memberlist().name() + "' is not running"), new AtomicReference<>(""));
 	}
 
 	/** Sets the gossip layer below, before the start. */

@@ -1,12 +1,15 @@
 package io.membership.cluster.internal.node;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
 import io.membership.channel.Channels;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterMetrics.Counter;
+import io.membership.cluster.ViewReport;
 import io.membership.cluster.internal.base.Broadcasts;
 import io.membership.cluster.internal.base.Clocks;
 import io.membership.cluster.internal.base.ClusterContext;
@@ -24,6 +27,7 @@ import io.membership.cluster.internal.members.Intents;
 import io.membership.cluster.internal.members.LeaveTimeout;
 import io.membership.cluster.internal.members.MemberChanges;
 import io.membership.cluster.internal.members.MemberEntry;
+import io.membership.cluster.internal.members.MemberReader;
 import io.membership.cluster.internal.members.Members;
 import io.membership.cluster.internal.members.Reaper;
 import io.membership.cluster.internal.members.Retention;
@@ -161,6 +165,13 @@ final class ClusterParts {
 		this.conflicts = new NameConflicts(context, lifecycle, memberlist, this.members, this.queries, claimants,
 				eventDispatcher, gossip, retreat::begin);
 		this.queryReceiver.handle(NameConflicts.QUERY, this.conflicts::asked);
+		MemberReader reader = new MemberReader(persistent.view(), memberlist);
+		this.queryReceiver.handle("ping", (query) -> {
+			// for an ordinary ping, the ack is the answer
+			if (Arrays.equals(query.payload(), ViewReport.REQUEST.payload())) {
+				query.respond(ViewReport.of(reader.all(), Objects.requireNonNull(persistent.console().get())).encode());
+			}
+		});
 		KeyRequests
 			.create(config.memberlist().encryption().keyring(), config.keyringFile(), context.runtime().blocking())
 			.register(config.queries().responseSizeLimit(),

@@ -270,6 +270,11 @@ public final class DefaultCluster implements Cluster {
 	}
 
 	@Override
+	public void setConsole(String location) {
+		this.core.persistent().console().set(location);
+	}
+
+	@Override
 	public StateChannel channel(StateChannelConfig settings, ReplicatedState state) {
 		return requireRunning().channels().open(settings, state, calls());
 	}

@@ -1,5 +1,7 @@
 package io.membership.cluster.internal.node;
 
+import java.util.concurrent.atomic.AtomicReference;
+
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.internal.base.ClusterSnapshot;
 import io.membership.cluster.internal.base.Lifecycle;
@@ -17,7 +19,8 @@ import io.membership.runtime.Subscribers;
  * @param subscribers the listeners
  * @param snapshot the snapshot of an earlier run
  * @param calls passes calls from other threads to the event loop
+ * @param console the location of the member's console
  */
 record PersistentParts(Lifecycle lifecycle, LocalTags tags, ClusterView view, Subscribers<ClusterEvent> subscribers,
-		ClusterSnapshot snapshot, LoopCalls calls) {
+		ClusterSnapshot snapshot, LoopCalls calls, AtomicReference<String> console) {
 }

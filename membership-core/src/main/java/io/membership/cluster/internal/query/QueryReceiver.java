@@ -75,9 +75,6 @@ public final class QueryReceiver {
 		this.seen = new LamportBuffer<>(clock, context.config().queries().buffer(), (seen) -> 0,
 				context.memory().share(MemoryBudget.Use.QUERIES));
 		this.matcher = new LimitedExecutor(context.runtime().blocking(), 1);
-		// the ack is the answer
-		handle("ping", (query) -> {
-		});
 	}
 
 	/**

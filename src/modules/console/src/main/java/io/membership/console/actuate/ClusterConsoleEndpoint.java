@@ -19,9 +19,9 @@ import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 
 /**
  * Endpoint for the web console. Browsers receive the page, and JSON requests receive its
- * settings. The page reads and changes clusters only through the other endpoints, so this
- * endpoint grants no additional access. Not accessible unless
- * {@code management.endpoint.clusterconsole.access} is {@code read-only}.
+ * settings. The page reads and changes clusters only as far as the other endpoints
+ * permit. Not accessible unless {@code management.endpoint.clusterconsole.access} is
+ * {@code read-only}.
  *
  * @since 0.1.0
  */

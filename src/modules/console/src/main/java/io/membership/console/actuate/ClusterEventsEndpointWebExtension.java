@@ -37,7 +37,7 @@ public final class ClusterEventsEndpointWebExtension implements AopInfrastructur
 	}
 
 	/**
-	 * Returns up to 1,000 recent events, as observed by the local member.
+	 * Returns up to 1,000 recent events of each kind, as observed by the local member.
 	 * @param after the ID after which to start, or {@code null} for all events
 	 * @param cluster the name of the cluster, or {@code null} for the primary cluster
 	 * @return 200 with the events, oldest first, or 400 if the cluster is unknown

@@ -1,12 +1,15 @@
 package io.membership.console.autoconfigure;
 
 import io.membership.console.actuate.ClusterConsoleEndpoint;
+import io.membership.console.actuate.ClusterConsoleEndpointWebExtension;
+import io.membership.console.overview.Overviews;
 import io.membership.spring.LocalNodes;
 import io.membership.spring.autoconfigure.ClusterRuntimes;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -14,6 +17,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 
@@ -29,6 +33,18 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 @ConditionalOnSingleCandidate(LocalNodes.class)
 @ImportRuntimeHints(ConsoleRuntimeHints.class)
 public final class MembershipConsoleEndpointAutoConfiguration {
+
+	@Bean
+	Overviews membershipConsoleOverviews(ApplicationContext context, ClusterRuntimes runtimes,
+			ObjectProvider<PathMappedEndpoints> endpoints) {
+		return new Overviews(context, runtimes.nodes(), endpoints::getIfAvailable);
+	}
+
+	@Bean
+	ClusterConsoleEndpointWebExtension membershipClusterConsoleEndpointWebExtension(Overviews overviews,
+			ObjectProvider<PathMappedEndpoints> endpoints) {
+		return new ClusterConsoleEndpointWebExtension(overviews, endpoints::getObject);
+	}
 
 	@Bean
 	@ConditionalOnMissingBean

@@ -1,22 +1,28 @@
 package io.membership.console.history;
 
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 
 import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ring buffer of the recent events of one cluster. All clients share the buffer and only
- * keep a position in it, so memory use is bounded. Thread-safe.
+ * The recent events of one cluster. Each kind of event has a separate limit, so frequent
+ * events cannot evict rare ones. All clients share the entries and only keep a position,
+ * so memory use is bounded. Thread-safe.
  */
 @Internal
 public final class ClusterHistory {
 
-	/** Number of retained entries. */
+	/** Number of retained entries of each kind. */
 	public static final int KEPT = 1000;
 
 	/** Limits the number of connections that streams can hold open. */
@@ -25,13 +31,13 @@ public final class ClusterHistory {
 	/** Keeps IDs increasing across restarts, up to 1,000 entries per millisecond. */
 	private static final long IDS_PER_MILLISECOND = 1000;
 
-	private final HistoryEntry[] ring = new HistoryEntry[KEPT];
+	private final NavigableMap<Long, HistoryEntry> entries = new TreeMap<>();
+
+	private final Map<String, Deque<Long>> idsByKind = new HashMap<>();
 
 	private final Set<HistoryStream> streams = new CopyOnWriteArraySet<>();
 
-	private final long firstId = System.currentTimeMillis() * IDS_PER_MILLISECOND;
-
-	private long nextId = this.firstId;
+	private long nextId = System.currentTimeMillis() * IDS_PER_MILLISECOND;
 
 	private boolean closed;
 
@@ -44,7 +50,12 @@ public final class ClusterHistory {
 	 */
 	public void add(String kind, @Nullable String member, @Nullable String name, @Nullable String text) {
 		synchronized (this) {
-			this.ring[index(this.nextId)] = new HistoryEntry(this.nextId, Instant.now(), kind, member, name, text);
+			this.entries.put(this.nextId, new HistoryEntry(this.nextId, Instant.now(), kind, member, name, text));
+			Deque<Long> ids = this.idsByKind.computeIfAbsent(kind, (key) -> new ArrayDeque<>());
+			ids.addLast(this.nextId);
+			if (ids.size() > KEPT) {
+				this.entries.remove(ids.removeFirst());
+			}
 			this.nextId++;
 		}
 		this.streams.forEach(HistoryStream::proceed);
@@ -56,11 +67,7 @@ public final class ClusterHistory {
 	 * @return a copy
 	 */
 	public synchronized List<HistoryEntry> after(long id) {
-		List<HistoryEntry> entries = new ArrayList<>();
-		for (long next = Math.max(id + 1, oldest()); next < this.nextId; next++) {
-			entries.add(this.ring[index(next)]);
-		}
-		return entries;
+		return List.copyOf(this.entries.tailMap(id, false).values());
 	}
 
 	/**
@@ -74,14 +81,15 @@ public final class ClusterHistory {
 		if (this.closed || this.streams.size() >= MAX_STREAMS) {
 			return null;
 		}
-		HistoryStream stream = new HistoryStream(this, Math.max(after, oldest() - 1), output);
+		HistoryStream stream = new HistoryStream(this, after, output);
 		this.streams.add(stream);
 		return stream;
 	}
 
 	/** Returns the entry that follows another one, if there is one. */
 	synchronized @Nullable HistoryEntry next(long id) {
-		return (id + 1 < this.nextId) ? this.ring[index(Math.max(id + 1, oldest()))] : null;
+		Map.Entry<Long, HistoryEntry> next = this.entries.higherEntry(id);
+		return (next != null) ? next.getValue() : null;
 	}
 
 	void remove(HistoryStream stream) {
@@ -99,14 +107,6 @@ public final class ClusterHistory {
 			this.closed = true;
 		}
 		this.streams.forEach(HistoryStream::close);
-	}
-
-	private long oldest() {
-		return Math.max(this.firstId, this.nextId - KEPT);
-	}
-
-	private static int index(long id) {
-		return (int) (id % KEPT);
 	}
 
 }

@@ -7,8 +7,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Writes a history to one client as server-sent events, without a dedicated thread or
- * buffer. If the client falls so far behind that entries have been overwritten, the
- * stream is closed and the browser reconnects. Thread-safe.
+ * buffer. A client that falls behind skips the entries that have been evicted.
+ * Thread-safe.
  */
 @Internal
 public final class HistoryStream {
@@ -88,10 +88,6 @@ public final class HistoryStream {
 			}
 			HistoryEntry entry = this.history.next(this.position);
 			if (entry == null) {
-				return;
-			}
-			if (entry.id() != this.position + 1) {
-				close();
 				return;
 			}
 			this.position = entry.id();

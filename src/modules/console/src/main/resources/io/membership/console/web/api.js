@@ -42,6 +42,11 @@ export function get(endpoint, path, parameters, options) {
   return request(address(endpoint, path, parameters), options ?? {});
 }
 
+/** Loads the parts of the overview that the console's own endpoint provides. */
+export function overview() {
+  return request(`${here}/overview${cluster ? `?${new URLSearchParams({cluster})}` : ''}`, {});
+}
+
 export function post(endpoint, path, body, limit) {
   const content = cluster ? {...body, cluster} : body;
   return request(address(endpoint, path), {method: 'POST', headers: {'Content-Type': 'application/json', ...token()},

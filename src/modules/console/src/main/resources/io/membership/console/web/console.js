@@ -1,17 +1,19 @@
 import {can, choose, connect, speaksSerf} from './api.js';
 import * as diagnosis from './diagnosis.js';
 import {el, list} from './dom.js';
+import {health} from './health.js';
 import * as keys from './keys.js';
 import * as leaders from './leaders.js';
 import * as map from './map.js';
 import * as members from './members.js';
 import * as messages from './messages.js';
+import * as overview from './overview.js';
 import * as remedies from './remedies.js';
 import * as services from './services.js';
 import {onChange, start, store} from './store.js';
 import * as timeline from './timeline.js';
 
-const VIEWS = {members, map, timeline, services, messages, leaders, remedies, keys, diagnosis};
+const VIEWS = {overview, members, map, timeline, services, messages, leaders, remedies, keys, diagnosis};
 
 const main = document.getElementById('main');
 let settings = null;
@@ -20,7 +22,7 @@ let current = null;
 /** Shows the view named by the URL fragment, such as #members/node-1. */
 function route() {
   const [id, name] = location.hash.slice(1).split('/', 2);
-  const chosen = VIEWS[id] ? id : 'members';
+  const chosen = VIEWS[id] ? id : 'overview';
   const moved = current !== null && current !== chosen;
   current = chosen;
   showViews();
@@ -56,12 +58,18 @@ function explain(missing) {
 function update() {
   const connection = document.getElementById('connection');
   const state = store.problem ? 'lost' : store.live ? 'live' : 'polling';
-  const text = store.problem ?? (store.live ? 'Live' : 'Updated every 2 s');
+  const text = store.problem ? 'Disconnected' : store.live ? 'Live' : 'Updated every 2 s';
   if (connection.textContent !== text) {
     connection.textContent = text;
   }
   connection.className = `connection ${state}`;
   document.body.classList.toggle('stale', Boolean(store.problem));
+  const {level, title, reasons} = health();
+  const pill = document.getElementById('health');
+  if (pill.textContent !== title) {
+    pill.textContent = title;
+  }
+  Object.assign(pill, {className: `badge ${level}`, title: reasons.join(' '), hidden: !can('cluster')});
   if (store.cluster) {
     document.getElementById('self').textContent = store.cluster.self.name;
     document.title = `${store.cluster.self.name} \u2013 cluster console`;
@@ -83,6 +91,12 @@ function showClusters() {
 }
 
 document.getElementById('skip').addEventListener('click', () => main.focus());
+// A click anywhere in a row follows its link to a member, unless it selects text or hits another control.
+main.addEventListener('click', ({target}) => {
+  if (!target.closest('a, button, input, select') && getSelection().isCollapsed) {
+    target.closest('tbody tr')?.querySelector('a.name')?.click();
+  }
+});
 try {
   settings = await connect();
   showClusters();

@@ -28,7 +28,7 @@ async function ask() {
 
 function sections({findings, self, seeds, providers, refusals, condition, fingerprints}) {
   return [
-    ...findings.map(({problem, action}) => el('section', {class: 'card finding'}, el('p', {class: 'name'}, problem), el('p', {}, action))),
+    ...findings.map((it) => el('section', {class: 'card finding'}, finding(it))),
     seeds.length > 0 && table('Seeds', ['Seed', 'Address', 'UDP', 'TCP'], seeds.flatMap((seed) => seed.targets.length
       ? seed.targets.map((target) => [seed.seed, target.isSelf ? `${target.address} (this member)` : target.address, reached(target.udp), reached(target.tcp)])
       : [[seed.seed, seed.error ?? '', '', '']])),
@@ -38,6 +38,11 @@ function sections({findings, self, seeds, providers, refusals, condition, finger
       ['Clock', dateTime(condition.clock)], ['Health score', condition.healthScore], ['Stalls', condition.stalls],
       ['Keys', fingerprints.keys.join(', ') || 'none: the cluster is not encrypted'], ['Cluster name', fingerprints.clusterName ?? 'none']], true),
   ];
+}
+
+/** Creates the paragraphs of a finding. */
+export function finding({problem, action, at}) {
+  return [el('p', {class: 'name'}, problem), el('p', {}, action), at && el('p', {class: 'note'}, `Last observed ${dateTime(at)}`)];
 }
 
 function reached(answer) {

@@ -149,3 +149,12 @@ export function badge(status, text = status) {
 export function memberLink(name) {
   return el('a', {href: `#members/${encodeURIComponent(name)}`, class: 'name'}, name);
 }
+
+/** Links to the console of another member, which must learn nothing about this page. */
+export function consoleLink(url, name) {
+  return el('a', {href: url, class: 'console', target: '_blank', rel: 'noopener noreferrer', title: url, 'aria-label': `Console of ${name}`}, 'Console');
+}
+
+export function count(number, one, many = `${one}s`) {
+  return `${number} ${number === 1 ? one : many}`;
+}

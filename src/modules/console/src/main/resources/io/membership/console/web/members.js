@@ -1,25 +1,27 @@
 import {can, get, remove, speaksSerf} from './api.js';
-import {badge, confirmed, dateTime, duration, el, list, memberLink, milliseconds, notice} from './dom.js';
+import {badge, confirmed, consoleLink, dateTime, duration, el, list, memberLink, milliseconds, notice} from './dom.js';
+import {consoleOf} from './health.js';
 import {condition} from './services.js';
 import {refreshSoon, store} from './store.js';
-import {eventItems} from './timeline.js';
+import {eventItems, isMessage} from './timeline.js';
 
 export const title = 'Members';
 export const needs = ['cluster'];
 
 const ASK_MILLIS = 4000;
 const STATES = ['alive', 'suspect', 'leaving', 'failed', 'left'];
+const WORST_FIRST = ['failed', 'suspect', 'leaving', 'alive', 'left'];
 const COLUMNS = [
   {id: 'name', label: 'Name', by: (member) => member.name},
-  {id: 'state', label: 'Status', by: (member) => -STATES.indexOf(member.state)},
-  {id: 'since', label: 'For', by: (member) => -Date.parse(member.since)},
+  {id: 'state', label: 'Status', by: (member) => WORST_FIRST.indexOf(member.state)},
+  {id: 'since', label: 'Changed', by: (member) => -Date.parse(member.since)},
   {id: 'rtt', label: 'Round trip', by: (member) => member.rttMillis ?? -1, serf: true},
   {id: 'address', label: 'Address', by: (member) => member.address},
   {id: 'tags', label: 'Tags', by: (member) => tags(member), serf: true},
 ];
 
 const natural = new Intl.Collator('en', {numeric: true});
-const chosen = {text: '', state: 'all', column: 'name', up: true};
+const chosen = {text: '', state: 'all', column: 'state', up: true};
 let parts = null;
 let shown = null;
 let services = [];
@@ -44,7 +46,7 @@ export function show(root, name) {
     el('div', {class: 'toolbar'}, search, parts.known, el('label', {class: 'sort'}, 'Sort by ', sort), parts.counts),
     el('div', {class: 'split'},
       el('div', {class: 'card table'}, el('table', {class: 'members'}, el('caption', {class: 'hidden'}, 'Members of the cluster'),
-        el('thead', {}, el('tr', {}, parts.heads)), parts.body), parts.empty),
+        el('thead', {}, el('tr', {}, parts.heads, speaksSerf() && el('th', {scope: 'col', class: 'link'}, el('span', {class: 'hidden'}, 'Console')))), parts.body), parts.empty),
       parts.detail));
   asked = 0;
   update();
@@ -110,10 +112,11 @@ function showCounts(found) {
 }
 
 function row(member) {
-  const since = duration(Date.now() - Date.parse(member.since));
+  const since = `${duration(Date.now() - Date.parse(member.since))} ago`;
+  const url = consoleOf(member);
   const left = member.reapAt ? `forgotten in ${duration(Date.parse(member.reapAt) - Date.now(), Math.round)}` : '';
   const open = member.name === shown;
-  return {key: member.name, version: JSON.stringify([member.state, since, left, member.rttMillis?.toFixed(1), member.address, member.tags, open]),
+  return {key: member.name, version: JSON.stringify([member.state, since, left, member.rttMillis?.toFixed(1), member.address, member.tags, open, url]),
     render: () => el('tr', {class: open ? 'open' : ''},
       el('th', {scope: 'row', class: 'name'}, memberLink(member.name), member.isSelf && el('span', {class: 'tag'}, 'this member')),
       el('td', {class: 'state'}, badge(member.state)),
@@ -121,7 +124,8 @@ function row(member) {
       speaksSerf() && el('td', {class: 'rtt'}, milliseconds(member.rttMillis)),
       el('td', {class: 'address'}, member.address),
       speaksSerf() && el('td', {class: 'tags'}, Object.entries(member.tags ?? {}).map(([name, value]) =>
-        el('span', {class: 'pair'}, el('span', {class: 'key'}, `${name}=`), value))))};
+        el('span', {class: 'pair'}, el('span', {class: 'key'}, `${name}=`), value))),
+      speaksSerf() && el('td', {class: 'link'}, url && consoleLink(url, member.name)))};
 }
 
 function showDetail() {
@@ -131,17 +135,17 @@ function showDetail() {
   if (!shown) {
     return;
   }
-  const events = store.events.filter((event) => event.member === shown).slice(-12).reverse();
+  const events = store.events.filter((event) => event.member === shown && !isMessage(event)).slice(-12).reverse();
   const own = services.flatMap((service) => service.instances.filter((instance) => instance.member === shown)
     .map((instance) => ({...instance, name: service.name})));
   list(parts.detail, [
     {key: 'head', version: shown + member?.state, render: () => el('header', {}, el('h2', {class: 'name'}, shown),
       member && badge(member.state), el('a', {href: '#members', class: 'close', 'aria-label': 'Close'}, '\u00d7'))},
-    {key: 'facts', version: JSON.stringify(member), render: () => facts(member)},
+    {key: 'facts', version: JSON.stringify([member, member && consoleOf(member)]), render: () => facts(member)},
     {key: 'services', version: JSON.stringify(own), render: () => el('section', {hidden: own.length === 0}, el('h3', {}, 'Services'),
       el('ul', {class: 'plain'}, own.map((service) => el('li', {}, el('span', {class: 'name'}, service.name), ' ', condition(service), ' ',
         el('span', {class: 'address'}, `${service.address}:${service.port}`)))))},
-    {key: 'events', version: JSON.stringify(events), render: () => el('section', {hidden: !can('clusterevents')}, el('h3', {}, 'Seen here'),
+    {key: 'events', version: JSON.stringify(events), render: () => el('section', {hidden: !can('clusterevents')}, el('h3', {}, 'Recent events'),
       events.length ? el('ol', {class: 'events'}, eventItems(events, false).map(({render}) => render()))
         : el('p', {class: 'quiet'}, 'No events recorded for this member.'))},
     {key: 'actions', version: `${member?.status}`, render: () => actions(member)},
@@ -157,7 +161,7 @@ function facts(member) {
     ['Round trip', milliseconds(member.rttMillis)], ['Health score', self && `${self.healthScore}${self.healthScore ? '' : ' (healthy)'}`],
     ['Forgotten at', member.reapAt && dateTime(member.reapAt)], ['Incarnation', member.incarnation],
     ['Lamport time', member.lamportTime], ['Protocol', member.serfProtocol ? `gossip ${member.protocol}, Serf ${member.serfProtocol}` : `gossip ${member.protocol}`],
-    ['Metadata', member.metadata]];
+    ['Metadata', member.metadata], ['Console', consoleOf(member) && consoleLink(consoleOf(member), member.name)]];
   return el('dl', {}, rows.filter(([, value]) => value !== undefined && value !== null && value !== '')
     .map(([label, value]) => el('div', {}, el('dt', {}, label), el('dd', {}, value))),
     Object.entries(member.tags ?? {}).map(([name, value]) => el('div', {}, el('dt', {}, `Tag ${name}`), el('dd', {}, value))));

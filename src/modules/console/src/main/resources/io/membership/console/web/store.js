@@ -1,14 +1,27 @@
 // Client-side cluster state. Server-sent events trigger a reload; without them, the page polls every two seconds.
 
-import {address, can, get} from './api.js';
+import {address, can, get, overview} from './api.js';
 
+/** Events of each kind, as on the server, so that frequent ones cannot evict rare ones. */
 const KEPT = 1000;
 const SLOW_MILLIS = 5000;
 const FAST_MILLIS = 2000;
 const SOON_MILLIS = 200;
 const RECONNECT_MILLIS = 5000;
+const DIAGNOSIS_MILLIS = 15000;
 
-export const store = {cluster: null, members: [], events: [], live: false, problem: null};
+export const store = empty();
+
+/** The diagnosis is undefined until it has been loaded, and null if its endpoint is closed. */
+function empty() {
+  return {cluster: null, members: [], events: [], live: false, problem: null, overview: null, consoles: new Map(), leadership: null,
+    diagnosis: undefined, lossAt: 0, kinds: new Map()};
+}
+
+/** Returns the number of broadcasts that this member has missed or could not send. */
+export function losses({broadcastQueue, directBroadcast}) {
+  return broadcastQueue.dropped + directBroadcast.lost + directBroadcast.refused;
+}
 
 const listeners = new Set();
 let source = null;
@@ -29,9 +42,29 @@ function changed() {
 /** Starts loading the selected cluster. */
 export function start() {
   generation++;
-  Object.assign(store, {cluster: null, members: [], events: [], live: false, problem: null});
+  Object.assign(store, empty());
   refresh(generation);
   listen(generation);
+  poll(generation, FAST_MILLIS, can('cluster'), overview, (answer) => {
+    store.overview = answer;
+    store.consoles = new Map(answer?.agreement?.views.map((view) => [view.name, view.console]));
+  });
+  poll(generation, SLOW_MILLIS, can('clusterleadership'), () => get('clusterleadership'), (answer) => store.leadership = answer);
+  poll(generation, DIAGNOSIS_MILLIS, can('clusterdiagnosis'), () => get('clusterdiagnosis'), (answer) => store.diagnosis = answer);
+}
+
+/** Loads something repeatedly. These requests cause traffic in the cluster, so a hidden page pauses them. */
+async function poll(current, millis, permitted, load, keep) {
+  const answer = permitted ? await load().catch((error) => ({error: error.message})) : null;
+  if (current !== generation) {
+    return;
+  }
+  keep(answer);
+  if (permitted) {
+    changed();
+    const again = () => document.hidden ? document.addEventListener('visibilitychange', again, {once: true}) : poll(current, millis, true, load, keep);
+    setTimeout(() => current === generation && again(), millis);
+  }
 }
 
 /** Reloads the members immediately, after a user operation. */
@@ -61,6 +94,9 @@ async function refresh(current) {
     const answer = await get('cluster');
     if (current !== generation) {
       return;
+    }
+    if (store.cluster && losses(answer) > losses(store.cluster)) {
+      store.lossAt = Date.now();
     }
     store.cluster = answer;
     store.members = answer.members.map((member) => ({...member, state: member.suspect ? 'suspect' : member.status,
@@ -95,8 +131,11 @@ function listen(current) {
       return;
     }
     store.events.push(event);
-    if (store.events.length > KEPT) {
-      store.events.shift();
+    const kept = store.kinds.get(event.kind) ?? 0;
+    if (kept < KEPT) {
+      store.kinds.set(event.kind, kept + 1);
+    } else {
+      store.events.splice(store.events.findIndex(({kind}) => kind === event.kind), 1);
     }
     showSoon();
     refreshSoon();

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import io.membership.console.actuate.ClusterConsoleEndpoint.EndpointDescriptor;
 import io.membership.spring.actuate.MemberDescriptor;
@@ -35,8 +36,8 @@ class ConsolePageTests {
 
 	private static final String AXE = "/META-INF/resources/webjars/axe-core/4.6.3/axe.min.js";
 
-	private static final List<String> VIEWS = List.of("members", "members/shop-3", "map", "timeline", "services",
-			"messages", "leaders", "remedies", "keys", "diagnosis");
+	private static final List<String> VIEWS = List.of("overview", "members", "members/shop-3", "map", "timeline",
+			"services", "messages", "leaders", "remedies", "keys", "diagnosis");
 
 	private static Browser browser;
 
@@ -67,7 +68,8 @@ class ConsolePageTests {
 	@CsvSource({ "420, 5, light", "420, 200, dark", "1280, 5, dark", "1280, 200, light" })
 	void everythingFitsIntoTheWindow(int width, int members, String colorScheme) throws IOException {
 		this.stub.showMembers(members);
-		try (BrowserTab page = browser.open(this.stub.address(), width, 900, colorScheme)) {
+		this.stub.deviations.putAll(Map.of("shop-2", "differs", "shop-4", "silent"));
+		try (BrowserTab page = browser.open(this.stub.address() + "#members", width, 900, colorScheme)) {
 			page.await("document.querySelectorAll('.members tbody tr').length === " + members);
 			for (String view : VIEWS) {
 				open(page, view);
@@ -89,11 +91,12 @@ class ConsolePageTests {
 	@ValueSource(strings = { "light", "dark" })
 	void noViewBreaksARuleOfAccessibility(String colorScheme) throws IOException {
 		this.stub.showMembers(12);
+		this.stub.deviations.put("shop-2", "differs");
 		String axe;
 		try (InputStream script = ConsolePageTests.class.getResourceAsStream(AXE)) {
 			axe = new String(script.readAllBytes(), StandardCharsets.UTF_8);
 		}
-		try (BrowserTab page = browser.open(this.stub.address(), 1280, 900, colorScheme)) {
+		try (BrowserTab page = browser.open(this.stub.address() + "#members", 1280, 900, colorScheme)) {
 			page.await("document.querySelectorAll('.members tbody tr').length === 12");
 			page.evaluate(axe + "; true");
 			for (String view : VIEWS) {
@@ -115,11 +118,12 @@ class ConsolePageTests {
 		this.stub.show(List.of(ConsoleStub.member(ConsoleStub.SELF, "alive", false, 1),
 				ConsoleStub.member(hostile, "alive", false, 2)));
 		this.stub.history.add("event", null, hostile, "<script>document.title='taken'</script>");
-		try (BrowserTab page = browser.open(this.stub.address(), 1280, 900, "light")) {
+		try (BrowserTab page = browser.open(this.stub.address() + "#members", 1280, 900, "light")) {
 			page.await("document.querySelectorAll('.members tbody tr').length === 2");
 			page.evaluate("document.querySelectorAll('.members tbody a')[0].click()");
 			page.await("document.querySelector('.detail h2')?.textContent.startsWith('<img')");
-			for (String view : List.of("map", "timeline", "services", "messages", "leaders", "remedies", "keys")) {
+			for (String view : List.of("overview", "map", "timeline", "services", "messages", "leaders", "remedies",
+					"keys")) {
 				open(page, view);
 				page.await("document.querySelector('main').textContent.includes('<img')");
 				assertThat(page.evaluate("document.querySelectorAll('main img, main script').length").asInt()).as(view)
@@ -132,7 +136,7 @@ class ConsolePageTests {
 	@Test
 	void theKeyboardAloneOpensAMemberAndRemovesIt() {
 		this.stub.showMembers(3);
-		try (BrowserTab page = browser.open(this.stub.address(), 1280, 900, "light")) {
+		try (BrowserTab page = browser.open(this.stub.address() + "#members", 1280, 900, "light")) {
 			page.await("document.querySelectorAll('.members tbody tr').length === 3");
 			tabTo(page, "shop-3");
 			page.press("Enter");
@@ -196,7 +200,7 @@ class ConsolePageTests {
 		this.stub.reason = "maintenance: a new disk";
 		try (BrowserTab page = browser.open(this.stub.address() + "#services", 1280, 900, "light")) {
 			page.await("document.querySelector('.actions button')?.textContent === 'End maintenance'");
-			assertThat(page.evaluate("document.querySelector('.badge').textContent").asString())
+			assertThat(page.evaluate("document.querySelector('main .badge').textContent").asString())
 				.isEqualTo("maintenance");
 			assertThat(page.evaluate("document.querySelector('.note').textContent").asString()).isEqualTo("a new disk");
 		}
@@ -261,7 +265,7 @@ class ConsolePageTests {
 			assertThat(page.evaluate("document.querySelectorAll('td.actions button').length").asInt()).isZero();
 		}
 		this.stub.endpoints.remove("clusterleadership");
-		try (BrowserTab page = browser.open(this.stub.address(), 1280, 900, "light")) {
+		try (BrowserTab page = browser.open(this.stub.address() + "#members", 1280, 900, "light")) {
 			page.await("document.querySelectorAll('#views li').length > 5");
 			assertThat(page.evaluate("document.querySelector('#views').textContent").asString())
 				.doesNotContain("Leaders");

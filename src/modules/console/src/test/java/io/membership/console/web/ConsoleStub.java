@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -23,6 +24,9 @@ import io.membership.console.actuate.ClusterConsoleEndpoint.ConsoleDescriptor;
 import io.membership.console.actuate.ClusterConsoleEndpoint.EndpointDescriptor;
 import io.membership.console.history.ClusterHistory;
 import io.membership.console.history.HistoryStream;
+import io.membership.console.overview.Agreement;
+import io.membership.console.overview.MemberCounts.Sample;
+import io.membership.console.overview.Overviews.Overview;
 import io.membership.spring.actuate.ClusterDescriptor;
 import io.membership.spring.actuate.ClusterDescriptor.BroadcastQueue;
 import io.membership.spring.actuate.ClusterDescriptor.Counts;
@@ -63,6 +67,14 @@ final class ConsoleStub implements AutoCloseable {
 	volatile String reason = "";
 
 	volatile boolean encrypted = true;
+
+	volatile boolean findings = true;
+
+	/** The results of comparing the member lists, for the members that do not agree. */
+	final Map<String, String> deviations = new ConcurrentHashMap<>();
+
+	/** The URL that every member reports for its console. */
+	volatile String console = "http://10.20.0.3:8080/actuator/clusterconsole/";
 
 	private volatile List<MemberDescriptor> members = List.of();
 
@@ -114,7 +126,7 @@ final class ConsoleStub implements AutoCloseable {
 				new TreeMap<>(Map.of("role", (number % 3 == 0) ? "stock" : "shop", "zone",
 						"eu-central-1" + "abc".charAt(number % 3), "version", "2026.11." + number % 4)),
 				(long) number, 5, failed ? Instant.now().plus(Duration.ofHours(23)) : null,
-				name.equals(SELF) ? null : distance * 1000,
+				(name.equals(SELF) || failed) ? null : distance * 1000,
 				List.of(distance * Math.cos(angle), distance * Math.sin(angle), 0.0));
 	}
 
@@ -138,7 +150,7 @@ final class ConsoleStub implements AutoCloseable {
 		else if (path.equals("clusterconsole/")) {
 			send(exchange, this.files.page(null));
 		}
-		else if (path.startsWith("clusterconsole/")) {
+		else if (path.startsWith("clusterconsole/") && !path.endsWith("/overview")) {
 			send(exchange, this.files.find(path.substring("clusterconsole/".length())));
 		}
 		else if (path.equals("clusterevents")) {
@@ -155,8 +167,9 @@ final class ConsoleStub implements AutoCloseable {
 		return switch (path) {
 			case "clusterconsole" -> new ConsoleDescriptor("clusterconsole", List.of("primary"), true, this.endpoints);
 			case "cluster" -> new ClusterDescriptor(new Self(SELF, "10.20.0.2:7946", "alive", 1, 0), all, all.size(),
-					new Counts(all.size(), 0, 0, 0, 0), new Quorum("present", all.size(), 1, all.size()), List.of(),
-					new BroadcastQueue(0, 0, 0, 0, 0), new ClusterDescriptor.DirectBroadcast(0, 0, 0, 0, 0, 0), null);
+					new Counts(all.size(), 0, 0, 0, 0), quorum(all), jobs(all), new BroadcastQueue(0, 0, 0, 0, 0),
+					new ClusterDescriptor.DirectBroadcast(0, 0, 0, 0, 0, 0), null);
+			case "clusterconsole/overview" -> overview(all);
 			case "clusterkeys" -> this.encrypted
 					? new Keys(all.size(), all.size() - 1, 0, null,
 							List.of(new Key("5f3a9c01", all.size() - 1, all.size() - 1), new Key("b81e77d2", 2, 0)), Map
@@ -170,9 +183,9 @@ final class ConsoleStub implements AutoCloseable {
 							List.of());
 			case "clusterservices/catalog" ->
 				new Catalog(1, false, List.of(service("shop", all), service("stock", all.subList(0, all.size() / 2))));
-			case "clusterdiagnosis" -> JsonMapper.shared().readTree("""
+			case "clusterdiagnosis" -> !this.findings ? Map.of("findings", List.of()) : JsonMapper.shared().readTree("""
 					{"findings": [{"problem": "The seed 10.20.0.9:7946 does not answer by UDP.",
-						"action": "Open UDP port 7946 in both directions."}],
+						"action": "Open UDP port 7946 in both directions.", "at": "2026-12-01T10:00:00Z"}],
 					"self": {"name": "shop-1", "bound": "0.0.0.0:7946", "advertised": "10.20.0.2:7946",
 						"reason": "the address of the interface eth0", "members": 3},
 					"seeds": [{"seed": "shop.example.org", "targets": [
@@ -188,6 +201,31 @@ final class ConsoleStub implements AutoCloseable {
 			case "clusterremedies" -> remedies(all.get(all.size() - 1).name());
 			default -> Map.of();
 		};
+	}
+
+	private static Quorum quorum(List<MemberDescriptor> all) {
+		int answering = (int) all.stream().filter((it) -> it.status().equals("alive") && !it.suspect()).count();
+		int required = all.size() / 2 + 1;
+		return new Quorum((answering >= required) ? "present" : "lost", answering, required, all.size());
+	}
+
+	private static List<ClusterDescriptor.Job> jobs(List<MemberDescriptor> all) {
+		return List.of(new ClusterDescriptor.Job("InvoiceJobs.sendReminders",
+				quorum(all).state().equals("present") ? all.get(1).name() : null));
+	}
+
+	private Overview overview(List<MemberDescriptor> all) {
+		List<Agreement.View> views = all.stream().filter((it) -> it.status().equals("alive")).map((member) -> {
+			String state = this.deviations.getOrDefault(member.name(), "agrees");
+			return List.of("silent", "unsupported").contains(state)
+					? new Agreement.View(member.name(), state, null, null, null)
+					: new Agreement.View(member.name(), state, "5f3a9c01b81e77d2", all.size() - 1, this.console);
+		}).toList();
+		long now = Instant.now().getEpochSecond();
+		return new Overview("shop-production", now,
+				List.of(new Sample(now - 1700, all.size() / 2, 0), new Sample(now - 1400, all.size(), 0),
+						new Sample(now - 300, views.size(), all.size() - views.size())),
+				new Agreement(Instant.now(), views.size(), views));
 	}
 
 	/** The endpoint is part of another artifact, which tests the page with a real one. */

@@ -76,6 +76,9 @@ class ConsoleWebTests {
 			assertThat(console.getPath()).endsWith("/" + JsonPath.<String>read(settings, "$.path"));
 			assertThat(JsonPath.<List<String>>read(settings, "$.endpoints.clusterevents.methods"))
 				.containsExactly("GET", "POST");
+			eventually(() -> assertThat(
+					JsonPath.<List<String>>read(get(page.resolve("overview"), "application/json").body(), "$..console"))
+				.containsExactly(page.toString()));
 			try (BufferedReader stream = stream(console.resolve("clusterevents"), "0")) {
 				assertThat(stream.readLine()).startsWith("retry: ");
 			}
@@ -84,7 +87,7 @@ class ConsoleWebTests {
 
 	@Test
 	void scriptsAreKeptByBrowsersAndNothingElseIsRead() throws Exception {
-		try (ConfigurableApplicationContext application = start(OPEN)) {
+		try (ConfigurableApplicationContext application = start(OPEN, "--management.endpoint.cluster.access=none")) {
 			URI page = root(application, "local.server.port", "/actuator/clusterconsole/");
 			HttpResponse<String> script = get(page.resolve("console.js"), "*/*");
 			assertThat(script.headers().firstValue("Content-Type")).hasValue("text/javascript;charset=UTF-8");
@@ -93,7 +96,8 @@ class ConsoleWebTests {
 				.header("If-None-Match", script.headers().firstValue("ETag").orElseThrow())
 				.build();
 			assertThat(HTTP.send(again, HttpResponse.BodyHandlers.ofString()).statusCode()).isEqualTo(304);
-			for (String other : List.of("index.html", "ConsoleFiles.class", "none.js", "..%2Fx.js", "a/b.js")) {
+			for (String other : List.of("index.html", "ConsoleFiles.class", "none.js", "..%2Fx.js", "a/b.js",
+					"overview")) {
 				assertThat(get(URI.create(page + other), "*/*").statusCode()).as(other).isGreaterThanOrEqualTo(400);
 			}
 		}

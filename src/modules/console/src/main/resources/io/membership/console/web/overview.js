@@ -1,0 +1,149 @@
+import {can, speaksSerf} from './api.js';
+import {chart} from './chart.js';
+import {finding} from './diagnosis.js';
+import {badge, consoleLink, count, el, list, memberLink} from './dom.js';
+import {consoleOf, health, losesMessages, viewsThat} from './health.js';
+import {losses, store} from './store.js';
+import {eventItems, isMessage} from './timeline.js';
+
+export const title = 'Overview';
+export const needs = ['cluster'];
+
+const ROWS = 8;
+const CHANGES = 6;
+const REPETITIVE = ['stalled', 'updated', 'messages-lost', 'suspected', 'recovered'];
+const ROLE = 'leader/';
+
+let parts = null;
+
+export function show(root) {
+  parts = {verdict: el('div'), tiles: el('div', {class: 'tiles'}), panels: el('div', {class: 'panels'})};
+  root.append(el('div', {class: 'stack overview'}, parts.verdict, parts.tiles, parts.panels));
+  update();
+}
+
+/** An item of a list that is created again whenever its arguments change. */
+function item(render, ...values) {
+  return {key: render.name, version: JSON.stringify(values), render: () => render(...values)};
+}
+
+export function update() {
+  list(parts.verdict, [item(verdict, health(), store.overview?.name, store.cluster?.self.name)]);
+  const known = Boolean(store.cluster);
+  list(parts.tiles, known ? [members(), quorum(), speaksSerf() && agreement(), broadcasts()].filter(Boolean)
+    .map((values) => ({...item(tile, values), key: values.label})) : []);
+  const deviating = [...viewsThat('differs'), ...viewsThat('silent')];
+  const found = store.diagnosis?.findings ?? [];
+  list(parts.panels, known ? [
+    found.length > 0 && item(findings, store.diagnosis),
+    deviating.length > 0 && item(deviations, deviating, store.overview.agreement.members),
+    item(trend),
+    speaksSerf() && can('clusterevents') && item(changes, recent()),
+    item(owners, store.cluster.jobs, store.leadership?.locks?.filter(({name}) => name.startsWith(ROLE)) ?? []),
+    found.length === 0 && item(findings, store.diagnosis && {findings: [], error: store.diagnosis.error}),
+  ].filter(Boolean) : []);
+  const plot = parts.panels.querySelector('.plot');
+  plot?.replaceChildren(store.overview?.counts ? chart(store.overview.counts, store.overview.now, plot.clientWidth) : el('p', {class: 'empty'}, 'No data yet.'));
+}
+
+function verdict({level, title: state, reasons}, name, self) {
+  return el('section', {class: `card verdict ${level}`, 'aria-label': 'State of the cluster'},
+    el('div', {}, el('p', {class: 'state'}, state), el('p', {}, reasons.join(' '))),
+    self && el('p', {class: 'which'}, el('span', {class: 'name'}, name || 'Unnamed cluster'), el('span', {class: 'note'}, `as seen by ${self}`)));
+}
+
+function tile({label, level, value, unit, note, href}) {
+  return el(href ? 'a' : 'div', {class: `card tile ${level}`, href}, el('span', {class: 'label'}, label),
+    el('span', {class: 'value'}, value, unit && el('small', {}, ` ${unit}`)), el('span', {class: 'quiet'}, note));
+}
+
+function members() {
+  const number = (state) => store.members.filter((member) => member.state === state).length;
+  const others = ['failed', 'suspect', 'leaving', 'left'].filter(number).map((state) => `${number(state)} ${state}`);
+  return {label: 'Members', level: number('failed') || number('suspect') ? 'warning' : 'plain', value: number('alive'),
+    unit: `of ${store.members.length - number('left')} alive`, note: others.join(', ') || 'None failed or suspected', href: '#members'};
+}
+
+function quorum() {
+  const {state, answering, required} = store.cluster.quorum;
+  const [level, value] = {present: ['plain', 'Present'], lost: ['critical', 'Lost']}[state] ?? ['warning', 'Forming'];
+  return {label: 'Quorum', level, value, note: `${answering} reachable, ${required} required`};
+}
+
+function agreement() {
+  const label = 'Agreement';
+  if (!store.overview?.agreement) {
+    return {label, level: 'plain', value: store.overview?.error ? 'Unknown' : 'Checking', note: store.overview?.error ?? 'Comparing the member lists'};
+  }
+  const [agree, differ, silent, pending, unsupported] = ['agrees', 'differs', 'silent', 'pending', 'unsupported'].map((state) => viewsThat(state).length);
+  const failed = store.members.filter(({state}) => state === 'failed').length;
+  const notes = [differ && count(differ, 'differs', 'differ'), silent && `${silent} not answering`, pending && `${pending} catching up`,
+    unsupported && `${count(unsupported, 'Serf agent')} not compared`, failed && `${failed} failed (not asked)`].filter(Boolean);
+  return {label, level: differ || silent ? 'warning' : 'plain', value: agree, unit: `of ${agree + differ + silent + pending} agree`,
+    note: notes.join(', ') || 'Same member list everywhere'};
+}
+
+function broadcasts() {
+  const {broadcastQueue, serf} = store.cluster;
+  const lost = losses(store.cluster);
+  // the queues of Serf's layer are separate from that of the gossip layer
+  const queued = Object.values(serf?.queues ?? {}).reduce((sum, depth) => sum + depth, broadcastQueue.depth);
+  return {label: 'Broadcasts', level: losesMessages() ? 'warning' : 'plain', value: queued, unit: 'queued',
+    note: lost ? `${lost} lost or dropped since startup` : 'None lost since startup'};
+}
+
+function panel(name, extra, content, wide = false) {
+  return el('section', {class: wide ? 'card table wide' : 'card table', 'aria-label': name}, el('header', {class: 'head'}, el('h3', {}, name), extra), content);
+}
+
+function rows(name, columns, all) {
+  const table = (some) => el('table', {class: 'rows'}, el('caption', {class: 'hidden'}, name),
+    el('thead', {}, el('tr', {}, columns.map((label) => el('th', {scope: 'col'}, label)))),
+    el('tbody', {}, some.map(([first, ...rest]) => el('tr', {}, el('th', {scope: 'row', class: 'name'}, first), rest.map((cell) => el('td', {}, cell))))));
+  return [table(all.slice(0, ROWS)), all.length > ROWS && el('details', {}, el('summary', {}, `${all.length - ROWS} more`), table(all.slice(ROWS)))];
+}
+
+function findings(diagnosis) {
+  const found = diagnosis?.findings ?? [];
+  const none = !can('clusterdiagnosis') ? 'Expose the clusterdiagnosis endpoint to see findings.' : diagnosis ? diagnosis.error ?? 'No findings about seeds or settings.' : 'Checking the seeds.';
+  return panel('Findings', el('a', {href: '#diagnosis'}, 'Diagnosis'), found.length ? found.map((it) => el('div', {class: 'found'}, finding(it)))
+    : el('p', {class: 'empty'}, none), found.length > 0);
+}
+
+function deviations(views, expected) {
+  const name = 'Members that disagree or do not answer';
+  return panel(name, el('span', {class: 'quiet'}, `The most common list has ${count(expected, 'member')}`),
+    rows(name, ['Member', 'Result', 'Its member list', 'Console'], views.map((view) => {
+      const url = consoleOf(store.members.find((member) => member.name === view.name) ?? {});
+      const differs = view.state === 'differs';
+      return [memberLink(view.name), badge('warning', differs ? 'differs' : 'no answer'),
+        differs && [count(view.members, 'member'), view.members === expected && ', with other names, addresses or tags', el('span', {class: 'tag'}, `hash ${view.hash.slice(0, 8)}`)],
+        url && consoleLink(url, view.name)];
+    }).map((cells) => cells.map((cell) => Array.isArray(cell) ? el('span', {}, cell) : cell))), true);
+}
+
+function trend() {
+  return panel('Members over time', el('span', {class: 'legend'}, ['alive', 'failed'].map((state) => el('span', {class: state}, state))), el('div', {class: 'plot'}));
+}
+
+/** Returns the latest changes, with one event of each repetitive kind, so that a failure stays in sight. */
+function recent() {
+  const seen = new Set();
+  return store.events.filter((event) => !isMessage(event)).reverse()
+    .filter(({kind}) => !REPETITIVE.includes(kind) || (!seen.has(kind) && seen.add(kind))).slice(0, CHANGES)
+    .map((event) => event.member ? {...event, text: null} : event);
+}
+
+function changes(events) {
+  return panel('Recent changes', el('a', {href: '#timeline'}, 'Timeline'),
+    events.length ? el('ol', {class: 'events'}, eventItems(events).map(({render}) => render())) : el('p', {class: 'empty'}, 'No changes recorded.'));
+}
+
+function owners(jobs, roles) {
+  const all = [...jobs.map(({key, owner}) => [key, 'job', owner]), ...roles.map(({name, member}) => [name.slice(ROLE.length), 'leader', member])]
+    .sort((one, other) => Boolean(one[2]) - Boolean(other[2]));
+  const name = 'Jobs and leaders';
+  return panel(name, can('clusterleadership') && el('a', {href: '#leaders'}, 'Leaders'), all.length
+    ? rows(name, ['Name', 'Kind', 'Owner'], all.map(([key, kind, owner]) => [key, kind, owner ? memberLink(owner) : kind === 'job' ? badge('warning', 'no owner') : badge('info', 'free soon')]))
+    : el('p', {class: 'empty'}, 'This member has no jobs or leader roles.'));
+}
