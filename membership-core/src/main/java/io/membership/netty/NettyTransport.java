@@ -164,6 +164,11 @@ final class NettyTransport implements Transport {
 	}
 
 	@Override
+	public int packetOverhead() {
+		return (this.datagrams != null) ? Ticket.HEADER_BYTES : 0;
+	}
+
+	@Override
 	public void reconnect(InetSocketAddress peer) {
 		this.packets.reconnect(peer);
 	}

@@ -3,6 +3,7 @@ package io.membership.netty;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -16,6 +17,9 @@ import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 
+import io.membership.gossip.Delegates;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistConfig;
 import io.membership.runtime.PacketProtocol;
 import io.membership.runtime.TlsEngines;
 import io.membership.runtime.Transport;
@@ -100,6 +104,20 @@ class TlsAdmissionTests {
 			.forEach((i) -> peer.transport.sendPacket(member.address(), new byte[] { (byte) i }, null)));
 		await("all packets").until(() -> member.packets.size() >= 20);
 		assertThat(firstBytes(member)).containsExactlyInAnyOrderElementsOf(IntStream.range(0, 20).boxed().toList());
+	}
+
+	@Test
+	void theProofOfAdmissionCountsTowardThePacketSize() throws IOException {
+		MemberlistConfig config = MemberlistConfig.lan("a")
+			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
+		TlsEngines engines = new Engines();
+		try (Memberlist plain = Memberlist.create(config, Delegates.none(), this.factory);
+				Memberlist secure = Memberlist.create(config.withTransport((transport) -> transport.withTls(engines)),
+						Delegates.none(), this.factory)) {
+			plain.start();
+			secure.start();
+			assertThat(secure.maxBroadcastBytes()).isEqualTo(plain.maxBroadcastBytes() - Ticket.HEADER_BYTES);
+		}
 	}
 
 	@Test

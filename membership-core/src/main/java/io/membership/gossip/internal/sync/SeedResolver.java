@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -24,6 +26,7 @@ import io.membership.gossip.JoinAddress;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.SeedProvider;
 import io.membership.runtime.Futures;
+import io.membership.runtime.LimitedExecutor;
 
 /**
  * Resolves seeds to socket addresses for joins, for the diagnosis and for the choice of
@@ -35,6 +38,9 @@ public final class SeedResolver {
 	/** How long the provider and the name server can delay startup. */
 	private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(1);
 
+	/** Lookups that hang must leave threads for TLS handshakes, listeners and joins. */
+	private static final int LOOKUP_THREADS = 8;
+
 	private static final Logger logger = LoggerFactory.getLogger(SeedResolver.class);
 
 	private final MemberlistConfig config;
@@ -43,6 +49,11 @@ public final class SeedResolver {
 
 	private final Executor blocking;
 
+	private final Executor lookupThreads;
+
+	/** The open lookups by seed, so that repeated attempts do not accumulate. */
+	private final Map<String, CompletableFuture<Lookup>> open = new ConcurrentHashMap<>();
+
 	/** The provider call that was made during startup, until the first join takes it. */
 	private final AtomicReference<@Nullable FutureTask<List<String>>> startupCall = new AtomicReference<>();
 
@@ -50,6 +61,7 @@ public final class SeedResolver {
 		this.config = config;
 		this.resolver = resolver;
 		this.blocking = blocking;
+		this.lookupThreads = new LimitedExecutor(blocking, LOOKUP_THREADS);
 	}
 
 	/**
@@ -63,11 +75,24 @@ public final class SeedResolver {
 			return (literal != null)
 					? CompletableFuture.completedFuture(
 							new Lookup(seed, List.of(new InetSocketAddress(literal, address.port())), null))
-					: CompletableFuture.supplyAsync(() -> lookUp(seed, address), this.blocking);
+					: lookUpOnce(seed, address);
 		}
 		catch (IllegalArgumentException ex) {
 			return CompletableFuture.completedFuture(new Lookup(seed, List.of(), SafeText.of(ex.getMessage())));
 		}
+	}
+
+	private CompletableFuture<Lookup> lookUpOnce(String seed, JoinAddress address) {
+		CompletableFuture<Lookup> result = new CompletableFuture<>();
+		CompletableFuture<Lookup> earlier = this.open.putIfAbsent(seed, result);
+		return (earlier != null) ? earlier : result.completeAsync(() -> {
+			try {
+				return lookUp(seed, address);
+			}
+			finally {
+				this.open.remove(seed);
+			}
+		}, this.lookupThreads);
 	}
 
 	private Lookup lookUp(String seed, JoinAddress address) {

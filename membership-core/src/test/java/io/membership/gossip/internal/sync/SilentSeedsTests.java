@@ -22,6 +22,7 @@ import io.membership.netty.NettyTransportFactory;
 import io.membership.runtime.Futures;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Eventually;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,8 +90,9 @@ class SilentSeedsTests {
 		assertThat(diagnosis.seeds().get(400).targets()).hasSize(1);
 	}
 
-	@Test
-	void aHostNameWhoseLookupHangsDoesNotDelayTheOtherSeeds() throws IOException {
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 200 })
+	void aHostNameWhoseLookupHangsDoesNotDelayTheOtherSeeds(int names) throws IOException {
 		CompletableFuture<Void> hung = new CompletableFuture<>();
 		try (NettyTransportFactory transports = new NettyTransportFactory();
 				Memberlist seed = Memberlist.create(loopback("seed"), Delegates.none(), transports)) {
@@ -100,13 +102,31 @@ class SilentSeedsTests {
 				throw new UnknownHostException(host);
 			});
 			core.start();
-			JoinResult result = core.calls()
-				.join(List.of("hangs.test", Addresses.format(seed.localMember().address())))
-				.join();
+			List<String> seeds = new ArrayList<>();
+			for (int i = 0; i < names; i++) {
+				seeds.add("hangs" + i + ".test");
+				// earlier attempts have left their lookups behind
+				CompletableFuture<JoinResult> unused = core.calls().join(List.of(seeds.get(i)));
+			}
+			seeds.add(Addresses.format(seed.localMember().address()));
+			JoinResult result = Eventually.result(core.calls().join(seeds), "the join");
 			assertThat(result.reached()).isOne();
-			assertThat(result.failures().get("hangs.test")).startsWith("no answer yet");
+			assertThat(result.failures().get("hangs0.test")).startsWith("no answer yet");
 			hung.complete(null);
 		}
+	}
+
+	@Test
+	void repeatedAttemptsShareALookupUntilItEnds() {
+		List<Runnable> lookups = new ArrayList<>();
+		SeedResolver resolver = new SeedResolver(loopback("new"),
+				(host) -> new InetAddress[] { InetAddress.getLoopbackAddress() }, lookups::add);
+		List<CompletableFuture<SeedResolver.Lookup>> results = List.of(resolver.resolve("a"), resolver.resolve("a"));
+		assertThat(lookups).hasSize(1);
+		lookups.remove(0).run();
+		assertThat(results).allMatch(CompletableFuture::isDone);
+		assertThat(resolver.resolve("a")).isNotDone();
+		assertThat(lookups).hasSize(1);
 	}
 
 	private static MemberlistConfig loopback(String name) {
