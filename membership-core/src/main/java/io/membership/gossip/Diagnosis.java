@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param refusals dropped inbound traffic, by reason
  * @param condition clock, pauses and health of the member
  * @param fingerprints fingerprints for comparing the keys and cluster name of two members
- * @param findings the problems that were detected; empty if there are none
+ * @param findings the current problems, causes before symptoms; empty if there are none
  * @since 0.1.0
  * @see Memberlist#diagnose()
  */

@@ -75,6 +75,10 @@ final class Failures {
 				prefix + "it answers without TLS, or closes the connection"), cause);
 	}
 
+	static FrameRefusedException http() {
+		return new FrameRefusedException(TransportDrop.HTTP, "the peer speaks HTTP");
+	}
+
 	static EOFException ended(InetSocketAddress peer, String before) {
 		return new EOFException(Addresses.format(peer) + " closed the connection before " + before);
 	}

@@ -1,6 +1,8 @@
 package io.membership.netty;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Set;
 
 import io.membership.runtime.FrameRefusedException;
 import io.membership.runtime.FrameScanner;
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class FrameBuffer {
 
 	private static final byte[] NOTHING = {};
+
+	private static final Set<String> HTTP = Set.of("HTTP", "GET ", "HEAD", "POST");
 
 	private final FrameScanner scanner;
 
@@ -67,9 +71,18 @@ final class FrameBuffer {
 		return frame;
 	}
 
+	/** Returns whether bytes start an HTTP response or a common request. */
+	static boolean isHttp(ByteBuf start) {
+		return start.readableBytes() >= Integer.BYTES
+				&& HTTP.contains(start.toString(start.readerIndex(), Integer.BYTES, StandardCharsets.ISO_8859_1));
+	}
+
 	private static void refuseOtherTransport(ByteBuf start) throws FrameRefusedException {
 		if (StreamTls.isRecord(start)) {
 			throw StreamTls.unexpected();
+		}
+		if (isHttp(start)) {
+			throw Failures.http();
 		}
 		if (PacketFrames.isFrame(start)) {
 			throw new FrameRefusedException(TransportDrop.VERSION_INVALID,

@@ -97,9 +97,10 @@ final class StreamTls {
 				return;
 			}
 			TrustMonitor monitor = connection.channel().pipeline().get(TrustMonitor.class);
+			TlsGuard guard = connection.channel().pipeline().get(TlsGuard.class);
 			connection.channel().pipeline().get(SslHandler.class).handshakeFuture().addListener((handshake) -> {
 				if (!handshake.isSuccess()) {
-					secure.setFailure(Failures.tls(to, handshake.cause()));
+					secure.setFailure(guard.failure(handshake.cause()));
 				}
 				else if (monitor.trust().isExpired()) {
 					secure.setFailure(Failures.tls(to, new SSLException("its certificate has expired")));

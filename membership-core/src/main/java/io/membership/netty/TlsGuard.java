@@ -5,6 +5,8 @@ import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.Executor;
 
 import io.membership.Addresses;
+import io.membership.runtime.FrameRefusedException;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -42,6 +44,10 @@ final class TlsGuard extends ChannelInboundHandlerAdapter implements Executor {
 
 	private boolean secure;
 
+	private boolean read;
+
+	private boolean http;
+
 	private @Nullable Runnable end;
 
 	/**
@@ -78,6 +84,20 @@ final class TlsGuard extends ChannelInboundHandlerAdapter implements Executor {
 	}
 
 	@Override
+	public void channelRead(ChannelHandlerContext context, Object message) {
+		if (!this.read && message instanceof ByteBuf start) {
+			this.read = true;
+			this.http = FrameBuffer.isHttp(start);
+		}
+		context.fireChannelRead(message);
+	}
+
+	/** Explains why the handshake has failed. */
+	FrameRefusedException failure(@Nullable Throwable cause) {
+		return this.http ? Failures.http() : Failures.tls(this.peer, cause);
+	}
+
+	@Override
 	public void userEventTriggered(ChannelHandlerContext context, Object event) {
 		if (event == ChannelInputShutdownEvent.INSTANCE) {
 			this.end = () -> ended(context);
@@ -110,7 +130,7 @@ final class TlsGuard extends ChannelInboundHandlerAdapter implements Executor {
 		logger.atDebug().setCause(cause).addKeyValue("peer", Addresses.format(this.peer)).log("TLS handshake failed");
 		// a connection without any byte is not an error: port checks do that
 		if (this.inbound && !(cause instanceof ClosedChannelException)) {
-			this.boundary.dropped(Failures.tls(this.peer, cause).reason(), this.peer);
+			this.boundary.dropped(failure(cause).reason(), this.peer);
 			if (cause instanceof NotSslRecordException) {
 				// the engine has no alert for this, and the peer would not know what is
 				// wrong

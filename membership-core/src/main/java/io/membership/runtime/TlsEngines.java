@@ -1,8 +1,10 @@
 package io.membership.runtime;
 
 import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 import javax.net.ssl.SSLEngine;
@@ -45,6 +47,15 @@ public interface TlsEngines {
 	 */
 	default Optional<Instant> expiry() {
 		return Optional.empty();
+	}
+
+	/**
+	 * Returns the certificates that this member may present, without their issuers, so
+	 * that a diagnosis can explain why peers reject them.
+	 * @return the certificates; empty if they are unknown
+	 */
+	default List<X509Certificate> certificates() {
+		return List.of();
 	}
 
 	/**

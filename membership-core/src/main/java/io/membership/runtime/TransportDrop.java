@@ -35,6 +35,9 @@ public enum TransportDrop implements DropReason {
 	VERSION_INVALID,
 	/** The frame of a packet that arrived by TCP is malformed. */
 	MALFORMED,
+
+	/** A peer speaks HTTP instead of the gossip protocol. */
+	HTTP,
 	/** The handler threw an unexpected exception; the member keeps running. */
 	INTERNAL_ERROR
 

@@ -1,5 +1,7 @@
 package io.membership.wire;
 
+import java.nio.charset.StandardCharsets;
+
 import io.membership.wire.PacketCodec.PacketSink;
 import io.membership.wire.msgpack.MsgpackType;
 
@@ -133,19 +135,15 @@ final class PacketDecoder {
 	}
 
 	/**
-	 * Returns whether bytes that could not be decrypted are a valid plaintext message.
+	 * Returns whether bytes that could not be decrypted are a plaintext message.
 	 */
 	private static boolean looksPlain(byte[] packet, int off) {
 		if (packet[off] != MessageType.PING.code() && packet[off] != MessageType.INDIRECT_PING.code()) {
 			return MessageType.ofCode(packet[off] & 0xff) != null;
 		}
-		try {
-			MessageCodec.decode(packet, off, packet.length - off);
-			return true;
-		}
-		catch (WireException ex) {
-			return false;
-		}
+		// an encrypted packet starts like a ping, and its nonce may decode as an empty
+		// one
+		return new String(packet, off, packet.length - off, StandardCharsets.ISO_8859_1).contains("SeqNo");
 	}
 
 	/**

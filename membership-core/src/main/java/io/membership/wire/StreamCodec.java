@@ -68,6 +68,15 @@ public final class StreamCodec {
 	}
 
 	/**
+	 * Encodes the reply to a frame with another label: an empty label header. An error
+	 * message would not do, because the peer cannot decrypt it without this label.
+	 * @return the frame, which does not reveal the label
+	 */
+	public static byte[] encodeLabelRefusal() {
+		return new byte[] { (byte) MessageType.LABEL, 0 };
+	}
+
+	/**
 	 * Decodes a frame of the connecting side.
 	 * @param frame the whole frame
 	 * @return a ping, user or push/pull message

@@ -57,7 +57,17 @@ final class StreamScanner implements FrameScanner {
 	}
 
 	private boolean label(byte[] buffer, int length) throws WireException {
-		int header = (this.label != null) ? this.label.check(buffer, length) : 0;
+		int header;
+		try {
+			header = (this.label != null) ? this.label.check(buffer, length) : 0;
+		}
+		catch (WireException ex) {
+			if (ex.reason() != WireDrop.LABEL_MISMATCH) {
+				throw ex;
+			}
+			// Report it as complete: decoding fails in the same way, and can be answered.
+			return done(length);
+		}
 		if (header == NEED_MORE) {
 			return false;
 		}
@@ -72,7 +82,8 @@ final class StreamScanner implements FrameScanner {
 		}
 		byte type = buffer[this.at];
 		if ((type & 0xff) == MessageType.LABEL) {
-			throw Label.doubled();
+			throw (this.label != null) ? Label.doubled()
+					: new WireException(WireDrop.LABEL_MISMATCH, "the peer rejects the label");
 		}
 		MessageType known = MessageType.ofCode(type & 0xff);
 		boolean layer = known == MessageType.ENCRYPT || known == MessageType.COMPRESS;

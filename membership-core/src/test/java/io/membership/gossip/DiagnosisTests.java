@@ -250,8 +250,9 @@ class DiagnosisTests {
 		a.pause(Duration.ofSeconds(2));
 		this.cluster.advance(Duration.ofSeconds(6));
 		assertThat(problems(a)).hasSize(3)
-			.contains("Two members use one name.", "Some members answer by TCP, but not by UDP.")
-			.anyMatch((problem) -> problem.startsWith("This member was stalled for up to 1"));
+			.contains("Another node at 10.0.0.3:7946 claims the name of member a (10.0.0.1:7946).",
+					"10.0.0.2:7946 answers by TCP, but not by UDP.")
+			.anyMatch((problem) -> problem.startsWith("This member was stalled for 1"));
 	}
 
 	private List<String> problems(SimulatedMember member) {

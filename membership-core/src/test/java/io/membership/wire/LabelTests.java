@@ -46,6 +46,17 @@ class LabelTests {
 				arguments("\u00f4\u0000", "ours", true, WireDrop.LABEL_INVALID));
 	}
 
+	@Test
+	void aPacketWithAnotherKeyIsNeverTakenForPlaintext() {
+		CodecSettings settings = settings("", false, Keyring.of(List.of(Settings.KEY)));
+		byte[] packet = new byte[64];
+		for (int nonce = 0; nonce < 512; nonce++) {
+			packet[0] = (byte) (nonce >> 8);
+			packet[1] = (byte) nonce;
+			assertThat(Received.of(settings, packet).dropped).containsExactly(WireDrop.DECRYPTION_FAILED);
+		}
+	}
+
 	@ParameterizedTest
 	@MethodSource("cases")
 	void aPacketIsAcceptedIfItsLabelIsOurs(String header, String label, boolean skip, @Nullable WireDrop reason) {
@@ -80,7 +91,7 @@ class LabelTests {
 			assertThat(codec.decodeRequest(frame)).isInstanceOf(Message.User.class);
 			return;
 		}
-		assertThat(reasonOf(() -> codec.requestScanner().scan(frame, frame.length))).isEqualTo(reason);
+		assertScanEnds(codec, frame, reason);
 		assertThat(reasonOf(() -> codec.decodeRequest(frame))).isEqualTo(reason);
 	}
 
@@ -97,7 +108,7 @@ class LabelTests {
 			assertThat(codec.decodeRequest(frame)).isInstanceOf(Message.User.class);
 			return;
 		}
-		assertThat(reasonOf(() -> codec.requestScanner().scan(frame, frame.length))).isEqualTo(reason);
+		assertScanEnds(codec, frame, reason);
 		assertThat(reasonOf(() -> codec.decodeRequest(frame))).isEqualTo(reason);
 	}
 
@@ -188,6 +199,16 @@ class LabelTests {
 			throw new AssertionError(ex);
 		}
 		throw new AssertionError("was accepted");
+	}
+
+	/** A frame with another label is passed on, so that it can be answered. */
+	private static void assertScanEnds(StreamCodec codec, byte[] frame, WireDrop reason) throws FrameRefusedException {
+		if (reason == WireDrop.LABEL_MISMATCH) {
+			assertThat(codec.requestScanner().scan(frame, frame.length)).isEqualTo(frame.length);
+		}
+		else {
+			assertThat(reasonOf(() -> codec.requestScanner().scan(frame, frame.length))).isEqualTo(reason);
+		}
 	}
 
 }

@@ -6,8 +6,11 @@ import java.security.KeyStoreException;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -94,29 +97,28 @@ final class BundleEngines implements TlsEngines {
 			check(stores.getKeyStore(), "has no certificate for this member", "keystore");
 			check(stores.getTrustStore(), "does not say which authorities to trust", "truststore");
 		}
-		return new Loaded(bundle.createSslContext(), bundle.getOptions(), generation, expiryOf(bundle));
+		return new Loaded(bundle.createSslContext(), bundle.getOptions(), generation, chainsOf(bundle));
 	}
 
-	/** Returns the earliest expiry in the chains that the bundle may present. */
-	private static @Nullable Instant expiryOf(SslBundle bundle) {
+	/** Returns the certificate chains that the bundle may present. */
+	private static List<List<X509Certificate>> chainsOf(SslBundle bundle) {
 		KeyStore keys = (bundle.getStores() != null) ? bundle.getStores().getKeyStore() : null;
 		if (keys == null) {
-			return null;
+			return List.of();
 		}
-		Instant earliest = null;
+		List<List<X509Certificate>> chains = new ArrayList<>();
 		try {
 			for (String alias : Collections.list(keys.aliases())) {
 				Certificate[] chain = keys.getCertificateChain(alias);
-				for (int i = 0; chain != null && i < chain.length; i++) {
-					Instant notAfter = ((X509Certificate) chain[i]).getNotAfter().toInstant();
-					earliest = (earliest == null || notAfter.isBefore(earliest)) ? notAfter : earliest;
+				if (chain != null && chain.length > 0) {
+					chains.add(Stream.of(chain).map(X509Certificate.class::cast).toList());
 				}
 			}
 		}
 		catch (KeyStoreException ex) {
 			throw new IllegalStateException("Cannot read the key store", ex);
 		}
-		return earliest;
+		return chains;
 	}
 
 	private void check(@Nullable KeyStore store, String problem, String part) {
@@ -162,11 +164,19 @@ final class BundleEngines implements TlsEngines {
 
 	@Override
 	public Optional<Instant> expiry() {
-		return Optional.ofNullable(this.loaded.expiry);
+		return this.loaded.chains.stream()
+			.flatMap(List::stream)
+			.map((certificate) -> certificate.getNotAfter().toInstant())
+			.min(Instant::compareTo);
+	}
+
+	@Override
+	public List<X509Certificate> certificates() {
+		return this.loaded.chains.stream().map((chain) -> chain.get(0)).toList();
 	}
 
 	/** One version of the bundle. */
-	private record Loaded(SSLContext context, SslOptions options, long generation, @Nullable Instant expiry) {
+	private record Loaded(SSLContext context, SslOptions options, long generation, List<List<X509Certificate>> chains) {
 	}
 
 }

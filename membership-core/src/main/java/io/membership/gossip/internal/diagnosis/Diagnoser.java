@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -20,18 +21,22 @@ import io.membership.gossip.internal.table.GossipCounters;
 import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;
+import io.membership.wire.MessageType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Diagnoses why this member does not see its peers, by contacting all seeds and adding
- * the recorded history. Logs the findings if no seed is reached soon after startup.
- * Confined to the event loop.
+ * recent observations. Logs the findings if no seed is reached soon after startup, or if
+ * no peer probes this member after it has joined. Confined to the event loop.
  */
 public final class Diagnoser {
 
 	/** Time after the start in which a seed should have been reached. */
 	static final Duration PATIENCE = Duration.ofSeconds(30);
+
+	/** Probe intervals after a join in which a peer should have probed this member. */
+	private static final int PROBE_INTERVALS = 5;
 
 	private static final Logger logger = LoggerFactory.getLogger(Diagnoser.class);
 
@@ -49,11 +54,14 @@ public final class Diagnoser {
 
 	private final SeedCheck.Tools tools;
 
+	/** Whether this member has lost its name and stopped all traffic. */
+	private final BooleanSupplier withdrawn;
+
 	/** Callers waiting for the running check. */
 	private final List<Consumer<Diagnosis>> waiting = new ArrayList<>();
 
 	public Diagnoser(NodeContext context, LocalAddress local, MemberTable table, LocalMember self, SeedSource seeds,
-			Joiner joiner, SeedCheck.Tools tools) {
+			Joiner joiner, SeedCheck.Tools tools, BooleanSupplier withdrawn) {
 		this.context = context;
 		this.local = local;
 		this.table = table;
@@ -61,6 +69,7 @@ public final class Diagnoser {
 		this.seeds = seeds;
 		this.joiner = joiner;
 		this.tools = tools;
+		this.withdrawn = withdrawn;
 	}
 
 	/**
@@ -74,7 +83,44 @@ public final class Diagnoser {
 					diagnose(this::warn);
 				}
 			});
+			awaitProbe(false);
 		}
+	}
+
+	/**
+	 * A seed answers a join before it accepts the member, so the first probe by a peer is
+	 * the only proof of membership.
+	 */
+	private void awaitProbe(boolean joined) {
+		this.context.pauses().after(this.context.config().probe().interval().toNanos() * PROBE_INTERVALS, () -> {
+			if (this.context.metrics().messagesReceived(MessageType.PING) > 0 || this.self.isLeaving()
+					|| this.withdrawn.getAsBoolean()) {
+				return;
+			}
+			if (joined && !isAlone()) {
+				diagnose(this::warnOfNoProbe);
+			}
+			else {
+				awaitProbe(!isAlone());
+			}
+		});
+	}
+
+	private void warnOfNoProbe(Diagnosis diagnosis) {
+		if (!diagnosis.findings().isEmpty() && this.context.metrics().messagesReceived(MessageType.PING) == 0) {
+			logger.atWarn()
+				.addKeyValue("member", diagnosis.self().name())
+				.addKeyValue("findings", diagnosis.findings().size())
+				.log("Member {} has reached a cluster, but no other member has contacted it since.{}",
+						diagnosis.self().name(), list(diagnosis));
+		}
+	}
+
+	private static String list(Diagnosis diagnosis) {
+		return diagnosis.findings()
+			.stream()
+			.map((finding) -> System.lineSeparator() + "  - " + finding)
+			.collect(Collectors.joining());
 	}
 
 	/**
@@ -110,11 +156,18 @@ public final class Diagnoser {
 				Addresses.format(this.local.advertised()), this.local.reason(), this.table.clusterSize());
 		Diagnosis.Condition condition = new Diagnosis.Condition(this.context.runtime().wallClock(),
 				metrics.healthScore(), metrics.count(Counter.STALLS), Duration.ofNanos(metrics.maxStallNanos()));
-		Findings findings = new Findings(this.context, this.local, isAlone());
+		Findings findings = new Findings(this.context, this.local, this.table, this.joiner, isAlone());
+		findings.ofCertificate();
 		findings.ofProviders(this.seeds.providers());
-		findings.ofSeeds(checked);
-		findings.ofRefusals(this.context.refusals().latest());
-		findings.ofCondition(condition);
+		if (this.withdrawn.getAsBoolean()) {
+			findings.ofLostName();
+		}
+		else {
+			findings.ofSeeds(checked);
+			findings.ofRefusals(checked);
+			findings.ofMembers();
+		}
+		findings.ofPauses();
 		return new Diagnosis(self, checked.stream().map((seed) -> seed.describe(this.joiner::lastAttempt)).toList(),
 				this.seeds.providers(), this.context.refusals().latest(), condition, fingerprints(config),
 				findings.all());
@@ -139,11 +192,7 @@ public final class Diagnoser {
 			.addKeyValue("findings", diagnosis.findings().size())
 			.log("Member {} has reached no other member within {} s. It advertises the address {} ({}).{}",
 					diagnosis.self().name(), PATIENCE.toSeconds(), diagnosis.self().advertised(),
-					diagnosis.self().reason(),
-					diagnosis.findings()
-						.stream()
-						.map((finding) -> System.lineSeparator() + "  - " + finding)
-						.collect(Collectors.joining()));
+					diagnosis.self().reason(), list(diagnosis));
 	}
 
 	/** Returns whether an address is reachable only from this machine. */

@@ -1,76 +1,125 @@
 package io.membership.gossip.internal.diagnosis;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.NoRouteToHostException;
-import java.util.ArrayList;
+import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 import io.membership.Addresses;
+import io.membership.MemberStatus;
 import io.membership.SafeText;
 import io.membership.gossip.Diagnosis;
-import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
+import io.membership.gossip.internal.sync.Joiner;
 import io.membership.gossip.internal.table.Advice;
+import io.membership.gossip.internal.table.CertificateAdvice;
 import io.membership.gossip.internal.table.LocalAddress;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.NameDispute;
 import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.gossip.internal.table.PauseDetector;
 import io.membership.gossip.internal.table.RefusalAdvice;
+import io.membership.gossip.internal.table.Refusals;
 import io.membership.runtime.PacketProtocol;
-import org.jspecify.annotations.Nullable;
 
-/** Derives problems and recommended actions from the state of a member. */
+/**
+ * Derives problems and recommended actions from a check of the seeds and from recent
+ * observations. Names a cause only if the evidence identifies it, and otherwise reports
+ * the symptom.
+ */
 public final class Findings {
 
 	/** Expected for the first member of a cluster. */
 	public static final Advice ONLY_SELF = new Advice("All seeds lead to this member itself.",
 			"Add the address of another member to membership.join.");
 
-	private static final String BOTH_DIRECTIONS = "Let UDP pass between the members in both directions.";
+	/**
+	 * How long an observation counts: longer than the default delay between two joins.
+	 */
+	public static final Duration RECENT = Duration.ofSeconds(90);
 
-	private static final long LONG_STALL_MILLIS = 1000;
+	private static final String ALLOW_UDP = "Allow UDP to membership.bind-port in both directions, "
+			+ "or set membership.transport.packets=tcp on all members.";
+
+	private static final String ALLOW_TCP = "Allow TCP to membership.bind-port in both directions.";
+
+	private static final String UNIQUE_NAME = "Give each member a unique membership.node-name.";
+
+	private static final int MAX_MEMBERS = 5;
 
 	private final NodeContext context;
 
 	private final LocalAddress local;
 
+	private final MemberTable table;
+
+	private final Joiner joiner;
+
 	private final boolean alone;
 
-	private final List<Advice> all = new ArrayList<>();
+	private final Instant now;
 
-	Findings(NodeContext context, LocalAddress local, boolean alone) {
+	private final Map<Rank, Map<Advice, Instant>> all = new EnumMap<>(Rank.class);
+
+	Findings(NodeContext context, LocalAddress local, MemberTable table, Joiner joiner, boolean alone) {
 		this.context = context;
 		this.local = local;
+		this.table = table;
+		this.joiner = joiner;
 		this.alone = alone;
+		this.now = context.runtime().wallClock();
 	}
 
-	/** Returns the distinct problems, starting with those that isolate the member. */
+	/** Returns the distinct problems, causes before symptoms. */
 	List<Diagnosis.Finding> all() {
-		return this.all.stream().distinct().map((advice) -> advice.at(this.context.runtime().wallClock())).toList();
+		Map<Advice, Instant> distinct = new LinkedHashMap<>();
+		this.all.values().forEach((rank) -> rank.forEach(distinct::putIfAbsent));
+		return distinct.entrySet().stream().map((found) -> found.getKey().at(found.getValue())).toList();
+	}
+
+	void ofCertificate() {
+		Advice advice = CertificateAdvice.ofOwn(this.context.config().transport().tls());
+		if (advice != null) {
+			add(Rank.CAUSE, advice, this.now);
+		}
+	}
+
+	void ofLostName() {
+		add(Rank.CAUSE, "This member has withdrawn from the cluster, because its name is already in use.", UNIQUE_NAME);
 	}
 
 	void ofProviders(List<Diagnosis.Provider> providers) {
 		for (Diagnosis.Provider provider : providers) {
 			if (provider.last().error() != null) {
-				add("The seed provider '" + provider.name() + "' has failed: " + provider.last().error() + ".",
-						"Check it, or set membership.join.");
+				add(Rank.SYMPTOM, new Advice(
+						"The seed provider '" + provider.name() + "' has failed: " + provider.last().error() + ".",
+						"Check it, or set membership.join."), provider.last().at());
 			}
 			else if (provider.seeds() == 0 && this.alone) {
-				add("The seed provider '" + provider.name() + "' knows no address.",
-						"Check that other members are registered there.");
+				add(Rank.SYMPTOM, new Advice("The seed provider '" + provider.name() + "' knows no address.",
+						"Check that other members are registered there."), provider.last().at());
 			}
 		}
 	}
 
 	void ofSeeds(List<SeedCheck.Seed> seeds) {
 		if (seeds.isEmpty() && this.context.config().seeds().isEmpty() && this.alone) {
-			add("No member to join is configured.", "Set membership.join to the address of another member.");
+			add(Rank.SYMPTOM, "No member to join is configured.",
+					"Set membership.join to the address of another member.");
 		}
 		if (this.alone && !seeds.isEmpty() && seeds.stream().allMatch(Findings::leadsOnlyHere)) {
-			this.all.add(ONLY_SELF);
+			add(Rank.SYMPTOM, ONLY_SELF, this.now);
 		}
 		for (SeedCheck.Seed seed : seeds) {
 			if (seed.error != null) {
-				add("The seed " + SafeText.of(seed.text) + " leads to no address: " + seed.error + ".",
+				add(Rank.SYMPTOM, "The seed " + SafeText.of(seed.text) + " leads to no address: " + seed.error + ".",
 						"Correct membership.join, or check the name server.");
 			}
 			seed.targets.stream().filter((target) -> !target.isSelf).forEach(this::ofTarget);
@@ -84,80 +133,195 @@ public final class Findings {
 	private void ofTarget(SeedCheck.Target target) {
 		String address = Addresses.format(target.address);
 		if (!this.local.canSendTo(target.address)) {
-			add(address + " is an IPv6 address, but this member is bound to IPv4.",
+			add(Rank.CAUSE, address + " is an IPv6 address, but this member is bound to IPv4.",
 					"Remove membership.bind-address, or join by IPv4 addresses.");
 		}
-		else if (target.tcp == null) {
-			this.all.add(ofFailure(address, target.tcpFailure, target.udp != null));
-		}
-		else if (target.udp == null) {
-			ofMissingPackets(address);
-		}
 		if (Diagnoser.isLoopback(this.local.advertised()) && !Diagnoser.isLoopback(target.address)) {
-			add("This member advertises " + Addresses.format(this.local.advertised())
-					+ ", which leads other members to their own machine.",
+			add(Rank.CAUSE,
+					"This member advertises " + Addresses.format(this.local.advertised())
+							+ ", which leads other members to their own machine.",
 					"Set membership.advertise-address, or remove membership.bind-address.");
 		}
+		if (target.tcp != null) {
+			ofAnswers(target, address);
+		}
+		else if (this.local.canSendTo(target.address)) {
+			ofFailure(target, address);
+		}
 	}
 
-	private Advice ofFailure(String address, @Nullable IOException failure, boolean answersByUdp) {
+	private void ofFailure(SeedCheck.Target target, String address) {
+		IOException failure = target.tcpFailure;
 		Advice refusal = (failure != null) ? RefusalAdvice.of(failure, address, this.context.config()) : null;
 		if (refusal != null) {
-			return refusal;
+			add((failure instanceof EOFException) ? Rank.SYMPTOM : Rank.CAUSE, refusal, this.now);
 		}
-		if (answersByUdp) {
-			return new Advice(address + " answers by UDP, but not by TCP.",
-					"Let TCP pass between the members in both directions.");
-		}
-		if (failure instanceof ConnectException || failure instanceof NoRouteToHostException) {
-			return new Advice("There is no member at " + address + ": " + failure.getMessage() + ".",
+		else if (failure instanceof ConnectException && target.udp == null) {
+			add(Rank.SYMPTOM, "There is no member at " + address + ": the connection is refused.",
 					"Start it, or correct its address in membership.join.");
 		}
-		return new Advice(address + " does not answer, neither by TCP nor by UDP.",
-				"Check that the member runs, and that firewalls let TCP and UDP pass to its port.");
-	}
-
-	void ofRefusals(List<Diagnosis.Refusal> refusals) {
-		for (Diagnosis.Refusal refusal : refusals) {
-			Advice finding = refusal.peers().isEmpty() ? null
-					: RefusalAdvice.of(refusal.reason(), refusal.peers().get(0), this.context.config());
-			if (finding != null) {
-				this.all.add(finding);
-			}
+		else if (failure != null && !(failure instanceof SocketTimeoutException) && target.udp == null) {
+			add(Rank.SYMPTOM, "A ping to " + address + " has failed: " + failure.getMessage() + ".",
+					"Check that address in membership.join, and the log of that member.");
 		}
-		if (this.context.metrics().count(Counter.NAME_CONFLICTS) > 0) {
-			add("Two members use one name.",
-					"Give each member a unique membership.node-name; see the log for the addresses.");
+		else if (target.udp != null) {
+			add(Rank.SYMPTOM, address + " answers by UDP, but not by TCP.", ALLOW_TCP);
 		}
-	}
-
-	void ofCondition(Diagnosis.Condition condition) {
-		if (condition.longestStall().toMillis() >= LONG_STALL_MILLIS) {
-			add("This member was stalled for up to " + condition.longestStall().toMillis() + " ms.",
-					"Look for long garbage collections, CPU limits, and suspended machines.");
-		}
-		if (this.context.metrics().probes(ProbeOutcome.TCP) > 0 && !hasPacketsByTcp()) {
-			add("Some members answer by TCP, but not by UDP.", BOTH_DIRECTIONS);
-		}
-	}
-
-	private void ofMissingPackets(String address) {
-		if (hasPacketsByTcp()) {
-			add(address + " answers on the connection of this member, but has not opened one to it in time.",
-					"If this lasts, let TCP pass between the members in both directions.");
+		else if (target.connected) {
+			add(Rank.SYMPTOM, address + " accepts the connection, but does not respond.",
+					"Check that the port in membership.join is a gossip port, and that the member is not paused.");
 		}
 		else {
-			add(address + " answers by TCP, but not by UDP.", BOTH_DIRECTIONS);
+			add(Rank.SYMPTOM, address + " does not answer, neither by TCP nor by UDP.",
+					"Check that address in membership.join, that the member is running, and that firewalls allow TCP and UDP to its port.");
 		}
 	}
 
-	/** The first packet waits for a connection then, so a late answer is expected. */
+	/** Checks a seed that answers by TCP. */
+	private void ofAnswers(SeedCheck.Target target, String address) {
+		SeedView view = this.table.isSelfPresent() ? target.view : null;
+		InetSocketAddress advertised = this.local.advertised();
+		InetSocketAddress listedAt = (view != null) ? view.presentAt() : null;
+		boolean unlisted = view != null && listedAt == null;
+		Diagnosis.Attempt join = this.joiner.lastAttempt(target.address);
+		boolean joined = (join != null) ? join.error() == null : this.table.knowsSocket(target.address);
+		if (view != null && view.incompatibility() != null) {
+			add(Rank.CAUSE, address + " speaks another version of the protocol: " + view.incompatibility() + ".",
+					"Compare membership.protocol and membership.versions of both members.");
+		}
+		else if (listedAt != null && !listedAt.equals(advertised)) {
+			add(Rank.CAUSE, "The name of this member is already in use at " + Addresses.format(listedAt) + ".",
+					UNIQUE_NAME);
+		}
+		else if ((target.udp == null && target.answersToSource)
+				|| (target.selfUnreachable && view != null && joined && !view.listsAlive(advertised))
+				|| (target.selfUnreachable && target.udp == null && hasPacketsByTcp())) {
+			add(Rank.CAUSE,
+					"This member cannot be reached at the address that it advertises, " + Addresses.format(advertised)
+							+ ".",
+					"Set membership.advertise-address and membership.advertise-port to an address that other members can reach by TCP and UDP.");
+		}
+		else if (target.udp == null && hasPacketsByTcp()) {
+			// the first packet waits for a connection, so a late answer is expected
+			add(Rank.SYMPTOM,
+					address + " answers on the connection of this member, but has not opened one to it in time.",
+					ALLOW_TCP);
+		}
+		else if (target.udp == null) {
+			add(Rank.SYMPTOM, address + " answers by TCP, but not by UDP.", ALLOW_UDP);
+		}
+		else if (unlisted && joined && view != null && view.agent() != null) {
+			add(Rank.CAUSE, address + " is " + view.agent() + " and has not accepted this member.",
+					"Remove it from membership.join, or correct membership.tags; its log has the reason.");
+		}
+		else if (unlisted && joined) {
+			add(Rank.SYMPTOM, address + " responds, but does not list this member as alive.",
+					"Its log may have the reason. Check that it can reach " + Addresses.format(advertised)
+							+ " (membership.advertise-address), and that its membership.transport.cidrs-allowed includes that address.");
+		}
+		else if (unlisted && this.alone) {
+			add(Rank.SYMPTOM, address + " responds, but this member has not joined it yet.",
+					"If this persists, see the error of the last join in the seeds of this diagnosis.");
+		}
+	}
+
+	/** Reports dropped traffic, unless its sender has since joined or answered. */
+	void ofRefusals(List<SeedCheck.Seed> seeds) {
+		for (Refusals.Drop drop : this.context.refusals().drops()) {
+			Advice advice = RefusalAdvice.of(drop.reason(), drop.peer(), this.context.config());
+			if (advice != null && !hasJoinedSince(drop) && !isAnswered(drop, seeds)) {
+				addRecent(Rank.REFUSAL, advice, drop.nanos());
+			}
+		}
+	}
+
+	private boolean hasJoinedSince(Refusals.Drop drop) {
+		return this.table.all()
+			.stream()
+			.anyMatch((node) -> node.status() == MemberStatus.ALIVE && node.statusChangedNanos - drop.nanos() > 0
+					&& drop.isFrom(node.address()));
+	}
+
+	/** A peer without a port may be another process on the host of the seed. */
+	private static boolean isAnswered(Refusals.Drop drop, List<SeedCheck.Seed> seeds) {
+		return seeds.stream()
+			.flatMap((seed) -> seed.targets.stream())
+			.anyMatch((target) -> target.udp != null && target.tcp != null
+					&& drop.peer().equals(Addresses.format(target.address)));
+	}
+
+	void ofMembers() {
+		int reported = 0;
+		for (NodeRecord node : this.table.all()) {
+			if (reported >= MAX_MEMBERS || !node.status().isPresent()) {
+				continue;
+			}
+			NameDispute dispute = node.dispute();
+			if (dispute != null && dispute.rival != null && !node.isAt(dispute.rival) && !hasOtherName(dispute.rival)) {
+				reported += addRecent(
+						Rank.REFUSAL, new Advice("Another node at " + Addresses.format(dispute.rival)
+								+ " claims the name of member " + node.describe() + ".", UNIQUE_NAME),
+						dispute.rivalNanos);
+			}
+			if (node.tcpOnlyNanos != 0 && !hasPacketsByTcp()) {
+				reported += addRecent(Rank.SYMPTOM,
+						new Advice(Addresses.format(node.address()) + " answers by TCP, but not by UDP.", ALLOW_UDP),
+						node.tcpOnlyNanos);
+			}
+		}
+	}
+
+	private boolean hasOtherName(InetSocketAddress rival) {
+		return this.table.presentAddresses().contains(rival);
+	}
+
+	void ofPauses() {
+		PauseDetector.Pause pause = this.context.pauses().lastLong();
+		if (pause != null) {
+			addRecent(Rank.CONDITION,
+					new Advice("This member was stalled for " + Duration.ofNanos(pause.nanos()).toMillis() + " ms.",
+							"Look for long garbage collections, CPU limits, and suspended machines."),
+					pause.endNanos());
+		}
+	}
+
 	private boolean hasPacketsByTcp() {
 		return this.context.config().transport().packets() == PacketProtocol.TCP;
 	}
 
-	private void add(String problem, String action) {
-		this.all.add(new Advice(problem, action));
+	/** Adds an observation unless it is outdated, and returns the number added. */
+	private int addRecent(Rank rank, Advice advice, long nanos) {
+		long age = this.context.now() - nanos;
+		if (age > RECENT.toNanos()) {
+			return 0;
+		}
+		add(rank, advice, this.now.minusNanos(age));
+		return 1;
+	}
+
+	private void add(Rank rank, String problem, String action) {
+		add(rank, new Advice(problem, action), this.now);
+	}
+
+	private void add(Rank rank, Advice advice, Instant at) {
+		this.all.computeIfAbsent(rank, (key) -> new LinkedHashMap<>()).putIfAbsent(advice, at);
+	}
+
+	/** The order of findings. */
+	private enum Rank {
+
+		/** A mistake that this check has identified. */
+		CAUSE,
+
+		/** A peer that this member has recently refused. */
+		REFUSAL,
+
+		/** An observation that can have several causes. */
+		SYMPTOM,
+
+		/** The health of this process. */
+		CONDITION
+
 	}
 
 }

@@ -14,16 +14,19 @@ import io.membership.gossip.Diagnosis;
 import io.membership.gossip.PingTimeoutException;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.Streams;
+import io.membership.gossip.internal.sync.PushPull;
 import io.membership.gossip.internal.sync.SeedResolver;
 import io.membership.gossip.internal.sync.SeedSource;
 import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.NodeContext;
+import io.membership.runtime.PacketProtocol;
 import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves all seeds and concurrently pings each address over UDP and TCP. Single use.
- * Confined to the event loop.
+ * Resolves all seeds and concurrently pings each address over UDP and TCP, then asks a
+ * few of them how they see this member. Changes no member table. Single use. Confined to
+ * the event loop.
  */
 public final class SeedCheck {
 
@@ -38,6 +41,16 @@ public final class SeedCheck {
 	/** With TLS, the first ping and its ack each wait for a handshake. */
 	private static final int PINGS_WITH_TLS = 6;
 
+	private static final int PINGS = 3;
+
+	/** Maximum number of seeds whose state is fetched. */
+	private static final int MAX_VIEWS = 3;
+
+	/** Time in which a seed should have added a member that has just joined. */
+	private static final Duration SETTLING = Duration.ofSeconds(1);
+
+	private static final Duration SELF_TIMEOUT = Duration.ofSeconds(2);
+
 	private static final String NO_ANSWER = "no answer in time";
 
 	private final NodeContext context;
@@ -51,6 +64,8 @@ public final class SeedCheck {
 	private final Consumer<List<Seed>> done;
 
 	private int targets;
+
+	private int views;
 
 	/** Outstanding answers, plus one until all pings have been started. */
 	private int pending = 1;
@@ -92,7 +107,7 @@ public final class SeedCheck {
 				seed.targets.add(target);
 				if (!target.isSelf) {
 					this.pending += 2;
-					ping(target, (this.context.config().transport().tls() != null) ? PINGS_WITH_TLS : 1);
+					ping(target, (this.context.config().transport().tls() != null) ? PINGS_WITH_TLS : PINGS);
 					pingByStream(target);
 				}
 			}
@@ -106,11 +121,19 @@ public final class SeedCheck {
 			target.udp = roundTrip;
 			answered();
 		}, (cause) -> {
-			if (cause instanceof PingTimeoutException && attempts > 1 && !this.over) {
+			if (cause instanceof PingTimeoutException && attempts > 1 && !this.over && target.tcpFailure == null) {
 				ping(target, attempts - 1);
+				this.pending++;
+				this.tools.pinger().pingFromSource(target.address, () -> {
+					target.answersToSource = true;
+					answered();
+				}, this::answered);
 				return;
 			}
 			target.udpError = (cause instanceof PingTimeoutException) ? NO_ANSWER : String.valueOf(cause.getMessage());
+			if (target.tcp != null && this.context.config().transport().packets() == PacketProtocol.TCP) {
+				pingSelf(target);
+			}
 			answered();
 		});
 	}
@@ -118,11 +141,21 @@ public final class SeedCheck {
 	private void pingByStream(Target target) {
 		long start = this.context.now();
 		Message.Ping ping = this.tools.pinger().newPing(0, "");
-		this.tools.streams().exchange(target.address, ping, TCP_TIMEOUT, new Streams.ReplyHandler() {
+		this.tools.streams().probe(target.address, ping, TCP_TIMEOUT, new Streams.ReplyHandler() {
+
+			@Override
+			public boolean connected() {
+				target.connected = true;
+				return true;
+			}
 
 			@Override
 			public void replied(Message reply) {
 				target.tcp = Duration.ofNanos(Math.max(1, SeedCheck.this.context.now() - start));
+				if (SeedCheck.this.views++ < MAX_VIEWS) {
+					SeedCheck.this.pending++;
+					peek(target, true);
+				}
 				answered();
 			}
 
@@ -133,6 +166,56 @@ public final class SeedCheck {
 			}
 
 		});
+	}
+
+	/** Fetches the state of a seed, twice if it does not list this member as alive. */
+	private void peek(Target target, boolean first) {
+		this.tools.pushPull().peek(target.address, handler((reply) -> {
+			if (reply instanceof Message.PushPull state) {
+				SeedView view = SeedView.of(state.nodes(), target.address, this.context.config());
+				boolean listed = view.listsAlive(this.local.advertised());
+				if (first && !listed && view.incompatibility() == null) {
+					pingSelf(target);
+					this.context.pauses().after(SETTLING.toNanos(), () -> peek(target, false));
+					return;
+				}
+				target.view = view;
+			}
+			answered();
+		}));
+	}
+
+	/**
+	 * Connects to the advertised address. A failure alone proves nothing, since a NAT
+	 * need not route a host to itself.
+	 */
+	private void pingSelf(Target target) {
+		if (this.local.advertised().equals(this.local.bound())) {
+			return;
+		}
+		this.pending++;
+		this.tools.streams()
+			.exchange(this.local.advertised(), this.tools.pinger().newPing(0, this.context.name()), SELF_TIMEOUT,
+					handler((reply) -> {
+						target.selfUnreachable = reply == null;
+						answered();
+					}));
+	}
+
+	private static Streams.ReplyHandler handler(Consumer<@Nullable Message> result) {
+		return new Streams.ReplyHandler() {
+
+			@Override
+			public void replied(Message reply) {
+				result.accept(reply);
+			}
+
+			@Override
+			public void failed(IOException cause) {
+				result.accept(null);
+			}
+
+		};
 	}
 
 	private void answered() {
@@ -155,8 +238,9 @@ public final class SeedCheck {
 	 * @param resolver resolves host names
 	 * @param pinger pings by UDP
 	 * @param streams pings by TCP
+	 * @param pushPull fetches the state of a seed
 	 */
-	public record Tools(SeedResolver resolver, Pinger pinger, Streams streams) {
+	public record Tools(SeedResolver resolver, Pinger pinger, Streams streams, PushPull pushPull) {
 
 	}
 
@@ -195,6 +279,16 @@ public final class SeedCheck {
 		@Nullable Duration tcp;
 
 		@Nullable IOException tcpFailure;
+
+		boolean connected;
+
+		/** Whether an ack has arrived that was not sent to the advertised address. */
+		boolean answersToSource;
+
+		/** Whether this member has tried its own advertised address in vain. */
+		boolean selfUnreachable;
+
+		@Nullable SeedView view;
 
 		Target(InetSocketAddress address, boolean isSelf) {
 			this.address = address;

@@ -38,6 +38,10 @@ final class DetachableTransport implements Transport {
 		this.detached = detach;
 	}
 
+	boolean isDetached() {
+		return this.detached;
+	}
+
 	@Override
 	public NodeRuntime runtime() {
 		return this.network.runtime();

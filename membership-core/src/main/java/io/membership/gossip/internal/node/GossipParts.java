@@ -274,7 +274,7 @@ public final class GossipParts {
 		this.reconnector = new Reconnector(this.context, this.table, joins, seeds, this.joiner, this.lost,
 				this.stateRepair, layer);
 		this.diagnoser = new Diagnoser(this.context, local, this.table, this.self, seeds, this.joiner,
-				new SeedCheck.Tools(resolver, this.pinger, this.streams));
+				new SeedCheck.Tools(resolver, this.pinger, this.streams, this.pushPull), transport::isDetached);
 
 		// probes and gossip
 		IndirectPinger indirectPinger = new IndirectPinger(this.context, this.table, this.pinger, this.sender,

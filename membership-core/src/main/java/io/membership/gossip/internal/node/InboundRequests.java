@@ -146,6 +146,9 @@ final class InboundRequests {
 				|| refusal.reason() == WireDrop.DECRYPTION_FAILED) {
 			send(reply, new Message.ErrorReply(String.valueOf(refusal.getMessage())));
 		}
+		else if (refusal.reason() == WireDrop.LABEL_MISMATCH) {
+			reply.send(StreamCodec.encodeLabelRefusal());
+		}
 		else {
 			reply.close();
 		}

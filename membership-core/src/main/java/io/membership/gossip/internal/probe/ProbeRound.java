@@ -197,6 +197,7 @@ public final class ProbeRound {
 
 	private void end(ProbeOutcome outcome) {
 		this.done = true;
+		this.target.tcpOnlyNanos = (outcome == ProbeOutcome.TCP) ? this.context.now() : 0;
 		this.context.metrics().increment(outcome);
 		this.observer.ended(outcome);
 	}

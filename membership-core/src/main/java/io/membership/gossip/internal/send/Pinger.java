@@ -75,6 +75,18 @@ public final class Pinger {
 		}, () -> failed.accept(new PingTimeoutException(name)));
 	}
 
+	/**
+	 * Pings an address for a diagnosis, and asks for the ack at the source of the packet
+	 * instead of the advertised address.
+	 */
+	public void pingFromSource(InetSocketAddress address, Runnable answered, Runnable timedOut) {
+		awaitAck((sequence) -> {
+			this.acks.markDiagnostic(sequence);
+			this.sender.sendAlone(address, MessageCodec.encode(new Message.Ping(sequence, "", null, 0, "")), false,
+					null);
+		}, (payload) -> answered.run(), timedOut);
+	}
+
 	/** A diagnosis pings without a name. */
 	private byte[] encodePing(long sequence, String name) {
 		if (name.isEmpty()) {

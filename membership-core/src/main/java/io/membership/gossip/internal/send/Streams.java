@@ -3,6 +3,7 @@ package io.membership.gossip.internal.send;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -58,6 +59,8 @@ public final class Streams {
 
 	}
 
+	private static final byte[] EMPTY_LINE = { '\r', '\n', '\r', '\n' };
+
 	private final Transport transport;
 
 	private final NodeRuntime runtime;
@@ -75,11 +78,25 @@ public final class Streams {
 
 	/** Sends a request and waits for the reply. */
 	public void exchange(InetSocketAddress to, Message request, Duration timeout, ReplyHandler handler) {
-		encode(request, handler::failed, (frame) -> this.transport.exchange(to, frame, timeout,
-				new Callback(handler, handler::failed, (reply) -> {
-					this.metrics.stream(Direction.IN, reply.length);
-					decode(reply, handler);
-				})));
+		encode(request, handler::failed, (frame) -> exchange(to, frame, timeout, handler));
+	}
+
+	/**
+	 * Sends a request to a port that may belong to another program. An empty line follows
+	 * the frame: members ignore it, and an HTTP server stops waiting and responds.
+	 */
+	public void probe(InetSocketAddress to, Message request, Duration timeout, ReplyHandler handler) {
+		encode(request, handler::failed,
+				(frame) -> exchange(to,
+						ByteBuffer.allocate(frame.length + EMPTY_LINE.length).put(frame).put(EMPTY_LINE).array(),
+						timeout, handler));
+	}
+
+	private void exchange(InetSocketAddress to, byte[] frame, Duration timeout, ReplyHandler handler) {
+		this.transport.exchange(to, frame, timeout, new Callback(handler, handler::failed, (reply) -> {
+			this.metrics.stream(Direction.IN, reply.length);
+			decode(reply, handler);
+		}));
 	}
 
 	/** Sends a message that is not answered. */

@@ -178,7 +178,8 @@ public final class AddressValidator {
 	 * responds at that address, this member missed its arrival and requests its state.
 	 */
 	public void heardFrom(String name, InetSocketAddress address) {
-		if (isMissed(name, address) && !MessageChecks.isTooLong(name)) {
+		if (isMissed(name, address) && !MessageChecks.isTooLong(name)
+				&& this.addressRules.isMemberAllowed(address.getAddress())) {
 			hold(new Key(name, address), null, Origin.GOSSIP);
 		}
 	}

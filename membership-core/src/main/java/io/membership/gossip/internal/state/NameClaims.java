@@ -168,6 +168,8 @@ public final class NameClaims {
 			inquire(node);
 		}
 		NameDispute dispute = node.openDispute();
+		dispute.rival = address;
+		dispute.rivalNanos = now;
 		if (!dispute.conflictReported || now - dispute.conflictNanos >= REPORT_INTERVAL_NANOS) {
 			dispute.conflictReported = true;
 			dispute.conflictNanos = now;

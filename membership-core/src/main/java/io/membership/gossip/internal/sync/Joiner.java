@@ -19,10 +19,12 @@ import io.membership.gossip.JoinAddress;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.table.AddressRules;
+import io.membership.gossip.internal.table.ForeignAgents;
 import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.LostMembers;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.gossip.internal.table.OpenJoins;
 import io.membership.gossip.internal.table.RecentMap;
 import io.membership.gossip.internal.table.RefusalAdvice;
@@ -144,6 +146,21 @@ public final class Joiner {
 	/** Returns the last attempt to join through an address, if it is remembered. */
 	public Diagnosis.@Nullable Attempt lastAttempt(InetSocketAddress address) {
 		return this.attempts.get(address);
+	}
+
+	/** Says what a successful exchange with a seed has achieved, for the log. */
+	String describeJoin(InetSocketAddress seed) {
+		NodeRecord self = this.table.get(this.context.name());
+		if (self != null && self.dispute() != null && self.dispute().conflictReported) {
+			return "Reached a cluster that knows a member of the same name at another address,";
+		}
+		for (NodeRecord node : this.table.all()) {
+			String agent = node.isAt(seed) ? ForeignAgents.describe(node.state()) : null;
+			if (agent != null) {
+				return "Reached " + agent + ", which may still refuse this member,";
+			}
+		}
+		return "Joined the cluster";
 	}
 
 	/** Returns whether any join has merged the state of another member. */

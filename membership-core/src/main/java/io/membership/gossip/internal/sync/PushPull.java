@@ -157,7 +157,7 @@ public final class PushPull {
 	 * Requests the state of a node without sending the local one, so that neither side
 	 * merges anything. Go members answer this like any other push/pull.
 	 */
-	void peek(InetSocketAddress address, Streams.ReplyHandler handler) {
+	public void peek(InetSocketAddress address, Streams.ReplyHandler handler) {
 		this.streams.exchange(address, new Message.PushPull(false, List.of(), new byte[0]),
 				this.context.config().transport().tcpTimeout(), handler);
 	}
@@ -232,7 +232,10 @@ public final class PushPull {
 
 					@Override
 					public void succeeded(Merged merged) {
-						PushPull.this.context.metrics().pushPullSucceeded(PushPull.this.context.now());
+						// a peek synchronizes nothing
+						if (!remote.nodes().isEmpty()) {
+							PushPull.this.context.metrics().pushPullSucceeded(PushPull.this.context.now());
+						}
 					}
 
 					@Override

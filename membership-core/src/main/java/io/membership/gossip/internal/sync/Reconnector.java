@@ -238,9 +238,7 @@ public final class Reconnector {
 			logger.atInfo()
 				.addKeyValue("reached", result.reached())
 				.addKeyValue("failed", result.failures().size())
-				.log("{} through {} ({} of {} seeds reached)",
-						isNameTaken() ? "Reached a cluster that knows a member of the same name at another address,"
-								: "Joined the cluster",
+				.log("{} through {} ({} of {} seeds reached)", this.joiner.describeJoin(through),
 						Addresses.format(through), result.reached(), result.reached() + result.failures().size());
 		}
 		else if (onlySelf && !this.toldAlone) {
@@ -257,12 +255,6 @@ public final class Reconnector {
 				.addKeyValue("failed", result.failures().size())
 				.log("No seed was reached yet: {}", attempt.reasons());
 		}
-	}
-
-	/** Whether a node at another address uses, or recently used, this member's name. */
-	private boolean isNameTaken() {
-		NodeRecord self = this.table.get(this.context.name());
-		return self != null && self.dispute() != null && self.dispute().conflictReported;
 	}
 
 	private void scheduleNext() {

@@ -1,5 +1,7 @@
 package io.membership.gossip.internal.table;
 
+import java.net.InetSocketAddress;
+
 import io.membership.runtime.RateLimit;
 import io.membership.wire.Message;
 import io.membership.wire.Message.Alive;
@@ -40,6 +42,11 @@ public final class NameDispute {
 
 	/** When the name moved to the current address. */
 	public long movedNanos;
+
+	/** The address that last claimed the name in vain, and when. */
+	public @Nullable InetSocketAddress rival;
+
+	public long rivalNanos;
 
 	public long conflictNanos;
 

@@ -38,6 +38,9 @@ public final class NodeRecord {
 	/** Whether a probe of this node has not ended yet. */
 	public boolean probed;
 
+	/** When it last answered a probe only by TCP; 0 if a later probe ended otherwise. */
+	public long tcpOnlyNanos;
+
 	/** Number of consecutive void probes. */
 	public byte voidProbes;
 
@@ -170,6 +173,7 @@ public final class NodeRecord {
 		this.gossipOnly = false;
 		endSuspicion();
 		this.voidProbes = 0;
+		this.tcpOnlyNanos = 0;
 		this.probed = false;
 		if (this.dispute != null) {
 			this.dispute.claim = null;

@@ -3,6 +3,7 @@ package io.membership.gossip.internal.table;
 import java.util.function.BooleanSupplier;
 
 import io.membership.runtime.NodeRuntime;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -43,6 +44,8 @@ public final class PauseDetector {
 	private long coveredUntil;
 
 	private long totalNanos;
+
+	private @Nullable Pause lastLong;
 
 	private int cleanBeats = CLEAN_BEATS;
 
@@ -105,6 +108,11 @@ public final class PauseDetector {
 		return this.totalNanos;
 	}
 
+	/** Returns the latest pause of a second or more. */
+	public @Nullable Pause lastLong() {
+		return this.lastLong;
+	}
+
 	private void observe(long due) {
 		long now = this.runtime.nanoTime();
 		// timers that became due during the same pause count it only once
@@ -137,6 +145,9 @@ public final class PauseDetector {
 
 	private void stalled(long length) {
 		this.totalNanos += length;
+		if (length >= LONG_NANOS) {
+			this.lastLong = new Pause(this.runtime.nanoTime(), length);
+		}
 		this.cleanBeats = 0;
 		this.metrics.stall(length);
 		this.metrics.stalled(true);
@@ -153,6 +164,16 @@ public final class PauseDetector {
 		}
 		observeShortPauses();
 		atNextMultiple(HEARTBEAT_NANOS, this::beat);
+	}
+
+	/**
+	 * A pause.
+	 *
+	 * @param endNanos when it ended
+	 * @param nanos its length
+	 */
+	public record Pause(long endNanos, long nanos) {
+
 	}
 
 }

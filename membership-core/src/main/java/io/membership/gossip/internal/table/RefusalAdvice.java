@@ -20,8 +20,10 @@ import static java.util.Map.entry;
  */
 public final class RefusalAdvice {
 
-	private static final String CLOSED = "Usually it has another membership.cluster-name or membership.encryption.keys, "
-			+ "or a limit is reached: see its log.";
+	private static final String CLOSED = "Its log may have the reason. Check the port in membership.join; Serf and "
+			+ "memberlist agents also do this if membership.cluster-name differs from their label.";
+
+	private static final String GOSSIP_PORT = "Set membership.join to the gossip port of that member (its membership.bind-port, 7946 by default).";
 
 	private static final String ALL_OR_NONE = "Set membership.ssl.bundle of all members, or of none.";
 
@@ -58,9 +60,8 @@ public final class RefusalAdvice {
 							"Let TCP pass between the members in both directions.")),
 			entry(TransportDrop.NOT_ENCRYPTED, new Advice("speaks no TLS, but this member requires it", ALL_OR_NONE)),
 			entry(TransportDrop.UNEXPECTED_ENCRYPTION, new Advice("speaks TLS, but this member does not", ALL_OR_NONE)),
-			entry(TransportDrop.TLS_REFUSED,
-					new Advice("and this member do not accept each other's certificates",
-							"Check that the SSL bundles of both are valid, and trust the authority of the other.")),
+			entry(TransportDrop.TLS_REFUSED, new Advice("and this member do not accept each other's certificates",
+					"Check membership.ssl.bundle of both: each certificate must be valid, come from an authority that the other trusts, and have the key usages serverAuth and clientAuth.")),
 			entry(TransportDrop.VERSION_INVALID,
 					new Advice("and this member do not both send their packets by TCP",
 							"Set membership.transport.packets of all members to the same value.")),
@@ -109,7 +110,20 @@ public final class RefusalAdvice {
 		if (cause instanceof EOFException) {
 			return new Advice(peer + " closes the connection without an answer.", CLOSED);
 		}
-		return (cause instanceof FrameRefusedException refusal) ? of(refusal.reason(), peer, config) : null;
+		if (!(cause instanceof FrameRefusedException refusal)) {
+			return null;
+		}
+		DropReason reason = refusal.reason();
+		if (reason == TransportDrop.TLS_REFUSED) {
+			return CertificateAdvice.ofHandshake(cause, peer, config.transport().tls());
+		}
+		if (reason == TransportDrop.HTTP) {
+			return new Advice(peer + " is an HTTP port, not a gossip port.", GOSSIP_PORT);
+		}
+		if (reason == WireDrop.UNKNOWN_TYPE) {
+			return new Advice(peer + " responds, but not in the gossip protocol.", GOSSIP_PORT);
+		}
+		return of(reason, peer, config);
 	}
 
 	/**

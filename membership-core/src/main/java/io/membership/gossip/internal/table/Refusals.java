@@ -1,13 +1,15 @@
 package io.membership.gossip.internal.table;
 
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
+import io.membership.Addresses;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.runtime.DropReason;
@@ -94,10 +96,39 @@ public final class Refusals {
 		return all;
 	}
 
+	/** Returns the latest drops of each reason, newest first. */
+	public List<Drop> drops() {
+		List<Drop> all = new ArrayList<>();
+		this.peers.forEach((reason, known) -> known.seen.entrySet()
+			.stream()
+			.skip(Math.max(0, known.seen.size() - SHOWN_PEERS))
+			.forEach((peer) -> all.add(new Drop(reason, peer.getKey(), peer.getValue()))));
+		all.sort(Comparator.comparingLong(Drop::nanos).reversed());
+		return all;
+	}
+
+	/**
+	 * The latest drop of a peer's traffic for one reason.
+	 *
+	 * @param reason the reason
+	 * @param peer the sender, safe to display
+	 * @param nanos when it happened
+	 */
+	public record Drop(DropReason reason, String peer, long nanos) {
+
+		/** Returns whether the sender may be the node at an address. */
+		public boolean isFrom(InetSocketAddress address) {
+			String text = Addresses.format(address);
+			return Peers.isSame(this.peer, text) || this.peer.endsWith("(" + text + ")");
+		}
+
+	}
+
 	/** The latest peers of one reason, and when each was logged. */
 	private static final class Peers {
 
-		private final Set<String> seen = Collections.newSetFromMap(new RecentMap<>(MAX_PEERS));
+		/** The time of the latest drop. */
+		private final Map<String, Long> seen = new RecentMap<>(MAX_PEERS);
 
 		/** The time of the latest line. */
 		private final Map<String, Long> logged = new RecentMap<>(MAX_PEERS);
@@ -105,7 +136,7 @@ public final class Refusals {
 		private final RateLimit lines = new RateLimit(LOG_INTERVAL);
 
 		private boolean isNews(String peer, long now) {
-			this.seen.add(peer);
+			this.seen.put(peer, now);
 			boolean repeated = this.logged.entrySet()
 				.stream()
 				.anyMatch((line) -> now - line.getValue() < REPEAT_INTERVAL.toNanos() && isSame(peer, line.getKey()));
@@ -129,7 +160,7 @@ public final class Refusals {
 		}
 
 		private List<String> latest() {
-			List<String> latest = new ArrayList<>(this.seen);
+			List<String> latest = new ArrayList<>(this.seen.keySet());
 			Collections.reverse(latest);
 			return List.copyOf(latest.subList(0, Math.min(SHOWN_PEERS, latest.size())));
 		}
