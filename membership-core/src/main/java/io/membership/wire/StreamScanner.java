@@ -66,7 +66,7 @@ final class StreamScanner implements FrameScanner {
 				throw ex;
 			}
 			// Report it as complete: decoding fails in the same way, and can be answered.
-			return done(length);
+			return done(((buffer[0] & 0xff) == MessageType.LABEL) ? Label.OVERHEAD + (buffer[1] & 0xff) : 1);
 		}
 		if (header == NEED_MORE) {
 			return false;

@@ -2,6 +2,7 @@ package io.membership.gossip;
 
 import java.io.File;
 import java.io.OutputStream;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
+import com.sun.net.httpserver.HttpServer;
 import io.membership.testing.Eventually;
 import io.membership.testing.JavaCommand;
 import io.membership.testing.Ports;
@@ -116,16 +118,18 @@ class MistakesInProcessesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "label=", "label=a key=1", "key=1 keystore=good truststore=ours" })
+	@ValueSource(strings = { "label=", "label=a key=1" })
 	void theHttpPortIsNamedAndTheFindingEndsWithItsCause(String settings) throws Exception {
 		int port = Ports.reserve();
-		TestProcess web = start(List.of(JavaCommand.JAVA, "-m", "jdk.httpserver", "-b", "127.0.0.1", "-p", "" + port,
-				"-d", Files.createTempDirectory(folder, "empty").toString()));
-		Eventually.await("the web server").until(() -> web.log().contains("URL"));
+		HttpServer web = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
+		web.start();
 		TestProcess member = join(port, settings);
-		// this server waits for the end of a line, which a TLS handshake need not contain
-		assertFinding(member, settings.contains("keystore") ? "127.0.0.1:" + port : "is an HTTP port", "join");
-		web.kill();
+		try {
+			assertFinding(member, "is an HTTP port", "join");
+		}
+		finally {
+			web.stop(0);
+		}
 		start(command("name=seed port=" + port + " " + settings));
 		Eventually.await("no finding").until(() -> member.log().contains(DiagnosedProcess.FINDING + "none"));
 	}

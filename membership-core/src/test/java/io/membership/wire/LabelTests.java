@@ -204,7 +204,8 @@ class LabelTests {
 	/** A frame with another label is passed on, so that it can be answered. */
 	private static void assertScanEnds(StreamCodec codec, byte[] frame, WireDrop reason) throws FrameRefusedException {
 		if (reason == WireDrop.LABEL_MISMATCH) {
-			assertThat(codec.requestScanner().scan(frame, frame.length)).isEqualTo(frame.length);
+			byte[] start = Arrays.copyOf(frame, codec.requestScanner().scan(frame, frame.length));
+			assertThat(reasonOf(() -> codec.decodeRequest(start))).isEqualTo(reason);
 		}
 		else {
 			assertThat(reasonOf(() -> codec.requestScanner().scan(frame, frame.length))).isEqualTo(reason);

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -69,6 +70,19 @@ class TlsInProcessesTests {
 		if (this.context != null) {
 			this.context.close();
 		}
+	}
+
+	@Test
+	void theEndpointNamesAServerOnlyCertificateAndTheHttpPortOfASeed() throws Exception {
+		startMember(PacketProtocol.UDP, "ours");
+		issue("peer", "ours", Duration.ofHours(1), "-ext", "eku=serverAuth");
+		startPeer(PacketProtocol.UDP);
+		JsonNode first = this.peer.actuator().get("clusterdiagnosis").path("findings").path(0);
+		assertThat(first.toString()).contains("lacks clientAuth", "membership.ssl.bundle");
+		assertThat(Instant.parse(first.path("at").asString())).isBeforeOrEqualTo(Instant.now());
+		String http = "127.0.0.1:" + this.peer.httpPort();
+		assertThat(this.member.memberlist().join(List.of(http)).join().failures().get(http))
+			.contains("is an HTTP port");
 	}
 
 	@Test
@@ -194,9 +208,12 @@ class TlsInProcessesTests {
 	}
 
 	/** Writes the key store of a member, and returns the expiry of its certificate. */
-	private Instant issue(String name, String authority, Duration validity) throws Exception {
+	private Instant issue(String name, String authority, Duration validity, String... extensions) throws Exception {
 		String alias = name + "-" + authority;
-		keytool(alias, "-signer", authority, "-startdate", "-" + Duration.ofDays(1).minus(validity).toSeconds() + "S");
+		List<String> options = new ArrayList<>(List.of("-signer", authority, "-startdate",
+				"-" + Duration.ofDays(1).minus(validity).toSeconds() + "S"));
+		options.addAll(List.of(extensions));
+		keytool(alias, options.toArray(String[]::new));
 		KeyStore all = allKeys();
 		KeyStore own = emptyStore();
 		own.setKeyEntry(name, all.getKey(alias, PASSWORD.toCharArray()), PASSWORD.toCharArray(),
