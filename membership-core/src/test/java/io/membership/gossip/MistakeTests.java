@@ -11,10 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -219,12 +217,7 @@ class MistakeTests {
 				return List.of(certificate);
 			}
 
-			@Override
-			public Clock clock() {
-				return Clock.fixed(Instant.parse(year + "-01-01T00:00:00Z"), ZoneOffset.UTC);
-			}
-
-		})).asString().contains(problem, "membership.ssl.bundle");
+		}, Instant.parse(year + "-01-01T00:00:00Z"))).asString().contains(problem, "membership.ssl.bundle");
 	}
 
 	@ParameterizedTest

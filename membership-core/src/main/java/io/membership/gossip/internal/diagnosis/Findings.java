@@ -85,7 +85,7 @@ public final class Findings {
 	}
 
 	void ofCertificate() {
-		Advice advice = CertificateAdvice.ofOwn(this.context.config().transport().tls());
+		Advice advice = CertificateAdvice.ofOwn(this.context.config().transport().tls(), this.now);
 		if (advice != null) {
 			add(Rank.CAUSE, advice, this.now);
 		}

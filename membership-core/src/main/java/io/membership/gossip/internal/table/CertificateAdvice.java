@@ -27,20 +27,22 @@ public final class CertificateAdvice {
 	/**
 	 * Checks the certificate of this member.
 	 * @param tls its engines, if it uses TLS
+	 * @param now the current time
 	 * @return why peers must reject it; {@code null} if no reason is known
 	 */
-	public static @Nullable Advice ofOwn(@Nullable TlsEngines tls) {
+	public static @Nullable Advice ofOwn(@Nullable TlsEngines tls, Instant now) {
 		List<X509Certificate> own = (tls != null) ? tls.certificates() : List.of();
-		if (tls == null || own.isEmpty()) {
-			return null;
-		}
-		Instant now = tls.clock().instant();
-		if (own.stream().allMatch((certificate) -> certificate.getNotAfter().toInstant().isBefore(now))) {
+		if (!own.isEmpty()
+				&& own.stream().allMatch((certificate) -> certificate.getNotAfter().toInstant().isBefore(now))) {
 			return new Advice("The certificate of this member expired at " + own.get(0).getNotAfter().toInstant() + ".",
 					"Renew the certificate in the bundle that membership.ssl.bundle names.");
 		}
+		return ofUsage(own);
+	}
+
+	private static @Nullable Advice ofUsage(List<X509Certificate> own) {
 		for (String usage : List.of(CLIENT, SERVER)) {
-			if (own.stream().noneMatch((certificate) -> permits(certificate, usage))) {
+			if (!own.isEmpty() && own.stream().noneMatch((certificate) -> permits(certificate, usage))) {
 				return new Advice(
 						"The extended key usage of this member's certificate lacks "
 								+ (usage.equals(CLIENT) ? "clientAuth." : "serverAuth."),
@@ -62,7 +64,7 @@ public final class CertificateAdvice {
 						"Check that the truststore of membership.ssl.bundle has the peer's authority, and that the peer's certificate is valid.");
 			}
 		}
-		Advice own = ofOwn(tls);
+		Advice own = (tls != null) ? ofUsage(tls.certificates()) : null;
 		if (own != null) {
 			return new Advice(problem + own.problem(), own.action());
 		}
