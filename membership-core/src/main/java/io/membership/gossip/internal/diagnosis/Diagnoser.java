@@ -92,7 +92,8 @@ public final class Diagnoser {
 	 * the only proof of membership.
 	 */
 	private void awaitProbe(boolean joined) {
-		this.context.pauses().after(this.context.config().probe().interval().toNanos() * PROBE_INTERVALS, () -> {
+		long interval = Math.max(Duration.ofSeconds(1).toNanos(), this.context.config().probe().interval().toNanos());
+		this.context.pauses().after(interval * PROBE_INTERVALS, () -> {
 			if (this.context.metrics().messagesReceived(MessageType.PING) > 0 || this.self.isLeaving()
 					|| this.withdrawn.getAsBoolean()) {
 				return;
