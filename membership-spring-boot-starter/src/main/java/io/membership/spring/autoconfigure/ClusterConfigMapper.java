@@ -1,6 +1,5 @@
 package io.membership.spring.autoconfigure;
 
-import io.membership.ConfigException;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.EventsConfig;
 import io.membership.cluster.MembersConfig;
@@ -12,8 +11,6 @@ import io.membership.spring.autoconfigure.properties.MembersProperties;
 import io.membership.spring.autoconfigure.properties.QueriesProperties;
 import io.membership.spring.autoconfigure.properties.SnapshotProperties;
 
-import org.springframework.util.StringUtils;
-
 /** Maps the properties of Serf's protocol to the core's settings. */
 final class ClusterConfigMapper {
 
@@ -24,7 +21,6 @@ final class ClusterConfigMapper {
 	}
 
 	ClusterConfig map(MemberlistConfig gossip) {
-		refuseWhatSerfNeedsItself();
 		MembershipProperties from = this.properties;
 		ClusterConfig defaults = ClusterConfig.of(gossip);
 		return new ClusterConfig(gossip, from.tags(), from.versions().serf(), members(defaults.members()), events(),
@@ -58,34 +54,6 @@ final class ClusterConfigMapper {
 	private SnapshotConfig snapshot() {
 		SnapshotProperties from = this.properties.snapshot();
 		return new SnapshotConfig(from.path(), from.rejoinAfterLeave());
-	}
-
-	/** Rejects properties of memberlist's protocol, rather than ignoring them. */
-	private void refuseWhatSerfNeedsItself() {
-		MembershipProperties from = this.properties;
-		if (StringUtils.hasLength(from.metadata())) {
-			throw new ConfigException("metadata", "Serf's protocol uses the metadata for its tags.",
-					"Use membership.tags, or set membership.protocol=memberlist.");
-		}
-	}
-
-	/** Rejects properties of Serf's protocol with memberlist's. */
-	static void refuseWhatOnlySerfHas(MembershipProperties properties) {
-		String action = "Remove it, or set membership.protocol=serf.";
-		if (!properties.tags().isEmpty()) {
-			throw new ConfigException("tags", "memberlist's protocol has no tags.",
-					"Use membership.metadata, or set membership.protocol=serf.");
-		}
-		if (properties.snapshot().path() != null) {
-			throw new ConfigException("snapshot.path", "memberlist's protocol has no snapshot.", action);
-		}
-		if (!properties.clusters().isEmpty()) {
-			throw new ConfigException("clusters", "additional clusters need Serf's protocol.", action);
-		}
-		if (properties.encryption().keyringFile() != null) {
-			throw new ConfigException("encryption.keyring-file",
-					"memberlist's protocol does not change keys at run time.", action);
-		}
 	}
 
 }

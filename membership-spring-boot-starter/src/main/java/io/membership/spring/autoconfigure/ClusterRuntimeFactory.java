@@ -172,7 +172,6 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 	}
 
 	private Memberlist createMemberlist() {
-		ClusterConfigMapper.refuseWhatOnlySerfHas(this.properties);
 		return Memberlist.create(memberlistConfig(), CompositeDelegates.of(this.beans), transports());
 	}
 

@@ -22,6 +22,7 @@ import io.membership.spring.observation.MessageObserver;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.core.env.Environment;
@@ -48,8 +49,15 @@ final class MemberBeans implements ImportBeanDefinitionRegistrar {
 					Binder.get(this.environment).bind("membership.leave.on-shutdown", Boolean.class).orElse(true));
 		}
 		if (registry.containsBeanDefinition("membershipClusters")) {
-			Map<String, MembershipProperties> clusters = ClusterBeans.properties(this.environment,
-					MembershipProperties.class);
+			Map<String, MembershipProperties> clusters;
+			try {
+				clusters = ClusterBeans.properties(this.environment, MembershipProperties.class);
+			}
+			catch (BindException ex) {
+				// the check runs later, but explains the mistake better
+				new PropertyCheck(this.environment).check(null);
+				throw ex;
+			}
 			for (String name : ClusterBeans.properties(this.environment, Object.class).keySet()) {
 				if (!clusters.containsKey(name)) {
 					throw new ConfigException("clusters." + name, "none of its properties configures a member.",

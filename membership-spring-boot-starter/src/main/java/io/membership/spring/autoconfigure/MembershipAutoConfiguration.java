@@ -40,8 +40,8 @@ public final class MembershipAutoConfiguration {
 	}
 
 	@Bean
-	static OptionalModules membershipOptionalModules(Environment environment) {
-		return new OptionalModules(environment);
+	static PropertyCheck membershipPropertyCheck(Environment environment) {
+		return new PropertyCheck(environment);
 	}
 
 }

@@ -66,8 +66,7 @@ class ClusterPropertiesTests {
 	@CsvSource({ "versions.serf,1", "events.size-limit,0B", "events.size-limit,9217B", "events.size-limit,3GB",
 			"events.buffer,0", "queries.size-limit,0B", "queries.response-size-limit,64KB",
 			"queries.stream-response-size-limit,20MB", "queries.timeout-multiplier,0", "queries.buffer,0",
-			"events.coalesce.user-period,-1s", "members.reconnect-timeout,0s", "members.tombstone-timeout,0s",
-			"metadata,a" })
+			"events.coalesce.user-period,-1s", "members.reconnect-timeout,0s", "members.tombstone-timeout,0s" })
 	void aBadValueIsAnErrorThatNamesItsProperty(String property, String value) {
 		assertThatExceptionOfType(ConfigException.class)
 			.isThrownBy(() -> map(Map.of("membership." + property, value)).check())

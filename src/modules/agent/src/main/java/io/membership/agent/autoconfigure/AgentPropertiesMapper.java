@@ -2,7 +2,6 @@ package io.membership.agent.autoconfigure;
 
 import java.util.List;
 
-import io.membership.ConfigException;
 import io.membership.agent.RpcServerConfig;
 import io.membership.agent.handler.EventHandlerSettings;
 import io.membership.agent.handler.EventHandlerSpec;
@@ -48,21 +47,6 @@ final class AgentPropertiesMapper {
 		return PropertyValues.valid("seeds.mdns", "Use a name that all members share.",
 				() -> new MdnsDiscovery(stripped,
 						StringUtils.hasText(networkInterface) ? networkInterface.strip() : null));
-	}
-
-	/** Rejects the properties with memberlist's protocol, rather than ignoring them. */
-	static void refuseWithoutSerf(MembershipAgentProperties from) {
-		String action = "Remove it, or set membership.protocol=serf.";
-		if (StringUtils.hasLength(from.seeds().mdns())) {
-			throw new ConfigException("seeds.mdns", "memberlist's protocol has no such announcements.", action);
-		}
-		if (from.rpc().enabled()) {
-			throw new ConfigException("rpc.enabled", "memberlist's protocol has no RPC.", action);
-		}
-		if (!from.eventHandlers().isEmpty()) {
-			throw new ConfigException("event-handlers", "memberlist's protocol does not run programs on events.",
-					action);
-		}
 	}
 
 }

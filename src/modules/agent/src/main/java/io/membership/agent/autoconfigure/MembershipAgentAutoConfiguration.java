@@ -9,7 +9,6 @@ import io.membership.spring.Clusters;
 import io.membership.spring.autoconfigure.ClusterBeans;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.autoconfigure.MembershipProperties;
 import io.membership.spring.autoconfigure.SeedProviderFactory;
 
 import org.springframework.beans.factory.DisposableBean;
@@ -40,12 +39,6 @@ import org.springframework.core.type.AnnotationMetadata;
 @EnableConfigurationProperties(MembershipAgentProperties.class)
 @Import(MembershipAgentAutoConfiguration.Lifecycles.class)
 public final class MembershipAgentAutoConfiguration {
-
-	MembershipAgentAutoConfiguration(MembershipProperties member, MembershipAgentProperties properties) {
-		if (member.protocol() == MembershipProperties.Protocol.MEMBERLIST) {
-			AgentPropertiesMapper.refuseWithoutSerf(properties);
-		}
-	}
 
 	@Bean
 	@ConditionalOnMissingBean

@@ -1,0 +1,93 @@
+package io.membership.spring.autoconfigure;
+
+import java.util.List;
+import java.util.Map;
+
+import io.membership.ConfigException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.handler.IgnoreErrorsBindHandler;
+
+/**
+ * A module that the starter does not depend on.
+ *
+ * @param artifact the Maven artifact ID
+ * @param markerClass a class of the module
+ * @param propertiesClass its configuration properties, if it has any
+ * @param features its property prefixes, without {@code membership.}
+ * @param endpoints the IDs of its actuator endpoints
+ */
+record OptionalModule(String artifact, String markerClass, @Nullable String propertiesClass, List<String> features,
+		List<String> endpoints) {
+
+	/** An endpoint of the starter whose only read operation comes with the console. */
+	private static final String EVENTS = "clusterevents";
+
+	static final List<OptionalModule> ALL = List.of(
+			// Serf's RPC, event handlers and mDNS
+			new OptionalModule("membership-agent", "io.membership.agent.RpcServer",
+					"io.membership.agent.autoconfigure.MembershipAgentProperties",
+					List.of("rpc", "event-handlers", "event-handler", "seeds.mdns", "seeds.mdns-interface",
+							"remedies.program"),
+					List.of()),
+			// automatic remediation
+			new OptionalModule("membership-remedies", "io.membership.remedies.Remedies",
+					"io.membership.remedies.autoconfigure.MembershipRemediesProperties", List.of("remedies"),
+					List.of("clusterremedies")),
+			// remote events, cache eviction and refresh
+			new OptionalModule("membership-bus", "io.membership.bus.RemoteEvent",
+					"io.membership.bus.autoconfigure.RemoteEventsProperties", List.of("remote-events"),
+					List.of("clusterrefresh")),
+			// web console
+			new OptionalModule("membership-console", "io.membership.console.actuate.ClusterConsoleEndpoint", null,
+					List.of(), List.of("clusterconsole", EVENTS)),
+			// leader election and locks
+			new OptionalModule("membership-leadership", "io.membership.leadership.Leadership",
+					"io.membership.leadership.autoconfigure.MembershipLeadershipProperties", List.of("leadership"),
+					List.of("clusterleadership")));
+
+	/** Fails if an endpoint of this module, which is missing, is configured. */
+	void checkEndpoints(Binder binder) {
+		for (String id : this.endpoints) {
+			checkEndpoint(binder, id);
+		}
+	}
+
+	private void checkEndpoint(Binder binder, String id) {
+		String prefix = "management.endpoint." + id;
+		Map<String, String> settings = binder
+			.bind(prefix, Bindable.mapOf(String.class, String.class), new IgnoreErrorsBindHandler())
+			.orElse(Map.of());
+		String access = settings.getOrDefault("access", "").replace('_', '-');
+		if (id.equals(EVENTS)) {
+			if (access.equalsIgnoreCase("read-only")) {
+				throw missing(prefix + ".access", "reading the event history");
+			}
+			return;
+		}
+		if (access.equalsIgnoreCase("none") || Setting.isFalse(settings.getOrDefault("enabled", ""))) {
+			return;
+		}
+		String subject = "the endpoint '" + id + "'";
+		for (String technology : List.of("web", "jmx")) {
+			String exposure = "management.endpoints." + technology + ".exposure.include";
+			for (String exposed : binder.bind(exposure, Bindable.listOf(String.class)).orElse(List.of())) {
+				if (exposed.replace("-", "").equalsIgnoreCase(id)) {
+					throw missing(exposure, subject);
+				}
+			}
+		}
+		if (!settings.isEmpty()) {
+			throw missing(prefix + "." + settings.keySet().iterator().next(), subject);
+		}
+	}
+
+	ConfigException missing(String property, String subject) {
+		return new ConfigException(property,
+				subject + " requires " + this.artifact + ", which is not on the class path.",
+				"Add the dependency io.membership:" + this.artifact + ".");
+	}
+
+}

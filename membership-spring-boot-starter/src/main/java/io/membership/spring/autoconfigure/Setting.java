@@ -1,0 +1,141 @@
+package io.membership.spring.autoconfigure;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/**
+ * A {@code membership.*} key as the application has written it.
+ *
+ * @param cluster {@code clusters.NAME.} for an additional cluster, otherwise empty
+ * @param elements the elements of the name after that, in lower case without dashes
+ * @param property the key and its raw value
+ * @param value the value with placeholders resolved; may be a secret
+ * @param source the name of its property source
+ * @param variable whether it is an environment variable
+ */
+record Setting(String cluster, List<String> elements, ConfigurationProperty property, String value, String source,
+		boolean variable) {
+
+	private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("membership");
+
+	/** For example {@code MEMBERSHIP_SERVICE_HOST}, also for a Service with a suffix. */
+	private static final Pattern SERVICE_LINK = Pattern
+		.compile(".*\\.(service\\.(host|port)(\\..+)?|port\\[\\d+]\\.(tcp|udp|sctp)(\\.(proto|port|addr))?)");
+
+	/** Returns all settings, those with the highest precedence first. */
+	static List<Setting> all(Environment environment) {
+		List<Setting> settings = new ArrayList<>();
+		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+			if (source instanceof IterableConfigurationPropertySource names
+					&& source.getUnderlyingSource() instanceof PropertySource<?> underlying) {
+				for (ConfigurationPropertyName name : names) {
+					ConfigurationProperty property = ROOT.isAncestorOf(name) ? source.getConfigurationProperty(name)
+							: null;
+					if (property != null) {
+						settings.add(of(property, underlying, environment));
+					}
+				}
+			}
+		}
+		return settings;
+	}
+
+	private static Setting of(ConfigurationProperty property, PropertySource<?> source, Environment environment) {
+		ConfigurationPropertyName name = property.getName();
+		int size = name.getNumberOfElements();
+		boolean additional = size > 3 && name.getElement(1, Form.UNIFORM).equals("clusters");
+		List<String> elements = new ArrayList<>();
+		for (int i = additional ? 3 : 1; i < size; i++) {
+			elements.add(name.getElement(i, Form.UNIFORM));
+		}
+		Object raw = property.getValue();
+		// JSON has empty maps and lists
+		String value = (raw instanceof CharSequence || raw instanceof Boolean || raw instanceof Number)
+				? resolve(raw.toString(), environment) : "";
+		return new Setting(additional ? "clusters." + name.getElement(2, Form.UNIFORM) + "." : "", elements, property,
+				value, source.getName(), source instanceof SystemEnvironmentPropertySource);
+	}
+
+	private static String resolve(String text, Environment environment) {
+		try {
+			return environment.resolvePlaceholders(text).strip();
+		}
+		catch (IllegalArgumentException ex) {
+			// a circular placeholder, which binding reports
+			return text;
+		}
+	}
+
+	/**
+	 * Matches this name against a property or group, following relaxed binding.
+	 * @param canonical a name without {@code membership.} and the cluster
+	 * @return the elements after that name, or {@code null} if this one does not begin
+	 * with it
+	 */
+	@Nullable List<String> after(String canonical) {
+		if (!canonical.regionMatches(0, this.elements.get(0), 0, 1)) {
+			return null;
+		}
+		List<String> rest = skip(canonical.replace("-", ""));
+		// MEMBERSHIP_BIND_PORT is bound like MEMBERSHIP_BINDPORT
+		return (rest == null && this.variable) ? skip(canonical.replace('-', '.')) : rest;
+	}
+
+	private @Nullable List<String> skip(String dotted) {
+		List<String> prefix = List.of(dotted.split("\\.", -1));
+		int size = this.elements.size();
+		return (prefix.size() <= size && this.elements.subList(0, prefix.size()).equals(prefix))
+				? this.elements.subList(prefix.size(), size) : null;
+	}
+
+	/** Returns the name as it is written, without {@code membership.}. */
+	String name() {
+		return this.property.getName().subName(1).toString();
+	}
+
+	String origin() {
+		return Objects.toString(this.property.getOrigin(), this.source);
+	}
+
+	/** Returns whether Kubernetes has injected this variable for a Service. */
+	boolean isServiceLink() {
+		String name = this.property.getName().toString();
+		return this.variable && (SERVICE_LINK.matcher(name).matches()
+				|| (name.endsWith(".port") && this.value.matches("(tcp|udp|sctp)://.*")));
+	}
+
+	/** Returns whether the test starter or the platform detection has set this. */
+	boolean isLibraryDefault() {
+		return this.source.equals("membershipTestDefaults")
+				|| (this.source.equals("defaultProperties") && after("members") != null);
+	}
+
+	boolean isOff() {
+		return this.value.isEmpty() || isFalse(this.value);
+	}
+
+	static boolean isFalse(String value) {
+		return List.of("false", "off", "no", "0").contains(value.toLowerCase(Locale.ROOT));
+	}
+
+	@Override
+	public String toString() {
+		return "membership." + name();
+	}
+
+}

@@ -1,0 +1,198 @@
+package io.membership.spring.autoconfigure;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.membership.ConfigException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.mock.env.MockEnvironment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+/** Checks the settings of an application that has none of the optional modules. */
+class PropertyCheckTests {
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					membership.rpc.enabled=true | rpc.enabled | agent
+					membership.event-handlers[0]=./a.sh | event-handlers[0] | agent
+					MEMBERSHIP_EVENTHANDLERS_0=./a.sh | event-handlers[0] | agent
+					membership.eventHandler.shell=true | event-handler.shell | agent
+					membership.seeds.mdns=shop | seeds.mdns | agent
+					membership.clusters.wan.seeds.mdns=shop | clusters.wan.seeds.mdns | agent
+					MEMBERSHIP_CLUSTERS_WAN_RPC_ENABLED=true | clusters.wan.rpc.enabled | agent
+					membership.remedies.dry-run=false | remedies.dry-run | remedies
+					MEMBERSHIP_REMOTEEVENTS_ENABLED=true | remote-events.enabled | bus
+					MEMBERSHIP_REMOTE_EVENTS_CACHES=prices | remote-events.caches | bus
+					management.endpoints.jmx.exposure.include=clusterrefresh | management.endpoints.jmx.exposure.include | bus
+					management.endpoints.web.exposure.include=health,clusterconsole | management.endpoints.web.exposure.include | console
+					MANAGEMENT_ENDPOINT_CLUSTERCONSOLE_ACCESS=read-only | management.endpoint.clusterconsole.access | console
+					management.endpoint.clusterevents.access=READ_ONLY | management.endpoint.clusterevents.access | console
+					membership.leadership.voter=true | leadership.voter | leadership
+					""")
+	void aPropertyOfAMissingModuleNamesTheArtifact(String property, String setting, String module) {
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> check(property)).satisfies((ex) -> {
+			assertThat(ex.setting()).isEqualTo(setting);
+			assertThat(ex.action()).isEqualTo("Add the dependency io.membership:membership-" + module + ".");
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "membership.rpc.enabled=false membership.rpc.address=127.0.0.1:7373",
+			"MEMBERSHIP_REMOTE_EVENTS_ENABLED=false", "MEMBERSHIP_RPC_ENABLED=0", "membership.rpc.enabled=off",
+			"membership.seeds.mdns=", "membership.tags.rpc=yes", "membership.clusters.rpc.tags.remedies=yes",
+			"membership.clusters.wan.enabled=false membership.clusters.wan.seeds.mdns=shop",
+			"management.endpoints.web.exposure.include=*", "management.endpoint.clusterevents.access=unrestricted",
+			"management.endpoints.web.exposure.include=clusterconsole management.endpoint.clusterconsole.access=none" })
+	void aFeatureThatIsNotUsedRequiresNoModule(String properties) {
+		assertThatNoException().isThrownBy(() -> check(properties));
+	}
+
+	@Test
+	void aValueThatIsNotTextIsIgnored() {
+		// the result of {"membership":{"tags":{}}} in SPRING_APPLICATION_JSON
+		MockEnvironment environment = new MockEnvironment().withProperty("membership.tags", Map.of());
+		assertThatNoException().isThrownBy(() -> check(environment));
+		environment.setProperty("membership.rpc.enabled", true);
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> check(environment));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			membership.clustr-name=s3cret | membership.cluster-name
+			membership.bind.port=s3cret | membership.bind-port
+			membership.joins[0]=s3cret | membership.join
+			membership.probe.intervall=s3cret | membership.probe.interval
+			membership.dns=s3cret | membership.seeds.dns
+			membership.seeds.join=s3cret | membership.join
+			membership.services.registration.nmae=s3cret | membership.services.registration.name
+			membership.clusters.wan.jion=s3cret | membership.clusters.wan.join
+			MEMBERSHIP_CLUSTER_NAMES=s3cret | membership.cluster-name
+			""")
+	void anUnknownKeyIsReportedWithItsOriginAndTheNearestName(String property, String nearest) {
+		assertThat(check(property)).singleElement()
+			.asString()
+			.contains("is unknown", "The nearest valid name is " + nearest + ". It is set by ")
+			.containsPattern("mockProperties|MEMBERSHIP_CLUSTER_NAMES")
+			.doesNotContain("s3cret");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			membership.encryption.key=s3cret | membership.encryption.keys
+			membership.encryption.keys.first=s3cret | membership.encryption.keys
+			membership.encrytion.keys[0]=s3cret | membership.encryption.keys
+			membership.encrypt=s3cret | membership.encryption.keys
+			membership.encryption=s3cret | membership.encryption.keys
+			MEMBERSHIP_ENCRYPTION_KEY=s3cret | membership.encryption.keys
+			membership.ssl.bundel=s3cret | membership.ssl.bundle
+			membership.tls.bundle=s3cret | membership.ssl.bundle
+			membership.clusters.wan.encryption.key=s3cret | membership.clusters.wan.encryption.keys
+			MEMBERSHIP_CLUSTERS_WAN_SSL_BUNDLES=s3cret | membership.clusters.wan.ssl.bundle
+			membership.seeds=s3cret:7946 | membership.join
+			membership.seeds[0]=s3cret:7946 | membership.join
+			MEMBERSHIP_SEEDS=s3cret:7946 | membership.join
+			membership.clusters.wan.seeds=s3cret:7946 | membership.clusters.wan.join
+			""")
+	void anUnknownKeyOfSecurityOrAValueOfAGroupStopsTheStartup(String property, String valid) {
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> check(property))
+			.withMessageContaining(" " + valid)
+			.withMessageNotContaining("s3cret");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "membership.seeds=a:7946", "membership.clusters.wan.seeds=a:7946" })
+	void anApplicationWithAddressesAsSeedsFailsWithTheAdviceToUseJoin(String property) {
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(MembershipAutoConfiguration.class))
+			.withPropertyValues(property)
+			.run((context) -> assertThat(context).getFailure()
+				.isInstanceOf(ConfigException.class)
+				.hasMessageContaining(".join for the addresses"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "MEMBERSHIP", "MEMBERSHIP_SEEDS", "MEMBERSHIP_SSL", "MEMBERSHIP_RPC" })
+	void theVariablesOfAKubernetesServiceAreHarmless(String service) {
+		assertThat(check("""
+				#_PORT=tcp://10.0.0.1:7946 #_SERVICE_HOST=10.0.0.1 #_SERVICE_PORT=7946 #_SERVICE_PORT_GOSSIP_UDP=7946 \
+				#_PORT_7946_TCP=tcp://10.0.0.1:7946 #_PORT_7946_TCP_PROTO=tcp #_PORT_7946_TCP_PORT=7946 \
+				#_PORT_7946_UDP_ADDR=10.0.0.1""".replace("#", service))).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "membership.bindPort=0 membership.node_name=a membership.join[0]=a membership.tags.a.b=c",
+			"MEMBERSHIP_BIND_PORT=0 MEMBERSHIP_CLUSTERNAME=a MEMBERSHIP_JOIN_0=a MEMBERSHIP_SEEDS_RETRY_MAX_DELAY=1s",
+			"MEMBERSHIP_CLUSTERS_WAN_BIND_PORT=0 membership.clusters.wan.services.selector.a=b",
+			"MEMBERSHIP_ENCRYPTION_KEY=a membership.encryption.keys=${MEMBERSHIP_ENCRYPTION_KEY}",
+			"membership.seeds= membership.test.defaults=false membership.web.allowed-hosts=a",
+			"membership.seeds.jdbc.enabled=true membership.seeds.jdbc.expiry=1m",
+			"membership.seeds.srv[0]=a membership.seeds.name-servers=b",
+			"membership.protocol=memberlist membership.metadata=a membership.services.enabled=false" })
+	void validSettingsAreNotReported(String properties) {
+		assertThat(check(properties)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			membership.seeds.jdbc.expiry=1m | requires membership.seeds.jdbc.enabled
+			MEMBERSHIP_SEEDS_NAME_SERVERS=a | requires membership.seeds.dns or membership.seeds.srv
+			membership.services.consul.token=a | requires membership.services.consul.url
+			membership.clusters.a.snapshot.rejoin-after-leave=true | requires membership.clusters.a.snapshot.path
+			membership.services.nearest=true MEMBERSHIP_SERVICES_ENABLED=false | services.enabled is false
+			membership.protocol=memberlist membership.queries.buffer=1 | requires membership.protocol=serf
+			membership.clusters.a.web.allowed-hosts=a | applies only to the primary cluster
+			membership.rpc.enabled=false membership.rpc.address=a | membership-agent is not on the class path
+			""")
+	void aSettingWithoutEffectIsReportedWithTheReason(String properties, String reason) {
+		assertThat(check(properties)).singleElement().asString().contains("has no effect", reason, "It is set by");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			membership.metadata=a | metadata
+			membership.protocol=memberlist membership.tags.role=web | tags
+			membership.protocol=memberlist membership.snapshot.path=a | snapshot.path
+			membership.protocol=memberlist membership.encryption.keyring-file=a | encryption.keyring-file
+			membership.protocol=memberlist membership.clusters.wan.bind-port=0 | clusters
+			""")
+	void aFeatureOfTheOtherProtocolStopsTheStartup(String properties, String setting) {
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> check(properties))
+			.satisfies((ex) -> assertThat(ex.setting()).isEqualTo(setting));
+	}
+
+	private static List<String> check(String properties) {
+		MockEnvironment environment = new MockEnvironment();
+		Map<String, Object> variables = new HashMap<>();
+		for (String property : properties.split(" ", -1)) {
+			String[] pair = property.split("=", 2);
+			if (Character.isUpperCase(property.charAt(0))) {
+				variables.put(pair[0], pair[1]);
+			}
+			else {
+				environment.setProperty(pair[0], pair[1]);
+			}
+		}
+		environment.getPropertySources()
+			.addLast(new SystemEnvironmentPropertySource(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME,
+					variables));
+		return check(environment);
+	}
+
+	private static List<String> check(MockEnvironment environment) {
+		return new PropertyCheck(environment).check(new FilteredClassLoader("io.membership"));
+	}
+
+}
