@@ -19,6 +19,11 @@
 			<groupId>io.membership</groupId>
 			<artifactId>membership-spring-boot-starter</artifactId>
 		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-bus</artifactId>
+			<optional>true</optional>
+		</dependency>
 		<!-- The simulator, which the production jar does not contain. -->
 		<dependency>
 			<groupId>io.membership</groupId>

@@ -111,13 +111,30 @@ public interface Cluster extends Membership {
 	Set<String> remembered();
 
 	/**
-	 * Replaces the tags of this member and announces them.
-	 * @param tags all tags, up to 512 bytes when encoded
+	 * Adds or changes tags of this member and announces them. All other tags are kept.
+	 * @param tags the tags to set; all tags together have up to 512 bytes when encoded
 	 * @return completes when the change is queued for gossip; fails with a
 	 * {@link ConfigException} if they are too large, and with an
 	 * {@link IllegalStateException} once this member has begun to leave
 	 */
-	CompletableFuture<Void> updateTags(Map<String, String> tags);
+	default CompletableFuture<Void> updateTags(Map<String, String> tags) {
+		return updateTags(tags, Set.of());
+	}
+
+	/**
+	 * Sets and removes tags of this member in one atomic change. All other tags are kept.
+	 * @param tags the tags to set
+	 * @param remove the names of the tags to remove, unless they are also set
+	 * @return completes or fails like {@link #updateTags(Map)}
+	 */
+	CompletableFuture<Void> updateTags(Map<String, String> tags, Collection<String> remove);
+
+	/**
+	 * Replaces all tags of this member, including the configured ones.
+	 * @param tags all tags
+	 * @return completes or fails like {@link #updateTags(Map)}
+	 */
+	CompletableFuture<Void> replaceTags(Map<String, String> tags);
 
 	/**
 	 * Sends a user event to the whole cluster, including this member. Members that

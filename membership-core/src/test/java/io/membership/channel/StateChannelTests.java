@@ -231,7 +231,7 @@ class StateChannelTests {
 		expect(() -> !observer.cluster().member("late").orElseThrow().channels(), 5);
 		assertThat(observer.changesOf("late")).containsExactly(MemberChange.JOINED);
 		assertThat(late.member.changesOf("late")).containsExactly(MemberChange.JOINED);
-		late.cluster.updateTags(Map.of("zone", "b"));
+		late.cluster.replaceTags(Map.of("zone", "b"));
 		expect(() -> observer.changesOf("late").contains(MemberChange.UPDATED), 5);
 	}
 
@@ -267,12 +267,12 @@ class StateChannelTests {
 	@Test
 	void theTagMustHaveRoom() {
 		Node full = new Node("full", false);
-		full.cluster.updateTags(Map.of("t", "x".repeat(505)));
+		full.cluster.replaceTags(Map.of("t", "x".repeat(505)));
 		run(1);
 		assertThatIllegalArgumentException().isThrownBy(full::open).withMessageContaining("512");
-		full.cluster.updateTags(Map.of("t", "x"));
+		full.cluster.replaceTags(Map.of("t", "x"));
 		full.open();
-		assertThat(full.cluster.updateTags(Map.of("t", "x".repeat(505)))).isCompletedExceptionally();
+		assertThat(full.cluster.replaceTags(Map.of("t", "x".repeat(505)))).isCompletedExceptionally();
 	}
 
 	@Test

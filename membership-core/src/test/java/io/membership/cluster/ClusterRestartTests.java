@@ -19,7 +19,7 @@ class ClusterRestartTests extends ClusterScenario {
 	void aMemberThatStartsAgainIsAliveForAllWithTheTagsThatItHad() throws IOException {
 		form(4);
 		Cluster cluster = node(1).cluster();
-		finish(cluster.updateTags(Map.of("role", "web")));
+		finish(cluster.replaceTags(Map.of("role", "web")));
 		stop(node(1));
 		assertThat(cluster.state()).isEqualTo(LifecycleState.SHUTDOWN);
 		run(30);

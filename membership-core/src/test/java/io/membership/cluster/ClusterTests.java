@@ -3,6 +3,7 @@ package io.membership.cluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
@@ -22,6 +23,19 @@ class ClusterTests extends ClusterScenario {
 			.allMatch((node) -> node.view("n1").orElseThrow().tags().equals(Map.of("role", "web", "zone", "b"))), 5);
 		run(1);
 		assertThat(this.nodes.get(0).changesOf("n1")).containsExactly(MemberChange.JOINED, MemberChange.UPDATED);
+	}
+
+	@Test
+	void anUpdateKeepsTheOtherTagsEvenBeforeAnEarlierOneIsAnnounced() {
+		form(2);
+		Cluster cluster = this.nodes.get(1).cluster();
+		cluster.updateTags(Map.of("role", "web", "zone", "a"));
+		cluster.updateTags(Map.of("version", "2"));
+		cluster.updateTags(Map.of("zone", "b"), Set.of("role", "zone"));
+		expect(() -> this.nodes.get(0).view("n1").orElseThrow().tags().equals(Map.of("version", "2", "zone", "b")), 5);
+		cluster.replaceTags(Map.of("role", "db"));
+		expect(() -> this.nodes.get(0).view("n1").orElseThrow().tags().equals(Map.of("role", "db")), 5);
+		assertThat(cluster.tags()).isEqualTo(Map.of("role", "db"));
 	}
 
 	@Test

@@ -56,7 +56,7 @@ class DirectBroadcastTests extends ClusterScenario {
 		this.simulation.runFor(Duration.ofMillis(20));
 
 		unlucky.forEach((node) -> this.simulation.network().cut(late.address(), node.address()));
-		late.cluster().updateTags(Map.of("role", "web"));
+		late.cluster().replaceTags(Map.of("role", "web"));
 		late.cluster().publish("hello", bytes(""), false);
 		this.simulation.runFor(Duration.ofMillis(3));
 		unlucky.forEach((node) -> this.simulation.network().restore(late.address(), node.address()));

@@ -364,7 +364,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	void theOwnTagsAreShownAsTheyWereSetLast() {
 		form(2, (config) -> config.withTags(Map.of("role", "web")));
 		assertThat(node(0).cluster().tags()).containsExactly(Map.entry("role", "web"));
-		finish(node(0).cluster().updateTags(Map.of("zone", "b", "role", "db")));
+		finish(node(0).cluster().replaceTags(Map.of("zone", "b", "role", "db")));
 		assertThat(node(0).cluster().tags()).containsExactly(Map.entry("role", "db"), Map.entry("zone", "b"));
 	}
 

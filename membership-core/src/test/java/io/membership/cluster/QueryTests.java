@@ -92,8 +92,8 @@ class QueryTests extends ClusterScenario {
 	@Test
 	void aFilterByTagFindsItsExpressionAnywhereAndTakesAMissingTagForEmpty() {
 		form(3);
-		node(1).cluster().updateTags(Map.of("role", "web-frontend"));
-		node(2).cluster().updateTags(Map.of("role", "db"));
+		node(1).cluster().replaceTags(Map.of("role", "web-frontend"));
+		node(2).cluster().replaceTags(Map.of("role", "db"));
 		this.nodes.forEach(ClusterScenario::answerWithName);
 		assertThat(ask(QueryRequest.of("load", bytes("")).toTags(Map.of("role", "front"))).answers())
 			.extracting(QueryAnswer::from)

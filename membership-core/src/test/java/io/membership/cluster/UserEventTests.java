@@ -207,9 +207,9 @@ class UserEventTests extends ClusterScenario {
 			finish(node(1).cluster().publish("e" + i, bytes(""), false));
 		}
 		run(5);
-		node(1).cluster().updateTags(Map.of("state", "1"));
+		node(1).cluster().replaceTags(Map.of("state", "1"));
 		run(5);
-		node(1).cluster().updateTags(Map.of("state", "2"));
+		node(1).cluster().replaceTags(Map.of("state", "2"));
 		run(5);
 		this.simulation.node(node(2).address()).crash();
 		run(5 * 60);

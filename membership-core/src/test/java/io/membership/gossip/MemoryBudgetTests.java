@@ -202,7 +202,7 @@ class MemoryBudgetTests {
 				addWorker(members);
 			}
 			Cluster busy = List.copyOf(members).get(minute % members.size());
-			busy.updateTags(Map.of("minute", Integer.toString(minute)));
+			busy.replaceTags(Map.of("minute", Integer.toString(minute)));
 			busy.publish("minute", new byte[64], false);
 			PendingQuery query = busy.query(QueryRequest.of("present", new byte[0]).withAck(true), new QueryListener() {
 			});

@@ -90,7 +90,7 @@ class SerfInteropTests {
 		assertThat(this.cluster.member("two").orElseThrow().tags()).containsEntry("role", "db");
 
 		one.serf().run("tags", "-set", "zone=b");
-		result(this.cluster.updateTags(Map.of("role", "app", "version", "2")), "the change of the tags");
+		result(this.cluster.replaceTags(Map.of("role", "app", "version", "2")), "the change of the tags");
 		eventually(() -> {
 			assertThat(this.cluster.member("one").orElseThrow().tags()).containsEntry("zone", "b");
 			assertThat(two.serf().run("members")).contains("version=2");

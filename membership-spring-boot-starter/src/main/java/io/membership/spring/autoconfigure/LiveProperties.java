@@ -110,14 +110,9 @@ public final class LiveProperties {
 		if (names.isEmpty()) {
 			return;
 		}
-		Map<String, String> tags = new TreeMap<>(cluster.tags());
-		tags.keySet().removeAll(names);
-		after.forEach((name, value) -> {
-			if (names.contains(name)) {
-				tags.put(name, value);
-			}
-		});
-		cluster.updateTags(tags).whenComplete((done, failure) -> {
+		Map<String, String> tags = new TreeMap<>(after);
+		tags.keySet().retainAll(names);
+		cluster.updateTags(tags, names).whenComplete((done, failure) -> {
 			if (failure != null) {
 				logger.warn("The changed tags are not announced: {}", failure.getMessage());
 			}

@@ -84,7 +84,7 @@ class ContextRestartTests {
 		ConfigurableApplicationContext stays = start("stays");
 		ConfigurableApplicationContext copy = start("copy", "--membership.join=" + address(stays));
 		Cluster cluster = copy.getBean(Cluster.class);
-		cluster.updateTags(Map.of("role", "web")).join();
+		cluster.replaceTags(Map.of("role", "web")).join();
 		ServiceCatalog catalog = stays.getBean(ServiceCatalog.class);
 		await("the service").until(() -> catalog.passing("copy").size() == 1);
 		copy.stop();

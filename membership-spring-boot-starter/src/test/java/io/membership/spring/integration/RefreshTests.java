@@ -53,7 +53,7 @@ class RefreshTests {
 	void changedTagsAreAnnounced(CapturedOutput output) throws IOException {
 		Cluster one = start("one", "membership.tags.role=web", "membership.tags.zone=a");
 		Cluster two = start("two", "membership.join=" + address(one));
-		one.updateTags(Map.of("role", "web", "zone", "a", "leader", "yes")).join();
+		one.replaceTags(Map.of("role", "web", "zone", "a", "leader", "yes")).join();
 		await("the tags").until(() -> tags(two, "one").containsKey("leader"));
 
 		refresh("one", "membership.tags.role=db", "membership.tags.rack=7", "membership.probe.interval=3s",

@@ -75,7 +75,7 @@ class SerfIntegrationTests {
 				assertThat(event.getMember().status().isPresent()).isTrue();
 			}));
 
-		cluster(first).updateTags(Map.of("role", "batch")).join();
+		cluster(first).replaceTags(Map.of("role", "batch")).join();
 		eventually(() -> assertThat(events(second, MemberUpdatedEvent.class)).filteredOn(named("first"))
 			.first()
 			.satisfies((event) -> assertThat(event.getMember().tags()).containsEntry("role", "batch")));

@@ -3,6 +3,7 @@ package io.membership.cluster.internal.members;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 import io.membership.SafeText;
 import io.membership.channel.ChannelSupport;
@@ -59,8 +60,11 @@ public final class TagAnnouncer implements ChannelSupport {
 	}
 
 	/** Changes the tags set by the application, see {@link Cluster#updateTags(Map)}. */
-	public CompletableFuture<Void> change(Map<String, String> wanted) {
+	public CompletableFuture<Void> change(Map<String, String> set, Predicate<String> remove) {
 		synchronized (this.announcing) {
+			Map<String, String> wanted = new TreeMap<>(this.tags.get());
+			wanted.keySet().removeIf(remove);
+			wanted.putAll(set);
 			byte[] encoded = encode(withTag(wanted, this.channels));
 			this.tags.set(wanted);
 			return this.memberlist.updateMetadata(encoded);

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.membership.ClusterMember;
@@ -167,12 +168,21 @@ public final class DefaultCluster implements Cluster {
 	}
 
 	@Override
-	public CompletableFuture<Void> updateTags(Map<String, String> tags) {
+	public CompletableFuture<Void> updateTags(Map<String, String> tags, Collection<String> remove) {
+		return changeTags(tags, remove::contains);
+	}
+
+	@Override
+	public CompletableFuture<Void> replaceTags(Map<String, String> tags) {
+		return changeTags(tags, (name) -> true);
+	}
+
+	private CompletableFuture<Void> changeTags(Map<String, String> tags, Predicate<String> remove) {
 		return onParts((parts) -> {
 			if (!this.core.isRunning()) {
 				return CompletableFuture.failedFuture(calls().notRunning());
 			}
-			return calls().follow(parts.tags().change(tags));
+			return calls().follow(parts.tags().change(tags, remove));
 		});
 	}
 

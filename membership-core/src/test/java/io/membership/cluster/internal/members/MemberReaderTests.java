@@ -27,7 +27,7 @@ class MemberReaderTests extends ClusterScenario {
 	@Test
 	void theListFollowsEachChangeOfEitherLayer() {
 		form(5);
-		node(1).cluster().updateTags(Map.of("role", "web"));
+		node(1).cluster().replaceTags(Map.of("role", "web"));
 		node(2).cluster().leave();
 		for (SimulatedMember other : this.nodes) {
 			this.simulation.network().cut(node(3).address(), other.address());

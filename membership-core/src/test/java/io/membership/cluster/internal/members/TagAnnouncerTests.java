@@ -30,7 +30,7 @@ class TagAnnouncerTests {
 				CompletableFuture<Void> channel = CompletableFuture
 					.runAsync(() -> cluster.channel(StateChannelConfig.of(round), new Nothing()).close());
 				Map<String, String> tags = Map.of("round", round);
-				result(cluster.updateTags(tags), "the change");
+				result(cluster.replaceTags(tags), "the change");
 				result(channel, "the channel");
 				eventually(() -> assertThat(cluster.member("one").orElseThrow().tags()).isEqualTo(tags));
 			}

@@ -79,7 +79,7 @@ final class ClusterCommands {
 	}
 
 	CompletionStage<RpcReply> tags(IpcFields body) throws IOException {
-		return RpcReply.after(this.context.tags().change(body.textMap("Tags"), body.texts("DeleteTags")));
+		return RpcReply.after(this.context.target().tags(body.textMap("Tags"), body.texts("DeleteTags")));
 	}
 
 }

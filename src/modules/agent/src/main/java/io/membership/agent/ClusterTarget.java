@@ -52,8 +52,8 @@ record ClusterTarget(Cluster cluster) implements RpcTarget {
 	}
 
 	@Override
-	public CompletableFuture<Void> tags(Map<String, String> tags) {
-		return this.cluster.updateTags(tags);
+	public CompletableFuture<Void> tags(Map<String, String> set, Collection<String> delete) {
+		return this.cluster.updateTags(set, delete);
 	}
 
 	@Override

@@ -7,12 +7,11 @@ package io.membership.agent;
  * @param log the log
  * @param application the application that contains the server
  * @param config the settings
- * @param tags serializes tag changes
  * @param wrongKeys counts of wrong keys by address
  * @param turns the keys that wait because their address has presented too many wrong ones
  * @param problems logs client errors
  */
-record RpcContext(RpcTarget target, AgentLog log, RpcApplication application, RpcServerConfig config, TagChanges tags,
+record RpcContext(RpcTarget target, AgentLog log, RpcApplication application, RpcServerConfig config,
 		WrongKeys wrongKeys, KeyTurns turns, ClientProblems problems) {
 
 	RpcContext(RpcTarget target, AgentLog log, RpcApplication application, RpcServerConfig config) {
@@ -21,7 +20,7 @@ record RpcContext(RpcTarget target, AgentLog log, RpcApplication application, Rp
 
 	private RpcContext(RpcTarget target, AgentLog log, RpcApplication application, RpcServerConfig config,
 			WrongKeys wrongKeys) {
-		this(target, log, application, config, new TagChanges(target), wrongKeys, new KeyTurns(wrongKeys),
+		this(target, log, application, config, wrongKeys, new KeyTurns(wrongKeys),
 				new ClientProblems());
 	}
 

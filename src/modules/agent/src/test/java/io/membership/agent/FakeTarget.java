@@ -85,8 +85,11 @@ class FakeTarget implements RpcTarget, KeyManager {
 	}
 
 	@Override
-	public CompletableFuture<Void> tags(Map<String, String> tags) {
-		this.calls.add("tags " + new TreeMap<>(tags));
+	public CompletableFuture<Void> tags(Map<String, String> set, Collection<String> delete) {
+		Map<String, String> tags = new TreeMap<>(this.tags);
+		tags.keySet().removeAll(delete);
+		tags.putAll(set);
+		this.calls.add("tags " + tags);
 		this.tags = tags;
 		return CompletableFuture.completedFuture(null);
 	}

@@ -5,7 +5,6 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -306,25 +305,6 @@ class RpcCommandTests {
 		}
 		// Nothing is drained while the event loop does not turn.
 		assertThat(this.session.bodies(2).size() + this.session.bodies(3).size()).isBetween(40, 43);
-	}
-
-	@Test
-	void twoChangesOfTheTagsAreMadeOneAfterTheOther() {
-		CompletableFuture<Void> first = new CompletableFuture<>();
-		List<Map<String, String>> set = new ArrayList<>();
-		FakeTarget slow = new FakeTarget() {
-			@Override
-			public CompletableFuture<Void> tags(Map<String, String> changed) {
-				set.add(changed);
-				return first.thenRun(() -> this.tags = changed);
-			}
-		};
-		TagChanges changes = new TagChanges(slow);
-		changes.change(Map.of("a", "1"), List.of());
-		changes.change(Map.of("b", "2"), List.of());
-		assertThat(set).hasSize(1);
-		first.complete(null);
-		assertThat(set).last().isEqualTo(Map.of("a", "1", "b", "2"));
 	}
 
 	@Test

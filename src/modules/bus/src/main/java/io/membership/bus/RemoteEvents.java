@@ -39,7 +39,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	private static final Logger logger = LoggerFactory.getLogger(RemoteEvents.class);
 
-	private static final String CHANNEL = "remote-events";
+	static final String CHANNEL = "remote-events";
 
 	private static final int MAX_EARLY_BYTES = 4 * 1024 * 1024;
 

@@ -7,13 +7,16 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+
 /**
  * Runs real members in the JVM of a test, in one cluster with the application. Control
  * them through the {@link TestCluster} bean; the events that the application receives are
  * recorded in the {@link ClusterEvents} bean. Each test method begins with all members
  * running, in agreement, and with an empty record.
  * <p>
- * Requires Serf's protocol, which is the default.
+ * In a slice test such as {@code @WebMvcTest}, it also imports the auto-configuration of
+ * the member, service discovery, remote events and leadership. Requires Serf's protocol, which is the default.
  *
  * @since 0.1.0
  * @see MembershipTest
@@ -22,6 +25,7 @@ import java.lang.annotation.Target;
 @Inherited
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
+@ImportAutoConfiguration
 public @interface AutoConfigureMembership {
 
 	/**

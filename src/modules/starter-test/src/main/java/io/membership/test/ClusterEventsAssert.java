@@ -3,6 +3,7 @@ package io.membership.test;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 
 import io.membership.spring.event.UserEvent;
 import org.assertj.core.api.AbstractAssert;
@@ -14,6 +15,11 @@ import org.assertj.core.api.AbstractAssert;
  * @since 0.1.0
  */
 public final class ClusterEventsAssert extends AbstractAssert<ClusterEventsAssert, ClusterEvents> {
+
+	/** What {@link ClusterEvents#texts} can contain. */
+	private static final Pattern TEXT = Pattern
+		.compile("(?s).+ (joined|left|failed|suspected|recovered|updated|reaped)|(event|query) .+|name conflict"
+				+ "|service .+ (registered|deregistered|updated|healthchanged)|[\\w.]+Event\\b.*");
 
 	private Duration limit = Duration.ofMinutes(1);
 
@@ -116,6 +122,7 @@ public final class ClusterEventsAssert extends AbstractAssert<ClusterEventsAsser
 	public ClusterEventsAssert containsInOrder(String... texts) {
 		isNotNull();
 		List<String> wanted = List.of(texts);
+		wanted.forEach(ClusterEventsAssert::requirePossible);
 		try {
 			if (!this.actual.await(wanted, this.limit)) {
 				failWithMessage("Expected the events%n  %s%nwithin %s, but these arrived:%n  %s", wanted, this.limit,
@@ -133,13 +140,23 @@ public final class ClusterEventsAssert extends AbstractAssert<ClusterEventsAsser
 	 * Verifies that an event has not happened so far, without waiting.
 	 * @param text the event as {@link ClusterEvents#texts} describes it
 	 * @return this assertion
+	 * @throws IllegalArgumentException if no event can have this text
 	 */
 	public ClusterEventsAssert doesNotContain(String text) {
 		isNotNull();
+		requirePossible(text);
 		if (this.actual.texts().contains(text)) {
 			failWithMessage("Expected no event%n  %s%nbut these arrived:%n  %s", text, this.actual.texts());
 		}
 		return this;
+	}
+
+	private static void requirePossible(String text) {
+		if (!TEXT.matcher(text).matches()) {
+			throw new IllegalArgumentException("No event is described as '" + text + "'. Use "
+					+ "'MEMBER joined|left|failed|suspected|recovered|updated|reaped', 'event NAME', 'query NAME', "
+					+ "'service NAME registered|deregistered|updated|healthchanged' or 'name conflict'");
+		}
 	}
 
 }

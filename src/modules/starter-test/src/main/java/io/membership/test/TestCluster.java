@@ -82,7 +82,8 @@ public final class TestCluster implements SmartLifecycle {
 		this.context.addApplicationListener(this.recorder);
 		ClusterConfig config = application().config();
 		for (int number = 1; number <= this.count; number++) {
-			TestMember member = new TestMember(settings("member-" + number, config), this.transports, this::seeds);
+			TestMember member = new TestMember(settings("member-" + number, config), this.transports, this::seeds,
+					this.context.containsBean("membershipRemoteEvents"));
 			member.start();
 			this.members.put(member.name(), member);
 		}

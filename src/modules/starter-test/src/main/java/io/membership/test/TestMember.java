@@ -11,8 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import io.membership.bus.RemoteEventSender;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.runtime.TransportFactory;
@@ -34,11 +36,17 @@ public final class TestMember {
 
 	private final Supplier<List<String>> seeds;
 
+	private final boolean remoteEvents;
+
 	private @Nullable Cluster cluster;
+
+	/** Does not name the sender's type, because its module is optional. */
+	private @Nullable Consumer<Object> sender;
 
 	private int port;
 
-	TestMember(ClusterConfig config, TransportFactory transports, Supplier<List<String>> seeds) {
+	TestMember(ClusterConfig config, TransportFactory transports, Supplier<List<String>> seeds, boolean remoteEvents) {
+		this.remoteEvents = remoteEvents;
 		this.config = config;
 		this.transports = transports;
 		this.seeds = seeds;
@@ -86,6 +94,7 @@ public final class TestMember {
 	public void crash() {
 		await(cluster().shutdown());
 		this.cluster = null;
+		this.sender = null;
 	}
 
 	/**
@@ -93,7 +102,7 @@ public final class TestMember {
 	 * @param tags all tags
 	 */
 	public void setTags(Map<String, String> tags) {
-		await(cluster().updateTags(tags));
+		await(cluster().replaceTags(tags));
 	}
 
 	/**
@@ -103,6 +112,22 @@ public final class TestMember {
 	 */
 	public void sendEvent(String event, String payload) {
 		await(cluster().publish(event, payload.getBytes(StandardCharsets.UTF_8), false));
+	}
+
+	/**
+	 * Sends a remote event, which the application's listeners receive asynchronously.
+	 * @param event an instance of a type that is annotated with {@code @RemoteEvent}
+	 * @throws IllegalStateException if the application has not enabled remote events
+	 */
+	public void sendRemoteEvent(Object event) {
+		if (!this.remoteEvents) {
+			throw new IllegalStateException(
+					"Remote events require membership-bus and membership.remote-events.enabled=true");
+		}
+		if (this.sender == null) {
+			this.sender = new RemoteEventSender(cluster())::send;
+		}
+		this.sender.accept(event);
 	}
 
 	/**

@@ -40,6 +40,19 @@ class TestClusterTests {
 	private SlowListener listener;
 
 	@Test
+	void aTextThatNoEventCanHaveIsRefused() {
+		assertThatIllegalArgumentException().isThrownBy(() -> assertThat(this.events).doesNotContain("member-2 leaved"))
+			.withMessageContaining("joined|left");
+		assertThatIllegalArgumentException().isThrownBy(() -> assertThat(this.events).containsInOrder("evnt deploy"));
+	}
+
+	@Test
+	void aRemoteEventIsRefusedIfTheApplicationCannotReceiveIt() {
+		assertThatIllegalStateException().isThrownBy(() -> this.cluster.member("member-1").sendRemoteEvent("a"))
+			.withMessageContaining("membership.remote-events.enabled=true");
+	}
+
+	@Test
 	void aStoppedMemberHasLeft() {
 		this.cluster.member("member-2").stop();
 		assertThat(this.events).containsLeft("member-2").doesNotContain("member-2 failed");

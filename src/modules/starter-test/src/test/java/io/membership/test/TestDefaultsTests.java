@@ -1,6 +1,7 @@
 package io.membership.test;
 
 import java.time.Duration;
+import java.util.List;
 
 import io.membership.agent.autoconfigure.AgentLifecycle;
 import io.membership.cluster.Cluster;
@@ -10,14 +11,22 @@ import io.membership.spring.Clusters;
 import io.membership.spring.autoconfigure.MembershipProperties;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.boot.test.context.SpringBootContextLoader;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.TestPropertySource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -63,6 +72,12 @@ class TestDefaultsTests {
 			assertThat(config.transport().cidrsAllowed()).isEmpty();
 			assertThat(config.transport().tls()).isNull();
 			assertThat(this.cluster.members()).hasSize(1);
+		}
+
+		@Test
+		void usesNeitherADatabaseNorADiscoveryClientForSeeds() {
+			assertThat(this.properties.seeds().jdbc().enabled()).isFalse();
+			assertThat(this.properties.seeds().discoveryClient()).isEmpty();
 		}
 
 		@Test
@@ -125,18 +140,37 @@ class TestDefaultsTests {
 	}
 
 	@Test
-	void applicationsSideBySideDoNotClash() {
-		try (ConfigurableApplicationContext first = start(); ConfigurableApplicationContext second = start()) {
-			Cluster one = first.getBean(Cluster.class);
-			Cluster other = second.getBean(Cluster.class);
-			assertThat(one.config().memberlist().name()).isNotEqualTo(other.config().memberlist().name());
-			assertThat(one.members()).hasSize(1);
-			assertThat(other.members()).hasSize(1);
+	void anApplicationThatIsStartedByItsMainMethodKeepsItsConfiguration() {
+		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(TestApplication.class)
+			.web(WebApplicationType.NONE)
+			.run("--membership.enabled=false")) {
+			assertThat(context.getEnvironment().getProperty("membership.encryption.required")).isEqualTo("true");
+			assertThat(context.getEnvironment().getProperty("membership.join")).startsWith("192.0.2.10");
 		}
 	}
 
-	private static ConfigurableApplicationContext start() {
-		return new SpringApplicationBuilder(TestApplication.class).web(WebApplicationType.NONE).run();
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void eachContextGetsADifferentMemberNameAndLogsOneLine(CapturedOutput output) {
+		LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
+		logging.setLogLevel(TestDefaultsContextCustomizerFactory.class.getName(), LogLevel.INFO);
+		try {
+			assertThat(nodeNameOfANewContext()).isNotEqualTo(nodeNameOfANewContext());
+			assertThat(output.getOut().lines()).filteredOn((line) -> line.contains("membership test defaults"))
+				.hasSize(2);
+		}
+		finally {
+			logging.setLogLevel(TestDefaultsContextCustomizerFactory.class.getName(), null);
+		}
+	}
+
+	private String nodeNameOfANewContext() {
+		try (GenericApplicationContext context = new GenericApplicationContext()) {
+			new TestDefaultsContextCustomizerFactory().createContextCustomizer(getClass(), List.of())
+				.customizeContext(context,
+						new MergedContextConfiguration(getClass(), null, null, null, new SpringBootContextLoader()));
+			return context.getEnvironment().getRequiredProperty("membership.node-name");
+		}
 	}
 
 }

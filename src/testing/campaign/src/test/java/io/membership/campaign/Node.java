@@ -128,7 +128,7 @@ final class Node {
 
 	void tag(String key, String value) {
 		this.tags.put(key, value);
-		life().cluster.updateTags(this.tags);
+		life().cluster.replaceTags(this.tags);
 	}
 
 	String tag(String key) {

@@ -1,7 +1,6 @@
 package io.membership.leadership.autoconfigure;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -188,9 +187,7 @@ public final class MembershipLeadershipAutoConfiguration {
 			.filter((self) -> tag.equals(self.tags().get(VoterRunner.TAG)))
 			.isPresent();
 		if (!shown) {
-			Map<String, String> tags = new HashMap<>(member.tags());
-			tags.put(VoterRunner.TAG, tag);
-			member.updateTags(tags);
+			member.updateTags(Map.of(VoterRunner.TAG, tag));
 		}
 	}
 

@@ -216,7 +216,7 @@ public final class SimulatedMember {
 	public void setTags(Map<String, String> tags) {
 		requireRunning();
 		this.world.log(name(), "sets its tags to " + tags);
-		this.world.await(cluster().updateTags(tags));
+		this.world.await(cluster().replaceTags(tags));
 	}
 
 	/**

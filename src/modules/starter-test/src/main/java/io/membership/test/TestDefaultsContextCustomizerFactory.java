@@ -5,23 +5,27 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import org.springframework.boot.EnvironmentPostProcessor;
-import org.springframework.boot.SpringApplication;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.StandardEnvironment;
+import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.util.ClassUtils;
 
 /**
  * Isolates an application under test from real clusters and from other applications in
  * the same JVM. Test properties, command line arguments and system properties take
- * precedence; environment variables and configuration files do not.
+ * precedence; environment variables and configuration files do not. Only Spring's test
+ * framework calls this class, so the jar has no effect on an ordinary {@code main}.
  */
-final class TestDefaultsEnvironmentPostProcessor implements EnvironmentPostProcessor, Ordered {
+final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFactory {
+
+	private static final Logger logger = LoggerFactory.getLogger(TestDefaultsContextCustomizerFactory.class);
 
 	static final String PROPERTY_SOURCE = "membershipTestDefaults";
 
@@ -44,10 +48,17 @@ final class TestDefaultsEnvironmentPostProcessor implements EnvironmentPostProce
 			Map.entry("rpc.enabled", "false"));
 
 	@Override
-	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
+	public ContextCustomizer createContextCustomizer(Class<?> testClass,
+			List<ContextConfigurationAttributes> attributes) {
+		return new Customizer();
+	}
+
+	private static void apply(ConfigurableEnvironment environment) {
 		if (!environment.getProperty(SWITCH, Boolean.class, true)) {
 			return;
 		}
+		logger.info("Applying the membership test defaults: loopback address, free port, no seeds and no encryption. "
+				+ "Set {}=false to use the application's configuration", SWITCH);
 		MutablePropertySources sources = environment.getPropertySources();
 		MapPropertySource defaults = new MapPropertySource(PROPERTY_SOURCE, defaults(environment));
 		if (sources.contains(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME)) {
@@ -90,9 +101,14 @@ final class TestDefaultsEnvironmentPostProcessor implements EnvironmentPostProce
 			.orElse(Set.of());
 	}
 
-	@Override
-	public int getOrder() {
-		return LOWEST_PRECEDENCE;
+	/** A record, so that it does not prevent tests from sharing a context. */
+	private record Customizer() implements ContextCustomizer {
+
+		@Override
+		public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration merged) {
+			apply(context.getEnvironment());
+		}
+
 	}
 
 }
