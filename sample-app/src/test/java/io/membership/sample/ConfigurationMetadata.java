@@ -10,6 +10,7 @@ import java.util.Map;
 import com.jayway.jsonpath.JsonPath;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.io.FileSystemResource;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
@@ -29,11 +30,13 @@ final class ConfigurationMetadata {
 	static List<Map<String, Object>> items(String kind) {
 		List<Map<String, Object>> items = new ArrayList<>();
 		try {
-			for (Resource resource : new PathMatchingResourcePatternResolver()
-				.getResources("classpath*:META-INF/spring-configuration-metadata.json")) {
+			List<Resource> resources = new ArrayList<>(List.of(new PathMatchingResourcePatternResolver()
+				.getResources("classpath*:META-INF/spring-configuration-metadata.json")));
+			resources.add(new FileSystemResource(LeadershipModule.metadata()));
+			for (Resource resource : resources) {
 				String json = resource.getContentAsString(StandardCharsets.UTF_8);
-				if (json.contains("io.membership.")) {
-					items.addAll(JsonPath.<List<Map<String, Object>>>read(json, "$." + kind));
+				if (json.contains("io.membership.") || json.contains("\"membership.")) {
+					items.addAll(JsonPath.<Map<String, List<Map<String, Object>>>>read(json, "$").getOrDefault(kind, List.of()));
 				}
 			}
 		}

@@ -5,12 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +36,27 @@ class DocumentationTests {
 	private static final String GENERATED = "<!-- Written by DocumentationTests from the code; "
 			+ "-Ddocs.rewrite=true rewrites it. -->\n\n";
 
+	/** In the order in which a new user needs them. */
+	private static final List<String> COMMON = Stream
+		.of("join", "cluster-name", "bind-port", "node-name", "tags", "encryption.keys", "encryption.required",
+				"advertise-address", "bind-address", "seeds.dns", "seeds.jdbc.enabled", "profile", "enabled",
+				"wait-for-join", "quorum.size", "ssl.bundle", "remote-events.enabled", "remote-events.caches",
+				"leadership.voter", "leadership.storage")
+		.map((name) -> "membership." + name)
+		.toList();
+
+	/** The titles of the sections, by a pattern for their names. The first match wins. */
+	private static final List<Map.Entry<String, String>> SECTIONS = List.of(
+			Map.entry("membership\\.services\\..*", "Service discovery"),
+			Map.entry("membership\\.remote-events\\..*", "Remote events and caching (membership-bus)"),
+			Map.entry("membership\\.leadership\\..*", "Leaders and locks (membership-leadership)"),
+			Map.entry("membership\\.(rpc|event-handler|seeds\\.mdns).*", "Serf agent features (membership-agent)"),
+			Map.entry("membership\\.remedies\\..*", "Remedies (membership-remedies)"),
+			Map.entry("membership\\.test\\..*", "Testing (membership-spring-boot-starter-test)"),
+			Map.entry("management\\..*", "Actuator"));
+
+	private static final String CORE = "Core properties";
+
 	/** Defaults that differ between the profiles. */
 	private static final Map<String, Function<MemberlistConfig, Object>> BY_PROFILE = Map.ofEntries(
 			Map.entry("membership.push-pull.interval", (config) -> config.pushPull().interval()),
@@ -54,23 +75,42 @@ class DocumentationTests {
 	@Test
 	void theTableOfPropertiesIsThatOfTheMetadata() throws IOException {
 		StringBuilder text = new StringBuilder(GENERATED).append("# Properties\n\n")
-			.append("Every property can also be set from the environment: upper case, dots as underscores, dashes left "
-					+ "out (`MEMBERSHIP_SEEDS_RETRY_MAXDELAY`).\nWhere three defaults are given they are those of the "
-					+ "profiles lan / wan / local. A duration without a unit is in milliseconds.\n\n")
-			.append("| property | type | default | description |\n| --- | --- | --- | --- |\n");
-		ConfigurationMetadata.properties()
-			.stream()
-			.sorted(Comparator.comparing((Property property) -> !property.isOurs()).thenComparing(Property::name))
-			.forEach((property) -> text.append("| `%s` | %s | %s | %s |\n".formatted(property.name(), type(property),
-					defaultValue(property), cell(String.valueOf(property.description())))));
+			.append("You can also set any property as an environment variable: use uppercase, replace dots with "
+					+ "underscores and omit dashes (`MEMBERSHIP_SEEDS_RETRY_MAXDELAY`).\nThree defaults are those of the "
+					+ "lan / wan / local profiles. A duration without a unit is in milliseconds.\n\n"
+					+ "At startup, an unknown key or a setting without effect is logged as a warning with its origin. "
+					+ "An unknown key under `encryption` or `ssl`\nstops the startup, and so does a feature whose "
+					+ "module is missing.\n");
+		Map<String, Property> properties = new TreeMap<>();
+		ConfigurationMetadata.properties().forEach((property) -> properties.put(property.name(), property));
+		assertThat(COMMON).hasSize(20).isSubsetOf(properties.keySet());
+		table(text, "Common properties", COMMON.stream().map(properties::remove).toList());
+		Stream.concat(Stream.of(CORE), SECTIONS.stream().map(Map.Entry::getValue))
+			.forEach((title) -> table(text, title,
+					properties.values().stream().filter((property) -> section(property).equals(title)).toList()));
 		check("properties.md", text.toString());
+	}
+
+	private static String section(Property property) {
+		return SECTIONS.stream()
+			.filter((section) -> property.name().matches(section.getKey()))
+			.map(Map.Entry::getValue)
+			.findFirst()
+			.orElse(CORE);
+	}
+
+	private static void table(StringBuilder text, String title, List<Property> properties) {
+		assertThat(properties).as(title).isNotEmpty();
+		text.append("\n## " + title + "\n\n| Property | Type | Default | Description |\n| --- | --- | --- | --- |\n");
+		properties.forEach((property) -> text.append("| `%s` | %s | %s | %s |\n".formatted(property.name(),
+				type(property), defaultValue(property), cell(String.valueOf(property.description())))));
 	}
 
 	@Test
 	void theTableOfMetersIsThatOfTheDefinitions() throws IOException {
 		StringBuilder text = new StringBuilder(GENERATED).append("# Meters\n\n")
 			.append("Every combination of tag values exists from the start, except those of channels and remedies: these appear "
-					+ "with the first channel or remedy. `membership.cache.clears` requires remote events. No member's name is ever a tag.\n\nA timer has `_count`, `_sum` "
+					+ "with the first channel or remedy. `membership.cache.clears` requires remote events. `membership.leadership.*` requires membership-leadership, and its `voter` meters exist only on voters. No member's name is ever a tag.\n\nA timer has `_count`, `_sum` "
 					+ "and `_max` in Prometheus, `membership.probe.round.trip` also `_bucket`. Meters with the protocol "
 					+ "`serf` do not exist with `membership.protocol=memberlist`.\n\n")
 			.append("| meter | in Prometheus | protocol | type | unit | tags | description |\n")
@@ -78,6 +118,7 @@ class DocumentationTests {
 		for (MeterDefinition meter : AllMeters.list()) {
 			text.append(row(meter));
 		}
+		LeadershipModule.meters().forEach((meter) -> text.append(row(meter).replace("| any |", "| `serf` |")));
 		check("meters.md", text.toString());
 	}
 

@@ -59,12 +59,8 @@ class DocumentsTests {
 	private static final Pattern AVOIDED = Pattern
 		.compile("\\b(?:[Nn]obody|[Ss]omebody|[Ee]verybody|[Aa]nybody|[Ww]hom|[Ww]hoever|[Aa]new|[Nn]ow and then)\\b");
 
-	/**
-	 * Their names continue with what the user chooses, or are those of an artifact whose
-	 * own tests check them.
-	 */
-	private static final List<String> ENTRIES = List.of("membership.leadership.",
-			"management.endpoint.clusterleadership.", "membership.tags.", "membership.services.selector.",
+	/** Their names continue with what the user chooses. */
+	private static final List<String> ENTRIES = List.of("membership.tags.", "membership.services.selector.",
 			"membership.services.registration.metadata.", "membership.clusters.", "management.observations.enable.");
 
 	@Test
@@ -159,6 +155,8 @@ class DocumentsTests {
 		// a map of groups in Boot's metadata
 		known.add("management.endpoint.health.group.readiness.include");
 		AllMeters.list().stream().map(MeterDefinition::meterName).forEach(known::add);
+		LeadershipModule.meters().stream().map(MeterDefinition::meterName).forEach(known::add);
+		ConfigurationMetadata.properties().forEach((property) -> known.add(property.name()));
 		known.add(ApplicationService.MANAGEMENT_PORT);
 		known.add(ApplicationService.MANAGEMENT_PATH);
 		known.add(new DefaultMessageSendObservationConvention().getName());

@@ -7,8 +7,8 @@ import java.util.function.ToDoubleFunction;
 import io.membership.leadership.consensus.ConsensusVoter;
 import io.membership.leadership.session.Candidacies;
 import io.membership.leadership.voter.VoterRunner;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
+import io.membership.spring.metrics.MeterDefinition;
+import io.membership.spring.metrics.MeterRegistrar;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -41,39 +41,22 @@ public final class LeadershipMeters implements MeterBinder, AopInfrastructureBea
 
 	@Override
 	public void bindTo(MeterRegistry registry) {
-		Gauge
-			.builder(PREFIX + "roles", this.candidacies,
-					(now) -> now.roles().values().stream().filter(OptionalLong::isPresent).count())
-			.tags(this.tags)
-			.description("Roles that this member leads.")
-			.register(registry);
-		FunctionCounter.builder(PREFIX + "lost", this.candidacies, Candidacies::lost)
-			.tags(this.tags)
-			.description("Roles that this member has lost because no leader of the voters renewed its lease.")
-			.register(registry);
+		MeterRegistrar meters = new MeterRegistrar(registry, this.tags);
+		meters.gauge(LeadershipMeterDefinitions.ROLES, Tags.empty(), this.candidacies,
+				(now) -> (double) now.roles().values().stream().filter(OptionalLong::isPresent).count());
+		meters.counter(LeadershipMeterDefinitions.LOST, Tags.empty(), this.candidacies, Candidacies::lost);
 		this.voter.ifPresent((runner) -> {
-			gauge(registry, runner, "voter.running", "1 while the voter of this member is in the group, otherwise 0.",
-					(status) -> runner.isSeated() ? 1 : 0);
-			gauge(registry, runner, "voter.leading", "1 while the voter of this member leads the voters, otherwise 0.",
-					(status) -> status.leading() ? 1 : 0);
-			gauge(registry, runner, "voter.term",
-					"Number of the latest election, which rises with each one. Frequent elections indicate a fault.",
-					ConsensusVoter.Status::term);
-			Gauge.builder(PREFIX + "voter.expected", runner, VoterRunner::expected)
-				.tags(this.tags)
-				.description("Number of voters that the group should have.")
-				.register(registry);
+			gauge(meters, runner, LeadershipMeterDefinitions.RUNNING, (status) -> runner.isSeated() ? 1 : 0);
+			gauge(meters, runner, LeadershipMeterDefinitions.LEADING, (status) -> status.leading() ? 1 : 0);
+			gauge(meters, runner, LeadershipMeterDefinitions.TERM, ConsensusVoter.Status::term);
+			meters.gauge(LeadershipMeterDefinitions.EXPECTED, Tags.empty(), runner, VoterRunner::expected);
 		});
 	}
 
-	private void gauge(MeterRegistry registry, VoterRunner runner, String name, String description,
+	private static void gauge(MeterRegistrar meters, VoterRunner runner, MeterDefinition meter,
 			ToDoubleFunction<ConsensusVoter.Status> value) {
-		Gauge
-			.builder(PREFIX + name, runner,
-					(now) -> now.voter().map(ConsensusVoter::status).map(value::applyAsDouble).orElse(0.0))
-			.tags(this.tags)
-			.description(description)
-			.register(registry);
+		meters.gauge(meter, Tags.empty(), runner,
+				(now) -> now.voter().map(ConsensusVoter::status).map(value::applyAsDouble).orElse(0.0));
 	}
 
 }

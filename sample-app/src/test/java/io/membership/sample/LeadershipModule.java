@@ -1,0 +1,41 @@
+package io.membership.sample;
+
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+
+import io.membership.spring.metrics.MeterDefinition;
+
+import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Reads the build output of the leadership module, which the sample does not include. The
+ * reactor builds it earlier, as a test dependency of the test starter.
+ */
+final class LeadershipModule {
+
+	private static final Path CLASSES = Path.of(System.getProperty("basedir", "."),
+			"../src/modules/leadership/target/classes");
+
+	private LeadershipModule() {
+	}
+
+	static Path metadata() {
+		return CLASSES.resolve("META-INF/spring-configuration-metadata.json");
+	}
+
+	@SuppressWarnings("unchecked")
+	static List<MeterDefinition> meters() throws IOException {
+		try (URLClassLoader loader = new URLClassLoader(new URL[] { CLASSES.toUri().toURL() },
+				LeadershipModule.class.getClassLoader())) {
+			Class<?> type = ClassUtils.resolveClassName("io.membership.leadership.actuate.LeadershipMeterDefinitions",
+					loader);
+			return (List<MeterDefinition>) Objects.requireNonNull(ReflectionTestUtils.getField(type, "ALL"));
+		}
+	}
+
+}
