@@ -36,7 +36,8 @@ final class ConfigurationMetadata {
 			for (Resource resource : resources) {
 				String json = resource.getContentAsString(StandardCharsets.UTF_8);
 				if (json.contains("io.membership.") || json.contains("\"membership.")) {
-					items.addAll(JsonPath.<Map<String, List<Map<String, Object>>>>read(json, "$").getOrDefault(kind, List.of()));
+					items.addAll(JsonPath.<Map<String, List<Map<String, Object>>>>read(json, "$")
+						.getOrDefault(kind, List.of()));
 				}
 			}
 		}

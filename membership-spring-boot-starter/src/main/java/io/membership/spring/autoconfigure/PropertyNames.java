@@ -91,8 +91,8 @@ final class PropertyNames {
 	}
 
 	/**
-	 * Counts the typos between two names. A name that is cut short, is too long or is in
-	 * the wrong group counts as three.
+	 * Returns 100 for each typo between two names. A name that is cut short, is too long
+	 * or is in the wrong group counts as two.
 	 */
 	static int distance(Setting setting, String name) {
 		String written = String.join("", setting.elements()).replaceAll("\\d+$", "");
@@ -101,7 +101,7 @@ final class PropertyNames {
 		boolean overlaps = valid.startsWith(written) || valid.endsWith(written) || written.startsWith(valid)
 				|| written.endsWith(valid);
 		// the number of edits breaks ties
-		return (overlaps ? Math.min(edits, 3) : edits) * 100 + Math.min(edits, 99);
+		return (overlaps ? Math.min(edits, 2) : edits) * 100 + Math.min(edits, 99);
 	}
 
 	/** The Levenshtein distance. */

@@ -20,8 +20,7 @@ record RpcContext(RpcTarget target, AgentLog log, RpcApplication application, Rp
 
 	private RpcContext(RpcTarget target, AgentLog log, RpcApplication application, RpcServerConfig config,
 			WrongKeys wrongKeys) {
-		this(target, log, application, config, wrongKeys, new KeyTurns(wrongKeys),
-				new ClientProblems());
+		this(target, log, application, config, wrongKeys, new KeyTurns(wrongKeys), new ClientProblems());
 	}
 
 }

@@ -16,7 +16,8 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
  * running, in agreement, and with an empty record.
  * <p>
  * In a slice test such as {@code @WebMvcTest}, it also imports the auto-configuration of
- * the member, service discovery, remote events and leadership. Requires Serf's protocol, which is the default.
+ * the member, service discovery, remote events and leadership. Requires Serf's protocol,
+ * which is the default.
  *
  * @since 0.1.0
  * @see MembershipTest

@@ -8,8 +8,7 @@ import io.micrometer.core.instrument.Meter.Type;
 /** The definitions of the meters that {@link LeadershipMeters} binds. */
 final class LeadershipMeterDefinitions {
 
-	static final MeterDefinition ROLES = define("roles", Type.GAUGE,
-			"Roles that this member leads.");
+	static final MeterDefinition ROLES = define("roles", Type.GAUGE, "Roles that this member leads.");
 
 	static final MeterDefinition LOST = define("lost", Type.COUNTER,
 			"Roles that this member has lost because no leader of the voters renewed its lease.");
