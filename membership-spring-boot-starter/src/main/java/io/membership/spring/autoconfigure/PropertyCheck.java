@@ -118,7 +118,11 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 		this.names.add(MembershipProperties.class);
 		this.names.add(MembershipServicesProperties.class);
 		this.names.add(MembershipWebProperties.class);
+		// switches of the test tools
 		this.names.addProperty("test.defaults", Boolean.class);
+		this.names.addProperty("simulation.seed", Long.class);
+		this.names.addProperty("interop.required", Boolean.class);
+		this.names.addProperty("interop.gopath", String.class);
 		for (OptionalModule module : OptionalModule.ALL) {
 			String properties = module.propertiesClass();
 			if (!ClassUtils.isPresent(module.markerClass(), classes)) {

@@ -137,6 +137,7 @@ class PropertyCheckTests {
 			"MEMBERSHIP_BIND_PORT=0 MEMBERSHIP_CLUSTERNAME=a MEMBERSHIP_JOIN_0=a MEMBERSHIP_SEEDS_RETRY_MAX_DELAY=1s",
 			"MEMBERSHIP_CLUSTERS_WAN_BIND_PORT=0 membership.clusters.wan.services.selector.a=b",
 			"MEMBERSHIP_ENCRYPTION_KEY=a membership.encryption.keys=${MEMBERSHIP_ENCRYPTION_KEY}",
+			"membership.simulation.seed=1 membership.interop.required=true",
 			"membership.seeds= membership.test.defaults=false membership.web.allowed-hosts=a",
 			"membership.seeds.jdbc.enabled=true membership.seeds.jdbc.expiry=1m",
 			"membership.seeds.srv[0]=a membership.seeds.name-servers=b",
