@@ -116,8 +116,11 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 
 	private void findModules(@Nullable ClassLoader classes) {
 		this.names.add(MembershipProperties.class);
-		this.names.add(MembershipServicesProperties.class);
-		this.names.add(MembershipWebProperties.class);
+		// by name, because these packages depend on this one
+		for (String name : List.of(".discovery.MembershipServicesProperties", ".actuate.MembershipWebProperties")) {
+			this.names
+				.add(ClassUtils.resolveClassName(getClass().getPackageName() + name, getClass().getClassLoader()));
+		}
 		// switches of the test tools
 		this.names.addProperty("test.defaults", Boolean.class);
 		this.names.addProperty("simulation.seed", Long.class);
