@@ -22,6 +22,9 @@ import java.lang.annotation.Target;
  * overlap until then, so use a lock if that must never happen. With
  * {@code membership.enabled=false}, the annotation has no effect.
  * <p>
+ * A Kotlin {@code suspend} function is guarded until its coroutine ends, and is canceled
+ * instead of interrupted.
+ * <p>
  * Can also be used as a meta-annotation.
  *
  * @since 0.1.0

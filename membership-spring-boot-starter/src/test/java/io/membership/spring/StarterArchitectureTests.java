@@ -69,7 +69,7 @@ class StarterArchitectureTests {
 			.resideOutsideOfPackages("io.membership.spring.discovery.cloud..", "io.membership.spring.reactive..")
 			.and()
 			.haveNameNotMatching(".*\\.(\\w+WebFilter|MembershipDiscoveryClientAutoConfiguration"
-					+ "|MessagingConfiguration\\$Reactive)(\\$.*)?")
+					+ "|MessagingConfiguration\\$Reactive|GuardedCoroutine|SuspendingFunctions\\$Invoker)(\\$.*)?")
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("reactor..")

@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.scheduling.TaskScheduler;
@@ -73,9 +75,11 @@ final class Guard implements MethodInterceptor {
 		if (job.isEntered()) {
 			return invocation.proceed();
 		}
-		Runnable end = (trigger != null) ? trigger.begin() : beginDirect(job, method);
+		if (KotlinDetector.isSuspendingFunction(method)) {
+			return GuardedCoroutine.defer((ProxyMethodInvocation) invocation, job, () -> begin(trigger, job, method), trigger == null);
+		}
+		Runnable end = begin(trigger, job, method);
 		if (end == null) {
-			logger.debug("{} of job '{}' does not run on this member", method, job.name());
 			return null;
 		}
 		try {
@@ -84,6 +88,14 @@ final class Guard implements MethodInterceptor {
 		finally {
 			end.run();
 		}
+	}
+
+	private static @Nullable Runnable begin(TriggerInterceptor.@Nullable Trigger trigger, GuardedJob job, Method method) {
+		Runnable end = (trigger != null) ? trigger.begin() : beginDirect(job, method);
+		if (end == null) {
+			logger.debug("{} of job '{}' does not run on this member", method, job.name());
+		}
+		return end;
 	}
 
 	private static @Nullable Runnable beginDirect(GuardedJob job, Method method) {

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import io.membership.spring.OnOwner;
 import io.membership.spring.event.internal.AnnotatedTypes;
 import io.membership.spring.event.internal.InvalidHandlerMethodException;
+import io.membership.spring.event.internal.SuspendingFunctions;
 
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.Advised;
@@ -27,6 +28,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
@@ -51,6 +53,8 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 		implements SmartInitializingSingleton, SchedulingConfigurer, SmartLifecycle, DisposableBean {
 
 	private static final int UNGUARDED = Modifier.FINAL | Modifier.PRIVATE | Modifier.STATIC;
+
+	private static final String OPEN = "Declare the class and the function open, and not private.";
 
 	private final Class<? extends Annotation> annotation;
 
@@ -159,13 +163,14 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 	}
 
 	private void check(Method method, Class<?> type, Object bean) {
-		if (method.getReturnType() != void.class) {
+		SuspendingFunctions.requireLibraries(method, this.annotation);
+		if (!SuspendingFunctions.returnsNothing(method)) {
 			throw invalid(method, "returns a value, which only one member would have.", "Let it return void.");
 		}
 		int modifiers = method.getModifiers();
 		if ((modifiers & UNGUARDED) != 0) {
 			throw invalid(method, "is final, private or static, so that no proxy can guard it.",
-					"Remove these modifiers from the method.");
+					KotlinDetector.isKotlinType(type) ? OPEN : "Remove these modifiers from the method.");
 		}
 		if (!Modifier.isPublic(modifiers) && !Modifier.isProtected(modifiers)
 				&& !method.getDeclaringClass().getPackageName().equals(type.getPackageName())) {
@@ -175,7 +180,7 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 		if (Modifier.isFinal(type.getModifiers()) && !AopUtils.isAopProxy(bean)
 				&& (isProxyTargetClass() || !isDeclaredByInterface(method, type))) {
 			throw invalid(method, "belongs to a final class, so that no proxy can guard it.",
-					"Remove the modifier final from " + type.getName() + ".");
+					KotlinDetector.isKotlinType(type) ? OPEN : "Remove the modifier final from " + type.getName() + ".");
 		}
 		if (this.annotation != OnOwner.class && AnnotatedElementUtils.hasAnnotation(method, OnOwner.class)) {
 			throw invalid(method, "with @OnOwner, which can select different members.", "Remove one of them.");

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 import org.jspecify.annotations.Nullable;
@@ -54,7 +55,25 @@ public final class GuardedJob {
 
 	/** Whether the current thread is inside a call, which covers nested ones. */
 	synchronized boolean isEntered() {
-		return this.calls.stream().anyMatch((call) -> call.thread == Thread.currentThread());
+		return this.calls.stream().anyMatch((call) -> call.threads.contains(Thread.currentThread()));
+	}
+
+	/**
+	 * Hands the call that the current thread has just started to a coroutine.
+	 * @param cancel replaces the interrupt of the thread; must not block
+	 */
+	synchronized Call detach(Runnable cancel) {
+		Call call = this.calls.stream()
+			.filter((each) -> each.threads.contains(Thread.currentThread()))
+			.reduce((earlier, later) -> later)
+			.orElseThrow();
+		call.threads.clear();
+		call.cancel = cancel;
+		if (call.interrupted) {
+			Thread.interrupted();
+			cancel.run();
+		}
+		return call;
 	}
 
 	synchronized boolean isAvailable() {
@@ -100,7 +119,12 @@ public final class GuardedJob {
 			if (!call.interrupted && (all || !call.permit.isValid())) {
 				call.interrupted = true;
 				add(Outcome.INTERRUPTED, 1);
-				call.thread.interrupt();
+				if (call.cancel != null) {
+					call.cancel.run();
+				}
+				else {
+					call.threads.forEach(Thread::interrupt);
+				}
 				logger.warn("Interrupted {}, because this member may no longer run job '{}'", call.method, name());
 			}
 		}
@@ -112,7 +136,7 @@ public final class GuardedJob {
 
 	private synchronized void exit(Call call) {
 		this.calls.remove(call);
-		if (call.interrupted) {
+		if (call.interrupted && call.cancel == null) {
 			// the interrupt was meant for the call, not for its caller
 			Thread.interrupted();
 		}
@@ -146,7 +170,8 @@ public final class GuardedJob {
 	/** A running call. */
 	final class Call {
 
-		private final Thread thread = Thread.currentThread();
+		/** The calling thread, or those on which a coroutine is currently running. */
+		private final List<Thread> threads = new CopyOnWriteArrayList<>(List.of(Thread.currentThread()));
 
 		private final String method;
 
@@ -154,9 +179,19 @@ public final class GuardedJob {
 
 		private boolean interrupted;
 
+		private @Nullable Runnable cancel;
+
 		private Call(String method, Lease.Permit permit) {
 			this.method = method;
 			this.permit = permit;
+		}
+
+		void resumed() {
+			this.threads.add(Thread.currentThread());
+		}
+
+		void suspended() {
+			this.threads.remove(Thread.currentThread());
 		}
 
 		void close() {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.SpringProxy;
+import org.springframework.core.KotlinDetector;
 import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
@@ -29,6 +30,13 @@ import org.springframework.scheduling.support.ScheduledMethodRunnable;
 final class TriggerInterceptor implements MethodInterceptor {
 
 	private static final String ATTRIBUTE = TriggerInterceptor.class.getName();
+
+	/** Where the scheduler subscribes to a suspending function. */
+	private static final String SUBSCRIBER = "org.springframework.scheduling.annotation.ScheduledAnnotationReactiveSupport";
+
+	/** The code between that subscription and the function. */
+	private static final List<String> COROUTINE_FRAMES = List.of("kotlin.", "kotlinx.", "reactor.", "io.micrometer.",
+			"org.springframework.core.");
 
 	private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
@@ -53,7 +61,7 @@ final class TriggerInterceptor implements MethodInterceptor {
 
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-		if (isCalledByScheduler()) {
+		if (isCalledByScheduler(KotlinDetector.isSuspendingFunction(invocation.getMethod()))) {
 			ProxyMethodInvocation call = (ProxyMethodInvocation) invocation;
 			ScheduledRuns runs = runs(call.getProxy(), call.getMethod());
 			Trigger trigger = call.getMethod().getName().equals(LATE.get()) ? runs::beginLate : runs::begin;
@@ -67,23 +75,25 @@ final class TriggerInterceptor implements MethodInterceptor {
 		return this.methods.computeIfAbsent(method.getName(), (name) -> triggered(proxy, method)).runs();
 	}
 
-	private static boolean isCalledByScheduler() {
+	private static boolean isCalledByScheduler(boolean suspending) {
 		return STACK.walk((frames) -> frames.map(StackWalker.StackFrame::getDeclaringClass)
 			.dropWhile((type) -> type == TriggerInterceptor.class || SpringProxy.class.isAssignableFrom(type)
-					|| type.getName().startsWith("org.springframework.aop."))
+					|| type.getName().startsWith("org.springframework.aop.")
+					|| (suspending && COROUTINE_FRAMES.stream().anyMatch(type.getName()::startsWith)))
 			.findFirst()
-			.filter(ScheduledMethodRunnable.class::equals)
+			.filter((type) -> type == ScheduledMethodRunnable.class || (suspending && type.getName().startsWith(SUBSCRIBER)))
 			.isPresent());
 	}
 
 	/** A task reveals its method only through its description. */
 	private Triggered triggered(Object proxy, Method method) {
-		String description = new ScheduledMethodRunnable(proxy, method).toString();
+		String description = KotlinDetector.isSuspendingFunction(method) ? proxy.getClass().getName() + "." + method.getName()
+				: new ScheduledMethodRunnable(proxy, method).toString();
 		List<Task> schedules = this.tasks.get().stream().filter((task) -> description.equals(task.toString())).toList();
 		String qualifier = (!schedules.isEmpty()
 				&& schedules.get(0).getRunnable() instanceof SchedulingAwareRunnable runnable) ? runnable.getQualifier()
 						: null;
-		return new Triggered(proxy, method, qualifier, this.factory.apply(method, schedules));
+		return new Triggered(proxy, method, qualifier, schedules, this.factory.apply(method, schedules));
 	}
 
 	void submitLateRuns(ScheduledTaskRegistrar registrar) {
@@ -106,22 +116,30 @@ final class TriggerInterceptor implements MethodInterceptor {
 
 	}
 
-	private record Triggered(Object proxy, Method method, @Nullable String qualifier, ScheduledRuns runs) {
+	private record Triggered(Object proxy, Method method, @Nullable String qualifier, List<Task> schedules, ScheduledRuns runs) {
 	}
 
 	/** Has the scheduler, the advice and the observation of a regular run. */
 	private static final class LateRun extends ScheduledMethodRunnable {
 
+		private final List<Task> schedules;
+
 		LateRun(Triggered triggered, ScheduledTaskRegistrar registrar) {
 			super(triggered.proxy(), triggered.method(), triggered.qualifier(),
 					() -> Objects.requireNonNullElse(registrar.getObservationRegistry(), ObservationRegistry.NOOP));
+			this.schedules = triggered.schedules();
 		}
 
 		@Override
 		public void run() {
 			LATE.set(getMethod().getName());
 			try {
-				super.run();
+				if (KotlinDetector.isSuspendingFunction(getMethod())) {
+					this.schedules.get(0).getRunnable().run();
+				}
+				else {
+					super.run();
+				}
 			}
 			finally {
 				LATE.remove();

@@ -15,9 +15,8 @@ final class SpringBootVersionVerifier implements ApplicationContextInitializer<C
 
 	@Override
 	public void initialize(ConfigurableApplicationContext context) {
-		if (context.getEnvironment().getProperty("membership.enabled", Boolean.class, true)) {
-			verify(SpringBootVersion.getVersion());
-		}
+		// also with membership.enabled=false, which does not disable every auto-configuration
+		verify(SpringBootVersion.getVersion());
 	}
 
 	static void verify(String version) {

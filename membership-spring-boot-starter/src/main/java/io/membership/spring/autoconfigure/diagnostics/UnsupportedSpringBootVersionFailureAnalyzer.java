@@ -11,8 +11,7 @@ final class UnsupportedSpringBootVersionFailureAnalyzer
 	protected FailureAnalysis analyze(Throwable rootFailure, UnsupportedSpringBootVersionException cause) {
 		return new FailureAnalysis(String.valueOf(cause.getMessage()),
 				"Raise the version of spring-boot-starter-parent, of the BOM spring-boot-dependencies, or of Spring Boot's "
-						+ "Gradle plugin. To start the application without the cluster until then, set "
-						+ "membership.enabled=false.",
+						+ "Gradle plugin.",
 				cause);
 	}
 

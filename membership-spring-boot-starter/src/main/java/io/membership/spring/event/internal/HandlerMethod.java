@@ -8,12 +8,14 @@ import java.util.function.Supplier;
 
 import io.membership.catalog.CatalogService;
 import io.membership.spring.Payloads;
+import io.membership.spring.event.QueryEvent;
 import io.membership.spring.event.ServiceEvent;
 import io.membership.spring.observation.MessageObserver.HandledMessage;
 import io.membership.spring.observation.ObservedMessageType;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationEvent;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -61,6 +63,7 @@ final class HandlerMethod {
 	 */
 	HandlerMethod(Supplier<Object> bean, Method method, Method invocable, HandlerTypes types, Class<?> annotation,
 			Class<?> event, Set<String> names, Set<String> clusters, Payloads payloads) {
+		SuspendingFunctions.requireLibraries(method, annotation);
 		this.bean = bean;
 		this.method = method;
 		this.invocable = invocable;
@@ -124,7 +127,7 @@ final class HandlerMethod {
 		Object[] arguments = this.parameters.stream()
 			.map((type) -> isEvent(type) ? event : this.payloads.decode(payload.get(), payloadType(type)))
 			.toArray();
-		return ReflectionUtils.invokeMethod(this.invocable, this.bean.get(), arguments);
+		return invoke(arguments);
 	}
 
 	/**
@@ -136,7 +139,17 @@ final class HandlerMethod {
 		Object[] arguments = this.parameters.stream()
 			.map((type) -> isEvent(type) ? event : event.getCatalog().service(event.getServiceName()))
 			.toArray();
-		ReflectionUtils.invokeMethod(this.invocable, this.bean.get(), arguments);
+		invoke(arguments);
+	}
+
+	private @Nullable Object invoke(Object[] arguments) {
+		if (!KotlinDetector.isSuspendingFunction(this.method)) {
+			return ReflectionUtils.invokeMethod(this.invocable, this.bean.get(), arguments);
+		}
+		// queries are concurrent, but events are handled in order
+		return (this.event == QueryEvent.class)
+				? SuspendingFunctions.Invoker.defer(this.invocable, this.bean.get(), arguments)
+				: SuspendingFunctions.Invoker.await(this.invocable, this.bean.get(), arguments);
 	}
 
 	InvalidHandlerMethodException invalid(String problem, String action) {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
@@ -79,11 +80,13 @@ final class HandlerTypes {
 	}
 
 	List<ResolvableType> parameters() {
-		return IntStream.range(0, this.method.getParameterCount()).mapToObj(this::at).toList();
+		// the last parameter of a suspending function is its continuation
+		int count = this.method.getParameterCount() - (KotlinDetector.isSuspendingFunction(this.method) ? 1 : 0);
+		return IntStream.range(0, count).mapToObj(this::at).toList();
 	}
 
 	ResolvableType result() {
-		return at(-1);
+		return SuspendingFunctions.returnsNothing(this.method) ? ResolvableType.forClass(void.class) : at(-1);
 	}
 
 	private ResolvableType at(int index) {

@@ -26,7 +26,7 @@ class SpringBootVersionVerifierTests {
 		Throwable failure = catchThrowable(() -> SpringBootVersionVerifier.verify(version));
 		FailureAnalysis analysis = new UnsupportedSpringBootVersionFailureAnalyzer().analyze(failure);
 		assertThat(analysis.getDescription()).contains("Spring Boot " + version, "needs Spring Boot 4.0 or newer");
-		assertThat(analysis.getAction()).contains("spring-boot-dependencies", "membership.enabled=false");
+		assertThat(analysis.getAction()).contains("spring-boot-dependencies").doesNotContain("membership.enabled");
 	}
 
 	@Test

@@ -10,6 +10,9 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.membership.testing.ApplicationProcess;
 
@@ -44,6 +47,17 @@ final class Applications implements AutoCloseable {
 	 */
 	ApplicationProcess launch(String classPath, Class<?> application, Map<String, Object> properties,
 			String... jvmOptions) {
+		try {
+			return launch(classPath, read(classPath), application.getName(), properties, jvmOptions);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	/** Starts an application that may fail, with a class path that no module has. */
+	ApplicationProcess launch(String name, String classPath, String mainClass, Map<String, Object> properties,
+			String... jvmOptions) {
 		Map<String, Object> all = new HashMap<>(Map.of("spring.application.name", "app-" + this.processes.size(),
 				"management.endpoints.web.exposure.include", "*"));
 		if (!this.processes.isEmpty()) {
@@ -52,8 +66,8 @@ final class Applications implements AutoCloseable {
 		all.putAll(properties);
 		try {
 			Path logs = Files.createDirectories(Path.of("target", "applications"));
-			ApplicationProcess process = new ApplicationProcess(logs, classPath + "-" + this.processes.size(),
-					application.getName(), read(classPath), all) {
+			ApplicationProcess process = new ApplicationProcess(logs, name + "-" + this.processes.size(),
+					mainClass, classPath, all) {
 				@Override
 				protected List<String> jvmOptions() {
 					return List.of(jvmOptions);
@@ -72,6 +86,13 @@ final class Applications implements AutoCloseable {
 	static String read(String classPath) throws IOException {
 		return Path.of("target", "classes").toAbsolutePath() + File.pathSeparator
 				+ Files.readString(Path.of("..", classPath, "target", "class-path.txt")).strip();
+	}
+
+	/** Returns the entries of a class path whose file names match. */
+	static String select(String classPath, Predicate<String> fileName) throws IOException {
+		return Stream.of(read(classPath).split(File.pathSeparator))
+			.filter((entry) -> fileName.test(new File(entry).getName()))
+			.collect(Collectors.joining(File.pathSeparator));
 	}
 
 	/** Returns the lines in which a JVM or an application warns. */

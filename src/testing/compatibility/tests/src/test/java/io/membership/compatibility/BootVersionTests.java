@@ -1,5 +1,7 @@
 package io.membership.compatibility;
 
+import java.io.File;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
@@ -37,13 +39,27 @@ class BootVersionTests {
 		}
 	}
 
+	/** The first test follows the advice. Disabling the member is no alternative. */
 	@Test
 	void anApplicationOnSpringBoot3LearnsWhichVersionItNeeds() {
 		try (Applications applications = new Applications()) {
-			ApplicationProcess old = applications.launch("boot-3.5", MemberApplication.class, Map.of());
+			ApplicationProcess old = applications.launch("boot-3.5", MemberApplication.class, Map.of("membership.enabled", false));
 			assertThat(old.process().awaitEnd()).isNotZero();
 			assertThat(old.log()).contains("The application runs on Spring Boot 3.5.14, but "
-					+ "membership-spring-boot-starter needs Spring Boot 4.0 or newer.", "Raise the version of");
+					+ "membership-spring-boot-starter needs Spring Boot 4.0 or newer.", "Raise the version of").doesNotContain("membership.enabled=false");
+		}
+	}
+
+	/** The first test follows the advice: it runs boot-4.1 with the managed version. */
+	@Test
+	void anApplicationWithNetty41LearnsWhichVersionItNeeds() throws IOException {
+		String pinned = Applications.select("boot-4.1", (jar) -> !jar.startsWith("netty-")) + File.pathSeparator
+				+ Applications.select("boot-3.5", (jar) -> jar.startsWith("netty-"));
+		try (Applications applications = new Applications()) {
+			ApplicationProcess old = applications.launch("netty-4.1", pinned, MemberApplication.class.getName(), Map.of());
+			assertThat(old.process().awaitEnd()).isNotZero();
+			assertThat(old.log()).contains("APPLICATION FAILED TO START", "needs Netty 4.2 or newer", "netty-transport 4.1.",
+					"remove the netty.version property");
 		}
 	}
 

@@ -1,0 +1,82 @@
+package io.membership.compatibility;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import io.membership.testing.ApplicationProcess;
+import io.membership.testing.JavaCommand;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static io.membership.testing.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
+
+/** Suspending functions as handlers and jobs, in {@code src/test/kotlin}. */
+@Tag("slow")
+class KotlinTests {
+
+	private static final String MAIN = "io.membership.compatibility.Main";
+
+	@TempDir
+	static Path classes;
+
+	@BeforeAll
+	static void compile() throws IOException, InterruptedException {
+		String classPath = Applications.read("kotlin");
+		Path log = classes.resolve("compiler.log");
+		Process compiler = new ProcessBuilder(JavaCommand.JAVA, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp",
+				classPath, "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler", "-no-stdlib", "-no-reflect", "-jvm-target", "17",
+				"-cp", classPath("kotlin-compiler"), "-d", classes.toString(), "src/test/kotlin")
+			.redirectErrorStream(true)
+			.redirectOutput(log.toFile())
+			.start();
+		assertThat(compiler.waitFor()).as(() -> contentOf(log.toFile())).isZero();
+	}
+
+	@Test
+	void suspendingFunctionsHandleMessagesAndHoldTheirLeaseUntilTheyEnd() throws IOException {
+		try (Applications applications = new Applications()) {
+			ApplicationProcess application = applications.launch("kotlin", classPath("kotlin-compiler"), MAIN, Map.of());
+			application.awaitReady();
+			assertThat(application.http().get("query/stock").get(0).asString())
+				.isEqualTo("[{\"item\":\"pear\",\"count\":5}]");
+			assertThat(application.http().get("query/broken")).isEmpty();
+			application.http().get("publish");
+			eventually(() -> assertThat(application.log())
+				.containsSubsequence("paused for 300", "Handlers.pause has failed", "paused for 0")
+				.contains("Handlers.broken has failed", "service app-0 changed", "billing started")
+				.containsSubsequence("report of job 'report' runs late", "report started"));
+			for (String how : List.of("revoke", "cancel")) {
+				assertThat(application.http().get("end/" + how)).hasToString("[\"started\",\"cleaned up\",\"released\"]");
+			}
+			application.process().terminate();
+			application.process().awaitEnd();
+			assertThat(application.log()).containsSubsequence("The shutdown waits for", "report ended", "beans destroyed")
+				.containsSubsequence("billing ended", "beans destroyed");
+			assertThat(application.errors()).isEmpty();
+		}
+	}
+
+	@Test
+	void theMissingCoroutinesLibraryIsNamed() throws IOException {
+		try (Applications applications = new Applications()) {
+			ApplicationProcess application = applications.launch("kotlin",
+					classPath("kotlin-compiler", "kotlinx-coroutines-reactor"), MAIN, Map.of());
+			assertThat(application.process().awaitEnd()).isNotZero();
+			assertThat(application.log()).contains("APPLICATION FAILED TO START", "is a suspending function",
+					"org.jetbrains.kotlinx:kotlinx-coroutines-reactor");
+		}
+	}
+
+	private static String classPath(String... without) throws IOException {
+		return classes + File.pathSeparator + Applications.select("kotlin", (jar) -> Stream.of(without).noneMatch(jar::startsWith));
+	}
+
+}
