@@ -36,7 +36,8 @@ public final class SettingRules {
 	 */
 	public static void positive(String setting, Duration value) {
 		if (value.isZero() || value.isNegative() || value.compareTo(LONGEST) > 0) {
-			throw new ConfigException(setting, value + " is out of range.", "Use a positive duration, for example 1s.");
+			throw new ConfigException(setting, value + " is out of range.",
+					"Use a positive duration of at most 100 years.");
 		}
 	}
 

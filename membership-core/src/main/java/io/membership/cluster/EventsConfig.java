@@ -68,7 +68,7 @@ public record EventsConfig(int sizeLimit, int buffer, boolean replayOnJoin, int 
 		if (this.sizeLimit > SANE_SIZE_LIMIT) {
 			throw new ConfigException("events.size-limit",
 					"user event size limit exceeds limit of " + SANE_SIZE_LIMIT + " bytes.",
-					"Send larger data reliably.");
+					"Use at most " + SANE_SIZE_LIMIT + " bytes. Send larger data reliably.");
 		}
 		SettingRules.between("events.size-limit", this.sizeLimit, 1, SANE_SIZE_LIMIT);
 		SettingRules.between("events.buffer", this.buffer, 1, MAX_BUFFER);

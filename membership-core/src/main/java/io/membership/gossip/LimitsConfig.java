@@ -28,7 +28,7 @@ public record LimitsConfig(long memory) {
 	void check() {
 		if (this.memory != 0 && this.memory < LEAST) {
 			throw new ConfigException("limits.memory", this.memory + " bytes is too little.",
-					"Set at least 4 MiB, or 0 for a quarter of the heap.");
+					"Set at least 4MB, or 0 for a quarter of the heap.");
 		}
 	}
 

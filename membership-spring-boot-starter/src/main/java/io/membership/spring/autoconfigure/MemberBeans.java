@@ -122,7 +122,7 @@ final class MemberBeans implements ImportBeanDefinitionRegistrar {
 			if (properties.failFast() && waitForJoin.isZero()) {
 				throw new ConfigException("fail-fast",
 						"it is true, but wait-for-join is 0s or not set, so no member is waited for.",
-						"Set wait-for-join to the longest time that joining may take, or fail-fast to false.");
+						"Set membership.wait-for-join to the longest time that joining may take, or membership.fail-fast to false.");
 			}
 			int minMembers = properties.start().minMembers();
 			SettingRules.between("start.min-members", minMembers, 1, Integer.MAX_VALUE);
@@ -130,7 +130,7 @@ final class MemberBeans implements ImportBeanDefinitionRegistrar {
 				throw new ConfigException("start.min-members",
 						"it is " + minMembers
 								+ ", but wait-for-join is 0s or not set, so the start waits for no member.",
-						"Set wait-for-join to the longest time that the start may wait.");
+						"Set membership.wait-for-join to the longest time that the start may wait.");
 			}
 			return new MembershipTransportLifecycle(runtime.node(), waitForJoin, minMembers, properties.failFast(),
 					runtime.beforeStart());

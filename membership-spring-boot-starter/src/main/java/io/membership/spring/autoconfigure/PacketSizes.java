@@ -16,7 +16,7 @@ final class PacketSizes {
 	 */
 	static int bytes(String setting, DataSize size) {
 		if (size.toBytes() < 0 || size.toBytes() > Integer.MAX_VALUE) {
-			throw new ConfigException(setting, size + " is out of range.", "Use a size such as 1400B, at most 65507B.");
+			throw new ConfigException(setting, size + " is out of range.", "Use a size such as 1400B.");
 		}
 		return (int) size.toBytes();
 	}

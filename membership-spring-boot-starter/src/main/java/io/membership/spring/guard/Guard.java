@@ -76,7 +76,8 @@ final class Guard implements MethodInterceptor {
 			return invocation.proceed();
 		}
 		if (KotlinDetector.isSuspendingFunction(method)) {
-			return GuardedCoroutine.defer((ProxyMethodInvocation) invocation, job, () -> begin(trigger, job, method), trigger == null);
+			return GuardedCoroutine.defer((ProxyMethodInvocation) invocation, job, () -> begin(trigger, job, method),
+					trigger == null);
 		}
 		Runnable end = begin(trigger, job, method);
 		if (end == null) {
@@ -90,7 +91,8 @@ final class Guard implements MethodInterceptor {
 		}
 	}
 
-	private static @Nullable Runnable begin(TriggerInterceptor.@Nullable Trigger trigger, GuardedJob job, Method method) {
+	private static @Nullable Runnable begin(TriggerInterceptor.@Nullable Trigger trigger, GuardedJob job,
+			Method method) {
 		Runnable end = (trigger != null) ? trigger.begin() : beginDirect(job, method);
 		if (end == null) {
 			logger.debug("{} of job '{}' does not run on this member", method, job.name());

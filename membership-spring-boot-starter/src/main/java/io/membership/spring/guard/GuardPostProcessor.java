@@ -180,7 +180,8 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 		if (Modifier.isFinal(type.getModifiers()) && !AopUtils.isAopProxy(bean)
 				&& (isProxyTargetClass() || !isDeclaredByInterface(method, type))) {
 			throw invalid(method, "belongs to a final class, so that no proxy can guard it.",
-					KotlinDetector.isKotlinType(type) ? OPEN : "Remove the modifier final from " + type.getName() + ".");
+					KotlinDetector.isKotlinType(type) ? OPEN
+							: "Remove the modifier final from " + type.getName() + ".");
 		}
 		if (this.annotation != OnOwner.class && AnnotatedElementUtils.hasAnnotation(method, OnOwner.class)) {
 			throw invalid(method, "with @OnOwner, which can select different members.", "Remove one of them.");

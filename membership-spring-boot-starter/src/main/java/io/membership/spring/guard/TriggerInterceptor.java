@@ -81,13 +81,15 @@ final class TriggerInterceptor implements MethodInterceptor {
 					|| type.getName().startsWith("org.springframework.aop.")
 					|| (suspending && COROUTINE_FRAMES.stream().anyMatch(type.getName()::startsWith)))
 			.findFirst()
-			.filter((type) -> type == ScheduledMethodRunnable.class || (suspending && type.getName().startsWith(SUBSCRIBER)))
+			.filter((type) -> type == ScheduledMethodRunnable.class
+					|| (suspending && type.getName().startsWith(SUBSCRIBER)))
 			.isPresent());
 	}
 
 	/** A task reveals its method only through its description. */
 	private Triggered triggered(Object proxy, Method method) {
-		String description = KotlinDetector.isSuspendingFunction(method) ? proxy.getClass().getName() + "." + method.getName()
+		String description = KotlinDetector.isSuspendingFunction(method)
+				? proxy.getClass().getName() + "." + method.getName()
 				: new ScheduledMethodRunnable(proxy, method).toString();
 		List<Task> schedules = this.tasks.get().stream().filter((task) -> description.equals(task.toString())).toList();
 		String qualifier = (!schedules.isEmpty()
@@ -116,7 +118,8 @@ final class TriggerInterceptor implements MethodInterceptor {
 
 	}
 
-	private record Triggered(Object proxy, Method method, @Nullable String qualifier, List<Task> schedules, ScheduledRuns runs) {
+	private record Triggered(Object proxy, Method method, @Nullable String qualifier, List<Task> schedules,
+			ScheduledRuns runs) {
 	}
 
 	/** Has the scheduler, the advice and the observation of a regular run. */

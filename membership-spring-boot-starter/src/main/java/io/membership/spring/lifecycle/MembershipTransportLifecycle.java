@@ -87,7 +87,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 			this.node.start();
 		}
 		catch (IOException ex) {
-			throw new MembershipStartException(config, ex);
+			throw new MembershipStartException(this.node.clusterName(), config, ex);
 		}
 		catch (ConfigException ex) {
 			throw withPropertyName(ex);
@@ -145,7 +145,8 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 			}
 			int present = this.node.counts().present();
 			if (this.failFast) {
-				throw MembershipJoinException.tooFew(present, this.minMembers, this.waitForJoin, findings());
+				throw MembershipJoinException.tooFew(this.node.clusterName(), present, this.minMembers,
+						this.waitForJoin, findings());
 			}
 			logger.warn("{} within membership.wait-for-join={}, continuing {}",
 					MembershipJoinException.describe(present, this.minMembers), this.waitForJoin,

@@ -63,7 +63,8 @@ class JoinWaitTests {
 	void failingFastNeedsATimeToWait(CapturedOutput output) {
 		assertThatThrownBy(() -> application(new AtomicReference<>()).run(with("--membership.fail-fast=true")))
 			.isNotNull();
-		assertThat(output).contains("The property membership.fail-fast is invalid").contains("Set wait-for-join");
+		assertThat(output).contains("The property membership.fail-fast is invalid")
+			.contains("Set membership.wait-for-join");
 	}
 
 	private static SpringApplicationBuilder application(AtomicReference<ConfigurableApplicationContext> context) {

@@ -44,7 +44,7 @@ final class CatalogConfigMapper {
 	private static CatalogConfig.Drain drain(MembershipServicesProperties.Drain properties) {
 		if (properties.after().isNegative() || properties.after().isZero()) {
 			throw new ConfigException("services.drain.after", properties.after() + " is not positive.",
-					"Use a duration such as 30s, or switch it off with membership.services.drain.enabled=false.");
+					"Use a duration such as 30s.");
 		}
 		return new CatalogConfig.Drain(properties.enabled(), HealthStatus.valueOf(properties.status().name()),
 				properties.after(), CatalogConfig.Drain.DEFAULT.stalled(), CatalogConfig.Drain.DEFAULT.healthScore(),

@@ -42,7 +42,8 @@ public final class SuspendingFunctions {
 	 */
 	public static boolean returnsNothing(Method method) {
 		Class<?> type = new MethodParameter(method, -1).getParameterType();
-		return type == void.class || (KotlinDetector.isSuspendingFunction(method) && type.getName().equals("kotlin.Unit"));
+		return type == void.class
+				|| (KotlinDetector.isSuspendingFunction(method) && type.getName().equals("kotlin.Unit"));
 	}
 
 	/** Loaded only for suspending functions. */

@@ -19,7 +19,8 @@ final class AgentPropertiesMapper {
 
 	static AgentSettings map(MembershipAgentProperties from) {
 		EventHandlerProperties handler = from.eventHandler();
-		EventHandlerSettings handling = PropertyValues.valid("event-handler", "Change its settings.",
+		EventHandlerSettings handling = PropertyValues.valid("event-handler",
+				"Correct the setting that is named above, or remove it.",
 				() -> new EventHandlerSettings(handler.shell(), handler.timeout(), handler.concurrency(),
 						handler.queueCapacity(), PropertyValues.withText(handler.environment())));
 		List<EventHandlerSpec> specs = PropertyValues.withText(from.eventHandlers())
@@ -44,7 +45,7 @@ final class AgentPropertiesMapper {
 			return null;
 		}
 		String stripped = name.strip();
-		return PropertyValues.valid("seeds.mdns", "Use a name that all members share.",
+		return PropertyValues.valid("seeds.mdns", "Use a name such as shop, the same on all members.",
 				() -> new MdnsDiscovery(stripped,
 						StringUtils.hasText(networkInterface) ? networkInterface.strip() : null));
 	}

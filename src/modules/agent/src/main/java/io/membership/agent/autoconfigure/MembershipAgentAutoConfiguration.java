@@ -78,7 +78,7 @@ public final class MembershipAgentAutoConfiguration {
 			MembershipAgentProperties properties = properties(runtime.name(), primary, context.getEnvironment());
 			AgentSettings settings = ClusterBeans.configure(runtime.name(),
 					() -> AgentPropertiesMapper.map(properties));
-			return new AgentLifecycle(runtime.cluster(), settings, log, () -> {
+			return new AgentLifecycle(runtime.name(), runtime.cluster(), settings, log, () -> {
 				if (properties.rpc().closeApplicationOnLeave()) {
 					context.close();
 				}

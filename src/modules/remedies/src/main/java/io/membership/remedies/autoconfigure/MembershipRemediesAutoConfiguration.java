@@ -64,7 +64,7 @@ public final class MembershipRemediesAutoConfiguration {
 			.findFirst()
 			.orElseThrow(() -> new ConfigException("remedies.drain",
 					"it is true, but service discovery is not enabled on this member.",
-					"Use Serf's protocol with membership.services.enabled=true, or set remedies.drain to false."))
+					"Use Serf's protocol with membership.services.enabled=true, or set membership.remedies.drain to false."))
 			.discovery();
 		return new DrainRemedy(own.local(), own.catalog());
 	}

@@ -66,8 +66,8 @@ final class Applications implements AutoCloseable {
 		all.putAll(properties);
 		try {
 			Path logs = Files.createDirectories(Path.of("target", "applications"));
-			ApplicationProcess process = new ApplicationProcess(logs, name + "-" + this.processes.size(),
-					mainClass, classPath, all) {
+			ApplicationProcess process = new ApplicationProcess(logs, name + "-" + this.processes.size(), mainClass,
+					classPath, all) {
 				@Override
 				protected List<String> jvmOptions() {
 					return List.of(jvmOptions);

@@ -43,10 +43,15 @@ class BootVersionTests {
 	@Test
 	void anApplicationOnSpringBoot3LearnsWhichVersionItNeeds() {
 		try (Applications applications = new Applications()) {
-			ApplicationProcess old = applications.launch("boot-3.5", MemberApplication.class, Map.of("membership.enabled", false));
+			ApplicationProcess old = applications.launch("boot-3.5", MemberApplication.class,
+					Map.of("membership.enabled", false));
 			assertThat(old.process().awaitEnd()).isNotZero();
-			assertThat(old.log()).contains("The application runs on Spring Boot 3.5.14, but "
-					+ "membership-spring-boot-starter needs Spring Boot 4.0 or newer.", "Raise the version of").doesNotContain("membership.enabled=false");
+			assertThat(old.log())
+				.contains(
+						"The application runs on Spring Boot 3.5.14, but "
+								+ "membership-spring-boot-starter needs Spring Boot 4.0 or newer.",
+						"Raise the version of")
+				.doesNotContain("membership.enabled=false");
 		}
 	}
 
@@ -56,10 +61,11 @@ class BootVersionTests {
 		String pinned = Applications.select("boot-4.1", (jar) -> !jar.startsWith("netty-")) + File.pathSeparator
 				+ Applications.select("boot-3.5", (jar) -> jar.startsWith("netty-"));
 		try (Applications applications = new Applications()) {
-			ApplicationProcess old = applications.launch("netty-4.1", pinned, MemberApplication.class.getName(), Map.of());
+			ApplicationProcess old = applications.launch("netty-4.1", pinned, MemberApplication.class.getName(),
+					Map.of());
 			assertThat(old.process().awaitEnd()).isNotZero();
-			assertThat(old.log()).contains("APPLICATION FAILED TO START", "needs Netty 4.2 or newer", "netty-transport 4.1.",
-					"remove the netty.version property");
+			assertThat(old.log()).contains("APPLICATION FAILED TO START", "needs Netty 4.2 or newer",
+					"netty-transport 4.1.", "remove the netty.version property");
 		}
 	}
 

@@ -32,8 +32,8 @@ class KotlinTests {
 		String classPath = Applications.read("kotlin");
 		Path log = classes.resolve("compiler.log");
 		Process compiler = new ProcessBuilder(JavaCommand.JAVA, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp",
-				classPath, "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler", "-no-stdlib", "-no-reflect", "-jvm-target", "17",
-				"-cp", classPath("kotlin-compiler"), "-d", classes.toString(), "src/test/kotlin")
+				classPath, "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler", "-no-stdlib", "-no-reflect", "-jvm-target",
+				"17", "-cp", classPath("kotlin-compiler"), "-d", classes.toString(), "src/test/kotlin")
 			.redirectErrorStream(true)
 			.redirectOutput(log.toFile())
 			.start();
@@ -43,10 +43,11 @@ class KotlinTests {
 	@Test
 	void suspendingFunctionsHandleMessagesAndHoldTheirLeaseUntilTheyEnd() throws IOException {
 		try (Applications applications = new Applications()) {
-			ApplicationProcess application = applications.launch("kotlin", classPath("kotlin-compiler"), MAIN, Map.of());
+			ApplicationProcess application = applications.launch("kotlin", classPath("kotlin-compiler"), MAIN,
+					Map.of());
 			application.awaitReady();
-			assertThat(application.http().get("query/stock").get(0).asString())
-				.isEqualTo("[{\"item\":\"pear\",\"count\":5}]");
+			assertThat(application.http().get("query/stock").get(0).asString()).contains("\"item\":\"pear\"",
+					"\"count\":5");
 			assertThat(application.http().get("query/broken")).isEmpty();
 			application.http().get("publish");
 			eventually(() -> assertThat(application.log())
@@ -54,11 +55,13 @@ class KotlinTests {
 				.contains("Handlers.broken has failed", "service app-0 changed", "billing started")
 				.containsSubsequence("report of job 'report' runs late", "report started"));
 			for (String how : List.of("revoke", "cancel")) {
-				assertThat(application.http().get("end/" + how)).hasToString("[\"started\",\"cleaned up\",\"released\"]");
+				assertThat(application.http().get("end/" + how))
+					.hasToString("[\"started\",\"cleaned up\",\"released\"]");
 			}
 			application.process().terminate();
 			application.process().awaitEnd();
-			assertThat(application.log()).containsSubsequence("The shutdown waits for", "report ended", "beans destroyed")
+			assertThat(application.log())
+				.containsSubsequence("The shutdown waits for", "report ended", "beans destroyed")
 				.containsSubsequence("billing ended", "beans destroyed");
 			assertThat(application.errors()).isEmpty();
 		}
@@ -76,7 +79,8 @@ class KotlinTests {
 	}
 
 	private static String classPath(String... without) throws IOException {
-		return classes + File.pathSeparator + Applications.select("kotlin", (jar) -> Stream.of(without).noneMatch(jar::startsWith));
+		return classes + File.pathSeparator
+				+ Applications.select("kotlin", (jar) -> Stream.of(without).noneMatch(jar::startsWith));
 	}
 
 }

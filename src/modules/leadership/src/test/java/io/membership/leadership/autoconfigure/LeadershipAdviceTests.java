@@ -1,0 +1,96 @@
+package io.membership.leadership.autoconfigure;
+
+import java.nio.file.Path;
+
+import io.membership.leadership.LeaderElected;
+import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.testing.Advice;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Follows the advice of each failure analysis in {@code advice.txt}. */
+@ExtendWith(OutputCaptureExtension.class)
+class LeadershipAdviceTests {
+
+	@ParameterizedTest
+	@MethodSource("io.membership.testing.Advice#rows()")
+	void theApplicationStartsAfterFollowingTheAdvice(Advice advice, @TempDir Path folder, CapturedOutput output)
+			throws Exception {
+		advice.follow(getClass(), folder, output, (arguments) -> SpringApplication.run(Application.class, arguments));
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ImportAutoConfiguration({ MembershipAutoConfiguration.class, SslAutoConfiguration.class,
+			MembershipLeadershipAutoConfiguration.class })
+	static class Application {
+
+	}
+
+	@LeaderElected("role")
+	static class NoLifecycle {
+
+	}
+
+	static class Job {
+
+		@LeaderElected("role")
+		void work() {
+		}
+
+	}
+
+	@LeaderElected("role")
+	static class Consumer implements SmartLifecycle {
+
+		@Override
+		public void start() {
+		}
+
+		@Override
+		public void stop() {
+		}
+
+		@Override
+		public boolean isRunning() {
+			return false;
+		}
+
+	}
+
+	@LeaderElected("role")
+	static final class FinalConsumer extends Consumer {
+
+	}
+
+	@LeaderElected("role")
+	static final class ManualConsumer extends Consumer {
+
+		@Override
+		public boolean isAutoStartup() {
+			return false;
+		}
+
+	}
+
+	static class ConsumerFactory {
+
+		@Bean
+		@LeaderElected("role")
+		SmartLifecycle consumer() {
+			return new FinalConsumer();
+		}
+
+	}
+
+}
