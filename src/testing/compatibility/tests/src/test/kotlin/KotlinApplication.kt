@@ -48,6 +48,9 @@ class KotlinApplication(val template: ClusterTemplate, val manual: Steps) {
 	@GetMapping("/publish")
 	fun publish() = listOf("300", "fail", "0").onEach { template.publish("pause", it).join() }
 
+	@GetMapping("/acquire")
+	fun acquire() = true.also { LateLease.held = it }
+
 	/** Ends a running call in one of two ways, and returns what happened. */
 	@GetMapping("/end/{how}")
 	fun end(@PathVariable("how") how: String): List<String> = runBlocking {
@@ -73,7 +76,9 @@ class KotlinApplication(val template: ClusterTemplate, val manual: Steps) {
 
 		@Bean
 		@JvmStatic
-		fun guard(context: ApplicationContext) = GuardPostProcessor(Manual::class.java, context) { _, _ -> ManualLease }
+		fun guard(context: ApplicationContext) = GuardPostProcessor(Manual::class.java, context) { method, _ ->
+			if (method.name == "late") LateLease else ManualLease
+		}
 
 	}
 
@@ -118,7 +123,6 @@ class Handlers {
 
 open class Jobs(private val steps: Steps) {
 
-	/** Fires once, before this member can own the job. */
 	@OnOwner("report")
 	@Scheduled(fixedRate = 3_600_000)
 	open suspend fun report() {
@@ -150,6 +154,13 @@ open class Steps {
 	}
 
 	@Manual
+	@Scheduled(fixedRate = 3_600_000)
+	open suspend fun late() {
+		delay(10)
+		println("caught up")
+	}
+
+	@Manual
 	open suspend fun endless(started: CompletableDeferred<Unit>) {
 		try {
 			steps.add("started")
@@ -164,7 +175,22 @@ open class Steps {
 
 }
 
-annotation class Manual
+annotation class Manual(val skipIfMissed: Boolean = false)
+
+object LateLease : Lease by ManualLease, Lease.Permit {
+
+	@Volatile
+	var held = false
+
+	override fun name() = "late"
+
+	override fun tryAcquire() = Optional.ofNullable<Lease.Permit>(takeIf { held })
+
+	override fun isValid() = true
+
+	override fun close() = Unit
+
+}
 
 object ManualLease : Lease, Lease.Permit {
 

@@ -28,12 +28,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * <li>{@code bean=Name}: registers nested classes of the test</li>
  * <li>{@code hide=class}: removes a class from the class path</li>
  * <li>{@code file:path=text}: a file in {@code 
- * <dir>
+ * 
+<dir>
  * }</li>
  * <li>{@code -name}: removes one of these</li>
  * </ul>
  * In values, {@code ~} is a space, {@code 
- * <dir>
+ * 
+<dir>
  * } an empty directory, {@code <tls>} a directory with certificates, {@code <busy>} a
  * port in use, {@code <loopback>} that interface and {@code <long>} 600 letters.
  *

@@ -44,16 +44,17 @@ class KotlinTests {
 	void suspendingFunctionsHandleMessagesAndHoldTheirLeaseUntilTheyEnd() throws IOException {
 		try (Applications applications = new Applications()) {
 			ApplicationProcess application = applications.launch("kotlin", classPath("kotlin-compiler"), MAIN,
-					Map.of());
+					Map.of("spring.task.scheduling.pool.size", 3));
 			application.awaitReady();
 			assertThat(application.http().get("query/stock").get(0).asString()).contains("\"item\":\"pear\"",
 					"\"count\":5");
 			assertThat(application.http().get("query/broken")).isEmpty();
 			application.http().get("publish");
+			application.http().get("acquire");
 			eventually(() -> assertThat(application.log())
 				.containsSubsequence("paused for 300", "Handlers.pause has failed", "paused for 0")
-				.contains("Handlers.broken has failed", "service app-0 changed", "billing started")
-				.containsSubsequence("report of job 'report' runs late", "report started"));
+				.contains("Handlers.broken has failed", "service app-0 changed", "billing started", "report started")
+				.containsSubsequence("late of job 'late' runs late", "caught up"));
 			for (String how : List.of("revoke", "cancel")) {
 				assertThat(application.http().get("end/" + how))
 					.hasToString("[\"started\",\"cleaned up\",\"released\"]");
