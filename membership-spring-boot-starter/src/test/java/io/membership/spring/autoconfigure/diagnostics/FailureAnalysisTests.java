@@ -7,11 +7,14 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.UserDelegate;
 import io.membership.spring.OnUserEvent;
+import io.membership.spring.autoconfigure.ClusterConfigCustomizer;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.testing.Ports;
 import org.junit.jupiter.api.Test;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -38,14 +42,26 @@ class FailureAnalysisTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"', value = {
+			"probe.timeout=2s|The property membership.probe.timeout is invalid|Shorten",
+			"bind-address=nowhere.invalid|'nowhere.invalid' is neither an IP address|Use an address without a port",
 			"encryption.keys=c2VjcmV0|The property membership.encryption.keys is invalid: key 1 of 1 has 6 bytes|openssl",
 			"leadership.voter=true|membership.leadership.voter is invalid: it requires|io.membership:membership-leadership",
+			"encryption.required=true|The property membership.encryption.required is invalid|Set membership.encryption.keys",
+			"transport.cidrs-allowed=ten|The property membership.transport.cidrs-allowed is invalid: 'ten'|Use CIDR notation",
+			"metadata=a|The property membership.metadata is invalid: Serf's protocol uses|Use membership.tags",
+			"events.size-limit=10KB|The property membership.events.size-limit is invalid|Send larger data reliably",
+			"members.reconnect-timeout=0s|The property membership.members.reconnect-timeout is invalid|Use a positive duration",
+			"queries.buffer=0|The property membership.queries.buffer is invalid: 0 is out of range|Use a number from 1",
+			"seeds.dns=a:b|The property membership.seeds.dns is invalid: 'a:b' has an invalid port|host or host:port",
+			"join=127.0.0.1:abc|The property membership.join is invalid: '127.0.0.1:abc' has an invalid port 'abc'|Correct or remove",
 			"join=:7946|The property membership.join is invalid: ':7946' names no host|Correct or remove",
 			"join=http://10.0.0.1:7946|The property membership.join is invalid: 'http://10.0.0.1:7946' is not one|Correct",
 			"join=10.0.0.1:7946;10.0.0.2:7946|The property membership.join is invalid|commas between several addresses",
 			"join=host:7946:7947|The property membership.join is invalid: 'host:7946:7947' is not one address|Correct",
 			"join=10.0.0.1 10.0.0.2|The property membership.join is invalid: '10.0.0.1 10.0.0.2' is not|Correct",
+			"encryption.keys=${GOSSIP_KEY}|keys is invalid: nothing resolves its placeholder ${GOSSIP_KEY}|Set GOSSIP_KEY",
 			"join=seed,${SEED_HOST}:7946|join is invalid: nothing resolves its placeholder ${SEED_HOST}|Set SEED_HOST",
+			"tags.zone=${ZONE}|The property membership.tags.zone is invalid: nothing resolves|${ZONE:default}",
 			"protocol=zab|It is not a known protocol|Set membership.protocol to serf" })
 	void aBadPropertyIsNamedWithItsValueAndWhatToDo(String property, String description, String action,
 			CapturedOutput output) {
@@ -54,6 +70,19 @@ class FailureAnalysisTests {
 			.contains(description)
 			.contains(action)
 			.doesNotContain("c2VjcmV0");
+	}
+
+	@Test
+	void aBadSettingWithoutAPropertyPointsToTheCustomizer(CapturedOutput output) {
+		assertThatThrownBy(() -> run("--spring.main.sources=" + WithBadCustomizer.class.getName()));
+		assertThat(output).contains("The setting MembersConfig.reapInterval is invalid: PT0S")
+			.contains("Change the customizer bean that sets it.");
+	}
+
+	@Test
+	void tagsThatAreTooLargeAreNamedWithTheirSize(CapturedOutput output) {
+		assertThatThrownBy(() -> run("--membership.tags.role=" + "x".repeat(600)));
+		assertThat(output).contains("Encoded length of tags exceeds limit of 512 bytes: the tags take 610.");
 	}
 
 	@Test
@@ -78,6 +107,15 @@ class FailureAnalysisTests {
 		assertThatThrownBy(() -> run("--membership.bind-port=7000", "--membership.clusters.wan.bind-address=127.0.0.1",
 				"--membership." + property));
 		assertThat(output).contains("APPLICATION FAILED TO START").contains("The property " + description);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "tags.role=web", "snapshot.path=snapshot", "encryption.keyring-file=keyring" })
+	void whatOnlySerfHasIsAnErrorWithMemberlistsProtocol(String property, CapturedOutput output) {
+		assertThatThrownBy(() -> run("--membership.protocol=memberlist", "--membership." + property));
+		assertThat(output).contains("APPLICATION FAILED TO START")
+			.contains("memberlist's protocol")
+			.contains("set membership.protocol=serf");
 	}
 
 	@Test
@@ -149,6 +187,14 @@ class FailureAnalysisTests {
 		}
 	}
 
+	@Test
+	void anAddressOfAnotherMachineIsNamedWithItsProperty(CapturedOutput output) {
+		assertThatThrownBy(() -> run("--membership.bind-address=192.0.2.1"));
+		assertThat(output).contains("APPLICATION FAILED TO START")
+			.contains("192.0.2.1")
+			.contains("Set membership.bind-address to an address of this machine");
+	}
+
 	private static void run(String... given) {
 		List<String> arguments = new ArrayList<>(List.of("--spring.main.banner-mode=off"));
 		arguments.addAll(List.of(given));
@@ -176,6 +222,15 @@ class FailureAnalysisTests {
 		UserDelegate myDelegate() {
 			return new UserDelegate() {
 			};
+		}
+
+	}
+
+	static class WithBadCustomizer implements ClusterConfigCustomizer {
+
+		@Override
+		public ClusterConfig customize(ClusterConfig config) {
+			return config.withMembers((members) -> members.withReapInterval(Duration.ZERO));
 		}
 
 	}
