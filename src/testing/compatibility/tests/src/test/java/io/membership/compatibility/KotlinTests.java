@@ -51,7 +51,7 @@ class KotlinTests {
 			assertThat(application.http().get("query/broken")).isEmpty();
 			application.http().get("publish");
 			application.http().get("acquire");
-			eventually(() -> assertThat(application.log())
+			eventually(() -> assertThat(application.process().log())
 				.containsSubsequence("paused for 300", "Handlers.pause has failed", "paused for 0")
 				.contains("Handlers.broken has failed", "service app-0 changed", "billing started", "report started")
 				.containsSubsequence("late of job 'late' runs late", "caught up"));
@@ -61,10 +61,10 @@ class KotlinTests {
 			}
 			application.process().terminate();
 			application.process().awaitEnd();
-			assertThat(application.log())
+			assertThat(application.process().log())
 				.containsSubsequence("The shutdown waits for", "report ended", "beans destroyed")
 				.containsSubsequence("billing ended", "beans destroyed");
-			assertThat(application.errors()).isEmpty();
+			assertThat(application.process().log()).doesNotContain(" ERROR ");
 		}
 	}
 
@@ -74,7 +74,7 @@ class KotlinTests {
 			ApplicationProcess application = applications.launch("kotlin",
 					classPath("kotlin-compiler", "kotlinx-coroutines-reactor"), MAIN, Map.of());
 			assertThat(application.process().awaitEnd()).isNotZero();
-			assertThat(application.log()).contains("APPLICATION FAILED TO START", "is a suspending function",
+			assertThat(application.process().log()).contains("APPLICATION FAILED TO START", "is a suspending function",
 					"org.jetbrains.kotlinx:kotlinx-coroutines-reactor");
 		}
 	}
