@@ -163,7 +163,7 @@ class AdviceTests {
 	@EnableAspectJAutoProxy(proxyTargetClass = true)
 	static class WideAspect {
 
-		@Before("execution(* io.membership.spring.ClusterTemplate.publish(..))")
+		@Before("bean(membershipCluster)")
 		void log() {
 		}
 
@@ -173,7 +173,7 @@ class AdviceTests {
 	@EnableAspectJAutoProxy(proxyTargetClass = true)
 	static class NarrowAspect {
 
-		@Before("execution(* io.membership.spring.ClusterTemplate.publish(..)) && within(com.example..*)")
+		@Before("bean(membershipCluster) && within(com.example..*)")
 		void log() {
 		}
 
