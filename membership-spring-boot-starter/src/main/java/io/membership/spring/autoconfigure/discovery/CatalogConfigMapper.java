@@ -34,8 +34,9 @@ final class CatalogConfigMapper {
 		return CatalogConfig.DEFAULT
 			.withSync(new CatalogConfig.Sync(sync.interval(), sync.retryInterval(),
 					CatalogConfig.Sync.DEFAULT.triggerStagger(), sync.timeout()))
-			.withPreservation(new CatalogConfig.Preservation(preservation.enabled(), preservation.share() / PERCENT,
-					preservation.minimum(), preservation.window(), preservation.limit()))
+			.withPreservation(new CatalogConfig.Preservation(preservation.enabled(),
+					share("services.preservation.share", preservation.share()), preservation.minimum(),
+					preservation.window(), preservation.limit()))
 			.withDrain(drain(properties.drain()))
 			.withExchangeInterval(properties.exchangeInterval())
 			.withBackends(consul(properties.consul(), member));
