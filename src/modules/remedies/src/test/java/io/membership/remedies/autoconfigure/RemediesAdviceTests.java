@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.discovery.MembershipServicesAutoConfiguration;
 import io.membership.testing.Advice;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.springframework.context.annotation.Configuration;
 @ExtendWith(OutputCaptureExtension.class)
 class RemediesAdviceTests {
 
+	@Tag("slow")
 	@ParameterizedTest
 	@MethodSource("io.membership.testing.Advice#rows()")
 	void theApplicationStartsAfterFollowingTheAdvice(Advice advice, @TempDir Path folder, CapturedOutput output)

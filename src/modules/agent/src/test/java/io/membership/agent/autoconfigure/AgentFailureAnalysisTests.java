@@ -1,0 +1,80 @@
+package io.membership.agent.autoconfigure;
+
+import java.net.InetAddress;
+import java.net.ServerSocket;
+
+import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.testing.Ports;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Configuration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** Tests the messages that explain why an agent feature prevents the startup. */
+@ExtendWith(OutputCaptureExtension.class)
+class AgentFailureAnalysisTests {
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '"', value = {
+			"event-handlers=nonsense:x=./a.sh|The property membership.event-handlers is invalid|[FILTER=]SCRIPT",
+			"event-handler.timeout=0s|The property membership.event-handler is invalid|Correct the setting",
+			"seeds.mdns=a b|The property membership.seeds.mdns is invalid|the same on all members",
+			"clusters.wan.rpc.enabled=true|The property membership.clusters.wan is invalid|Set at least its bind-port" })
+	void aBadPropertyIsNamedWithWhatToDo(String property, String description, String action, CapturedOutput output) {
+		assertThatThrownBy(() -> run("--membership." + property));
+		assertThat(output).contains("APPLICATION FAILED TO START").contains(description).contains(action);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "rpc.enabled=true", "event-handlers=./any.sh", "seeds.mdns=shop" })
+	void theFeaturesAreAnErrorWithMemberlistsProtocol(String property, CapturedOutput output) {
+		assertThatThrownBy(() -> run("--membership.protocol=memberlist", "--membership." + property));
+		assertThat(output).contains("APPLICATION FAILED TO START")
+			.contains("memberlist's protocol")
+			.contains("set membership.protocol=serf");
+	}
+
+	@Test
+	void anRpcServerThatOthersReachNeedsAKey(CapturedOutput output) {
+		assertThatThrownBy(() -> run("--membership.rpc.enabled=true", "--membership.rpc.address=0.0.0.0:0"));
+		assertThat(output).contains("APPLICATION FAILED TO START")
+			.contains("The property membership.rpc.address is invalid")
+			.contains("Set rpc.auth-key");
+	}
+
+	@Test
+	void anRpcPortThatIsInUseIsNamedWithItsProperty(CapturedOutput output) throws Exception {
+		try (ServerSocket taken = new ServerSocket(Ports.reserve(), 1, InetAddress.getLoopbackAddress())) {
+			assertThatThrownBy(() -> run("--membership.rpc.enabled=true",
+					"--membership.rpc.address=127.0.0.1:" + taken.getLocalPort()));
+			assertThat(output).contains("APPLICATION FAILED TO START")
+				.contains("cannot listen on 127.0.0.1 port " + taken.getLocalPort() + ": Address already in use")
+				.contains("membership.rpc.address");
+		}
+	}
+
+	private static void run(String... arguments) {
+		new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
+			.properties("spring.main.banner-mode=off", "membership.bind-address=127.0.0.1", "membership.bind-port=0")
+			.run(arguments)
+			.close();
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ImportAutoConfiguration({ MembershipAutoConfiguration.class, MembershipAgentAutoConfiguration.class })
+	static class Application {
+
+	}
+
+}
