@@ -158,8 +158,9 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 		}
 		refuseOtherProtocol(setting, name);
 		// a list or map is reported once
-		String reason = (winner.equals(setting) && !setting.value().equalsIgnoreCase("false"))
-				? withoutEffect(setting.cluster(), name) : null;
+		boolean first = winner.property().getName().equals(setting.property().getName());
+		String reason = (first && !setting.value().equalsIgnoreCase("false")) ? withoutEffect(setting.cluster(), name)
+				: null;
 		return (reason != null) ? "has no effect: " + reason + "." : null;
 	}
 
