@@ -19,8 +19,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 /**
  * The instances that publish a path for Prometheus, as the target groups of its HTTP
  * service discovery. Includes instances that are out of rotation, because their metrics
- * explain why. Sets no label {@code job}: the dashboard and the alerts compare the
- * members of one job with each other.
+ * explain why. Leaves the label {@code job} to the scrape configuration.
  */
 final class PrometheusTargets extends AbstractList<Map<String, Object>> implements OperationResponseBody {
 
