@@ -247,7 +247,8 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 		if (!isMemberlist()) {
 			if (name.equals("metadata")) {
 				throw new ConfigException(setting.cluster() + name, "Serf's protocol uses the metadata for its tags.",
-						"Use membership.tags, or set membership.protocol=memberlist.");
+						setting.cluster().isEmpty() ? "Use membership.tags, or set membership.protocol=memberlist."
+								: "Use membership." + setting.cluster() + "tags.");
 			}
 		}
 		else if (!setting.cluster().isEmpty()) {
