@@ -198,10 +198,10 @@ class FailureAnalysisTests {
 	private static void run(String... given) {
 		List<String> arguments = new ArrayList<>(List.of("--spring.main.banner-mode=off"));
 		arguments.addAll(List.of(given));
-		if (!arguments.toString().contains("bind-address")) {
+		if (!arguments.toString().contains("--membership.bind-address")) {
 			arguments.add("--membership.bind-address=127.0.0.1");
 		}
-		if (!arguments.toString().contains("bind-port")) {
+		if (!arguments.toString().contains("--membership.bind-port")) {
 			arguments.add("--membership.bind-port=0");
 		}
 		new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)

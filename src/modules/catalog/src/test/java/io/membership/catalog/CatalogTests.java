@@ -239,7 +239,7 @@ class CatalogTests {
 	@Test
 	void theTagSurvivesAChangeOfTheApplicationsTags() {
 		this.cluster.form(3);
-		this.cluster.world.await(this.cluster.node(1).cluster.updateTags(Map.of("zone", "b")));
+		this.cluster.world.await(this.cluster.node(1).cluster.replaceTags(Map.of("zone", "b")));
 		this.cluster.expect(() -> {
 			ClusterMember seen = this.cluster.node(0).cluster.member("n1").orElseThrow();
 			return seen.channels() && seen.tags().equals(Map.of("zone", "b"));
