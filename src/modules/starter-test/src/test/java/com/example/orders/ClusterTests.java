@@ -37,7 +37,7 @@ class ClusterTests {
 	}
 
 	@Test
-	void theApplicationIsInTheSmallerPart() {
+	void theApplicationSeesAPartitionAndItsEnd() {
 		this.cluster.partition("member-1", "member-2");
 		this.cluster.awaitAgreement();
 		assertThat(this.application.member("member-1").orElseThrow().hasFailed()).isTrue();

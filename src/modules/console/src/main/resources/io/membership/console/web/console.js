@@ -49,9 +49,9 @@ function showViews() {
 
 /** Lists the properties that expose the endpoints a view requires. */
 function explain(missing) {
-  const lines = [`management.endpoints.web.exposure.include=${['clusterconsole', ...Object.keys(settings.endpoints), ...missing].join(',')}`,
-    ...missing.map((endpoint) => `management.endpoint.${endpoint}.access=${endpoint === 'clusterqueries' ? 'unrestricted' : 'read-only'}`)];
-  return el('div', {class: 'card locked'}, el('p', {}, `This view needs the endpoint ${missing.join(' and ')}. These properties open it:`),
+  const lines = missing.map((endpoint) => `management.endpoint.${endpoint}.access=${endpoint === 'clusterqueries' ? 'unrestricted' : 'read-only'}`);
+  return el('div', {class: 'card locked'},
+    el('p', {}, `This view needs the endpoint ${missing.join(' and ')}. Add ${missing.join(',')} to management.endpoints.web.exposure.include, and allow access:`),
     el('pre', {tabindex: '0'}, lines.join('\n')));
 }
 
