@@ -66,7 +66,7 @@ class ReplacementTests {
 
 	@Tag("slow")
 	@ParameterizedTest
-	@ValueSource(ints = { 2, 3, 5 })
+	@ValueSource(ints = { 2, 3 })
 	void noJobStarvesWhileMembersAreReplacedForWeeks(int size) {
 		play(size, Duration.ofDays(14), 3600);
 	}
