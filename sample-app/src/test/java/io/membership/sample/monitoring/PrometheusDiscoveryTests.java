@@ -7,6 +7,7 @@ import java.util.Map;
 
 import io.membership.testing.PrometheusServer;
 import io.membership.testing.RequiresProgram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class PrometheusDiscoveryTests {
 
 	@Test
+	@Tag("slow")
 	void aMemberIsScrapedAtItsManagementPortAndPathFromItsJoinUntilItsLeave(@TempDir Path folder) throws Exception {
 		Path logs = Files.createDirectories(Path.of("target", "prometheus-discovery"));
 		try (SampleProcess seed = new SampleProcess(logs, "seed", Map.of())) {

@@ -7,6 +7,7 @@ import io.membership.testing.MemberProcess;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.SeenMember;
 import io.membership.testing.SerfAgent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
@@ -42,6 +43,7 @@ class NameConflictInteropTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anApplicationWithTheNameOfAnAgentStepsBackAndGoesOnRunning() {
 		SerfAgent agent = this.cluster.agent("twin", Map.of("start_join", List.of(this.cluster.red().address())));
 		agent.start();

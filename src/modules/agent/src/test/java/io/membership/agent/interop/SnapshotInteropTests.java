@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import io.membership.testing.MemberProcess;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.SerfAgent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -67,6 +68,7 @@ class SnapshotInteropTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anApplicationThatIsKilledComesBackByItsOwnSnapshot() {
 		SpringApp app = this.cluster.app("sleeper", Map.of("membership.join", this.cluster.one().address(),
 				"membership.snapshot.path", snapshotOf("sleeper")));
