@@ -36,10 +36,13 @@ record ApiServer(VirtualHost host, String url, String token) {
 		return send("DELETE", path, "application/json", options);
 	}
 
-	/** Starts a watch of ten seconds, whose output has one event in each line. */
+	/**
+	 * Starts a watch of ten seconds, whose output has one event in each line. It starts
+	 * from the server's cache, because a consistent start requires a newer etcd.
+	 */
 	TestProcess watch(String path, Path log) {
 		return TestProcess.startConversation("watch", log,
-				curl(path + "?watch=true&timeoutSeconds=10", "--fail", "--no-buffer"));
+				curl(path + "?watch=true&resourceVersion=0&timeoutSeconds=10", "--fail", "--no-buffer"));
 	}
 
 	private JsonNode send(String method, String path, String type, String body) {

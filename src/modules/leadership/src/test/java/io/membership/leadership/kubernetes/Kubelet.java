@@ -65,6 +65,16 @@ final class Kubelet implements AutoCloseable {
 		inBackground(name, () -> renewLease(name));
 	}
 
+	/**
+	 * Cuts the power of a node: its pods fall silent, and nobody reports their status.
+	 */
+	List<Pod> loseNode(String name) {
+		this.nodes.remove(name);
+		List<Pod> lost = pods().stream().filter((pod) -> pod.node().equals(name) && pod.isRunning()).toList();
+		lost.forEach(Pod::lose);
+		return lost;
+	}
+
 	/** Returns all pods that have run so far. */
 	List<Pod> pods() {
 		return List.copyOf(this.pods.values());
@@ -100,7 +110,7 @@ final class Kubelet implements AutoCloseable {
 	}
 
 	private void renewLease(String node) throws InterruptedException {
-		while (true) {
+		while (this.nodes.contains(node)) {
 			this.api.patch(LEASES + "/" + node, """
 					{"spec": {"renewTime": "%s"}}""".formatted(MICROS.format(Instant.now())));
 			TimeUnit.SECONDS.sleep(10);

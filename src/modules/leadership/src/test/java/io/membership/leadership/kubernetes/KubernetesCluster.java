@@ -86,6 +86,10 @@ final class KubernetesCluster implements AutoCloseable {
 		return this.kubelet;
 	}
 
+	PodNetwork network() {
+		return this.network;
+	}
+
 	void helm(String action, String release, List<String> values) {
 		this.controlPlane.helm(action, release, CHART.toString(), "--set", String.join(",", values));
 	}

@@ -54,6 +54,8 @@ class KubernetesScenarioTests {
 
 	private KubernetesCluster cluster;
 
+	private final List<String> lostPods = new ArrayList<>();
+
 	private long start;
 
 	@BeforeAll
@@ -82,7 +84,7 @@ class KubernetesScenarioTests {
 				seen("service").size(), seen("catalog").size(), seen("lost").size(), longestPause("billing"),
 				longestPause("cleanup"), longestPause("leader")));
 		assertThat(this.cluster.kubelet().problems()).isEmpty();
-		assertThat(seen("failed", 0)).isEmpty();
+		assertThat(seen("failed", 0)).filteredOn((each) -> !this.lostPods.contains(each.detail())).isEmpty();
 		List<Observation> leaders = seen("leader", 0);
 		assertThat(leaders.stream().map((each) -> Long.parseLong(each.detail())).toList()).as("tokens").isSorted();
 		assertThat(leaders.stream()
@@ -118,6 +120,74 @@ class KubernetesScenarioTests {
 		awaitSteadyState("orders:2", 4);
 		assertThat(seen("lost")).isEmpty();
 		assertWorkPausedLessThan(Duration.ofSeconds(5));
+	}
+
+	@Test
+	@Order(3)
+	void scalingToOnePodAndBackLosesNoCallAndKeepsOwnersAndALeader() {
+		String image = running("orders").get(0).image();
+		scale(0, 1);
+		awaitSteadyState(image, 1);
+		scale(1, 3);
+		awaitSteadyState(image, 4);
+		assertThat(seen("lost")).isEmpty();
+		assertWorkPausedLessThan(Duration.ofSeconds(5));
+	}
+
+	@Test
+	@Order(4)
+	void afterTheLossOfTheLeadersNodeOtherPodsTakeOverAndTheLostOnesAreReplaced() {
+		List<Observation> leaders = seen("leader", 0);
+		Pod leader = leaders.get(leaders.size() - 1).pod();
+		List<String> lost = this.cluster.kubelet().loseNode(leader.node()).stream().map(Pod::member).toList();
+		this.lostPods.addAll(lost);
+		await("the detection of " + lost, () -> details("failed", this.start).containsAll(lost));
+		await("the eviction of " + lost,
+				() -> this.cluster.kubelet()
+					.pods()
+					.stream()
+					.filter((pod) -> lost.contains(pod.member()))
+					.allMatch(Pod::isDeleted));
+		// as a cloud provider's controller does; a StatefulSet waits for it
+		this.cluster.kubectl("delete", "node", leader.node());
+		awaitSteadyState(leader.image(), 4);
+		assertWorkPausedLessThan(Duration.ofSeconds(30));
+	}
+
+	@Test
+	@Order(5)
+	void aPodOfAnotherReleaseWithTheSameKeyAtTheAddressOfALostPodStaysOutOfTheCluster() {
+		Pod victim = running("orders").stream()
+			.filter((pod) -> !pod.name().contains("voter"))
+			.findFirst()
+			.orElseThrow();
+		this.lostPods.add(victim.member());
+		victim.lose();
+		this.cluster.network().reuse(victim.address());
+		this.cluster.helm("install", "billing", List.of("image=billing:1", "replicas=1",
+				"encryption.existingSecret=orders-gossip", "env.SPRING_APPLICATION_NAME=billing"));
+		await("the other release", () -> running("billing").stream().anyMatch(Pod::isReady));
+		Pod other = running("billing").get(0);
+		assertThat(other.address()).isEqualTo(victim.address());
+		this.cluster.kubectl("delete", "pod", victim.name(), "--force");
+		await("an attempt to reconnect to the lost pod",
+				() -> other.log().contains("belongs to a cluster of another name"));
+		awaitSteadyState(victim.image(), 4);
+		assertThat(this.cluster.get(other, "/members")).isEqualTo(other.member() + "=ALIVE");
+		assertThat(seen("joined")).filteredOn((each) -> !each.pod().equals(other))
+			.extracting(Observation::detail)
+			.doesNotContain(other.member());
+		// until the lost pod is declared failed, calls go to its address; the caller
+		// is sequential, so one such call may still be in progress afterward
+		long detected = seen("failed").stream().mapToLong(Observation::time).max().orElseThrow();
+		assertThat(seen("catalog", detected).stream().skip(1).map(Observation::detail)).isNotEmpty()
+			.doesNotContain(other.member());
+		assertWorkPausedLessThan(Duration.ofSeconds(30));
+	}
+
+	private void scale(int members, int voters) {
+		this.cluster.kubectl("scale", "deployment/orders", "--replicas=" + members);
+		this.cluster.kubectl("scale", "statefulset/orders-voter", "--replicas=" + voters);
 	}
 
 	/**

@@ -41,6 +41,8 @@ final class Pod {
 
 	private volatile boolean deleted;
 
+	private volatile boolean lost;
+
 	private volatile boolean ready;
 
 	Pod(JsonNode object, ApiServer api, PodNetwork network, Path folder) {
@@ -83,6 +85,10 @@ final class Pod {
 		return this.container.path("image").asString();
 	}
 
+	boolean isDeleted() {
+		return this.deleted;
+	}
+
 	boolean isRunning() {
 		return this.process.isAlive();
 	}
@@ -108,21 +114,29 @@ final class Pod {
 		this.deleted = true;
 	}
 
+	/** Makes the pod fall silent and frees its address, without a report to anyone. */
+	void lose() {
+		this.lost = true;
+		this.network.remove(this.host);
+	}
+
 	void run() throws InterruptedException {
 		writeStatus("Running");
 		runProbes();
-		terminate();
-		this.network.remove(this.host);
-		this.ready = false;
-		writeStatus("Succeeded");
-		this.api.delete(path(), "{\"gracePeriodSeconds\": 0}");
+		if (!this.lost) {
+			terminate();
+			this.network.remove(this.host);
+			this.ready = false;
+			writeStatus("Succeeded");
+			this.api.delete(path(), "{\"gracePeriodSeconds\": 0}");
+		}
 	}
 
 	private void runProbes() throws InterruptedException {
 		Probe startup = new Probe("startupProbe");
 		Probe liveness = new Probe("livenessProbe");
 		Probe readiness = new Probe("readinessProbe");
-		while (!this.deleted) {
+		while (!this.deleted && !this.lost) {
 			TimeUnit.MILLISECONDS.sleep(200);
 			if (!startup.passed) {
 				startup.runIfDue();
@@ -131,10 +145,10 @@ final class Pod {
 				liveness.runIfDue();
 				readiness.runIfDue();
 			}
-			if (startup.hasFailed() || liveness.hasFailed() || !isRunning()) {
+			if (!this.lost && (startup.hasFailed() || liveness.hasFailed() || !isRunning())) {
 				throw new IllegalStateException("The container needs a restart. " + this.process.describeLog());
 			}
-			if (this.ready != (readiness.passed && !readiness.hasFailed())) {
+			if (!this.lost && this.ready != (readiness.passed && !readiness.hasFailed())) {
 				this.ready = !this.ready;
 				writeStatus("Running");
 			}

@@ -19,6 +19,7 @@ import io.membership.leadership.Leadership;
 import io.membership.leadership.voter.VoterRunner;
 import io.membership.spring.OnOwner;
 import io.membership.spring.event.MemberFailedEvent;
+import io.membership.spring.event.MemberJoinedEvent;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.SpringApplication;
@@ -73,6 +74,11 @@ class PodApplication {
 	@GetMapping("/seated")
 	boolean seated() {
 		return this.voter.getObject().isSeated() && this.voter.getObject().problem().isEmpty();
+	}
+
+	@EventListener
+	void joined(MemberJoinedEvent event) {
+		Observation.print("joined", event.getMember().name());
 	}
 
 	@EventListener

@@ -1,5 +1,8 @@
 package io.membership.leadership.kubernetes;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+
 import io.membership.testing.VirtualHost;
 import io.membership.testing.VirtualNetwork;
 
@@ -15,6 +18,8 @@ final class PodNetwork implements AutoCloseable {
 
 	private final VirtualHost gateway = this.network.host("gateway").connect("eth0", "pods", GATEWAY + "/24");
 
+	private final Deque<String> requested = new ArrayDeque<>();
+
 	private int lastAddress = 1;
 
 	PodNetwork() {
@@ -27,8 +32,13 @@ final class PodNetwork implements AutoCloseable {
 		return this.gateway;
 	}
 
+	/** Gives the next pod the address of one that is gone. */
+	synchronized void reuse(String address) {
+		this.requested.add(address);
+	}
+
 	synchronized String nextAddress() {
-		return "10.244.0." + ++this.lastAddress;
+		return this.requested.isEmpty() ? "10.244.0." + ++this.lastAddress : this.requested.remove();
 	}
 
 	synchronized VirtualHost add(String name, String namespace, String address) {
@@ -40,6 +50,7 @@ final class PodNetwork implements AutoCloseable {
 					"search " + namespace + ".svc.cluster.local svc.cluster.local cluster.local", "options ndots:5");
 	}
 
+	/** Disconnects the pod before its processes die, so that no peer gets a reset. */
 	synchronized void remove(VirtualHost pod) {
 		this.network.removeHost(pod);
 	}
