@@ -32,7 +32,6 @@
 		<module>src/modules/catalog</module>
 		<module>src/testing/campaign</module>
 		<module>membership-spring-boot-starter</module>
-		<module>src/modules/remedies</module>
 		<module>src/modules/starter-test</module>
 		<module>src/modules/leadership</module>
 		<module>src/modules/agent</module>
@@ -121,11 +120,6 @@
 			<dependency>
 				<groupId>io.membership</groupId>
 				<artifactId>membership-catalog</artifactId>
-				<version>${project.version}</version>
-			</dependency>
-			<dependency>
-				<groupId>io.membership</groupId>
-				<artifactId>membership-remedies</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>

@@ -39,10 +39,6 @@
 			<artifactId>membership-console</artifactId>
 		</dependency>
 		<dependency>
-			<groupId>io.membership</groupId>
-			<artifactId>membership-remedies</artifactId>
-		</dependency>
-		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-webmvc</artifactId>
 		</dependency>

@@ -288,53 +288,6 @@ tests:
         eval_time: 14m
         exp_alerts: []
 
-  - name: Remedies that give up, are held back or stay paused are reported
-    interval: 1m
-    input_series:
-      - series: 'membership_remedies_events_total{job="app",instance="a",outcome="given_up"}'
-        values: '0x4 1x300'
-      - series: 'membership_remedies_events_total{job="app",instance="a",outcome="held_back"}'
-        values: '0x4 1x300'
-      - series: 'membership_remedies_events_total{job="app",instance="a",outcome="done"}'
-        values: '0+1x300'
-      - series: 'membership_remedies_paused{job="app",instance="a"}'
-        values: '0x4 1x300'
-      - series: 'membership_remedies_paused{job="other",instance="b"}'
-        values: '0x5 1x300'
-    alert_rule_test:
-      - alertname: MembershipMemberGivenUp
-        eval_time: 4m
-        exp_alerts: []
-      - alertname: MembershipMemberGivenUp
-        eval_time: 6m
-        exp_alerts:
-          - exp_labels: {severity: critical, job: app, instance: a, outcome: given_up}
-            exp_annotations:
-              summary: "a has given up on an unhealthy member"
-              description: No remedy has helped, or one could not be undone. The endpoint clusterremedies names the member and what was tried.
-      - alertname: MembershipRemediesHeldBack
-        eval_time: 6m
-        exp_alerts:
-          - exp_labels: {severity: warning, job: app, instance: a, outcome: held_back}
-            exp_annotations:
-              summary: "A brake keeps a from remediating unhealthy members"
-              description: >-
-                Too many members are unhealthy, or too many remedies have run recently. The endpoint clusterremedies shows the reason. Look for a
-                cause that the members share, such as the network.
-      - alertname: MembershipRemediesHeldBack
-        eval_time: 30m
-        exp_alerts: []
-      - alertname: MembershipRemediesPaused
-        eval_time: 3h
-        exp_alerts: []
-      - alertname: MembershipRemediesPaused
-        eval_time: 4h10m
-        exp_alerts:
-          - exp_labels: {severity: info}
-            exp_annotations:
-              summary: "The remedies of the cluster have been paused for hours"
-              description: If that is an oversight, POST to resume of the endpoint clusterremedies.
-
   - name: Voters without a leader, a voter that stopped and too few voters are reported
     interval: 15s
     input_series:

@@ -256,34 +256,6 @@ groups:
           summary: "The catalog of {{ $labels.instance }} has no room for {{ $value }} instances"
           description: Calls go to a subset of the instances of large services. Increase the heap or membership.limits.memory.
 
-      - alert: MembershipMemberGivenUp
-        expr: increase(membership_remedies_events_total{outcome="given_up"}[10m]) > 0
-        labels:
-          severity: critical
-        annotations:
-          summary: "{{ $labels.instance }} has given up on an unhealthy member"
-          description: >-
-            No remedy has helped, or one could not be undone. The endpoint clusterremedies names the member and what was tried.
-
-      - alert: MembershipRemediesHeldBack
-        expr: increase(membership_remedies_events_total{outcome="held_back"}[10m]) > 0
-        labels:
-          severity: warning
-        annotations:
-          summary: "A brake keeps {{ $labels.instance }} from remediating unhealthy members"
-          description: >-
-            Too many members are unhealthy, or too many remedies have run recently. The endpoint clusterremedies shows the reason. Look for a
-            cause that the members share, such as the network.
-
-      - alert: MembershipRemediesPaused
-        expr: max by (cluster) (membership_remedies_paused) == 1
-        for: 4h
-        labels:
-          severity: info
-        annotations:
-          summary: "The remedies of {{ or $labels.cluster `the cluster` }} have been paused for hours"
-          description: If that is an oversight, POST to resume of the endpoint clusterremedies.
-
       # Only with membership-leadership.
       - alert: MembershipNoLeader
         expr: sum by (cluster) (membership_leadership_voter_leading) == 0

@@ -38,11 +38,6 @@
 			</dependency>
 			<dependency>
 				<groupId>io.membership</groupId>
-				<artifactId>membership-remedies</artifactId>
-				<version>${project.version}</version>
-			</dependency>
-			<dependency>
-				<groupId>io.membership</groupId>
 				<artifactId>membership-spring-boot-starter</artifactId>
 				<version>${project.version}</version>
 			</dependency>

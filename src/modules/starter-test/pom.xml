@@ -40,11 +40,6 @@
 
 		<dependency>
 			<groupId>io.membership</groupId>
-			<artifactId>membership-remedies</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>io.membership</groupId>
 			<artifactId>membership-leadership</artifactId>
 			<scope>test</scope>
 		</dependency>

@@ -15,16 +15,12 @@ membership:
     check-all-requests: true
   # Members on one machine hear of each other within a fraction of a second.
   profile: local
-  # The console shows when this program would run for a member that has failed. It is a dry run: nothing runs.
-  remedies:
-    program:
-      recover: echo restart
 
 management:
   endpoints:
     web:
       exposure:
-        include: health,info,prometheus,metrics,cluster,clusterconsole,clusterdiagnosis,clusterevents,clusterkeys,clustermembers,clusterqueries,clusterremedies,clusterservices
+        include: health,info,prometheus,metrics,cluster,clusterconsole,clusterdiagnosis,clusterevents,clusterkeys,clustermembers,clusterqueries,clusterservices
   # Everything that the console can do. Fine for local access; elsewhere, require authentication before you allow this.
   endpoint:
     clusterconsole:
@@ -38,8 +34,6 @@ management:
     clustermembers:
       access: unrestricted
     clusterqueries:
-      access: unrestricted
-    clusterremedies:
       access: unrestricted
     clusterservices:
       access: unrestricted

@@ -3,7 +3,6 @@ package io.membership.sample;
 import java.util.List;
 
 import io.membership.bus.cache.CacheMeters;
-import io.membership.remedies.actuate.RemedyMeters;
 import io.membership.spring.metrics.ClusterMeter;
 import io.membership.spring.metrics.MeterDefinition;
 
@@ -14,8 +13,7 @@ public final class AllMeters {
 	}
 
 	public static List<MeterDefinition> list() {
-		List<List<MeterDefinition>> byModule = List.of(List.of(ClusterMeter.values()), CacheMeters.DEFINITIONS,
-				RemedyMeters.DEFINITIONS);
+		List<List<MeterDefinition>> byModule = List.of(List.of(ClusterMeter.values()), CacheMeters.DEFINITIONS);
 		return byModule.stream().flatMap(List::stream).toList();
 	}
 

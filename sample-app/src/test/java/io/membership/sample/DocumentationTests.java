@@ -51,7 +51,6 @@ class DocumentationTests {
 			Map.entry("membership\\.remote-events\\..*", "Remote events and caching (membership-bus)"),
 			Map.entry("membership\\.leadership\\..*", "Leaders and locks (membership-leadership)"),
 			Map.entry("membership\\.(rpc|event-handler|seeds\\.mdns).*", "Serf agent features (membership-agent)"),
-			Map.entry("membership\\.remedies\\..*", "Remedies (membership-remedies)"),
 			Map.entry("membership\\.test\\..*", "Testing (membership-spring-boot-starter-test)"),
 			Map.entry("management\\..*", "Actuator"));
 
@@ -109,8 +108,8 @@ class DocumentationTests {
 	@Test
 	void theTableOfMetersIsThatOfTheDefinitions() throws IOException {
 		StringBuilder text = new StringBuilder(GENERATED).append("# Meters\n\n")
-			.append("Every combination of tag values exists from the start, except those of channels and remedies: these appear "
-					+ "with the first channel or remedy. `membership.cache.clears` requires remote events. `membership.leadership.*` requires membership-leadership, and its `voter` meters exist only on voters. No member's name is ever a tag.\n\nA timer has `_count`, `_sum` "
+			.append("Every combination of tag values exists from the start, except those of channels: these appear "
+					+ "with the first channel. `membership.cache.clears` requires remote events. `membership.leadership.*` requires membership-leadership, and its `voter` meters exist only on voters. No member's name is ever a tag.\n\nA timer has `_count`, `_sum` "
 					+ "and `_max` in Prometheus, `membership.probe.round.trip` also `_bucket`. Meters with the protocol "
 					+ "`serf` do not exist with `membership.protocol=memberlist`.\n\n")
 			.append("| meter | in Prometheus | protocol | type | unit | tags | description |\n")

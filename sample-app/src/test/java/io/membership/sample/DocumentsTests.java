@@ -16,7 +16,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.membership.remedies.observation.DefaultRemedyObservationConvention;
 import io.membership.spring.discovery.ApplicationService;
 import io.membership.spring.metrics.MeterDefinition;
 import io.membership.spring.observation.DefaultMessageProcessObservationConvention;
@@ -161,7 +160,6 @@ class DocumentsTests {
 		known.add(ApplicationService.MANAGEMENT_PATH);
 		known.add(new DefaultMessageSendObservationConvention().getName());
 		known.add(new DefaultMessageProcessObservationConvention().getName());
-		known.add(new DefaultRemedyObservationConvention().getName());
 		List<Path> named = new ArrayList<>(documents());
 		named.add(ROOT.resolve("src/deploy/grafana/alerts.yml"));
 		for (Path document : named) {

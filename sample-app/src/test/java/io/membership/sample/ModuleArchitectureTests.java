@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ModuleArchitectureTests {
 
 	private static final List<String> PACKAGES = List.of("io.membership.spring", "io.membership.agent",
-			"io.membership.bus", "io.membership.console", "io.membership.remedies");
+			"io.membership.bus", "io.membership.console");
 
 	private static final JavaClasses classes = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -109,8 +109,8 @@ class ModuleArchitectureTests {
 		}
 		assertThat(beans).filteredOn((type) -> type.getModifiers().contains(FINAL))
 			.filteredOn((type) -> PACKAGES.stream().anyMatch(type.getPackageName()::startsWith))
-			// like the core, these packages do not depend on Spring
-			.filteredOn((type) -> !type.getPackageName().matches("io\\.membership\\.(agent|remedies)"))
+			// like the core, this package does not depend on Spring
+			.filteredOn((type) -> !type.getPackageName().equals("io.membership.agent"))
 			.hasSizeGreaterThan(20)
 			.filteredOn((type) -> !type.isAssignableTo(AopInfrastructureBean.class))
 			.isEmpty();

@@ -40,8 +40,7 @@ public final class ClusterRequestAdvisor implements OperationInvokerAdvisor, Aop
 			"{\"name\": \"deploy\", \"payload\": \"v7\"}", EndpointId.of("clusterqueries"),
 			"{\"name\": \"load\", \"timeout\": \"2s\"}", EndpointId.of("clustermembers"),
 			"{\"addresses\": \"10.0.0.7:7946,10.0.0.8:7946\"}", EndpointId.of("clusterkeys"),
-			"{\"key\": \"...\"} with 16, 24 or 32 bytes in Base64", EndpointId.of("clusterremedies"),
-			"{\"reason\": \"a new switch\"}", EndpointId.of("clusterservices"),
+			"{\"key\": \"...\"} with 16, 24 or 32 bytes in Base64", EndpointId.of("clusterservices"),
 			"{\"name\": \"stock\", \"port\": 8080}, or {\"maintenance\": true, \"reason\": \"new disk\"}",
 			EndpointId.of("clusterrefresh"), "{}");
 

@@ -29,13 +29,7 @@ record OptionalModule(String artifact, String markerClass, @Nullable String prop
 			// Serf's RPC, event handlers and mDNS
 			new OptionalModule("membership-agent", "io.membership.agent.RpcServer",
 					"io.membership.agent.autoconfigure.MembershipAgentProperties",
-					List.of("rpc", "event-handlers", "event-handler", "seeds.mdns", "seeds.mdns-interface",
-							"remedies.program"),
-					List.of()),
-			// automatic remediation
-			new OptionalModule("membership-remedies", "io.membership.remedies.Remedies",
-					"io.membership.remedies.autoconfigure.MembershipRemediesProperties", List.of("remedies"),
-					List.of("clusterremedies")),
+					List.of("rpc", "event-handlers", "event-handler", "seeds.mdns", "seeds.mdns-interface"), List.of()),
 			// remote events, cache eviction and refresh
 			new OptionalModule("membership-bus", "io.membership.bus.RemoteEvent",
 					"io.membership.bus.autoconfigure.RemoteEventsProperties", List.of("remote-events"),

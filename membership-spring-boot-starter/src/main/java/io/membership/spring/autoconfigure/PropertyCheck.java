@@ -9,8 +9,6 @@ import java.util.Map;
 import java.util.Set;
 
 import io.membership.ConfigException;
-import io.membership.spring.autoconfigure.actuate.MembershipWebProperties;
-import io.membership.spring.autoconfigure.discovery.MembershipServicesProperties;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +45,7 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 			"remote-events");
 
 	/** Groups that an additional cluster does not have. */
-	private static final List<String> PRIMARY_ONLY = List.of("leadership", "remedies", "remote-events", "web", "test");
+	private static final List<String> PRIMARY_ONLY = List.of("leadership", "remote-events", "web", "test");
 
 	/** Groups that are on unless their {@code enabled} property is false. */
 	private static final List<String> ON_BY_DEFAULT = List.of("seeds.retry", "services", "services.drain",

@@ -178,8 +178,8 @@ public final class ApplicationService
 	}
 
 	/**
-	 * Returns why the service is critical, unless a restart may help: that is only so if
-	 * it is broken or has never been ready.
+	 * Returns why the service is critical, or {@code null} if it is not, or is broken or
+	 * still starting.
 	 */
 	@Nullable String reason() {
 		if (this.wasReady && !this.ready && !this.broken && this.settings.followReadiness()) {

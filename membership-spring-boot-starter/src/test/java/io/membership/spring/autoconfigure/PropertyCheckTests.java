@@ -34,7 +34,6 @@ class PropertyCheckTests {
 					membership.seeds.mdns=shop | seeds.mdns | agent
 					membership.clusters.wan.seeds.mdns=shop | clusters.wan.seeds.mdns | agent
 					MEMBERSHIP_CLUSTERS_WAN_RPC_ENABLED=true | clusters.wan.rpc.enabled | agent
-					membership.remedies.dry-run=false | remedies.dry-run | remedies
 					MEMBERSHIP_REMOTEEVENTS_ENABLED=true | remote-events.enabled | bus
 					MEMBERSHIP_REMOTE_EVENTS_CACHES=prices | remote-events.caches | bus
 					management.endpoints.jmx.exposure.include=clusterrefresh | management.endpoints.jmx.exposure.include | bus
@@ -53,7 +52,7 @@ class PropertyCheckTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "membership.rpc.enabled=false membership.rpc.address=127.0.0.1:7373",
 			"MEMBERSHIP_REMOTE_EVENTS_ENABLED=false", "MEMBERSHIP_RPC_ENABLED=0", "membership.rpc.enabled=off",
-			"membership.seeds.mdns=", "membership.tags.rpc=yes", "membership.clusters.rpc.tags.remedies=yes",
+			"membership.seeds.mdns=", "membership.tags.rpc=yes", "membership.clusters.rpc.tags.leadership=yes",
 			"membership.clusters.wan.enabled=false membership.clusters.wan.seeds.mdns=shop",
 			"management.endpoints.web.exposure.include=*", "management.endpoint.clusterevents.access=unrestricted",
 			"management.endpoints.web.exposure.include=clusterconsole management.endpoint.clusterconsole.access=none" })

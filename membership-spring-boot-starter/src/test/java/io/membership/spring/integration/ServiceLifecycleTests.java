@@ -17,6 +17,7 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.CatalogMetrics;
+import io.membership.catalog.HealthStatus;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDefinition;
@@ -171,12 +172,12 @@ class ServiceLifecycleTests {
 		await("critical").until(() -> catalog.passing("stock").isEmpty());
 		assertThat(catalog.instances("stock")).extracting(CatalogInstance::reason)
 			.containsExactly(Optional.of("health group " + group + " is DOWN"));
-		assertThat(catalog.criticalMembers()).as("members that remedies would restart").isEmpty();
 
 		application.database = Health.unknown().build();
 		await("passing").until(() -> catalog.passing("stock").size() == 1);
 		AvailabilityChangeEvent.publish(stock, LivenessState.BROKEN);
-		eventually(() -> assertThat(catalog.criticalMembers()).containsExactly("stock"));
+		eventually(() -> assertThat(catalog.instances("stock")).extracting(CatalogInstance::health)
+			.containsExactly(HealthStatus.CRITICAL));
 		AvailabilityChangeEvent.publish(stock, LivenessState.CORRECT);
 		await("passing").until(() -> catalog.passing("stock").size() == 1);
 	}

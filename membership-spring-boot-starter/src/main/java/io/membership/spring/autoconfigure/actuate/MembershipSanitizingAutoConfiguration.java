@@ -29,7 +29,7 @@ public final class MembershipSanitizingAutoConfiguration {
 	private static boolean isKey(String name) {
 		String letters = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
 		return letters.startsWith("membership") && (letters.contains("encryptionkey") || letters.contains("rpcauthkey")
-				|| letters.contains("consultoken") || letters.startsWith("membershipremedieshttp"));
+				|| letters.contains("consultoken"));
 	}
 
 }

@@ -93,10 +93,8 @@ public final class LocalServices {
 	}
 
 	/**
-	 * Sets the health of a service, with a cause outside of its process, such as a
-	 * database that is down. The member then does not count as one of the
-	 * {@linkplain ServiceCatalog#criticalMembers() critical members}, because a restart
-	 * would not help.
+	 * Sets the health of a service and publishes the cause, such as a database that is
+	 * down.
 	 * @param id its id
 	 * @param health the health according to the application
 	 * @param reason the {@linkplain CatalogInstance#reason() reason}, visible to all
@@ -167,26 +165,6 @@ public final class LocalServices {
 	 */
 	public CompletableFuture<@Nullable Void> endMaintenance(String id) {
 		return follow((parts) -> parts.maintenances().end(id));
-	}
-
-	/**
-	 * Shifts traffic away from the local services, as happens automatically during
-	 * overload. They are set to warning or critical as long as other instances can take
-	 * over, so the last healthy instance of a service stays in rotation. Independent of
-	 * maintenance.
-	 * @param reason the reason, visible to all members
-	 * @return a future that completes when it has begun
-	 */
-	public CompletableFuture<@Nullable Void> startDrain(String reason) {
-		return call((parts) -> parts.drain().begin(SafeText.of(reason)));
-	}
-
-	/**
-	 * Returns the drained services to rotation, unless the member is overloaded.
-	 * @return a future that completes when the drain has ended, even if there was none
-	 */
-	public CompletableFuture<@Nullable Void> endDrain() {
-		return call((parts) -> parts.drain().end());
 	}
 
 	/**

@@ -1,6 +1,5 @@
 package io.membership.catalog;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -141,27 +140,6 @@ public final class ServiceCatalog {
 	public int count(HealthStatus status) {
 		Open current = this.open;
 		return (current != null) ? current.view().count(status) : 0;
-	}
-
-	/**
-	 * Returns the members that report all of their services as critical. Services that
-	 * were deliberately taken out of rotation are ignored.
-	 * @return the names, sorted
-	 */
-	public Set<String> criticalMembers() {
-		Set<String> critical = new TreeSet<>();
-		Set<String> others = new HashSet<>();
-		Open current = this.open;
-		if (current != null) {
-			current.view()
-				.all()
-				.stream()
-				.filter((instance) -> instance.reason().isEmpty())
-				.forEach((instance) -> ((instance.published() == HealthStatus.CRITICAL) ? critical : others)
-					.add(instance.member()));
-		}
-		critical.removeAll(others);
-		return critical;
 	}
 
 	/**

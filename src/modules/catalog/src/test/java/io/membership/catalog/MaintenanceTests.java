@@ -120,7 +120,6 @@ class MaintenanceTests {
 		assertThat(small.node(0).services.catalog().instances("web")).singleElement()
 			.returns(HealthStatus.CRITICAL, CatalogInstance::health)
 			.returns(Optional.of("out of rotation"), CatalogInstance::reason);
-		assertThat(small.node(0).services.catalog().criticalMembers()).as("not sick").isEmpty();
 	}
 
 	@Test

@@ -55,14 +55,16 @@ class ServiceCatalogTests {
 	}
 
 	@Test
-	void aMemberIsCriticalOnlyIfAllItsServicesAre() {
+	void aFailingCheckTakesOnlyItsOwnServiceOutOfRotation() {
 		for (CatalogCluster.Node node : this.cluster.nodes) {
 			node.services.local()
 				.register(ServiceRegistration.of(ServiceDefinition.of("db", 5432))
 					.withChecks(new CheckDefinition.Ttl("silent", Duration.ofSeconds(1))));
 		}
 		this.cluster.world.advance(Duration.ofSeconds(5));
-		assertThat(this.catalog.criticalMembers()).containsExactly("n1");
+		assertThat(this.catalog.instances("db")).hasSize(2);
+		assertThat(this.catalog.passing("db")).isEmpty();
+		assertThat(this.catalog.count(HealthStatus.PASSING)).isOne();
 	}
 
 	@Test

@@ -4,7 +4,9 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 import io.membership.MemberStatus;
@@ -133,16 +135,17 @@ class StartAndStopTests {
 	}
 
 	@Test
-	void aMemberIsNotCriticalForAReasonOutsideOfItsProcess() {
+	void theReasonForAHealthLastsUntilTheHealthIsSetAgain() {
 		form(2);
 		ServiceCatalog catalog = this.cluster.node(0).services.catalog();
 		LocalServices local = this.cluster.node(1).services.local();
 		local.setHealth("stock", HealthStatus.CRITICAL, "database is down");
-		this.cluster.node(1).register("stock", 8081);
-		this.cluster.expect(() -> catalog.passing("stock").size() == 1, 1);
-		assertThat(catalog.criticalMembers()).isEmpty();
+		BooleanSupplier explained = () -> catalog.instances("stock")
+			.stream()
+			.anyMatch((instance) -> instance.reason().equals(Optional.of("database is down")));
+		this.cluster.expect(explained, 1);
 		local.setHealth("stock", HealthStatus.CRITICAL);
-		this.cluster.expect(() -> catalog.criticalMembers().contains("n1"), 1);
+		this.cluster.expect(() -> !explained.getAsBoolean(), 1);
 	}
 
 	private void form(int members) {

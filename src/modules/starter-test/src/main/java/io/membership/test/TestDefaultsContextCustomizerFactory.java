@@ -83,9 +83,6 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 		}
 		defaults.put("membership.services.consul.url", "");
 		// the startup fails if a property is set without its module
-		if (ClassUtils.isPresent("io.membership.remedies.Remedies", null)) {
-			defaults.put("membership.remedies.dry-run", "true");
-		}
 		if (ClassUtils.isPresent("io.membership.leadership.Leadership", null)) {
 			defaults.put("membership.leadership.voter", "false");
 			defaults.put("membership.leadership.ssl.bundle", "");

@@ -86,8 +86,7 @@ class TestDefaultsTests {
 		}
 
 		@Test
-		void onlyReportsRemediesAndDoesNotVote() {
-			assertThat(this.environment.getProperty("membership.remedies.dry-run")).isEqualTo("true");
+		void doesNotVote() {
 			assertThat(this.environment.getProperty("membership.leadership.voter")).isEqualTo("false");
 		}
 

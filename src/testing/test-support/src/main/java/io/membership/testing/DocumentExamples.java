@@ -26,8 +26,7 @@ public final class DocumentExamples {
 
 	private static final Pattern CLASS = Pattern.compile("(?m)^(?:public )?class (\\w+)");
 
-	private static final Pattern OPTIONAL_MODULE = Pattern
-		.compile("import io\\.membership\\.(agent|bus|console|remedies)\\.");
+	private static final Pattern OPTIONAL_MODULE = Pattern.compile("import io\\.membership\\.(agent|bus|console)\\.");
 
 	private DocumentExamples() {
 	}

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ReceivedQuery;
@@ -64,19 +63,6 @@ record Invocation(String label, Map<String, String> environment, byte[] input, @
 			return new Invocation("query:" + query.name(), environment, terminated(query.payload()), query);
 		}
 		throw new IllegalArgumentException("No program is run for " + event.getClass().getSimpleName());
-	}
-
-	/**
-	 * Describes a remediation step.
-	 * @param step name of the step
-	 * @param member the unhealthy member
-	 * @param selfName name of this member
-	 */
-	static Invocation ofRemedy(String step, ClusterMember member, String selfName) {
-		String type = "remedy-" + step;
-		Map<String, String> environment = Map.of("SERF_EVENT", type, "SERF_SELF_NAME", clean(selfName),
-				"SERF_REMEDY_MEMBER", clean(member.name()), "SERF_REMEDY_ADDRESS", Addresses.format(member.address()));
-		return new Invocation(type, environment, line(member).getBytes(StandardCharsets.UTF_8), null);
 	}
 
 	/**

@@ -47,7 +47,7 @@ final class ProgramEnvironment {
 	 */
 	private static boolean isOfAnEvent(String name) {
 		return name.equals("SERF_EVENT") || name.startsWith("SERF_SELF_") || name.startsWith("SERF_TAG_")
-				|| name.startsWith("SERF_USER_") || name.startsWith("SERF_QUERY_") || name.startsWith("SERF_REMEDY_");
+				|| name.startsWith("SERF_USER_") || name.startsWith("SERF_QUERY_");
 	}
 
 }

@@ -8,12 +8,11 @@ import * as map from './map.js';
 import * as members from './members.js';
 import * as messages from './messages.js';
 import * as overview from './overview.js';
-import * as remedies from './remedies.js';
 import * as services from './services.js';
 import {onChange, start, store} from './store.js';
 import * as timeline from './timeline.js';
 
-const VIEWS = {overview, members, map, timeline, services, messages, leaders, remedies, keys, diagnosis};
+const VIEWS = {overview, members, map, timeline, services, messages, leaders, keys, diagnosis};
 
 const main = document.getElementById('main');
 let settings = null;

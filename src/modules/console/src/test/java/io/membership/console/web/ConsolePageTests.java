@@ -37,7 +37,7 @@ class ConsolePageTests {
 	private static final String AXE = "/META-INF/resources/webjars/axe-core/4.6.3/axe.min.js";
 
 	private static final List<String> VIEWS = List.of("overview", "members", "members/shop-3", "map", "timeline",
-			"services", "messages", "leaders", "remedies", "keys", "diagnosis");
+			"services", "messages", "leaders", "keys", "diagnosis");
 
 	private static Browser browser;
 
@@ -122,8 +122,7 @@ class ConsolePageTests {
 			page.await("document.querySelectorAll('.members tbody tr').length === 2");
 			page.evaluate("document.querySelectorAll('.members tbody a')[0].click()");
 			page.await("document.querySelector('.detail h2')?.textContent.startsWith('<img')");
-			for (String view : List.of("overview", "map", "timeline", "services", "messages", "leaders", "remedies",
-					"keys")) {
+			for (String view : List.of("overview", "map", "timeline", "services", "messages", "leaders", "keys")) {
 				open(page, view);
 				page.await("document.querySelector('main').textContent.includes('<img')");
 				assertThat(page.evaluate("document.querySelectorAll('main img, main script').length").asInt()).as(view)
@@ -155,21 +154,6 @@ class ConsolePageTests {
 			eventually(() -> assertThat(this.stub.changes).singleElement()
 				.asString()
 				.startsWith("DELETE clustermembers name=shop-3"));
-		}
-	}
-
-	@Test
-	void anOperatorPausesTheRemediesWithAReason() {
-		this.stub.showMembers(3);
-		try (BrowserTab page = browser.open(this.stub.address() + "#remedies", 1280, 900, "light")) {
-			page.await("document.querySelector('.toolbar button')?.textContent === 'Pause\u2026'");
-			page.evaluate("document.querySelector('.toolbar button').click()");
-			page.evaluate("document.querySelector('#dialog-input').value = 'a new switch'");
-			page.evaluate("document.querySelector('#dialog-yes').click()");
-			eventually(() -> assertThat(this.stub.changes).singleElement()
-				.asString()
-				.startsWith("POST clusterremedies/pause")
-				.contains("{\"reason\":\"a new switch\"}"));
 		}
 	}
 

@@ -86,7 +86,7 @@ final class ConsoleStub implements AutoCloseable {
 			throw new UncheckedIOException(ex);
 		}
 		for (String name : List.of("cluster", "clusterdiagnosis", "clusterevents", "clusterkeys", "clusterleadership",
-				"clustermembers", "clusterqueries", "clusterremedies", "clusterservices")) {
+				"clustermembers", "clusterqueries", "clusterservices")) {
 			this.endpoints.put(name, new EndpointDescriptor(name, List.of("DELETE", "GET", "POST")));
 		}
 		this.server.setExecutor(this.threads);
@@ -198,7 +198,6 @@ final class ConsoleStub implements AutoCloseable {
 					"fingerprints": {"keys": ["5f3a9c01"], "clusterName": null}}
 					""");
 			case "clusterleadership" -> leadership(all);
-			case "clusterremedies" -> remedies(all.get(all.size() - 1).name());
 			default -> Map.of();
 		};
 	}
@@ -239,19 +238,6 @@ final class ConsoleStub implements AutoCloseable {
 					List.of(Map.of("name", "leader/reports", "member", SELF, "token", 1797935775074L),
 							Map.of("name", "invoices", "member", members.get(1).name(), "token", 1797935814390L),
 							Map.of("name", "leader/nightly-clean-up", "token", 1797935820863L)));
-	}
-
-	private static Map<String, Object> remedies(String member) {
-		List<Map<String, Object>> history = new ArrayList<>();
-		for (String kind : List.of("held-back", "done", "started", "planned")) {
-			history.add(Map.of("at", Instant.now(), "kind", kind, "member", member, "step", "isolate", "remedy",
-					"drain", "reason", "it has failed", "actor", SELF));
-		}
-		history.add(Map.of("at", Instant.now(), "kind", "paused", "reason", "a new switch", "actor", SELF));
-		Map<String, Object> remediation = Map.of("member", member, "problem", "it has failed", "phase", "waiting",
-				"attempts", 1, "remedies", List.of("drain"));
-		return Map.of("dryRun", true, "paused", false, "actor", SELF, "members", 12, "unhealthy", 1, "allowed", 3,
-				"remediations", List.of(remediation), "history", history);
 	}
 
 	private ServiceDescriptor service(String name, List<MemberDescriptor> members) {

@@ -20,8 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Shifts load away from an overloaded member: while it is paused for much of the time or
- * has a poor health score, its services are set to warning or critical. Draining can also
- * start on {@linkplain #begin request}, for example by a remedy.
+ * has a poor health score, its services are set to warning or critical.
  * <p>
  * Overloaded time accumulates and healthy time is subtracted from it. A single pause
  * therefore has no effect, and a drained member resumes only after an equal period of
@@ -95,9 +94,6 @@ public final class LoadDrain implements ImposedChecks {
 
 	private boolean overloaded;
 
-	/** Why this member was asked to drain; {@code null} if it was not. */
-	private @Nullable String request;
-
 	private boolean stopped;
 
 	public LoadDrain(Drain config, NodeRuntime runtime, LocalServiceState services,
@@ -118,25 +114,6 @@ public final class LoadDrain implements ImposedChecks {
 		this.runtime.schedule(TICK_NANOS, this::tick);
 	}
 
-	/** Drains the services until {@link #end()}, even if the local member is healthy. */
-	public void begin(String reason) {
-		this.request = reason;
-		decide(this.runtime.nanoTime());
-		this.services.recomputeHealth();
-	}
-
-	public void end() {
-		this.request = null;
-		endIfHealthy();
-	}
-
-	private void endIfHealthy() {
-		if (!this.overloaded && this.request == null) {
-			this.states.clear();
-		}
-		this.services.recomputeHealth();
-	}
-
 	public void stop() {
 		this.stopped = true;
 	}
@@ -150,7 +127,7 @@ public final class LoadDrain implements ImposedChecks {
 		if (this.config.enabled()) {
 			measure(now);
 		}
-		if (this.overloaded || this.request != null) {
+		if (this.overloaded) {
 			decide(now);
 		}
 	}
@@ -174,7 +151,8 @@ public final class LoadDrain implements ImposedChecks {
 		}
 		else if (this.overloaded && this.strain == 0) {
 			this.overloaded = false;
-			endIfHealthy();
+			this.states.clear();
+			this.services.recomputeHealth();
 			logger.info("This member is no longer overloaded: its services are back in rotation");
 		}
 	}
@@ -184,12 +162,11 @@ public final class LoadDrain implements ImposedChecks {
 		this.states.keySet().removeIf((id) -> this.services.find(id) == null);
 		for (LocalServiceState.Local service : this.services.all()) {
 			DrainState state = this.states.computeIfAbsent(service.id(),
-					(id) -> new DrainState((this.request != null) ? now : now + random(WARNING_NANOS)));
+					(id) -> new DrainState(now + random(WARNING_NANOS)));
 			if (!othersSuffice(service.entry().service().name())) {
 				if (state.status != null) {
 					state.status = null;
-					state.next = now
-							+ random((this.request != null) ? WARNING_NANOS : 2 * this.config.after().toNanos());
+					state.next = now + random(2 * this.config.after().toNanos());
 					changed = true;
 				}
 			}
@@ -239,8 +216,7 @@ public final class LoadDrain implements ImposedChecks {
 		if (state == null || state.status == null) {
 			return List.of();
 		}
-		String reason = (this.request != null) ? this.request : "overloaded member";
-		return List.of(new CheckResult("_load", state.status, reason, state.since));
+		return List.of(new CheckResult("_load", state.status, "overloaded member", state.since));
 	}
 
 }

@@ -1,5 +1,0 @@
-/** Micrometer observations for remediation steps. */
-@NullMarked
-package io.membership.remedies.observation;
-
-import org.jspecify.annotations.NullMarked;
