@@ -40,15 +40,6 @@ public class ConfigException extends IllegalArgumentException {
 	}
 
 	/**
-	 * Returns the same exception for a setting of a group of settings.
-	 * @param group dotted name of the group, for example {@code clusters.wan}
-	 * @return an exception with the name of the group before the setting
-	 */
-	public ConfigException within(String group) {
-		return new ConfigException(group + "." + this.setting, this.problem, this.action);
-	}
-
-	/**
 	 * Returns the problem with the value, without the setting and the action.
 	 * @return a sentence
 	 */

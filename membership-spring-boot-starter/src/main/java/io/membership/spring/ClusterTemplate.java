@@ -40,8 +40,6 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 
 	private final Payloads payloads;
 
-	private final String clusterName;
-
 	private final MessageObserver observer;
 
 	/**
@@ -50,20 +48,18 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	 * @param payloads encodes and decodes payloads
 	 */
 	public ClusterTemplate(Cluster cluster, Payloads payloads) {
-		this(cluster, payloads, Clusters.PRIMARY, MessageObserver.NONE);
+		this(cluster, payloads, MessageObserver.NONE);
 	}
 
 	/**
 	 * Creates a template whose messages are observed.
 	 * @param cluster the cluster to send to
 	 * @param payloads encodes and decodes payloads
-	 * @param clusterName name of the cluster within the application
 	 * @param observer observes the messages
 	 */
-	public ClusterTemplate(Cluster cluster, Payloads payloads, String clusterName, MessageObserver observer) {
+	public ClusterTemplate(Cluster cluster, Payloads payloads, MessageObserver observer) {
 		this.cluster = cluster;
 		this.payloads = payloads;
-		this.clusterName = clusterName;
 		this.observer = observer;
 	}
 
@@ -91,7 +87,7 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	 */
 	public CompletableFuture<@Nullable Void> publish(String name, @Nullable Object payload, boolean coalesce) {
 		byte[] encoded = this.payloads.encode(payload);
-		CompletableFuture<@Nullable Void> sent = this.observer.publish(this.clusterName, name, (span) -> (span != null)
+		CompletableFuture<@Nullable Void> sent = this.observer.publish(name, (span) -> (span != null)
 				? this.cluster.publish(name, encoded, coalesce, span) : this.cluster.publish(name, encoded, coalesce));
 		throwIfInvalid(sent);
 		return sent;
@@ -152,7 +148,7 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	 * @return the query, which can be canceled
 	 */
 	public PendingQuery query(QueryRequest request, QueryListener listener) {
-		return this.observer.query(this.clusterName, request.name(),
+		return this.observer.query(request.name(),
 				(span) -> this.cluster.query((span != null) ? request.withTraceParent(span) : request, listener));
 	}
 

@@ -15,23 +15,24 @@ import io.membership.coordination.QuorumConfig;
 import io.membership.gossip.Memberlist;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.AopInfrastructureBean;
+
 /**
- * The local member of one of the application's clusters, with either protocol.
- * Thread-safe; only {@link #start()} blocks.
+ * The local member of the application, with either protocol. Thread-safe; only
+ * {@link #start()} blocks.
  *
- * @param clusterName the name under {@code membership.clusters}, or {@code primary}
  * @param membership the member
  * @param coordination its quorum, owners and splits; starts with the member
  * @since 0.1.0
  */
-public record LocalNode(String clusterName, Membership membership, Coordination coordination) {
+public record LocalNode(Membership membership, Coordination coordination) implements AopInfrastructureBean {
 
 	/**
-	 * Creates the local member of the primary cluster, with the default quorum settings.
+	 * Creates the local member with the default quorum settings.
 	 * @param membership the member
 	 */
 	public LocalNode(Membership membership) {
-		this(Clusters.PRIMARY, membership, Coordination.of(membership, QuorumConfig.DEFAULT));
+		this(membership, Coordination.of(membership, QuorumConfig.DEFAULT));
 	}
 
 	/**

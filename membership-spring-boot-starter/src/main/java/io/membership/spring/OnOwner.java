@@ -42,13 +42,6 @@ public @interface OnOwner {
 	String value();
 
 	/**
-	 * Name of the cluster within the application whose members share the work; may
-	 * contain placeholders.
-	 * @return a name under {@code membership.clusters}, or {@code primary}
-	 */
-	String cluster() default Clusters.PRIMARY;
-
-	/**
 	 * Whether to skip a scheduled run that no member could start on time, for example
 	 * during startup or a failover. By default, it runs late.
 	 * @return {@code true} to wait for the next trigger instead

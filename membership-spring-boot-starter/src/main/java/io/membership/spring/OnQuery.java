@@ -43,11 +43,4 @@ public @interface OnQuery {
 	 */
 	String[] value();
 
-	/**
-	 * Names of the clusters within the application whose queries to answer; may contain
-	 * placeholders.
-	 * @return names under {@code membership.clusters}, or {@code primary}
-	 */
-	String[] cluster() default Clusters.PRIMARY;
-
 }

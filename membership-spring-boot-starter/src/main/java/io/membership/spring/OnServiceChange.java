@@ -41,11 +41,4 @@ public @interface OnServiceChange {
 	 */
 	String[] value() default {};
 
-	/**
-	 * Names of the clusters within the application whose services to watch; may contain
-	 * placeholders.
-	 * @return names under {@code membership.clusters}, or {@code primary}
-	 */
-	String[] cluster() default Clusters.PRIMARY;
-
 }

@@ -38,11 +38,4 @@ public @interface OnUserEvent {
 	 */
 	String[] value() default {};
 
-	/**
-	 * Names of the clusters within the application whose events to receive; may contain
-	 * placeholders.
-	 * @return names under {@code membership.clusters}, or {@code primary}
-	 */
-	String[] cluster() default Clusters.PRIMARY;
-
 }

@@ -1,6 +1,6 @@
 /**
  * API for applications: {@link io.membership.spring.ClusterTemplate},
- * {@link io.membership.spring.Clusters}, and the annotations
+ * {@link io.membership.spring.LocalNode}, and the annotations
  * {@link io.membership.spring.OnUserEvent}, {@link io.membership.spring.OnQuery} and
  * {@link io.membership.spring.OnServiceChange}.
  */

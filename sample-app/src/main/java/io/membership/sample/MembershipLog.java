@@ -7,7 +7,6 @@ import java.util.stream.Collectors;
 import io.membership.ClusterMember;
 import io.membership.SafeText;
 import io.membership.spring.LocalNode;
-import io.membership.spring.LocalNodes;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberJoinedEvent;
 import io.membership.spring.event.MemberLeftEvent;
@@ -40,8 +39,8 @@ class MembershipLog {
 
 	private final LocalNode node;
 
-	MembershipLog(LocalNodes nodes) {
-		this.node = nodes.primary();
+	MembershipLog(LocalNode node) {
+		this.node = node;
 	}
 
 	@EventListener

@@ -185,8 +185,6 @@ class DocumentationTests {
 			case "io.membership.spring.autoconfigure.properties.SeedsProperties$InitializeSchema" ->
 				"`embedded`, `always` or `never`";
 			case "java.nio.file.Path" -> "path";
-			case "java.util.Map<java.lang.String,io.membership.spring.autoconfigure.MembershipProperties>" ->
-				"map of clusters";
 			default -> throw new IllegalStateException("No word for " + property.type());
 		};
 	}

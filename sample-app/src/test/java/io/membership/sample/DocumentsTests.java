@@ -60,7 +60,7 @@ class DocumentsTests {
 
 	/** Their names continue with what the user chooses. */
 	private static final List<String> ENTRIES = List.of("membership.tags.", "membership.services.selector.",
-			"membership.services.registration.metadata.", "membership.clusters.", "management.observations.enable.");
+			"membership.services.registration.metadata.", "management.observations.enable.");
 
 	@Test
 	void everyLinkLeadsToAFileAndAHeadingOfIt() throws IOException {

@@ -200,8 +200,6 @@ object ManualLease : Lease, Lease.Permit {
 	@Volatile
 	var released = CompletableDeferred<Unit>()
 
-	override fun cluster() = "primary"
-
 	override fun name() = "manual"
 
 	override fun isHeld() = held

@@ -46,7 +46,7 @@ public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int t
 					.map((job) -> new Job(job.key(), job.owner().map(ClusterMember::name).orElse(null)))
 					.toList(),
 				BroadcastQueue.of(node.memberlist().metrics()), DirectBroadcast.of(node.memberlist().metrics()),
-				node.cluster().map((cluster) -> Serf.of(node.clusterName(), cluster)).orElse(null));
+				node.cluster().map(Serf::of).orElse(null));
 	}
 
 	/**
@@ -114,16 +114,15 @@ public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int t
 	/**
 	 * Details of Serf's protocol.
 	 *
-	 * @param cluster name of the cluster within the application
 	 * @param state lifecycle state of the local member, in lower case
 	 * @param lamportTimes the Lamport clocks
 	 * @param queues Serf's broadcasts waiting to be gossiped
 	 */
-	public record Serf(String cluster, String state, LamportTimes lamportTimes, Queues queues) {
+	public record Serf(String state, LamportTimes lamportTimes, Queues queues) {
 
-		static Serf of(String name, Cluster cluster) {
+		static Serf of(Cluster cluster) {
 			ClusterMetrics metrics = cluster.metrics();
-			return new Serf(name, cluster.state().text(),
+			return new Serf(cluster.state().text(),
 					new LamportTimes(metrics.value(Gauge.MEMBER_TIME), metrics.value(Gauge.EVENT_TIME),
 							metrics.value(Gauge.QUERY_TIME)),
 					new Queues(metrics.value(Gauge.INTENT_QUEUE), metrics.value(Gauge.EVENT_QUEUE),

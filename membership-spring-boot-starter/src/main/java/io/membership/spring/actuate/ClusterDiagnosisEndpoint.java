@@ -4,15 +4,12 @@ import java.util.List;
 
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.Memberlist;
-import io.membership.spring.LocalNodes;
-import org.jspecify.annotations.Nullable;
+import io.membership.spring.LocalNode;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
-import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
-import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 
 /**
@@ -25,33 +22,29 @@ import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 @WebEndpoint(id = "clusterdiagnosis", defaultAccess = Access.READ_ONLY)
 public final class ClusterDiagnosisEndpoint implements AopInfrastructureBean {
 
-	private final LocalNodes nodes;
+	private final LocalNode node;
 
 	/**
 	 * Creates the endpoint.
-	 * @param nodes the local members
+	 * @param node the local member
 	 */
-	public ClusterDiagnosisEndpoint(LocalNodes nodes) {
-		this.nodes = nodes;
+	public ClusterDiagnosisEndpoint(LocalNode node) {
+		this.node = node;
 	}
 
 	/**
 	 * Contacts the seeds and reports the local member's state.
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
-	 * @return 200 with the result, or 400 with the names of the clusters
+	 * @return the result
 	 * @see Memberlist#diagnose()
 	 */
 	@ReadOperation
-	@RegisterReflectionForBinding({ DiagnosisDescriptor.class, ErrorDescriptor.class })
-	public WebEndpointResponse<OperationResponseBody> diagnosis(@Nullable String cluster) {
-		return Answers.orBadRequest(() -> DiagnosisDescriptor.of(Waiting
-			.of(ClusterChoice.of(this.nodes, cluster).memberlist().diagnose(), "The member did not answer")));
+	public DiagnosisDescriptor diagnosis() {
+		return DiagnosisDescriptor.of(Waiting.of(this.node.memberlist().diagnose(), "The member did not answer"));
 	}
 
 	/**
 	 * A {@link Diagnosis} as a response, with the findings first.
-	 * 
+	 *
 	 * @param findings problems and recommended actions
 	 * @param self the member
 	 * @param seeds the addresses to join, each of which has just been contacted

@@ -8,7 +8,6 @@ import java.util.Set;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.spring.LocalNode;
-import io.membership.spring.LocalNodes;
 import io.membership.spring.actuate.ClusterEndpoint.ForgetDescriptor.Outcome;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +21,10 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.Selector.Match;
 
 /**
- * Endpoint that exposes the local member's view of a cluster and removes failed and left
- * members from that view. Read-only unless {@code management.endpoint.cluster.access}
- * says otherwise; not exposed over HTTP unless {@code
+ * Endpoint that exposes the local member's view of the cluster and removes failed and
+ * left members from that view. Read-only unless
+ * {@code management.endpoint.cluster.access} says otherwise; not exposed over HTTP unless
+ * {@code
  * management.endpoints.web.exposure.include} includes it. Never reveals a key.
  *
  * @since 0.1.0
@@ -37,87 +37,77 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 	private static final List<String> STATUSES = List.of(MemberStatus.ALIVE.serfName(), SUSPECT,
 			MemberStatus.LEAVING.serfName(), MemberStatus.LEFT.serfName(), MemberStatus.FAILED.serfName());
 
-	private final LocalNodes nodes;
+	private final LocalNode node;
 
 	private final TagSanitizer sanitizer;
 
 	/**
 	 * Creates the endpoint.
-	 * @param nodes the local members
+	 * @param node the local member
 	 * @param sanitizer hides values of tags
 	 */
-	public ClusterEndpoint(LocalNodes nodes, TagSanitizer sanitizer) {
-		this.nodes = nodes;
+	public ClusterEndpoint(LocalNode node, TagSanitizer sanitizer) {
+		this.node = node;
 		this.sanitizer = sanitizer;
 	}
 
 	/**
-	 * Returns a cluster.
+	 * Returns the cluster.
 	 * @param status statuses of the members to list; {@code null} for all
 	 * @param tag tags of the members to list, each as {@code name=value}; {@code null}
 	 * for all
 	 * @param coordinates whether to include network coordinates; {@code null} means false
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return the local member, the members, counts and the broadcast queue
 	 */
 	@ReadOperation
 	public ClusterDescriptor cluster(@Nullable List<String> status, @Nullable List<String> tag,
-			@Nullable Boolean coordinates, @Nullable String cluster) {
-		LocalNode node = ClusterChoice.of(this.nodes, cluster);
+			@Nullable Boolean coordinates) {
 		Map<String, String> tags = TagFilter.parse(tag);
-		if (!tags.isEmpty() && node.cluster().isEmpty()) {
+		if (!tags.isEmpty() && this.node.cluster().isEmpty()) {
 			throw new BadRequestException("With memberlist's protocol members have no tags.", List.of("status"));
 		}
 		Set<String> statuses = StatusFilter.parse(status, STATUSES);
-		return ClusterDescriptor.of(node,
-				node.membership()
+		return ClusterDescriptor.of(this.node,
+				this.node.membership()
 					.allMembers()
 					.stream()
 					.filter((member) -> statuses.contains(member.status().serfName())
 							|| (member.suspect() && statuses.contains(SUSPECT)))
 					.filter((member) -> TagFilter.matches(tags, member.tags()))
-					.map((member) -> MemberDescriptor.of(node, member, this.sanitizer))
-					.map((member) -> Boolean.TRUE.equals(coordinates) ? member.withCoordinate(node) : member)
+					.map((member) -> MemberDescriptor.of(this.node, member, this.sanitizer))
+					.map((member) -> Boolean.TRUE.equals(coordinates) ? member.withCoordinate(this.node) : member)
 					.toList());
 	}
 
 	/**
 	 * Returns a member.
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @param name its name, in parts if it contains slashes
 	 * @return the member, or {@code null} if it is not known
 	 */
 	@ReadOperation
-	public @Nullable MemberDescriptor member(@Nullable String cluster,
-			@Selector(match = Match.ALL_REMAINING) String... name) {
-		LocalNode node = ClusterChoice.of(this.nodes, cluster);
-		return node.member(String.join("/", name))
-			.map((member) -> MemberDescriptor.of(node, member, this.sanitizer))
+	public @Nullable MemberDescriptor member(@Selector(match = Match.ALL_REMAINING) String... name) {
+		return this.node.member(String.join("/", name))
+			.map((member) -> MemberDescriptor.of(this.node, member, this.sanitizer))
 			.orElse(null);
 	}
 
 	/**
 	 * Removes a failed or left member immediately, on the local member only.
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @param name its name, in parts if it contains slashes
 	 * @return the outcome
 	 */
 	@DeleteOperation
-	public ForgetDescriptor forget(@Nullable String cluster, @Selector(match = Match.ALL_REMAINING) String... name) {
-		LocalNode node = ClusterChoice.of(this.nodes, cluster);
-		Optional<ClusterMember> member = node.member(String.join("/", name));
+	public ForgetDescriptor forget(@Selector(match = Match.ALL_REMAINING) String... name) {
+		Optional<ClusterMember> member = this.node.member(String.join("/", name));
 		if (member.isEmpty()) {
 			return new ForgetDescriptor(Outcome.UNKNOWN, "There is no member with this name.");
 		}
-		if (!member.get().status().isPresent()
-				&& Waiting.of(node.membership().forget(member.get().name()), "The member could not be forgotten")) {
+		if (!member.get().status().isPresent() && Waiting.of(this.node.membership().forget(member.get().name()),
+				"The member could not be forgotten")) {
 			return new ForgetDescriptor(Outcome.FORGOTTEN, "The member was forgotten.");
 		}
 		// looked up again, because it may have returned or been removed in the meantime
-		return node.member(member.get().name())
+		return this.node.member(member.get().name())
 			.map((now) -> new ForgetDescriptor(Outcome.REFUSED,
 					"The member is " + now.status().serfName()
 							+ "; only a failed or left one other than this member itself can be forgotten."))
@@ -126,7 +116,7 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 
 	/**
 	 * Outcome of a request to forget a member.
-	 * 
+	 *
 	 * @param outcome the outcome
 	 * @param reason a description of the outcome
 	 */

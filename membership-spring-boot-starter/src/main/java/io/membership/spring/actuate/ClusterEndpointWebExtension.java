@@ -39,8 +39,6 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	 * @param tag tags of the members to list, each as {@code name=value}; {@code null}
 	 * for all
 	 * @param coordinates whether to include network coordinates; {@code null} means false
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @param name name of the only member to return, as an alternative to the path
 	 * variable for names with special characters, such as slashes; {@code null} for the
 	 * cluster
@@ -50,35 +48,30 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	@ReadOperation
 	@RegisterReflectionForBinding(ErrorDescriptor.class)
 	public WebEndpointResponse<OperationResponseBody> cluster(@Nullable List<String> status, @Nullable List<String> tag,
-			@Nullable Boolean coordinates, @Nullable String cluster, @Nullable String name) {
-		return Answers.orNotFound(() -> (name != null) ? this.endpoint.member(cluster, name)
-				: this.endpoint.cluster(status, tag, coordinates, cluster));
+			@Nullable Boolean coordinates, @Nullable String name) {
+		return Answers.orNotFound(
+				() -> (name != null) ? this.endpoint.member(name) : this.endpoint.cluster(status, tag, coordinates));
 	}
 
 	/**
 	 * Removes a failed or left member whose name may contain any characters.
 	 * @param name its name
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return the same as for a name in the path
 	 */
 	@DeleteOperation
-	public WebEndpointResponse<ForgetDescriptor> forgetNamed(String name, @Nullable String cluster) {
-		return forget(cluster, name);
+	public WebEndpointResponse<ForgetDescriptor> forgetNamed(String name) {
+		return forget(name);
 	}
 
 	/**
 	 * Removes a failed or left member immediately.
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @param name its name, in parts if it contains slashes
 	 * @return 204 if it was forgotten, 404 if it is not known, 409 with the reason if it
 	 * is present
 	 */
 	@DeleteOperation
-	public WebEndpointResponse<ForgetDescriptor> forget(@Nullable String cluster,
-			@Selector(match = Match.ALL_REMAINING) String... name) {
-		ForgetDescriptor result = this.endpoint.forget(cluster, name);
+	public WebEndpointResponse<ForgetDescriptor> forget(@Selector(match = Match.ALL_REMAINING) String... name) {
+		ForgetDescriptor result = this.endpoint.forget(name);
 		return switch (result.outcome()) {
 			case FORGOTTEN -> new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
 			case UNKNOWN -> new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND);

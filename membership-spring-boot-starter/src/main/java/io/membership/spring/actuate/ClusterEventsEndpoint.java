@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterMetrics.Gauge;
-import io.membership.spring.Clusters;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -25,14 +24,14 @@ import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 @WebEndpoint(id = "clusterevents", defaultAccess = Access.NONE)
 public final class ClusterEventsEndpoint implements AopInfrastructureBean {
 
-	private final Clusters clusters;
+	private final Cluster cluster;
 
 	/**
 	 * Creates the endpoint.
-	 * @param clusters the application's clusters
+	 * @param cluster the local member
 	 */
-	public ClusterEventsEndpoint(Clusters clusters) {
-		this.clusters = clusters;
+	public ClusterEventsEndpoint(Cluster cluster) {
+		this.cluster = cluster;
 	}
 
 	/**
@@ -40,19 +39,16 @@ public final class ClusterEventsEndpoint implements AopInfrastructureBean {
 	 * @param name its name
 	 * @param payload its payload as text
 	 * @param coalesce whether receivers may deliver only the latest event of that name
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return 200 once the event has left the send queue, 400 if it is too large
 	 */
 	@WriteOperation
 	@RegisterReflectionForBinding({ PublishedEvent.class, ErrorDescriptor.class })
 	public WebEndpointResponse<OperationResponseBody> publish(String name, @Nullable String payload,
-			@Nullable Boolean coalesce, @Nullable String cluster) {
+			@Nullable Boolean coalesce) {
 		return Answers.orBadRequest(() -> {
-			Cluster chosen = ClusterChoice.of(this.clusters, cluster);
 			byte[] bytes = ((payload != null) ? payload : "").getBytes(StandardCharsets.UTF_8);
-			Waiting.of(chosen.publish(name, bytes, Boolean.TRUE.equals(coalesce)), "The event could not be sent");
-			return new PublishedEvent(name, bytes.length, chosen.metrics().value(Gauge.EVENT_TIME));
+			Waiting.of(this.cluster.publish(name, bytes, Boolean.TRUE.equals(coalesce)), "The event could not be sent");
+			return new PublishedEvent(name, bytes.length, this.cluster.metrics().value(Gauge.EVENT_TIME));
 		});
 	}
 

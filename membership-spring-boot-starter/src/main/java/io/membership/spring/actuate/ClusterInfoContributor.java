@@ -6,7 +6,6 @@ import java.util.Map;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.spring.LocalNode;
-import io.membership.spring.LocalNodes;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.actuate.info.Info;
@@ -19,31 +18,28 @@ import org.springframework.boot.actuate.info.InfoContributor;
  */
 public final class ClusterInfoContributor implements InfoContributor, AopInfrastructureBean {
 
-	private final LocalNodes nodes;
+	private final LocalNode node;
 
 	/**
 	 * Creates the contributor.
-	 * @param nodes the local members
+	 * @param node the local member
 	 */
-	public ClusterInfoContributor(LocalNodes nodes) {
-		this.nodes = nodes;
+	public ClusterInfoContributor(LocalNode node) {
+		this.node = node;
 	}
 
 	@Override
 	public void contribute(Info.Builder builder) {
-		LocalNode node = this.nodes.primary();
-		MemberlistConfig config = node.memberlist().config();
+		MemberlistConfig config = this.node.memberlist().config();
 		Map<String, Object> details = new LinkedHashMap<>();
 		details.put("member", config.name());
 		if (!config.label().isEmpty()) {
 			details.put("name", config.label());
 		}
-		details.put("protocol", node.cluster().isPresent() ? "serf" : "memberlist");
+		details.put("protocol", this.node.cluster().isPresent() ? "serf" : "memberlist");
 		details.put("protocolVersion", config.versions().gossip());
-		node.cluster().ifPresent((serf) -> details.put("serfProtocolVersion", serf.config().protocolVersion()));
-		if (!this.nodes.additional().isEmpty()) {
-			details.put("additionalClusters", this.nodes.additional().stream().map(LocalNode::clusterName).toList());
-		}
+		this.node.cluster().ifPresent((serf) -> details.put("serfProtocolVersion", serf.config().protocolVersion()));
+
 		String version = Memberlist.class.getPackage().getImplementationVersion();
 		if (version != null) {
 			details.put("version", version);

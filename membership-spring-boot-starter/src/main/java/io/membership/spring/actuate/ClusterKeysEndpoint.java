@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.membership.Keyring;
+import io.membership.cluster.Cluster;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.cluster.keys.KeyResult;
 import io.membership.cluster.keys.KeyRotation;
-import io.membership.spring.Clusters;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -40,26 +40,24 @@ public final class ClusterKeysEndpoint implements AopInfrastructureBean {
 
 	private static final String PROBLEM = "The cluster did not answer";
 
-	private final Clusters clusters;
+	private final Cluster cluster;
 
 	/**
 	 * Creates the endpoint.
-	 * @param clusters the application's clusters
+	 * @param cluster the local member
 	 */
-	public ClusterKeysEndpoint(Clusters clusters) {
-		this.clusters = clusters;
+	public ClusterKeysEndpoint(Cluster cluster) {
+		this.cluster = cluster;
 	}
 
 	/**
 	 * Lists the keys of all members.
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return 200 with the keys by fingerprint
 	 */
 	@ReadOperation
 	@RegisterReflectionForBinding({ Keys.class, ErrorDescriptor.class })
-	public WebEndpointResponse<OperationResponseBody> keys(@Nullable String cluster) {
-		return Answers.orBadRequest(() -> Keys.of(Waiting.of(manager(cluster).list(), LIMIT, PROBLEM), ""));
+	public WebEndpointResponse<OperationResponseBody> keys() {
+		return Answers.orBadRequest(() -> Keys.of(Waiting.of(this.cluster.keys().list(), LIMIT, PROBLEM), ""));
 	}
 
 	/**
@@ -68,17 +66,15 @@ public final class ClusterKeysEndpoint implements AopInfrastructureBean {
 	 * @param key the key in Base64
 	 * @param gone names of failed members that a rotation does not wait for; {@code null}
 	 * for none
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return 200 with the members' answers, even if some of them failed; 400 if the key
 	 * is invalid
 	 */
 	@WriteOperation
 	@RegisterReflectionForBinding(Rotation.class)
 	public WebEndpointResponse<OperationResponseBody> change(@Selector String operation, String key,
-			@Nullable List<String> gone, @Nullable String cluster) {
+			@Nullable List<String> gone) {
 		return Answers.orBadRequest(() -> {
-			KeyManager keys = manager(cluster);
+			KeyManager keys = this.cluster.keys();
 			return switch (operation) {
 				case "install" -> Keys.of(Waiting.of(keys.install(key), LIMIT, PROBLEM), key);
 				case "use" -> Keys.of(Waiting.of(keys.use(key), LIMIT, PROBLEM), key);
@@ -88,10 +84,6 @@ public final class ClusterKeysEndpoint implements AopInfrastructureBean {
 				default -> throw new BadRequestException("Unknown operation '" + operation + "'.", OPERATIONS);
 			};
 		});
-	}
-
-	private KeyManager manager(@Nullable String cluster) {
-		return ClusterChoice.of(this.clusters, cluster).keys();
 	}
 
 	/** Removes the key from a member's message, which may quote it. */

@@ -7,7 +7,6 @@ import java.util.concurrent.TimeoutException;
 import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
 import io.membership.gossip.JoinResult;
-import io.membership.spring.Clusters;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -34,14 +33,14 @@ public final class ClusterMembersEndpoint implements AopInfrastructureBean {
 
 	private static final int GATEWAY_TIMEOUT = 504;
 
-	private final Clusters clusters;
+	private final Cluster cluster;
 
 	/**
 	 * Creates the endpoint.
-	 * @param clusters the application's clusters
+	 * @param cluster the local member
 	 */
-	public ClusterMembersEndpoint(Clusters clusters) {
-		this.clusters = clusters;
+	public ClusterMembersEndpoint(Cluster cluster) {
+		this.cluster = cluster;
 	}
 
 	/**
@@ -49,20 +48,16 @@ public final class ClusterMembersEndpoint implements AopInfrastructureBean {
 	 * @param addresses the addresses, in the format of {@code membership.join},
 	 * comma-separated in a body
 	 * @param replay whether to receive user events from before the join
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return 200 with the number of members reached, even if it is zero
 	 */
 	@WriteOperation
 	@RegisterReflectionForBinding({ Joined.class, ErrorDescriptor.class })
-	public WebEndpointResponse<OperationResponseBody> join(List<String> addresses, @Nullable Boolean replay,
-			@Nullable String cluster) {
+	public WebEndpointResponse<OperationResponseBody> join(List<String> addresses, @Nullable Boolean replay) {
 		return Answers.orBadRequest(() -> {
 			if (addresses.isEmpty()) {
 				throw new BadRequestException("No address to join is given.", List.of());
 			}
-			JoinResult result = Waiting.of(
-					ClusterChoice.of(this.clusters, cluster).join(addresses, !Boolean.TRUE.equals(replay)),
+			JoinResult result = Waiting.of(this.cluster.join(addresses, !Boolean.TRUE.equals(replay)),
 					"The addresses could not be joined");
 			return new Joined(result.reached(), result.failures());
 		});
@@ -72,17 +67,14 @@ public final class ClusterMembersEndpoint implements AopInfrastructureBean {
 	 * Marks a failed member as left in the whole cluster, so that no member tries to
 	 * reconnect to it.
 	 * @param prune whether all members also remove it immediately
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @param name its name, in parts if it contains slashes
 	 * @return 204 if the intent was gossiped, 404 if the member is not known, 409 if it
 	 * is present, 504 if the intent could not be gossiped in time
 	 */
 	@DeleteOperation
-	public WebEndpointResponse<OperationResponseBody> forceLeave(@Nullable Boolean prune, @Nullable String cluster,
+	public WebEndpointResponse<OperationResponseBody> forceLeave(@Nullable Boolean prune,
 			@Selector(match = Match.ALL_REMAINING) String... name) {
-		Cluster chosen = ClusterChoice.of(this.clusters, cluster);
-		ClusterMember member = chosen.member(String.join("/", name)).orElse(null);
+		ClusterMember member = this.cluster.member(String.join("/", name)).orElse(null);
 		if (member == null) {
 			return new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND);
 		}
@@ -92,7 +84,8 @@ public final class ClusterMembersEndpoint implements AopInfrastructureBean {
 					CONFLICT);
 		}
 		try {
-			Waiting.of(chosen.forceLeave(member.name(), Boolean.TRUE.equals(prune)), "The member was not removed");
+			Waiting.of(this.cluster.forceLeave(member.name(), Boolean.TRUE.equals(prune)),
+					"The member was not removed");
 		}
 		catch (IllegalStateException ex) {
 			if (ex.getCause() != null && (ex.getCause() instanceof TimeoutException
@@ -110,14 +103,11 @@ public final class ClusterMembersEndpoint implements AopInfrastructureBean {
 	 * cluster.
 	 * @param name its name
 	 * @param prune whether all members also remove it immediately
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return the same as for a name in the path
 	 */
 	@DeleteOperation
-	public WebEndpointResponse<OperationResponseBody> forceLeaveNamed(String name, @Nullable Boolean prune,
-			@Nullable String cluster) {
-		return forceLeave(prune, cluster, name);
+	public WebEndpointResponse<OperationResponseBody> forceLeaveNamed(String name, @Nullable Boolean prune) {
+		return forceLeave(prune, name);
 	}
 
 	/**

@@ -10,7 +10,6 @@ import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
 import io.membership.spring.ClusterTemplate;
-import io.membership.spring.Clusters;
 import io.membership.spring.Payloads;
 import org.jspecify.annotations.Nullable;
 
@@ -38,16 +37,16 @@ public final class ClusterQueriesEndpoint implements AopInfrastructureBean {
 
 	private static final Payloads BYTES = new Payloads(null);
 
-	private final Clusters clusters;
+	private final Cluster cluster;
 
 	private final OpenQueries open = new OpenQueries();
 
 	/**
 	 * Creates the endpoint.
-	 * @param clusters the application's clusters
+	 * @param cluster the local member
 	 */
-	public ClusterQueriesEndpoint(Clusters clusters) {
-		this.clusters = clusters;
+	public ClusterQueriesEndpoint(Cluster cluster) {
+		this.cluster = cluster;
 	}
 
 	/**
@@ -64,23 +63,19 @@ public final class ClusterQueriesEndpoint implements AopInfrastructureBean {
 	 * time that grows with the cluster
 	 * @param wait whether to wait for the deadline and return all answers; {@code null}
 	 * means true. Otherwise, poll {@link #answers}
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return 200 with the answers, 400 if the query cannot be sent
 	 */
 	@WriteOperation
 	@RegisterReflectionForBinding({ Answered.class, ErrorDescriptor.class })
 	public WebEndpointResponse<OperationResponseBody> query(String name, @Nullable String payload,
 			@Nullable List<String> nodes, @Nullable List<String> tags, @Nullable Boolean ack,
-			@Nullable Integer relayFactor, @Nullable Duration timeout, @Nullable Boolean wait,
-			@Nullable String cluster) {
+			@Nullable Integer relayFactor, @Nullable Duration timeout, @Nullable Boolean wait) {
 		return Answers.orBadRequest(() -> {
-			Cluster chosen = ClusterChoice.of(this.clusters, cluster);
 			if (name.startsWith(QueryRequest.INTERNAL_PREFIX)) {
 				throw new BadRequestException(
 						"Names that begin with " + QueryRequest.INTERNAL_PREFIX + " are Serf's own.", List.of());
 			}
-			Duration limit = (timeout != null) ? timeout : chosen.defaultQueryTimeout();
+			Duration limit = (timeout != null) ? timeout : this.cluster.defaultQueryTimeout();
 			if (limit.isNegative() || limit.isZero() || limit.compareTo(LONGEST) > 0) {
 				throw new BadRequestException("The timeout must be positive and at most " + LONGEST.toSeconds() + "s.",
 						List.of());
@@ -92,8 +87,8 @@ public final class ClusterQueriesEndpoint implements AopInfrastructureBean {
 				.withAck(Boolean.TRUE.equals(ack))
 				.withRelayFactor((relayFactor != null) ? relayFactor : 0)
 				.withTimeout(limit);
-			return Boolean.FALSE.equals(wait) ? this.open.ask(chosen, request)
-					: Answered.of(new ClusterTemplate(chosen, BYTES).query(request));
+			return Boolean.FALSE.equals(wait) ? this.open.ask(this.cluster, request)
+					: Answered.of(new ClusterTemplate(this.cluster, BYTES).query(request));
 		});
 	}
 

@@ -1,8 +1,6 @@
 package io.membership.spring.actuate;
 
 import java.time.Duration;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -55,45 +53,39 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 
 	private static final String PROBLEM = "The service could not be changed";
 
-	private final Map<String, ServiceDiscovery> services;
+	private final ServiceDiscovery services;
 
 	/**
 	 * Creates the endpoint.
-	 * @param services the service discovery of the local member in each cluster, by the
-	 * name of the cluster within the application
+	 * @param services the service discovery of the local member
 	 */
-	public ClusterServicesEndpoint(Map<String, ServiceDiscovery> services) {
-		this.services = Collections.unmodifiableMap(new LinkedHashMap<>(services));
+	public ClusterServicesEndpoint(ServiceDiscovery services) {
+		this.services = services;
 	}
 
 	/**
 	 * Returns both views.
 	 * @param passing whether to list only passing instances; {@code null} for all
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return the local services and the catalog
 	 */
 	@ReadOperation
-	public ClusterServicesDescriptor services(@Nullable Boolean passing, @Nullable String cluster) {
-		return ClusterServicesDescriptor.of(in(cluster), isTrue(passing));
+	public ClusterServicesDescriptor services(@Nullable Boolean passing) {
+		return ClusterServicesDescriptor.of(this.services, isTrue(passing));
 	}
 
 	/**
 	 * Returns one view.
 	 * @param view {@code local}, {@code catalog} or {@code prometheus}
 	 * @param passing whether to list only passing instances; {@code null} for all
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return the view, or {@code null} if there is no such view
 	 */
 	@ReadOperation
-	public @Nullable OperationResponseBody view(@Selector String view, @Nullable Boolean passing,
-			@Nullable String cluster) {
+	public @Nullable OperationResponseBody view(@Selector String view, @Nullable Boolean passing) {
 		return switch (view) {
-			case LOCAL -> ClusterServicesDescriptor.Local.of(in(cluster), isTrue(passing));
-			case CATALOG -> ClusterServicesDescriptor.Catalog.of(in(cluster).catalog(), isTrue(passing));
+			case LOCAL -> ClusterServicesDescriptor.Local.of(this.services, isTrue(passing));
+			case CATALOG -> ClusterServicesDescriptor.Catalog.of(this.services.catalog(), isTrue(passing));
 			case PROMETHEUS ->
-				new PrometheusTargets(in(cluster).catalog(), in(cluster).catalog().services(), isTrue(passing));
+				new PrometheusTargets(this.services.catalog(), this.services.catalog().services(), isTrue(passing));
 			default -> null;
 		};
 	}
@@ -103,20 +95,18 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 	 * @param view {@code local}, {@code catalog} or {@code prometheus}
 	 * @param name name of a service in the catalog, or id of a local one
 	 * @param passing whether to list only passing instances; {@code null} for all
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return the service, or {@code null} if it is not known
 	 */
 	@ReadOperation
 	public @Nullable OperationResponseBody service(@Selector String view, @Selector String name,
-			@Nullable Boolean passing, @Nullable String cluster) {
+			@Nullable Boolean passing) {
 		return switch (view) {
-			case LOCAL -> in(cluster).local().service(name).map(LocalServiceDescriptor::of).orElse(null);
+			case LOCAL -> this.services.local().service(name).map(LocalServiceDescriptor::of).orElse(null);
 			case CATALOG -> {
-				ServiceCatalog catalog = in(cluster).catalog();
+				ServiceCatalog catalog = this.services.catalog();
 				yield catalog.instances(name).isEmpty() ? null : ServiceDescriptor.of(catalog, name, isTrue(passing));
 			}
-			case PROMETHEUS -> new PrometheusTargets(in(cluster).catalog(), List.of(name), isTrue(passing));
+			case PROMETHEUS -> new PrometheusTargets(this.services.catalog(), List.of(name), isTrue(passing));
 			default -> null;
 		};
 	}
@@ -130,15 +120,13 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 	 * @param timeToLive time after which the maintenance ends by itself; {@code null} for
 	 * none
 	 * @param persistent whether it survives a restart
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return whether there is such a service
 	 * @throws InvalidEndpointRequestException if an argument is invalid
 	 */
 	@WriteOperation
 	public boolean maintain(boolean maintenance, @Nullable String id, @Nullable String reason,
-			@Nullable Duration timeToLive, @Nullable Boolean persistent, @Nullable String cluster) {
-		LocalServices local = in(cluster).local();
+			@Nullable Duration timeToLive, @Nullable Boolean persistent) {
+		LocalServices local = this.services.local();
 		if (id != null && local.service(id).isEmpty() && local.maintenance(id).isEmpty()) {
 			return false;
 		}
@@ -167,14 +155,12 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 	 * @param port its port
 	 * @param tags labels of the instance; {@code null} for none
 	 * @param metadata entries of the form {@code key=value}; {@code null} for none
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return whether it was registered; {@code false} if there is no such view
 	 * @throws InvalidEndpointRequestException if an argument is invalid
 	 */
 	@WriteOperation
 	public boolean register(@Selector String view, @Selector String id, @Nullable String name, @Nullable String address,
-			int port, @Nullable List<String> tags, @Nullable List<String> metadata, @Nullable String cluster) {
+			int port, @Nullable List<String> tags, @Nullable List<String> metadata) {
 		if (!view.equals(LOCAL)) {
 			return false;
 		}
@@ -182,7 +168,7 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 			ServiceDefinition service = new ServiceDefinition(id, (name != null) ? name : id,
 					StringUtils.hasText(address) ? UriHost.check(address.strip()) : "", port,
 					(tags != null) ? tags : List.of(), map(metadata));
-			Waiting.of(in(cluster).local().register(ServiceRegistration.of(service)), LIMIT, PROBLEM);
+			Waiting.of(this.services.local().register(ServiceRegistration.of(service)), LIMIT, PROBLEM);
 			return true;
 		}
 		catch (IllegalArgumentException ex) {
@@ -194,21 +180,19 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 	 * Deregisters a service of this member.
 	 * @param view {@code local}
 	 * @param id id of the service
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return whether there was such a service
 	 */
 	@DeleteOperation
-	public boolean deregister(@Selector String view, @Selector String id, @Nullable String cluster) {
-		if (!view.equals(LOCAL) || in(cluster).local().service(id).isEmpty()) {
+	public boolean deregister(@Selector String view, @Selector String id) {
+		if (!view.equals(LOCAL) || this.services.local().service(id).isEmpty()) {
 			return false;
 		}
-		Waiting.of(in(cluster).local().deregister(id), LIMIT, PROBLEM);
+		Waiting.of(this.services.local().deregister(id), LIMIT, PROBLEM);
 		return true;
 	}
 
-	ServiceDiscovery in(@Nullable String cluster) {
-		return ClusterChoice.of(this.services, cluster);
+	ServiceCatalog catalog() {
+		return this.services.catalog();
 	}
 
 	private static boolean isTrue(@Nullable Boolean value) {

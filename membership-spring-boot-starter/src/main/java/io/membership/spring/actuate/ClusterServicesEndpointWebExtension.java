@@ -48,13 +48,11 @@ public final class ClusterServicesEndpointWebExtension
 	/**
 	 * Returns both views.
 	 * @param passing whether to list only passing instances; {@code null} for all
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
-	 * @return 200 with the local services and the catalog, or 400 with the known clusters
+	 * @return 200 with the local services and the catalog
 	 */
 	@ReadOperation
-	public WebEndpointResponse<OperationResponseBody> services(@Nullable Boolean passing, @Nullable String cluster) {
-		return Answers.orNotFound(() -> this.endpoint.services(passing, cluster));
+	public WebEndpointResponse<OperationResponseBody> services(@Nullable Boolean passing) {
+		return Answers.orNotFound(() -> this.endpoint.services(passing));
 	}
 
 	/**
@@ -68,21 +66,19 @@ public final class ClusterServicesEndpointWebExtension
 	 * answer waits for the next change; {@code null} to respond immediately
 	 * @param wait how long to wait for a change, up to a minute; {@code null} for 30
 	 * seconds
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return 200 with the view or the service, 404 if there is none and the request has
-	 * no index, 400 with the known clusters, or 429 if too many requests wait
+	 * no index, or 429 if too many requests wait
 	 */
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> view(@Selector String view, @Nullable String name,
-			@Nullable Boolean passing, @Nullable Long index, @Nullable Duration wait, @Nullable String cluster) {
+			@Nullable Boolean passing, @Nullable Long index, @Nullable Duration wait) {
 		if (index != null && view.equals(ClusterServicesEndpoint.CATALOG)) {
-			return whenChanged(name, index, wait, cluster,
+			return whenChanged(name, index, wait,
 					(catalog) -> (name != null) ? ServiceDescriptor.of(catalog, name, Boolean.TRUE.equals(passing))
 							: ClusterServicesDescriptor.Catalog.of(catalog, Boolean.TRUE.equals(passing)));
 		}
-		return Answers.orNotFound(() -> (name != null) ? this.endpoint.service(view, name, passing, cluster)
-				: this.endpoint.view(view, passing, cluster));
+		return Answers.orNotFound(
+				() -> (name != null) ? this.endpoint.service(view, name, passing) : this.endpoint.view(view, passing));
 	}
 
 	/**
@@ -94,15 +90,13 @@ public final class ClusterServicesEndpointWebExtension
 	 * next change; {@code null} to respond immediately
 	 * @param wait how long to wait for a change, up to a minute; {@code null} for 30
 	 * seconds
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return 200 with the service, 404 if it is not known and the request has no index,
-	 * 400 with the known clusters, or 429 if too many requests wait
+	 * or 429 if too many requests wait
 	 */
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> service(@Selector String view, @Selector String name,
-			@Nullable Boolean passing, @Nullable Long index, @Nullable Duration wait, @Nullable String cluster) {
-		return view(view, name, passing, index, wait, cluster);
+			@Nullable Boolean passing, @Nullable Long index, @Nullable Duration wait) {
+		return view(view, name, passing, index, wait);
 	}
 
 	/**
@@ -110,9 +104,9 @@ public final class ClusterServicesEndpointWebExtension
 	 * that a client can wait for the first one.
 	 */
 	private WebEndpointResponse<OperationResponseBody> whenChanged(@Nullable String name, long index,
-			@Nullable Duration wait, @Nullable String cluster, Function<ServiceCatalog, OperationResponseBody> read) {
+			@Nullable Duration wait, Function<ServiceCatalog, OperationResponseBody> read) {
 		return Answers.respond(() -> {
-			ServiceCatalog catalog = this.endpoint.in(cluster).catalog();
+			ServiceCatalog catalog = this.endpoint.catalog();
 			LongSupplier current = (name != null) ? () -> catalog.index(name) : catalog::index;
 			return this.reads
 				.await(catalog, current, index, wait)
@@ -145,17 +139,13 @@ public final class ClusterServicesEndpointWebExtension
 	 * @param timeToLive time after which the maintenance ends by itself; {@code null} for
 	 * none
 	 * @param persistent whether it survives a restart
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return 204 if it has begun or ended, 400 with the reason if it cannot begin, 404
 	 * if there is no such service
 	 */
 	@WriteOperation
 	public WebEndpointResponse<OperationResponseBody> maintain(boolean maintenance, @Nullable String id,
-			@Nullable String reason, @Nullable Duration timeToLive, @Nullable Boolean persistent,
-			@Nullable String cluster) {
-		return Answers
-			.respond(() -> found(this.endpoint.maintain(maintenance, id, reason, timeToLive, persistent, cluster)));
+			@Nullable String reason, @Nullable Duration timeToLive, @Nullable Boolean persistent) {
+		return Answers.respond(() -> found(this.endpoint.maintain(maintenance, id, reason, timeToLive, persistent)));
 	}
 
 	/**
@@ -167,29 +157,24 @@ public final class ClusterServicesEndpointWebExtension
 	 * @param port its port
 	 * @param tags labels of the instance; {@code null} for none
 	 * @param metadata entries of the form {@code key=value}; {@code null} for none
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return the same as for an id in the path
 	 */
 	@WriteOperation
 	public WebEndpointResponse<OperationResponseBody> registerWithId(@Selector String view, String id,
 			@Nullable String name, @Nullable String address, int port, @Nullable List<String> tags,
-			@Nullable List<String> metadata, @Nullable String cluster) {
-		return register(view, id, name, address, port, tags, metadata, cluster);
+			@Nullable List<String> metadata) {
+		return register(view, id, name, address, port, tags, metadata);
 	}
 
 	/**
 	 * Deregisters a service of this member whose ID may contain any characters.
 	 * @param view {@code local}
 	 * @param id id of the service
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return the same as for an id in the path
 	 */
 	@DeleteOperation
-	public WebEndpointResponse<OperationResponseBody> deregisterWithId(@Selector String view, String id,
-			@Nullable String cluster) {
-		return deregister(view, id, cluster);
+	public WebEndpointResponse<OperationResponseBody> deregisterWithId(@Selector String view, String id) {
+		return deregister(view, id);
 	}
 
 	/**
@@ -201,31 +186,25 @@ public final class ClusterServicesEndpointWebExtension
 	 * @param port its port
 	 * @param tags labels of the instance; {@code null} for none
 	 * @param metadata entries of the form {@code key=value}; {@code null} for none
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return 204 if it was registered, 400 with the reason if it cannot be, 404 if there
 	 * is no such view
 	 */
 	@WriteOperation
 	public WebEndpointResponse<OperationResponseBody> register(@Selector String view, @Selector String id,
 			@Nullable String name, @Nullable String address, int port, @Nullable List<String> tags,
-			@Nullable List<String> metadata, @Nullable String cluster) {
-		return Answers
-			.respond(() -> found(this.endpoint.register(view, id, name, address, port, tags, metadata, cluster)));
+			@Nullable List<String> metadata) {
+		return Answers.respond(() -> found(this.endpoint.register(view, id, name, address, port, tags, metadata)));
 	}
 
 	/**
 	 * Deregisters a service of this member.
 	 * @param view {@code local}
 	 * @param id id of the service
-	 * @param cluster name of the cluster within the application; {@code null} for the
-	 * primary one
 	 * @return 204 if it was deregistered, 404 if there is no such service
 	 */
 	@DeleteOperation
-	public WebEndpointResponse<OperationResponseBody> deregister(@Selector String view, @Selector String id,
-			@Nullable String cluster) {
-		return Answers.respond(() -> found(this.endpoint.deregister(view, id, cluster)));
+	public WebEndpointResponse<OperationResponseBody> deregister(@Selector String view, @Selector String id) {
+		return Answers.respond(() -> found(this.endpoint.deregister(view, id)));
 	}
 
 	private static WebEndpointResponse<OperationResponseBody> found(boolean found) {

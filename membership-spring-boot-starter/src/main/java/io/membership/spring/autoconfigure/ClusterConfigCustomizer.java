@@ -1,7 +1,6 @@
 package io.membership.spring.autoconfigure;
 
 import io.membership.cluster.ClusterConfig;
-import io.membership.spring.Clusters;
 
 /**
  * Callback for customizing the settings of Serf's layer after the {@code membership.*}
@@ -20,16 +19,5 @@ public interface ClusterConfigCustomizer {
 	 * @return the settings to use
 	 */
 	ClusterConfig customize(ClusterConfig config);
-
-	/**
-	 * Returns whether to customize a cluster. By default, only the primary cluster is
-	 * customized.
-	 * @param cluster {@link Clusters#PRIMARY}, or a name under
-	 * {@code membership.clusters}
-	 * @return whether to call {@link #customize} for it
-	 */
-	default boolean appliesTo(String cluster) {
-		return Clusters.PRIMARY.equals(cluster);
-	}
 
 }

@@ -7,10 +7,9 @@ import io.membership.spring.LocalNode;
 import org.springframework.aop.framework.AopInfrastructureBean;
 
 /**
- * The local member of one cluster, together with its properties. There is one such bean
- * for each cluster. The starter and its modules inject it instead of the beans that
- * applications inject, so that a test can replace those with mocks while the member keeps
- * running.
+ * The local member, together with its properties. The starter and its modules inject it
+ * instead of the beans that applications inject, so that a test can replace those with
+ * mocks while the member keeps running.
  *
  * @param node the local member
  * @param properties the properties of its cluster
@@ -19,14 +18,6 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 @Internal
 public record ClusterRuntime(LocalNode node, MembershipProperties properties,
 		Runnable beforeStart) implements AopInfrastructureBean {
-
-	/**
-	 * Returns the name of the cluster within the application.
-	 * @return the name under {@code membership.clusters}, or {@code primary}
-	 */
-	public String name() {
-		return this.node.clusterName();
-	}
 
 	/**
 	 * Returns the cluster of a member that uses Serf's protocol.

@@ -1,13 +1,10 @@
 package io.membership.spring.autoconfigure;
 
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.membership.ConfigException;
+import io.membership.Membership;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.GossipHooks;
@@ -28,16 +25,14 @@ import io.membership.gossip.UserDelegate;
 import io.membership.netty.NettyTransportFactory;
 import io.membership.runtime.TlsEngines;
 import io.membership.runtime.TransportFactory;
-import io.membership.spring.Clusters;
 import io.membership.spring.LocalNode;
 import io.membership.spring.autoconfigure.MembershipProperties.Protocol;
 import io.membership.spring.autoconfigure.diagnostics.OccupiedDelegateException;
 import io.membership.spring.autoconfigure.properties.QuorumProperties;
-import io.membership.spring.lifecycle.ClusterScope;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -49,9 +44,8 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Creates the {@link ClusterRuntime} of a cluster from its properties. For the primary
- * cluster it also applies customizers and delegates, and prefers the settings, transport
- * or member that the application defines as beans.
+ * Creates the {@link ClusterRuntime} from the properties, customizers and delegates.
+ * Prefers the settings, transport or member that the application defines as beans.
  * <p>
  * Looks beans up only when it needs them, so that a delegate can inject the settings.
  */
@@ -68,22 +62,18 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 
 	private final MembershipProperties properties;
 
-	/** Injected, so that it omits the observers of additional clusters. */
-	private final ObjectProvider<GossipObserver> observers;
-
-	/** The settings of each cluster before the customizers. */
-	private final Map<String, MemberlistConfig> derived = new ConcurrentHashMap<>();
-
 	private final SingletonSupplier<TransportFactory> transports;
 
 	private final SingletonSupplier<MemberlistConfig> memberlistConfig;
 
 	private final SingletonSupplier<ClusterConfig> clusterConfig;
 
+	/** The settings before the customizers, unless the application defines them. */
+	private volatile @Nullable MemberlistConfig derived;
+
 	ClusterRuntimeFactory(ListableBeanFactory beans, Environment environment, ApplicationEventPublisher events,
-			MembershipProperties properties, ObjectProvider<GossipObserver> observers) {
+			MembershipProperties properties) {
 		this.beans = beans;
-		this.observers = observers;
 		this.environment = environment;
 		this.events = events;
 		this.properties = properties;
@@ -94,7 +84,7 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 	}
 
 	private <T> SingletonSupplier<T> once(String name, Class<T> type, Supplier<T> create) {
-		return SingletonSupplier.of(() -> ClusterBeans.applicationBeanOr(this.beans, name, type, create));
+		return SingletonSupplier.of(() -> ApplicationBeans.getOrCreate(this.beans, name, type, create));
 	}
 
 	TransportFactory transports() {
@@ -109,78 +99,51 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 		return this.clusterConfig.obtain();
 	}
 
-	ClusterRuntime primary() {
-		return runtime(primaryNode(), this.properties);
-	}
-
-	/** Breaks the liveness state if the member fails, because only a restart helps. */
-	private ClusterRuntime runtime(LocalNode node, MembershipProperties from) {
+	ClusterRuntime runtime() {
+		LocalNode node = createNode();
+		// only a restart helps a failed member, so it breaks the liveness state
 		// on a dedicated thread: listeners may block, and other members share the loop
 		node.memberlist()
 			.whenFailed((cause) -> new Thread(
 					() -> AvailabilityChangeEvent.publish(this.events, cause, LivenessState.BROKEN),
 					"membership-liveness")
 				.start());
-		String name = node.clusterName();
-		MemberlistConfig derived = this.derived.get(name);
-		return new ClusterRuntime(node, from,
-				(derived != null) ? new MemberIdentity(node.membership(), derived, () -> deriveAgain(name)) : () -> {
+		MemberlistConfig derived = this.derived;
+		return new ClusterRuntime(node, this.properties,
+				(derived != null) ? new MemberIdentity(node.membership(), derived, this::deriveAgain) : () -> {
 				});
 	}
 
 	/** Binds the properties again, because a restore can change the environment. */
-	private MemberlistConfig deriveAgain(String cluster) {
-		MembershipProperties all = Binder.get(this.environment).bindOrCreate("membership", MembershipProperties.class);
-		MembershipProperties from = all.clusters().getOrDefault(cluster, all);
+	private MemberlistConfig deriveAgain() {
+		MembershipProperties from = Binder.get(this.environment).bindOrCreate("membership", MembershipProperties.class);
 		return new MembershipConfigMapper(from).mapIdentity(NodeName.of(from, this.environment));
 	}
 
-	private LocalNode primaryNode() {
+	private LocalNode createNode() {
 		QuorumConfig quorum = quorum(this.properties);
-		if (this.beans.containsBean("membershipCluster")) {
-			refuseOccupiedDelegates();
-			Cluster cluster = createCluster(Clusters.PRIMARY, clusterConfig(), this.observers.orderedStream().toList());
-			return new LocalNode(Clusters.PRIMARY, cluster, Coordination.of(cluster, quorum));
-		}
-		if (this.beans.containsBean("membershipClusters")) {
-			Cluster cluster = this.beans.getBean(Cluster.class);
-			return new LocalNode(Clusters.PRIMARY, cluster, Coordination.of(cluster, quorum));
-		}
-		Memberlist memberlist = ClusterBeans.applicationBeanOr(this.beans, "membershipMemberlist", Memberlist.class,
-				this::createMemberlist);
-		return new LocalNode(Clusters.PRIMARY, memberlist, Coordination.of(memberlist, quorum));
-	}
-
-	ClusterRuntime additional(String name) {
-
-		MembershipProperties from = Objects.requireNonNull(this.properties.clusters().get(name), name);
-		return ClusterBeans.configure(name, () -> {
-			if (from.protocol() != Protocol.SERF) {
-				throw new ConfigException("protocol", "additional clusters speak Serf's protocol.", "Remove it.");
-			}
-			if (!from.clusters().isEmpty()) {
-				throw new ConfigException("clusters", "additional clusters cannot be nested.",
-						"Put them under membership.clusters.");
-			}
-			MemberlistConfig gossip = new MembershipConfigMapper(from).map(NodeName.of(from, this.environment));
-			ClusterConfig config = customize(name,
-					new ClusterConfigMapper(from).map(customize(name, withSeedsAndTls(name, gossip, from, List.of()))));
-			Cluster cluster = createCluster(name, config,
-					ClusterBeans.ofAdditional(this.beans, GossipObserver.class, name));
-			return runtime(new LocalNode(name, cluster, Coordination.of(cluster, quorum(from))), from);
-		});
+		// an application that defines the Memberlist has no Cluster, whatever the
+		// protocol
+		boolean serf = this.properties.protocol() == Protocol.SERF && (this.beans.containsBean("membershipCluster")
+				|| this.beans.getBeanProvider(Cluster.class).getIfUnique() != null);
+		Membership member = serf
+				? ApplicationBeans.getOrCreate(this.beans, "membershipCluster", Cluster.class, this::createCluster)
+				: ApplicationBeans.getOrCreate(this.beans, "membershipMemberlist", Memberlist.class,
+						this::createMemberlist);
+		return new LocalNode(member, Coordination.of(member, quorum));
 	}
 
 	private Memberlist createMemberlist() {
 		return Memberlist.create(memberlistConfig(), CompositeDelegates.of(this.beans), transports());
 	}
 
-	private Cluster createCluster(String name, ClusterConfig config, List<GossipObserver> observers) {
+	private Cluster createCluster() {
+		refuseOccupiedDelegates();
+		ClusterConfig config = clusterConfig();
 		GossipHooks hooks = new GossipHooks(CompositeDelegates.merge(all(MergeDelegate.class).stream()),
 				CompositeDelegates.alive(all(AliveDelegate.class).stream()),
-				CompositeDelegates.observer(observers.stream()));
-		return Cluster.create(config, hooks, this.properties.clusters().isEmpty() ? transports()
-				: new ScopedTransports(new ClusterScope(name), transports()));
+				CompositeDelegates.observer(all(GossipObserver.class).stream()));
+		return Cluster.create(config, hooks, transports());
 	}
 
 	private void refuseOccupiedDelegates() {
@@ -203,41 +166,29 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 		String name = NodeName.of(this.properties, this.environment);
 		NodeName.logDefaults(name, this.properties.nodeName(), this.environment);
 		MembershipConnectionDetails connection = this.beans.getBean(MembershipConnectionDetails.class);
-		MemberlistConfig config = withSeedsAndTls(Clusters.PRIMARY,
-				new MembershipConfigMapper(this.properties, connection).map(name), this.properties,
-				all(SeedProvider.class));
-		return customize(Clusters.PRIMARY, config);
+		MemberlistConfig config = withSeedsAndTls(new MembershipConfigMapper(this.properties, connection).map(name));
+		this.derived = config;
+		for (MemberlistConfigCustomizer customizer : all(MemberlistConfigCustomizer.class)) {
+			config = customizer.customize(config);
+		}
+		return config;
 	}
 
 	private ClusterConfig createClusterConfig() {
 		PlatformDefaults.log(this.properties, this.environment);
-		return customize(Clusters.PRIMARY, new ClusterConfigMapper(this.properties).map(memberlistConfig()));
-	}
-
-	private MemberlistConfig customize(String cluster, MemberlistConfig config) {
-		this.derived.put(cluster, config);
-		MemberlistConfig result = config;
-		for (MemberlistConfigCustomizer customizer : all(MemberlistConfigCustomizer.class)) {
-			result = customizer.appliesTo(cluster) ? customizer.customize(result) : result;
-		}
-		return result;
-	}
-
-	private ClusterConfig customize(String cluster, ClusterConfig config) {
-		ClusterConfig result = config;
+		ClusterConfig config = new ClusterConfigMapper(this.properties).map(memberlistConfig());
 		for (ClusterConfigCustomizer customizer : all(ClusterConfigCustomizer.class)) {
-			result = customizer.appliesTo(cluster) ? customizer.customize(result) : result;
+			config = customizer.customize(config);
 		}
-		return result;
+		return config;
 	}
 
-	private MemberlistConfig withSeedsAndTls(String cluster, MemberlistConfig config, MembershipProperties from,
-			List<SeedProvider> seeds) {
-		SeedProvider provider = SeedsMapper.discovery(from, seeds,
+	private MemberlistConfig withSeedsAndTls(MemberlistConfig config) {
+		SeedProvider provider = SeedsMapper.discovery(this.properties, all(SeedProvider.class),
 				all(SeedProviderFactory.class).stream()
-					.flatMap((factory) -> Stream.ofNullable(factory.create(cluster)))
+					.flatMap((factory) -> Stream.ofNullable(factory.create()))
 					.toList());
-		TlsEngines tls = BundleEngines.of(from.ssl(), this.beans.getBeanProvider(SslBundles.class));
+		TlsEngines tls = BundleEngines.of(this.properties.ssl(), this.beans.getBeanProvider(SslBundles.class));
 		return config.withSeeds((join) -> join.withProvider(provider))
 			.withTransport((transport) -> transport.withTls(tls));
 	}

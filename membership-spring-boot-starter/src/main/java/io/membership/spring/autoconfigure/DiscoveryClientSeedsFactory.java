@@ -1,13 +1,9 @@
 package io.membership.spring.autoconfigure;
 
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
 
 import io.membership.ConfigException;
 import io.membership.seeds.AnnouncingSeedProvider;
-import io.membership.spring.Clusters;
 import io.membership.spring.discovery.cloud.DiscoveryClientSeeds;
 import io.membership.spring.discovery.cloud.OtherRegistries;
 import org.jspecify.annotations.Nullable;
@@ -27,17 +23,15 @@ final class DiscoveryClientSeedsFactory implements SeedProviderFactory, SmartIni
 
 	private final ApplicationContext context;
 
-	private final Map<String, OtherRegistries> registries = new ConcurrentHashMap<>();
+	private volatile @Nullable OtherRegistries registries;
 
 	DiscoveryClientSeedsFactory(ApplicationContext context) {
 		this.context = context;
 	}
 
 	@Override
-	public @Nullable AnnouncingSeedProvider create(String cluster) {
-		MembershipProperties all = this.context.getBean(MembershipProperties.class);
-		MembershipProperties from = cluster.equals(Clusters.PRIMARY) ? all
-				: Objects.requireNonNull(all.clusters().get(cluster));
+	public @Nullable AnnouncingSeedProvider create() {
+		MembershipProperties from = this.context.getBean(MembershipProperties.class);
 		List<String> services = PropertyValues.withText(from.seeds().discoveryClient())
 			.stream()
 			.filter((service) -> !service.equals("false"))
@@ -52,23 +46,23 @@ final class DiscoveryClientSeedsFactory implements SeedProviderFactory, SmartIni
 			throw noClient();
 		}
 		OtherRegistries others = new OtherRegistries(this.context);
-		this.registries.put(cluster, others);
-		return new DiscoveryClientSeeds(others, services, cluster);
+		this.registries = others;
+		return new DiscoveryClientSeeds(others, services);
 	}
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		this.registries.forEach((cluster, others) -> {
-			if (!others.hasClient()) {
-				throw cluster.equals(Clusters.PRIMARY) ? noClient() : noClient().within("clusters." + cluster);
-			}
-		});
+		OtherRegistries others = this.registries;
+		if (others != null && !others.hasClient()) {
+			throw noClient();
+		}
 	}
 
 	@Override
 	public void onApplicationEvent(ContextRefreshedEvent event) {
-		if (this.context.equals(event.getApplicationContext())) {
-			this.registries.values().forEach(OtherRegistries::started);
+		OtherRegistries others = this.registries;
+		if (others != null && this.context.equals(event.getApplicationContext())) {
+			others.started();
 		}
 	}
 

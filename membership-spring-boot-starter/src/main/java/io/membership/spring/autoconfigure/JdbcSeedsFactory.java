@@ -4,13 +4,11 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
 import io.membership.ConfigException;
 import io.membership.seeds.AnnouncingSeedProvider;
-import io.membership.spring.Clusters;
 import io.membership.spring.autoconfigure.properties.SeedsProperties;
 import io.membership.spring.jdbc.JdbcSeeds;
 import io.membership.spring.jdbc.SeedSchema;
@@ -47,9 +45,8 @@ final class JdbcSeedsFactory implements SeedProviderFactory, SmartInitializingSi
 	}
 
 	@Override
-	public @Nullable AnnouncingSeedProvider create(String cluster) {
-		MembershipProperties from = of(cluster);
-		SeedsProperties.Jdbc jdbc = from.seeds().jdbc();
+	public @Nullable AnnouncingSeedProvider create() {
+		SeedsProperties.Jdbc jdbc = this.properties.seeds().jdbc();
 		if (!jdbc.enabled()) {
 			return null;
 		}
@@ -59,15 +56,10 @@ final class JdbcSeedsFactory implements SeedProviderFactory, SmartInitializingSi
 			case EMBEDDED -> SeedSchema::isEmbedded;
 			case NEVER -> (url) -> false;
 		};
-		String label = from.clusterName();
+		String label = this.properties.clusterName();
 		return new JdbcSeeds(this.dataSource,
 				new SeedSchema(jdbc.tableName(), jdbc.schema(), jdbc.platform(), initializes, this.context),
-				StringUtils.hasText(label) ? label.strip() : cluster, jdbc.expiry());
-	}
-
-	private MembershipProperties of(String cluster) {
-		return cluster.equals(Clusters.PRIMARY) ? this.properties
-				: Objects.requireNonNull(this.properties.clusters().get(cluster));
+				StringUtils.hasText(label) ? label.strip() : "default", jdbc.expiry());
 	}
 
 	private void check(SeedsProperties.Jdbc jdbc) {
@@ -94,10 +86,10 @@ final class JdbcSeedsFactory implements SeedProviderFactory, SmartInitializingSi
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		Stream.concat(Stream.of(Clusters.PRIMARY), this.properties.clusters().keySet().stream())
-			.filter((cluster) -> of(cluster).seeds().jdbc().enabled())
-			.findFirst()
-			.ifPresent((cluster) -> ClusterBeans.configure(cluster, this.dataSource));
+		if (this.properties.seeds().jdbc().enabled()) {
+			// fails the startup if there is none
+			this.dataSource.get();
+		}
 	}
 
 	private DataSource findDataSource() {

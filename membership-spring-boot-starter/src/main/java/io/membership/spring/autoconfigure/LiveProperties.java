@@ -11,10 +11,7 @@ import java.util.stream.Collectors;
 import io.membership.ConfigException;
 import io.membership.Internal;
 import io.membership.cluster.Cluster;
-import io.membership.spring.Clusters;
 import io.membership.spring.LocalNode;
-import io.membership.spring.LocalNodes;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +20,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
- * Applies properties that change while the members run: tags and encryption keys. Other
+ * Applies properties that change while the member runs: tags and encryption keys. Other
  * changes are logged as requiring a restart.
  */
 @Internal
@@ -31,13 +28,13 @@ public final class LiveProperties {
 
 	private static final String PREFIX = "membership.";
 
-	private static final Pattern LIVE = Pattern.compile("(clusters\\.[^.]+\\.)?(tags|encryption\\.keys)([.\\[].*)?");
+	private static final Pattern LIVE = Pattern.compile("(tags|encryption\\.keys)([.\\[].*)?");
 
 	private static final Logger logger = LoggerFactory.getLogger(LiveProperties.class);
 
 	private final Environment environment;
 
-	private final LocalNodes nodes;
+	private final LocalNode node;
 
 	/** The values of all properties, as {@link UnresolvedPlaceholders} returns them. */
 	private Map<String, String> values;
@@ -46,14 +43,14 @@ public final class LiveProperties {
 
 	/**
 	 * Creates the properties.
-	 * @param applied the properties with which the members started
+	 * @param applied the properties with which the member started
 	 * @param environment holds them, and later the changed ones
-	 * @param nodes the local members
+	 * @param node the local member
 	 */
-	public LiveProperties(MembershipProperties applied, Environment environment, LocalNodes nodes) {
+	public LiveProperties(MembershipProperties applied, Environment environment, LocalNode node) {
 		this.applied = applied;
 		this.environment = environment;
-		this.nodes = nodes;
+		this.node = node;
 		this.values = UnresolvedPlaceholders.check(environment);
 	}
 
@@ -89,19 +86,12 @@ public final class LiveProperties {
 	}
 
 	private void apply(MembershipProperties now) {
-		for (LocalNode node : this.nodes.all()) {
-			MembershipProperties before = of(node, this.applied);
-			MembershipProperties after = of(node, now);
-			if (before != null && after != null && node.memberlist().isRunning()) {
-				new LiveKeys(node).change(before.encryption(), after.encryption());
-				node.cluster().ifPresent((cluster) -> changeTags(cluster, before.tags(), after.tags()));
-			}
+		MembershipProperties before = this.applied;
+		if (this.node.memberlist().isRunning()) {
+			new LiveKeys(this.node).change(before.encryption(), now.encryption());
+			this.node.cluster().ifPresent((cluster) -> changeTags(cluster, before.tags(), now.tags()));
 		}
 		this.applied = now;
-	}
-
-	private static @Nullable MembershipProperties of(LocalNode node, MembershipProperties properties) {
-		return node.clusterName().equals(Clusters.PRIMARY) ? properties : properties.clusters().get(node.clusterName());
 	}
 
 	/** Changes only the tags that differ: the application may have set others itself. */

@@ -1,18 +1,15 @@
 package io.membership.spring.autoconfigure;
 
-import java.util.stream.Stream;
-
 import io.membership.coordination.Owners;
 import io.membership.coordination.Quorum;
 import io.membership.gossip.Memberlist;
-import io.membership.spring.LocalNodes;
+import io.membership.spring.LocalNode;
 import io.membership.spring.OnOwner;
 import io.membership.spring.event.MembershipEventPublisher;
 import io.membership.spring.event.ParentEvents;
 import io.membership.spring.guard.GuardPostProcessor;
 import io.membership.spring.guard.JobLease;
 
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
@@ -21,45 +18,34 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 
-/** Configures the runtimes of the local members, and publishes their events. */
+/** Configures the runtime of the local member, and publishes its events. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnSingleCandidate(Memberlist.class)
-@Import(MemberBeans.class)
 class LocalNodeConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
 	ClusterRuntime membershipClusterRuntime(ClusterRuntimeFactory factory) {
-		return factory.primary();
+		return factory.runtime();
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterRuntimes membershipClusterRuntimes(ListableBeanFactory beans) {
-		// by name, because a lookup by type would skip a runtime that is being created
-		return new ClusterRuntimes(Stream.of(beans.getBeanNamesForType(ClusterRuntime.class))
-			.map((name) -> beans.getBean(name, ClusterRuntime.class))
-			.toList());
-	}
-
-	@Bean
-	@ConditionalOnMissingBean(name = "membershipLocalNodes")
-	LocalNodes membershipLocalNodes(ClusterRuntimes runtimes) {
-		return runtimes.nodes();
+	LocalNode membershipLocalNode(ClusterRuntime runtime) {
+		return runtime.node();
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	Quorum membershipQuorum(ClusterRuntime runtime) {
-		return MemberBeans.quorum(runtime);
+		return runtime.node().coordination().quorum();
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	Owners membershipOwners(ClusterRuntime runtime) {
-		return MemberBeans.owners(runtime);
+		return runtime.node().coordination().owners();
 	}
 
 	/**
@@ -68,16 +54,16 @@ class LocalNodeConfiguration {
 	 */
 	@Bean
 	static GuardPostProcessor membershipOnOwnerGuard(ApplicationContext context,
-			ObjectProvider<ClusterRuntimes> runtimes) {
+			ObjectProvider<ClusterRuntime> runtime) {
 		return new GuardPostProcessor(OnOwner.class, context,
-				(method, attributes) -> new JobLease(method, attributes, runtimes.getObject().nodes()));
+				(method, attributes) -> new JobLease(attributes, runtime.getObject().node()));
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	MembershipEventPublisher membershipEventPublisher(ApplicationContext context,
-			ObjectProvider<ClusterRuntimes> runtimes) {
-		return new MembershipEventPublisher(context, () -> runtimes.getObject().nodes());
+			ObjectProvider<ClusterRuntime> runtime) {
+		return new MembershipEventPublisher(context, () -> runtime.getObject().node());
 	}
 
 	/** Defined in every context, because a child does not receive its parent's events. */

@@ -2,17 +2,14 @@ package io.membership.spring.autoconfigure;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.gossip.GossipObserver;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.netty.NettyTransportFactory;
 import io.membership.runtime.TransportFactory;
-import io.membership.spring.Clusters;
 import io.membership.spring.autoconfigure.MembershipProperties.Protocol;
 import io.membership.spring.event.internal.IgnoredHandlerMethods;
 
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
@@ -24,9 +21,8 @@ import org.springframework.context.annotation.Fallback;
 import org.springframework.core.env.Environment;
 
 /**
- * Exposes the transport, the settings and the member of the primary cluster as beans.
- * Each backs off if the application defines it, or defines something that makes it
- * unnecessary.
+ * Exposes the transport, the settings and the member as beans. Each backs off if the
+ * application defines it, or defines something that makes it unnecessary.
  */
 @Configuration(proxyBeanMethods = false)
 class MemberConfiguration {
@@ -44,9 +40,8 @@ class MemberConfiguration {
 
 	@Bean
 	ClusterRuntimeFactory membershipClusterRuntimeFactory(ListableBeanFactory beans, Environment environment,
-			ApplicationEventPublisher events, MembershipProperties properties,
-			ObjectProvider<GossipObserver> observers) {
-		return new ClusterRuntimeFactory(beans, environment, events, properties, observers);
+			ApplicationEventPublisher events, MembershipProperties properties) {
+		return new ClusterRuntimeFactory(beans, environment, events, properties);
 	}
 
 	@Bean
@@ -86,14 +81,6 @@ class MemberConfiguration {
 	@ConditionalOnSingleCandidate(Cluster.class)
 	Memberlist membershipClusterMemberlist(ClusterRuntime runtime) {
 		return runtime.node().memberlist();
-	}
-
-	@Bean
-	@ConditionalOnProtocol(Protocol.SERF)
-	@ConditionalOnMissingBean(name = "membershipClusters")
-	@ConditionalOnSingleCandidate(Cluster.class)
-	Clusters membershipClusters(ClusterRuntimes runtimes) {
-		return runtimes.clusters();
 	}
 
 	/** The destroy method matters only if the lifecycle never started the member. */

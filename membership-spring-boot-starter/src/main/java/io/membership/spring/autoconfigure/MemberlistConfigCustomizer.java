@@ -1,7 +1,6 @@
 package io.membership.spring.autoconfigure;
 
 import io.membership.gossip.MemberlistConfig;
-import io.membership.spring.Clusters;
 
 /**
  * Callback for customizing the settings of the gossip layer after the {@code
@@ -19,16 +18,5 @@ public interface MemberlistConfigCustomizer {
 	 * @return the settings to use
 	 */
 	MemberlistConfig customize(MemberlistConfig config);
-
-	/**
-	 * Returns whether to customize a cluster. By default, only the primary cluster is
-	 * customized.
-	 * @param cluster {@link Clusters#PRIMARY}, or a name under
-	 * {@code membership.clusters}
-	 * @return whether to call {@link #customize} for it
-	 */
-	default boolean appliesTo(String cluster) {
-		return Clusters.PRIMARY.equals(cluster);
-	}
 
 }

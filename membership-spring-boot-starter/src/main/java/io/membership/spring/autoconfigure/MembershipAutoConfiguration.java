@@ -25,7 +25,8 @@ import org.springframework.core.env.Environment;
 @ConditionalOnBooleanProperty(name = "membership.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(MembershipProperties.class)
 // each of these depends on the beans that earlier ones define
-@Import({ MemberConfiguration.class, LocalNodeConfiguration.class, MessagingConfiguration.class })
+@Import({ MemberConfiguration.class, LocalNodeConfiguration.class, LifecycleConfiguration.class,
+		MessagingConfiguration.class })
 @ImportRuntimeHints(JdbcSeedsFactory.Hints.class)
 public final class MembershipAutoConfiguration {
 

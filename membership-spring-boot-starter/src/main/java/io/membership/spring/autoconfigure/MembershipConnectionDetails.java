@@ -7,7 +7,7 @@ import org.springframework.boot.autoconfigure.service.connection.ConnectionDetai
 /**
  * Details required to connect to a cluster. A bean of this type, such as one that Spring
  * Boot creates for a container, replaces {@code membership.join} and {@code
- * membership.encryption.keys}. It does not apply to additional clusters.
+ * membership.encryption.keys}.
  *
  * @since 0.1.0
  */

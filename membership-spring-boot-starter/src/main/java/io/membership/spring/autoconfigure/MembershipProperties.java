@@ -102,9 +102,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param quorum Conditions under which this member sees enough of its cluster to act for
  * it.
  * @param metrics Meters of the member.
- * @param clusters Map of additional clusters that this application is a member of, by
- * name. Each has all the properties of membership itself, and needs a separate address or
- * port. Requires Serf's protocol.
  * @since 0.1.0
  */
 @ConfigurationProperties("membership")
@@ -126,8 +123,7 @@ public record MembershipProperties(@DefaultValue("true") boolean enabled, @Defau
 		@NestedConfigurationProperty LeaveProperties leave, @NestedConfigurationProperty VersionsProperties versions,
 		@NestedConfigurationProperty SnapshotProperties snapshot, @NestedConfigurationProperty QuorumProperties quorum,
 
-		@NestedConfigurationProperty MetricsProperties metrics,
-		@DefaultValue Map<String, MembershipProperties> clusters) {
+		@NestedConfigurationProperty MetricsProperties metrics) {
 
 	/** Gives the groups of which no property is set their defaults. */
 	public MembershipProperties {

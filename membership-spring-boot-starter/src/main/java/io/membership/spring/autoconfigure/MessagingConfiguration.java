@@ -2,7 +2,6 @@ package io.membership.spring.autoconfigure;
 
 import io.membership.cluster.Cluster;
 import io.membership.spring.ClusterTemplate;
-import io.membership.spring.Clusters;
 import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.PayloadCodec;
 import io.membership.spring.Payloads;
@@ -13,6 +12,7 @@ import reactor.core.publisher.Flux;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
@@ -26,7 +26,8 @@ import org.springframework.context.annotation.Configuration;
  * receive them.
  */
 @Configuration(proxyBeanMethods = false)
-@ConditionalOnSingleCandidate(Clusters.class)
+@ConditionalOnSingleCandidate(Cluster.class)
+@ConditionalOnBean(ClusterRuntime.class)
 class MessagingConfiguration {
 
 	@Bean
@@ -39,7 +40,7 @@ class MessagingConfiguration {
 	@ConditionalOnMissingBean
 	ClusterTemplate membershipClusterTemplate(ClusterRuntime runtime, ObjectProvider<Cluster> cluster,
 			Payloads payloads, ObjectProvider<MessageObserver> observer) {
-		return new ClusterTemplate(cluster.getIfUnique(runtime::cluster), payloads, Clusters.PRIMARY,
+		return new ClusterTemplate(cluster.getIfUnique(runtime::cluster), payloads,
 				observer.getIfAvailable(() -> MessageObserver.NONE));
 	}
 
@@ -61,8 +62,8 @@ class MessagingConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
 	HandlerMethodDispatcher membershipHandlerMethodDispatcher(ConfigurableApplicationContext context,
-			ObjectProvider<ClusterRuntimes> runtimes, Payloads payloads, ObjectProvider<MessageObserver> observer) {
-		return new HandlerMethodDispatcher(context, () -> runtimes.getObject().clusters(), payloads,
+			ObjectProvider<ClusterRuntime> runtime, Payloads payloads, ObjectProvider<MessageObserver> observer) {
+		return new HandlerMethodDispatcher(context, () -> runtime.getObject().cluster(), payloads,
 				observer.getIfAvailable(() -> MessageObserver.NONE));
 	}
 

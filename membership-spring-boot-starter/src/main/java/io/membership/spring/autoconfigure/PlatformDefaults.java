@@ -1,7 +1,6 @@
 package io.membership.spring.autoconfigure;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -14,10 +13,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.cloud.CloudPlatform;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.boot.env.DefaultPropertiesPropertySource;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -32,38 +27,19 @@ final class PlatformDefaults implements EnvironmentPostProcessor, Ordered {
 
 	private static final String RETENTION = "5m";
 
-	private static final ConfigurationPropertyName CLUSTERS = ConfigurationPropertyName.of("membership.clusters");
-
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
 		if (platform(environment) != null) {
-			setDefaults(environment, "membership");
-			additionalClusters(environment).forEach((cluster) -> setDefaults(environment, cluster));
+			setDefaults(environment);
 		}
 	}
 
-	private static void setDefaults(ConfigurableEnvironment environment, String prefix) {
-		for (String name : List.of(prefix + ".members.reconnect-timeout", prefix + ".members.tombstone-timeout")) {
+	private static void setDefaults(ConfigurableEnvironment environment) {
+		for (String name : List.of("membership.members.reconnect-timeout", "membership.members.tombstone-timeout")) {
 			if (!environment.containsProperty(name)) {
 				DefaultPropertiesPropertySource.addOrMerge(Map.of(name, RETENTION), environment.getPropertySources());
 			}
 		}
-	}
-
-	/** Returns the prefixes in their original spelling, because they are map keys. */
-	private static List<String> additionalClusters(Environment environment) {
-		List<String> prefixes = new ArrayList<>();
-		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-			if (source instanceof IterableConfigurationPropertySource names) {
-				names.stream().filter(CLUSTERS::isAncestorOf).forEach((name) -> prefixes.add(prefix(name)));
-			}
-		}
-		return prefixes;
-	}
-
-	private static String prefix(ConfigurationPropertyName name) {
-		String key = name.getElement(CLUSTERS.getNumberOfElements(), ConfigurationPropertyName.Form.ORIGINAL);
-		return CLUSTERS + (key.contains(".") ? "[" + key + "]" : "." + key);
 	}
 
 	/** Logs the retention that is in effect, if a platform is detected. */

@@ -44,9 +44,6 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 			"members.tombstone-timeout", "members.name-conflict-resolution", "versions.serf", "services",
 			"remote-events");
 
-	/** Groups that an additional cluster does not have. */
-	private static final List<String> PRIMARY_ONLY = List.of("leadership", "remote-events", "web", "test");
-
 	/** Groups that are on unless their {@code enabled} property is false. */
 	private static final List<String> ON_BY_DEFAULT = List.of("seeds.retry", "services", "services.drain",
 			"services.preservation", "services.registration", "remote-events");
@@ -66,7 +63,7 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 
 	private final List<OptionalModule> missing = new ArrayList<>();
 
-	/** The setting with the highest precedence, by cluster and property name. */
+	/** The setting with the highest precedence, by property name. */
 	private final Map<String, Setting> effective = new HashMap<>();
 
 	PropertyCheck(Environment environment) {
@@ -95,7 +92,7 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 				settings.add(setting);
 				String name = this.names.find(setting);
 				if (name != null) {
-					this.effective.putIfAbsent(setting.cluster() + name, setting);
+					this.effective.putIfAbsent(name, setting);
 				}
 			}
 		}
@@ -136,9 +133,7 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 	}
 
 	private @Nullable String problem(Setting setting, List<Setting> settings) {
-		if (!setting.cluster().isEmpty() && isDisabled(setting.cluster() + "enabled")) {
-			return null;
-		}
+
 		for (OptionalModule module : this.missing) {
 			for (String feature : module.features()) {
 				if (setting.after(feature) != null) {
@@ -150,15 +145,14 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 		if (name == null) {
 			return unknown(setting);
 		}
-		Setting winner = this.effective.getOrDefault(setting.cluster() + name, setting);
+		Setting winner = this.effective.getOrDefault(name, setting);
 		if (setting.value().isEmpty() || !winner.source().equals(setting.source())) {
 			return null;
 		}
 		refuseOtherProtocol(setting, name);
 		// a list or map is reported once
 		boolean first = winner.property().getName().equals(setting.property().getName());
-		String reason = (first && !setting.value().equalsIgnoreCase("false")) ? withoutEffect(setting.cluster(), name)
-				: null;
+		String reason = (first && !setting.value().equalsIgnoreCase("false")) ? withoutEffect(name) : null;
 		return (reason != null) ? "has no effect: " + reason + "." : null;
 	}
 
@@ -169,7 +163,7 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 			return null;
 		}
 		for (Setting other : settings) {
-			if (other.cluster().equals(setting.cluster()) && List.of("enabled").equals(other.after(feature))) {
+			if (List.of("enabled").equals(other.after(feature))) {
 				if (!other.isOff()) {
 					break;
 				}
@@ -179,7 +173,7 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 		}
 		String suffix = (rest.isEmpty() || PropertyNames.isIndex(rest)) ? "" : ".";
 		String written = setting.property().getName().subName(size(setting) - rest.size()).toString();
-		throw module.missing(setting.cluster() + feature + suffix + written, "it");
+		throw module.missing(feature + suffix + written, "it");
 	}
 
 	private static int size(Setting setting) {
@@ -187,7 +181,7 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 	}
 
 	private @Nullable String unknown(Setting setting) {
-		String prefix = "membership." + setting.cluster();
+		String prefix = "membership.";
 		String group = this.names.findGroup(setting);
 		if (group != null && setting.value().isEmpty()) {
 			return null;
@@ -244,14 +238,11 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 		String action = "Remove it, or set membership.protocol=serf.";
 		if (!isMemberlist()) {
 			if (name.equals("metadata")) {
-				throw new ConfigException(setting.cluster() + name, "Serf's protocol uses the metadata for its tags.",
-						setting.cluster().isEmpty() ? "Use membership.tags, or set membership.protocol=memberlist."
-								: "Use membership." + setting.cluster() + "tags.");
+				throw new ConfigException(name, "Serf's protocol uses the metadata for its tags.",
+						"Use membership.tags, or set membership.protocol=memberlist.");
 			}
 		}
-		else if (!setting.cluster().isEmpty()) {
-			throw new ConfigException("clusters", "additional clusters need Serf's protocol.", action);
-		}
+
 		else if (name.equals("tags")) {
 			throw new ConfigException(name, "memberlist's protocol has no tags.",
 					"Use membership.metadata, or set membership.protocol=serf.");
@@ -261,22 +252,20 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 		}
 	}
 
-	private @Nullable String withoutEffect(String cluster, String name) {
-		if (!cluster.isEmpty() && isInAny(name, PRIMARY_ONLY)) {
-			return "it applies only to the primary cluster, as membership." + name;
-		}
+	private @Nullable String withoutEffect(String name) {
+
 		if (isMemberlist() && isInAny(name, SERF_SETTINGS)) {
 			return "it requires membership.protocol=serf";
 		}
 		for (String group : ON_BY_DEFAULT) {
-			if (isIn(name, group) && isDisabled(cluster + group + ".enabled")) {
-				return "membership." + cluster + group + ".enabled is false";
+			if (isIn(name, group) && isDisabled(group + ".enabled")) {
+				return "membership." + group + ".enabled is false";
 			}
 		}
 		for (List<String> requirement : REQUIREMENTS) {
 			List<String> required = requirement.subList(1, requirement.size());
-			if (isIn(name, requirement.get(0)) && !required.contains(name) && !isAnyOn(cluster, required)) {
-				String prefix = "membership." + cluster;
+			if (isIn(name, requirement.get(0)) && !required.contains(name) && !isAnyOn(required)) {
+				String prefix = "membership.";
 				return "it requires " + prefix + String.join(" or " + prefix, required);
 			}
 		}
@@ -294,9 +283,9 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 	}
 
 	/** What the test defaults turn off says nothing about the configuration. */
-	private boolean isAnyOn(String cluster, List<String> properties) {
+	private boolean isAnyOn(List<String> properties) {
 		for (String name : properties) {
-			Setting setting = this.effective.get(cluster + name);
+			Setting setting = this.effective.get(name);
 			if (setting != null && (!setting.isOff() || setting.isLibraryDefault())) {
 				return true;
 			}

@@ -4,16 +4,15 @@ import io.membership.Internal;
 import io.membership.seeds.AnnouncingSeedProvider;
 import org.jspecify.annotations.Nullable;
 
-/** Lets a module add a seed provider to the member of each cluster. */
+/** Lets a module add a seed provider to the member. */
 @Internal
 @FunctionalInterface
 public interface SeedProviderFactory {
 
 	/**
-	 * Creates the provider of a cluster.
-	 * @param cluster name of the cluster within the application
-	 * @return the provider, or {@code null} if the cluster has none
+	 * Creates the provider.
+	 * @return the provider, or {@code null} if none is configured
 	 */
-	@Nullable AnnouncingSeedProvider create(String cluster);
+	@Nullable AnnouncingSeedProvider create();
 
 }

@@ -21,15 +21,14 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 /**
  * A {@code membership.*} key as the application has written it.
  *
- * @param cluster {@code clusters.NAME.} for an additional cluster, otherwise empty
- * @param elements the elements of the name after that, in lower case without dashes
+ * @param elements the elements of the name after {@code membership.}, in lower case
+ * without dashes
  * @param property the key and its raw value
  * @param value the value with placeholders resolved; may be a secret
  * @param source the name of its property source
  * @param variable whether it is an environment variable
  */
-record Setting(String cluster, List<String> elements, ConfigurationProperty property, String value, String source,
-		boolean variable) {
+record Setting(List<String> elements, ConfigurationProperty property, String value, String source, boolean variable) {
 
 	private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("membership");
 
@@ -58,17 +57,16 @@ record Setting(String cluster, List<String> elements, ConfigurationProperty prop
 	private static Setting of(ConfigurationProperty property, PropertySource<?> source, Environment environment) {
 		ConfigurationPropertyName name = property.getName();
 		int size = name.getNumberOfElements();
-		boolean additional = size > 3 && name.getElement(1, Form.UNIFORM).equals("clusters");
 		List<String> elements = new ArrayList<>();
-		for (int i = additional ? 3 : 1; i < size; i++) {
+		for (int i = 1; i < size; i++) {
 			elements.add(name.getElement(i, Form.UNIFORM));
 		}
 		Object raw = property.getValue();
 		// JSON has empty maps and lists
 		String value = (raw instanceof CharSequence || raw instanceof Boolean || raw instanceof Number)
 				? resolve(raw.toString(), environment) : "";
-		return new Setting(additional ? "clusters." + name.getElement(2, Form.UNIFORM) + "." : "", elements, property,
-				value, source.getName(), source instanceof SystemEnvironmentPropertySource);
+		return new Setting(elements, property, value, source.getName(),
+				source instanceof SystemEnvironmentPropertySource);
 	}
 
 	private static String resolve(String text, Environment environment) {
@@ -83,7 +81,7 @@ record Setting(String cluster, List<String> elements, ConfigurationProperty prop
 
 	/**
 	 * Matches this name against a property or group, following relaxed binding.
-	 * @param canonical a name without {@code membership.} and the cluster
+	 * @param canonical a name without {@code membership.}
 	 * @return the elements after that name, or {@code null} if this one does not begin
 	 * with it
 	 */

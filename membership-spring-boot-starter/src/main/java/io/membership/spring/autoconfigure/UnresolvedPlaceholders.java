@@ -19,7 +19,7 @@ final class UnresolvedPlaceholders {
 	private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]{1,100})}");
 
 	/** A shell may resolve variables in these when the handler runs. */
-	private static final Pattern COMMAND = Pattern.compile("(clusters\\..+\\.)?event-handlers.*");
+	private static final Pattern COMMAND = Pattern.compile("event-handlers.*");
 
 	private UnresolvedPlaceholders() {
 	}

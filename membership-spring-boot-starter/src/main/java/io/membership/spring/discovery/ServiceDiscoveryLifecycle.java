@@ -79,17 +79,16 @@ public final class ServiceDiscoveryLifecycle extends MembershipLifecycle {
 	private void awaitCatalog(Duration limit) {
 		try {
 			if (!this.services.catchUp(limit).get() && !this.node.memberlist().config().seeds().isEmpty()) {
-				logger.info("Starting without the services of other members, because {}. cluster={}",
+				logger.info("Starting without the services of other members, because {}",
 						(this.node.counts().present() > 1) ? "none of them has a catalog yet"
-								: "the seeds have led to no other member",
-						this.node.clusterName());
+								: "the seeds have led to no other member");
 			}
 		}
 		catch (ExecutionException ex) {
 			logger.warn(
 					"Starting without the services of other members, because their catalog has not arrived. "
-							+ "Raise membership.wait-for-join to wait longer. cluster={} limit={} cause={}",
-					this.node.clusterName(), limit, String.valueOf(ex.getCause()));
+							+ "Raise membership.wait-for-join to wait longer. limit={} cause={}",
+					limit, String.valueOf(ex.getCause()));
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

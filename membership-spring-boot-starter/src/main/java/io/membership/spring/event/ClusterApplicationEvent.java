@@ -14,11 +14,8 @@ import org.springframework.context.ApplicationEvent;
 public abstract sealed class ClusterApplicationEvent extends ApplicationEvent
 		permits UserEvent, QueryEvent, NameConflictEvent {
 
-	private final String clusterName;
-
-	ClusterApplicationEvent(Cluster source, String clusterName) {
+	ClusterApplicationEvent(Cluster source) {
 		super(source);
-		this.clusterName = clusterName;
 	}
 
 	/**
@@ -27,14 +24,6 @@ public abstract sealed class ClusterApplicationEvent extends ApplicationEvent
 	 */
 	public final Cluster getCluster() {
 		return (Cluster) getSource();
-	}
-
-	/**
-	 * Returns the name of the cluster within the application.
-	 * @return the name under {@code membership.clusters}, or {@code primary}
-	 */
-	public final String getClusterName() {
-		return this.clusterName;
 	}
 
 }

@@ -31,14 +31,6 @@ public abstract sealed class CoordinationApplicationEvent extends ApplicationEve
 		return node().cluster();
 	}
 
-	/**
-	 * Returns the name of the cluster within the application.
-	 * @return the name under {@code membership.clusters}, or {@code primary}
-	 */
-	public final String getClusterName() {
-		return node().clusterName();
-	}
-
 	private LocalNode node() {
 		return (LocalNode) getSource();
 	}

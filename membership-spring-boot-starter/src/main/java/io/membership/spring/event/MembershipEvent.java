@@ -49,14 +49,6 @@ public abstract sealed class MembershipEvent extends ApplicationEvent permits Me
 		return node().cluster();
 	}
 
-	/**
-	 * Returns the name of the cluster within the application.
-	 * @return the name under {@code membership.clusters}, or {@code primary}
-	 */
-	public final String getClusterName() {
-		return node().clusterName();
-	}
-
 	@Override
 	public String toString() {
 		return getClass().getSimpleName() + "[" + this.member + "]";

@@ -11,7 +11,6 @@ import io.membership.cluster.ClusterListener;
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.MemberlistListener;
 import io.membership.spring.LocalNode;
-import io.membership.spring.LocalNodes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,17 +21,16 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
- * Publishes the events of the application's clusters as application events:
- * {@link MembershipEvent}, {@link UserEvent}, {@link QueryEvent} and
- * {@link NameConflictEvent}; with memberlist's protocol {@link MembershipEvent} and
- * {@link UserMessageEvent}; with either {@link MessagesLostEvent} and
- * {@link CoordinationApplicationEvent}. Those of all clusters except the primary one are
- * wrapped in a {@link NamedClusterEvent}. Events that arrive before the
- * {@linkplain ContextRefreshedEvent context is refreshed} are published afterward.
+ * Publishes the events of the cluster as application events: {@link MembershipEvent},
+ * {@link UserEvent}, {@link QueryEvent} and {@link NameConflictEvent}; with memberlist's
+ * protocol {@link MembershipEvent} and {@link UserMessageEvent}; with either
+ * {@link MessagesLostEvent} and {@link CoordinationApplicationEvent}. Events that arrive
+ * before the {@linkplain ContextRefreshedEvent context is refreshed} are published
+ * afterward.
  * <p>
- * A cluster's membership changes are published sequentially and in order, as are its user
- * events. Queries are published concurrently, so that any listener can send queries. An
- * exception from a listener is logged and counted, and affects no other event.
+ * Membership changes are published sequentially and in order, as are user events. Queries
+ * are published concurrently, so that any listener can send queries. An exception from a
+ * listener is logged and counted, and affects no other event.
  */
 @Internal
 public final class MembershipEventPublisher extends ContextSubscriber implements SmartInitializingSingleton {
@@ -41,30 +39,29 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 
 	private final ApplicationEventPublisher target;
 
-	private final Supplier<LocalNodes> nodes;
+	private final Supplier<LocalNode> node;
 
 	/**
 	 * Creates the publisher.
 	 * @param context the context to publish in, whose refresh and close the publisher
 	 * follows
-	 * @param nodes supplies the local members to listen to; called only after all
+	 * @param node supplies the local member to listen to; called only after all
 	 * singletons have been created
 	 */
-	public MembershipEventPublisher(ApplicationContext context, Supplier<LocalNodes> nodes) {
+	public MembershipEventPublisher(ApplicationContext context, Supplier<LocalNode> node) {
 		super(context);
 		this.target = context;
-		this.nodes = nodes;
+		this.node = node;
 	}
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		for (LocalNode node : this.nodes.get().all()) {
-			add(node.coordination()
-				.subscribePaused((event) -> publish(node, CoordinationApplicationEvent.of(node, event))));
-			node.cluster()
-				.ifPresentOrElse((cluster) -> subscribe(node, cluster),
-						() -> add(node.memberlist().subscribePaused(new MemberlistEvents(node))));
-		}
+		LocalNode node = this.node.get();
+		add(node.coordination()
+			.subscribePaused((event) -> publish(node, CoordinationApplicationEvent.of(node, event))));
+		node.cluster()
+			.ifPresentOrElse((cluster) -> subscribe(node, cluster),
+					() -> add(node.memberlist().subscribePaused(new MemberlistEvents(node))));
 	}
 
 	private void subscribe(LocalNode node, Cluster cluster) {
@@ -83,22 +80,22 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 			}
 		}
 		else if (event instanceof ClusterEvent.User user) {
-			publish(node, new UserEvent(cluster, node.clusterName(), user));
+			publish(node, new UserEvent(cluster, user));
 		}
 		else if (event instanceof ClusterEvent.MessagesLost lost) {
 			publish(node, new MessagesLostEvent(node, lost.sender(), lost.count()));
 		}
 		else if (event instanceof ClusterEvent.Query query) {
-			publish(node, new QueryEvent(cluster, node.clusterName(), query.query()));
+			publish(node, new QueryEvent(cluster, query.query()));
 		}
 		else if (event instanceof ClusterEvent.NameConflict conflict) {
-			publish(node, new NameConflictEvent(cluster, node.clusterName(), conflict));
+			publish(node, new NameConflictEvent(cluster, conflict));
 		}
 	}
 
 	private void publish(LocalNode node, ApplicationEvent event) {
 		try {
-			this.target.publishEvent(NamedClusterEvent.of(node.clusterName(), event));
+			this.target.publishEvent(event);
 		}
 		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
 			node.memberlist().metrics().listeners().failed(ex);

@@ -45,14 +45,6 @@ public final class MessagesLostEvent extends ApplicationEvent {
 		return this.count;
 	}
 
-	/**
-	 * Returns the name of the cluster within the application.
-	 * @return the name under {@code membership.clusters}, or {@code primary}
-	 */
-	public String getClusterName() {
-		return ((LocalNode) getSource()).clusterName();
-	}
-
 	@Override
 	public String toString() {
 		return "MessagesLostEvent[" + this.count + " from " + SafeText.of(this.sender) + "]";

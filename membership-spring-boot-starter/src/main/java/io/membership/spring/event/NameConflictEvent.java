@@ -18,11 +18,10 @@ public final class NameConflictEvent extends ClusterApplicationEvent {
 	/**
 	 * Creates the event.
 	 * @param source the local member
-	 * @param clusterName name of the cluster within the application
 	 * @param conflict the conflict
 	 */
-	public NameConflictEvent(Cluster source, String clusterName, ClusterEvent.NameConflict conflict) {
-		super(source, clusterName);
+	public NameConflictEvent(Cluster source, ClusterEvent.NameConflict conflict) {
+		super(source);
 		this.conflict = conflict;
 	}
 

@@ -23,11 +23,10 @@ public final class QueryEvent extends ClusterApplicationEvent {
 	/**
 	 * Creates the event.
 	 * @param source the local member
-	 * @param clusterName name of the cluster within the application
 	 * @param query the query
 	 */
-	public QueryEvent(Cluster source, String clusterName, ReceivedQuery query) {
-		super(source, clusterName);
+	public QueryEvent(Cluster source, ReceivedQuery query) {
+		super(source);
 		this.query = query;
 	}
 

@@ -16,20 +16,16 @@ public final class ServiceEventPublisher extends ContextSubscriber {
 
 	private final ApplicationEventPublisher target;
 
-	private final String clusterName;
-
 	private volatile boolean closing;
 
 	/**
 	 * Creates the publisher.
 	 * @param context the context to publish in, whose refresh and close the publisher
 	 * follows
-	 * @param clusterName name of the cluster within the application
 	 */
-	public ServiceEventPublisher(ApplicationContext context, String clusterName) {
+	public ServiceEventPublisher(ApplicationContext context) {
 		super(context);
 		this.target = context;
-		this.clusterName = clusterName;
 	}
 
 	/**
@@ -38,8 +34,7 @@ public final class ServiceEventPublisher extends ContextSubscriber {
 	 * @return ends the publication
 	 */
 	public Subscription subscribe(ServiceCatalog catalog) {
-		return add(catalog.subscribePaused((event) -> this.target
-			.publishEvent(NamedClusterEvent.of(this.clusterName, ServiceEvent.of(catalog, event)))));
+		return add(catalog.subscribePaused((event) -> this.target.publishEvent(ServiceEvent.of(catalog, event))));
 	}
 
 	/** Continues, because requests in progress may depend on the events. */

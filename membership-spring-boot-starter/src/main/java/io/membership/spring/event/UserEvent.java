@@ -21,11 +21,10 @@ public final class UserEvent extends ClusterApplicationEvent {
 	/**
 	 * Creates the event.
 	 * @param source the local member
-	 * @param clusterName name of the cluster within the application
 	 * @param event the user event
 	 */
-	public UserEvent(Cluster source, String clusterName, ClusterEvent.User event) {
-		super(source, clusterName);
+	public UserEvent(Cluster source, ClusterEvent.User event) {
+		super(source);
 		this.event = event;
 	}
 

@@ -48,7 +48,7 @@ final class Guard implements MethodInterceptor {
 
 	private final Map<Method, GuardedJob> byMethod = new ConcurrentHashMap<>();
 
-	private final Map<List<String>, GuardedJob> jobs = new ConcurrentHashMap<>();
+	private final Map<String, GuardedJob> jobs = new ConcurrentHashMap<>();
 
 	private final List<Consumer<GuardedJob>> observers = new CopyOnWriteArrayList<>();
 
@@ -121,14 +121,14 @@ final class Guard implements MethodInterceptor {
 	}
 
 	private synchronized GuardedJob register(Method method, Lease lease) {
-		List<String> key = List.of(lease.cluster(), lease.name());
-		GuardedJob job = this.jobs.get(key);
+
+		GuardedJob job = this.jobs.get(lease.name());
 		if (job == null) {
 			job = new GuardedJob(lease);
 			if (this.draining) {
 				job.drain().join();
 			}
-			this.jobs.put(key, job);
+			this.jobs.put(lease.name(), job);
 			for (Consumer<GuardedJob> observer : this.observers) {
 				observer.accept(job);
 			}

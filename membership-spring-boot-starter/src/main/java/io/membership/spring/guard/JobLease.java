@@ -1,20 +1,15 @@
 package io.membership.spring.guard;
 
-import java.lang.reflect.Method;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 import io.membership.coordination.Job;
 import io.membership.spring.LocalNode;
-import io.membership.spring.LocalNodes;
 import io.membership.spring.OnOwner;
-import io.membership.spring.event.internal.InvalidHandlerMethodException;
 
 /** The ownership of a job, which is the lease behind {@link OnOwner}. */
 public final class JobLease implements Lease {
-
-	private final String cluster;
 
 	private final LocalNode node;
 
@@ -22,22 +17,12 @@ public final class JobLease implements Lease {
 
 	/**
 	 * Registers the local member as a candidate for the job of a method.
-	 * @param method the annotated method
 	 * @param attributes returns an attribute of the annotation by its name
-	 * @param nodes the local members
+	 * @param node the local member
 	 */
-	public JobLease(Method method, UnaryOperator<String> attributes, LocalNodes nodes) {
-		String name = attributes.apply("cluster");
-		this.cluster = name;
-		this.node = nodes.get(name)
-			.orElseThrow(() -> new InvalidHandlerMethodException(method, OnOwner.class,
-					"refers to unknown cluster '" + name + "'.", "Use one of " + nodes.names() + "."));
+	public JobLease(UnaryOperator<String> attributes, LocalNode node) {
+		this.node = node;
 		this.job = this.node.coordination().job(attributes.apply("value"));
-	}
-
-	@Override
-	public String cluster() {
-		return this.cluster;
 	}
 
 	@Override

@@ -10,12 +10,6 @@ import java.util.Optional;
 public interface Lease {
 
 	/**
-	 * Returns the cluster whose members compete for the lease.
-	 * @return the name of the cluster within the application
-	 */
-	String cluster();
-
-	/**
 	 * Returns the name for logs and meters.
 	 * @return a name that is unique in the cluster
 	 */

@@ -20,15 +20,14 @@ public final class MembershipJoinException extends RuntimeException {
 	}
 
 	/** Creates the exception for a start that reached too few members. */
-	static MembershipJoinException tooFew(String cluster, int present, int wanted, Duration waited,
-			List<Diagnosis.Finding> findings) {
+	static MembershipJoinException tooFew(int present, int wanted, Duration waited, List<Diagnosis.Finding> findings) {
 		String problems = findings.stream().map((finding) -> " " + finding.problem()).collect(Collectors.joining());
 		String actions = findings.stream().map((finding) -> finding.action() + " ").collect(Collectors.joining());
 		return new MembershipJoinException(
-				ClusterAdvice.of(cluster,
-						describe(present, wanted) + " within membership.wait-for-join=" + waited
-								+ ", and membership.fail-fast is true." + problems),
-				ClusterAdvice.of(cluster, actions + "Or set membership.fail-fast=false to go on without them."));
+
+				describe(present, wanted) + " within membership.wait-for-join=" + waited
+						+ ", and membership.fail-fast is true." + problems,
+				actions + "Or set membership.fail-fast=false to go on without them.");
 	}
 
 	/** Says which members are missing. */

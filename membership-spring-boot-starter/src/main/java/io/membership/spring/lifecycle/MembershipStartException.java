@@ -9,33 +9,21 @@ import io.membership.gossip.MemberlistConfig;
 /** Thrown if the member cannot be started because its address or port cannot be bound. */
 public final class MembershipStartException extends RuntimeException {
 
-	private final String cluster;
-
 	private final String address;
 
 	private final int port;
 
 	/**
 	 * Creates the exception.
-	 * @param cluster name of the cluster within the application
 	 * @param config the member's settings
 	 * @param cause the error of the operating system
 	 */
-	public MembershipStartException(String cluster, MemberlistConfig config, IOException cause) {
+	public MembershipStartException(MemberlistConfig config, IOException cause) {
 		super("The cluster member cannot bind UDP and TCP to "
 				+ Addresses.format(new InetSocketAddress(config.network().bindAddress(), config.network().bindPort()))
 				+ ": " + cause.getMessage(), cause);
-		this.cluster = cluster;
 		this.address = config.network().bindAddress().getHostAddress();
 		this.port = config.network().bindPort();
-	}
-
-	/**
-	 * Returns the cluster of the member.
-	 * @return its name within the application
-	 */
-	public String cluster() {
-		return this.cluster;
 	}
 
 	/**

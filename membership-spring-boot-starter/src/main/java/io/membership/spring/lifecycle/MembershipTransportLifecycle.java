@@ -10,7 +10,6 @@ import io.membership.ConfigException;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.runtime.Futures;
-import io.membership.spring.Clusters;
 import io.membership.spring.LocalNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,22 +71,14 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	 */
 	@Override
 	public void start() {
-		if (this.node.clusterName().equals(Clusters.PRIMARY)) {
-			startMember();
-		}
-		else {
-			new ClusterScope(this.node.clusterName()).run(this::startMember);
-		}
-	}
 
-	private void startMember() {
 		this.beforeStart.run();
 		MemberlistConfig config = this.node.memberlist().config();
 		try {
 			this.node.start();
 		}
 		catch (IOException ex) {
-			throw new MembershipStartException(this.node.clusterName(), config, ex);
+			throw new MembershipStartException(config, ex);
 		}
 		catch (ConfigException ex) {
 			throw withPropertyName(ex);
@@ -101,11 +92,9 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		}
 	}
 
-	private ConfigException withPropertyName(ConfigException ex) {
-		ConfigException named = ex.setting().equals("transport.tls")
-				? new ConfigException("ssl.bundle", ex.problem(), ex.action()) : ex;
-		String cluster = this.node.clusterName();
-		return cluster.equals(Clusters.PRIMARY) ? named : named.within("clusters." + cluster);
+	private static ConfigException withPropertyName(ConfigException ex) {
+		return ex.setting().equals("transport.tls") ? new ConfigException("ssl.bundle", ex.problem(), ex.action()) : ex;
+
 	}
 
 	/** Completes when the ports are free again, or after a limit. */
@@ -145,8 +134,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 			}
 			int present = this.node.counts().present();
 			if (this.failFast) {
-				throw MembershipJoinException.tooFew(this.node.clusterName(), present, this.minMembers,
-						this.waitForJoin, findings());
+				throw MembershipJoinException.tooFew(present, this.minMembers, this.waitForJoin, findings());
 			}
 			logger.warn("{} within membership.wait-for-join={}, continuing {}",
 					MembershipJoinException.describe(present, this.minMembers), this.waitForJoin,

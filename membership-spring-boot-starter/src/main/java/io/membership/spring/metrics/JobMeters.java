@@ -18,28 +18,23 @@ public final class JobMeters implements MeterBinder, AopInfrastructureBean {
 
 	private final List<GuardPostProcessor> guards;
 
-	private final String cluster;
-
 	private final Tags commonTags;
 
 	/**
 	 * Creates the binder.
-	 * @param guards have the jobs of all clusters
-	 * @param cluster name of the cluster whose jobs are bound
+	 * @param guards have the jobs
 	 * @param commonTags tags of every meter
 	 */
-	public JobMeters(List<GuardPostProcessor> guards, String cluster, Tags commonTags) {
+	public JobMeters(List<GuardPostProcessor> guards, Tags commonTags) {
 		this.guards = guards;
-		this.cluster = cluster;
 		this.commonTags = commonTags;
 	}
 
 	@Override
 	public void bindTo(MeterRegistry registry) {
 		this.guards.forEach((guard) -> guard.observe((job) -> {
-			if (job.lease().cluster().equals(this.cluster)) {
-				bind(new MeterRegistrar(registry, this.commonTags.and("name", job.lease().name())), job);
-			}
+
+			bind(new MeterRegistrar(registry, this.commonTags.and("name", job.lease().name())), job);
 		}));
 	}
 

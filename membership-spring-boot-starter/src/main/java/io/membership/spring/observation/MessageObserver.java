@@ -24,25 +24,23 @@ public interface MessageObserver {
 
 	/**
 	 * Observes a query until it accepts no more answers.
-	 * @param cluster name of the cluster within the application
 	 * @param name name of the query
 	 * @param send sends the query. Receives the W3C traceparent header to send with it,
 	 * or {@code null} for none
 	 * @return the query
 	 */
-	default PendingQuery query(String cluster, String name, Function<@Nullable String, PendingQuery> send) {
+	default PendingQuery query(String name, Function<@Nullable String, PendingQuery> send) {
 		return send.apply(null);
 	}
 
 	/**
 	 * Observes a user event until it is sent.
-	 * @param cluster name of the cluster within the application
 	 * @param name name of the event
 	 * @param send sends the event. Receives the W3C traceparent header to send with it,
 	 * or {@code null} for none
 	 * @return the result of {@code send}
 	 */
-	default CompletableFuture<@Nullable Void> publish(String cluster, String name,
+	default CompletableFuture<@Nullable Void> publish(String name,
 			Function<@Nullable String, CompletableFuture<@Nullable Void>> send) {
 		return send.apply(null);
 	}
@@ -59,14 +57,13 @@ public interface MessageObserver {
 
 	/**
 	 * A message for one handler.
-	 * 
+	 *
 	 * @param type the type of the message
-	 * @param cluster name of the cluster within the application
 	 * @param name name that the handler declares, or {@code null} if it takes all names
 	 * @param method the handler, as {@code Class.method}
 	 * @param traceParent the sender's W3C traceparent header, or {@code null} for none
 	 */
-	record HandledMessage(ObservedMessageType type, String cluster, @Nullable String name, String method,
+	record HandledMessage(ObservedMessageType type, @Nullable String name, String method,
 			@Nullable String traceParent) {
 
 	}

@@ -28,18 +28,17 @@ public final class MicrometerMessageObserver implements MessageObserver, AopInfr
 
 	private final @Nullable MessageProcessObservationConvention process;
 
-	private final Function<String, @Nullable String> clusterTag;
+	private final @Nullable String clusterTag;
 
 	/**
 	 * Creates the observer.
 	 * @param registry receives the observations
 	 * @param send names what the application sends; {@code null} for the default
 	 * @param process names the calls of handlers; {@code null} for the default
-	 * @param clusterTag returns the key {@code cluster} for the name of a cluster;
-	 * {@code null} for none
+	 * @param clusterTag value of the key {@code cluster}; {@code null} for none
 	 */
 	public MicrometerMessageObserver(ObservationRegistry registry, @Nullable MessageSendObservationConvention send,
-			@Nullable MessageProcessObservationConvention process, Function<String, @Nullable String> clusterTag) {
+			@Nullable MessageProcessObservationConvention process, @Nullable String clusterTag) {
 		this.registry = registry;
 		this.send = send;
 		this.process = process;
@@ -47,8 +46,8 @@ public final class MicrometerMessageObserver implements MessageObserver, AopInfr
 	}
 
 	@Override
-	public PendingQuery query(String cluster, String name, Function<@Nullable String, PendingQuery> send) {
-		MessageSendObservationContext context = sent(ObservedMessageType.QUERY, cluster, name);
+	public PendingQuery query(String name, Function<@Nullable String, PendingQuery> send) {
+		MessageSendObservationContext context = sent(ObservedMessageType.QUERY, name);
 		return ObservedTask.run(start(context), () -> send.apply(span(context)),
 				(query) -> query.result().whenComplete((result, failure) -> {
 					if (result != null) {
@@ -58,23 +57,23 @@ public final class MicrometerMessageObserver implements MessageObserver, AopInfr
 	}
 
 	@Override
-	public CompletableFuture<@Nullable Void> publish(String cluster, String name,
+	public CompletableFuture<@Nullable Void> publish(String name,
 			Function<@Nullable String, CompletableFuture<@Nullable Void>> send) {
-		MessageSendObservationContext context = sent(ObservedMessageType.EVENT, cluster, name);
+		MessageSendObservationContext context = sent(ObservedMessageType.EVENT, name);
 		return ObservedTask.run(start(context), () -> send.apply(span(context)), (sent) -> sent);
 	}
 
 	@Override
 	public CompletionStage<?> process(HandledMessage message, Supplier<CompletionStage<?>> handler) {
 		Observation observation = MembershipObservation.PROCESS.start(this.process, PROCESS,
-				() -> new MessageProcessObservationContext(message.type(), this.clusterTag.apply(message.cluster()),
-						message.name(), message.method(), message.traceParent()),
+				() -> new MessageProcessObservationContext(message.type(), this.clusterTag, message.name(),
+						message.method(), message.traceParent()),
 				this.registry);
 		return ObservedTask.run(observation, handler, (result) -> result);
 	}
 
-	private MessageSendObservationContext sent(ObservedMessageType type, String cluster, String name) {
-		return new MessageSendObservationContext(type, this.clusterTag.apply(cluster), name);
+	private MessageSendObservationContext sent(ObservedMessageType type, String name) {
+		return new MessageSendObservationContext(type, this.clusterTag, name);
 	}
 
 	/** Returns the span that the tracer has put into the carrier at the start. */

@@ -13,7 +13,6 @@ import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistFixture;
 import io.membership.spring.LocalNode;
-import io.membership.spring.LocalNodes;
 import io.membership.spring.actuate.ClusterEndpoint.ForgetDescriptor;
 import io.membership.spring.actuate.ClusterEndpoint.ForgetDescriptor.Outcome;
 import io.membership.spring.event.MemberFailedEvent;
@@ -44,7 +43,7 @@ class ClusterEndpointTests {
 		MemberlistFixture.healthScore(this.memberlist, 2);
 		MemberlistFixture.queues(this.memberlist, 5, 700, 3);
 		MemberlistFixture.countEverything(this.memberlist);
-		ClusterDescriptor cluster = this.endpoint.cluster(null, null, null, null);
+		ClusterDescriptor cluster = this.endpoint.cluster(null, null, null);
 		assertThat(cluster.self()).isEqualTo(new ClusterDescriptor.Self("self", "10.0.0.1:7946", "alive", 7, 2));
 		assertThat(cluster.members()).extracting(MemberDescriptor::name).containsExactly("a", "b", "c", "d", "self");
 		assertThat(cluster.total()).isEqualTo(5);
@@ -55,7 +54,7 @@ class ClusterEndpointTests {
 
 	@Test
 	void theTotalIsThatOfTheListAndTheCountsAreThoseOfAll() {
-		ClusterDescriptor cluster = this.endpoint.cluster(List.of("failed", " LEFT "), null, null, null);
+		ClusterDescriptor cluster = this.endpoint.cluster(List.of("failed", " LEFT "), null, null);
 		assertThat(cluster.members()).extracting(MemberDescriptor::name).containsExactly("b", "c", "d");
 		assertThat(cluster.total()).isEqualTo(3);
 		assertThat(cluster.counts().alive()).isEqualTo(2);
@@ -64,7 +63,7 @@ class ClusterEndpointTests {
 	@Test
 	void aSuspectedMemberIsListedAmongTheLivingAndTheSuspectedOnes() {
 		for (String status : List.of("alive", "suspect")) {
-			assertThat(this.endpoint.cluster(List.of(status), null, null, null).members())
+			assertThat(this.endpoint.cluster(List.of(status), null, null).members())
 				.filteredOn((member) -> member.name().equals("a"))
 				.singleElement()
 				.satisfies((member) -> {
@@ -76,14 +75,14 @@ class ClusterEndpointTests {
 
 	@Test
 	void anEmptyFilterListsAll() {
-		assertThat(this.endpoint.cluster(List.of(), null, null, null).members()).hasSize(5);
-		assertThat(this.endpoint.cluster(List.of(""), null, null, null).members()).hasSize(5);
+		assertThat(this.endpoint.cluster(List.of(), null, null).members()).hasSize(5);
+		assertThat(this.endpoint.cluster(List.of(""), null, null).members()).hasSize(5);
 	}
 
 	@Test
 	void anUnknownStatusIsAnErrorThatListsTheKnownOnes() {
 		assertThatExceptionOfType(InvalidEndpointRequestException.class)
-			.isThrownBy(() -> this.endpoint.cluster(List.of("alive", "dead"), null, null, null))
+			.isThrownBy(() -> this.endpoint.cluster(List.of("alive", "dead"), null, null))
 			.satisfies((ex) -> assertThat(ex.getReason())
 				.isEqualTo("Unknown status 'dead'. Use one of alive, suspect, leaving, left, failed."));
 	}
@@ -170,7 +169,7 @@ class ClusterEndpointTests {
 	}
 
 	private static ClusterEndpoint endpoint(Memberlist memberlist) {
-		return new ClusterEndpoint(LocalNodes.of(memberlist), new TagSanitizer(List.of()));
+		return new ClusterEndpoint(new LocalNode(memberlist), new TagSanitizer(List.of()));
 	}
 
 }

@@ -2,7 +2,6 @@ package io.membership.spring.actuate;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.membership.Keyring;
@@ -15,8 +14,7 @@ import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistFixture;
-import io.membership.spring.Clusters;
-import io.membership.spring.LocalNodes;
+import io.membership.spring.LocalNode;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.health.contributor.Health;
@@ -53,8 +51,8 @@ class ClusterHealthIndicatorTests {
 		given(cluster.memberlist()).willReturn(memberlist);
 		given(cluster.metrics()).willReturn(ClusterFixture.cluster().metrics());
 		given(cluster.state()).willReturn(LifecycleState.ALIVE);
-		ClusterHealthIndicator indicator = new ClusterHealthIndicator(
-				LocalNodes.of(new Clusters(cluster, Map.of())).primary(), () -> this.omitted, this.now::get);
+		ClusterHealthIndicator indicator = new ClusterHealthIndicator(new LocalNode(cluster), () -> this.omitted,
+				this.now::get);
 		assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
 		assertThat(indicator.health().getDetails()).containsEntry("memberState", "alive");
 		given(cluster.state()).willReturn(LifecycleState.NAME_LOST);
@@ -197,8 +195,7 @@ class ClusterHealthIndicatorTests {
 	}
 
 	private Health health(Memberlist memberlist) {
-		return new ClusterHealthIndicator(LocalNodes.of(memberlist).primary(), () -> this.omitted, this.now::get)
-			.health();
+		return new ClusterHealthIndicator(new LocalNode(memberlist), () -> this.omitted, this.now::get).health();
 	}
 
 }

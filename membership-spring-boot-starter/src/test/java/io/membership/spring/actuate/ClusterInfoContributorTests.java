@@ -7,7 +7,7 @@ import io.membership.Keyring;
 import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistFixture;
-import io.membership.spring.LocalNodes;
+import io.membership.spring.LocalNode;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.actuate.info.Info;
@@ -22,8 +22,8 @@ class ClusterInfoContributorTests {
 		MemberlistConfig config = MemberlistConfig.lan("orders-1")
 			.withLabel("orders")
 			.withEncryption((encryption) -> encryption.withKeyring(Keyring.of(List.of(new byte[16]))));
-		new ClusterInfoContributor(LocalNodes
-			.of(MemberlistFixture.memberlist(config, MemberlistFixture.member("orders-1", MemberStatus.ALIVE))))
+		new ClusterInfoContributor(new LocalNode(
+				MemberlistFixture.memberlist(config, MemberlistFixture.member("orders-1", MemberStatus.ALIVE))))
 			.contribute(info);
 		assertThat(info.build().getDetails()).containsEntry("cluster",
 				Map.of("member", "orders-1", "name", "orders", "protocol", "memberlist", "protocolVersion", 2));

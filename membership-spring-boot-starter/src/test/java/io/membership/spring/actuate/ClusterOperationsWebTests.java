@@ -42,12 +42,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 		"membership.bind-port=0", "membership.node-name=self", "membership.profile=local",
 		"membership.services.enabled=false", "membership.tags.role=web",
 		"membership.tags.db-password=" + ClusterOperationsWebTests.SECRET,
-		"membership.encryption.keys=" + ClusterOperationsWebTests.KEY, "membership.clusters.wan.bind-address=127.0.0.1",
-		"membership.clusters.wan.bind-port=0", "membership.clusters.wan.node-name=self-wan",
-		"membership.clusters.wan.encryption.keys=" + ClusterOperationsWebTests.KEY,
-		"management.endpoints.web.exposure.include=*", "management.endpoint.env.show-values=always",
-		"management.endpoint.configprops.show-values=always", "management.endpoint.health.show-details=always",
-		"management.endpoint.cluster.access=unrestricted", "management.endpoint.clusterevents.access=unrestricted",
+		"membership.encryption.keys=" + ClusterOperationsWebTests.KEY, "management.endpoints.web.exposure.include=*",
+		"management.endpoint.env.show-values=always", "management.endpoint.configprops.show-values=always",
+		"management.endpoint.health.show-details=always", "management.endpoint.cluster.access=unrestricted",
+		"management.endpoint.clusterevents.access=unrestricted",
 		"management.endpoint.clusterqueries.access=unrestricted", "management.endpoint.clusterkeys.access=unrestricted",
 		"management.endpoint.clustermembers.access=unrestricted" })
 class ClusterOperationsWebTests {
@@ -79,13 +77,11 @@ class ClusterOperationsWebTests {
 				"since", "tags", "suspect", "lamportTime", "serfProtocol");
 		assertThat(member.get("tags")).isEqualTo(Map.of("role", "web", "db-password", "******"));
 		assertThat(JsonPath.<String>read(body, "$.serf.state")).isEqualTo("alive");
-		assertThat(JsonPath.<String>read(body, "$.serf.cluster")).isEqualTo("primary");
 		assertThat(JsonPath.<Map<String, ?>>read(body, "$.serf.lamportTimes")).containsOnlyKeys("member", "event",
 				"query");
 		assertThat(JsonPath.<Integer>read(body, "$.counts.leaving")).isZero();
 		assertThat(body).doesNotContain(SECRET).doesNotContain(KEY);
 		assertThat(get("/actuator/cluster/self").body()).contains("\"role\":\"web\"").doesNotContain(SECRET);
-		assertThat(get("/actuator/cluster?cluster=wan").body()).contains("self-wan");
 	}
 
 	@ParameterizedTest
@@ -98,8 +94,7 @@ class ClusterOperationsWebTests {
 	@ParameterizedTest
 	@CsvSource(quoteCharacter = '"',
 			value = { "tag=role,'role' is not a tag", "tag==web,'=web' is not a tag",
-					"status=none,Unknown status 'none'", "tag=a=b&tag=a=c,The tag 'a' is given twice",
-					"cluster=lan,There is no cluster 'lan'" })
+					"status=none,Unknown status 'none'", "tag=a=b&tag=a=c,The tag 'a' is given twice" })
 	void aFilterThatMakesNoSenseIsABadRequest(String query, String error) throws Exception {
 		HttpResponse<String> response = get("/actuator/cluster?" + query);
 		assertThat(response.statusCode()).isEqualTo(400);
@@ -117,11 +112,7 @@ class ClusterOperationsWebTests {
 		assertThat(JsonPath.<String>read(body, "$.self.reason")).isEqualTo("bind-address");
 		assertThat(JsonPath.<List<String>>read(body, "$.fingerprints.keys")).hasSize(1);
 		assertThat(JsonPath.<String>read(body, "$.condition.longestStall")).startsWith("PT");
-		assertThat(JsonPath.<String>read(get("/actuator/clusterdiagnosis?cluster=wan").body(), "$.self.name"))
-			.isEqualTo("self-wan");
-		HttpResponse<String> unknown = get("/actuator/clusterdiagnosis?cluster=lan");
-		assertThat(unknown.statusCode()).isEqualTo(400);
-		assertThat(JsonPath.<List<String>>read(unknown.body(), "$.known")).containsExactly("primary", "wan");
+
 	}
 
 	@ParameterizedTest
@@ -231,8 +222,7 @@ class ClusterOperationsWebTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '`',
 			value = { "{\"name\": \"_serf_ping\"}|Serf's own", "{\"name\": \"a\", \"timeout\": \"2m\"}|at most 60s",
-					"{\"name\": \"a\", \"tags\": \"role\"}|is not a tag",
-					"{\"name\": \"a\", \"cluster\": \"lan\"}|There is no cluster 'lan'" })
+					"{\"name\": \"a\", \"tags\": \"role\"}|is not a tag" })
 	void aQueryThatMakesNoSenseIsABadRequest(String request, String error) throws Exception {
 		HttpResponse<String> response = post("/actuator/clusterqueries", request);
 		assertThat(response.statusCode()).isEqualTo(400);
@@ -253,17 +243,18 @@ class ClusterOperationsWebTests {
 
 	@Test
 	void keysAreShownByFingerprintOnlyAndRotated() throws Exception {
-		String wan = get("/actuator/clusterkeys?cluster=wan").body();
-		assertThat(JsonPath.<List<?>>read(wan, "$.keys")).hasSize(1);
-		assertThat(JsonPath.<Integer>read(wan, "$.keys[0].members")).isOne();
-		String before = JsonPath.read(wan, "$.keys[0].fingerprint");
+		String listed = get("/actuator/clusterkeys").body();
+		assertThat(JsonPath.<List<?>>read(listed, "$.keys")).hasSize(1);
+		assertThat(JsonPath.<Integer>read(listed, "$.keys[0].members")).isOne();
+		String before = JsonPath.read(listed, "$.keys[0].fingerprint");
 		assertThat(before).matches("[0-9a-f]{8}");
-		String rotated = post("/actuator/clusterkeys/rotate", "{\"key\": \"" + OTHER_KEY + "\", \"cluster\": \"wan\"}")
-			.body();
+		String rotated = post("/actuator/clusterkeys/rotate", "{\"key\": \"" + OTHER_KEY + "\"}").body();
 		assertThat(JsonPath.<Boolean>read(rotated, "$.complete")).as(rotated).isTrue();
-		String after = get("/actuator/clusterkeys?cluster=wan").body();
+		String after = get("/actuator/clusterkeys").body();
 		assertThat(JsonPath.<List<String>>read(after, "$.keys[*].fingerprint")).hasSize(1).doesNotContain(before);
-		assertThat(List.of(wan, rotated, after)).noneMatch((body) -> body.contains(KEY) || body.contains(OTHER_KEY));
+		assertThat(List.of(listed, rotated, after)).noneMatch((body) -> body.contains(KEY) || body.contains(OTHER_KEY));
+		// the other tests share the member
+		post("/actuator/clusterkeys/rotate", "{\"key\": \"" + KEY + "\"}");
 	}
 
 	@Test
@@ -288,11 +279,8 @@ class ClusterOperationsWebTests {
 	@Test
 	void healthAndInfoTellOfSerf() throws Exception {
 		String health = get("/actuator/health").body();
-		for (String cluster : List.of("primary", "wan")) {
-			String details = "$.components.cluster.components." + cluster + ".details.";
-			assertThat(JsonPath.<String>read(health, details + "memberState")).isEqualTo("alive");
-			assertThat(JsonPath.<Integer>read(health, details + "nameConflicts")).isZero();
-		}
+		assertThat(JsonPath.<String>read(health, "$.components.cluster.details.memberState")).isEqualTo("alive");
+		assertThat(JsonPath.<Integer>read(health, "$.components.cluster.details.nameConflicts")).isZero();
 		String info = get("/actuator/info").body();
 		assertThat(JsonPath.<String>read(info, "$.cluster.protocol")).isEqualTo("serf");
 		assertThat(JsonPath.<Integer>read(info, "$.cluster.serfProtocolVersion")).isEqualTo(5);

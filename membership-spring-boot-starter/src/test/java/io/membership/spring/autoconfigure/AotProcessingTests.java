@@ -63,8 +63,7 @@ class AotProcessingTests {
 			.of("management.endpoints.web.exposure.include=*", "management.endpoint.clusterevents.access=UNRESTRICTED",
 					"management.endpoint.clusterqueries.access=UNRESTRICTED",
 					"management.endpoint.clusterkeys.access=UNRESTRICTED",
-					"management.endpoint.clustermembers.access=UNRESTRICTED", "membership.clusters.wan.bind-port=7950",
-					"membership.clusters.wan.services.enabled=true")
+					"management.endpoint.clustermembers.access=UNRESTRICTED")
 			.applyTo(context);
 		context.register(Application.class);
 		InMemoryGeneratedFiles files = new InMemoryGeneratedFiles();

@@ -22,8 +22,7 @@ import io.membership.gossip.PingDelegate;
 import io.membership.gossip.UserDelegate;
 import io.membership.netty.NettyTransportFactory;
 import io.membership.runtime.TransportFactory;
-import io.membership.spring.Clusters;
-import io.membership.spring.LocalNodes;
+import io.membership.spring.LocalNode;
 import io.membership.spring.actuate.ClusterEndpoint;
 import io.membership.spring.actuate.ClusterEndpointWebExtension;
 import io.membership.spring.actuate.ClusterEventsEndpoint;
@@ -295,30 +294,13 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void aCustomizerAppliesToThePrimaryClusterUnlessItSelectsAnother() {
-		ClusterConfigCustomizer ofWan = new ClusterConfigCustomizer() {
-
-			@Override
-			public ClusterConfig customize(ClusterConfig config) {
-				return config.withTags(Map.of("for", "wan"));
-			}
-
-			@Override
-			public boolean appliesTo(String cluster) {
-				return cluster.equals("wan");
-			}
-
-		};
-		this.runner.withBean(ClusterConfigCustomizer.class, () -> ofWan)
+	void customizersChangeTheSettingsOfBothLayers() {
+		this.runner.withBean(ClusterConfigCustomizer.class, () -> (config) -> config.withTags(Map.of("role", "web")))
 			.withBean(MemberlistConfigCustomizer.class, () -> (config) -> config.withLabel("custom"))
-			.withPropertyValues("membership.clusters.wan.bind-address=127.0.0.1", "membership.clusters.wan.bind-port=0")
 			.run((context) -> {
-				ClusterConfig primary = context.getBean(Cluster.class).config();
-				ClusterConfig wan = context.getBean(Clusters.class).get("wan").orElseThrow().config();
-				assertThat(primary.memberlist().label()).isEqualTo("custom");
-				assertThat(primary.tags()).isEmpty();
-				assertThat(wan.memberlist().label()).isEmpty();
-				assertThat(wan.tags()).containsEntry("for", "wan");
+				ClusterConfig config = context.getBean(Cluster.class).config();
+				assertThat(config.memberlist().label()).isEqualTo("custom");
+				assertThat(config.tags()).containsEntry("role", "web");
 			});
 	}
 
@@ -359,7 +341,7 @@ class MembershipAutoConfigurationTests {
 
 	@Test
 	void anEndpointOfTheApplicationsOwnReplacesOurs() {
-		ClusterEndpoint own = new ClusterEndpoint(LocalNodes.of(mock(Memberlist.class)), new TagSanitizer(List.of()));
+		ClusterEndpoint own = new ClusterEndpoint(new LocalNode(mock(Memberlist.class)), new TagSanitizer(List.of()));
 		this.runner.withPropertyValues("management.endpoints.web.exposure.include=cluster")
 			.withBean("own", ClusterEndpoint.class, () -> own)
 			.run((context) -> assertThat(context.getBean(ClusterEndpoint.class)).isSameAs(own));

@@ -60,16 +60,6 @@ class PlatformDefaultsTests {
 		assertThat(bind(POD).members().tombstoneTimeout()).hasHours(24);
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "wan", "east-wan", "eastWan", "[east.wan]" })
-	void additionalClustersGetTheDefaultsUnlessTheyHaveAValue(String name) {
-		this.environment.setProperty("membership.clusters." + name + ".members.reconnectTimeout", "2h");
-		assertThat(bind(POD).clusters().values()).singleElement().satisfies((cluster) -> {
-			assertThat(cluster.members().reconnectTimeout()).hasHours(2);
-			assertThat(cluster.members().tombstoneTimeout()).isEqualTo(SHORT);
-		});
-	}
-
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void evenDefaultPropertiesTakePrecedenceAndTheResultIsLoggedOnce(CapturedOutput output) {

@@ -32,8 +32,6 @@ class PropertyCheckTests {
 					MEMBERSHIP_EVENTHANDLERS_0=./a.sh | event-handlers[0] | agent
 					membership.eventHandler.shell=true | event-handler.shell | agent
 					membership.seeds.mdns=shop | seeds.mdns | agent
-					membership.clusters.wan.seeds.mdns=shop | clusters.wan.seeds.mdns | agent
-					MEMBERSHIP_CLUSTERS_WAN_RPC_ENABLED=true | clusters.wan.rpc.enabled | agent
 					MEMBERSHIP_REMOTEEVENTS_ENABLED=true | remote-events.enabled | bus
 					MEMBERSHIP_REMOTE_EVENTS_CACHES=prices | remote-events.caches | bus
 					management.endpoints.jmx.exposure.include=clusterrefresh | management.endpoints.jmx.exposure.include | bus
@@ -52,9 +50,8 @@ class PropertyCheckTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "membership.rpc.enabled=false membership.rpc.address=127.0.0.1:7373",
 			"MEMBERSHIP_REMOTE_EVENTS_ENABLED=false", "MEMBERSHIP_RPC_ENABLED=0", "membership.rpc.enabled=off",
-			"membership.seeds.mdns=", "membership.tags.rpc=yes", "membership.clusters.rpc.tags.leadership=yes",
-			"membership.clusters.wan.enabled=false membership.clusters.wan.seeds.mdns=shop",
-			"management.endpoints.web.exposure.include=*", "management.endpoint.clusterevents.access=unrestricted",
+			"membership.seeds.mdns=", "membership.tags.rpc=yes", "management.endpoints.web.exposure.include=*",
+			"management.endpoint.clusterevents.access=unrestricted",
 			"management.endpoints.web.exposure.include=clusterconsole management.endpoint.clusterconsole.access=none" })
 	void aFeatureThatIsNotUsedRequiresNoModule(String properties) {
 		assertThatNoException().isThrownBy(() -> check(properties));
@@ -78,7 +75,6 @@ class PropertyCheckTests {
 			membership.dns=s3cret | membership.seeds.dns
 			membership.seeds.join=s3cret | membership.join
 			membership.services.registration.nmae=s3cret | membership.services.registration.name
-			membership.clusters.wan.jion=s3cret | membership.clusters.wan.join
 			MEMBERSHIP_CLUSTER_NAMES=s3cret | membership.cluster-name
 			""")
 	void anUnknownKeyIsReportedWithItsOriginAndTheNearestName(String property, String nearest) {
@@ -99,12 +95,9 @@ class PropertyCheckTests {
 			MEMBERSHIP_ENCRYPTION_KEY=s3cret | membership.encryption.keys
 			membership.ssl.bundel=s3cret | membership.ssl.bundle
 			membership.tls.bundle=s3cret | membership.ssl.bundle
-			membership.clusters.wan.encryption.key=s3cret | membership.clusters.wan.encryption.keys
-			MEMBERSHIP_CLUSTERS_WAN_SSL_BUNDLES=s3cret | membership.clusters.wan.ssl.bundle
 			membership.seeds=s3cret:7946 | membership.join
 			membership.seeds[0]=s3cret:7946 | membership.join
 			MEMBERSHIP_SEEDS=s3cret:7946 | membership.join
-			membership.clusters.wan.seeds=s3cret:7946 | membership.clusters.wan.join
 			""")
 	void anUnknownKeyOfSecurityOrAValueOfAGroupStopsTheStartup(String property, String valid) {
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> check(property))
@@ -113,7 +106,7 @@ class PropertyCheckTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "membership.seeds=a:7946", "membership.clusters.wan.seeds=a:7946" })
+	@ValueSource(strings = { "membership.seeds=a:7946" })
 	void anApplicationWithAddressesAsSeedsFailsWithTheAdviceToUseJoin(String property) {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(MembershipAutoConfiguration.class))
 			.withPropertyValues(property)
@@ -134,7 +127,6 @@ class PropertyCheckTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "membership.bindPort=0 membership.node_name=a membership.join[0]=a membership.tags.a.b=c",
 			"MEMBERSHIP_BIND_PORT=0 MEMBERSHIP_CLUSTERNAME=a MEMBERSHIP_JOIN_0=a MEMBERSHIP_SEEDS_RETRY_MAX_DELAY=1s",
-			"MEMBERSHIP_CLUSTERS_WAN_BIND_PORT=0 membership.clusters.wan.services.selector.a=b",
 			"MEMBERSHIP_ENCRYPTION_KEY=a membership.encryption.keys=${MEMBERSHIP_ENCRYPTION_KEY}",
 			"membership.simulation.seed=1 membership.interop.required=true",
 			"membership.seeds= membership.test.defaults=false membership.web.allowed-hosts=a",
@@ -150,10 +142,8 @@ class PropertyCheckTests {
 			membership.seeds.jdbc.expiry=1m | requires membership.seeds.jdbc.enabled
 			MEMBERSHIP_SEEDS_NAME_SERVERS=a | requires membership.seeds.dns or membership.seeds.srv
 			membership.services.consul.token=a | requires membership.services.consul.url
-			membership.clusters.a.snapshot.rejoin-after-leave=true | requires membership.clusters.a.snapshot.path
 			membership.services.nearest=true MEMBERSHIP_SERVICES_ENABLED=false | services.enabled is false
 			membership.protocol=memberlist membership.queries.buffer=1 | requires membership.protocol=serf
-			membership.clusters.a.web.allowed-hosts=a | applies only to the primary cluster
 			membership.rpc.enabled=false membership.rpc.address=a | membership-agent is not on the class path
 			""")
 	void aSettingWithoutEffectIsReportedWithTheReason(String properties, String reason) {
@@ -166,7 +156,6 @@ class PropertyCheckTests {
 			membership.protocol=memberlist membership.tags.role=web | tags
 			membership.protocol=memberlist membership.snapshot.path=a | snapshot.path
 			membership.protocol=memberlist membership.encryption.keyring-file=a | encryption.keyring-file
-			membership.protocol=memberlist membership.clusters.wan.bind-port=0 | clusters
 			""")
 	void aFeatureOfTheOtherProtocolStopsTheStartup(String properties, String setting) {
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> check(properties))

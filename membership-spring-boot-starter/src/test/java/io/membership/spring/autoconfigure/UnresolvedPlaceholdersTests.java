@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class UnresolvedPlaceholdersTests {
 
 	@ParameterizedTest
-	@CsvSource({ "encryption.keys[0], ${GOSSIP_KEY}", "tags.zone, eu-${ZONE}", "clusters.wan.join[0], ${SEED}:7946",
+	@CsvSource({ "encryption.keys[0], ${GOSSIP_KEY}", "tags.zone, eu-${ZONE}", "join[0], ${SEED}:7946",
 			"node-name, ${NAME}" })
 	void aPlaceholderThatNothingResolvesIsAnErrorThatNamesTheProperty(String name, String value) {
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> check(name, value))
@@ -22,7 +22,7 @@ class UnresolvedPlaceholdersTests {
 
 	@ParameterizedTest
 	@CsvSource({ "event-handlers[0], user:deploy=echo ${SERF_USER_LTIME}",
-			"clusters.wan.event-handlers[0], query=echo ${SERF_QUERY_NAME}", "tags.zone, ${ZONE:eu}", "tags.price, 5$",
+			"event-handlers[0], query=echo ${SERF_QUERY_NAME}", "tags.zone, ${ZONE:eu}", "tags.price, 5$",
 			"node-name, ${spring.application.name}" })
 	void variablesOfAShellAndPlaceholdersWithAValueAreNoError(String name, String value) {
 		assertThatCode(() -> check(name, value)).doesNotThrowAnyException();

@@ -27,7 +27,6 @@ import io.membership.gossip.MemberlistListener;
 import io.membership.runtime.Mailbox;
 import io.membership.runtime.Subscribers;
 import io.membership.spring.LocalNode;
-import io.membership.spring.LocalNodes;
 import io.membership.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -55,7 +54,7 @@ class MembershipEventPublisherTests {
 	private final GenericApplicationContext context = new GenericApplicationContext();
 
 	private final MembershipEventPublisher publisher = new MembershipEventPublisher(this.context,
-			() -> LocalNodes.of(this.memberlist));
+			() -> new LocalNode(this.memberlist));
 
 	private final ExecutorService threads = Executors.newCachedThreadPool();
 
@@ -95,7 +94,6 @@ class MembershipEventPublisherTests {
 		assertThat(this.received).allSatisfy((event) -> {
 			assertThat(event).isInstanceOf(MembershipEvent.class);
 			assertThat(((MembershipEvent) event).getMember()).isEqualTo(ClusterMember.of(this.member));
-			assertThat(((MembershipEvent) event).getClusterName()).isEqualTo("primary");
 			assertThat(((MembershipEvent) event).getCluster()).isEmpty();
 		});
 	}
@@ -203,8 +201,7 @@ class MembershipEventPublisherTests {
 			}
 			return mock(Subscription.class);
 		});
-		new MembershipEventPublisher(this.context, () -> new LocalNodes(List.of(new LocalNode(cluster))))
-			.afterSingletonsInstantiated();
+		new MembershipEventPublisher(this.context, () -> new LocalNode(cluster)).afterSingletonsInstantiated();
 		this.context.addApplicationListener((ApplicationListener<MembershipEvent>) (event) -> {
 			throw new IllegalStateException("of the application");
 		});

@@ -9,7 +9,6 @@ import io.membership.gossip.Broadcast;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.LocalNode;
-import io.membership.spring.LocalNodes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,13 +26,12 @@ class MessagesLostEventTests {
 		SimulatedMember receiver = cluster.members().get(2);
 		List<String> published = new ArrayList<>();
 		try (GenericApplicationContext context = new GenericApplicationContext()) {
-			LocalNodes nodes = new LocalNodes(
-					List.of(new LocalNode(serf ? receiver.cluster() : receiver.memberlist())));
+			LocalNode node = new LocalNode(serf ? receiver.cluster() : receiver.memberlist());
 			context.registerBean(MembershipEventPublisher.class,
-					() -> new MembershipEventPublisher(context, () -> nodes));
+					() -> new MembershipEventPublisher(context, () -> node));
 			context.addApplicationListener((event) -> {
 				if (event instanceof MessagesLostEvent lost) {
-					published.add(lost.getCount() + " of " + lost.getSender() + " in " + lost.getClusterName());
+					published.add(lost.getCount() + " of " + lost.getSender());
 				}
 				else if (event instanceof UserEvent user) {
 					published.add(user.getName());
@@ -52,7 +50,7 @@ class MessagesLostEventTests {
 			send(sender, "later", serf);
 			cluster.advance(Duration.ofSeconds(1));
 		}
-		assertThat(published).containsSubsequence("2 of " + sender.name() + " in primary", "later");
+		assertThat(published).containsSubsequence("2 of " + sender.name(), "later");
 		if (serf) {
 			assertThat(cluster.timeline()).contains("loses 2 messages of " + sender.name());
 		}

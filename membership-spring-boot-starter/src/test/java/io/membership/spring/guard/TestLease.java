@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.membership.spring.Clusters;
 import io.membership.spring.OnOwner;
 
 import org.springframework.context.support.GenericApplicationContext;
@@ -35,11 +34,6 @@ public final class TestLease implements Lease {
 		guard.afterSingletonsInstantiated();
 		guard.destroy();
 		return guard;
-	}
-
-	@Override
-	public String cluster() {
-		return Clusters.PRIMARY;
 	}
 
 	@Override

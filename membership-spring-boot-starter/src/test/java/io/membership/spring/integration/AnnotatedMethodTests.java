@@ -65,9 +65,7 @@ class AnnotatedMethodTests {
 			template.publish("deploy", new Deployment("shop", 2)).join();
 			assertThat(methods.next("event")).isEqualTo("UserEvent[deploy, 27 bytes]");
 			assertThat(methods.next("json")).isEqualTo(new Deployment("shop", 2));
-			assertThat(methods.next("text and event")).asString()
-				.contains("\"what\":\"shop\"")
-				.endsWith("deployprimary");
+			assertThat(methods.next("text and event")).asString().contains("\"what\":\"shop\"").endsWith("deploy");
 			assertThat(methods.next("any")).isEqualTo("deploy");
 			template.publish("bytes", new byte[] { 1, 2 }, true).join();
 			assertThat((byte[]) methods.next("bytes")).containsExactly(1, 2);
@@ -260,8 +258,7 @@ class AnnotatedMethodTests {
 				new Object[] { NoName.class, "has no name" },
 				new Object[] { ServiceAsText.class,
 						"takes a java.lang.String, which is not a ServiceEvent or CatalogService" },
-				new Object[] { TwoAnswers.class, "answers the query 'load', as " },
-				new Object[] { UnknownCluster.class, "refers to unknown cluster [wan]" });
+				new Object[] { TwoAnswers.class, "answers the query 'load', as " });
 	}
 
 	@Test
@@ -330,7 +327,7 @@ class AnnotatedMethodTests {
 
 		@OnUserEvent({ "deploy", "never" })
 		private void textAndEvent(String text, UserEvent event) {
-			add("text and event", text + event.getName() + event.getClusterName());
+			add("text and event", text + event.getName());
 		}
 
 		@OnUserEvent("bytes")
@@ -338,7 +335,7 @@ class AnnotatedMethodTests {
 			add("bytes", payload);
 		}
 
-		@OnUserEvent(cluster = "primary")
+		@OnUserEvent
 		void any(UserEvent event) {
 			if (!event.getName().equals("bad")) {
 				add("any", event.getName());
@@ -631,15 +628,6 @@ class AnnotatedMethodTests {
 
 		@OnQuery({ "two", "load" })
 		String two() {
-			return "";
-		}
-
-	}
-
-	static class UnknownCluster {
-
-		@OnQuery(value = "load", cluster = "wan")
-		String on() {
 			return "";
 		}
 

@@ -14,7 +14,6 @@ import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.cluster.Cluster;
 import io.membership.spring.ClusterTemplate;
-import io.membership.spring.Clusters;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.event.MemberJoinedEvent;
 import org.junit.jupiter.api.AfterEach;
@@ -48,12 +47,8 @@ class ContextRestartTests {
 	@Test
 	void everythingWorksAgainAfterAStopAndAStart() throws Exception {
 		ConfigurableApplicationContext stays = start("stays");
-		ConfigurableApplicationContext restarts = start("restarts", "--membership.join=" + address(stays),
-
-				"--membership.clusters.wan.node-name=wan", "--membership.clusters.wan.bind-address=127.0.0.1",
-				"--membership.clusters.wan.bind-port=0");
+		ConfigurableApplicationContext restarts = start("restarts", "--membership.join=" + address(stays));
 		Cluster cluster = restarts.getBean(Cluster.class);
-		Cluster wan = restarts.getBean(Clusters.class).get("wan").orElseThrow();
 		ServiceCatalog seenByOther = stays.getBean(ServiceCatalog.class);
 		await("the service").until(() -> seenByOther.passing("restarts").size() == 1);
 		Application application = restarts.getBean(Application.class);
@@ -61,7 +56,6 @@ class ContextRestartTests {
 
 		restarts.stop();
 		assertThat(cluster.memberlist().isRunning()).isFalse();
-		assertThat(wan.memberlist().isRunning()).isFalse();
 		await("the leave").until(() -> stateSeenBy(stays) == MemberStatus.LEFT);
 		assertThat(seenByOther.instances("restarts")).isEmpty();
 
@@ -70,7 +64,6 @@ class ContextRestartTests {
 		await("the service").until(() -> seenByOther.passing("restarts").size() == 1);
 		assertThat(seenByOther.passing("restarts").get(0).service().port()).isEqualTo(port(restarts));
 		assertThat(health(restarts).statusCode()).isEqualTo(200);
-		assertThat(wan.memberlist().isRunning()).isTrue();
 		await("the service of the other")
 			.until(() -> restarts.getBean(ServiceCatalog.class).passing("stays").size() == 1);
 		stays.getBean(ClusterTemplate.class).publish("deploy", "v2");
@@ -147,9 +140,7 @@ class ContextRestartTests {
 
 		@EventListener
 		void joined(MemberJoinedEvent event) {
-			if (event.getClusterName().equals(Clusters.PRIMARY)) {
-				this.joined.add(event.getMember().name());
-			}
+			this.joined.add(event.getMember().name());
 		}
 
 		@OnUserEvent("deploy")

@@ -7,7 +7,7 @@ import java.util.Map;
 import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.gossip.Memberlist;
-import io.membership.spring.LocalNodes;
+import io.membership.spring.LocalNode;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.discovery.MembershipDiscoveryClientAutoConfiguration;
 import io.membership.spring.autoconfigure.discovery.MembershipServicesAutoConfiguration;
@@ -54,14 +54,13 @@ class DiscoveryClientSeedsTests {
 	@Test
 	void withoutThePublishedAddressTheNamedPortOrTheHostAloneIsUsed() {
 		Registry registry = new Registry(List.of(new Instance("a", Map.of("membership-address", "10.0.0.1:1")),
-				new Instance("b", Map.of("port.gossip", "2", "membership-address-wan", "10.0.0.2:3")),
-				new Instance("c", Map.of("port.gossip", "junk")), new Instance("d", Map.of())));
+				new Instance("b", Map.of("port.gossip", "2")), new Instance("c", Map.of("port.gossip", "junk")),
+				new Instance("d", Map.of())));
 		new ApplicationContextRunner().withBean("working", DiscoveryClient.class, () -> registry).run((context) -> {
 			OtherRegistries others = new OtherRegistries(context);
-			assertThat(new DiscoveryClientSeeds(others, List.of("orders"), "primary").seeds())
-				.containsExactly("10.0.0.1:1", "b:2", "c", "d");
-			assertThat(new DiscoveryClientSeeds(others, List.of("orders"), "wan").seeds()).containsExactly("a",
-					"10.0.0.2:3", "c", "d");
+			assertThat(new DiscoveryClientSeeds(others, List.of("orders")).seeds()).containsExactly("10.0.0.1:1", "b:2",
+					"c", "d");
+
 		});
 	}
 
@@ -76,7 +75,7 @@ class DiscoveryClientSeedsTests {
 	}
 
 	private static Memberlist member(ApplicationContext context) {
-		return context.getBean(LocalNodes.class).primary().memberlist();
+		return context.getBean(LocalNode.class).memberlist();
 	}
 
 	private static final class Instance extends DefaultServiceInstance implements Registration {

@@ -173,9 +173,8 @@ class ObservationTests {
 
 	@Test
 	void theMessagesToAMockedClusterAreObservedToo() {
-		MessageObserver observer = new MicrometerMessageObserver(this.recorder.registry(), null, null,
-				(cluster) -> null);
-		ClusterTemplate template = new ClusterTemplate(mock(Cluster.class), new Payloads(null), "primary", observer);
+		MessageObserver observer = new MicrometerMessageObserver(this.recorder.registry(), null, null, null);
+		ClusterTemplate template = new ClusterTemplate(mock(Cluster.class), new Payloads(null), observer);
 		template.publish("deploy", null);
 		assertThat(this.recorder.stopped).extracting(Stopped::name).containsExactly("membership.message.send");
 	}

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.membership.spring.LocalNodes;
+import io.membership.spring.LocalNode;
 import io.membership.spring.OnOwner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,17 +74,16 @@ class OnOwnerShutdownTests {
 	@EnableScheduling
 	static class Blocking {
 
-		private final LocalNodes nodes;
+		private final LocalNode node;
 
-		Blocking(LocalNodes nodes) {
-			this.nodes = nodes;
+		Blocking(LocalNode node) {
+			this.node = node;
 		}
 
 		@OnOwner("billing")
 		@Scheduled(fixedRateString = "1h")
 		void bill() throws IOException {
-			System.out
-				.println("running on " + this.nodes.primary().memberlist().localMember().address().getPort() + ";");
+			System.out.println("running on " + this.node.memberlist().localMember().address().getPort() + ";");
 			System.out.println("finished with " + System.in.read());
 		}
 

@@ -6,7 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.coordination.Owners;
-import io.membership.spring.LocalNodes;
+import io.membership.spring.LocalNode;
 import io.membership.spring.OnOwner;
 import io.membership.spring.actuate.ClusterDescriptor;
 import io.membership.spring.actuate.ClusterEndpoint;
@@ -99,18 +99,12 @@ class OnOwnerTests {
 		assertThat(output).contains("APPLICATION FAILED TO START").contains("is final, private or static");
 	}
 
-	@Test
-	void anUnknownClusterIsNoticedAtTheStart(CapturedOutput output) {
-		assertThatThrownBy(() -> run(Elsewhere.class, "one")).isNotNull();
-		assertThat(output).contains("APPLICATION FAILED TO START").contains("refers to unknown cluster 'elsewhere'");
-	}
-
 	private static List<ClusterDescriptor.Job> jobs(ConfigurableApplicationContext context) {
-		return context.getBean(ClusterEndpoint.class).cluster(null, null, null, null).jobs();
+		return context.getBean(ClusterEndpoint.class).cluster(null, null, null).jobs();
 	}
 
 	private static int port(ConfigurableApplicationContext context) {
-		return context.getBean(LocalNodes.class).primary().memberlist().localMember().address().getPort();
+		return context.getBean(LocalNode.class).memberlist().localMember().address().getPort();
 	}
 
 	private static ConfigurableApplicationContext run(Class<?> application, String name, String... more) {
@@ -151,16 +145,6 @@ class OnOwnerTests {
 
 		@OnOwner("billing")
 		final void bill() {
-		}
-
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	@EnableAutoConfiguration
-	static class Elsewhere {
-
-		@OnOwner(value = "billing", cluster = "elsewhere")
-		void bill() {
 		}
 
 	}

@@ -6,7 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.membership.coordination.NoQuorumException;
 import io.membership.coordination.Quorum;
-import io.membership.spring.LocalNodes;
+import io.membership.spring.LocalNode;
 import io.membership.spring.actuate.ClusterEndpoint;
 import io.membership.spring.event.QuorumLostEvent;
 import io.membership.spring.event.QuorumRestoredEvent;
@@ -53,7 +53,7 @@ class QuorumIntegrationTests {
 					"--membership.join=127.0.0.1:" + port(one), "--membership.wait-for-join=1m")) {
 				await("the quorum").until(quorum::isPresent);
 				assertThat(health.healthForPath("readiness").getStatus()).isEqualTo(Status.UP);
-				assertThat(one.getBean(ClusterEndpoint.class).cluster(null, null, null, null).quorum().state())
+				assertThat(one.getBean(ClusterEndpoint.class).cluster(null, null, null).quorum().state())
 					.isEqualTo("present");
 			}
 			List<String> heard = one.getBean(Listener.class).heard;
@@ -82,7 +82,7 @@ class QuorumIntegrationTests {
 	}
 
 	private static int port(ConfigurableApplicationContext context) {
-		return context.getBean(LocalNodes.class).primary().memberlist().localMember().address().getPort();
+		return context.getBean(LocalNode.class).memberlist().localMember().address().getPort();
 	}
 
 	private static ConfigurableApplicationContext run(String name, String... more) {

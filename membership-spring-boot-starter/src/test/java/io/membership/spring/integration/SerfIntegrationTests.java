@@ -15,7 +15,6 @@ import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.QueryAnswer;
 import io.membership.spring.ClusterTemplate;
-import io.membership.spring.Clusters;
 import io.membership.spring.OnQuery;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.event.MemberFailedEvent;
@@ -26,7 +25,6 @@ import io.membership.spring.event.MemberRecoveredEvent;
 import io.membership.spring.event.MemberSuspectedEvent;
 import io.membership.spring.event.MemberUpdatedEvent;
 import io.membership.spring.event.MembershipEvent;
-import io.membership.spring.event.NamedClusterEvent;
 import io.membership.spring.event.QueryEvent;
 import io.membership.spring.event.UserEvent;
 import io.membership.spring.reactive.ReactiveClusterTemplate;
@@ -70,7 +68,6 @@ class SerfIntegrationTests {
 			.singleElement()
 			.satisfies((event) -> {
 				assertThat(event.getMember().tags()).containsEntry("role", "web");
-				assertThat(event.getClusterName()).isEqualTo("primary");
 				assertThat(event.getCluster()).contains(cluster(second));
 				assertThat(event.getMember().status().isPresent()).isTrue();
 			}));
@@ -118,46 +115,6 @@ class SerfIntegrationTests {
 		eventually(() -> assertThat(events(first, MemberFailedEvent.class)).filteredOn(named("second")).hasSize(1));
 		assertThat(events(first, MemberRecoveredEvent.class)).isEmpty();
 		assertThat(events(first, MemberLeftEvent.class)).isEmpty();
-	}
-
-	@Test
-	void anApplicationIsAMemberOfSeveralClustersAtOnce() {
-		ConfigurableApplicationContext gateway = start("gateway",
-				Map.of("membership.clusters.wan.bind-address", "127.0.0.1", "membership.clusters.wan.bind-port", 0,
-						"membership.clusters.wan.profile", "local", "membership.clusters.wan.node-name", "gateway-wan",
-						"membership.clusters.wan.tags.role", "gateway"));
-		Clusters clusters = gateway.getBean(Clusters.class);
-		assertThat(clusters.names()).containsExactly("primary", "wan");
-		assertThat(clusters.primary()).isSameAs(cluster(gateway));
-		Cluster wan = clusters.get("wan").orElseThrow();
-		ConfigurableApplicationContext inside = start("inside", joining(gateway));
-		ConfigurableApplicationContext outside = start("outside",
-				Map.of("membership.join", "127.0.0.1:" + wan.memberlist().localMember().address().getPort()));
-		await("the members")
-			.until(() -> cluster(inside).members().size() == 2 && cluster(outside).members().size() == 2);
-		assertThat(cluster(outside).member("gateway-wan")).get()
-			.extracting(ClusterMember::tags)
-			.isEqualTo(Map.of("role", "gateway"));
-		eventually(() -> assertThat(events(gateway, MemberJoinedEvent.class)).filteredOn(named("outside"))
-			.singleElement()
-			.extracting(MembershipEvent::getClusterName)
-			.isEqualTo("wan"));
-		eventually(() -> assertThat(events(gateway, MemberJoinedEvent.class)).filteredOn(named("inside"))
-			.singleElement()
-			.extracting(MembershipEvent::getClusterName)
-			.isEqualTo("primary"));
-		wan.publish("deploy", new byte[0], false).join();
-		eventually(() -> assertThat(events(outside, UserEvent.class)).hasSize(1));
-		eventually(() -> assertThat(events(gateway, UserEvent.class)).singleElement()
-			.extracting(UserEvent::getClusterName)
-			.isEqualTo("wan"));
-		assertThat(events(inside, UserEvent.class)).isEmpty();
-		gateway.close();
-		for (ConfigurableApplicationContext left : List.of(inside, outside)) {
-			eventually(() -> assertThat(events(left, MemberLeftEvent.class)).hasSize(1));
-			assertThat(events(left, MemberFailedEvent.class)).isEmpty();
-		}
-		assertThat(wan.memberlist().isRunning()).isFalse();
 	}
 
 	@Test
@@ -215,18 +172,10 @@ class SerfIntegrationTests {
 		return Map.of("membership.join", "127.0.0.1:" + cluster(seed).memberlist().localMember().address().getPort());
 	}
 
-	/** The events of additional clusters are the contents of other ones. */
-	private static ApplicationEvent unwrap(ApplicationEvent event) {
-		return (event instanceof NamedClusterEvent<?> additional) ? additional.getEvent() : event;
-	}
-
 	private static <T> List<T> events(ConfigurableApplicationContext context, Class<T> type) {
 		List<ApplicationEvent> all = context.getBean(Application.class).events;
 		synchronized (all) {
-			Stream<T> matching = all.stream()
-				.map(SerfIntegrationTests::unwrap)
-				.filter(type::isInstance)
-				.map(type::cast);
+			Stream<T> matching = all.stream().filter(type::isInstance).map(type::cast);
 			return matching.toList();
 		}
 	}

@@ -159,9 +159,7 @@ class ServiceDiscoveryTests {
 		assertThat(post(port, "/actuator/clusterservices/catalog/x", "{\"port\":1}")).isEqualTo(404);
 		assertThat(get(port, "/actuator/clusterservices/else").statusCode()).isEqualTo(404);
 		assertThat(get(port, "/actuator/clusterservices/catalog/unknown").statusCode()).isEqualTo(404);
-		HttpResponse<String> unknown = get(port, "/actuator/clusterservices?cluster=lan");
-		assertThat(unknown.statusCode()).isEqualTo(400);
-		assertThat(unknown.body()).contains("There is no cluster 'lan'", "primary");
+
 	}
 
 	@Test

@@ -20,7 +20,6 @@ import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceRegistration;
 import io.membership.cluster.Cluster;
-import io.membership.spring.Clusters;
 import io.membership.spring.OnServiceChange;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.event.MemberUpdatedEvent;
@@ -101,8 +100,7 @@ class WebServerRegistrationTests {
 	@Test
 	void theWebServerOfAChildContextIsRegisteredWhileItRuns() {
 		ConfigurableApplicationContext parent = run(
-				new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE),
-				"--membership.clusters.wan.bind-address=127.0.0.1", "--membership.clusters.wan.bind-port=0");
+				new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE));
 		assertThat(services(parent)).isEmpty();
 		for (int i = 0; i < 2; i++) {
 			ConfigurableApplicationContext child = new SpringApplicationBuilder(Application.class, Handlers.class)
@@ -115,9 +113,8 @@ class WebServerRegistrationTests {
 			await("the event in the child").until(() -> child.getBean(Handlers.class).heard.size() == 1);
 			child.close();
 			eventually(() -> assertThat(services(parent)).isEmpty());
-			assertThat(parent.getBean(Clusters.class).all().values())
-				.allSatisfy((cluster) -> assertThat(cluster.members()).extracting(ClusterMember::status)
-					.containsExactly(MemberStatus.ALIVE));
+			assertThat(parent.getBean(Cluster.class).members()).extracting(ClusterMember::status)
+				.containsExactly(MemberStatus.ALIVE);
 		}
 	}
 

@@ -99,7 +99,7 @@ abstract class AbstractJdbcSeedsTests {
 
 	@Test
 	void theRowsOfCrashedMembersExpireAndThoseOfLiveMembersAreRefreshed() throws Exception {
-		SeedTable crashed = new SeedTable(() -> this.pool, SCHEMA, "primary");
+		SeedTable crashed = new SeedTable(() -> this.pool, SCHEMA, "default");
 		for (int i = 1; i <= 5; i++) {
 			crashed.refresh("crashed-" + i, "127.0.0." + i + ":1", Duration.ofMillis(900));
 		}

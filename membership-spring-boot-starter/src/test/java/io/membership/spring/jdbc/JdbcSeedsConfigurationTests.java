@@ -51,13 +51,10 @@ class JdbcSeedsConfigurationTests {
 	@Test
 	void oneTableWithACustomNameSeparatesClustersByName() {
 		String table = "membership.seeds.jdbc.table-name=PUBLIC.PEERS";
-		this.members.start(this.database, table, "membership.clusters.wan.bind-address=127.0.0.1",
-				"membership.clusters.wan.bind-port=0", "membership.clusters.wan.leave.on-shutdown=false",
-				"membership.clusters.wan.seeds.jdbc.enabled=true",
-				"membership.clusters.wan.seeds.jdbc.table-name=PEERS");
+		this.members.start(this.database, table);
 		awaitCluster(List.of(this.members.start(this.database, table, "membership.cluster-name=orders"),
 				this.members.start(this.database, table, "membership.cluster-name=orders")));
-		eventually(() -> assertThat(clusters("PEERS")).containsExactlyInAnyOrder("primary", "wan", "orders", "orders"));
+		eventually(() -> assertThat(clusters("PEERS")).containsExactlyInAnyOrder("default", "orders", "orders"));
 	}
 
 	@Test

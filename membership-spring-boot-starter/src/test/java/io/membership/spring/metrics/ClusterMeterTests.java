@@ -14,7 +14,6 @@ import io.membership.channel.MemberChannelMetrics;
 import io.membership.cluster.ClusterFixture;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistFixture;
-import io.membership.spring.Clusters;
 import io.membership.spring.LocalNode;
 import io.membership.spring.guard.TestLease;
 import io.micrometer.core.instrument.Meter;
@@ -118,7 +117,7 @@ class ClusterMeterTests {
 	}
 
 	private static <R extends MeterRegistry> R bindOptional(R registry) {
-		new JobMeters(List.of(TestLease.guardOf("flags")), Clusters.PRIMARY, Tags.empty()).bindTo(registry);
+		new JobMeters(List.of(TestLease.guardOf("flags")), Tags.empty()).bindTo(registry);
 		new ChannelMeters(ChannelFixture.figures("flags", ServiceDiscovery.CHANNEL), Tags.empty()).bindTo(registry);
 		return registry;
 	}

@@ -3,7 +3,6 @@ package io.membership.spring.metrics;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -14,8 +13,7 @@ import io.membership.cluster.ClusterMetrics;
 import io.membership.runtime.Transport;
 import io.membership.runtime.TransportOptions;
 import io.membership.simulation.cluster.SimulatedCluster;
-import io.membership.spring.Clusters;
-import io.membership.spring.LocalNodes;
+import io.membership.spring.LocalNode;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
 import io.membership.wire.SerfCodec;
@@ -59,7 +57,7 @@ class HostileNamesTests {
 			.start();
 		Cluster cluster = simulated.member(1).cluster();
 		MeterRegistry registry = new SimpleMeterRegistry();
-		new GossipMeters(LocalNodes.of(new Clusters(cluster, Map.of())).primary(), Tags.empty()).bindTo(registry);
+		new GossipMeters(new LocalNode(cluster), Tags.empty()).bindTo(registry);
 		new ClusterMeters(cluster, Tags.empty()).bindTo(registry);
 		Set<Meter.Id> ids = ids(registry);
 		InetSocketAddress victim = cluster.memberlist().localMember().address();

@@ -1,8 +1,7 @@
 package io.membership.spring.autoconfigure.actuate;
 
-import io.membership.spring.LocalNodes;
 import io.membership.spring.actuate.ClusterDiagnosisEndpoint;
-import io.membership.spring.autoconfigure.ClusterRuntimes;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -21,13 +20,13 @@ import org.springframework.context.annotation.Bean;
 @AutoConfiguration(after = MembershipAutoConfiguration.class)
 @ConditionalOnClass({ WebEndpoint.class, ConditionalOnAvailableEndpoint.class })
 @ConditionalOnAvailableEndpoint(ClusterDiagnosisEndpoint.class)
-@ConditionalOnSingleCandidate(LocalNodes.class)
+@ConditionalOnSingleCandidate(ClusterRuntime.class)
 public final class MembershipDiagnosisEndpointAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterDiagnosisEndpoint membershipClusterDiagnosisEndpoint(ClusterRuntimes runtimes) {
-		return new ClusterDiagnosisEndpoint(runtimes.nodes());
+	ClusterDiagnosisEndpoint membershipClusterDiagnosisEndpoint(ClusterRuntime runtime) {
+		return new ClusterDiagnosisEndpoint(runtime.node());
 	}
 
 }

@@ -1,10 +1,9 @@
 package io.membership.spring.autoconfigure.actuate;
 
-import io.membership.spring.LocalNodes;
 import io.membership.spring.actuate.ClusterEndpoint;
 import io.membership.spring.actuate.ClusterEndpointWebExtension;
 import io.membership.spring.actuate.TagSanitizer;
-import io.membership.spring.autoconfigure.ClusterRuntimes;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -27,13 +26,13 @@ import org.springframework.context.annotation.Bean;
 @AutoConfiguration(after = MembershipAutoConfiguration.class)
 @ConditionalOnClass({ Endpoint.class, ConditionalOnAvailableEndpoint.class })
 @ConditionalOnAvailableEndpoint(ClusterEndpoint.class)
-@ConditionalOnSingleCandidate(LocalNodes.class)
+@ConditionalOnSingleCandidate(ClusterRuntime.class)
 public final class MembershipEndpointAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterEndpoint membershipClusterEndpoint(ClusterRuntimes runtimes, ObjectProvider<SanitizingFunction> sanitizing) {
-		return new ClusterEndpoint(runtimes.nodes(), new TagSanitizer(sanitizing.orderedStream().toList()));
+	ClusterEndpoint membershipClusterEndpoint(ClusterRuntime runtime, ObjectProvider<SanitizingFunction> sanitizing) {
+		return new ClusterEndpoint(runtime.node(), new TagSanitizer(sanitizing.orderedStream().toList()));
 	}
 
 	@Bean

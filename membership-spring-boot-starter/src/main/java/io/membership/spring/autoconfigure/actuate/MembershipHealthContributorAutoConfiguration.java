@@ -1,14 +1,8 @@
 package io.membership.spring.autoconfigure.actuate;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.function.IntSupplier;
-
-import io.membership.spring.LocalNode;
-import io.membership.spring.LocalNodes;
 import io.membership.spring.actuate.ClusterHealthIndicator;
 import io.membership.spring.actuate.QuorumHealthIndicator;
-import io.membership.spring.autoconfigure.ClusterRuntimes;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.discovery.CatalogRuntime;
 
@@ -19,8 +13,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
-import org.springframework.boot.health.contributor.CompositeHealthContributor;
-import org.springframework.boot.health.contributor.HealthContributor;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 
@@ -33,36 +25,22 @@ import org.springframework.context.annotation.Bean;
 		beforeName = "org.springframework.boot.health.autoconfigure.contributor.HealthContributorAutoConfiguration")
 @ConditionalOnClass({ HealthIndicator.class, ConditionalOnEnabledHealthIndicator.class })
 @ConditionalOnEnabledHealthIndicator("cluster")
-@ConditionalOnSingleCandidate(LocalNodes.class)
+@ConditionalOnSingleCandidate(ClusterRuntime.class)
 public final class MembershipHealthContributorAutoConfiguration {
 
-	/** With several clusters, each is a separate component, as with data sources. */
 	@Bean
 	@ConditionalOnMissingBean(name = { "clusterHealthIndicator", "clusterHealthContributor" })
-	HealthContributor clusterHealthIndicator(ClusterRuntimes runtimes, ObjectProvider<CatalogRuntime> catalogs) {
-		LocalNodes local = runtimes.nodes();
-		if (local.additional().isEmpty()) {
-			return indicator(local.primary(), catalogs);
-		}
-		Map<String, HealthIndicator> byCluster = new LinkedHashMap<>();
-		local.all().forEach((node) -> byCluster.put(node.clusterName(), indicator(node, catalogs)));
-		return CompositeHealthContributor.fromMap(byCluster);
-	}
-
-	private static ClusterHealthIndicator indicator(LocalNode node, ObjectProvider<CatalogRuntime> catalogs) {
-		IntSupplier omitted = catalogs.stream()
-			.filter((catalog) -> catalog.cluster().equals(node.clusterName()))
-			.<IntSupplier>map((catalog) -> catalog.discovery().metrics()::omitted)
-			.findFirst()
-			.orElse(() -> 0);
-		return new ClusterHealthIndicator(node, omitted);
+	ClusterHealthIndicator clusterHealthIndicator(ClusterRuntime runtime, ObjectProvider<CatalogRuntime> catalogs) {
+		CatalogRuntime catalog = catalogs.getIfAvailable();
+		return new ClusterHealthIndicator(runtime.node(),
+				(catalog != null) ? catalog.discovery().metrics()::omitted : () -> 0);
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnBooleanProperty("membership.quorum.readiness")
-	QuorumHealthIndicator membershipQuorumHealthIndicator(ClusterRuntimes runtimes) {
-		return new QuorumHealthIndicator(runtimes.nodes().primary().coordination().quorum());
+	QuorumHealthIndicator membershipQuorumHealthIndicator(ClusterRuntime runtime) {
+		return new QuorumHealthIndicator(runtime.node().coordination().quorum());
 	}
 
 }

@@ -1,8 +1,7 @@
 package io.membership.spring.autoconfigure.actuate;
 
-import io.membership.spring.LocalNodes;
 import io.membership.spring.actuate.ClusterInfoContributor;
-import io.membership.spring.autoconfigure.ClusterRuntimes;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 
 import org.springframework.boot.actuate.autoconfigure.info.ConditionalOnEnabledInfoContributor;
@@ -21,13 +20,13 @@ import org.springframework.context.annotation.Bean;
 @AutoConfiguration(after = MembershipAutoConfiguration.class)
 @ConditionalOnClass({ InfoContributor.class, ConditionalOnEnabledInfoContributor.class })
 @ConditionalOnEnabledInfoContributor("cluster")
-@ConditionalOnSingleCandidate(LocalNodes.class)
+@ConditionalOnSingleCandidate(ClusterRuntime.class)
 public final class MembershipInfoContributorAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterInfoContributor membershipClusterInfoContributor(ClusterRuntimes runtimes) {
-		return new ClusterInfoContributor(runtimes.nodes());
+	ClusterInfoContributor membershipClusterInfoContributor(ClusterRuntime runtime) {
+		return new ClusterInfoContributor(runtime.node());
 	}
 
 }

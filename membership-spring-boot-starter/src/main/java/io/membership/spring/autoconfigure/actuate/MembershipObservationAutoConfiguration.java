@@ -1,7 +1,7 @@
 package io.membership.spring.autoconfigure.actuate;
 
-import io.membership.spring.Clusters;
-import io.membership.spring.LocalNodes;
+import io.membership.cluster.Cluster;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.MembershipProperties;
 import io.membership.spring.observation.MessageObserver;
@@ -27,17 +27,17 @@ import org.springframework.context.annotation.Bean;
 		afterName = "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration")
 @ConditionalOnClass(ObservationRegistry.class)
 @ConditionalOnBean(ObservationRegistry.class)
-@ConditionalOnSingleCandidate(LocalNodes.class)
+@ConditionalOnSingleCandidate(ClusterRuntime.class)
 public final class MembershipObservationAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	@ConditionalOnSingleCandidate(Clusters.class)
+	@ConditionalOnSingleCandidate(Cluster.class)
 	MessageObserver membershipMessageObserver(ObservationRegistry registry,
 			ObjectProvider<MessageSendObservationConvention> send,
 			ObjectProvider<MessageProcessObservationConvention> process, MembershipProperties properties) {
 		return new MicrometerMessageObserver(registry, send.getIfAvailable(), process.getIfAvailable(),
-				(cluster) -> ClusterNameTag.value(properties, cluster));
+				ClusterNameTag.value(properties));
 	}
 
 }

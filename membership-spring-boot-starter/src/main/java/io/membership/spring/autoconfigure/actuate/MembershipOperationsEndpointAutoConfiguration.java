@@ -1,17 +1,18 @@
 package io.membership.spring.autoconfigure.actuate;
 
-import io.membership.spring.Clusters;
+import io.membership.cluster.Cluster;
 import io.membership.spring.actuate.ClusterEventsEndpoint;
 import io.membership.spring.actuate.ClusterKeysEndpoint;
 import io.membership.spring.actuate.ClusterMembersEndpoint;
 import io.membership.spring.actuate.ClusterQueriesEndpoint;
 import io.membership.spring.actuate.ClusterRequestAdvisor;
-import io.membership.spring.autoconfigure.ClusterRuntimes;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
@@ -26,7 +27,8 @@ import org.springframework.context.annotation.Bean;
  */
 @AutoConfiguration(after = MembershipAutoConfiguration.class)
 @ConditionalOnClass({ WebEndpoint.class, ConditionalOnAvailableEndpoint.class })
-@ConditionalOnSingleCandidate(Clusters.class)
+@ConditionalOnSingleCandidate(Cluster.class)
+@ConditionalOnBean(ClusterRuntime.class)
 public final class MembershipOperationsEndpointAutoConfiguration {
 
 	@Bean
@@ -37,29 +39,29 @@ public final class MembershipOperationsEndpointAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnAvailableEndpoint
-	ClusterEventsEndpoint membershipClusterEventsEndpoint(ClusterRuntimes runtimes) {
-		return new ClusterEventsEndpoint(runtimes.clusters());
+	ClusterEventsEndpoint membershipClusterEventsEndpoint(ClusterRuntime runtime) {
+		return new ClusterEventsEndpoint(runtime.cluster());
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnAvailableEndpoint
-	ClusterQueriesEndpoint membershipClusterQueriesEndpoint(ClusterRuntimes runtimes) {
-		return new ClusterQueriesEndpoint(runtimes.clusters());
+	ClusterQueriesEndpoint membershipClusterQueriesEndpoint(ClusterRuntime runtime) {
+		return new ClusterQueriesEndpoint(runtime.cluster());
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnAvailableEndpoint
-	ClusterKeysEndpoint membershipClusterKeysEndpoint(ClusterRuntimes runtimes) {
-		return new ClusterKeysEndpoint(runtimes.clusters());
+	ClusterKeysEndpoint membershipClusterKeysEndpoint(ClusterRuntime runtime) {
+		return new ClusterKeysEndpoint(runtime.cluster());
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnAvailableEndpoint
-	ClusterMembersEndpoint membershipClusterMembersEndpoint(ClusterRuntimes runtimes) {
-		return new ClusterMembersEndpoint(runtimes.clusters());
+	ClusterMembersEndpoint membershipClusterMembersEndpoint(ClusterRuntime runtime) {
+		return new ClusterMembersEndpoint(runtime.cluster());
 	}
 
 }

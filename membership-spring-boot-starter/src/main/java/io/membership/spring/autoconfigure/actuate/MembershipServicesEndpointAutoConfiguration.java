@@ -1,16 +1,11 @@
 package io.membership.spring.autoconfigure.actuate;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-
 import io.membership.catalog.ServiceDiscovery;
-import io.membership.spring.Clusters;
 import io.membership.spring.actuate.ClusterServicesEndpoint;
 import io.membership.spring.actuate.ClusterServicesEndpointWebExtension;
 import io.membership.spring.autoconfigure.discovery.CatalogRuntime;
 import io.membership.spring.autoconfigure.discovery.MembershipServicesAutoConfiguration;
 
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -34,13 +29,8 @@ public final class MembershipServicesEndpointAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterServicesEndpoint membershipClusterServicesEndpoint(ListableBeanFactory beans) {
-		Map<String, ServiceDiscovery> byCluster = new LinkedHashMap<>();
-		byCluster.put(Clusters.PRIMARY, beans.getBean(CatalogRuntime.class).discovery());
-		beans.getBeansOfType(CatalogRuntime.class)
-			.values()
-			.forEach((runtime) -> byCluster.put(runtime.cluster(), runtime.discovery()));
-		return new ClusterServicesEndpoint(byCluster);
+	ClusterServicesEndpoint membershipClusterServicesEndpoint(CatalogRuntime runtime) {
+		return new ClusterServicesEndpoint(runtime.discovery());
 	}
 
 	@Bean

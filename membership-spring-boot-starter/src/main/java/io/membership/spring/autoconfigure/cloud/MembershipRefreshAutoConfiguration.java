@@ -1,7 +1,6 @@
 package io.membership.spring.autoconfigure.cloud;
 
-import io.membership.spring.LocalNodes;
-import io.membership.spring.autoconfigure.ClusterRuntimes;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.LiveProperties;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.MembershipProperties;
@@ -25,13 +24,13 @@ import org.springframework.core.env.Environment;
  */
 @AutoConfiguration(after = MembershipAutoConfiguration.class)
 @ConditionalOnClass(EnvironmentChangeEvent.class)
-@ConditionalOnSingleCandidate(LocalNodes.class)
+@ConditionalOnSingleCandidate(ClusterRuntime.class)
 public final class MembershipRefreshAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	Refresh membershipRefresh(MembershipProperties properties, Environment environment, ClusterRuntimes runtimes) {
-		return new Refresh(new LiveProperties(properties, environment, runtimes.nodes()));
+	Refresh membershipRefresh(MembershipProperties properties, Environment environment, ClusterRuntime runtime) {
+		return new Refresh(new LiveProperties(properties, environment, runtime.node()));
 	}
 
 	/** Applies the properties that have changed. */

@@ -1,11 +1,9 @@
 package io.membership.spring.autoconfigure.diagnostics;
 
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.membership.ConfigException;
-import io.membership.spring.lifecycle.ClusterAdvice;
 
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -24,8 +22,6 @@ final class ConfigFailureAnalyzer extends AbstractFailureAnalyzer<ConfigExceptio
 	/** Settings that have no property are named by their record and component. */
 	private static final Pattern WITHOUT_PROPERTY = Pattern.compile("(.*\\.)?[A-Z]\\w*(Config|Limits)\\.\\w+");
 
-	private static final Pattern CLUSTER = Pattern.compile("clusters\\.([^.]+)\\.");
-
 	private final Environment environment;
 
 	ConfigFailureAnalyzer(Environment environment) {
@@ -39,10 +35,9 @@ final class ConfigFailureAnalyzer extends AbstractFailureAnalyzer<ConfigExceptio
 					"Change the customizer bean that sets it. " + cause.action(), cause);
 		}
 		String property = (cause.setting().startsWith("management.") ? "" : "membership.") + cause.setting();
-		Matcher cluster = CLUSTER.matcher(cause.setting());
-		String action = cluster.lookingAt() ? ClusterAdvice.of(cluster.group(1), cause.action()) : cause.action();
+
 		return new FailureAnalysis("The property " + property + " is invalid: " + cause.problem() + origin(property),
-				"Change " + property + ". " + action, cause);
+				"Change " + property + ". " + cause.action(), cause);
 	}
 
 	/** Returns where the property, or the first element of the list, is set. */

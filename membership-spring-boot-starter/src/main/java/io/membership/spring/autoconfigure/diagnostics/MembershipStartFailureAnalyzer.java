@@ -5,7 +5,6 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
-import io.membership.spring.lifecycle.ClusterAdvice;
 import io.membership.spring.lifecycle.MembershipStartException;
 
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
@@ -18,7 +17,7 @@ final class MembershipStartFailureAnalyzer extends AbstractFailureAnalyzer<Membe
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, MembershipStartException cause) {
-		return new FailureAnalysis(cause.getMessage(), ClusterAdvice.of(cause.cluster(), action(cause)), cause);
+		return new FailureAnalysis(cause.getMessage(), action(cause), cause);
 	}
 
 	private static String action(MembershipStartException cause) {

@@ -10,8 +10,7 @@ import io.membership.coordination.Owners;
 import io.membership.coordination.Quorum;
 import io.membership.gossip.Memberlist;
 import io.membership.spring.ClusterTemplate;
-import io.membership.spring.Clusters;
-import io.membership.spring.LocalNodes;
+import io.membership.spring.LocalNode;
 import io.membership.spring.autoconfigure.MembershipProperties.Protocol;
 import io.membership.spring.reactive.ReactiveClusterTemplate;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +30,9 @@ import org.springframework.core.env.Environment;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class MissingBeanFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException> {
 
-	private static final Set<Class<?>> MEMBER = Set.of(Memberlist.class, LocalNodes.class, Quorum.class, Owners.class);
+	private static final Set<Class<?>> MEMBER = Set.of(Memberlist.class, LocalNode.class, Quorum.class, Owners.class);
 
-	private static final Set<Class<?>> SERF = Set.of(Cluster.class, Clusters.class, ClusterTemplate.class,
+	private static final Set<Class<?>> SERF = Set.of(Cluster.class, ClusterTemplate.class,
 			ReactiveClusterTemplate.class);
 
 	private static final Set<Class<?>> SERVICES = Set.of(ServiceCatalog.class, LocalServices.class,

@@ -9,16 +9,16 @@ import io.membership.catalog.ServiceDiscovery;
 import org.springframework.aop.framework.AopInfrastructureBean;
 
 /**
- * The service discovery of one cluster. The starter and its modules inject it instead of
- * the beans that applications inject, so that a test can replace those with mocks.
+ * The service discovery of the local member. The starter and its modules inject it
+ * instead of the beans that applications inject, so that a test can replace those with
+ * mocks.
  *
- * @param cluster name of the cluster within the application
- * @param discovery its service discovery
+ * @param discovery the service discovery
  * @param local supplies the services of the local member; lazily, because an application
  * may define them as a bean that depends on {@code discovery}
  */
 @Internal
-public record CatalogRuntime(String cluster, ServiceDiscovery discovery,
+public record CatalogRuntime(ServiceDiscovery discovery,
 		Supplier<LocalServices> local) implements AopInfrastructureBean {
 
 }

@@ -5,8 +5,7 @@ import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDiscovery;
 import io.membership.cluster.Cluster;
-import io.membership.spring.Clusters;
-import io.membership.spring.autoconfigure.ClusterBeans;
+import io.membership.spring.autoconfigure.ApplicationBeans;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.discovery.ServiceDiscoveryLifecycle;
@@ -45,13 +44,13 @@ public final class MembershipServicesAutoConfiguration {
 	@ConditionalOnMissingBean
 	CatalogRuntime membershipCatalogRuntime(BeanFactory beans, MembershipServicesProperties properties,
 			ClusterRuntime runtime, ObjectProvider<CatalogConfigCustomizer> customizers) {
-		ServiceDiscovery discovery = ClusterBeans.applicationBeanOr(beans, "membershipServiceDiscovery",
+		ServiceDiscovery discovery = ApplicationBeans.getOrCreate(beans, "membershipServiceDiscovery",
 				ServiceDiscovery.class,
 				() -> ServiceDiscovery.create(runtime.cluster(),
-						ClusterBeans.applicationBeanOr(beans, "membershipCatalogConfig", CatalogConfig.class,
+						ApplicationBeans.getOrCreate(beans, "membershipCatalogConfig", CatalogConfig.class,
 								() -> settings(properties, runtime.cluster(), customizers))));
-		return new CatalogRuntime(Clusters.PRIMARY, discovery, () -> ClusterBeans.applicationBeanOr(beans,
-				"membershipLocalServices", LocalServices.class, discovery::local));
+		return new CatalogRuntime(discovery, () -> ApplicationBeans.getOrCreate(beans, "membershipLocalServices",
+				LocalServices.class, discovery::local));
 	}
 
 	private static CatalogConfig settings(MembershipServicesProperties properties, Cluster cluster,
@@ -90,7 +89,7 @@ public final class MembershipServicesAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	ServiceEventPublisher membershipServiceEventPublisher(ApplicationContext context) {
-		return new ServiceEventPublisher(context, Clusters.PRIMARY);
+		return new ServiceEventPublisher(context);
 	}
 
 	@Bean

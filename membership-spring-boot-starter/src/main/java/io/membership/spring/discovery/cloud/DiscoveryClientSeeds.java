@@ -10,7 +10,6 @@ import io.membership.SafeText;
 import io.membership.gossip.SeedProvider;
 import io.membership.seeds.AnnouncingSeedProvider;
 import io.membership.seeds.CompositeSeedProvider;
-import io.membership.spring.Clusters;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.ServiceInstance;
@@ -39,14 +38,12 @@ public final class DiscoveryClientSeeds implements AnnouncingSeedProvider {
 	 * Creates the provider.
 	 * @param registries the registries of the application
 	 * @param services the IDs of the services whose instances are members
-	 * @param cluster name of the cluster within the application
 	 */
-	public DiscoveryClientSeeds(OtherRegistries registries, List<String> services, String cluster) {
-		String suffix = cluster.equals(Clusters.PRIMARY) ? "" : "-" + cluster;
+	public DiscoveryClientSeeds(OtherRegistries registries, List<String> services) {
 		this.registries = registries;
 		this.services = services;
-		this.key = "membership-address" + suffix;
-		this.portKey = "port.gossip" + suffix;
+		this.key = "membership-address";
+		this.portKey = "port.gossip";
 	}
 
 	@Override

@@ -45,8 +45,6 @@ final class HandlerMethod {
 
 	private final Set<String> names;
 
-	private final Set<String> clusters;
-
 	private final Payloads payloads;
 
 	/**
@@ -58,11 +56,10 @@ final class HandlerMethod {
 	 * @param annotation the annotation, for messages
 	 * @param event the event type that it may declare as a parameter
 	 * @param names names to listen to; none for all
-	 * @param clusters names of the clusters to listen to
 	 * @param payloads encodes and decodes payloads
 	 */
 	HandlerMethod(Supplier<Object> bean, Method method, Method invocable, HandlerTypes types, Class<?> annotation,
-			Class<?> event, Set<String> names, Set<String> clusters, Payloads payloads) {
+			Class<?> event, Set<String> names, Payloads payloads) {
 		SuspendingFunctions.requireLibraries(method, annotation);
 		this.bean = bean;
 		this.method = method;
@@ -72,27 +69,22 @@ final class HandlerMethod {
 		this.event = event;
 		this.annotation = annotation;
 		this.names = names;
-		this.clusters = clusters;
 		this.payloads = payloads;
 		checkParameters();
 		ReflectionUtils.makeAccessible(invocable);
 	}
 
-	boolean takes(String clusterName, String name) {
-		return this.clusters.contains(clusterName) && (this.names.isEmpty() || this.names.contains(name));
+	boolean takes(String name) {
+		return this.names.isEmpty() || this.names.contains(name);
 	}
 
 	Set<String> names() {
 		return this.names;
 	}
 
-	Set<String> clusters() {
-		return this.clusters;
-	}
-
 	/** Describes a message for this method to observers. */
-	HandledMessage message(ObservedMessageType type, String clusterName, String name, @Nullable String traceParent) {
-		return new HandledMessage(type, clusterName, this.names.isEmpty() ? null : name,
+	HandledMessage message(ObservedMessageType type, String name, @Nullable String traceParent) {
+		return new HandledMessage(type, this.names.isEmpty() ? null : name,
 				ClassUtils.getShortName(this.method.getDeclaringClass()) + "." + this.method.getName(), traceParent);
 	}
 

@@ -11,7 +11,6 @@ import io.membership.catalog.ServiceDiscovery;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ReceivedQuery;
-import io.membership.spring.Clusters;
 import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.Payloads;
@@ -39,7 +38,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 
 	private final ConfigurableApplicationContext context;
 
-	private final Supplier<Clusters> clusters;
+	private final Supplier<Cluster> cluster;
 
 	private final Payloads payloads;
 
@@ -48,54 +47,52 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	/**
 	 * Creates the dispatcher.
 	 * @param context the context whose beans to inspect
-	 * @param clusters supplies the clusters to listen to; called only after all
-	 * singletons have been created
+	 * @param cluster supplies the cluster to listen to; called only after all singletons
+	 * have been created
 	 * @param payloads encodes and decodes payloads
 	 * @param observer observes the calls of the methods
 	 */
-	public HandlerMethodDispatcher(ConfigurableApplicationContext context, Supplier<Clusters> clusters,
-			Payloads payloads, MessageObserver observer) {
+	public HandlerMethodDispatcher(ConfigurableApplicationContext context, Supplier<Cluster> cluster, Payloads payloads,
+			MessageObserver observer) {
 		super(context);
 		this.context = context;
-		this.clusters = clusters;
+		this.cluster = cluster;
 		this.payloads = payloads;
 		this.observer = observer;
 	}
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		Clusters all = this.clusters.get();
+		Cluster cluster = this.cluster.get();
 		HandlerMethods methods = new HandlerMethods(this.context.getBeanFactory(), this.payloads);
-		methods.find(all.names());
-		all.all().forEach((name, cluster) -> {
-			HandlerScope scope = HandlerScope.of(name, cluster);
-			if (!methods.onUserEvent().isEmpty()) {
-				add(cluster.subscribePaused((event) -> scope.run(() -> userEvent(methods, name, cluster, event)),
-						Set.of(ClusterEvent.User.class)));
-			}
-			if (!methods.onQuery().isEmpty()) {
-				add(cluster.subscribePaused((event) -> query(methods, scope, cluster, event),
-						Set.of(ClusterEvent.Query.class)));
-			}
-		});
+		methods.find();
+		HandlerScope scope = new HandlerScope(cluster);
+		if (!methods.onUserEvent().isEmpty()) {
+			add(cluster.subscribePaused((event) -> scope.run(() -> userEvent(methods, cluster, event)),
+					Set.of(ClusterEvent.User.class)));
+		}
+		if (!methods.onQuery().isEmpty()) {
+			add(cluster.subscribePaused((event) -> query(methods, scope, cluster, event),
+					Set.of(ClusterEvent.Query.class)));
+		}
 		if (!methods.onServiceChange().isEmpty()) {
-			watchServices(methods.onServiceChange(), all);
+			watchServices(methods.onServiceChange(), scope);
 		}
 	}
 
-	private void watchServices(List<HandlerMethod> methods, Clusters all) {
-		this.context.addApplicationListener(new ServiceChangeListener(methods, all, this.observer));
+	private void watchServices(List<HandlerMethod> methods, HandlerScope scope) {
+		this.context.addApplicationListener(new ServiceChangeListener(methods, scope, this.observer));
 		if (this.context.getBeanProvider(ServiceDiscovery.class).stream().findAny().isEmpty()) {
 			logger.warn("Never called, because this application has no service catalog: {}. "
 					+ "Set membership.services.enabled=true.", methods);
 		}
 	}
 
-	private void userEvent(HandlerMethods methods, String clusterName, Cluster cluster, ClusterEvent event) {
+	private void userEvent(HandlerMethods methods, Cluster cluster, ClusterEvent event) {
 		ClusterEvent.User user = (ClusterEvent.User) event;
 		for (HandlerMethod method : methods.onUserEvent()) {
-			if (method.takes(clusterName, user.name())) {
-				call(method, cluster, new UserEvent(cluster, clusterName, user));
+			if (method.takes(user.name())) {
+				call(method, cluster, new UserEvent(cluster, user));
 			}
 		}
 	}
@@ -104,7 +101,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		ReceivedQuery query = ((ClusterEvent.Query) event).query();
 		List<HandlerMethod> handlers = methods.onQuery()
 			.stream()
-			.filter((method) -> method.takes(scope.cluster(), query.name()))
+			.filter((method) -> method.takes(query.name()))
 			.toList();
 		if (!handlers.isEmpty()) {
 			AtomicInteger left = new AtomicInteger(handlers.size());
@@ -115,15 +112,15 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 					query.refuse("its handler has failed");
 				}
 			};
-			onQueryThread(() -> scope.run(() -> handlers.forEach(
-					(method) -> call(method, cluster, new QueryEvent(cluster, scope.cluster(), query), oneFailed))));
+			onQueryThread(() -> scope.run(() -> handlers
+				.forEach((method) -> call(method, cluster, new QueryEvent(cluster, query), oneFailed))));
 		}
 	}
 
 	private void call(HandlerMethod method, Cluster cluster, UserEvent event) {
 		try {
-			this.observer.process(method.message(ObservedMessageType.EVENT, event.getClusterName(), event.getName(),
-					event.traceParent()), () -> AsyncResult.of(method.call(event, event::getPayload)));
+			this.observer.process(method.message(ObservedMessageType.EVENT, event.getName(), event.traceParent()),
+					() -> AsyncResult.of(method.call(event, event::getPayload)));
 		}
 		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
 			failed(method, cluster, event.getName(), ex);
@@ -133,8 +130,8 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	private void call(HandlerMethod method, Cluster cluster, QueryEvent event, Runnable oneFailed) {
 		try {
 			this.observer
-				.process(method.message(ObservedMessageType.QUERY, event.getClusterName(), event.getName(),
-						event.traceParent()), () -> AsyncResult.of(method.call(event, event::getPayload)))
+				.process(method.message(ObservedMessageType.QUERY, event.getName(), event.traceParent()),
+						() -> AsyncResult.of(method.call(event, event::getPayload)))
 				.whenComplete((value, failure) -> {
 					if (failure != null) {
 						failed(method, cluster, event.getName(), failure);

@@ -5,7 +5,6 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -75,21 +74,18 @@ final class HandlerMethods {
 
 	/**
 	 * Inspects all beans, without creating lazy ones.
-	 * @param clusters names of the existing clusters
 	 * @throws InvalidHandlerMethodException if a method has an invalid signature or
 	 * annotation
 	 */
-	void find(Set<String> clusters) {
+	void find() {
 		forEachCandidate(this.beans, this::find);
 		for (HandlerMethod method : Stream.concat(this.onUserEvent.stream(), this.onServiceChange.stream()).toList()) {
-			checkClusters(method, clusters);
 			if (method.returns()) {
 				throw method.invalid("returns a value, but return values of event handlers are ignored.",
 						"Let it return void.");
 			}
 		}
 		for (HandlerMethod method : this.onQuery) {
-			checkClusters(method, clusters);
 			checkResult(method);
 		}
 		checkOneAnswerEach();
@@ -142,24 +138,24 @@ final class HandlerMethods {
 				? this.beans.getMergedBeanDefinition(definition).getResolvableType() : null);
 		Map<Method, OnUserEvent> events = MethodIntrospector.selectMethods(type,
 				(Method method) -> AnnotatedElementUtils.findMergedAnnotation(method, OnUserEvent.class));
-		events.forEach((method, annotation) -> this.onUserEvent.add(handler(beanName, bean, method, OnUserEvent.class,
-				UserEvent.class, annotation.value(), annotation.cluster())));
+		events.forEach((method, annotation) -> this.onUserEvent
+			.add(handler(beanName, bean, method, OnUserEvent.class, UserEvent.class, annotation.value())));
 		Map<Method, OnQuery> queries = MethodIntrospector.selectMethods(type,
 				(Method method) -> AnnotatedElementUtils.findMergedAnnotation(method, OnQuery.class));
-		queries.forEach((method, annotation) -> this.onQuery.add(handler(beanName, bean, method, OnQuery.class,
-				QueryEvent.class, annotation.value(), annotation.cluster())));
+		queries.forEach((method, annotation) -> this.onQuery
+			.add(handler(beanName, bean, method, OnQuery.class, QueryEvent.class, annotation.value())));
 		Map<Method, OnServiceChange> changes = MethodIntrospector.selectMethods(type,
 				(Method method) -> AnnotatedElementUtils.findMergedAnnotation(method, OnServiceChange.class));
-		changes.forEach((method, annotation) -> this.onServiceChange.add(handler(beanName, bean, method,
-				OnServiceChange.class, ServiceEvent.class, annotation.value(), annotation.cluster())));
+		changes.forEach((method, annotation) -> this.onServiceChange
+			.add(handler(beanName, bean, method, OnServiceChange.class, ServiceEvent.class, annotation.value())));
 	}
 
 	private HandlerMethod handler(String beanName, ResolvableType bean, Method method, Class<?> annotation,
-			Class<?> event, String[] names, String[] clusters) {
+			Class<?> event, String[] names) {
 		Set<String> resolved = resolve(names);
 		HandlerMethod handler = new HandlerMethod(() -> this.beans.getBean(beanName), method,
 				invocable(beanName, method, bean.toClass()), new HandlerTypes(method, bean), annotation, event,
-				resolved, resolve(clusters), this.payloads);
+				resolved, this.payloads);
 		if (resolved.contains("") || (resolved.isEmpty() && annotation == OnQuery.class)) {
 			throw handler.invalid("has no name.",
 					"Write the name, as in @" + annotation.getSimpleName() + "(\"name\").");
@@ -204,13 +200,6 @@ final class HandlerMethods {
 		}
 	}
 
-	private static void checkClusters(HandlerMethod method, Set<String> known) {
-		if (method.clusters().isEmpty() || !known.containsAll(method.clusters())) {
-			throw method.invalid("refers to unknown cluster " + method.clusters() + ".",
-					"Use one or more of " + known + ".");
-		}
-	}
-
 	/**
 	 * Rejects two methods that answer the same query: only the first answer counts, so
 	 * the result would be arbitrary.
@@ -230,8 +219,7 @@ final class HandlerMethods {
 	}
 
 	private static @Nullable String commonName(HandlerMethod one, HandlerMethod other) {
-		boolean sameCluster = !Collections.disjoint(one.clusters(), other.clusters());
-		return sameCluster ? one.names().stream().filter(other.names()::contains).findFirst().orElse(null) : null;
+		return one.names().stream().filter(other.names()::contains).findFirst().orElse(null);
 	}
 
 }

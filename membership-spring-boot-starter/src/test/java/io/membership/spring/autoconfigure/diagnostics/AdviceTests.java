@@ -194,7 +194,7 @@ class AdviceTests {
 		void event(UserEvent event, String payload) {
 		}
 
-		@OnQuery(value = "name", cluster = "primary")
+		@OnQuery("name")
 		Mono<String> query() {
 			return Mono.just("a");
 		}
@@ -227,14 +227,6 @@ class AdviceTests {
 		@OnQuery("name")
 		Flux<String> query() {
 			return Flux.empty();
-		}
-
-	}
-
-	static class QueryOfUnknownCluster {
-
-		@OnQuery(value = "name", cluster = "wan")
-		void query() {
 		}
 
 	}

@@ -94,22 +94,6 @@ class FailureAnalysisTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', quoteCharacter = '"', value = {
-			"clusters.wan.bind-port=7000|membership.clusters.wan.bind-port is invalid: port 7000 of 127.0.0.1 is also",
-			"clusters.wan.bind-port=70000|membership.clusters.wan.bind-port is invalid: 70000",
-			"clusters.wan.metadata=a|membership.clusters.wan.metadata is invalid: Serf's protocol uses",
-			"clusters.wan.protocol=memberlist|membership.clusters.wan.protocol is invalid: additional clusters",
-			"clusters.wan.clusters.x.bind-port=1|membership.clusters.wan.clusters is invalid",
-			"clusters.wan.leave.timeout=-1s|membership.clusters.wan.leave.timeout is invalid",
-			"clusters.primary.bind-port=1|membership.clusters.primary is invalid: this name is reserved" })
-	void aBadPropertyOfAnAdditionalClusterIsNamedWithThatCluster(String property, String description,
-			CapturedOutput output) {
-		assertThatThrownBy(() -> run("--membership.bind-port=7000", "--membership.clusters.wan.bind-address=127.0.0.1",
-				"--membership." + property));
-		assertThat(output).contains("APPLICATION FAILED TO START").contains("The property " + description);
-	}
-
-	@ParameterizedTest
 	@ValueSource(strings = { "tags.role=web", "snapshot.path=snapshot", "encryption.keyring-file=keyring" })
 	void whatOnlySerfHasIsAnErrorWithMemberlistsProtocol(String property, CapturedOutput output) {
 		assertThatThrownBy(() -> run("--membership.protocol=memberlist", "--membership." + property));
@@ -161,12 +145,11 @@ class FailureAnalysisTests {
 
 	@ParameterizedTest
 	@CsvSource({ "snapshot.path,membership.snapshot.path",
-			"clusters.wan.snapshot.path,membership.clusters.wan.snapshot.path",
+
 			"encryption.keyring-file,membership.encryption.keyring-file" })
 	void aFileThatCannotBeReadIsNamedWithItsPropertyAndTheReason(String setting, String property, @TempDir Path folder,
 			CapturedOutput output) {
-		assertThatThrownBy(() -> run("--membership." + setting + "=" + folder, "--membership.clusters.wan.bind-port=0",
-				"--membership.clusters.wan.bind-address=127.0.0.1"));
+		assertThatThrownBy(() -> run("--membership." + setting + "=" + folder));
 		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains("The property " + property + " is invalid: ")
 			.contains(folder + " cannot be read: Is a directory")

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
@@ -129,10 +128,10 @@ class HandlerMethodsTests {
 	private void assertCalled(Class<?> configuration, String bean) {
 		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext(configuration)) {
 			HandlerMethods methods = new HandlerMethods(context.getDefaultListableBeanFactory(), this.payloads);
-			methods.find(Set.of("primary"));
+			methods.find();
 			methods.onUserEvent()
 				.stream()
-				.filter((method) -> method.takes("primary", bean))
+				.filter((method) -> method.takes(bean))
 				.forEach((method) -> call(method, ORDER));
 			assertThat(context.getBean(Recorder.class).received).containsExactly(SEVEN);
 		}
@@ -175,15 +174,14 @@ class HandlerMethodsTests {
 
 	private HandlerMethod only(DefaultListableBeanFactory beans) {
 		HandlerMethods methods = new HandlerMethods(beans, this.payloads);
-		methods.find(Set.of("primary"));
+		methods.find();
 		assertThat(methods.onUserEvent()).hasSize(1);
 		return methods.onUserEvent().get(0);
 	}
 
 	private static void call(HandlerMethod method, String payload) {
 		byte[] bytes = payload.getBytes(StandardCharsets.UTF_8);
-		method.call(new UserEvent(Mockito.mock(Cluster.class), "primary", Mockito.mock(ClusterEvent.User.class)),
-				() -> bytes);
+		method.call(new UserEvent(Mockito.mock(Cluster.class), Mockito.mock(ClusterEvent.User.class)), () -> bytes);
 	}
 
 	record Order(int id) {

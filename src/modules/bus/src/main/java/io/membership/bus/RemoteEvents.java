@@ -11,7 +11,6 @@ import io.membership.Internal;
 import io.membership.SafeText;
 import io.membership.cluster.Cluster;
 import io.membership.runtime.Futures;
-import io.membership.spring.Clusters;
 import io.membership.spring.lifecycle.MembershipLifecycle;
 import io.membership.spring.lifecycle.MembershipTransportLifecycle;
 import io.membership.spring.observation.MessageObserver;
@@ -198,7 +197,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	private void send(Object event, @Nullable Object source) {
 		String type = event.getClass().getName();
-		this.observer.publish(Clusters.PRIMARY, type, (traceParent) -> {
+		this.observer.publish(type, (traceParent) -> {
 			AfterCommit.send(new Outgoing(type, this.format.encode(event, traceParent)), source);
 			return CompletableFuture.completedFuture(null);
 		}).join();
@@ -208,7 +207,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 		String name = decoded.type();
 		Object event = decoded.event();
 		if (event != null) {
-			this.observer.process(new HandledMessage(ObservedMessageType.EVENT, Clusters.PRIMARY, name,
+			this.observer.process(new HandledMessage(ObservedMessageType.EVENT, name,
 					"ApplicationEventPublisher.publishEvent", decoded.traceParent()), () -> {
 						this.context.publishEvent(new ReceivedRemoteEvent<>(this, member, event));
 						return CompletableFuture.completedFuture(null);

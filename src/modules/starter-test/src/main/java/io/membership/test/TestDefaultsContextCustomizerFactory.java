@@ -9,8 +9,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
@@ -38,8 +36,8 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 
 	private static final AtomicInteger APPLICATIONS = new AtomicInteger();
 
-	/** For each cluster of the application. */
-	private static final Map<String, Object> OF_A_CLUSTER = Map.ofEntries(Map.entry("bind-address", "127.0.0.1"),
+	/** Without the prefix {@code membership.}. */
+	private static final Map<String, Object> ISOLATION = Map.ofEntries(Map.entry("bind-address", "127.0.0.1"),
 			Map.entry("bind-interface", ""), Map.entry("bind-port", "0"), Map.entry("advertise-address", ""),
 			Map.entry("advertise-port", "0"), Map.entry("profile", "local"), Map.entry("join", ""),
 			Map.entry("seeds.dns", ""), Map.entry("seeds.srv", ""), Map.entry("seeds.mdns", ""),
@@ -65,7 +63,7 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 		logger.info("Applying the membership test defaults: loopback address, free port, no seeds and no encryption. "
 				+ "Set {}=false to use the application's configuration", SWITCH);
 		MutablePropertySources sources = environment.getPropertySources();
-		MapPropertySource defaults = new MapPropertySource(PROPERTY_SOURCE, defaults(environment));
+		MapPropertySource defaults = new MapPropertySource(PROPERTY_SOURCE, defaults());
 		if (sources.contains(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME)) {
 			sources.addBefore(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, defaults);
 		}
@@ -74,13 +72,11 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 		}
 	}
 
-	private static Map<String, Object> defaults(ConfigurableEnvironment environment) {
-		int number = APPLICATIONS.incrementAndGet();
+	private static Map<String, Object> defaults() {
+
 		Map<String, Object> defaults = new LinkedHashMap<>();
-		add(defaults, "membership.", number);
-		for (String additional : additionalClusters(environment)) {
-			add(defaults, "membership.clusters." + additional + ".", number);
-		}
+		ISOLATION.forEach((name, value) -> defaults.put("membership." + name, value));
+		defaults.put("membership.node-name", "application-" + APPLICATIONS.incrementAndGet());
 		defaults.put("membership.services.consul.url", "");
 		// the startup fails if a property is set without its module
 		if (ClassUtils.isPresent("io.membership.leadership.Leadership", null)) {
@@ -89,18 +85,6 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 		}
 		defaults.put("membership.services.registration.deregister-delay", "0s");
 		return defaults;
-	}
-
-	private static void add(Map<String, Object> defaults, String prefix, int number) {
-		OF_A_CLUSTER.forEach((name, value) -> defaults.put(prefix + name, value));
-		defaults.put(prefix + "node-name", "application-" + number);
-	}
-
-	private static Set<String> additionalClusters(ConfigurableEnvironment environment) {
-		return Binder.get(environment)
-			.bind("membership.clusters", Bindable.mapOf(String.class, Object.class))
-			.map(Map::keySet)
-			.orElse(Set.of());
 	}
 
 	/** A record, so that it does not prevent tests from sharing a context. */

@@ -22,8 +22,7 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.leadership.Leadership;
 import io.membership.runtime.TransportFactory;
 import io.membership.spring.ClusterTemplate;
-import io.membership.spring.Clusters;
-import io.membership.spring.LocalNodes;
+import io.membership.spring.LocalNode;
 import io.membership.spring.PayloadCodec;
 import io.membership.spring.Payloads;
 import io.membership.spring.actuate.ClusterEndpoint;
@@ -60,7 +59,7 @@ class MockedBeansTests {
 
 	@Nested
 	@SpringBootTest
-	@MockitoBean(types = { Cluster.class, Clusters.class, ClusterTemplate.class, Memberlist.class, LocalNodes.class,
+	@MockitoBean(types = { Cluster.class, ClusterTemplate.class, Memberlist.class, LocalNode.class,
 			MemberlistConfig.class, ClusterConfig.class, TransportFactory.class, PayloadCodec.class, Payloads.class,
 			ServiceDiscovery.class, ServiceCatalog.class, LocalServices.class, CatalogConfig.class, AgentLog.class,
 			ClusterEndpoint.class, ClusterHealthIndicator.class, ClusterInfoContributor.class, ServiceRegistry.class,

@@ -7,7 +7,6 @@ import io.membership.agent.autoconfigure.AgentLifecycle;
 import io.membership.cluster.Cluster;
 import io.membership.coordination.Quorum;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.spring.Clusters;
 import io.membership.spring.autoconfigure.MembershipProperties;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -40,9 +39,6 @@ class TestDefaultsTests {
 
 		@Autowired
 		private Cluster cluster;
-
-		@Autowired
-		private Clusters clusters;
 
 		@Autowired
 		private MembershipProperties properties;
@@ -94,14 +90,6 @@ class TestDefaultsTests {
 		void waitsForNothing() {
 			assertThat(this.properties.waitForJoin()).isZero();
 			assertThat(this.agent.server()).isNull();
-		}
-
-		@Test
-		void isAloneInItsAdditionalClustersToo() {
-			Cluster backup = this.clusters.get("backup").orElseThrow();
-			assertThat(backup.config().memberlist().seeds().addresses()).isEmpty();
-			assertThat(backup.memberlist().localMember().address().getAddress().isLoopbackAddress()).isTrue();
-			assertThat(backup.memberlist().localMember().address().getPort()).isNotEqualTo(7947);
 		}
 
 	}

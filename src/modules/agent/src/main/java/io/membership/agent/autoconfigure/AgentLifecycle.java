@@ -29,8 +29,6 @@ public final class AgentLifecycle extends MembershipLifecycle {
 
 	private static final Logger logger = LoggerFactory.getLogger(AgentLifecycle.class);
 
-	private final String clusterName;
-
 	private final Cluster cluster;
 
 	private final AgentSettings settings;
@@ -47,16 +45,14 @@ public final class AgentLifecycle extends MembershipLifecycle {
 
 	/**
 	 * Creates the lifecycle.
-	 * @param clusterName name of the cluster within the application
 	 * @param cluster the member
 	 * @param settings the enabled features
 	 * @param log the log that {@code serf monitor} shows
 	 * @param afterLeave runs on a separate thread after {@code serf leave} has made the
 	 * member leave
 	 */
-	AgentLifecycle(String clusterName, Cluster cluster, AgentSettings settings, AgentLog log, Runnable afterLeave) {
+	AgentLifecycle(Cluster cluster, AgentSettings settings, AgentLog log, Runnable afterLeave) {
 		super(PHASE);
-		this.clusterName = clusterName;
 		this.cluster = cluster;
 		this.settings = settings;
 		this.log = log;
@@ -81,7 +77,7 @@ public final class AgentLifecycle extends MembershipLifecycle {
 			}
 			catch (IOException ex) {
 				close();
-				throw new RpcStartException(this.clusterName, rpc.address(), ex);
+				throw new RpcStartException(rpc.address(), ex);
 			}
 		}
 	}

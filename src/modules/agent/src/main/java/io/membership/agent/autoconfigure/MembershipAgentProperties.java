@@ -9,8 +9,7 @@ import org.springframework.boot.context.properties.NestedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Properties of the Serf agent features. An additional cluster has the same properties
- * under {@code membership.clusters.<name>}.
+ * Properties of the Serf agent features.
  *
  * @param rpc Server for the serf command-line tool and Serf's client libraries.
  * @param eventHandlers Comma-separated list of programs to run on events, each as
@@ -27,7 +26,7 @@ public record MembershipAgentProperties(@NestedConfigurationProperty @DefaultVal
 
 	/**
 	 * Discovery of members by multicast DNS.
-	 * 
+	 *
 	 * @param mdns Name under which the members of one network find each other by
 	 * multicast DNS, as with the discover option of the serf agent. The network must
 	 * forward multicast, which clouds and containers often do not. Requires Serf's

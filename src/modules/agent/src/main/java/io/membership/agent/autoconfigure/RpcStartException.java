@@ -8,22 +8,14 @@ import java.net.InetSocketAddress;
  */
 final class RpcStartException extends RuntimeException {
 
-	private final String cluster;
-
 	/**
 	 * Creates the exception.
-	 * @param cluster name of the cluster within the application
 	 * @param address the address to bind
 	 * @param cause the error of the operating system
 	 */
-	RpcStartException(String cluster, InetSocketAddress address, IOException cause) {
+	RpcStartException(InetSocketAddress address, IOException cause) {
 		super("The RPC server for the serf tool cannot listen on " + address.getAddress().getHostAddress() + " port "
 				+ address.getPort() + ": " + reason(cause), cause);
-		this.cluster = cluster;
-	}
-
-	String cluster() {
-		return this.cluster;
 	}
 
 	private static String reason(IOException failure) {

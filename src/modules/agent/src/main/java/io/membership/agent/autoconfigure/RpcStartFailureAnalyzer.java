@@ -1,7 +1,5 @@
 package io.membership.agent.autoconfigure;
 
-import io.membership.spring.lifecycle.ClusterAdvice;
-
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
@@ -11,9 +9,9 @@ final class RpcStartFailureAnalyzer extends AbstractFailureAnalyzer<RpcStartExce
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, RpcStartException cause) {
 		return new FailureAnalysis(cause.getMessage(),
-				ClusterAdvice.of(cause.cluster(),
-						"Stop the process that uses the port, which may be a Serf agent of this machine, or set "
-								+ "membership.rpc.address to another address and port."),
+
+				"Stop the process that uses the port, which may be a Serf agent of this machine, or set "
+						+ "membership.rpc.address to another address and port.",
 				cause);
 	}
 

@@ -29,8 +29,7 @@ class AgentFailureAnalysisTests {
 	@CsvSource(delimiter = '|', quoteCharacter = '"', value = {
 			"event-handlers=nonsense:x=./a.sh|The property membership.event-handlers is invalid|[FILTER=]SCRIPT",
 			"event-handler.timeout=0s|The property membership.event-handler is invalid|Correct the setting",
-			"seeds.mdns=a b|The property membership.seeds.mdns is invalid|the same on all members",
-			"clusters.wan.rpc.enabled=true|The property membership.clusters.wan is invalid|Set at least its bind-port" })
+			"seeds.mdns=a b|The property membership.seeds.mdns is invalid|the same on all members" })
 	void aBadPropertyIsNamedWithWhatToDo(String property, String description, String action, CapturedOutput output) {
 		assertThatThrownBy(() -> run("--membership." + property));
 		assertThat(output).contains("APPLICATION FAILED TO START").contains(description).contains(action);

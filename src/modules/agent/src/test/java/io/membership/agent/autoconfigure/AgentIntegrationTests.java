@@ -73,19 +73,6 @@ class AgentIntegrationTests {
 	}
 
 	@Test
-	void anAdditionalClusterHasItsOwnServer() throws Exception {
-		ConfigurableApplicationContext application = start("both", "membership.clusters.wan.bind-address=127.0.0.1",
-				"membership.clusters.wan.bind-port=0", "membership.clusters.wan.rpc.enabled=true",
-				"membership.clusters.wan.rpc.address=127.0.0.1:0", "membership.clusters.quiet.bind-address=127.0.0.1",
-				"membership.clusters.quiet.bind-port=0");
-		assertThat(application.getBean(AgentLifecycle.class).server()).isNull();
-		assertThat(application.getBean("membershipAgentLifecycle.quiet", AgentLifecycle.class).server()).isNull();
-		assertThat(answersHandshake(
-				application.getBean("membershipAgentLifecycle.wan", AgentLifecycle.class).server().address()))
-			.isTrue();
-	}
-
-	@Test
 	void theServerRunsAgainAfterAStopAndAStart() throws Exception {
 		ConfigurableApplicationContext application = start("restarts", "membership.rpc.enabled=true",
 				"membership.rpc.address=127.0.0.1:0");

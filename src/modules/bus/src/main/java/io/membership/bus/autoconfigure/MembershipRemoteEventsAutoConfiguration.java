@@ -9,8 +9,8 @@ import io.membership.bus.cache.CacheManagerPostProcessor;
 import io.membership.bus.cache.CacheMeters;
 import io.membership.bus.cache.ClusterCaches;
 import io.membership.bus.cache.MissedEvictionDetector;
-import io.membership.spring.Clusters;
-import io.membership.spring.autoconfigure.ClusterRuntimes;
+import io.membership.cluster.Cluster;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.MembershipProperties;
 import io.membership.spring.autoconfigure.actuate.ClusterNameTag;
@@ -18,6 +18,7 @@ import io.membership.spring.observation.MessageObserver;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
@@ -34,7 +35,8 @@ import org.springframework.core.env.Environment;
  */
 @AutoConfiguration(after = MembershipAutoConfiguration.class)
 @Conditional(OnRemoteEventsCondition.class)
-@ConditionalOnSingleCandidate(Clusters.class)
+@ConditionalOnSingleCandidate(Cluster.class)
+@ConditionalOnBean(ClusterRuntime.class)
 @EnableConfigurationProperties(RemoteEventsProperties.class)
 public final class MembershipRemoteEventsAutoConfiguration {
 
@@ -47,12 +49,11 @@ public final class MembershipRemoteEventsAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	RemoteEvents membershipRemoteEvents(ConfigurableApplicationContext context, ClusterRuntimes runtimes,
+	RemoteEvents membershipRemoteEvents(ConfigurableApplicationContext context, ClusterRuntime runtime,
 			ObjectProvider<MessageObserver> observer, RemoteEventsProperties properties) {
 		ClassLoader classes = Objects.requireNonNullElse(context.getBeanFactory().getBeanClassLoader(),
 				getClass().getClassLoader());
-		return new RemoteEvents(context, runtimes.clusters().primary(),
-				observer.getIfAvailable(() -> MessageObserver.NONE),
+		return new RemoteEvents(context, runtime.cluster(), observer.getIfAvailable(() -> MessageObserver.NONE),
 				new RemoteEventTypes(classes, RemoteEventPackages.of(properties.packages(), context)));
 	}
 
@@ -67,14 +68,14 @@ public final class MembershipRemoteEventsAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	MissedEvictionDetector membershipMissedEvictionDetector(ClusterRuntimes runtimes, ClusterCaches caches) {
-		return new MissedEvictionDetector(runtimes.clusters().primary(), caches);
+	MissedEvictionDetector membershipMissedEvictionDetector(ClusterRuntime runtime, ClusterCaches caches) {
+		return new MissedEvictionDetector(runtime.cluster(), caches);
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	CacheMeters membershipCacheMeters(ClusterCaches caches, MembershipProperties properties) {
-		return new CacheMeters(caches, ClusterNameTag.ofPrimary(properties));
+		return new CacheMeters(caches, ClusterNameTag.of(properties));
 	}
 
 	@Bean

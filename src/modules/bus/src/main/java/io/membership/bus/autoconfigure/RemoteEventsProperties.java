@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Configuration properties for remote events and cluster-wide cache eviction.
  *
  * @param enabled Whether to exchange RemoteEvent-annotated application events and cache
- * evictions with the other members of the primary cluster. Enable it on all participating
+ * evictions with the other members of the cluster. Enable it on all participating
  * members. Listing a cache also enables it, unless this property is set to false.
  * Requires Serf's protocol.
  * @param packages Comma-separated list of packages (including subpackages) or individual

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-import io.membership.spring.LocalNodes;
+import io.membership.spring.LocalNode;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
@@ -19,7 +19,7 @@ import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 
 /**
  * Endpoint for the web console. Browsers receive the page, and JSON requests receive its
- * settings. The page reads and changes clusters only as far as the other endpoints
+ * settings. The page reads and changes the cluster only as far as the other endpoints
  * permit. Not accessible unless {@code management.endpoint.clusterconsole.access} is
  * {@code read-only}.
  *
@@ -32,23 +32,23 @@ public final class ClusterConsoleEndpoint implements AopInfrastructureBean {
 
 	private static final EndpointId ID = EndpointId.of("clusterconsole");
 
-	private final LocalNodes nodes;
+	private final LocalNode node;
 
 	private final Supplier<WebEndpointsSupplier> endpoints;
 
 	/**
 	 * Creates the endpoint.
-	 * @param nodes the local members
+	 * @param node the local member
 	 * @param endpoints supplies all endpoints, after they have been created
 	 */
-	public ClusterConsoleEndpoint(LocalNodes nodes, Supplier<WebEndpointsSupplier> endpoints) {
-		this.nodes = nodes;
+	public ClusterConsoleEndpoint(LocalNode node, Supplier<WebEndpointsSupplier> endpoints) {
+		this.node = node;
 		this.endpoints = endpoints;
 	}
 
 	/**
 	 * Returns the settings of the page.
-	 * @return the clusters, and the endpoints that the page can use
+	 * @return the protocol, and the endpoints that the page can use
 	 */
 	@ReadOperation
 	@RegisterReflectionForBinding(ConsoleDescriptor.class)
@@ -63,19 +63,18 @@ public final class ClusterConsoleEndpoint implements AopInfrastructureBean {
 				usable.put(endpoint.getEndpointId().toString(), EndpointDescriptor.of(endpoint));
 			}
 		}
-		return new ConsoleDescriptor(path, this.nodes.names(), this.nodes.primary().cluster().isPresent(), usable);
+		return new ConsoleDescriptor(path, this.node.cluster().isPresent(), usable);
 	}
 
 	/**
 	 * Settings of the console page.
 	 *
 	 * @param path the console's path, relative to the actuator base path
-	 * @param clusters names of the clusters within the application
-	 * @param serf whether they use Serf's protocol; memberlist's protocol has no events,
-	 * queries or tags
+	 * @param serf whether the member uses Serf's protocol; memberlist's protocol has no
+	 * events, queries or tags
 	 * @param endpoints the accessible cluster endpoints, by ID
 	 */
-	public record ConsoleDescriptor(String path, List<String> clusters, boolean serf,
+	public record ConsoleDescriptor(String path, boolean serf,
 			Map<String, EndpointDescriptor> endpoints) implements OperationResponseBody {
 
 	}

@@ -5,7 +5,6 @@ import java.util.function.Supplier;
 import io.membership.Internal;
 import io.membership.console.overview.Overviews;
 import io.membership.console.overview.Overviews.Overview;
-import io.membership.spring.Clusters;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -30,7 +29,7 @@ public final class ClusterConsoleEndpointWebExtension implements AopInfrastructu
 
 	/**
 	 * Creates the extension.
-	 * @param overviews the overviews of the application's clusters
+	 * @param overviews provides the overview
 	 * @param endpoints supplies the exposed endpoints
 	 */
 	public ClusterConsoleEndpointWebExtension(Overviews overviews, Supplier<PathMappedEndpoints> endpoints) {
@@ -41,14 +40,13 @@ public final class ClusterConsoleEndpointWebExtension implements AopInfrastructu
 	/**
 	 * Returns the overview of a cluster.
 	 * @param part must be {@code overview}
-	 * @param cluster the name of the cluster, or {@code null} for the primary cluster
 	 * @return the overview, or {@code null} if it is not available
 	 */
 	@ReadOperation
 	@RegisterReflectionForBinding(Overview.class)
-	public @Nullable Overview overview(@Selector String part, @Nullable String cluster) {
+	public @Nullable Overview overview(@Selector String part) {
 		boolean available = part.equals("overview") && this.endpoints.get().getPath(EndpointId.of("cluster")) != null;
-		return available ? this.overviews.get((cluster != null) ? cluster : Clusters.PRIMARY) : null;
+		return available ? this.overviews.get() : null;
 	}
 
 }

@@ -3,8 +3,7 @@ package io.membership.console.autoconfigure;
 import io.membership.console.actuate.ClusterConsoleEndpoint;
 import io.membership.console.actuate.ClusterConsoleEndpointWebExtension;
 import io.membership.console.overview.Overviews;
-import io.membership.spring.LocalNodes;
-import io.membership.spring.autoconfigure.ClusterRuntimes;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -30,14 +29,14 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 @ConditionalOnWebApplication
 @ConditionalOnClass({ WebEndpoint.class, ConditionalOnAvailableEndpoint.class })
 @ConditionalOnAvailableEndpoint(ClusterConsoleEndpoint.class)
-@ConditionalOnSingleCandidate(LocalNodes.class)
+@ConditionalOnSingleCandidate(ClusterRuntime.class)
 @ImportRuntimeHints(ConsoleRuntimeHints.class)
 public final class MembershipConsoleEndpointAutoConfiguration {
 
 	@Bean
-	Overviews membershipConsoleOverviews(ApplicationContext context, ClusterRuntimes runtimes,
+	Overviews membershipConsoleOverviews(ApplicationContext context, ClusterRuntime runtime,
 			ObjectProvider<PathMappedEndpoints> endpoints) {
-		return new Overviews(context, runtimes.nodes(), endpoints::getIfAvailable);
+		return new Overviews(context, runtime.node(), endpoints::getIfAvailable);
 	}
 
 	@Bean
@@ -48,9 +47,9 @@ public final class MembershipConsoleEndpointAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterConsoleEndpoint membershipClusterConsoleEndpoint(ClusterRuntimes runtimes,
+	ClusterConsoleEndpoint membershipClusterConsoleEndpoint(ClusterRuntime runtime,
 			ObjectProvider<WebEndpointsSupplier> endpoints) {
-		return new ClusterConsoleEndpoint(runtimes.nodes(), endpoints::getObject);
+		return new ClusterConsoleEndpoint(runtime.node(), endpoints::getObject);
 	}
 
 }

@@ -2,7 +2,7 @@ package io.membership.console.autoconfigure;
 
 import io.membership.Internal;
 import io.membership.console.actuate.ClusterConsoleEndpoint;
-import io.membership.console.history.ClusterHistories;
+import io.membership.console.history.HistoryLifecycle;
 import io.membership.console.web.ConsoleFilter;
 import io.membership.console.web.ConsoleWebFilter;
 import io.membership.console.web.EndpointPath;
@@ -52,8 +52,9 @@ public class MembershipConsoleManagementContextConfiguration {
 		@ConditionalOnClass(JsonMapper.class)
 		@ConditionalOnAvailableEndpoint(endpoint = ClusterEventsEndpoint.class, exposure = EndpointExposure.WEB)
 		EventStreamFilter membershipEventStreamFilter(ObjectProvider<PathMappedEndpoints> endpoints,
-				ObjectProvider<ClusterHistories> histories) {
-			return new EventStreamFilter(new EndpointPath(EVENTS, endpoints::getObject), histories::getObject);
+				ObjectProvider<HistoryLifecycle> lifecycle) {
+			return new EventStreamFilter(new EndpointPath(EVENTS, endpoints::getObject),
+					() -> lifecycle.getObject().history());
 		}
 
 	}
@@ -74,8 +75,9 @@ public class MembershipConsoleManagementContextConfiguration {
 		@ConditionalOnClass(JsonMapper.class)
 		@ConditionalOnAvailableEndpoint(endpoint = ClusterEventsEndpoint.class, exposure = EndpointExposure.WEB)
 		EventStreamWebFilter membershipEventStreamWebFilter(ObjectProvider<PathMappedEndpoints> endpoints,
-				ObjectProvider<ClusterHistories> histories) {
-			return new EventStreamWebFilter(new EndpointPath(EVENTS, endpoints::getObject), histories::getObject);
+				ObjectProvider<HistoryLifecycle> lifecycle) {
+			return new EventStreamWebFilter(new EndpointPath(EVENTS, endpoints::getObject),
+					() -> lifecycle.getObject().history());
 		}
 
 	}

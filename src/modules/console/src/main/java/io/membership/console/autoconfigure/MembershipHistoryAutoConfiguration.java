@@ -1,9 +1,9 @@
 package io.membership.console.autoconfigure;
 
 import io.membership.console.actuate.ClusterEventsEndpointWebExtension;
-import io.membership.console.history.ClusterHistories;
+import io.membership.console.history.HistoryLifecycle;
 import io.membership.spring.actuate.ClusterEventsEndpoint;
-import io.membership.spring.autoconfigure.ClusterRuntimes;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.actuate.MembershipOperationsEndpointAutoConfiguration;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -26,14 +26,14 @@ import org.springframework.context.annotation.Bean;
 public final class MembershipHistoryAutoConfiguration {
 
 	@Bean
-	ClusterHistories membershipClusterHistories(ApplicationContext context, ClusterRuntimes runtimes) {
-		return new ClusterHistories(context, runtimes.nodes());
+	HistoryLifecycle membershipHistoryLifecycle(ApplicationContext context, ClusterRuntime runtime) {
+		return new HistoryLifecycle(context, runtime.node());
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterEventsEndpointWebExtension membershipClusterEventsEndpointWebExtension(ClusterHistories histories) {
-		return new ClusterEventsEndpointWebExtension(histories);
+	ClusterEventsEndpointWebExtension membershipClusterEventsEndpointWebExtension(HistoryLifecycle lifecycle) {
+		return new ClusterEventsEndpointWebExtension(lifecycle.history());
 	}
 
 }

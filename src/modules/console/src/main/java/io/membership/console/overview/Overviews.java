@@ -1,16 +1,12 @@
 package io.membership.console.overview;
 
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
 import io.membership.Internal;
 import io.membership.Subscription;
 import io.membership.spring.LocalNode;
-import io.membership.spring.LocalNodes;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -23,8 +19,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Provides the overview of each of the application's clusters, and lets other members
- * find this console.
+ * Provides the overview of the cluster, and lets other members find this console.
  */
 @Internal
 public final class Overviews
@@ -34,40 +29,41 @@ public final class Overviews
 
 	private final Supplier<@Nullable PathMappedEndpoints> endpoints;
 
-	private final Map<String, Source> sources = new HashMap<>();
+	private final LocalNode node;
 
-	private final List<Subscription> subscriptions = new ArrayList<>();
+	private final MemberCounts counts = new MemberCounts();
+
+	private final @Nullable AgreementCheck check;
+
+	private final Subscription subscription;
 
 	/**
 	 * Starts recording the numbers of members.
 	 * @param context the application's context
-	 * @param nodes the local members
+	 * @param node the local member
 	 * @param endpoints supplies the paths of all endpoints
 	 */
-	public Overviews(ApplicationContext context, LocalNodes nodes, Supplier<@Nullable PathMappedEndpoints> endpoints) {
+	public Overviews(ApplicationContext context, LocalNode node, Supplier<@Nullable PathMappedEndpoints> endpoints) {
 		this.context = context;
 		this.endpoints = endpoints;
-		for (LocalNode node : nodes.all()) {
-			Source source = new Source(node, new MemberCounts(), node.cluster().map(AgreementCheck::new).orElse(null));
-			this.sources.put(node.clusterName(), source);
-			this.subscriptions.add(node.membership().subscribeToMembers((change, member) -> source.count()));
-		}
+		this.node = node;
+		this.check = node.cluster().map(AgreementCheck::new).orElse(null);
+		this.subscription = node.membership().subscribeToMembers((change, member) -> count());
 	}
 
 	/**
-	 * Returns the overview of a cluster, without waiting for other members.
-	 * @param cluster name of the cluster within the application
-	 * @return the overview, or {@code null} if the cluster is unknown
+	 * Returns the overview, without waiting for other members.
+	 * @return the overview
 	 */
-	public @Nullable Overview get(String cluster) {
-		Source source = this.sources.get(cluster);
-		if (source == null) {
-			return null;
-		}
-		source.count();
-		AgreementCheck check = source.check();
-		return new Overview(source.node().memberlist().config().label(), Instant.now().getEpochSecond(),
-				source.counts().samples(), (check != null) ? check.read() : null);
+	public Overview get() {
+		count();
+		return new Overview(this.node.memberlist().config().label(), Instant.now().getEpochSecond(),
+				this.counts.samples(), (this.check != null) ? this.check.read() : null);
+	}
+
+	private synchronized void count() {
+		LocalNode.Counts now = this.node.counts();
+		this.counts.record(Instant.now(), now.present(), now.failed());
 	}
 
 	@Override
@@ -77,14 +73,13 @@ public final class Overviews
 		if (path != null) {
 			String location = ConsoleLocation.of(this.context.getEnvironment(), path,
 					this.context.containsBean("servletContext"));
-			this.sources.values()
-				.forEach((source) -> source.node().cluster().ifPresent((cluster) -> cluster.setConsole(location)));
+			this.node.cluster().ifPresent((cluster) -> cluster.setConsole(location));
 		}
 	}
 
 	@Override
 	public void destroy() {
-		this.subscriptions.forEach(Subscription::close);
+		this.subscription.close();
 	}
 
 	/**
@@ -98,15 +93,6 @@ public final class Overviews
 	 */
 	public record Overview(String name, long now, List<MemberCounts.Sample> counts,
 			@Nullable Agreement agreement) implements OperationResponseBody {
-	}
-
-	private record Source(LocalNode node, MemberCounts counts, @Nullable AgreementCheck check) {
-
-		synchronized void count() {
-			LocalNode.Counts now = this.node.counts();
-			this.counts.record(Instant.now(), now.present(), now.failed());
-		}
-
 	}
 
 }

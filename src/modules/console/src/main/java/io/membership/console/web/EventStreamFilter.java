@@ -5,10 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 
 import io.membership.Internal;
-import io.membership.console.history.ClusterHistories;
 import io.membership.console.history.ClusterHistory;
 import io.membership.console.history.HistoryStream;
-import io.membership.spring.Clusters;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
@@ -35,16 +33,16 @@ public final class EventStreamFilter implements Filter, AopInfrastructureBean {
 
 	private final EndpointPath path;
 
-	private final Supplier<ClusterHistories> histories;
+	private final Supplier<ClusterHistory> history;
 
 	/**
 	 * Creates the filter.
 	 * @param path path of the {@code clusterevents} endpoint
-	 * @param histories supplies the histories
+	 * @param history supplies the history
 	 */
-	public EventStreamFilter(EndpointPath path, Supplier<ClusterHistories> histories) {
+	public EventStreamFilter(EndpointPath path, Supplier<ClusterHistory> history) {
 		this.path = path;
-		this.histories = histories;
+		this.history = history;
 	}
 
 	@Override
@@ -56,12 +54,9 @@ public final class EventStreamFilter implements Filter, AopInfrastructureBean {
 			chain.doFilter(request, response);
 			return;
 		}
-		String cluster = http.getParameter("cluster");
-		ClusterHistory history = this.histories.get().get((cluster != null) ? cluster : Clusters.PRIMARY).orElse(null);
-		if (history == null) {
-			((HttpServletResponse) response).setStatus(HttpServletResponse.SC_NOT_FOUND);
-			return;
-		}
+
+		ClusterHistory history = this.history.get();
+
 		open(http, (HttpServletResponse) response, history);
 	}
 

@@ -4,16 +4,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 
 import io.membership.Internal;
-import io.membership.console.history.ClusterHistories;
 import io.membership.console.history.ClusterHistory;
 import io.membership.console.history.HistoryStream;
-import io.membership.spring.Clusters;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.FluxSink;
 import reactor.core.publisher.Mono;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.server.ServerWebExchange;
@@ -26,16 +23,16 @@ public final class EventStreamWebFilter implements WebFilter, AopInfrastructureB
 
 	private final EndpointPath path;
 
-	private final Supplier<ClusterHistories> histories;
+	private final Supplier<ClusterHistory> history;
 
 	/**
 	 * Creates the filter.
 	 * @param path path of the {@code clusterevents} endpoint
-	 * @param histories supplies the histories
+	 * @param history supplies the history
 	 */
-	public EventStreamWebFilter(EndpointPath path, Supplier<ClusterHistories> histories) {
+	public EventStreamWebFilter(EndpointPath path, Supplier<ClusterHistory> history) {
 		this.path = path;
-		this.histories = histories;
+		this.history = history;
 	}
 
 	@Override
@@ -45,13 +42,10 @@ public final class EventStreamWebFilter implements WebFilter, AopInfrastructureB
 		if (rest == null || !rest.isEmpty() || !ExchangeRequests.accepts(request, EventStreams.TYPE)) {
 			return chain.filter(exchange);
 		}
-		String cluster = request.getQueryParams().getFirst("cluster");
-		ClusterHistory history = this.histories.get().get((cluster != null) ? cluster : Clusters.PRIMARY).orElse(null);
+
+		ClusterHistory history = this.history.get();
 		ServerHttpResponse response = exchange.getResponse();
-		if (history == null) {
-			response.setStatusCode(HttpStatus.NOT_FOUND);
-			return response.setComplete();
-		}
+
 		EventStreams.HEADERS.forEach(response.getHeaders()::set);
 		long position = EventStreams.position(request.getHeaders().getFirst("Last-Event-ID"));
 		return response.writeAndFlushWith(events(history, position)

@@ -3,9 +3,8 @@
 const LIMIT_MILLIS = 30000;
 
 const here = location.pathname.replace(/\/+$/, '');
-let settings = {path: '', clusters: [], serf: true, endpoints: {}};
+let settings = {path: '', serf: true, endpoints: {}};
 let base = '';
-let cluster = null;
 
 export class Refused extends Error {
 }
@@ -15,10 +14,6 @@ export async function connect() {
   settings = await request(here, {});
   base = here.slice(0, here.length - settings.path.length);
   return settings;
-}
-
-export function choose(name) {
-  cluster = name === settings.clusters[0] ? null : name;
 }
 
 export function speaksSerf() {
@@ -32,9 +27,6 @@ export function can(endpoint, method = 'GET') {
 
 export function address(endpoint, path = '', parameters = {}) {
   const query = new URLSearchParams(parameters);
-  if (cluster) {
-    query.set('cluster', cluster);
-  }
   return `${base}${settings.endpoints[endpoint].path}${path}${query.size ? `?${query}` : ''}`;
 }
 
@@ -44,13 +36,12 @@ export function get(endpoint, path, parameters, options) {
 
 /** Loads the parts of the overview that the console's own endpoint provides. */
 export function overview() {
-  return request(`${here}/overview${cluster ? `?${new URLSearchParams({cluster})}` : ''}`, {});
+  return request(`${here}/overview`, {});
 }
 
 export function post(endpoint, path, body, limit) {
-  const content = cluster ? {...body, cluster} : body;
   return request(address(endpoint, path), {method: 'POST', headers: {'Content-Type': 'application/json', ...token()},
-    body: JSON.stringify(content)}, limit);
+    body: JSON.stringify(body)}, limit);
 }
 
 export function remove(endpoint, path, parameters) {

@@ -1,4 +1,4 @@
-import {can, choose, connect, speaksSerf} from './api.js';
+import {can, connect, speaksSerf} from './api.js';
 import * as diagnosis from './diagnosis.js';
 import {el, list} from './dom.js';
 import {health} from './health.js';
@@ -78,17 +78,6 @@ function update() {
   }
 }
 
-function showClusters() {
-  const choice = document.getElementById('cluster');
-  choice.replaceChildren(...settings.clusters.map((name) => el('option', {value: name}, name)));
-  choice.addEventListener('change', () => {
-    choose(choice.value);
-    start();
-    route();
-  });
-  document.getElementById('clusters').hidden = settings.clusters.length < 2;
-}
-
 document.getElementById('skip').addEventListener('click', () => main.focus());
 // A click anywhere in a row follows its link to a member, unless it selects text or hits another control.
 main.addEventListener('click', ({target}) => {
@@ -98,7 +87,6 @@ main.addEventListener('click', ({target}) => {
 });
 try {
   settings = await connect();
-  showClusters();
   onChange(update);
   addEventListener('hashchange', route);
   route();

@@ -10,13 +10,9 @@ const SOON_MILLIS = 200;
 const RECONNECT_MILLIS = 5000;
 const DIAGNOSIS_MILLIS = 15000;
 
-export const store = empty();
-
 /** The diagnosis is undefined until it has been loaded, and null if its endpoint is closed. */
-function empty() {
-  return {cluster: null, members: [], events: [], live: false, problem: null, overview: null, consoles: new Map(), leadership: null,
-    diagnosis: undefined, lossAt: 0, kinds: new Map()};
-}
+export const store = {cluster: null, members: [], events: [], live: false, problem: null, overview: null, consoles: new Map(), leadership: null,
+  diagnosis: undefined, lossAt: 0, kinds: new Map()};
 
 /** Returns the number of broadcasts that this member has missed or could not send. */
 export function losses({broadcastQueue, directBroadcast}) {
@@ -24,11 +20,9 @@ export function losses({broadcastQueue, directBroadcast}) {
 }
 
 const listeners = new Set();
-let source = null;
 let timer = null;
 let soon = false;
 let shown = true;
-let generation = 0;
 
 /** Calls a listener after each change. */
 export function onChange(listener) {
@@ -39,31 +33,26 @@ function changed() {
   listeners.forEach((listener) => listener());
 }
 
-/** Starts loading the selected cluster. */
+/** Starts loading the cluster. */
 export function start() {
-  generation++;
-  Object.assign(store, empty());
-  refresh(generation);
-  listen(generation);
-  poll(generation, FAST_MILLIS, can('cluster'), overview, (answer) => {
+  refresh();
+  listen();
+  poll(FAST_MILLIS, can('cluster'), overview, (answer) => {
     store.overview = answer;
     store.consoles = new Map(answer?.agreement?.views.map((view) => [view.name, view.console]));
   });
-  poll(generation, SLOW_MILLIS, can('clusterleadership'), () => get('clusterleadership'), (answer) => store.leadership = answer);
-  poll(generation, DIAGNOSIS_MILLIS, can('clusterdiagnosis'), () => get('clusterdiagnosis'), (answer) => store.diagnosis = answer);
+  poll(SLOW_MILLIS, can('clusterleadership'), () => get('clusterleadership'), (answer) => store.leadership = answer);
+  poll(DIAGNOSIS_MILLIS, can('clusterdiagnosis'), () => get('clusterdiagnosis'), (answer) => store.diagnosis = answer);
 }
 
 /** Loads something repeatedly. These requests cause traffic in the cluster, so a hidden page pauses them. */
-async function poll(current, millis, permitted, load, keep) {
+async function poll(millis, permitted, load, keep) {
   const answer = permitted ? await load().catch((error) => ({error: error.message})) : null;
-  if (current !== generation) {
-    return;
-  }
   keep(answer);
   if (permitted) {
     changed();
-    const again = () => document.hidden ? document.addEventListener('visibilitychange', again, {once: true}) : poll(current, millis, true, load, keep);
-    setTimeout(() => current === generation && again(), millis);
+    const again = () => document.hidden ? document.addEventListener('visibilitychange', again, {once: true}) : poll(millis, true, load, keep);
+    setTimeout(again, millis);
   }
 }
 
@@ -72,8 +61,7 @@ export function refreshSoon() {
   if (!soon) {
     soon = true;
     clearTimeout(timer);
-    const current = generation;
-    timer = setTimeout(() => refresh(current), SOON_MILLIS);
+    timer = setTimeout(refresh, SOON_MILLIS);
   }
 }
 
@@ -88,13 +76,10 @@ function showSoon() {
   }
 }
 
-async function refresh(current) {
+async function refresh() {
   soon = false;
   try {
     const answer = await get('cluster');
-    if (current !== generation) {
-      return;
-    }
     if (store.cluster && losses(answer) > losses(store.cluster)) {
       store.lossAt = Date.now();
     }
@@ -103,24 +88,19 @@ async function refresh(current) {
       isSelf: member.name === answer.self.name}));
     store.problem = null;
   } catch (error) {
-    if (current !== generation) {
-      return;
-    }
     store.problem = error.message;
   }
   changed();
   if (!soon) {
-    timer = setTimeout(() => refresh(current), store.live ? SLOW_MILLIS : FAST_MILLIS);
+    timer = setTimeout(refresh, store.live ? SLOW_MILLIS : FAST_MILLIS);
   }
 }
 
-function listen(current) {
-  source?.close();
-  source = null;
-  if (!can('clusterevents') || current !== generation) {
+function listen() {
+  if (!can('clusterevents')) {
     return;
   }
-  source = new EventSource(address('clusterevents'));
+  const source = new EventSource(address('clusterevents'));
   source.addEventListener('open', () => {
     store.live = true;
     changed();
@@ -144,7 +124,7 @@ function listen(current) {
     store.live = false;
     // The browser reconnects automatically unless the server rejected the request.
     if (source.readyState === EventSource.CLOSED) {
-      setTimeout(() => listen(current), RECONNECT_MILLIS);
+      setTimeout(listen, RECONNECT_MILLIS);
     }
   });
 }

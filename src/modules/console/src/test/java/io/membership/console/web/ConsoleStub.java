@@ -165,7 +165,7 @@ final class ConsoleStub implements AutoCloseable {
 	private Object answer(String path) {
 		List<MemberDescriptor> all = this.members;
 		return switch (path) {
-			case "clusterconsole" -> new ConsoleDescriptor("clusterconsole", List.of("primary"), true, this.endpoints);
+			case "clusterconsole" -> new ConsoleDescriptor("clusterconsole", true, this.endpoints);
 			case "cluster" -> new ClusterDescriptor(new Self(SELF, "10.20.0.2:7946", "alive", 1, 0), all, all.size(),
 					new Counts(all.size(), 0, 0, 0, 0), quorum(all), jobs(all), new BroadcastQueue(0, 0, 0, 0, 0),
 					new ClusterDescriptor.DirectBroadcast(0, 0, 0, 0, 0, 0), null);

@@ -14,7 +14,6 @@ import java.util.List;
 
 import com.jayway.jsonpath.JsonPath;
 import io.membership.cluster.Cluster;
-import io.membership.spring.Clusters;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -128,14 +127,12 @@ class ConsoleWebTests {
 	}
 
 	@Test
-	void readOnlyAccessShowsTheHistoryOfKnownClustersAndSendsNothing() throws Exception {
+	void readOnlyAccessShowsTheHistoryAndSendsNothing() throws Exception {
 		try (ConfigurableApplicationContext application = start(
 				"--management.endpoint.clusterevents.access=read-only")) {
 			URI events = root(application, "local.server.port", "/actuator/clusterevents");
 			assertThat(get(events, "application/json").body()).contains("\"events\":[");
-			HttpResponse<String> unknown = get(URI.create(events + "?cluster=wan"), "application/json");
-			assertThat(unknown.statusCode()).isEqualTo(400);
-			assertThat(unknown.body()).contains("There is no cluster 'wan'.", Clusters.PRIMARY);
+
 			HttpRequest send = HttpRequest.newBuilder(events)
 				.header("Content-Type", "application/json")
 				.POST(HttpRequest.BodyPublishers.ofString("{\"name\": \"deploy\"}"))

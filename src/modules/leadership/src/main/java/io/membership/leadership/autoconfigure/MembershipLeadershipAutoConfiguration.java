@@ -48,9 +48,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 
 /**
- * Auto-configuration of {@link Leadership} in the primary cluster: the session of this
- * member, its roles, and with {@code membership.leadership.voter=true} a voter. A single
- * instance grants its roles and locks itself.
+ * Auto-configuration of {@link Leadership}: the session of this member, its roles, and
+ * with {@code membership.leadership.voter=true} a voter. A single instance grants its
+ * roles and locks itself.
  *
  * @since 0.1.0
  */
@@ -74,8 +74,8 @@ public final class MembershipLeadershipAutoConfiguration {
 
 	private final MembershipLeadershipProperties properties;
 
-	MembershipLeadershipAutoConfiguration(Optional<ClusterRuntime> primary, MembershipLeadershipProperties properties) {
-		this.cluster = primary.map((runtime) -> runtime.node()
+	MembershipLeadershipAutoConfiguration(Optional<ClusterRuntime> member, MembershipLeadershipProperties properties) {
+		this.cluster = member.map((runtime) -> runtime.node()
 			.cluster()
 			.orElseThrow(() -> new ConfigException("protocol",
 					"it is memberlist, which has no tags to find voters by, but membership-leadership is on the class path.",

@@ -34,7 +34,7 @@ public final class MembershipLeadershipMetricsAutoConfiguration {
 	LeadershipMeters membershipLeadershipMeters(LeadershipRuntime runtime, ObjectProvider<VoterRunner> voter,
 			Optional<MembershipProperties> properties) {
 		return new LeadershipMeters(runtime.candidacies(), Optional.ofNullable(voter.getIfAvailable()),
-				properties.map(ClusterNameTag::ofPrimary).orElseGet(Tags::empty));
+				properties.map(ClusterNameTag::of).orElseGet(Tags::empty));
 	}
 
 }

@@ -5,7 +5,6 @@ import java.util.Optional;
 
 import io.membership.coordination.Coordination;
 import io.membership.leadership.session.Candidacies;
-import io.membership.spring.Clusters;
 import io.membership.spring.guard.Lease;
 
 /** A role, which is the lease behind {@code @LeaderElected}. */
@@ -30,11 +29,6 @@ public final class RoleLease implements Lease {
 		candidacies.stand(role);
 		// the first lookup starts the replication, which must precede the first trigger
 		history.ifPresent((coordination) -> coordination.lastRun(role));
-	}
-
-	@Override
-	public String cluster() {
-		return Clusters.PRIMARY;
 	}
 
 	@Override

@@ -14,7 +14,7 @@ import io.membership.leadership.LeadershipEvent;
 import io.membership.leadership.voter.GossipedVoters;
 import io.membership.leadership.voter.VoterOperations;
 import io.membership.leadership.voter.VoterRunner;
-import io.membership.spring.LocalNodes;
+import io.membership.spring.LocalNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -166,11 +166,11 @@ class LeadershipApplicationTests {
 	}
 
 	private static String name(ConfigurableApplicationContext context) {
-		return context.getBean(LocalNodes.class).primary().memberlist().config().name();
+		return context.getBean(LocalNode.class).memberlist().config().name();
 	}
 
 	private static int port(ConfigurableApplicationContext context) {
-		return context.getBean(LocalNodes.class).primary().memberlist().localMember().address().getPort();
+		return context.getBean(LocalNode.class).memberlist().localMember().address().getPort();
 	}
 
 	private ConfigurableApplicationContext run(String name, String... further) {

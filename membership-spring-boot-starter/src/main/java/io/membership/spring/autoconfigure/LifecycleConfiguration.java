@@ -1,0 +1,76 @@
+package io.membership.spring.autoconfigure;
+
+import java.time.Duration;
+import java.util.Objects;
+
+import io.membership.ConfigException;
+import io.membership.SettingRules;
+import io.membership.spring.lifecycle.LeaveCompletionLifecycle;
+import io.membership.spring.lifecycle.MemberLeave;
+import io.membership.spring.lifecycle.MembershipLeaveLifecycle;
+import io.membership.spring.lifecycle.MembershipTransportLifecycle;
+
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/**
+ * Starts and stops the member with the application. These beans back off in a child
+ * context, because the member belongs to the parent.
+ */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnBean(ClusterRuntime.class)
+class LifecycleConfiguration {
+
+	@Bean
+	@ConditionalOnMissingBean
+	MembershipTransportLifecycle membershipTransportLifecycle(ClusterRuntime runtime) {
+		MembershipProperties properties = runtime.properties();
+		Duration waitForJoin = Objects.requireNonNullElse(properties.waitForJoin(), Duration.ZERO);
+		SettingRules.notNegative("wait-for-join", waitForJoin);
+		if (properties.failFast() && waitForJoin.isZero()) {
+			throw new ConfigException("fail-fast",
+					"it is true, but wait-for-join is 0s or not set, so no member is waited for.",
+					"Set membership.wait-for-join to the longest time that joining may take, or membership.fail-fast to false.");
+		}
+		int minMembers = properties.start().minMembers();
+		SettingRules.between("start.min-members", minMembers, 1, Integer.MAX_VALUE);
+		if (minMembers > 2 && waitForJoin.isZero()) {
+			throw new ConfigException("start.min-members",
+					"it is " + minMembers + ", but wait-for-join is 0s or not set, so the start waits for no member.",
+					"Set membership.wait-for-join to the longest time that the start may wait.");
+		}
+		return new MembershipTransportLifecycle(runtime.node(), waitForJoin, minMembers, properties.failFast(),
+				runtime.beforeStart());
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnBean(ClusterRuntime.class)
+	@ConditionalOnBooleanProperty(name = "membership.leave.on-shutdown", matchIfMissing = true)
+	static class Leave {
+
+		@Bean
+		@ConditionalOnMissingBean
+		MemberLeave membershipMemberLeave(ClusterRuntime runtime) {
+			Duration timeout = runtime.properties().leave().timeout();
+			SettingRules.notNegative("leave.timeout", timeout);
+			return new MemberLeave(runtime.node(), timeout);
+		}
+
+		@Bean
+		@ConditionalOnMissingBean
+		MembershipLeaveLifecycle membershipLeaveLifecycle(MemberLeave leave) {
+			return new MembershipLeaveLifecycle(leave);
+		}
+
+		@Bean
+		@ConditionalOnMissingBean
+		LeaveCompletionLifecycle membershipLeaveCompletionLifecycle(MemberLeave leave) {
+			return new LeaveCompletionLifecycle(leave);
+		}
+
+	}
+
+}
