@@ -67,7 +67,6 @@
 		<axe-core.version>4.6.3</axe-core.version>
 		<!-- Consensus, for membership-leadership. -->
 		<ratis.version>3.2.2</ratis.version>
-		<shedlock.version>7.10.1</shedlock.version>
 		<msgpack.version>0.9.12</msgpack.version>
 		<re2j.version>1.8</re2j.version>
 		<jmdns.version>3.6.1</jmdns.version>
@@ -199,12 +198,6 @@
 				<groupId>com.google.errorprone</groupId>
 				<artifactId>error_prone_annotations</artifactId>
 				<version>${error-prone.version}</version>
-			</dependency>
-			<!-- Optional, for applications whose scheduled methods use ShedLock. -->
-			<dependency>
-				<groupId>net.javacrumbs.shedlock</groupId>
-				<artifactId>shedlock-core</artifactId>
-				<version>${shedlock.version}</version>
 			</dependency>
 			<!-- For tests only: the core reads and writes msgpack itself. -->
 			<dependency>

@@ -312,7 +312,7 @@ tests:
             exp_annotations:
               summary: "The voters of the cluster have no leader"
               description: >-
-                No member can become a leader, and no lock can be taken. A majority of the voters must run and reach each other;
+                No member can become a leader. A majority of the voters must run and reach each other;
                 the endpoint clusterleadership of each shows what it waits for.
       - alertname: MembershipVoterStopped
         eval_time: 4m

@@ -266,7 +266,7 @@ groups:
         annotations:
           summary: "The voters of {{ or $labels.cluster `the cluster` }} have no leader"
           description: >-
-            No member can become a leader, and no lock can be taken. A majority of the voters must run and reach each other;
+            No member can become a leader. A majority of the voters must run and reach each other;
             the endpoint clusterleadership of each shows what it waits for.
 
       - alert: MembershipVoterStopped

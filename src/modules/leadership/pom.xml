@@ -12,7 +12,7 @@
 
 	<artifactId>membership-leadership</artifactId>
 	<name>Membership Leadership</name>
-	<description>Leaders and locks by consensus among a few members of the cluster</description>
+	<description>Leader election by consensus among a few members of the cluster</description>
 
 	<dependencies>
 		<dependency>
@@ -36,17 +36,6 @@
 		<dependency>
 			<groupId>org.jspecify</groupId>
 			<artifactId>jspecify</artifactId>
-		</dependency>
-		<!-- Optional: what an application brings that uses their locks. -->
-		<dependency>
-			<groupId>org.springframework.integration</groupId>
-			<artifactId>spring-integration-core</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>net.javacrumbs.shedlock</groupId>
-			<artifactId>shedlock-core</artifactId>
-			<optional>true</optional>
 		</dependency>
 		<!-- For the compiler only: gRPC in Ratis and Boot's health types carry these annotations, and javac warns of one it
 			cannot find. -->
@@ -84,22 +73,6 @@
 		<dependency>
 			<groupId>org.springframework.cloud</groupId>
 			<artifactId>spring-cloud-context</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<!-- The control for the lock registry. -->
-		<dependency>
-			<groupId>org.springframework.integration</groupId>
-			<artifactId>spring-integration-jdbc</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>org.postgresql</groupId>
-			<artifactId>postgresql</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>com.zaxxer</groupId>
-			<artifactId>HikariCP</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

@@ -16,7 +16,7 @@ function pages(folder, ...first) {
 
 const groups = {
   'Getting started': ['getting-started'],
-  Guides: pages('guides', 'member-events', 'messaging', 'service-discovery', 'scheduled-jobs', 'leaders-and-locks', 'caching',
+  Guides: pages('guides', 'member-events', 'messaging', 'service-discovery', 'scheduled-jobs', 'leader-election', 'caching',
     'testing', 'security', 'monitoring', 'kubernetes'),
   Reference: pages('reference', 'guarantees', 'properties', 'endpoints', 'meters', 'troubleshooting'),
   Internals: pages('internals', 'architecture', 'algorithms', 'benchmarks')

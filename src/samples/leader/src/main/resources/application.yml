@@ -3,7 +3,7 @@ spring:
     name: leader
 
 # Only this machine can reach the application and the cluster. Before you open this up, configure keys and certificates:
-# see src/docs/guides/security.md and src/docs/guides/leaders-and-locks.md.
+# see src/docs/guides/security.md and src/docs/guides/leader-election.md.
 server:
   address: 127.0.0.1
   port: 8100

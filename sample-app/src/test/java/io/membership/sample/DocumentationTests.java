@@ -49,7 +49,7 @@ class DocumentationTests {
 	private static final List<Map.Entry<String, String>> SECTIONS = List.of(
 			Map.entry("membership\\.services\\..*", "Service discovery"),
 			Map.entry("membership\\.remote-events\\..*", "Remote events and caching (membership-bus)"),
-			Map.entry("membership\\.leadership\\..*", "Leaders and locks (membership-leadership)"),
+			Map.entry("membership\\.leadership\\..*", "Leader election (membership-leadership)"),
 			Map.entry("membership\\.(rpc|event-handler|seeds\\.mdns).*", "Serf agent features (membership-agent)"),
 			Map.entry("membership\\.test\\..*", "Testing (membership-spring-boot-starter-test)"),
 			Map.entry("management\\..*", "Actuator"));

@@ -37,7 +37,7 @@ record OptionalModule(String artifact, String markerClass, @Nullable String prop
 			// web console
 			new OptionalModule("membership-console", "io.membership.console.actuate.ClusterConsoleEndpoint", null,
 					List.of(), List.of("clusterconsole", EVENTS)),
-			// leader election and locks
+			// leader election
 			new OptionalModule("membership-leadership", "io.membership.leadership.Leadership",
 					"io.membership.leadership.autoconfigure.MembershipLeadershipProperties", List.of("leadership"),
 					List.of("clusterleadership")));

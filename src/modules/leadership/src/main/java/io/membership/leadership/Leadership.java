@@ -47,7 +47,7 @@ public interface Leadership {
 	 * role.
 	 * @param role name of the role
 	 */
-	@SuppressWarnings("NamedLikeContextualKeyword") // as Spring Integration calls it
+	@SuppressWarnings("NamedLikeContextualKeyword") // the usual term for giving up a role
 	void yield(String role);
 
 	/**

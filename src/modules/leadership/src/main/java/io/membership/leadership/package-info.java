@@ -1,5 +1,5 @@
 /**
- * Leaders and locks among the members of a cluster, by consensus of a few voters. Start
+ * Leader election among the members of a cluster, by consensus of a few voters. Start
  * with {@link io.membership.leadership.Leadership} and
  * {@link io.membership.leadership.LeaderElected}.
  */

@@ -44,7 +44,7 @@ class LeadershipDocumentTests {
 	private final String page;
 
 	LeadershipDocumentTests() throws IOException {
-		this.page = Files.readString(Path.of("../../docs/guides/leaders-and-locks.md"));
+		this.page = Files.readString(Path.of("../../docs/guides/leader-election.md"));
 	}
 
 	@Test

@@ -18,7 +18,7 @@ import javax.tools.ToolProvider;
 /**
  * The Java examples in the README and the user guide. Each is a complete source file, so
  * that a reader can paste it. The tests in {@code testing.md} and the examples of
- * {@code leaders-and-locks.md} are left to the modules that these pages describe.
+ * {@code leader-election.md} are left to the modules that these pages describe.
  */
 public final class DocumentExamples {
 
@@ -72,7 +72,7 @@ public final class DocumentExamples {
 	private static List<Path> documents() throws IOException {
 		try (Stream<Path> files = Files.walk(Path.of("../src/docs"))) {
 			return Stream.concat(Stream.of(Path.of("../README.md")), files)
-				.filter((file) -> file.toString().endsWith(".md") && !file.endsWith("leaders-and-locks.md")
+				.filter((file) -> file.toString().endsWith(".md") && !file.endsWith("leader-election.md")
 						&& !file.startsWith("../src/docs/site"))
 				.sorted()
 				.toList();

@@ -8,16 +8,15 @@ export const optional = true;
 export const serf = true;
 
 const ASK_MILLIS = 4000;
-const ROLE = 'leader/';
 
 let parts = null;
 let asked = 0;
 let answer = null;
 
 export function show(root) {
-  parts = {state: el('p', {class: 'quiet', role: 'status'}), voters: el('div'), locks: el('div'),
-    empty: el('p', {class: 'empty', hidden: true}, 'No member has a role or a lock.')};
-  root.append(el('div', {class: 'toolbar'}, parts.state), el('div', {class: 'stack'}, parts.voters, el('div', {class: 'card table'}, parts.locks, parts.empty)));
+  parts = {state: el('p', {class: 'quiet', role: 'status'}), voters: el('div'), roles: el('div'),
+    empty: el('p', {class: 'empty', hidden: true}, 'No member has a role.')};
+  root.append(el('div', {class: 'toolbar'}, parts.state), el('div', {class: 'stack'}, parts.voters, el('div', {class: 'card table'}, parts.roles, parts.empty)));
   asked = 0;
   answer = null;
   update();
@@ -39,16 +38,16 @@ export async function update() {
   }
 }
 
-function draw({voter, sessions, locks}) {
+function draw({voter, sessions, roles}) {
   parts.state.textContent = describe(voter, sessions.length);
   const voters = voter?.voters ?? [];
   const statuses = voters.map((id) => store.members.find(({name}) => name === memberOf(id))?.state ?? 'unknown');
   parts.voters.hidden = voters.length === 0;
   list(parts.voters, voters.length ? [{key: 'voters', version: JSON.stringify([voter.leading, voter.leader, voters, statuses]),
     render: () => el('section', {class: 'card table', 'aria-label': 'Voters'}, rows('Voters', ['Voter', 'Status'], voters.map((id, i) => voterRow(id, statuses[i], voter))))}] : []);
-  list(parts.locks, locks.length ? [{key: 'locks', version: JSON.stringify(locks),
-    render: () => rows('Roles and locks', ['Name', 'Kind', 'Member', 'Token'], locks.map(lockRow))}] : []);
-  parts.empty.hidden = locks.length > 0;
+  list(parts.roles, roles.length ? [{key: 'roles', version: JSON.stringify(roles),
+    render: () => rows('Roles', ['Name', 'Member', 'Token'], roles.map(roleRow))}] : []);
+  parts.empty.hidden = roles.length > 0;
 }
 
 function describe(voter, sessions) {
@@ -82,18 +81,16 @@ function voterRow(id, status, {leading, leader}) {
   const present = status === 'alive' || status === 'suspect';
   return el('tr', {}, el('th', {scope: 'row'}, memberLink(memberOf(id)), id === leader && el('span', {class: 'tag'}, 'leads')), el('td', {}, badge(status)),
     el('td', {class: 'actions'}, operable && present && button('Let it lead\u2026', 'transfer', id,
-      {title: `Let ${memberOf(id)} lead the voters?`, text: 'Roles and locks stay with their members.', action: 'Transfer'}),
+      {title: `Let ${memberOf(id)} lead the voters?`, text: 'Roles stay with their members.', action: 'Transfer'}),
     operable && !present && button('Remove\u2026', 'remove', id, {title: `Remove ${memberOf(id)} from the voters?`, danger: true, action: 'Remove',
       text: 'Do this only if the member does not come back. Another member with membership.leadership.voter=true then takes its place.'})));
 }
 
-function lockRow({name, member, token}) {
-  const role = name.startsWith(ROLE);
-  const text = role ? name.slice(ROLE.length) : name;
-  return el('tr', {}, el('th', {scope: 'row', class: 'name'}, text), el('td', {}, role ? 'role' : 'lock'),
-    el('td', {'data-label': 'Member'}, member ? memberLink(member) : role ? 'free soon' : 'taken until it expires'), el('td', {'data-label': 'Token'}, String(token)),
-    el('td', {class: 'actions'}, role && member === store.cluster.self.name && can('clusterleadership', 'POST') && button('Give up\u2026', 'yield', text,
-      {title: `Give up the role ${text}?`, text: 'This member stops its work, and another one may lead.', action: 'Give up'})));
+function roleRow({name, member, token}) {
+  return el('tr', {}, el('th', {scope: 'row', class: 'name'}, name),
+    el('td', {'data-label': 'Member'}, member ? memberLink(member) : 'free soon'), el('td', {'data-label': 'Token'}, String(token)),
+    el('td', {class: 'actions'}, member === store.cluster.self.name && can('clusterleadership', 'POST') && button('Give up\u2026', 'yield', name,
+      {title: `Give up the role ${name}?`, text: 'This member stops its work, and another one may lead.', action: 'Give up'})));
 }
 
 function button(label, operation, name, question) {

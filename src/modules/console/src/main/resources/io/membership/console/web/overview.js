@@ -12,7 +12,6 @@ export const needs = ['cluster'];
 const ROWS = 8;
 const CHANGES = 6;
 const REPETITIVE = ['stalled', 'updated', 'messages-lost', 'suspected', 'recovered'];
-const ROLE = 'leader/';
 
 let parts = null;
 
@@ -39,7 +38,7 @@ export function update() {
     deviating.length > 0 && item(deviations, deviating, store.overview.agreement.members),
     item(trend),
     speaksSerf() && can('clusterevents') && item(changes, recent()),
-    item(owners, store.cluster.jobs, store.leadership?.locks?.filter(({name}) => name.startsWith(ROLE)) ?? []),
+    item(owners, store.cluster.jobs, store.leadership?.roles ?? []),
     found.length === 0 && item(findings, store.diagnosis && {findings: [], error: store.diagnosis.error}),
   ].filter(Boolean) : []);
   const plot = parts.panels.querySelector('.plot');
@@ -140,7 +139,7 @@ function changes(events) {
 }
 
 function owners(jobs, roles) {
-  const all = [...jobs.map(({key, owner}) => [key, 'job', owner]), ...roles.map(({name, member}) => [name.slice(ROLE.length), 'leader', member])]
+  const all = [...jobs.map(({key, owner}) => [key, 'job', owner]), ...roles.map(({name, member}) => [name, 'leader', member])]
     .sort((one, other) => Boolean(one[2]) - Boolean(other[2]));
   const name = 'Jobs and leaders';
   return panel(name, can('clusterleadership') && el('a', {href: '#leaders'}, 'Leaders'), all.length

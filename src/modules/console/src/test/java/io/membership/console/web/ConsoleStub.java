@@ -234,10 +234,10 @@ final class ConsoleStub implements AutoCloseable {
 			.of("voter",
 					Map.of("id", voters.get(0), "problem", "", "leading", true, "leader", voters.get(0), "term", 7,
 							"applied", 1204, "voters", voters),
-					"sessions", List.of(SELF, members.get(1).name()), "locks",
-					List.of(Map.of("name", "leader/reports", "member", SELF, "token", 1797935775074L),
+					"sessions", List.of(SELF, members.get(1).name()), "roles",
+					List.of(Map.of("name", "reports", "member", SELF, "token", 1797935775074L),
 							Map.of("name", "invoices", "member", members.get(1).name(), "token", 1797935814390L),
-							Map.of("name", "leader/nightly-clean-up", "token", 1797935820863L)));
+							Map.of("name", "nightly-clean-up", "token", 1797935820863L)));
 	}
 
 	private ServiceDescriptor service(String name, List<MemberDescriptor> members) {

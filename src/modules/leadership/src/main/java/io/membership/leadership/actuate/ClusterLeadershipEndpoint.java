@@ -31,7 +31,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 
 /**
- * Exposes voters, sessions and locks, and transfers leadership. Read-only unless {@code
+ * Exposes voters, sessions and roles, and transfers leadership. Read-only unless {@code
  * management.endpoint.clusterleadership.access} is {@code unrestricted}.
  */
 @WebEndpoint(id = "clusterleadership", defaultAccess = Access.READ_ONLY)
@@ -128,10 +128,10 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 		Map<Long, Session> sessions = table.sessions()
 			.stream()
 			.collect(Collectors.toMap(Session::id, Function.identity()));
-		List<Held> locks = table.locks().stream().map((lock) -> Held.of(lock, sessions.get(lock.session()))).toList();
+		List<Held> roles = table.locks().stream().map((lock) -> Held.of(lock, sessions.get(lock.session()))).toList();
 		List<String> members = table.sessions().stream().map(Session::member).sorted().toList();
 		return new Description(this.voter.map(VoterOperations::runner).map(VoterState::of).orElse(null), members,
-				locks);
+				roles);
 	}
 
 	/**
@@ -139,10 +139,10 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 	 *
 	 * @param voter the voter of this member; {@code null} if it is none
 	 * @param sessions names of the members that have a session
-	 * @param locks roles and locks that are not free
+	 * @param roles the roles that are not free
 	 */
 	public record Description(@Nullable VoterState voter, List<String> sessions,
-			List<Held> locks) implements OperationResponseBody {
+			List<Held> roles) implements OperationResponseBody {
 
 	}
 
@@ -171,11 +171,10 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 	}
 
 	/**
-	 * A lock.
+	 * A role that is taken.
 	 * 
-	 * @param name its name; that of a role begins with {@code leader/}
-	 * @param member name of the member that holds it; {@code null} during the lock delay,
-	 * and for a lock with a time to live
+	 * @param name its name
+	 * @param member name of the member that holds it; {@code null} during the lock delay
 	 * @param token fencing token of the latest holder
 	 */
 	public record Held(String name, @Nullable String member, long token) {

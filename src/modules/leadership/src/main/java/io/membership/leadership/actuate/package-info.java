@@ -1,4 +1,4 @@
-/** Endpoint, health and meters of leaders and locks. */
+/** Endpoint, health and meters of leader election. */
 @Internal
 @NullMarked
 package io.membership.leadership.actuate;

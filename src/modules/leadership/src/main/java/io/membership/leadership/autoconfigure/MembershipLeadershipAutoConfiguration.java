@@ -50,7 +50,7 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 /**
  * Auto-configuration of {@link Leadership}: the session of this member, its roles, and
  * with {@code membership.leadership.voter=true} a voter. A single instance grants its
- * roles and locks itself.
+ * roles itself.
  *
  * @since 0.1.0
  */

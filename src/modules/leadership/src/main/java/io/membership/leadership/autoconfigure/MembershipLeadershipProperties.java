@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.StringUtils;
 
 /**
- * The {@code membership.leadership.*} properties: leaders and locks by consensus of a few
+ * The {@code membership.leadership.*} properties: leader election by consensus of a few
  * members.
  *
  * @param voter Whether this member is one of the voters. Use three or five voters; all
@@ -23,34 +23,22 @@ import org.springframework.util.StringUtils;
  * addresses.
  * @param storage Directory in which the voter keeps its log. Required for voters; must
  * survive restarts.
- * @param lease How long a member keeps its roles and locks when it cannot reach a voter.
- * A shorter lease replaces a failed leader sooner, and a longer one survives longer
- * interruptions.
- * @param lockDelay How long a role or lock remains unavailable after its holder has
- * failed, so that the holder can stop its work. Raise it if the work takes longer to
- * stop; a failed holder is then replaced that much later.
+ * @param lease How long a member keeps its roles when it cannot reach a voter. A shorter
+ * lease replaces a failed leader sooner, and a longer one survives longer interruptions.
+ * @param lockDelay How long a role remains unavailable after its holder has failed, so
+ * that the holder can stop its work. Raise it if the work takes longer to stop; a failed
+ * holder is then replaced that much later.
  * @param ssl Certificates of the voters and their clients.
- * @param lockRegistry The LockRegistry for Spring Integration.
- * @param shedlock The LockProvider for ShedLock.
  * @since 0.1.0
  */
 @ConfigurationProperties("membership.leadership")
 public record MembershipLeadershipProperties(@DefaultValue("false") boolean voter, @DefaultValue("3") int expect,
 		@DefaultValue("7947") int port, @Nullable String bindAddress, @Nullable Path storage,
-		@DefaultValue("5s") Duration lease, @DefaultValue("1s") Duration lockDelay, @DefaultValue Ssl ssl,
-		@DefaultValue Adapter lockRegistry, @DefaultValue Adapter shedlock) {
-
-	/**
-	 * An adapter that offers the locks of the voters to another framework.
-	 *
-	 * @param enabled Whether to provide this adapter as a bean.
-	 */
-	public record Adapter(@DefaultValue("false") boolean enabled) {
-	}
+		@DefaultValue("5s") Duration lease, @DefaultValue("1s") Duration lockDelay, @DefaultValue Ssl ssl) {
 
 	/**
 	 * Certificates of the voters and their clients.
-	 * 
+	 *
 	 * @param bundle Name of the SSL bundle with a key and a trust store. Its authorities
 	 * must issue certificates to members of this cluster only: they prove that a peer
 	 * belongs to it.

@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** The roles for which this member is a candidate. Each role is a lock. */
 public final class Candidacies implements Leadership {
 
-	private static final String PREFIX = "leader/";
-
 	private final SessionKeeper sessions;
 
 	private final VoterConnection voters;
@@ -51,13 +49,12 @@ public final class Candidacies implements Leadership {
 
 	@Override
 	public synchronized void stand(String role) {
-		if (role.isBlank() || role.length() > CommandCodec.MAX_NAME - PREFIX.length()) {
-			throw new IllegalArgumentException(
-					"The name of a role has 1 to " + (CommandCodec.MAX_NAME - PREFIX.length()) + " characters, but '"
-							+ role + "' has " + role.length());
+		if (role.isBlank() || role.length() > CommandCodec.MAX_NAME) {
+			throw new IllegalArgumentException("The name of a role has 1 to " + CommandCodec.MAX_NAME
+					+ " characters, but '" + role + "' has " + role.length());
 		}
 		Candidate candidate = this.roles.computeIfAbsent(role,
-				(name) -> new Candidate(name, PREFIX + name, this.sessions, this.listener, this.lease));
+				(name) -> new Candidate(name, this.sessions, this.listener, this.lease));
 		if (this.running) {
 			start(candidate);
 		}
@@ -151,7 +148,7 @@ public final class Candidacies implements Leadership {
 	@Override
 	public Optional<String> leader(String role, Consistency consistency) {
 		try {
-			return this.voters.read(PREFIX + role, consistency).sessions().stream().map(Session::member).findFirst();
+			return this.voters.read(role, consistency).sessions().stream().map(Session::member).findFirst();
 		}
 		catch (IOException ex) {
 			throw new VotersUnavailableException("No voter can tell which member leads '" + role + "' with consistency "

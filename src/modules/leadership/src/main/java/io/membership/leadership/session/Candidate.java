@@ -33,8 +33,6 @@ final class Candidate {
 
 	private final String role;
 
-	private final String lock;
-
 	private final SessionKeeper sessions;
 
 	private final RoleListener listener;
@@ -55,9 +53,8 @@ final class Candidate {
 
 	private boolean reachable = true;
 
-	Candidate(String role, String lock, SessionKeeper sessions, RoleListener listener, Duration restAfterYield) {
+	Candidate(String role, SessionKeeper sessions, RoleListener listener, Duration restAfterYield) {
 		this.role = role;
-		this.lock = lock;
 		this.sessions = sessions;
 		this.listener = listener;
 		this.restAfterYield = restAfterYield;
@@ -148,7 +145,7 @@ final class Candidate {
 
 	private Optional<HeldLock> tryLock() {
 		try {
-			Optional<HeldLock> won = this.sessions.tryLock(this.lock);
+			Optional<HeldLock> won = this.sessions.tryLock(this.role);
 			this.reachable = true;
 			return won;
 		}

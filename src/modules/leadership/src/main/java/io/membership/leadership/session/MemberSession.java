@@ -3,8 +3,7 @@ package io.membership.leadership.session;
 import java.time.Duration;
 
 /**
- * This member's local view of its session. Once it has expired, it stays expired. A lock
- * with a time to live has a separate one, with a negative id, that is never renewed.
+ * This member's local view of its session. Once it has expired, it stays expired.
  * Thread-safe.
  */
 final class MemberSession {
@@ -46,14 +45,6 @@ final class MemberSession {
 	 */
 	void renewed(long sent) {
 		this.until = sent + this.leaseNanos;
-	}
-
-	boolean isTimed() {
-		return this.id < 0;
-	}
-
-	Duration remaining() {
-		return Duration.ofNanos(this.until - this.clock.nanos());
 	}
 
 	void end() {

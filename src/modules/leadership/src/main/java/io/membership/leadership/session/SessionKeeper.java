@@ -7,15 +7,12 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 import io.membership.leadership.Consistency;
 import io.membership.leadership.session.HeldLock.Release;
 import io.membership.leadership.table.Answer;
 import io.membership.leadership.table.Command;
-import io.membership.leadership.table.CommandCodec;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,12 +24,6 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 public final class SessionKeeper implements AutoCloseable {
-
-	/** Timeout for a caller without a deadline. Requests normally fail sooner. */
-	public static final Duration NO_DEADLINE = Duration.ofMinutes(1);
-
-	/** Beyond this many, locks with a time to live are left to expire. */
-	private static final int MAX_UNCONFIRMED = 10_000;
 
 	/** Renewals within a lease, so that some may fail. */
 	private static final int RENEWALS = 4;
@@ -65,10 +56,6 @@ public final class SessionKeeper implements AutoCloseable {
 	private final Worker worker = new Worker("membership-session", this::keepAlive);
 
 	private final Worker releaser = new Worker("membership-lock-release", this::repeatReleases);
-
-	private final Requests requests = new Requests();
-
-	private final AtomicInteger generation = new AtomicInteger();
 
 	private volatile @Nullable MemberSession session;
 
@@ -106,76 +93,6 @@ public final class SessionKeeper implements AutoCloseable {
 	 * @throws IOException if no leader has answered in time
 	 */
 	public Optional<HeldLock> tryLock(String name) throws IOException {
-		return tryLock(name, Duration.ZERO, NO_DEADLINE);
-	}
-
-	/**
-	 * Acquires a lock if it is free, and renews it with the session.
-	 * @param name name of the lock
-	 * @param protection how long no other member gets the lock after this one has become
-	 * unresponsive, if that should be longer than the lease and the lock delay
-	 * @param timeout how long to wait for the voters
-	 * @return the lock; empty if another member or another caller in this process has it
-	 * @throws IOException if no leader has answered in time, or the thread is interrupted
-	 */
-	public Optional<HeldLock> tryLock(String name, Duration protection, Duration timeout) throws IOException {
-		// the latest renewal can be a whole interval old
-		Duration covered = this.lease.minus(this.lease.dividedBy(RENEWALS));
-		long extraDelay = protection.isZero() ? 0 : Math.max(0, protection.minus(covered).toMillis());
-		return this.requests.await(() -> acquireIfFree(name, extraDelay), timeout, HeldLock::releaseOnThisThread);
-	}
-
-	/**
-	 * Acquires a lock for a fixed time if it is free. It does not depend on the session,
-	 * so it outlasts a pause, a partition or a crash of this member.
-	 * @param name name of the lock
-	 * @param timeToLive when the lock expires unless it is released or extended
-	 * @param timeout how long to wait for the voters
-	 * @return the lock; empty if it is taken
-	 * @throws IOException if no leader has answered in time, or the thread is interrupted
-	 */
-	public Optional<HeldLock> tryLockFor(String name, Duration timeToLive, Duration timeout) throws IOException {
-		if (name.length() > CommandCodec.MAX_NAME) {
-			// the voters would also reject each attempt to release it
-			throw new IOException(
-					"The name has " + name.length() + " characters; the limit is " + CommandCodec.MAX_NAME);
-		}
-		long owner = ThreadLocalRandom.current().nextLong(Long.MIN_VALUE, 0);
-		return this.requests.await(() -> hold(owner, name, 0, timeToLive), timeout, HeldLock::releaseOnThisThread);
-	}
-
-	Optional<HeldLock> extend(long owner, String name, long token, Duration timeToLive, Duration timeout)
-			throws IOException {
-		// a late extension must not release the lock, which the caller still uses
-		return this.requests.await(() -> hold(owner, name, token, timeToLive), timeout, HeldLock::abandon);
-	}
-
-	private Optional<HeldLock> hold(long owner, String name, long token, Duration timeToLive) throws IOException {
-		long millis = Math.max(1, millis(timeToLive));
-		MemberSession timed = new MemberSession(owner, Duration.ofMillis(millis), this.clock, this.clock.nanos());
-		Answer answer;
-		try {
-			answer = this.voters
-				.send(new Command.Hold(owner, name, token, millis, this.lease.plus(this.lockDelay).toMillis()));
-		}
-		catch (IOException ex) {
-			if (token == 0) {
-				repeat(new Release(timed, name, 0, Duration.ZERO));
-			}
-			throw ex;
-		}
-		if (answer.status() == Answer.Status.FULL) {
-			throw new IOException("The voters have reached their limit of locks");
-		}
-		return answer.done() ? Optional.of(new HeldLock(this, timed, name, answer.value())) : Optional.empty();
-	}
-
-	private static long millis(Duration time) {
-		return (time.compareTo(Duration.ofMillis(CommandCodec.MAX_MILLIS)) < 0)
-				? Math.max(0, time.plusNanos(999_999).toMillis()) : CommandCodec.MAX_MILLIS;
-	}
-
-	private Optional<HeldLock> acquireIfFree(String name, long extraDelay) throws IOException {
 		if (!this.busy.add(name)) {
 			return Optional.empty();
 		}
@@ -191,17 +108,17 @@ public final class SessionKeeper implements AutoCloseable {
 				this.busy.remove(name);
 			}
 		}
-		return (current != null) ? acquire(current, name, extraDelay) : Optional.empty();
+		return (current != null) ? acquire(current, name) : Optional.empty();
 	}
 
-	private Optional<HeldLock> acquire(MemberSession current, String name, long extraDelay) throws IOException {
+	private Optional<HeldLock> acquire(MemberSession current, String name) throws IOException {
 		Answer answer;
 		try {
-			answer = this.voters.send(new Command.Acquire(current.id(), name, extraDelay));
+			answer = this.voters.send(new Command.Acquire(current.id(), name));
 		}
 		catch (IOException ex) {
 			// this member may have it without knowing
-			repeat(new Release(current, name, 0, Duration.ZERO));
+			this.unconfirmed.add(new Release(current.id(), name, 0));
 			throw ex;
 		}
 		if (answer.done()) {
@@ -210,7 +127,7 @@ public final class SessionKeeper implements AutoCloseable {
 				return Optional.of(lock);
 			}
 			// the answer came after the end of the lease
-			lock.releaseOnThisThread();
+			lock.close();
 			return Optional.empty();
 		}
 		this.busy.remove(name);
@@ -218,7 +135,7 @@ public final class SessionKeeper implements AutoCloseable {
 			current.end();
 		}
 		if (answer.status() == Answer.Status.FULL) {
-			throw new IOException("The voters have reached their limit of locks");
+			throw new IOException("The voters have reached their limit of roles");
 		}
 		return Optional.empty();
 	}
@@ -240,21 +157,11 @@ public final class SessionKeeper implements AutoCloseable {
 	}
 
 	void release(Release release) {
-		this.requests.run(() -> releaseNow(release));
-	}
-
-	void releaseNow(Release release) {
 		try {
 			finish(release);
 		}
 		catch (IOException ex) {
 			logger.debug("No voter confirms the release of a lock; it is repeated", ex);
-			repeat(release);
-		}
-	}
-
-	private void repeat(Release release) {
-		if (!release.session().isTimed() || this.unconfirmed.size() < MAX_UNCONFIRMED) {
 			this.unconfirmed.add(release);
 		}
 	}
@@ -265,23 +172,16 @@ public final class SessionKeeper implements AutoCloseable {
 	 * lock.
 	 */
 	private void finish(Release release) throws IOException {
-		long id = release.session().id();
+		long id = release.session();
 		long token = release.token();
-		boolean timed = release.session().isTimed();
-		if (token == 0 && !timed) {
+		if (token == 0) {
 			Answer answer = this.voters.send(new Command.Acquire(id, release.lock()));
 			token = answer.done() ? answer.value() : 0;
 		}
-		if (token != 0 || timed) {
-			this.voters.send(new Command.Release(id, release.lock(), token, millis(release.keep())));
+		if (token != 0) {
+			this.voters.send(new Command.Release(id, release.lock(), token));
 		}
-		forget(release.session(), release.lock());
-	}
-
-	void forget(MemberSession holder, String name) {
-		if (!holder.isTimed()) {
-			this.busy.remove(name);
-		}
+		this.busy.remove(release.lock());
 	}
 
 	private Duration repeatReleases() {
@@ -324,7 +224,7 @@ public final class SessionKeeper implements AutoCloseable {
 		}
 		else {
 			current.end();
-			logger.warn("The voters have ended the session of this member, which loses its locks");
+			logger.warn("The voters have ended the session of this member, which loses its roles");
 		}
 	}
 
@@ -341,16 +241,10 @@ public final class SessionKeeper implements AutoCloseable {
 	 * Invalidates the session and all locks immediately, without notifying the voters.
 	 */
 	public void invalidate() {
-		this.generation.incrementAndGet();
 		MemberSession current = this.session;
 		if (current != null) {
 			current.end();
 		}
-	}
-
-	/** Returns a number that changes whenever all locks are invalidated. */
-	int generation() {
-		return this.generation.get();
 	}
 
 	private void endInTime(MemberSession current) {
@@ -390,13 +284,9 @@ public final class SessionKeeper implements AutoCloseable {
 				endInTime(current);
 			}
 			else {
-				logger.info("This member stops while it uses {} locks; other members get them after its lease",
+				logger.info("This member stops while it uses {} roles; other members get them after its lease",
 						this.busy.size());
 			}
-		}
-		if (this.unconfirmed.stream().anyMatch((release) -> release.session().isTimed() && release.token() != 0)) {
-			logger.warn(
-					"This member stops before the voters confirmed its releases; these locks stay taken until they expire");
 		}
 		this.renewals.close();
 		this.busy.clear();

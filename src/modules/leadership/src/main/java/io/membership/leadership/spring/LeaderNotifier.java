@@ -50,9 +50,6 @@ public final class LeaderNotifier implements RoleListener {
 	/** Stops all beans, even if some of them fail. */
 	@Override
 	public void stop(String role) {
-		this.context.getBeansOfType(RoleParticipant.class, false, false)
-			.values()
-			.forEach((participant) -> attempt(role, () -> participant.stop(role)));
 		List<Lifecycle> stopping = new ArrayList<>(beans(role));
 		Collections.reverse(stopping);
 		for (Lifecycle bean : stopping) {

@@ -53,34 +53,8 @@ public sealed interface Command {
 	 * 
 	 * @param session id of the session
 	 * @param lock name of the lock
-	 * @param extraDelay how long the lock stays taken after its session's deadline, at
-	 * least
 	 */
-	record Acquire(long session, String lock, long extraDelay) implements Command {
-
-		/**
-		 * Acquires a lock with the session's lock delay.
-		 * @param session id of the session
-		 * @param lock name of the lock
-		 */
-		public Acquire(long session, String lock) {
-			this(session, lock, 0);
-		}
-
-	}
-
-	/**
-	 * Acquires or extends a lock that has a time to live instead of a session, so that
-	 * only a {@link Release} frees it earlier. The answer's value is a new token.
-	 *
-	 * @param owner a negative number that identifies this acquisition, and takes the
-	 * place of the session's id
-	 * @param lock name of the lock
-	 * @param token 0 to acquire the lock; its latest token to extend it
-	 * @param timeToLive how long the owner has the lock from now
-	 * @param startupDelay how long a new table grants nothing
-	 */
-	record Hold(long owner, String lock, long token, long timeToLive, long startupDelay) implements Command {
+	record Acquire(long session, String lock) implements Command {
 	}
 
 	/**
@@ -88,10 +62,9 @@ public sealed interface Command {
 	 * 
 	 * @param session id of the session
 	 * @param lock name of the lock
-	 * @param token the token of the session's latest grant; ignored after a {@link Hold}
-	 * @param keep how long the lock remains unavailable after the release
+	 * @param token the token of the session's latest grant
 	 */
-	record Release(long session, String lock, long token, long keep) implements Command {
+	record Release(long session, String lock, long token) implements Command {
 	}
 
 	/**

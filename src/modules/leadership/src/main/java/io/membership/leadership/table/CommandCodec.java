@@ -20,7 +20,7 @@ public final class CommandCodec {
 	public static final int MAX_NAME = 512;
 
 	/** Longest duration in a command: ten years. */
-	public static final long MAX_MILLIS = 10L * 365 * 24 * 3600 * 1000;
+	private static final long MAX_MILLIS = 10L * 365 * 24 * 3600 * 1000;
 
 	private static final int OPEN = 1;
 
@@ -36,9 +36,7 @@ public final class CommandCodec {
 
 	private static final int TICK = 7;
 
-	private static final int FLOOR = 16;
-
-	private static final int HOLD = 8;
+	private static final int FLOOR = 8;
 
 	private CommandCodec() {
 	}
@@ -120,22 +118,12 @@ public final class CommandCodec {
 			out.writeByte(ACQUIRE);
 			out.writeLong(acquire.session());
 			out.writeUTF(acquire.lock());
-			out.writeLong(acquire.extraDelay());
-		}
-		else if (command instanceof Command.Hold hold) {
-			out.writeByte(HOLD);
-			out.writeLong(hold.owner());
-			out.writeUTF(hold.lock());
-			out.writeLong(hold.token());
-			out.writeLong(hold.timeToLive());
-			out.writeLong(hold.startupDelay());
 		}
 		else if (command instanceof Command.Release release) {
 			out.writeByte(RELEASE);
 			out.writeLong(release.session());
 			out.writeUTF(release.lock());
 			out.writeLong(release.token());
-			out.writeLong(release.keep());
 		}
 		else if (command instanceof Command.Floor floor) {
 			out.writeByte(FLOOR);
@@ -153,21 +141,12 @@ public final class CommandCodec {
 			case RENEW -> new Command.Renew(in.readLong());
 			case CLOSE -> new Command.Close(in.readLong());
 			case END -> new Command.End(sessions(in));
-			case ACQUIRE -> new Command.Acquire(in.readLong(), name(in), millis(in, 0));
-			case HOLD -> new Command.Hold(owner(in), name(in), in.readLong(), millis(in, 1), millis(in, 0));
-			case RELEASE -> new Command.Release(in.readLong(), name(in), in.readLong(), millis(in, 0));
+			case ACQUIRE -> new Command.Acquire(in.readLong(), name(in));
+			case RELEASE -> new Command.Release(in.readLong(), name(in), in.readLong());
 			case FLOOR -> new Command.Floor(in.readLong());
 			case TICK -> new Command.Tick();
 			default -> throw new IOException("Unknown command " + type);
 		};
-	}
-
-	private static long owner(DataInputStream in) throws IOException {
-		long owner = in.readLong();
-		if (owner >= 0) {
-			throw new IOException("The owner " + owner + " is not negative");
-		}
-		return owner;
 	}
 
 	private static String name(DataInputStream in) throws IOException {

@@ -4,14 +4,12 @@ package io.membership.leadership.table;
  * A lock that is taken, or was until recently.
  *
  * @param name name of the lock, untrusted text
- * @param session id of the session that has it; negative if it has a time to live
- * instead; 0 during the lock delay
+ * @param session id of the session that has it; 0 during the lock delay
  * @param token fencing token of the latest grant
- * @param freeAt when its delay or time to live ends, by the table's clock in
- * milliseconds; 0 while a session has the lock
- * @param extraDelay how long the lock stays taken after its session's deadline, at least
+ * @param freeAt when its delay ends, by the table's clock in milliseconds; 0 while a
+ * session has the lock
  */
-public record Lock(String name, long session, long token, long freeAt, long extraDelay) {
+public record Lock(String name, long session, long token, long freeAt) {
 
 	/**
 	 * Returns whether the lock has a holder.
@@ -22,11 +20,11 @@ public record Lock(String name, long session, long token, long freeAt, long extr
 	}
 
 	boolean isOverAt(long time) {
-		return this.session <= 0 && this.freeAt <= time;
+		return this.session == 0 && this.freeAt <= time;
 	}
 
 	Lock keptUntil(long time) {
-		return new Lock(this.name, 0, this.token, time, 0);
+		return new Lock(this.name, 0, this.token, time);
 	}
 
 }

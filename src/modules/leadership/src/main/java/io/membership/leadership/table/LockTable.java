@@ -70,9 +70,6 @@ public final class LockTable {
 		if (command instanceof Command.Acquire acquire) {
 			return acquire(acquire);
 		}
-		if (command instanceof Command.Hold hold) {
-			return hold(hold);
-		}
 		if (command instanceof Command.Release release) {
 			return release(release);
 		}
@@ -181,20 +178,10 @@ public final class LockTable {
 			// a holder that this table does not know has the same lease
 			return Answer.of(Answer.Status.TAKEN);
 		}
-		return grant(acquire.lock(), acquire.session(), 0, acquire.extraDelay());
+		return grant(acquire.lock(), acquire.session());
 	}
 
-	private Answer hold(Command.Hold hold) {
-		Lock lock = this.locks.get(hold.lock());
-		// a request that arrives late must not undo a later extension
-		if (hold.token() != ((lock != null) ? lock.token() : 0) || this.clock < this.begin + hold.startupDelay()) {
-			return Answer.of(Answer.Status.TAKEN);
-		}
-		// the clock is rounded down
-		return grant(hold.lock(), hold.owner(), this.clock + hold.timeToLive() + 1, 0);
-	}
-
-	private Answer grant(String name, long holder, long freeAt, long extraDelay) {
+	private Answer grant(String name, long holder) {
 		Lock lock = this.locks.get(name);
 		if (lock != null && lock.session() != holder) {
 			return Answer.of(Answer.Status.TAKEN);
@@ -203,18 +190,16 @@ public final class LockTable {
 			return Answer.of(Answer.Status.FULL);
 		}
 		long token = nextNumber();
-		this.locks.put(name, new Lock(name, holder, token, freeAt, extraDelay));
+		this.locks.put(name, new Lock(name, holder, token, 0));
 		return new Answer(Answer.Status.DONE, token);
 	}
 
 	private Answer release(Command.Release release) {
 		Lock lock = this.locks.get(release.lock());
-		boolean timed = release.session() < 0;
-		if (lock == null || lock.session() != release.session() || (!timed && lock.token() != release.token())) {
+		if (lock == null || lock.session() != release.session() || lock.token() != release.token()) {
 			return Answer.of(Answer.Status.NO_SESSION);
 		}
-		long freeAt = this.clock + release.keep();
-		free(lock, timed ? Math.min(freeAt, lock.freeAt()) : freeAt);
+		this.locks.remove(lock.name());
 		return Answer.DONE;
 	}
 
@@ -231,7 +216,7 @@ public final class LockTable {
 		Session session = this.sessions.remove(id);
 		if (session != null) {
 			long delayed = time + session.lockDelay();
-			held(id).forEach((lock) -> free(lock, Math.max(session.deadline() + lock.extraDelay(), delayed)));
+			held(id).forEach((lock) -> free(lock, Math.max(session.deadline(), delayed)));
 		}
 	}
 

@@ -41,7 +41,6 @@ public final class TableCodec {
 			out.writeLong(lock.session());
 			out.writeLong(lock.token());
 			out.writeLong(lock.freeAt());
-			out.writeLong(lock.extraDelay());
 		}
 	}
 
@@ -65,7 +64,7 @@ public final class TableCodec {
 		}
 		List<Lock> locks = new ArrayList<>();
 		for (int left = count(in, LockTable.MAX_LOCKS); left > 0; left--) {
-			locks.add(new Lock(in.readUTF(), in.readLong(), in.readLong(), in.readLong(), in.readLong()));
+			locks.add(new Lock(in.readUTF(), in.readLong(), in.readLong(), in.readLong()));
 		}
 		return new LockTable(clock, lastNumber, begin, sessions, locks);
 	}

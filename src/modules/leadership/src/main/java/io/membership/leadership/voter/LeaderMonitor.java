@@ -94,7 +94,7 @@ public final class LeaderMonitor {
 		try {
 			this.connection.check();
 			if (this.logged) {
-				logger.info("A leader of the voters answers; roles and locks are available");
+				logger.info("A leader of the voters answers; roles are available");
 			}
 			this.logged = false;
 			this.problem = "";

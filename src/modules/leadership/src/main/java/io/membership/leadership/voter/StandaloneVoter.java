@@ -58,8 +58,7 @@ public final class StandaloneVoter implements ConsensusClient {
 	public void activate(String reason) {
 		this.table.leadAlone();
 		this.active.set(true);
-		logger.info("This instance leads all roles and grants its own locks, because {}. "
-				+ "They do not exclude other instances", reason);
+		logger.info("This instance leads all roles, because {}. " + "They do not exclude other instances", reason);
 	}
 
 	/**
@@ -81,8 +80,8 @@ public final class StandaloneVoter implements ConsensusClient {
 	private void resign(ClusterMember other) {
 		if (this.active.compareAndSet(true, false)) {
 			this.revoke.run();
-			logger.error("This member led as a single instance, but has met the member {}. It gives up its roles and "
-					+ "locks; from now on only voters grant them. Set membership.leadership.voter=true on three "
+			logger.error("This member led as a single instance, but has met the member {}. It gives up its roles; "
+					+ "from now on only voters grant them. Set membership.leadership.voter=true on three "
 					+ "members, and membership.join on all", SafeText.of(other.name()));
 		}
 	}

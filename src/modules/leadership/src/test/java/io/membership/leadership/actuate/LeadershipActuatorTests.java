@@ -56,8 +56,8 @@ class LeadershipActuatorTests {
 	void theEndpointShowsWhoHasALock() {
 		Description shown = (Description) body(this.endpoint.leadership(null), 200);
 		assertThat(shown.sessions()).containsExactly("one");
-		assertThat(shown.locks())
-			.containsExactly(new Held("leader/reports", "one", this.candidacies.token("reports").orElseThrow()));
+		assertThat(shown.roles())
+			.containsExactly(new Held("reports", "one", this.candidacies.token("reports").orElseThrow()));
 	}
 
 	@Test

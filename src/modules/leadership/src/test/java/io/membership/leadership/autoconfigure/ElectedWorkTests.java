@@ -20,12 +20,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
-import org.springframework.integration.annotation.EndpointId;
-import org.springframework.integration.annotation.Role;
-import org.springframework.integration.annotation.ServiceActivator;
-import org.springframework.integration.channel.DirectChannel;
-import org.springframework.integration.config.EnableIntegration;
-import org.springframework.integration.endpoint.EventDrivenConsumer;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -36,19 +30,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ElectedWorkTests {
 
 	@Test
-	void factoryMethodBeansEndpointsAndMissedRunsFollowTheRole() {
+	void factoryMethodBeansAndMissedRunsFollowTheRole() {
 		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 			.web(WebApplicationType.NONE)
 			.run("--membership.bind-address=127.0.0.1", "--membership.bind-port=0")) {
 			List<Lifecycle> beans = List.of(context.getBean("consumer", Lifecycle.class),
-					context.getBean("engine", Lifecycle.class), context.getBean("endpoint", Lifecycle.class));
+					context.getBean("engine", Lifecycle.class));
 			Work work = context.getBean(Work.class);
 			await("the work").until(() -> work.runs() > 0 && beans.stream().allMatch(Lifecycle::isRunning));
-			assertThat(beans.subList(0, 2)).noneMatch((bean) -> ((SmartLifecycle) bean).isAutoStartup());
+			assertThat(beans).noneMatch((bean) -> ((SmartLifecycle) bean).isAutoStartup());
 			try {
 				await("the stop, which the listener cannot delay").until(() -> {
 					context.getBean(Leadership.class).yield("reports");
-					context.getBean(Leadership.class).yield("inbound");
 					return beans.stream().noneMatch(Lifecycle::isRunning);
 				});
 			}
@@ -62,15 +55,13 @@ class ElectedWorkTests {
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	@EnableScheduling
-	@EnableIntegration
 	static class Application {
 
 		/** Has final methods. */
 		@Bean
 		@LeaderElected("reports")
-		EventDrivenConsumer consumer() {
-			return new EventDrivenConsumer(new DirectChannel(), (message) -> {
-			});
+		Consumer consumer() {
+			return new Consumer();
 		}
 
 		@Bean
@@ -82,12 +73,6 @@ class ElectedWorkTests {
 		@Bean
 		Work work() {
 			return new Work();
-		}
-
-		@Role("inbound")
-		@EndpointId("endpoint")
-		@ServiceActivator(inputChannel = "orders", autoStartup = "false")
-		public void receive(String order) {
 		}
 
 	}
@@ -117,6 +102,38 @@ class ElectedWorkTests {
 
 		int runs() {
 			return this.runs.get();
+		}
+
+	}
+
+	public static class Consumer implements SmartLifecycle {
+
+		private volatile boolean running;
+
+		private boolean autoStartup = true;
+
+		public final void setAutoStartup(boolean autoStartup) {
+			this.autoStartup = autoStartup;
+		}
+
+		@Override
+		public final boolean isAutoStartup() {
+			return this.autoStartup;
+		}
+
+		@Override
+		public final void start() {
+			this.running = true;
+		}
+
+		@Override
+		public final void stop() {
+			this.running = false;
+		}
+
+		@Override
+		public final boolean isRunning() {
+			return this.running;
 		}
 
 	}

@@ -40,7 +40,7 @@ class SingleInstanceTests {
 	void anInstanceWithoutSeedsLeadsUntilItMeetsAnother(CapturedOutput output) throws IOException {
 		ConfigurableApplicationContext first = this.applications.start("one");
 		HeldLock lock = assertLeadsAndLocks(first);
-		assertThat(output).contains("leads all roles and grants its own locks, because it has no seeds");
+		assertThat(output).contains("leads all roles, because it has no seeds");
 		ConfigurableApplicationContext second = this.applications.start("two");
 		await("the error").until(() -> output.getAll().contains("but has met the member two"));
 		assertThat(lock.isValid()).isFalse();

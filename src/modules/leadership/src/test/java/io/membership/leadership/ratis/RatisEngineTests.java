@@ -43,7 +43,7 @@ class RatisEngineTests {
 			voters.startAll();
 			long token;
 			try (ConsensusClient client = voters.connect()) {
-				token = takeForLong(client);
+				token = takeForLong(voters, client);
 				String first = voters.leader();
 				voters.stop(first);
 				voters.leader();
@@ -174,18 +174,14 @@ class RatisEngineTests {
 	}
 
 	/** A new table grants the first lock after a lease. */
-	private static long takeForLong(ConsensusClient client) {
-		List<Long> tokens = new ArrayList<>();
-		await("the first lock").until(() -> {
-			long session = send(client, new Command.Open("one", 1_000, 0)).value();
-			Answer answer = send(client, new Command.Acquire(session, "reports"));
-			if (answer.done()) {
-				tokens.add(answer.value());
-				return send(client, new Command.Release(session, "reports", answer.value(), 600_000)).done();
-			}
-			return false;
-		});
-		return tokens.get(0);
+	private static long takeForLong(Voters voters, ConsensusClient client) throws IOException {
+		Duration lease = Duration.ofMinutes(10);
+		send(client, new Command.Tick());
+		voters.skip(lease);
+		long session = send(client, new Command.Open("one", lease.toMillis(), 0)).value();
+		Answer answer = send(client, new Command.Acquire(session, "reports"));
+		assertThat(answer.done()).isTrue();
+		return answer.value();
 	}
 
 	private static long open(ConsensusClient client, String member) throws IOException {

@@ -5,7 +5,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -40,6 +39,8 @@ final class Voters implements AutoCloseable {
 	private final VoterGroup group;
 
 	private final Map<String, ConsensusVoter> running = new TreeMap<>();
+
+	private volatile long skippedNanos;
 
 	Voters(Path directory, int count) {
 		this(directory, count, null, (properties) -> {
@@ -92,8 +93,13 @@ final class Voters implements AutoCloseable {
 			before.close();
 		}
 		VoterStart start = new VoterStart(voter, known, "127.0.0.1", port, storage(voter), fresh);
-		this.running.put(voter,
-				this.engine.startVoter(start, new ReplicatedTable(System::nanoTime, System::currentTimeMillis)));
+		this.running.put(voter, this.engine.startVoter(start,
+				new ReplicatedTable(() -> System.nanoTime() + this.skippedNanos, System::currentTimeMillis)));
+	}
+
+	/** Sets the clock of the tables ahead of real time. */
+	void skip(Duration time) {
+		this.skippedNanos = time.toNanos();
 	}
 
 	Path storage(String voter) {

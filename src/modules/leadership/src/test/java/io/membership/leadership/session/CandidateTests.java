@@ -59,7 +59,7 @@ class CandidateTests {
 	@Test
 	void aLeaderThatYieldsWhileItBeginsDoesNotStandAgainAtOnce() {
 		AtomicReference<Candidate> hasty = new AtomicReference<>();
-		hasty.set(new Candidate("reports", "lock", this.sessionOne, new RoleListener() {
+		hasty.set(new Candidate("reports", this.sessionOne, new RoleListener() {
 
 			@Override
 			public void granted(String role, long token) {
@@ -97,7 +97,7 @@ class CandidateTests {
 
 	@Test
 	void aMemberThatCannotBeginLetsAnotherLead() {
-		Candidate broken = new Candidate("reports", "lock", this.sessionOne, new RoleListener() {
+		Candidate broken = new Candidate("reports", this.sessionOne, new RoleListener() {
 
 			@Override
 			public void granted(String role, long token) {
@@ -118,7 +118,7 @@ class CandidateTests {
 	}
 
 	private Candidate candidate(String name, SessionKeeper sessions) {
-		return new Candidate("reports", "lock", sessions, new RoleListener() {
+		return new Candidate("reports", sessions, new RoleListener() {
 
 			@Override
 			public void granted(String role, long token) {

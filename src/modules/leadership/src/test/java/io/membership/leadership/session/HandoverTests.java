@@ -23,7 +23,7 @@ class HandoverTests implements RoleListener {
 
 	private final SessionKeeper rival = this.voter.member("two");
 
-	private final Candidate candidate = new Candidate("reports", "lock", this.sessions, this, Duration.ofHours(1));
+	private final Candidate candidate = new Candidate("reports", this.sessions, this, Duration.ofHours(1));
 
 	private final List<String> events = new CopyOnWriteArrayList<>();
 
@@ -61,9 +61,9 @@ class HandoverTests implements RoleListener {
 		Lease.Permit call = lead();
 		this.candidate.giveUp();
 		await("the timeout").until(() -> !call.isValid());
-		assertThat(this.rival.tryLock("lock")).isEmpty();
+		assertThat(this.rival.tryLock("reports")).isEmpty();
 		call.close();
-		await("the handover").until(() -> this.rival.tryLock("lock").isPresent());
+		await("the handover").until(() -> this.rival.tryLock("reports").isPresent());
 	}
 
 	@Test
@@ -87,9 +87,9 @@ class HandoverTests implements RoleListener {
 	private void assertHandoverAfter(Lease.Permit call) throws IOException {
 		assertThat(this.candidate.tryEnter()).isEmpty();
 		await("no handover").during(Duration.ofMillis(250)).until(call::isValid);
-		assertThat(this.rival.tryLock("lock")).isEmpty();
+		assertThat(this.rival.tryLock("reports")).isEmpty();
 		call.close();
-		await("the handover").until(() -> this.rival.tryLock("lock").isPresent());
+		await("the handover").until(() -> this.rival.tryLock("reports").isPresent());
 		assertThat(this.events).containsExactly("start", "granted", "stop", "revoked");
 	}
 

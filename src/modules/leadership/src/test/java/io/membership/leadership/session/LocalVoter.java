@@ -9,10 +9,10 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
+import io.membership.leadership.Consistency;
 import io.membership.leadership.consensus.ConsensusClient;
 import io.membership.leadership.consensus.ConsensusEngine;
 import io.membership.leadership.consensus.ConsensusVoter;
-import io.membership.leadership.Consistency;
 import io.membership.leadership.consensus.ReplicatedMachine;
 import io.membership.leadership.consensus.VoterGroup;
 import io.membership.leadership.table.Command;
@@ -69,11 +69,6 @@ public final class LocalVoter implements ConsensusEngine {
 				this.table.apply(1, this.table.prepare(CommandCodec.encode(new Command.Tick())));
 			}
 		}
-	}
-
-	/** Lets time pass before the leader's next tick. */
-	public void advanceWithoutTick(Duration time) {
-		this.nanos.addAndGet(time.toNanos());
 	}
 
 	@Override

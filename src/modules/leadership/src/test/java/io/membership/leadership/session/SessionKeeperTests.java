@@ -1,17 +1,13 @@
 package io.membership.leadership.session;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.membership.leadership.table.Command;
 import io.membership.leadership.table.Session;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.testing.Eventually.await;
@@ -146,81 +142,11 @@ class SessionKeeperTests {
 	}
 
 	@Test
-	void aCallerStopsWaitingAtItsDeadlineAndALateGrantIsReleased() throws IOException {
-		CountDownLatch hanging = hang(Command.Acquire.class);
-		while (hanging.getCount() > 0) {
-			try {
-				assertThat(this.one.tryLock("a", Duration.ZERO, Duration.ofMillis(20))).isEmpty();
-			}
-			catch (IOException ex) {
-				assertThat(ex).hasMessage("No voter answered within 20 ms");
-			}
-		}
-		AtomicBoolean released = new AtomicBoolean();
-		this.voter.beforeCommand = (command) -> released.compareAndSet(false, command instanceof Command.Release);
-		this.answer.complete(null);
-		await("the release").untilTrue(released);
-		await("the lock").until(() -> this.two.tryLock("a").isPresent());
-	}
-
-	@Test
-	void interruptsNeverReachTheConnection() throws IOException {
+	void invalidationEndsALockImmediately() throws IOException {
 		HeldLock lock = this.one.tryLock("a").orElseThrow();
-		AtomicBoolean reached = new AtomicBoolean();
-		this.voter.beforeCommand = (command) -> reached.compareAndSet(false, Thread.currentThread().isInterrupted());
-		Thread.currentThread().interrupt();
-		lock.close();
-		assertThat(Thread.interrupted()).isTrue();
-		assertThat(reached).isFalse();
-		assertThat(this.two.tryLock("a")).isPresent();
-
-		hang(Command.Acquire.class);
-		Thread.currentThread().interrupt();
-		assertThatIOException().isThrownBy(() -> this.one.tryLock("b")).isInstanceOf(InterruptedIOException.class);
-		assertThat(Thread.interrupted()).isTrue();
-	}
-
-	@Test
-	void aTimedLockWhoseAnswerWasLostIsGivenBack() throws IOException {
-		Duration hour = Duration.ofHours(1);
-		this.voter.mute = true;
-		assertThatIOException().isThrownBy(() -> this.one.tryLockFor("a", hour, hour));
-		this.voter.mute = false;
-		assertThat(this.two.tryLock("a")).isEmpty();
-		this.one.start();
-		await("the lock").until(() -> this.two.tryLock("a").isPresent());
-	}
-
-	@Test
-	void anExtensionThatArrivesLateDoesNotShortenALaterOne() throws IOException {
-		Duration hour = Duration.ofHours(1);
-		HeldLock lock = this.one.tryLockFor("a", hour, hour).orElseThrow();
-		assertThat(lock.extend(hour, hour)).isPresent();
-		assertThat(lock.extend(Duration.ofMillis(1), hour)).isEmpty();
-		this.voter.advance(Duration.ofSeconds(1));
-		assertThat(this.two.tryLock("a")).isEmpty();
-	}
-
-	@Test
-	void invalidationIncludesLocksWithATimeToLive() throws IOException {
-		Duration hour = Duration.ofHours(1);
-		HeldLock lock = this.one.tryLockFor("a", hour, hour).orElseThrow();
 		assertThat(lock.isValid()).isTrue();
 		this.one.invalidate();
 		assertThat(lock.isValid()).isFalse();
-	}
-
-	@Test
-	void aNameThatTheVotersRejectDoesNotBlockTheReleaseOfOtherLocks() throws IOException {
-		Duration hour = Duration.ofHours(1);
-		HeldLock lock = this.one.tryLockFor("a", hour, hour).orElseThrow();
-		assertThatIOException().isThrownBy(() -> this.one.tryLockFor("x".repeat(5000), hour, hour))
-			.withMessageContaining("5000");
-		this.voter.reachable = false;
-		lock.close();
-		this.voter.reachable = true;
-		this.one.start();
-		await("the release").until(() -> this.two.tryLock("a").isPresent());
 	}
 
 	@Test
@@ -235,29 +161,6 @@ class SessionKeeperTests {
 		};
 		this.one.start();
 		await("the lock").until(() -> this.one.tryLock("a").isPresent());
-	}
-
-	@Test
-	void theProtectionOfALockAlsoHoldsWhenGossipEndsItsSession() throws IOException {
-		this.one.tryLock("a", Duration.ofSeconds(10), SessionKeeper.NO_DEADLINE).orElseThrow();
-		// the member stops just before its next renewal
-		this.voter.advance(LocalVoter.LEASE.dividedBy(4));
-		this.voter.connection().send(new Command.End(List.of(this.voter.table.sessions().get(0).id())));
-		this.voter.advance(Duration.ofMillis(9900));
-		assertThat(this.two.tryLock("a")).isEmpty();
-		this.voter.advance(Duration.ofMillis(100));
-		assertThat(this.two.tryLock("a")).isPresent();
-	}
-
-	@Test
-	@Tag("slow")
-	void aReleaseThatHangsContinuesWithoutItsCaller() throws IOException {
-		HeldLock lock = this.one.tryLock("a").orElseThrow();
-		hang(Command.Release.class);
-		CompletableFuture<Void> closed = CompletableFuture.runAsync(lock::close);
-		await("the caller").until(closed::isDone);
-		this.answer.complete(null);
-		await("the release").until(() -> this.two.tryLock("a").isPresent());
 	}
 
 	@Test

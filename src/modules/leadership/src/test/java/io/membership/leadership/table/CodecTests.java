@@ -20,8 +20,8 @@ class CodecTests {
 
 	static Stream<Command> commands() {
 		return Stream.of(new Command.Open("one", 8000, 0), new Command.Renew(7), new Command.Close(8),
-				new Command.End(List.of(1L, 2L)), new Command.Acquire(9, "reports", 4),
-				new Command.Hold(-3, "bill", 2, 600, 6), new Command.Release(10, "Grüße", 11, 5), new Command.Tick());
+				new Command.End(List.of(1L, 2L)), new Command.Acquire(9, "reports"), new Command.Floor(3),
+				new Command.Release(10, "Grüße", 11), new Command.Tick());
 	}
 
 	static Stream<byte[]> encoded() {
@@ -70,7 +70,7 @@ class CodecTests {
 		long one = table.apply(100, new Command.Open("one", 8000, 1000)).value();
 		long two = table.apply(200, new Command.Open("two", 50, 1000)).value();
 		table.apply(200, new Command.Acquire(one, "reports"));
-		table.apply(200, new Command.Acquire(two, "invoices", 7));
+		table.apply(200, new Command.Acquire(two, "invoices"));
 		table.apply(300, new Command.Tick());
 		LockTable copy = copy(table);
 		assertThat(copy.sessions()).isEqualTo(table.sessions()).hasSize(1);

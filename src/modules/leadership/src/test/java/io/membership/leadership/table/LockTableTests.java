@@ -28,7 +28,7 @@ class LockTableTests {
 		long one = open(0, "one");
 		long first = acquire(1, one).value();
 		assertThat(acquire(1, one).value()).isGreaterThan(first);
-		assertThat(this.table.apply(2, new Command.Release(one, "reports", first, 0)).done()).isFalse();
+		assertThat(this.table.apply(2, new Command.Release(one, "reports", first)).done()).isFalse();
 		assertThat(acquire(3, open(3, "two")).status()).isEqualTo(Answer.Status.TAKEN);
 	}
 
@@ -37,17 +37,8 @@ class LockTableTests {
 		long one = open(0, "one");
 		long two = open(0, "two");
 		long first = acquire(1, one).value();
-		assertThat(this.table.apply(2, new Command.Release(one, "reports", first, 0)).done()).isTrue();
+		assertThat(this.table.apply(2, new Command.Release(one, "reports", first)).done()).isTrue();
 		assertThat(acquire(2, two).value()).isGreaterThan(first);
-	}
-
-	@Test
-	void aReleasedLockCanStayTakenForATime() {
-		long one = open(0, "one");
-		long token = acquire(1, one).value();
-		this.table.apply(2, new Command.Release(one, "reports", token, 50));
-		assertThat(acquire(51, one).status()).isEqualTo(Answer.Status.TAKEN);
-		assertThat(acquire(52, one).done()).isTrue();
 	}
 
 	@Test
@@ -55,7 +46,7 @@ class LockTableTests {
 		long one = open(0, "one");
 		long two = open(0, "two");
 		long token = acquire(1, one).value();
-		assertThat(this.table.apply(2, new Command.Release(two, "reports", token, 0)).done()).isFalse();
+		assertThat(this.table.apply(2, new Command.Release(two, "reports", token)).done()).isFalse();
 		assertThat(acquire(3, two).status()).isEqualTo(Answer.Status.TAKEN);
 	}
 

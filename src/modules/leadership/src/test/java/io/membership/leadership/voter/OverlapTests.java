@@ -180,7 +180,7 @@ class OverlapTests {
 			// it stops to use the lock before it gives it back
 			long token = member.token;
 			member.token = 0;
-			return new Command.Release(member.session, "lock", token, 0);
+			return new Command.Release(member.session, "lock", token);
 		}
 		return new Command.Renew(member.session);
 	}

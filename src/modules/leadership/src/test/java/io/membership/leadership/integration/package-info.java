@@ -1,4 +1,0 @@
-@NullMarked
-package io.membership.leadership.integration;
-
-import org.jspecify.annotations.NullMarked;
