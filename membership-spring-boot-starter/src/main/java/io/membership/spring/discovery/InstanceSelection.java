@@ -37,18 +37,6 @@ public final class InstanceSelection {
 				: warning;
 	}
 
-	/**
-	 * Selects the instances to call by weight: the passing ones and those with a warning.
-	 * @param service all instances of a service
-	 * @return the instances, in the order of the catalog; if none is passing, the same as
-	 * {@link #callable}
-	 */
-	public static List<CatalogInstance> usable(CatalogService service) {
-		List<CatalogInstance> usable = select(service,
-				(instance) -> !instance.stale() && instance.health() != HealthStatus.CRITICAL);
-		return usable.isEmpty() ? callable(service) : usable;
-	}
-
 	private static List<CatalogInstance> select(CatalogService service, Predicate<CatalogInstance> wanted) {
 		return service.instances().stream().filter(wanted).toList();
 	}

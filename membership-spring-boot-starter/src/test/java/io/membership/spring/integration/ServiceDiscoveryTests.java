@@ -166,7 +166,7 @@ class ServiceDiscoveryTests {
 	@Tag("slow")
 	void theLoadBalancerCallsThroughTheSupplierOfTheStarter() {
 		ConfigurableApplicationContext shop = start("shop", "--membership.services.nearest=true",
-				"--membership.services.warning-weight=20", "--membership.services.selector.default=env=test");
+				"--membership.services.selector.default=env=test");
 		ConfigurableApplicationContext stock = start("stock", join(shop),
 				"--membership.services.registration.metadata.env=test");
 		awaitCallable(shop, "stock", 1);

@@ -29,8 +29,6 @@ final class CatalogConfigMapper {
 	static CatalogConfig map(MembershipServicesProperties properties, Supplier<String> member) {
 		MembershipServicesProperties.Sync sync = properties.sync();
 		MembershipServicesProperties.Preservation preservation = properties.preservation();
-		// only checked here: callers use it, not the catalog
-		share("services.warning-weight", properties.warningWeight());
 		return CatalogConfig.DEFAULT
 			.withSync(new CatalogConfig.Sync(sync.interval(), sync.retryInterval(),
 					CatalogConfig.Sync.DEFAULT.triggerStagger(), sync.timeout()))

@@ -61,8 +61,7 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 	@ConditionalOnProperty(name = "spring.cloud.discovery.blocking.enabled", matchIfMissing = true)
 	MembershipDiscoveryClient membershipDiscoveryClient(ServiceCatalog catalog,
 			MembershipServicesProperties properties) {
-		return new MembershipDiscoveryClient(catalog, properties.discoveryOrder(), properties.warningWeight(),
-				properties.selector());
+		return new MembershipDiscoveryClient(catalog, properties.discoveryOrder(), properties.selector());
 	}
 
 	@Bean
@@ -87,9 +86,8 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 		@ConditionalOnMissingBean
 		MembershipReactiveDiscoveryClient membershipReactiveDiscoveryClient(ServiceCatalog catalog,
 				MembershipServicesProperties properties, ObjectProvider<MembershipDiscoveryClient> blocking) {
-			return new MembershipReactiveDiscoveryClient(
-					blocking.getIfUnique(() -> new MembershipDiscoveryClient(catalog, properties.discoveryOrder(),
-							properties.warningWeight(), properties.selector())));
+			return new MembershipReactiveDiscoveryClient(blocking.getIfUnique(
+					() -> new MembershipDiscoveryClient(catalog, properties.discoveryOrder(), properties.selector())));
 		}
 
 	}

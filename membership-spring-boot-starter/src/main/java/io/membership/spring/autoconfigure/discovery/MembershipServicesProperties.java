@@ -21,9 +21,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Lower it to repair lost changes faster; two catalogs that agree exchange only a hash.
  * @param discoveryOrder Order of this catalog among several discovery clients of Spring
  * Cloud. The lowest value is queried first.
- * @param warningWeight Calls that an instance with a warning gets through Spring Cloud
- * LoadBalancer, in percent of those of a passing one. With 0 it gets calls only if no
- * instance is passing.
  * @param nearest Whether Spring Cloud LoadBalancer calls the instances with the shortest
  * round trip, as the network coordinates of the members estimate it. Set it to true if
  * the cluster spans several sites; the nearest instances must then be able to take all
@@ -43,9 +40,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("membership.services")
 public record MembershipServicesProperties(@DefaultValue("true") boolean enabled,
 		@DefaultValue("30s") Duration exchangeInterval, @DefaultValue("0") int discoveryOrder,
-		@DefaultValue("0") int warningWeight, @DefaultValue("false") boolean nearest,
-		@DefaultValue Map<String, String> selector, Registration registration, Sync sync, Preservation preservation,
-		Drain drain, Consul consul) {
+		@DefaultValue("false") boolean nearest, @DefaultValue Map<String, String> selector, Registration registration,
+		Sync sync, Preservation preservation, Drain drain, Consul consul) {
 
 	/** Gives the groups of which no property is set their defaults. */
 	public MembershipServicesProperties {
@@ -70,7 +66,7 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 
 	/**
 	 * Registration of the application itself.
-	 * 
+	 *
 	 * @param enabled Whether the application registers itself as a service when its web
 	 * server runs. Set it to false for an application that only calls others.
 	 * @param name Name of the service, by which other applications call it. Defaults to
@@ -117,7 +113,7 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 
 	/**
 	 * Synchronization of this member's services with the catalogs.
-	 * 
+	 *
 	 * @param interval Time between full syncs, which grows with the cluster; a random
 	 * time of up to the same length is added. Changes are synced immediately regardless.
 	 * Lower it to correct external changes in a catalog sooner; each full sync reads the
@@ -134,7 +130,7 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 	/**
 	 * Protection against losing many instances simultaneously, as in a partition: the
 	 * last known list is kept.
-	 * 
+	 *
 	 * @param enabled Whether to keep instances that fail together. Set it to false if
 	 * callers should see no instance rather than one that may be gone.
 	 * @param share Share of the instances of a service, in percent. If more of them fail
@@ -155,13 +151,12 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 
 	/**
 	 * Removal of an overloaded member's services from rotation until it recovers.
-	 * 
+	 *
 	 * @param enabled Whether an overloaded member takes its services out of rotation. It
 	 * never does so if no other instance is passing. Set it to false if the load of the
 	 * machine says nothing about the application.
 	 * @param status Health status of drained services. With warning they get calls only
-	 * if no instance is passing, or fewer calls with membership.services.warning-weight;
-	 * with critical they get none.
+	 * if no instance is passing; with critical they get none.
 	 * @param after How long the member must be mostly overloaded before it drains, and
 	 * how long it must then be healthy before it returns. Raise it if short peaks take
 	 * instances out of rotation; callers then reach an overloaded instance for longer.
@@ -186,7 +181,7 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 
 	/**
 	 * A Consul to keep in sync with the services of this member.
-	 * 
+	 *
 	 * @param url URL of a Consul agent, such as http://127.0.0.1:8500, preferably on the
 	 * same machine. If not set, Consul is not used.
 	 * @param token ACL token for Consul.

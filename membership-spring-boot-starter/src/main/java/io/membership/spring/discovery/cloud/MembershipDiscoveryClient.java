@@ -44,8 +44,6 @@ public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfr
 
 	private final int order;
 
-	private final int warningWeight;
-
 	/** Number of snapshots above which the outdated ones are removed. */
 	private volatile int purgeSize = MIN_PURGE_SIZE;
 
@@ -53,27 +51,22 @@ public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfr
 	 * Creates the client.
 	 * @param catalog the catalog of this member
 	 * @param order its place among several discovery clients
-	 * @param warningWeight weight of an instance with a warning, in percent of that of a
-	 * passing one; 0 to leave it out while another one is passing
 	 */
-	public MembershipDiscoveryClient(ServiceCatalog catalog, int order, int warningWeight) {
-		this(catalog, order, warningWeight, Map.of());
+	public MembershipDiscoveryClient(ServiceCatalog catalog, int order) {
+		this(catalog, order, Map.of());
 	}
 
 	/**
 	 * Creates a client that finds only some instances.
 	 * @param catalog the catalog of this member
 	 * @param order its place among several discovery clients
-	 * @param warningWeight weight of an instance with a warning, in percent
 	 * @param selectors the tags and metadata that instances must have, by the name of the
 	 * service, or {@code default}
 	 */
-	public MembershipDiscoveryClient(ServiceCatalog catalog, int order, int warningWeight,
-			Map<String, String> selectors) {
+	public MembershipDiscoveryClient(ServiceCatalog catalog, int order, Map<String, String> selectors) {
 		this.selectors = Map.copyOf(selectors);
 		this.catalog = catalog;
 		this.order = order;
-		this.warningWeight = warningWeight;
 	}
 
 	@Override
@@ -126,16 +119,14 @@ public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfr
 					+ "name={} selector={}", SafeText.of(service.name()), selector);
 		}
 		CatalogService visible = new CatalogService(service.name(), matching, service.stale());
-		List<CatalogInstance> selected = (this.warningWeight > 0) ? InstanceSelection.usable(visible)
-				: InstanceSelection.callable(visible);
+		List<CatalogInstance> selected = InstanceSelection.callable(visible);
 		// weights become percentages as soon as one of them may be a fraction
-		int full = (this.warningWeight > 0 || selected.stream()
-			.anyMatch((instance) -> instance.service().metadata().containsKey(ApplicationService.SLOW_START)))
+		int full = selected.stream()
+			.anyMatch((instance) -> instance.service().metadata().containsKey(ApplicationService.SLOW_START))
 					? FULL_WEIGHT : 1;
 		return new Snapshot(service, views,
 				selected.stream()
-					.<ServiceInstance>map((instance) -> Objects.requireNonNull(views.get(instance))
-						.withWeight((instance.isPassing() || this.warningWeight == 0) ? full : this.warningWeight))
+					.<ServiceInstance>map((instance) -> Objects.requireNonNull(views.get(instance)).withWeight(full))
 					.toList());
 	}
 

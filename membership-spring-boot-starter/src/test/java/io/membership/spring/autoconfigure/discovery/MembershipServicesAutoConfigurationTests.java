@@ -250,7 +250,7 @@ class MembershipServicesAutoConfigurationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "drain.after, 0s", "drain.share, 101", "warning-weight, 200" })
+	@CsvSource({ "drain.after, 0s", "drain.share, 101" })
 	void aValueThatMakesNoSenseIsNamedWithItsProperty(String property, String value) {
 		this.runner.withPropertyValues("membership.services." + property + "=" + value)
 			.run((context) -> assertThat(context).getFailure()

@@ -103,8 +103,7 @@ class LoadBalancerTests {
 	}
 
 	private void assertAllFeatures() {
-		assertThat(calls(340, () -> request(null)))
-			.isEqualTo(Map.of("a", 100, "overloaded", 10, "heavy", 200, "cold", 30));
+		assertThat(calls(330, () -> request(null))).isEqualTo(Map.of("a", 100, "heavy", 200, "cold", 30));
 		assertThat(calls(5, () -> request("version=2"))).containsOnlyKeys("canary");
 	}
 
@@ -118,6 +117,13 @@ class LoadBalancerTests {
 		assertThat(calls(4, () -> request("blue"))).containsOnlyKeys("a");
 		assertThat(calls(4, () -> request("green"))).containsOnlyKeys("b");
 		assertThat(calls(4, () -> request(null))).hasSize(1);
+	}
+
+	@Test
+	void anOverloadedInstanceInTheOwnZoneYieldsToAHealthyOneInAnother() {
+		stock(instance("overloaded", HealthStatus.WARNING), passing("healthy", "zone=west"));
+		start("zone-preference");
+		assertThat(calls(10, () -> request(null))).containsOnlyKeys("healthy");
 	}
 
 	@Test
@@ -188,7 +194,7 @@ class LoadBalancerTests {
 		willAnswer((call) -> Optional.of(Duration.ofMillis("far".equals(call.getArgument(0)) ? 80 : 1)))
 			.given(roundTrips)
 			.to(anyString());
-		MembershipDiscoveryClient client = new MembershipDiscoveryClient(catalog, 0, 10);
+		MembershipDiscoveryClient client = new MembershipDiscoveryClient(catalog, 0);
 		// an empty path passes without a request
 		this.properties.getHealthCheck().getPath().put("stock", "");
 		TestPropertyValues.of("spring.cloud.loadbalancer.configurations=" + configuration).applyTo(this.parent);

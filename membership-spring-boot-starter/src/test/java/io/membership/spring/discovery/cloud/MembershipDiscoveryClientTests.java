@@ -31,7 +31,7 @@ class MembershipDiscoveryClientTests {
 
 	private final ServiceCatalog catalog = mock(ServiceCatalog.class);
 
-	private final MembershipDiscoveryClient client = new MembershipDiscoveryClient(this.catalog, 7, 0);
+	private final MembershipDiscoveryClient client = new MembershipDiscoveryClient(this.catalog, 7);
 
 	@Test
 	void aMissingNameIsRefusedWithTheReason() {
@@ -71,17 +71,13 @@ class MembershipDiscoveryClientTests {
 	}
 
 	@Test
-	void anInstanceWithAWarningIsLeftOutOrWeighsLess() {
+	void anInstanceWithAWarningIsLeftOutWhileAnotherIsPassing() {
 		ServiceDefinition service = ServiceDefinition.of("stock", 80).withAddress("10.0.0.1");
 		given("stock", instance("n1", service, HealthStatus.PASSING), instance("n2", service, HealthStatus.WARNING),
 				instance("n3", service.withMetadata(Map.of("weight", "3")), HealthStatus.PASSING),
-				instance("n4", service.withMetadata(Map.of("weight", "x")), HealthStatus.WARNING),
-				instance("n5", service, HealthStatus.CRITICAL));
+				instance("n4", service, HealthStatus.WARNING), instance("n5", service, HealthStatus.CRITICAL));
 		assertThat(this.client.getInstances("stock")).extracting(ServiceInstance::getInstanceId)
 			.containsExactly("n1:stock", "n3:stock");
-		assertThat(new MembershipDiscoveryClient(this.catalog, 0, 20).getInstances("stock"))
-			.extracting((instance) -> instance.getInstanceId() + "=" + instance.getMetadata().get("weight"))
-			.containsExactly("n1:stock=100", "n2:stock=20", "n3:stock=300", "n4:stock=20");
 	}
 
 	@ParameterizedTest
@@ -149,7 +145,7 @@ class MembershipDiscoveryClientTests {
 				instance("c", service.withMetadata(Map.of("env", "staging")), HealthStatus.WARNING));
 		for (Map<String, String> selectors : List.of(Map.of("default", selector),
 				Map.of("default", "x", "stock", selector))) {
-			assertThat(new MembershipDiscoveryClient(this.catalog, 0, 0, selectors).getInstances("stock")
+			assertThat(new MembershipDiscoveryClient(this.catalog, 0, selectors).getInstances("stock")
 				.stream()
 				.map((instance) -> ((MembershipServiceInstance) instance).member())
 				.collect(Collectors.joining(" "))).isEqualTo(members);

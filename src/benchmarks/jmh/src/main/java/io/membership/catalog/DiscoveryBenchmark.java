@@ -87,7 +87,7 @@ public class DiscoveryBenchmark {
 		@Setup
 		public void start() throws IOException, InterruptedException {
 			this.cluster = new LargeCatalog(this.members);
-			this.client = new MembershipDiscoveryClient(this.cluster.catalog(), 0, 0);
+			this.client = new MembershipDiscoveryClient(this.cluster.catalog(), 0);
 		}
 
 		void changeAndLookUp(String service) {

@@ -56,7 +56,7 @@ class SingleInstanceTests {
 	void withMembershipDisabledAnInstanceLeadsWhateverItsOtherSettings(CapturedOutput output) throws IOException {
 		assertLeadsAndLocks(this.applications.start("one", "membership.enabled=false", Applications.VOTER,
 				"membership.join=127.0.0.1:1", "membership.leadership.ssl.bundle=missing"));
-		assertThat(output).contains("grants its own locks, because membership is disabled");
+		assertThat(output).contains("leads all roles, because membership is disabled");
 	}
 
 	@Test
