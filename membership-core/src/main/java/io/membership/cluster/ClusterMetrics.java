@@ -48,8 +48,8 @@ public interface ClusterMetrics {
 		/** Serf messages that could not be decoded. */
 		UNDECODABLE,
 		/**
-		 * Answers and acks not sent because the query's reply address belongs to no known
-		 * member.
+		 * Answers and acks not sent because the query's reply address is invalid, or not
+		 * relayed because their destination is not a member.
 		 */
 		REPLIES_REFUSED,
 		/** Snapshot writes that failed. */

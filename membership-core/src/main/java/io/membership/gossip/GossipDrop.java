@@ -11,14 +11,8 @@ public enum GossipDrop implements DropReason {
 
 	/** A ping or a packet is addressed to another node. */
 	WRONG_NODE,
-	/**
-	 * A peer asks to send something to an address that is neither a member's nor allowed.
-	 */
-	SOURCE_REFUSED,
-	/** A member's address is not in an allowed network, or is not usable. */
+	/** An address is not usable, or a member's address is not in an allowed network. */
 	ADDRESS_NOT_ALLOWED,
-	/** A node announced by an unknown peer does not respond at its address. */
-	NOT_CONFIRMED,
 	/**
 	 * An address of a member now belongs to another node, which may be in another
 	 * cluster.

@@ -1,5 +1,6 @@
 package io.membership.gossip;
 
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 
@@ -22,11 +23,6 @@ import org.jspecify.annotations.Nullable;
  * @param cidrsAllowed networks that members may have addresses in; the member refuses
  * others. Empty allows all. This limits mistakes but does not authenticate: without
  * encryption, an address is only a claim
- * @param strictSource whether the member, while it accepts plaintext, sends acks and
- * indirect pings only to members, to allowed networks and to the sender itself, and
- * accepts a node announced by an unknown peer only after that node has responded. This
- * prevents unknown peers from reflecting traffic through the member or filling its member
- * table. Set it to false only if NAT hides the addresses of members
  * @param skipInboundLabelCheck whether the member accepts traffic without a label as if
  * it carried the label of this cluster, and refuses traffic that has one. Set it to true
  * only behind a proxy that removes labels
@@ -46,10 +42,10 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public record TransportConfig(Duration tcpTimeout, boolean compression, List<CidrBlock> cidrsAllowed,
-		boolean strictSource, boolean skipInboundLabelCheck, int maxInboundStreams, int maxInboundStreamsPerAddress,
+		boolean skipInboundLabelCheck, int maxInboundStreams, int maxInboundStreamsPerAddress,
 		long inboundByteBudget, @Nullable TlsEngines tls, PacketProtocol packets) {
 
-	static final TransportConfig DEFAULT = new TransportConfig(Duration.ofSeconds(10), true, List.of(), true, false,
+	static final TransportConfig DEFAULT = new TransportConfig(Duration.ofSeconds(10), true, List.of(), false,
 			256, 64, 64L * 1024 * 1024, null, PacketProtocol.UDP);
 
 	/** Copies the networks. */
@@ -70,11 +66,6 @@ public record TransportConfig(Duration tcpTimeout, boolean compression, List<Cid
 	/** Returns a copy with another {@link #cidrsAllowed()}. */
 	public TransportConfig withCidrsAllowed(List<CidrBlock> value) {
 		return Records.with(this, "cidrsAllowed", value);
-	}
-
-	/** Returns a copy with another {@link #strictSource()}. */
-	public TransportConfig withStrictSource(boolean value) {
-		return Records.with(this, "strictSource", value);
 	}
 
 	/** Returns a copy with another {@link #skipInboundLabelCheck()}. */
@@ -105,6 +96,12 @@ public record TransportConfig(Duration tcpTimeout, boolean compression, List<Cid
 	/** Returns a copy with other {@link #packets()}. */
 	public TransportConfig withPackets(PacketProtocol value) {
 		return Records.with(this, "packets", value);
+	}
+
+	/** Returns whether {@link #cidrsAllowed()} lets a member have an address. */
+	@Internal
+	public boolean allows(InetAddress address) {
+		return this.cidrsAllowed.isEmpty() || this.cidrsAllowed.stream().anyMatch((block) -> block.contains(address));
 	}
 
 	/** Returns whether all traffic between members is authenticated by certificates. */

@@ -1,7 +1,5 @@
 package io.membership.cluster;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -15,8 +13,6 @@ import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -310,23 +306,6 @@ class QueryTests extends ClusterScenario {
 			.extracting((answer) -> new String(answer.payload(), StandardCharsets.UTF_8))
 			.containsExactly("right");
 		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES)).isEqualTo(1);
-	}
-
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void nothingIsSentToAStrangerBecauseAQueryAsksForIt(boolean onTheMachineOfAMember) throws UnknownHostException {
-		form(2);
-		InetAddress victim = onTheMachineOfAMember ? node(1).cluster().memberlist().localMember().address().getAddress()
-				: InetAddress.getByName("192.0.2.1");
-		SerfMessage.Query forged = new SerfMessage.Query(100, 7, victim.getAddress(), 53, "n1", List.of(),
-				SerfMessage.Query.FLAG_ACK | SerfMessage.Query.FLAG_NO_BROADCAST, 0, Duration.ofSeconds(5).toNanos(),
-				"load", bytes(""));
-		AtomicReference<CompletableFuture<Void>> answer = new AtomicReference<>();
-		node(0).onQuery((query) -> answer.set(query.respond(bytes("secret"))));
-		inject(node(0), forged);
-		run(2);
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(2);
-		assertThat(failure(answer.get())).hasMessageContaining("no known member");
 	}
 
 	@Test

@@ -244,7 +244,7 @@ class DiagnosisTests {
 
 	@Test
 	void problemsOfARunningClusterAreFound() {
-		SimulatedMember a = this.cluster.startMemberlist("a", Memberlists::trusting);
+		SimulatedMember a = this.cluster.start("a");
 		ScriptedPeer.joined(this.cluster, "deaf", a).acks = false;
 		ScriptedPeer.joined(this.cluster, "a", a);
 		a.pause(Duration.ofSeconds(2));

@@ -2,7 +2,6 @@ package io.membership.gossip;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,7 +16,6 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.membership.Keyring;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.gossip.internal.node.DefaultMemberlist;
@@ -39,45 +37,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Limits what an attacker can do with access to the port, or even with the key. */
 class HostileTrafficTests {
 
-	private static final InetSocketAddress VICTIM = new InetSocketAddress(address(192, 0, 2, 1), 53);
-
 	private final SimulatedCluster cluster = Memberlists.cluster(29);
-
-	// H1
-	@ParameterizedTest
-	@CsvSource({ "false, true, true", "true, false, true", "true, true, false" })
-	void nothingIsSentToAStrangerBecauseAPacketAsksForIt(boolean encrypted, boolean verifies, boolean refused) {
-		Keyring keyring = encrypted ? TrafficTests.key(1) : Keyring.empty();
-		SimulatedMember a = this.cluster.startMemberlist("a",
-				(config) -> config.withEncryption((encryption) -> encryption.withKeyring(keyring)
-					.withVerifyIncoming(verifies)
-					.withVerifyOutgoing(verifies)));
-		List<InetSocketAddress> destinations = new ArrayList<>();
-		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
-		this.cluster.simulation().network().observe((from, to, packet, outcome) -> {
-			if (from.equals(a.address())) {
-				destinations.add(to);
-			}
-		});
-		byte[] target = VICTIM.getAddress().getAddress();
-		evil.tell(a, new Message.IndirectPing(1, target, 53, "x", true, null, 0, ""));
-		evil.tell(a, new Message.IndirectPing(2, target, 53, "x", true, target, 53, "x"));
-		evil.tell(a,
-				new Message.IndirectPing(3, evil.address.getAddress().getAddress(), 7946, "x", true, target, 53, "x"));
-		evil.tell(a, new Message.Ping(4, "a", target, 53, "x"));
-		this.cluster.advance(Duration.ofSeconds(5));
-		assertThat(destinations).doesNotContain(VICTIM);
-		assertThat(a.memberlist().metrics().drops(GossipDrop.SOURCE_REFUSED)).isEqualTo(refused ? 3 : 0);
-		assertThat(destinations.contains(evil.address)).as("the ping itself is answered to its sender")
-			.isEqualTo(refused);
-	}
 
 	// H1
 	@ParameterizedTest
 	@ValueSource(strings = { "255.255.255.255", "224.0.0.1", "0.0.0.0", "239.255.255.250" })
 	void nothingIsEverSentToManyAtOnce(String many) throws IOException {
-		SimulatedMember a = this.cluster.startMemberlist("a",
-				(config) -> config.withTransport((transport) -> transport.withStrictSource(false)));
+		SimulatedMember a = this.cluster.start("a");
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
 		byte[] target = InetAddress.getByName(many).getAddress();
 		this.cluster.simulation()
@@ -143,7 +109,7 @@ class HostileTrafficTests {
 	@Test
 	@Tag("slow")
 	void membersThatComeAndGoAHundredThousandTimesLeaveNothingBehind() {
-		SimulatedMember a = this.cluster.startMemberlist("a", (config) -> Memberlists.trusting(config)
+		SimulatedMember a = this.cluster.startMemberlist("a", (config) -> config
 			.withProbe((probe) -> probe.withInterval(Duration.ofMillis(501))));
 		SimulatedMember b = this.cluster.start("b");
 		this.cluster.await(b.join(a));
@@ -181,12 +147,12 @@ class HostileTrafficTests {
 		logger.setLevel(Level.TRACE);
 		logger.setAdditive(false);
 		try {
-			SimulatedMember a = this.cluster.startMemberlist("a", Memberlists::trusting);
+			SimulatedMember a = this.cluster.start("a");
 			ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
 			for (String name : List.of("x\n2026-01-01 INFO forged", "\u001b[31mred", "a\u202eb", "tab\there\r\u0000",
 					"\u2028line", "n".repeat(200))) {
 				evil.tell(a, ScriptedPeer.alive(name, 1, evil.address, new byte[0], ScriptedPeer.VSN));
-				evil.tell(a, ScriptedPeer.alive(name, 2, VICTIM, new byte[0], ScriptedPeer.VSN));
+				evil.tell(a, ScriptedPeer.alive(name, 2, new InetSocketAddress(address(192, 0, 2, 1), 53), new byte[0], ScriptedPeer.VSN));
 				evil.tell(a, new Message.Suspect(1, name, name), new Message.Dead(1, name, "other\n" + name));
 				evil.exchange(a, true, new Message.NodeState(name, evil.address.getAddress().getAddress(), 7946, null,
 						9, 0, new byte[] { 1, 5, 2, 9, 9, 9 }));

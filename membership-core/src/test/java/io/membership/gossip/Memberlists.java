@@ -35,11 +35,6 @@ public final class Memberlists {
 			.settings((config) -> config.withMemberlist(settings));
 	}
 
-	/** Makes members accept what scripted peers report about others. */
-	public static MemberlistConfig trusting(MemberlistConfig config) {
-		return config.withTransport((transport) -> transport.withStrictSource(false));
-	}
-
 	/** Turns off everything but gossip, for hours. */
 	public static MemberlistConfig quiet(MemberlistConfig config) {
 		return unassisted(config).withProbe((probe) -> probe.withInterval(Duration.ofHours(6)));
@@ -47,7 +42,7 @@ public final class Memberlists {
 
 	/** Turns off push/pull and reconnects, which leaves probes and gossip. */
 	public static MemberlistConfig unassisted(MemberlistConfig config) {
-		return trusting(config).withPushPull((pushPull) -> pushPull.withInterval(Duration.ZERO))
+		return config.withPushPull((pushPull) -> pushPull.withInterval(Duration.ZERO))
 			.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withEnabled(false)));
 	}
 

@@ -110,8 +110,8 @@ class MemoryBudgetTests {
 	@Test
 	void membersThatNeverAnsweredMakeRoomForOthersAndThoseThatDidStay() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
-				(config) -> Memberlists.trusting(config).withLimits((limits) -> limits.withMemory(4 << 20)));
-		SimulatedMember b = this.cluster.startMemberlist("b", Memberlists::trusting);
+				(config) -> config.withLimits((limits) -> limits.withMemory(4 << 20)));
+		SimulatedMember b = this.cluster.start("b");
 		this.cluster.await(b.join(a));
 		this.cluster.advance(Duration.ofSeconds(10));
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
@@ -125,7 +125,7 @@ class MemoryBudgetTests {
 		assertThat(memory.used()).isBetween(memory.limit() * 9 / 10, memory.limit());
 		assertThat(a.memberlist().metrics().drops(GossipDrop.MEMORY_LIMIT)).isGreaterThan(2000);
 		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
-		SimulatedMember late = this.cluster.startMemberlist("late", Memberlists::trusting);
+		SimulatedMember late = this.cluster.start("late");
 		this.cluster.await(late.join(a));
 		assertThat(a.statusOf("late")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(a.memberlist().metrics().memoryUsed()).isLessThan(a.memberlist().metrics().memoryLimit());
@@ -133,8 +133,8 @@ class MemoryBudgetTests {
 
 	@Test
 	void whatIsForgottenGivesItsMemoryBack() {
-		SimulatedMember a = this.cluster.startMemberlist("a", Memberlists::trusting);
-		this.cluster.await(this.cluster.startMemberlist("b", Memberlists::trusting).join(a));
+		SimulatedMember a = this.cluster.start("a");
+		this.cluster.await(this.cluster.start("b").join(a));
 		ScriptedPeer peer = new ScriptedPeer(this.cluster, "peer");
 		// until no packet of the join is kept for a repeat
 		this.cluster.advance(Duration.ofSeconds(15));
@@ -244,7 +244,7 @@ class MemoryBudgetTests {
 
 	private Cluster start(UnaryOperator<MemberlistConfig> more, UnaryOperator<ClusterConfig> serf) throws IOException {
 		InetSocketAddress address = this.cluster.simulation().nextAddress();
-		MemberlistConfig config = more.apply(Memberlists.trusting(MemberlistConfig.lan("n" + address.hashCode())))
+		MemberlistConfig config = more.apply(MemberlistConfig.lan("n" + address.hashCode()))
 			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort()));
 		Cluster member = Cluster.create(serf.apply(ClusterConfig.of(config)),
 				this.cluster.simulation().transportFactory());

@@ -125,8 +125,7 @@ final class MembershipConfigMapper {
 	private TransportConfig transport(TransportConfig preset) {
 		TransportProperties from = this.properties.transport();
 		return new TransportConfig(or(from.tcpTimeout(), preset.tcpTimeout()), from.compression(),
-				withText(from.cidrsAllowed()).stream().map(CidrBlock::parse).toList(), from.strictSource(),
-				from.skipInboundLabelCheck(), from.maxInboundStreams(), from.maxInboundStreamsPerAddress(),
+				withText(from.cidrsAllowed()).stream().map(CidrBlock::parse).toList(), from.skipInboundLabelCheck(), from.maxInboundStreams(), from.maxInboundStreamsPerAddress(),
 				preset.inboundByteBudget(), preset.tls(), from.packets());
 	}
 

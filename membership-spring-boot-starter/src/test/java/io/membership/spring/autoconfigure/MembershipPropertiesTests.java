@@ -150,7 +150,6 @@ class MembershipPropertiesTests {
 		properties.put("membership.encryption.verify-outgoing", "false");
 		properties.put("membership.transport.compression", "false");
 		properties.put("membership.transport.cidrs-allowed", "10.0.0.0/8,fd00::/8");
-		properties.put("membership.transport.strict-source", "false");
 		properties.put("membership.probe.interval", "7s");
 		properties.put("membership.probe.timeout", "6s");
 		properties.put("membership.probe.indirect-checks", "9");

@@ -52,8 +52,7 @@ class HostileNamesTests {
 	void tenThousandNamesMakeNoMeter() throws IOException {
 		SimulatedCluster simulated = SimulatedCluster.of(1)
 			.settings((config) -> config
-				.withMemberlist((gossip) -> gossip.withTransport((transport) -> transport.withStrictSource(false))
-					.withMembers((members) -> members.withMax(NAMES))))
+				.withMemberlist((gossip) -> gossip.withMembers((members) -> members.withMax(NAMES))))
 			.start();
 		Cluster cluster = simulated.member(1).cluster();
 		MeterRegistry registry = new SimpleMeterRegistry();

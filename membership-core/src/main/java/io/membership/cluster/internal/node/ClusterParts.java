@@ -33,7 +33,6 @@ import io.membership.cluster.internal.members.Reaper;
 import io.membership.cluster.internal.members.Retention;
 import io.membership.cluster.internal.members.TagAnnouncer;
 import io.membership.cluster.internal.query.AnswerMemory;
-import io.membership.cluster.internal.query.Claimants;
 import io.membership.cluster.internal.query.LargeAnswers;
 import io.membership.cluster.internal.query.NameConflicts;
 import io.membership.cluster.internal.query.NameRetreat;
@@ -151,8 +150,7 @@ final class ClusterParts {
 		AnswerMemory answers = new AnswerMemory(context.memory());
 		PendingQueries pending = new PendingQueries(context.name(),
 				new LargeAnswers(context, gossip, this.members, answers));
-		Claimants claimants = new Claimants(context::now);
-		Replies replies = new Replies(context, gossip, memberlist, this.members, pending, claimants, calls,
+		Replies replies = new Replies(context, memberlist, this.members, pending, calls,
 				this::receive);
 		OfferedAnswers offered = new OfferedAnswers(context, replies, pending, calls, answers);
 		gossip.answerRequests(offered::fetch);
@@ -162,8 +160,7 @@ final class ClusterParts {
 				this.queryReceiver, calls, replyListeners);
 		this.shutdown = new Shutdown(context, pending, this.outgoing, coalescing, this.snapshot);
 		NameRetreat retreat = new NameRetreat(context, lifecycle, gossip, this.members, this::join);
-		this.conflicts = new NameConflicts(context, lifecycle, memberlist, this.members, this.queries, claimants,
-				eventDispatcher, gossip, retreat::begin);
+		this.conflicts = new NameConflicts(context, lifecycle, memberlist, this.members, this.queries, eventDispatcher, gossip, retreat::begin);
 		this.queryReceiver.handle(NameConflicts.QUERY, this.conflicts::asked);
 		MemberReader reader = new MemberReader(persistent.view(), memberlist);
 		this.queryReceiver.handle("ping", (query) -> {

@@ -23,6 +23,7 @@ import io.membership.cluster.internal.members.Members;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.node.LayerContext;
+import io.membership.gossip.internal.table.AddressRules;
 import io.membership.runtime.RateLimit;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
@@ -61,8 +62,6 @@ public final class NameConflicts {
 
 	private final QuerySender queries;
 
-	private final Claimants claimants;
-
 	private final EventDispatcher eventDispatcher;
 
 	private final LayerContext gossip;
@@ -77,14 +76,13 @@ public final class NameConflicts {
 	private boolean deciding;
 
 	public NameConflicts(ClusterContext context, Lifecycle lifecycle, Memberlist memberlist, Members members,
-			QuerySender queries, Claimants claimants, EventDispatcher eventDispatcher, LayerContext gossip,
+			QuerySender queries, EventDispatcher eventDispatcher, LayerContext gossip,
 			Consumer<InetSocketAddress> retreat) {
 		this.context = context;
 		this.lifecycle = lifecycle;
 		this.memberlist = memberlist;
 		this.members = members;
 		this.queries = queries;
-		this.claimants = claimants;
 		this.eventDispatcher = eventDispatcher;
 		this.gossip = gossip;
 		this.retreat = retreat;
@@ -92,7 +90,6 @@ public final class NameConflicts {
 
 	/** Called when another node claims the name of a known member. */
 	public void conflict(Member existing, Member other) {
-		this.claimants.add(other.address());
 		if (!existing.name().equals(this.context.name())) {
 			// gossip has logged it
 			return;
@@ -148,8 +145,7 @@ public final class NameConflicts {
 					SerfMessage.MemberRecord known = response.member();
 					// a voter that does not know the name counts against this member, as
 					// in Serf
-					if (known != null && known.port() == own.getPort()
-							&& Claimants.isSame(own.getAddress(), known.addr())) {
+					if (known != null && own.equals(AddressRules.ofWire(known.addr(), known.port()))) {
 						forThisMember++;
 					}
 				}

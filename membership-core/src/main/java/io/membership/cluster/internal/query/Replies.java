@@ -18,7 +18,7 @@ import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.Members;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
-import io.membership.gossip.internal.node.LayerContext;
+import io.membership.gossip.internal.table.AddressRules;
 import io.membership.runtime.LoopCalls;
 import io.membership.runtime.RateLimit;
 import io.membership.wire.SerfCodec;
@@ -31,12 +31,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends answers and acks to the sender of a query, directly and, if the query requests
  * it, also through other members in case packets are lost. Relays the replies of other
- * members.
- * <p>
- * A query carries its reply address, can be forged, and is gossiped to the whole cluster,
- * so a forged one could make every member send a packet to one victim. Answers therefore
- * go only to addresses to which gossip may send acks, and only replies are relayed, and
- * only to members.
+ * members, and only to members.
  */
 public final class Replies {
 
@@ -51,28 +46,22 @@ public final class Replies {
 
 	private final ClusterContext context;
 
-	private final LayerContext gossip;
-
 	private final Memberlist memberlist;
 
 	private final Members members;
 
 	private final PendingQueries queries;
 
-	private final Claimants claimants;
-
 	private final LoopCalls calls;
 
 	private final Consumer<byte[]> inbox;
 
-	public Replies(ClusterContext context, LayerContext gossip, Memberlist memberlist, Members members,
-			PendingQueries queries, Claimants claimants, LoopCalls calls, Consumer<byte[]> inbox) {
+	public Replies(ClusterContext context, Memberlist memberlist, Members members,
+			PendingQueries queries, LoopCalls calls, Consumer<byte[]> inbox) {
 		this.context = context;
-		this.gossip = gossip;
 		this.memberlist = memberlist;
 		this.members = members;
 		this.queries = queries;
-		this.claimants = claimants;
 		this.calls = calls;
 		this.inbox = inbox;
 	}
@@ -90,7 +79,7 @@ public final class Replies {
 				sent.complete(null);
 				return;
 			}
-			InetSocketAddress address = target(query);
+			InetSocketAddress address = AddressRules.ofWire(query.addr(), query.port());
 			if (address == null) {
 				sent.fail(refused(query));
 				return;
@@ -128,15 +117,10 @@ public final class Replies {
 		}
 	}
 
-	private @Nullable InetSocketAddress target(SerfMessage.Query query) {
-		InetSocketAddress address = this.gossip.replyAddress(query.addr(), query.port());
-		return (address != null) ? address : this.claimants.find(query.addr(), query.port());
-	}
-
 	private IOException refused(SerfMessage.Query query) {
 		this.context.metrics().increment(ClusterMetrics.Counter.REPLIES_REFUSED);
 		String why = "The answer to query '" + SafeText.of(query.name()) + "' of '" + SafeText.of(query.sourceNode())
-				+ "' is not sent: the address in the query belongs to no known member";
+				+ "' is not sent: the address in the query is invalid";
 		logger.atDebug().log("{}", why);
 		return new IOException(why);
 	}
@@ -184,7 +168,7 @@ public final class Replies {
 			this.context.metrics().increment(ClusterMetrics.Counter.REPLIES_REFUSED);
 			return;
 		}
-		InetSocketAddress address = this.gossip.replyAddress(relay.destAddr(), relay.destPort());
+		InetSocketAddress address = AddressRules.ofWire(relay.destAddr(), relay.destPort());
 		InetSocketAddress own = this.memberlist.localMember().address();
 		if (own.equals(address)) {
 			this.inbox.accept(relay.message());

@@ -36,7 +36,6 @@ import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.StateRepair;
 import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.send.SuppliedBroadcasts;
-import io.membership.gossip.internal.state.AddressValidator;
 import io.membership.gossip.internal.state.AliveGate;
 import io.membership.gossip.internal.state.AliveValidator;
 import io.membership.gossip.internal.state.Awareness;
@@ -55,7 +54,6 @@ import io.membership.gossip.internal.sync.Reconnector;
 import io.membership.gossip.internal.sync.SeedResolver;
 import io.membership.gossip.internal.sync.SeedSource;
 import io.membership.gossip.internal.sync.StateMerger;
-import io.membership.gossip.internal.table.AddressRules;
 import io.membership.gossip.internal.table.DelegateDispatcher;
 import io.membership.gossip.internal.table.GossipCounters;
 import io.membership.gossip.internal.table.LocalAddress;
@@ -116,7 +114,7 @@ public final class GossipParts {
 	 */
 	Topic.@Nullable Listener layerBroadcasts;
 
-	final AddressValidator addressValidator;
+	final AliveGate gate;
 
 	private final StateRepair stateRepair;
 
@@ -135,8 +133,6 @@ public final class GossipParts {
 	final Executor metadataQuestions;
 
 	private final @Nullable SuppliedBroadcasts supplied;
-
-	final AddressRules addressRules;
 
 	final Pinger pinger;
 
@@ -217,8 +213,7 @@ public final class GossipParts {
 				this.directBroadcast, new InboundBroadcasts(this, true), new InboundBroadcasts(this, false));
 		this.streams = new Streams(transport, frames, metrics);
 		OpenJoins joins = new OpenJoins(this.context);
-		this.addressRules = new AddressRules(config.transport().cidrsAllowed(), () -> isStrict(config), this.table,
-				joins);
+		
 
 		// the application
 		Vetoes vetoes = new Vetoes(this.context, new LimitedExecutor(runtime.blocking(), VETO_THREADS));
@@ -253,19 +248,17 @@ public final class GossipParts {
 		this.self = new LocalMember(this.context, local, this.table, this.broadcasts, awareness, suspicions, this.lost,
 				transitions);
 		MemberCapacity room = new MemberCapacity(this.context, this.table, transitions::evict);
-		AliveValidator aliveValidator = new AliveValidator(this.context, this.table, this.addressRules, room,
+		AliveValidator aliveValidator = new AliveValidator(this.context, this.table, room,
 				this::ask);
 		this.state = new StateMachine(this.context, local, this.table, this.broadcasts, suspicions, this.claims,
 				this.stateRepair, room, aliveValidator, transitions, this.self);
-		AliveGate gate = new AliveGate(this.context, local, this.table, vetoes, delegates.alive(), this.state);
+		this.gate = new AliveGate(this.context, local, this.table, vetoes, delegates.alive(), this.state);
 
-		this.addressValidator = new AddressValidator(this.context, this.table, this.addressRules, local, this.acks,
-				this.pinger, this.sender, gate, this::ask);
+		
 		// full state synchronization
 		LocalState localState = new LocalState(this.context, this.table, this.claims, delegates.user(), layered);
 		this.pushPull = new PushPull(
-				this.context, this.table, this.streams, localState, new StateMerger(this.context, this.table, gate,
-						this.addressValidator, aliveValidator, this.broadcasts, this.delegateDispatcher),
+				this.context, this.table, this.streams, localState, new StateMerger(this.context, this.table, this.gate, aliveValidator, this.broadcasts, this.delegateDispatcher),
 				this.delegateDispatcher);
 		this.joiner = new Joiner(this.context, local, this.table, resolver, this.pushPull, this.lost, joins,
 				this.self::introduce);
@@ -286,13 +279,11 @@ public final class GossipParts {
 				(target, observer) -> new ProbeRound(this.context, this.acks, this.pinger, indirectPinger, awareness,
 						suspicionPolicy, this.delegateDispatcher, target, observer)
 					.start());
-		this.pings = new PingResponder(this.context, local, this.addressRules, this.sender, this.pinger, this.state,
-				this.addressValidator);
+		this.pings = new PingResponder(this.context, local, this.sender, this.pinger, this.state);
 		this.gossiper = new Gossiper(this.context, this.table, view, this.queues, this.sender);
 		this.encryptionMonitor = new EncryptionMonitor(this.context, this.table, EncryptionMonitor.WARN_AT);
 		this.layerRequests = new LayerRequests(this.context, this.streams);
-		InboundPackets packets = new InboundPackets(this.context, packetCodec, this.acks, this.pings, gate,
-				this.addressValidator, this.delegateDispatcher, this.directBroadcast);
+		InboundPackets packets = new InboundPackets(this.context, packetCodec, this.acks, this.pings, this.gate, this.delegateDispatcher, this.directBroadcast);
 		this.inbound = new Inbound(this.context.refusals(), frames, packets,
 				new InboundRequests(this.context, frames, this.pings, this.pushPull, this.delegateDispatcher,
 						this.exits, this.layerRequests, this.channelNetwork));
@@ -327,15 +318,6 @@ public final class GossipParts {
 				config.encryption().verifyOutgoing(), config.transport().compression(), config.versions().gossip(),
 				MAX_PACKET_DECOMPRESSED,
 				(int) Math.min(MAX_STREAM_DECOMPRESSED, memory.share(MemoryBudget.Use.STREAMS).limit()));
-	}
-
-	/**
-	 * Returns whether replies must go only to known members, because the traffic is not
-	 * authenticated.
-	 */
-	private static boolean isStrict(MemberlistConfig config) {
-		return config.transport().strictSource() && !config.transport().isAuthenticated()
-				&& (config.encryption().keyring().isEmpty() || !config.encryption().verifyIncoming());
 	}
 
 	private void callBack(Runnable callback) {

@@ -51,11 +51,11 @@ final class InboundBroadcasts implements Topic.Listener {
 			}
 			else if (this.updates && message instanceof Message.Alive alive) {
 				ifRecent(delivery, MAX_UPDATE_AGE,
-						() -> this.parts.addressValidator.alive(delivery.source(), alive, Origin.DIRECT));
+						() -> this.parts.gate.alive(alive, Origin.DIRECT));
 			}
 			else if (this.updates && message instanceof Message.Dead dead) {
 				ifRecent(delivery, dead.node().equals(dead.from()) ? MAX_UPDATE_AGE : MAX_VERDICT_AGE,
-						() -> this.parts.addressValidator.dead(dead, Origin.DIRECT));
+						() -> this.parts.gate.dead(dead, Origin.DIRECT));
 			}
 			else {
 				throw new WireException(WireDrop.NESTING, "a broadcast cannot carry " + message.type());

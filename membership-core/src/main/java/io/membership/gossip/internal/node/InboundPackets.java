@@ -9,7 +9,6 @@ import io.membership.gossip.internal.direct.DirectBroadcast;
 import io.membership.gossip.internal.probe.PingResponder;
 import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.Recipient;
-import io.membership.gossip.internal.state.AddressValidator;
 import io.membership.gossip.internal.state.AliveGate;
 import io.membership.gossip.internal.table.DelegateDispatcher;
 import io.membership.gossip.internal.table.NodeContext;
@@ -36,21 +35,18 @@ final class InboundPackets {
 
 	private final AliveGate gate;
 
-	private final AddressValidator addressValidator;
-
 	private final DelegateDispatcher delegateDispatcher;
 
 	private final DirectBroadcast directBroadcast;
 
 	InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, PingResponder pings, AliveGate gate,
-			AddressValidator addressValidator, DelegateDispatcher delegateDispatcher, DirectBroadcast directBroadcast) {
+			DelegateDispatcher delegateDispatcher, DirectBroadcast directBroadcast) {
 		this.context = context;
 		this.codec = codec;
 		this.acks = acks;
 		this.pings = pings;
 
 		this.gate = gate;
-		this.addressValidator = addressValidator;
 		this.delegateDispatcher = delegateDispatcher;
 		this.directBroadcast = directBroadcast;
 
@@ -68,9 +64,9 @@ final class InboundPackets {
 			case INDIRECT_PING -> this.pings.indirectPing(from, (Message.IndirectPing) message);
 			case ACK -> this.acks.acked(((Message.Ack) message).seqNo(), ((Message.Ack) message).payload());
 			case NACK -> this.acks.nacked(((Message.Nack) message).seqNo());
-			case ALIVE -> this.addressValidator.alive(from, (Message.Alive) message, Origin.GOSSIP);
+			case ALIVE -> this.gate.alive((Message.Alive) message, Origin.GOSSIP);
 			case SUSPECT -> this.gate.suspect((Message.Suspect) message);
-			case DEAD -> this.addressValidator.dead((Message.Dead) message, Origin.GOSSIP);
+			case DEAD -> this.gate.dead((Message.Dead) message, Origin.GOSSIP);
 			case USER -> this.delegateDispatcher.userMessage(((Message.User) message).payload());
 			case EXTENSION -> extension(from, (Message.Extension) message);
 			case PUSH_PULL, ERROR, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC -> drop(from, WireDrop.UNKNOWN_TYPE);

@@ -13,10 +13,8 @@ import io.membership.channel.Topic;
 import io.membership.gossip.JoinAddress;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
-import io.membership.gossip.TransportConfig;
 import io.membership.gossip.internal.send.Disseminator;
 import io.membership.gossip.internal.state.NameOwnerCheck;
-import io.membership.gossip.internal.table.AddressRules;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
@@ -93,19 +91,6 @@ public final class LayerContext {
 	 */
 	public void leave(Consumer<Runnable> farewell, Duration limit, Runnable done) {
 		this.parts.leaving.announce(farewell, limit.toNanos(), done);
-	}
-
-	/**
-	 * Returns the reply address of a message if this member may send to it. If unknown
-	 * peers can forge messages, it must be the address of a known member; see
-	 * {@link TransportConfig#strictSource()}.
-	 * @param address 4 or 16 bytes from the wire
-	 * @param port the port
-	 * @return the address, or {@code null} if it is invalid or nothing may be sent there
-	 */
-	public @Nullable InetSocketAddress replyAddress(byte @Nullable [] address, int port) {
-		InetSocketAddress wished = AddressRules.ofWire(address, port);
-		return (wished != null && this.parts.addressRules.isAnswerAllowed(wished)) ? wished : null;
 	}
 
 	/**

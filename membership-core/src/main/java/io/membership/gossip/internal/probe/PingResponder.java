@@ -1,29 +1,22 @@
 package io.membership.gossip.internal.probe;
 
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-
-import org.jspecify.annotations.Nullable;
 
 import io.membership.gossip.GossipDrop;
 import io.membership.gossip.internal.send.PacketSender;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.Recipient;
-import io.membership.gossip.internal.state.AddressValidator;
 import io.membership.gossip.internal.state.StateMachine;
 import io.membership.gossip.internal.table.AddressRules;
 import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Responds to pings and performs indirect pings for other members. Confined to the event
  * loop.
- * <p>
- * The sender chooses the addresses in these messages, and without encryption any host can
- * be the sender. To prevent reflection attacks, replies never go to unknown peers (see
- * {@link AddressRules#isReplyAllowed}).
  */
 public final class PingResponder {
 
@@ -31,27 +24,21 @@ public final class PingResponder {
 
 	private final LocalAddress local;
 
-	private final AddressRules addressRules;
-
 	private final PacketSender sender;
 
 	private final Pinger pinger;
 
 	private final StateMachine state;
 
-	private final AddressValidator addressValidator;
-
 	private byte @Nullable [] ackPayload;
 
-	public PingResponder(NodeContext context, LocalAddress local, AddressRules addressRules, PacketSender sender,
-			Pinger pinger, StateMachine state, AddressValidator addressValidator) {
+	public PingResponder(NodeContext context, LocalAddress local, PacketSender sender,
+			Pinger pinger, StateMachine state) {
 		this.context = context;
 		this.local = local;
-		this.addressRules = addressRules;
 		this.sender = sender;
 		this.pinger = pinger;
 		this.state = state;
-		this.addressValidator = addressValidator;
 	}
 
 	/** Sets the payload of the acks to direct pings; empty for none. */
@@ -61,7 +48,7 @@ public final class PingResponder {
 
 	/** Answers a ping that is meant for this member. */
 	public void ping(InetSocketAddress from, Message.Ping ping) {
-		// if the requested reply address is not allowed, reply to the source address
+		// if the requested reply address is invalid, reply to the source address
 		InetSocketAddress wished = replyAddress(from, ping.sourceAddr(), ping.sourcePort());
 		InetSocketAddress to = (wished != null) ? wished : from;
 		Message.Ack ack = new Message.Ack(ping.seqNo(), this.ackPayload);
@@ -73,7 +60,6 @@ public final class PingResponder {
 		this.sender.reply(to, ping.sourceNode(), ack);
 		if (wished != null && !ping.sourceNode().isEmpty()) {
 			this.state.heardFrom(ping.sourceNode(), wished);
-			this.addressValidator.heardFrom(ping.sourceNode(), wished);
 		}
 	}
 
@@ -83,9 +69,8 @@ public final class PingResponder {
 				: request.port();
 		InetSocketAddress target = AddressRules.ofWire(request.target(), port);
 		InetSocketAddress requester = replyAddress(from, request.sourceAddr(), request.sourcePort());
-		if (target == null || requester == null
-				|| !this.addressRules.isReplyAllowed(target.getAddress(), from.getAddress())) {
-			this.context.metrics().increment(GossipDrop.SOURCE_REFUSED);
+		if (target == null || requester == null) {
+			this.context.metrics().increment(GossipDrop.ADDRESS_NOT_ALLOWED);
 			return;
 		}
 		this.pinger.awaitAck(
@@ -109,14 +94,12 @@ public final class PingResponder {
 		return new Message.Ack(ping.seqNo(), null);
 	}
 
-	/** Returns the reply address, or {@code null} if replying is not allowed. */
-	private @Nullable InetSocketAddress replyAddress(InetSocketAddress from, byte @Nullable [] address, int port) {
+	/** Returns the reply address, or {@code null} if it is invalid. */
+	private static @Nullable InetSocketAddress replyAddress(InetSocketAddress from, byte @Nullable [] address, int port) {
 		if (address == null || address.length == 0 || port == 0) {
 			return from;
 		}
-		InetSocketAddress wished = AddressRules.ofWire(address, port);
-		InetAddress sender = from.getAddress();
-		return (wished != null && this.addressRules.isReplyAllowed(wished.getAddress(), sender)) ? wished : null;
+		return AddressRules.ofWire(address, port);
 	}
 
 }

@@ -2,7 +2,6 @@ package io.membership.gossip.internal.send;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.random.RandomGenerator;
 
 import io.membership.gossip.internal.table.RecentMap;
 import org.jspecify.annotations.Nullable;
@@ -48,16 +47,6 @@ public final class AckHandlers {
 		}
 		while (this.entries.containsKey(this.sequence));
 		return this.sequence;
-	}
-
-	/** Returns a sequence number that unknown peers cannot guess. */
-	public long randomSequence(RandomGenerator random) {
-		long drawn;
-		do {
-			drawn = random.nextLong() & SEQUENCE_MASK;
-		}
-		while (this.entries.containsKey(drawn));
-		return drawn;
 	}
 
 	public void register(long sequence, AckHandler ack) {

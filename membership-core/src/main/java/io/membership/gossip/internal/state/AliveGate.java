@@ -71,7 +71,7 @@ public final class AliveGate {
 	}
 
 	/** Applies an alive message, unless the delegate vetoes it. */
-	void alive(Message.Alive alive, Origin origin) {
+	public void alive(Message.Alive alive, Origin origin) {
 		AliveDelegate asked = this.delegate;
 		if (asked == null || changesNothing(alive)) {
 			this.state.alive(alive, origin);
@@ -94,7 +94,7 @@ public final class AliveGate {
 	}
 
 	/** Applies a dead message, unless it is about a former owner of the name. */
-	void dead(Message.Dead dead, Origin origin) {
+	public void dead(Message.Dead dead, Origin origin) {
 		inOrder(dead.node(), () -> {
 			if (!this.state.isOfFormerOwner(dead.node(), dead.incarnation())) {
 				this.state.dead(dead, origin);
@@ -117,7 +117,7 @@ public final class AliveGate {
 	}
 
 	/** Converts a push/pull entry to the equivalent alive message. */
-	static Message.Alive aliveOf(Message.NodeState node) {
+	private static Message.Alive aliveOf(Message.NodeState node) {
 		return new Message.Alive(node.incarnation(), node.name(), node.addr(), node.port(), node.meta(), node.vsn(),
 				node.extensions(), node.run());
 	}

@@ -4,10 +4,10 @@ import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 
 import io.membership.gossip.GossipDrop;
-import io.membership.gossip.internal.table.AddressRules;
 import io.membership.gossip.internal.table.Incarnations;
 import io.membership.gossip.internal.table.MemberCapacity;
 import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.MessageChecks;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.runtime.DropReason;
@@ -23,8 +23,6 @@ public final class AliveValidator {
 
 	private final NodeContext context;
 
-	private final AddressRules addressRules;
-
 	private final MemberCapacity room;
 
 	private final MemberTable table;
@@ -34,11 +32,10 @@ public final class AliveValidator {
 	/** The latest unknown node that reported its own incarnation. */
 	private Message.@Nullable NodeState introduced;
 
-	public AliveValidator(NodeContext context, MemberTable table, AddressRules addressRules, MemberCapacity room,
+	public AliveValidator(NodeContext context, MemberTable table, MemberCapacity room,
 			Consumer<InetSocketAddress> asking) {
 		this.context = context;
 		this.table = table;
-		this.addressRules = addressRules;
 		this.room = room;
 		this.asking = asking;
 	}
@@ -56,6 +53,16 @@ public final class AliveValidator {
 		else if (Incarnations.isFarAhead(node.incarnation(), known.incarnation())
 				|| (Incarnations.isReserved(known.incarnation()) && !Incarnations.isReserved(node.incarnation()))) {
 			known.incarnation(node.incarnation() - 1);
+		}
+	}
+
+	/**
+	 * Handles a ping from an unknown node, or from a departed one at a new address: this
+	 * member has missed its arrival and requests its state.
+	 */
+	void heardFromUnknown(String name, InetSocketAddress address) {
+		if (!MessageChecks.isTooLong(name) && isAllowed(address)) {
+			ask(address);
 		}
 	}
 
@@ -77,7 +84,7 @@ public final class AliveValidator {
 			}
 			return GossipDrop.INCARNATION_RESERVED;
 		}
-		if (!node.isAt(address) && !this.addressRules.isMemberAllowed(address.getAddress())) {
+		if (!node.isAt(address) && !isAllowed(address)) {
 			return GossipDrop.ADDRESS_NOT_ALLOWED;
 		}
 		return null;
@@ -89,7 +96,7 @@ public final class AliveValidator {
 			// no node starts with it; it would be stored as a dead node that never lived
 			return GossipDrop.INCARNATION_RESERVED;
 		}
-		if (!this.addressRules.isMemberAllowed(address.getAddress())) {
+		if (!isAllowed(address)) {
 			return GossipDrop.ADDRESS_NOT_ALLOWED;
 		}
 		if (Incarnations.isReserved(alive.incarnation()) && !isIntroduced(alive)) {
@@ -97,6 +104,10 @@ public final class AliveValidator {
 			return GossipDrop.INCARNATION_RESERVED;
 		}
 		return this.room.refusal(alive, address);
+	}
+
+	private boolean isAllowed(InetSocketAddress address) {
+		return this.context.config().transport().allows(address.getAddress());
 	}
 
 	private boolean isIntroduced(Message.Alive alive) {

@@ -227,10 +227,15 @@ public final class StateMachine {
 	 */
 	public void heardFrom(String name, InetSocketAddress address) {
 		NodeRecord node = this.table.get(name);
-		if (node == null || !node.isAt(address) || this.context.isSelf(name)) {
+		if (this.context.isSelf(name)) {
 			return;
 		}
-		if (!node.status().isPresent()) {
+		if (node == null || !node.isAt(address)) {
+			if (node == null || (!node.status().isPresent() && node.claim() == null)) {
+				this.aliveValidator.heardFromUnknown(name, address);
+			}
+		}
+		else if (!node.status().isPresent()) {
 			this.stateRepair.notifyReturnedNode(node);
 		}
 		else if (isOfFormerOwner(name, node.incarnation()) && node.isCorrectionDue(this.context)) {

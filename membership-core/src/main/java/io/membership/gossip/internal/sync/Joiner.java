@@ -210,7 +210,7 @@ public final class Joiner {
 
 			@Override
 			public boolean connected() {
-				this.open = Joiner.this.joins.begin(address);
+				this.open = Joiner.this.joins.begin();
 				return this.open;
 			}
 
@@ -231,7 +231,7 @@ public final class Joiner {
 			private void close() {
 				if (this.open) {
 					this.open = false;
-					Joiner.this.joins.end(address);
+					Joiner.this.joins.end();
 				}
 			}
 

@@ -12,7 +12,6 @@ import io.membership.SafeText;
 import io.membership.gossip.Member;
 import io.membership.gossip.internal.send.Disseminator;
 import io.membership.gossip.internal.send.StateRepair;
-import io.membership.gossip.internal.state.AddressValidator;
 import io.membership.gossip.internal.state.AliveGate;
 import io.membership.gossip.internal.state.AliveValidator;
 import io.membership.gossip.internal.table.AddressRules;
@@ -53,20 +52,16 @@ public final class StateMerger {
 
 	private final AliveGate gate;
 
-	private final AddressValidator addressValidator;
-
 	private final AliveValidator aliveValidator;
 
 	private final Disseminator broadcasts;
 
 	private final DelegateDispatcher delegateDispatcher;
 
-	public StateMerger(NodeContext context, MemberTable table, AliveGate gate, AddressValidator addressValidator,
-			AliveValidator aliveValidator, Disseminator broadcasts, DelegateDispatcher delegateDispatcher) {
+	public StateMerger(NodeContext context, MemberTable table, AliveGate gate, AliveValidator aliveValidator, Disseminator broadcasts, DelegateDispatcher delegateDispatcher) {
 		this.context = context;
 		this.table = table;
 		this.gate = gate;
-		this.addressValidator = addressValidator;
 		this.aliveValidator = aliveValidator;
 		this.broadcasts = broadcasts;
 		this.delegateDispatcher = delegateDispatcher;
@@ -121,7 +116,7 @@ public final class StateMerger {
 			origin = Origin.GOSSIP;
 			gossipAllBut(remote.nodes());
 		}
-		mergeNodes(remote.nodes(), different, source, origin);
+		mergeNodes(different, source, origin);
 		if (remote.userState().length > 0) {
 			this.delegateDispatcher.mergeUserState(remote.userState(), join);
 		}
@@ -144,18 +139,10 @@ public final class StateMerger {
 		return new PushPull.Merged(disagreement, news, onlySelf, newcomer);
 	}
 
-	private void mergeNodes(List<Message.NodeState> nodes, List<Message.NodeState> different, Source source,
+	private void mergeNodes(List<Message.NodeState> different, Source source,
 			Origin origin) {
-		if (different.isEmpty()) {
-			return;
-		}
-		if (!source.asked()) {
-			Message.NodeState speaker = AddressValidator.speakerOf(source.address().getAddress(), nodes);
-			different.forEach((node) -> this.addressValidator.merge(speaker, node, origin));
-			return;
-		}
 		for (Message.NodeState node : different) {
-			if (isPresent(node) && source.address().equals(AddressRules.ofWire(node.addr(), node.port()))
+			if (source.asked() && isPresent(node) && source.address().equals(AddressRules.ofWire(node.addr(), node.port()))
 					&& !this.context.isSelf(node.name())) {
 				this.aliveValidator.introduce(node);
 			}

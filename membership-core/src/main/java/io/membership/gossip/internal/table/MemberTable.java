@@ -1,6 +1,5 @@
 package io.membership.gossip.internal.table;
 
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
@@ -154,11 +153,6 @@ public final class MemberTable {
 	 */
 	public Collection<NodeRecord> oldestFirst() {
 		return this.byName.values();
-	}
-
-	boolean knowsAddress(InetAddress address) {
-		InetSocketAddress first = this.addresses.ceilingKey(new InetSocketAddress(address, 0));
-		return first != null && first.getAddress().equals(address);
 	}
 
 	public boolean knowsSocket(InetSocketAddress address) {

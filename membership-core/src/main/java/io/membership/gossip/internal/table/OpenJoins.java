@@ -1,9 +1,5 @@
 package io.membership.gossip.internal.table;
 
-import java.net.InetSocketAddress;
-import java.util.ArrayList;
-import java.util.List;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +17,7 @@ public final class OpenJoins {
 
 	private final NodeContext context;
 
-	private final List<InetSocketAddress> open = new ArrayList<>();
+	private int open;
 
 	private long settledAt;
 
@@ -39,26 +35,21 @@ public final class OpenJoins {
 		return this.closed;
 	}
 
-	/** Returns whether this member waits for the state of a seed. */
-	boolean isOpenTo(InetSocketAddress seed) {
-		return this.open.contains(seed);
-	}
-
 	/**
 	 * Called when another node is connected, before it gets the state.
 	 * @return whether it may get the state; if so, a call of {@link #end} follows
 	 */
-	public boolean begin(InetSocketAddress seed) {
+	public boolean begin() {
 		if (this.closed) {
 			return false;
 		}
-		this.open.add(seed);
+		this.open++;
 		return true;
 	}
 
 	/** Called when a join has ended and the received state is merged. */
-	public void end(InetSocketAddress seed) {
-		this.open.remove(seed);
+	public void end() {
+		this.open--;
 		this.settledAt = this.context.now() + SETTLE_NANOS;
 		whenSettled();
 	}
@@ -75,7 +66,7 @@ public final class OpenJoins {
 
 	private void whenSettled() {
 		Runnable then = this.ended;
-		if (then == null || !this.open.isEmpty()) {
+		if (then == null || this.open > 0) {
 			return;
 		}
 		long left = this.settledAt - this.context.now();

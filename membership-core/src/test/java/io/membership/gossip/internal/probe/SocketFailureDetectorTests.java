@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SocketFailureDetectorTests {
 
 	private final SimulatedCluster cluster = Memberlists.cluster(6,
-			(config) -> Memberlists.unassisted(config).withTransport((transport) -> transport.withStrictSource(true)));
+			Memberlists::unassisted);
 
 	@Test
 	void eachMemberWatchesAFewOthersAndRenewsTheConnectionsEveryThreeMinutes() {

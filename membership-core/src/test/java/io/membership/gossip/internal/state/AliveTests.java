@@ -301,4 +301,15 @@ class AliveTests {
 		return Instant.parse("2026-01-01T00:00:00Z").plus(this.cluster.simulation().now());
 	}
 
+	@Test
+	void aPingFromAnUnknownNodeMakesTheMemberRequestItsState() {
+		SimulatedMember a = this.cluster.start("pinged");
+		ScriptedPeer peer = new ScriptedPeer(this.cluster, "unknown");
+		peer.state = List.of(peer.entry(3, MemberStatus.ALIVE));
+		peer.tell(a,
+				new Message.Ping(1, "pinged", peer.address.getAddress().getAddress(), peer.address.getPort(), "unknown"));
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(a.statusOf("unknown")).isEqualTo(MemberStatus.ALIVE);
+	}
+
 }

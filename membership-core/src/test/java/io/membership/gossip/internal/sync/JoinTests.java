@@ -306,7 +306,7 @@ class JoinTests {
 	// M32
 	@Test
 	void theAdvertisedAddressIsToldAndNotTheBoundOne() throws IOException {
-		SimulatedMember a = this.cluster.startMemberlist("a", Memberlists::trusting);
+		SimulatedMember a = this.cluster.start("a");
 		InetAddress outside = InetAddress.getByAddress(new byte[] { (byte) 192, 0, 2, 7 });
 		SimulatedMember b = this.cluster.startMemberlist("b", (config) -> config
 			.withNetwork((network) -> network.withAdvertiseAddress(outside).withAdvertisePort(9000)));

@@ -188,16 +188,16 @@ class MemberTableTests {
 	}
 
 	@Test
-	void aHostIsKnownUntilItsLastNodeHasMovedOrIsRemoved() {
+	void anAddressIsKnownUntilItsLastNodeHasMovedOrIsRemoved() {
 		fill(3);
 		InetSocketAddress shared = new InetSocketAddress("192.0.2.1", 1);
 		InetSocketAddress next = new InetSocketAddress("192.0.2.2", 1);
 		move(node("n1"), shared);
 		move(node("n2"), shared);
 		move(node("n1"), next);
-		assertThat(this.table.knowsAddress(shared.getAddress())).isTrue();
+		assertThat(this.table.knowsSocket(shared)).isTrue();
 		this.table.remove(node("n2"));
-		assertThat(this.table.knowsAddress(shared.getAddress())).isFalse();
+		assertThat(this.table.knowsSocket(shared)).isFalse();
 		assertThat(this.table.presentAddresses()).contains(next).doesNotContain(shared);
 		assertThat(this.table.clusterSize()).isEqualTo(2);
 	}
@@ -290,13 +290,11 @@ class MemberTableTests {
 		this.table.add(second);
 		this.table.remove(first);
 		assertThat(this.table.knowsSocket(address)).isTrue();
-		assertThat(this.table.knowsAddress(address.getAddress())).isTrue();
 		assertThat(this.table.knowsSocket(new InetSocketAddress(host, 80))).isFalse();
 		assertThat(this.table.knowsSocket(InetSocketAddress.createUnresolved(host, port))).isFalse();
-		assertThat(this.table.knowsAddress(new InetSocketAddress(otherHost, port).getAddress())).isFalse();
+		assertThat(this.table.knowsSocket(new InetSocketAddress(otherHost, port))).isFalse();
 		this.table.remove(second);
 		assertThat(this.table.knowsSocket(address)).isFalse();
-		assertThat(this.table.knowsAddress(address.getAddress())).isFalse();
 	}
 
 	private List<String> names() {

@@ -19,11 +19,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param cidrsAllowed Comma-separated list of networks in CIDR notation. The member
  * refuses members with other addresses. Empty allows all. This limits mistakes but does
  * not authenticate: without encryption, an address is only a claim.
- * @param strictSource Whether the member, while it accepts plaintext, sends acks and
- * indirect pings only to members, to allowed networks and to the sender itself, and
- * accepts a node announced by an unknown peer only after that node has responded. This
- * prevents unknown peers from reflecting traffic through the member or filling its member
- * table. Set it to false only if NAT hides the addresses of members.
  * @param skipInboundLabelCheck Whether the member accepts traffic without a label as if
  * it carried the name of this cluster, and refuses traffic that has one. Set it to true
  * only behind a proxy that removes labels.
@@ -40,8 +35,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @since 0.1.0
  */
 public record TransportProperties(@Nullable Duration tcpTimeout, @DefaultValue("true") boolean compression,
-		@DefaultValue List<String> cidrsAllowed, @DefaultValue("true") boolean strictSource,
-		@DefaultValue("false") boolean skipInboundLabelCheck, @DefaultValue("256") int maxInboundStreams,
+		@DefaultValue List<String> cidrsAllowed, @DefaultValue("false") boolean skipInboundLabelCheck, @DefaultValue("256") int maxInboundStreams,
 		@DefaultValue("64") int maxInboundStreamsPerAddress, @DefaultValue("udp") PacketProtocol packets) {
 
 }

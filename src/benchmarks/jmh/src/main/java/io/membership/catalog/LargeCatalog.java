@@ -57,7 +57,6 @@ final class LargeCatalog implements AutoCloseable {
 	LargeCatalog(int members) throws IOException, InterruptedException {
 		this.cluster = Cluster.create(ClusterConfig.of(MemberlistConfig.lan("observer")
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
-			.withTransport((transport) -> transport.withStrictSource(false))
 			// the other members would not answer
 			.withProbe((probe) -> probe.withInterval(Duration.ofHours(6)))), NettyTransportFactory.shared());
 		this.cluster.start();

@@ -104,7 +104,6 @@ class CatalogScaleTests {
 	private Cluster start(String name) throws IOException {
 		MemberlistConfig gossip = MemberlistConfig.lan(name)
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
-			.withTransport((transport) -> transport.withStrictSource(false))
 			// the other members would not answer
 			.withProbe((probe) -> probe.withInterval(Duration.ofHours(6)))
 			.withLimits((limits) -> limits.withMemory(MemoryBudget.of(0, HEAP).limit()));
