@@ -23,15 +23,6 @@ public interface QueryListener {
 	}
 
 	/**
-	 * Called when a member has an answer that is too large for a packet. This member
-	 * fetches it, and then calls {@link #answered}, or {@link #refused} if that fails.
-	 * @param from name of the member, untrusted text
-	 * @param bytes size of the answer
-	 */
-	default void announced(String from, int bytes) {
-	}
-
-	/**
 	 * Called when a member cannot answer, for example because its answer is too large.
 	 * Serf agents never send a reason.
 	 * @param from name of the member, untrusted text

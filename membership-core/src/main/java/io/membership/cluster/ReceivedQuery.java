@@ -59,8 +59,7 @@ public interface ReceivedQuery {
 
 	/**
 	 * Answers the query. Only the first answer counts. An answer that is too large for a
-	 * packet is kept until the sender has fetched it on a stream, unless the sender is a
-	 * Serf agent.
+	 * packet is sent over TCP, unless the sender is a Serf agent.
 	 * @param payload the answer
 	 * @return completes when the answer was sent; fails with an
 	 * {@link IllegalStateException} after the deadline or if the query was answered

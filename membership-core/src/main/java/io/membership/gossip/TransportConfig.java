@@ -42,11 +42,11 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public record TransportConfig(Duration tcpTimeout, boolean compression, List<CidrBlock> cidrsAllowed,
-		boolean skipInboundLabelCheck, int maxInboundStreams, int maxInboundStreamsPerAddress,
-		long inboundByteBudget, @Nullable TlsEngines tls, PacketProtocol packets) {
+		boolean skipInboundLabelCheck, int maxInboundStreams, int maxInboundStreamsPerAddress, long inboundByteBudget,
+		@Nullable TlsEngines tls, PacketProtocol packets) {
 
-	static final TransportConfig DEFAULT = new TransportConfig(Duration.ofSeconds(10), true, List.of(), false,
-			256, 64, 64L * 1024 * 1024, null, PacketProtocol.UDP);
+	static final TransportConfig DEFAULT = new TransportConfig(Duration.ofSeconds(10), true, List.of(), false, 256, 64,
+			64L * 1024 * 1024, null, PacketProtocol.UDP);
 
 	/** Copies the networks. */
 	public TransportConfig {

@@ -34,7 +34,7 @@ public final class MemoryBudget {
 		QUERIES(3),
 		/**
 		 * Answers to queries that are too large for a packet: those to this member until
-		 * their query ends, and those of this member until they are fetched.
+		 * their query ends, and those of this member until they are sent.
 		 */
 		ANSWERS(4),
 		/** Broadcasts that wait to be gossiped. */

@@ -251,9 +251,6 @@ public sealed interface Message {
 			/** Opens a connection for socket-based failure detection. Streams only. */
 			WATCH,
 
-			/** A request to Serf's layer, or its response. Streams only. */
-			REQUEST,
-
 			/** Names the recipient of the messages that follow it. Packets only. */
 			RECIPIENT
 

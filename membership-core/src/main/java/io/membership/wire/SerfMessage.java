@@ -29,7 +29,7 @@ public sealed interface SerfMessage {
 
 	/**
 	 * A node intends to leave, or another node declares that it has left.
-	 * 
+	 *
 	 * @param ltime time of the membership clock
 	 * @param node the node that leaves
 	 * @param prune whether to remove the node immediately; {@code false} from old senders
@@ -142,7 +142,7 @@ public sealed interface SerfMessage {
 	 * {@link SerfCodec#decodeFilter(byte[])}; a node passes the query on but does not
 	 * answer if one of them does not match, or cannot be decoded
 	 * @param flags {@link #FLAG_ACK}, {@link #FLAG_NO_BROADCAST}, {@link #FLAG_REFUSALS}
-	 * and {@link #FLAG_OFFERS}, unsigned 32 bits
+	 * and {@link #FLAG_STREAMS}, unsigned 32 bits
 	 * @param relayFactor number of other nodes over which answers are also sent, 0 to 255
 	 * @param timeoutNanos how long answers are accepted; untrusted, may be negative
 	 * @param name name of the query
@@ -166,10 +166,10 @@ public sealed interface SerfMessage {
 		public static final long FLAG_REFUSALS = 1 << 16;
 
 		/**
-		 * Flag of this library: the sender understands {@link QueryResponse#FLAG_OFFER}.
-		 * Serf agents ignore it.
+		 * Flag of this library: the sender accepts large answers on a stream. Serf agents
+		 * ignore it.
 		 */
-		public static final long FLAG_OFFERS = 1 << 17;
+		public static final long FLAG_STREAMS = 1 << 17;
 
 		/**
 		 * Creates a query that belongs to no trace.
@@ -229,11 +229,11 @@ public sealed interface SerfMessage {
 		}
 
 		/**
-		 * Returns whether the sender fetches answers that are too large for a packet.
-		 * @return whether {@link #FLAG_OFFERS} is set
+		 * Returns whether the sender accepts answers that are too large for a packet.
+		 * @return whether {@link #FLAG_STREAMS} is set
 		 */
-		public boolean takesOffers() {
-			return (this.flags & FLAG_OFFERS) != 0;
+		public boolean takesStreams() {
+			return (this.flags & FLAG_STREAMS) != 0;
 		}
 
 	}
@@ -244,8 +244,7 @@ public sealed interface SerfMessage {
 	 * @param ltime Lamport time of the query
 	 * @param id number of the query
 	 * @param from name of the node that answers
-	 * @param flags {@link #FLAG_ACK}, {@link #FLAG_REFUSED} or {@link #FLAG_OFFER},
-	 * unsigned 32 bits
+	 * @param flags {@link #FLAG_ACK} or {@link #FLAG_REFUSED}, unsigned 32 bits
 	 * @param payload the answer
 	 */
 	record QueryResponse(long ltime, long id, String from, long flags,
@@ -260,13 +259,6 @@ public sealed interface SerfMessage {
 		 * take it for an answer.
 		 */
 		public static final long FLAG_REFUSED = 1 << 16;
-
-		/**
-		 * Flag of this library: the payload is the size of an answer that is too large
-		 * for a packet, and can be fetched on a stream. Sent only if the query has
-		 * {@link Query#FLAG_OFFERS}.
-		 */
-		public static final long FLAG_OFFER = 1 << 17;
 
 		@Override
 		public SerfMessageType type() {
@@ -287,14 +279,6 @@ public sealed interface SerfMessage {
 		 */
 		public boolean refused() {
 			return (this.flags & FLAG_REFUSED) != 0;
-		}
-
-		/**
-		 * Returns whether the answer can be fetched.
-		 * @return whether {@link #FLAG_OFFER} is set
-		 */
-		public boolean offer() {
-			return (this.flags & FLAG_OFFER) != 0;
 		}
 
 	}
@@ -384,7 +368,7 @@ public sealed interface SerfMessage {
 	 * A message to relay to a third node. The relaying node should check that the third
 	 * node is a member and the message is a reply: Serf itself relays any message to any
 	 * address.
-	 * 
+	 *
 	 * @param destAddr where to send it
 	 * @param destPort where to send it
 	 * @param destZone scope of a link-local address; otherwise empty

@@ -2,6 +2,7 @@ package io.membership.gossip;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -109,8 +110,8 @@ class HostileTrafficTests {
 	@Test
 	@Tag("slow")
 	void membersThatComeAndGoAHundredThousandTimesLeaveNothingBehind() {
-		SimulatedMember a = this.cluster.startMemberlist("a", (config) -> config
-			.withProbe((probe) -> probe.withInterval(Duration.ofMillis(501))));
+		SimulatedMember a = this.cluster.startMemberlist("a",
+				(config) -> config.withProbe((probe) -> probe.withInterval(Duration.ofMillis(501))));
 		SimulatedMember b = this.cluster.start("b");
 		this.cluster.await(b.join(a));
 		ScriptedPeer churn = new ScriptedPeer(this.cluster, "churn");
@@ -152,7 +153,8 @@ class HostileTrafficTests {
 			for (String name : List.of("x\n2026-01-01 INFO forged", "\u001b[31mred", "a\u202eb", "tab\there\r\u0000",
 					"\u2028line", "n".repeat(200))) {
 				evil.tell(a, ScriptedPeer.alive(name, 1, evil.address, new byte[0], ScriptedPeer.VSN));
-				evil.tell(a, ScriptedPeer.alive(name, 2, new InetSocketAddress(address(192, 0, 2, 1), 53), new byte[0], ScriptedPeer.VSN));
+				evil.tell(a, ScriptedPeer.alive(name, 2, new InetSocketAddress(address(192, 0, 2, 1), 53), new byte[0],
+						ScriptedPeer.VSN));
 				evil.tell(a, new Message.Suspect(1, name, name), new Message.Dead(1, name, "other\n" + name));
 				evil.exchange(a, true, new Message.NodeState(name, evil.address.getAddress().getAddress(), 7946, null,
 						9, 0, new byte[] { 1, 5, 2, 9, 9, 9 }));

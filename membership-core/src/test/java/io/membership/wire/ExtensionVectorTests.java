@@ -34,20 +34,17 @@ class ExtensionVectorTests {
 
 	static Stream<Arguments> streams() {
 		Message.NodeState exited = new Message.NodeState("a", IP, 7946, null, 3, 2, VSN, ALL, RUN, true);
-		return Stream.of(arguments("push-pull", new Message.PushPull(false, List.of(exited), new byte[0])),
-				arguments("answer-reply", new Message.Extension(Message.Extension.Kind.REQUEST, text("answer"))));
+		return Stream.of(arguments("push-pull", new Message.PushPull(false, List.of(exited), new byte[0])));
 	}
 
 	static Stream<Arguments> serf() {
 		return Stream.of(arguments("user-event", new SerfMessage.UserEvent(7, "deploy", text("v2"), false, SPAN)),
 				arguments("query",
 						new SerfMessage.Query(7, 9, IP, 7946, "a", List.of(),
-								SerfMessage.Query.FLAG_REFUSALS | SerfMessage.Query.FLAG_OFFERS, 0, 1_000_000_000,
+								SerfMessage.Query.FLAG_REFUSALS | SerfMessage.Query.FLAG_STREAMS, 0, 1_000_000_000,
 								"load", text("v2"), SPAN)),
-				arguments("query-refusal",
-						new SerfMessage.QueryResponse(7, 9, "b", SerfMessage.QueryResponse.FLAG_REFUSED, text("busy"))),
-				arguments("query-offer", new SerfMessage.QueryResponse(7, 9, "b", SerfMessage.QueryResponse.FLAG_OFFER,
-						new ByteWriter().number(100_000).toByteArray())));
+				arguments("query-refusal", new SerfMessage.QueryResponse(7, 9, "b",
+						SerfMessage.QueryResponse.FLAG_REFUSED, text("busy"))));
 	}
 
 	@ParameterizedTest
@@ -77,7 +74,7 @@ class ExtensionVectorTests {
 	@Test
 	void theKindsKeepTheirNumbers() {
 		assertThat(Arrays.stream(Message.Extension.Kind.values()).map(Enum::name)).startsWith("SEGMENT", "STATUS",
-				"CHANNEL", "WATCH", "REQUEST", "RECIPIENT");
+				"CHANNEL", "WATCH", "RECIPIENT");
 	}
 
 	@Test

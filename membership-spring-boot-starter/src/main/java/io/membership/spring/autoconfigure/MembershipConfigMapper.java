@@ -125,8 +125,9 @@ final class MembershipConfigMapper {
 	private TransportConfig transport(TransportConfig preset) {
 		TransportProperties from = this.properties.transport();
 		return new TransportConfig(or(from.tcpTimeout(), preset.tcpTimeout()), from.compression(),
-				withText(from.cidrsAllowed()).stream().map(CidrBlock::parse).toList(), from.skipInboundLabelCheck(), from.maxInboundStreams(), from.maxInboundStreamsPerAddress(),
-				preset.inboundByteBudget(), preset.tls(), from.packets());
+				withText(from.cidrsAllowed()).stream().map(CidrBlock::parse).toList(), from.skipInboundLabelCheck(),
+				from.maxInboundStreams(), from.maxInboundStreamsPerAddress(), preset.inboundByteBudget(), preset.tls(),
+				from.packets());
 	}
 
 	private MemberTableConfig members(MemberTableConfig preset) {

@@ -32,11 +32,8 @@ import io.membership.cluster.internal.members.Members;
 import io.membership.cluster.internal.members.Reaper;
 import io.membership.cluster.internal.members.Retention;
 import io.membership.cluster.internal.members.TagAnnouncer;
-import io.membership.cluster.internal.query.AnswerMemory;
-import io.membership.cluster.internal.query.LargeAnswers;
 import io.membership.cluster.internal.query.NameConflicts;
 import io.membership.cluster.internal.query.NameRetreat;
-import io.membership.cluster.internal.query.OfferedAnswers;
 import io.membership.cluster.internal.query.PendingQueries;
 import io.membership.cluster.internal.query.QueryReceiver;
 import io.membership.cluster.internal.query.QuerySender;
@@ -147,20 +144,16 @@ final class ClusterParts {
 		this.outgoing = new OutgoingEvents(context, gossip, this.events, this.members,
 				persistent.subscribers()::isBacklogged);
 
-		AnswerMemory answers = new AnswerMemory(context.memory());
-		PendingQueries pending = new PendingQueries(context.name(),
-				new LargeAnswers(context, gossip, this.members, answers));
-		Replies replies = new Replies(context, memberlist, this.members, pending, calls,
-				this::receive);
-		OfferedAnswers offered = new OfferedAnswers(context, replies, pending, calls, answers);
-		gossip.answerRequests(offered::fetch);
+		PendingQueries pending = new PendingQueries(context.name());
+		Replies replies = new Replies(context, memberlist, this.members, pending, calls, this::receive);
 		this.queryReceiver = new QueryReceiver(context, this.clocks.query(), persistent.tags(), this.broadcasts,
-				replies, offered, eventDispatcher);
+				replies, eventDispatcher);
 		this.queries = new QuerySender(context, this.clocks, memberlist, this.members, this.broadcasts, pending,
 				this.queryReceiver, calls, replyListeners);
 		this.shutdown = new Shutdown(context, pending, this.outgoing, coalescing, this.snapshot);
 		NameRetreat retreat = new NameRetreat(context, lifecycle, gossip, this.members, this::join);
-		this.conflicts = new NameConflicts(context, lifecycle, memberlist, this.members, this.queries, eventDispatcher, gossip, retreat::begin);
+		this.conflicts = new NameConflicts(context, lifecycle, memberlist, this.members, this.queries, eventDispatcher,
+				gossip, retreat::begin);
 		this.queryReceiver.handle(NameConflicts.QUERY, this.conflicts::asked);
 		MemberReader reader = new MemberReader(persistent.view(), memberlist);
 		this.queryReceiver.handle("ping", (query) -> {

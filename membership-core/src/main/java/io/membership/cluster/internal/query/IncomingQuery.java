@@ -33,8 +33,6 @@ public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 
 	private final Replies replies;
 
-	private final OfferedAnswers offered;
-
 	private final SerfMessage.Query message;
 
 	private final long received;
@@ -43,11 +41,9 @@ public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 
 	private final AtomicBoolean answered = new AtomicBoolean();
 
-	IncomingQuery(ClusterContext context, Replies replies, OfferedAnswers offered, SerfMessage.Query message,
-			long ageNanos) {
+	IncomingQuery(ClusterContext context, Replies replies, SerfMessage.Query message, long ageNanos) {
 		this.context = context;
 		this.replies = replies;
-		this.offered = offered;
 		this.message = message;
 		this.received = context.now() - ageNanos;
 		this.timeout = Math.max(0, Math.min(message.timeoutNanos(), MAX_TIME.toNanos()));
@@ -129,10 +125,10 @@ public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 	public CompletableFuture<@Nullable Void> respond(byte[] payload) {
 		byte[] encoded = encode(payload);
 		boolean packet = encoded.length <= limits().responseSizeLimit();
-		boolean stream = this.message.takesOffers() && limits().streamResponseSizeLimit() > 0;
+		boolean stream = this.message.takesStreams() && limits().streamResponseSizeLimit() > 0;
 		if (!packet && !(stream && payload.length <= limits().streamResponseSizeLimit())) {
-			String problem = stream ? tooLarge(limits().streamResponseSizeLimit(), payload.length)
-					: tooLarge(limits().responseSizeLimit(), encoded.length);
+			String problem = stream ? OutgoingQuery.tooLarge(limits().streamResponseSizeLimit(), payload.length)
+					: OutgoingQuery.tooLarge(limits().responseSizeLimit(), encoded.length);
 			this.replies.tooLarge(this.message, problem, stream ? "stream-response-size-limit" : "response-size-limit");
 			return CompletableFuture.failedFuture(new IllegalArgumentException(REFUSED + SafeText.of(problem)));
 		}
@@ -143,16 +139,12 @@ public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 			return CompletableFuture.failedFuture(new IllegalStateException(REFUSED + "response is past the deadline"));
 		}
 		CompletableFuture<@Nullable Void> sent = packet ? this.replies.send(this.message, encoded)
-				: this.offered.offer(this.message, payload.clone(), remaining());
+				: this.replies.sendReliable(this.message, encoded);
 		return sent.whenComplete((ok, failure) -> {
 			if (failure != null) {
 				this.answered.set(false);
 			}
 		});
-	}
-
-	private static String tooLarge(int limit, int size) {
-		return "response exceeds limit of " + limit + " bytes: it has " + size;
 	}
 
 	@Override

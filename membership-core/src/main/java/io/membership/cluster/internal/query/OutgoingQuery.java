@@ -15,6 +15,7 @@ import io.membership.SafeText;
 import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryAnswer;
+import io.membership.cluster.QueryLimits;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
@@ -22,6 +23,7 @@ import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.ClusterCounters;
 import io.membership.runtime.LoopCalls;
 import io.membership.runtime.Mailbox;
+import io.membership.runtime.MemoryBudget;
 import io.membership.wire.SerfMessage;
 import io.membership.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,10 @@ final class OutgoingQuery implements PendingQuery {
 
 	private final LoopCalls calls;
 
+	private final QueryLimits limits;
+
+	private final MemoryBudget.Share memory;
+
 	private final CompletableFuture<@Nullable Void> sent = new CompletableFuture<>();
 
 	private final CompletableFuture<QueryResult> result = new CompletableFuture<>();
@@ -75,6 +81,9 @@ final class OutgoingQuery implements PendingQuery {
 
 	private int limit;
 
+	/** The memory that large answers take until the query ends. */
+	private long reserved;
+
 	OutgoingQuery(QueryRequest request, QueryListener listener, LoopCalls calls, Executor listeners,
 			ClusterContext context, Consumer<OutgoingQuery> onCancel) {
 		this.request = request;
@@ -83,6 +92,8 @@ final class OutgoingQuery implements PendingQuery {
 				Mailbox.Rule.independent(), context.metrics().listeners(), context::now);
 		this.metrics = context.metrics();
 		this.calls = calls;
+		this.limits = context.config().queries();
+		this.memory = context.memory().share(MemoryBudget.Use.ANSWERS);
 		this.onCancel = () -> onCancel.accept(this);
 		calls.guard(this.sent);
 		calls.guard(this.result);
@@ -128,31 +139,51 @@ final class OutgoingQuery implements PendingQuery {
 		else if (response.refused()) {
 			refused(from, new String(WireBytes.orEmpty(response.payload()), StandardCharsets.UTF_8));
 		}
-		else if (isNews(this.answered, from, ClusterMetrics.Counter.QUERY_RESPONSES,
+		else {
+			answered(from, WireBytes.orEmpty(response.payload()));
+		}
+	}
+
+	private void answered(String from, byte[] payload) {
+		boolean large = payload.length > this.limits.responseSizeLimit();
+		if (large && !this.answered.contains(from) && !reserve(from, payload.length)) {
+			return;
+		}
+		if (isNews(this.answered, from, ClusterMetrics.Counter.QUERY_RESPONSES,
 				ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES)) {
-			byte[] payload = response.payload();
-			QueryAnswer answer = new QueryAnswer(from, WireBytes.orEmpty(payload));
+			QueryAnswer answer = new QueryAnswer(from, payload);
 			this.answers.add(answer);
 			this.refusals.remove(from);
 			this.mailbox.put(() -> this.listener.answered(answer));
 		}
 	}
 
-	/** Records why a member declined to answer. */
-	void refused(String from, String reason) {
+	/** Reserves the memory for a large answer, or records why it is rejected. */
+	private boolean reserve(String from, int size) {
+		int max = Math.max(this.limits.responseSizeLimit(), this.limits.streamResponseSizeLimit());
+		if (size > max) {
+			refused(from, tooLarge(max, size));
+			return false;
+		}
+		if (!this.memory.take(size)) {
+			refused(from, "the sender of the query has no memory for a response of " + size + " bytes");
+			return false;
+		}
+		this.reserved += size;
+		return true;
+	}
+
+	/** Describes an oversized answer in Serf's words. */
+	static String tooLarge(int limit, int size) {
+		return "response exceeds limit of " + limit + " bytes: it has " + size;
+	}
+
+	/** Records why the answer of a member is missing. */
+	private void refused(String from, String reason) {
 		String safe = SafeText.of(reason);
-		if (!this.closed && this.refusals.size() < this.limit && this.refusals.putIfAbsent(from, safe) == null) {
+		if (this.refusals.size() < this.limit && this.refusals.putIfAbsent(from, safe) == null) {
 			this.mailbox.put(() -> this.listener.refused(from, safe));
 		}
-	}
-
-	/** Records that an answer is being fetched. */
-	void announced(String from, int bytes) {
-		this.mailbox.put(() -> this.listener.announced(from, bytes));
-	}
-
-	boolean isAnswered(String from) {
-		return this.answered.contains(from);
 	}
 
 	private boolean isNews(Set<String> known, String from, ClusterMetrics.Counter first,
@@ -183,6 +214,7 @@ final class OutgoingQuery implements PendingQuery {
 	void close() {
 		if (!this.closed) {
 			this.closed = true;
+			this.memory.add(-this.reserved);
 			QueryResult all = new QueryResult(List.copyOf(this.acks), this.answers, this.refusals);
 			this.mailbox.put(this.listener::closed);
 			this.calls.release(this.result);

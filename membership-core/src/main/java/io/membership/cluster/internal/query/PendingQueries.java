@@ -16,14 +16,11 @@ public final class PendingQueries {
 
 	private final String self;
 
-	private final LargeAnswers large;
-
 	/** Queries by Lamport time. */
 	private final Map<Long, OutgoingQuery> pending = new HashMap<>();
 
-	public PendingQueries(String self, LargeAnswers large) {
+	public PendingQueries(String self) {
 		this.self = self;
-		this.large = large;
 	}
 
 	void add(OutgoingQuery query) {
@@ -33,7 +30,6 @@ public final class PendingQueries {
 	/** Accepts no more answers for a query and completes it. */
 	void close(OutgoingQuery query) {
 		this.pending.remove(query.time(), query);
-		this.large.close(query);
 		query.close();
 	}
 
@@ -53,10 +49,6 @@ public final class PendingQueries {
 		OutgoingQuery query = this.pending.get(response.ltime());
 		if (query == null) {
 			logger.atTrace().log("Answer of {} to a query that is not pending", SafeText.of(response.from()));
-			return;
-		}
-		if (response.offer()) {
-			this.large.offered(query, response);
 		}
 		else {
 			query.received(response);

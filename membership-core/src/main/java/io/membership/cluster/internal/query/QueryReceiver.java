@@ -47,8 +47,6 @@ public final class QueryReceiver {
 
 	private final Replies replies;
 
-	private final OfferedAnswers offered;
-
 	private final EventDispatcher eventDispatcher;
 
 	private final LamportBuffer<Long, Boolean> seen;
@@ -65,12 +63,11 @@ public final class QueryReceiver {
 	private int matching;
 
 	public QueryReceiver(ClusterContext context, LamportClock clock, LocalTags tags, Broadcasts broadcasts,
-			Replies replies, OfferedAnswers offered, EventDispatcher eventDispatcher) {
+			Replies replies, EventDispatcher eventDispatcher) {
 		this.context = context;
 		this.tags = tags;
 		this.broadcasts = broadcasts;
 		this.replies = replies;
-		this.offered = offered;
 		this.eventDispatcher = eventDispatcher;
 		this.seen = new LamportBuffer<>(clock, context.config().queries().buffer(), (seen) -> 0,
 				context.memory().share(MemoryBudget.Use.QUERIES));
@@ -100,7 +97,7 @@ public final class QueryReceiver {
 		if (isRedundant(query, origin) || !isNew(query, origin)) {
 			return true;
 		}
-		IncomingQuery incoming = new IncomingQuery(this.context, this.replies, this.offered, query, ageNanos);
+		IncomingQuery incoming = new IncomingQuery(this.context, this.replies, query, ageNanos);
 		if (ageNanos > 0 && incoming.expire()) {
 			return true;
 		}

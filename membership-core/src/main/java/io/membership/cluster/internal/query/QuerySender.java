@@ -87,8 +87,8 @@ public final class QuerySender {
 	}
 
 	private long flags(QueryRequest request) {
-		boolean offers = this.context.config().queries().streamResponseSizeLimit() > 0;
-		return SerfMessage.Query.FLAG_REFUSALS | (offers ? SerfMessage.Query.FLAG_OFFERS : 0)
+		boolean streams = this.context.config().queries().streamResponseSizeLimit() > 0;
+		return SerfMessage.Query.FLAG_REFUSALS | (streams ? SerfMessage.Query.FLAG_STREAMS : 0)
 				| (request.ack() ? SerfMessage.Query.FLAG_ACK : 0);
 	}
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 import io.membership.MemberStatus;
@@ -20,6 +21,7 @@ import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.table.AddressRules;
 import io.membership.runtime.LoopCalls;
+import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.RateLimit;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
@@ -56,8 +58,8 @@ public final class Replies {
 
 	private final Consumer<byte[]> inbox;
 
-	public Replies(ClusterContext context, Memberlist memberlist, Members members,
-			PendingQueries queries, LoopCalls calls, Consumer<byte[]> inbox) {
+	public Replies(ClusterContext context, Memberlist memberlist, Members members, PendingQueries queries,
+			LoopCalls calls, Consumer<byte[]> inbox) {
 		this.context = context;
 		this.memberlist = memberlist;
 		this.members = members;
@@ -73,6 +75,41 @@ public final class Replies {
 	 * @return completes off the event loop when it was sent
 	 */
 	CompletableFuture<@Nullable Void> send(SerfMessage.Query query, byte[] encoded) {
+		return deliver(query, encoded, (address) -> {
+			CompletableFuture<Void> sent = send(query.sourceNode(), address, encoded);
+			relay(query, address, encoded);
+			return sent;
+		});
+	}
+
+	/**
+	 * Sends an answer that is too large for a packet on a stream, once. If that fails,
+	 * the sender of the query gets a refusal instead. Any thread.
+	 * @param query the query
+	 * @param encoded the answer
+	 * @return completes off the event loop when it was sent
+	 */
+	CompletableFuture<@Nullable Void> sendReliable(SerfMessage.Query query, byte[] encoded) {
+		MemoryBudget.Share memory = this.context.memory().share(MemoryBudget.Use.ANSWERS);
+		return deliver(query, encoded, (address) -> {
+			if (!memory.take(encoded.length)) {
+				String reason = "no memory for a response of " + encoded.length + " bytes";
+				refuse(query, reason);
+				return CompletableFuture
+					.failedFuture(new IOException("There is " + reason + "; raise membership.limits.memory"));
+			}
+			return this.memberlist.sendReliable(address, encoded).whenComplete((sent, failure) -> {
+				memory.add(-encoded.length);
+				if (failure != null) {
+					refuse(query, "the response could not be sent over TCP: "
+							+ SafeText.of(String.valueOf(failure.getMessage())));
+				}
+			});
+		});
+	}
+
+	private CompletableFuture<@Nullable Void> deliver(SerfMessage.Query query, byte[] encoded,
+			Function<InetSocketAddress, CompletableFuture<Void>> transport) {
 		return this.calls.call((sent) -> {
 			if (this.queries.contains(query)) {
 				this.inbox.accept(encoded);
@@ -84,8 +121,7 @@ public final class Replies {
 				sent.fail(refused(query));
 				return;
 			}
-			send(query.sourceNode(), address, encoded).whenComplete(sent::settle);
-			relay(query, address, encoded);
+			transport.apply(address).whenComplete(sent::settle);
 		});
 	}
 

@@ -29,7 +29,6 @@ import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.BroadcastQueues;
 import io.membership.gossip.internal.send.Disseminator;
 import io.membership.gossip.internal.send.Gossiper;
-import io.membership.gossip.internal.send.LayerRequests;
 import io.membership.gossip.internal.send.MemberNetwork;
 import io.membership.gossip.internal.send.PacketSender;
 import io.membership.gossip.internal.send.Pinger;
@@ -158,9 +157,6 @@ public final class GossipParts {
 
 	public final SocketFailureDetector exits;
 
-	/** Requests from the upper layer. */
-	final LayerRequests layerRequests;
-
 	final Prober prober;
 
 	final PingResponder pings;
@@ -213,7 +209,6 @@ public final class GossipParts {
 				this.directBroadcast, new InboundBroadcasts(this, true), new InboundBroadcasts(this, false));
 		this.streams = new Streams(transport, frames, metrics);
 		OpenJoins joins = new OpenJoins(this.context);
-		
 
 		// the application
 		Vetoes vetoes = new Vetoes(this.context, new LimitedExecutor(runtime.blocking(), VETO_THREADS));
@@ -248,17 +243,15 @@ public final class GossipParts {
 		this.self = new LocalMember(this.context, local, this.table, this.broadcasts, awareness, suspicions, this.lost,
 				transitions);
 		MemberCapacity room = new MemberCapacity(this.context, this.table, transitions::evict);
-		AliveValidator aliveValidator = new AliveValidator(this.context, this.table, room,
-				this::ask);
+		AliveValidator aliveValidator = new AliveValidator(this.context, this.table, room, this::ask);
 		this.state = new StateMachine(this.context, local, this.table, this.broadcasts, suspicions, this.claims,
 				this.stateRepair, room, aliveValidator, transitions, this.self);
 		this.gate = new AliveGate(this.context, local, this.table, vetoes, delegates.alive(), this.state);
 
-		
 		// full state synchronization
 		LocalState localState = new LocalState(this.context, this.table, this.claims, delegates.user(), layered);
-		this.pushPull = new PushPull(
-				this.context, this.table, this.streams, localState, new StateMerger(this.context, this.table, this.gate, aliveValidator, this.broadcasts, this.delegateDispatcher),
+		this.pushPull = new PushPull(this.context, this.table, this.streams, localState, new StateMerger(this.context,
+				this.table, this.gate, aliveValidator, this.broadcasts, this.delegateDispatcher),
 				this.delegateDispatcher);
 		this.joiner = new Joiner(this.context, local, this.table, resolver, this.pushPull, this.lost, joins,
 				this.self::introduce);
@@ -282,11 +275,10 @@ public final class GossipParts {
 		this.pings = new PingResponder(this.context, local, this.sender, this.pinger, this.state);
 		this.gossiper = new Gossiper(this.context, this.table, view, this.queues, this.sender);
 		this.encryptionMonitor = new EncryptionMonitor(this.context, this.table, EncryptionMonitor.WARN_AT);
-		this.layerRequests = new LayerRequests(this.context, this.streams);
-		InboundPackets packets = new InboundPackets(this.context, packetCodec, this.acks, this.pings, this.gate, this.delegateDispatcher, this.directBroadcast);
-		this.inbound = new Inbound(this.context.refusals(), frames, packets,
-				new InboundRequests(this.context, frames, this.pings, this.pushPull, this.delegateDispatcher,
-						this.exits, this.layerRequests, this.channelNetwork));
+		InboundPackets packets = new InboundPackets(this.context, packetCodec, this.acks, this.pings, this.gate,
+				this.delegateDispatcher, this.directBroadcast);
+		this.inbound = new Inbound(this.context.refusals(), frames, packets, new InboundRequests(this.context, frames,
+				this.pings, this.pushPull, this.delegateDispatcher, this.exits, this.channelNetwork));
 	}
 
 	/**

@@ -50,8 +50,7 @@ final class InboundBroadcasts implements Topic.Listener {
 				user(delivery, user);
 			}
 			else if (this.updates && message instanceof Message.Alive alive) {
-				ifRecent(delivery, MAX_UPDATE_AGE,
-						() -> this.parts.gate.alive(alive, Origin.DIRECT));
+				ifRecent(delivery, MAX_UPDATE_AGE, () -> this.parts.gate.alive(alive, Origin.DIRECT));
 			}
 			else if (this.updates && message instanceof Message.Dead dead) {
 				ifRecent(delivery, dead.node().equals(dead.from()) ? MAX_UPDATE_AGE : MAX_VERDICT_AGE,

@@ -80,7 +80,7 @@ final class InboundPackets {
 				case RECIPIENT -> {
 					// checked before the dispatch
 				}
-				case CHANNEL, WATCH, REQUEST -> drop(from, WireDrop.UNKNOWN_TYPE);
+				case CHANNEL, WATCH -> drop(from, WireDrop.UNKNOWN_TYPE);
 			}
 		}
 		catch (WireException ex) {

@@ -7,7 +7,6 @@ import io.membership.Addresses;
 import io.membership.gossip.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.probe.PingResponder;
 import io.membership.gossip.internal.probe.SocketFailureDetector;
-import io.membership.gossip.internal.send.LayerRequests;
 import io.membership.gossip.internal.send.MemberNetwork;
 import io.membership.gossip.internal.sync.PushPull;
 import io.membership.gossip.internal.table.DelegateDispatcher;
@@ -49,8 +48,6 @@ final class InboundRequests {
 
 	private final SocketFailureDetector exits;
 
-	private final LayerRequests layerRequests;
-
 	private final MemberNetwork channels;
 
 	private final MemoryBudget.Share memory;
@@ -62,15 +59,13 @@ final class InboundRequests {
 	private final Executor codecs;
 
 	InboundRequests(NodeContext context, StreamCodec codec, PingResponder pings, PushPull pushPull,
-			DelegateDispatcher delegateDispatcher, SocketFailureDetector exits, LayerRequests layerRequests,
-			MemberNetwork channels) {
+			DelegateDispatcher delegateDispatcher, SocketFailureDetector exits, MemberNetwork channels) {
 		this.context = context;
 		this.codec = codec;
 		this.pings = pings;
 		this.pushPull = pushPull;
 		this.delegateDispatcher = delegateDispatcher;
 		this.exits = exits;
-		this.layerRequests = layerRequests;
 		this.channels = channels;
 		this.memory = context.memory().share(MemoryBudget.Use.STREAMS);
 		this.codecs = new LimitedExecutor(context.runtime().blocking(), CODEC_THREADS);
@@ -210,7 +205,6 @@ final class InboundRequests {
 			switch (kind) {
 				case WATCH ->
 					InboundRequests.this.exits.accept(this.from, body, this.reply, InboundRequests.this.codec);
-				case REQUEST -> answer(body);
 				case CHANNEL -> {
 					this.reply.close();
 					InboundRequests.this.channels.receive(body);
@@ -226,16 +220,6 @@ final class InboundRequests {
 			}
 			else {
 				send(this.reply, ack);
-			}
-		}
-
-		private void answer(byte[] request) {
-			byte[] answer = InboundRequests.this.layerRequests.answer(request);
-			if (answer != null) {
-				send(this.reply, new Message.Extension(Message.Extension.Kind.REQUEST, answer));
-			}
-			else {
-				this.reply.close();
 			}
 		}
 

@@ -1,23 +1,19 @@
 package io.membership.gossip.internal.node;
 
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 import io.membership.Addresses;
 import io.membership.channel.ChannelNetwork;
 import io.membership.channel.Topic;
 import io.membership.gossip.JoinAddress;
-import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.send.Disseminator;
 import io.membership.gossip.internal.state.NameOwnerCheck;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.runtime.MemoryBudget;
-import org.jspecify.annotations.Nullable;
 
 /** The parts of a member that its {@link ProtocolLayer} may use. */
 public final class LayerContext {
@@ -135,26 +131,6 @@ public final class LayerContext {
 	public void askForOwnName(InetSocketAddress address, Consumer<Boolean> answer) {
 		this.parts.nameOwnerCheck.ask(this.parts.context.name(), address,
 				(lives) -> answer.accept(lives == NameOwnerCheck.Answer.YES));
-	}
-
-	/**
-	 * Sends a request to the same layer of a member by TCP.
-	 * @param member the member; it must run this library
-	 * @param request the request
-	 * @param answer called on the event loop with the answer
-	 * @param failed called on the event loop instead if there is none
-	 */
-	public void request(Member member, byte[] request, Consumer<byte[]> answer, Consumer<IOException> failed) {
-		this.parts.layerRequests.send(member.address(), request, answer, failed);
-	}
-
-	/**
-	 * Sets the handler for requests from the same layer on other members.
-	 * @param handler called on the event loop with each request, untrusted bytes; returns
-	 * the answer, or {@code null} for none
-	 */
-	public void answerRequests(Function<byte[], byte @Nullable []> handler) {
-		this.parts.layerRequests.answerWith(handler);
 	}
 
 }

@@ -32,8 +32,8 @@ public final class PingResponder {
 
 	private byte @Nullable [] ackPayload;
 
-	public PingResponder(NodeContext context, LocalAddress local, PacketSender sender,
-			Pinger pinger, StateMachine state) {
+	public PingResponder(NodeContext context, LocalAddress local, PacketSender sender, Pinger pinger,
+			StateMachine state) {
 		this.context = context;
 		this.local = local;
 		this.sender = sender;
@@ -95,7 +95,8 @@ public final class PingResponder {
 	}
 
 	/** Returns the reply address, or {@code null} if it is invalid. */
-	private static @Nullable InetSocketAddress replyAddress(InetSocketAddress from, byte @Nullable [] address, int port) {
+	private static @Nullable InetSocketAddress replyAddress(InetSocketAddress from, byte @Nullable [] address,
+			int port) {
 		if (address == null || address.length == 0 || port == 0) {
 			return from;
 		}

@@ -36,7 +36,7 @@ public final class StateMerger {
 
 	/**
 	 * The node that a state comes from.
-	 * 
+	 *
 	 * @param address the address at which this member contacted it, or from which it has
 	 * connected
 	 * @param asked whether this member initiated the exchange
@@ -58,7 +58,8 @@ public final class StateMerger {
 
 	private final DelegateDispatcher delegateDispatcher;
 
-	public StateMerger(NodeContext context, MemberTable table, AliveGate gate, AliveValidator aliveValidator, Disseminator broadcasts, DelegateDispatcher delegateDispatcher) {
+	public StateMerger(NodeContext context, MemberTable table, AliveGate gate, AliveValidator aliveValidator,
+			Disseminator broadcasts, DelegateDispatcher delegateDispatcher) {
 		this.context = context;
 		this.table = table;
 		this.gate = gate;
@@ -139,10 +140,10 @@ public final class StateMerger {
 		return new PushPull.Merged(disagreement, news, onlySelf, newcomer);
 	}
 
-	private void mergeNodes(List<Message.NodeState> different, Source source,
-			Origin origin) {
+	private void mergeNodes(List<Message.NodeState> different, Source source, Origin origin) {
 		for (Message.NodeState node : different) {
-			if (source.asked() && isPresent(node) && source.address().equals(AddressRules.ofWire(node.addr(), node.port()))
+			if (source.asked() && isPresent(node)
+					&& source.address().equals(AddressRules.ofWire(node.addr(), node.port()))
 					&& !this.context.isSelf(node.name())) {
 				this.aliveValidator.introduce(node);
 			}

@@ -1,26 +1,22 @@
 package io.membership.cluster.internal.query;
 
+import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.ClusterScenario;
-import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryAnswer;
-import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
 import io.membership.cluster.ReceivedQuery;
 import io.membership.runtime.MemoryBudget;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.ByteWriter;
+import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,74 +37,59 @@ class LargeAnswerTests extends ClusterScenario {
 	void everyMemberAnswersWithMoreThanAPacketHolds() {
 		form(12);
 		this.nodes.forEach((node) -> node.onQuery((query) -> query.respond(LARGE)));
-		AtomicLong announced = new AtomicLong();
-		PendingQuery query = node(0).cluster().query(request(), new QueryListener() {
-
-			@Override
-			public void announced(String from, int bytes) {
-				announced.addAndGet(bytes);
-			}
-
-		});
-		QueryResult result = finish(query.result());
+		QueryResult result = ask();
 		assertThat(result.answers()).hasSize(12).allSatisfy((answer) -> assertThat(answer.payload()).isEqualTo(LARGE));
 		assertThat(result.refusals()).isEmpty();
-		assertThat(announced).hasValue(11L * LARGE.length);
+		expectNoMemoryTaken();
 	}
 
 	@Test
-	void anAnswerCountsAsSentWhenItWasFetched() {
+	void anAnswerCanHaveOneMebibyte() {
 		form(2);
 		AtomicReference<CompletableFuture<Void>> sent = new AtomicReference<>();
-		node(1).onQuery((query) -> sent.set(query.respond(LARGE)));
-		assertThat(ask().answers()).hasSize(1);
+		node(1).onQuery((query) -> sent.set(query.respond(new byte[1 << 20])));
+		assertThat(ask().answers()).singleElement()
+			.satisfies((answer) -> assertThat(answer.payload()).hasSize(1 << 20));
 		assertThat(sent.get()).isCompleted();
 	}
 
-	@ParameterizedTest
-	@ValueSource(doubles = { 0.2, 0.5 })
-	void lossOfPacketsOnlyDelaysALargeAnswer(double loss) {
-		form(3);
-		List<ReceivedQuery> received = new ArrayList<>();
-		this.nodes.forEach((node) -> node.onQuery((query) -> {
-			received.add(query);
-			if (received.size() == 3) {
-				this.simulation.network().loss(loss);
-				received.forEach((each) -> each.respond(LARGE));
-			}
-		}));
-		// A minute allows for 16 offers. Ten seconds allow for six, and one in 64 members
-		// would lose them all.
-		QueryRequest patient = request().withTimeout(Duration.ofMinutes(1));
-		assertThat(finish(node(0).cluster().query(patient, new Answers()).result()).answers()).hasSize(3);
-	}
-
 	@Test
-	void anAnswerWhoseConnectionFailsIsFetchedAgain() {
+	void aLargeAnswerNeedsNoPackets() {
 		form(2);
-		node(1).onQuery((query) -> query.respond(LARGE));
-		this.simulation.network().link(node(0).address(), node(1).address(), LinkConditions.GOOD.withStreamsBlocked());
-		CompletableFuture<QueryResult> result = node(0).cluster()
-			.query(request().withTimeout(Duration.ofSeconds(60)), new Answers())
-			.result();
-		run(5);
-		this.simulation.network().link(node(0).address(), node(1).address(), null);
-		assertThat(finish(result).answers()).hasSize(1);
-		assertThat(finish(result).refusals()).isEmpty();
+		node(1).onQuery((query) -> {
+			this.simulation.network().conditions(LinkConditions.GOOD.withPacketsBlocked());
+			query.respond(LARGE);
+		});
+		assertThat(ask().answers()).extracting(QueryAnswer::payload).containsExactly(LARGE);
 	}
 
 	@Test
-	void theSenderLearnsOfAnAnswerThatHadNotArrivedAtTheDeadline() {
-		form(3);
-		this.nodes.forEach((node) -> node.onQuery((query) -> query.respond(LARGE)));
-		AtomicReference<CompletableFuture<Void>> late = new AtomicReference<>();
-		node(2).onQuery((query) -> late.set(query.respond(LARGE)));
-		this.simulation.network().link(node(0).address(), node(2).address(), LinkConditions.GOOD.withStreamsBlocked());
-		QueryResult result = ask();
-		assertThat(result.answers()).extracting(QueryAnswer::from).containsExactlyInAnyOrder("n0", "n1");
-		assertThat(result.refusals())
-			.containsExactly(Map.entry("n2", "the response of 300000 bytes had not arrived when the query ended"));
-		assertThat(failure(late.get())).hasMessage("'n0' did not fetch the answer before the deadline");
+	void bothSidesLearnOfAnAnswerWhoseConnectionFails() {
+		form(2);
+		AtomicReference<CompletableFuture<Void>> sent = new AtomicReference<>();
+		node(1).onQuery((query) -> sent.set(query.respond(LARGE)));
+		this.simulation.network().link(node(1).address(), node(0).address(), LinkConditions.GOOD.withStreamsBlocked());
+		QueryRequest patient = request().withTimeout(Duration.ofSeconds(30));
+		assertThat(finish(node(0).cluster().query(patient, new Answers()).result()).refusals()).hasEntrySatisfying("n1",
+				(reason) -> assertThat(reason).startsWith("the response could not be sent over TCP"));
+		assertThat(failure(sent.get())).isInstanceOf(IOException.class);
+		expectNoMemoryTaken();
+	}
+
+	@Test
+	void aRepeatedAnswerTakesItsMemoryOnce() {
+		form(2);
+		AtomicReference<ReceivedQuery> asked = new AtomicReference<>();
+		node(1).onQuery(asked::set);
+		node(0).cluster().query(request(), new Answers());
+		expect(() -> asked.get() != null, 5);
+		byte[] answer = SerfCodec.encode(new SerfMessage.QueryResponse(asked.get().time(),
+				Integer.toUnsignedLong(asked.get().id()), "n1", 0, LARGE));
+		for (int i = 0; i < 3; i++) {
+			finish(node(1).memberlist().sendReliable(node(0).address(), answer));
+		}
+		run(1);
+		assertThat(node(0).cluster().memory().share(MemoryBudget.Use.ANSWERS).used()).isEqualTo(LARGE.length);
 		expectNoMemoryTaken();
 	}
 
@@ -154,13 +135,13 @@ class LargeAnswerTests extends ClusterScenario {
 		// 5 percent of the memory
 		assertThat(result.answers()).hasSize(2);
 		assertThat(result.refusals()).hasSize(2)
-			.allSatisfy((from, reason) -> assertThat(reason).endsWith("the sender of the query has no memory for it"));
+			.allSatisfy((from, reason) -> assertThat(reason).startsWith("the sender of the query has no memory"));
 		assertThat(ask().answers()).hasSize(2);
 		expectNoMemoryTaken();
 	}
 
 	@Test
-	void answersThatWereFetchedMakeRoomForPendingOnes() {
+	void consecutiveQueriesReuseTheMemory() {
 		start("n0", (config) -> config, (gossip) -> gossip.withLimits((limits) -> limits.withMemory(16_000_000)));
 		finish(start("n1", (config) -> config, (gossip) -> gossip.withLimits((limits) -> limits.withMemory(16_000_000)))
 			.join(node(0)));
@@ -173,77 +154,14 @@ class LargeAnswerTests extends ClusterScenario {
 	}
 
 	@Test
-	void nothingIsFetchedBecauseOfAForgedOffer() {
-		form(3);
-		AtomicReference<ReceivedQuery> asked = new AtomicReference<>();
-		node(1).onQuery(asked::set);
-		CompletableFuture<QueryResult> result = node(0).cluster().query(request(), new Answers()).result();
-		expect(() -> asked.get() != null, 5);
-		long time = asked.get().time();
-		long id = Integer.toUnsignedLong(asked.get().id());
-		long before = this.simulation.network().traffic(node(0).address()).framesSent();
-		inject(node(0), offer(time, id, "stranger", 1000));
-		inject(node(0), offer(time, id + 1, "n1", 1000));
-		inject(node(0), offer(time + 1, id, "n1", 1000));
-		inject(node(0), offer(time, id, "n2", Long.MAX_VALUE));
-		inject(node(0), offer(time, id, "n2", -1));
-		assertThat(this.simulation.network().traffic(node(0).address()).framesSent()).isEqualTo(before);
-		asked.get().respond(LARGE);
-		assertThat(finish(result).answers()).extracting(QueryAnswer::from).containsExactly("n1");
-	}
-
-	@Test
-	void anOfferInTheNameOfAnotherMemberDoesNotReplaceItsAnswer() {
-		form(3);
-		AtomicReference<ReceivedQuery> asked = new AtomicReference<>();
-		node(1).onQuery(asked::set);
-		CompletableFuture<QueryResult> result = node(0).cluster()
-			.query(request().withTimeout(Duration.ofSeconds(20)), new Answers())
-			.result();
-		expect(() -> asked.get() != null, 5);
-		inject(node(0), offer(asked.get().time(), Integer.toUnsignedLong(asked.get().id()), "n1", 1000));
-		run(5);
-		asked.get().respond(LARGE);
-		assertThat(finish(result).answers()).extracting(QueryAnswer::payload).containsExactly(LARGE);
-		assertThat(finish(result).refusals()).isEmpty();
-	}
-
-	@Test
-	void anOfferOfAnotherSizeDoesNotReplaceTheAnswerEither() {
-		form(3);
-		AtomicReference<ReceivedQuery> asked = new AtomicReference<>();
-		node(1).onQuery((query) -> {
-			asked.set(query);
-			query.respond(LARGE);
-		});
-		this.simulation.network().link(node(1).address(), node(0).address(), LinkConditions.GOOD.withPacketsBlocked());
-		CompletableFuture<QueryResult> result = node(0).cluster().query(request(), new Answers()).result();
-		expect(() -> asked.get() != null, 5);
-		inject(node(0), offer(asked.get().time(), Integer.toUnsignedLong(asked.get().id()), "n1", 1000));
-		assertThat(finish(result).answers()).extracting(QueryAnswer::payload).containsExactly(LARGE);
-		expectNoMemoryTaken();
-	}
-
-	@Test
-	void aFetchedAnswerIsKeptForASecondAttemptAndThenFreed() {
-		form(2);
-		node(1).onQuery((query) -> query.respond(LARGE));
-		MemoryBudget.Share memory = node(1).cluster().memory().share(MemoryBudget.Use.ANSWERS);
-		node(0).cluster().query(request().withTimeout(Duration.ofSeconds(60)), new Answers());
-		run(14);
-		assertThat(memory.used()).isEqualTo(LARGE.length);
-		run(2);
-		assertThat(memory.used()).isZero();
-	}
-
-	@Test
 	void bothSidesLearnOfAnAnswerForWhichThereIsNoMemory() {
 		form(2);
 		MemoryBudget.Share memory = node(1).cluster().memory().share(MemoryBudget.Use.ANSWERS);
 		memory.add(memory.limit());
 		AtomicReference<CompletableFuture<Void>> sent = new AtomicReference<>();
 		node(1).onQuery((query) -> sent.set(query.respond(LARGE)));
-		assertThat(ask().refusals()).containsEntry("n1", "no memory for an answer of 300000 bytes");
+		assertThat(ask().refusals()).hasEntrySatisfying("n1",
+				(reason) -> assertThat(reason).startsWith("no memory for a response"));
 		assertThat(failure(sent.get())).hasMessageContaining("membership.limits.memory");
 	}
 
@@ -263,11 +181,6 @@ class LargeAnswerTests extends ClusterScenario {
 		form(2);
 		node(1).onQuery((query) -> query.refuse("not for " + query.source()));
 		assertThat(ask().refusals()).containsEntry("n1", "not for n0");
-	}
-
-	private static SerfMessage.QueryResponse offer(long time, long id, String from, long size) {
-		return new SerfMessage.QueryResponse(time, id, from, SerfMessage.QueryResponse.FLAG_OFFER,
-				new ByteWriter().number(size).toByteArray());
 	}
 
 	private static QueryRequest request() {

@@ -23,8 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The connections with which members watch each other's processes. */
 class SocketFailureDetectorTests {
 
-	private final SimulatedCluster cluster = Memberlists.cluster(6,
-			Memberlists::unassisted);
+	private final SimulatedCluster cluster = Memberlists.cluster(6, Memberlists::unassisted);
 
 	@Test
 	void eachMemberWatchesAFewOthersAndRenewsTheConnectionsEveryThreeMinutes() {

@@ -306,8 +306,8 @@ class AliveTests {
 		SimulatedMember a = this.cluster.start("pinged");
 		ScriptedPeer peer = new ScriptedPeer(this.cluster, "unknown");
 		peer.state = List.of(peer.entry(3, MemberStatus.ALIVE));
-		peer.tell(a,
-				new Message.Ping(1, "pinged", peer.address.getAddress().getAddress(), peer.address.getPort(), "unknown"));
+		peer.tell(a, new Message.Ping(1, "pinged", peer.address.getAddress().getAddress(), peer.address.getPort(),
+				"unknown"));
 		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(a.statusOf("unknown")).isEqualTo(MemberStatus.ALIVE);
 	}

@@ -35,7 +35,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @since 0.1.0
  */
 public record TransportProperties(@Nullable Duration tcpTimeout, @DefaultValue("true") boolean compression,
-		@DefaultValue List<String> cidrsAllowed, @DefaultValue("false") boolean skipInboundLabelCheck, @DefaultValue("256") int maxInboundStreams,
-		@DefaultValue("64") int maxInboundStreamsPerAddress, @DefaultValue("udp") PacketProtocol packets) {
+		@DefaultValue List<String> cidrsAllowed, @DefaultValue("false") boolean skipInboundLabelCheck,
+		@DefaultValue("256") int maxInboundStreams, @DefaultValue("64") int maxInboundStreamsPerAddress,
+		@DefaultValue("udp") PacketProtocol packets) {
 
 }
