@@ -104,13 +104,6 @@ public interface Cluster extends Membership {
 	Optional<ClusterMember> member(String name);
 
 	/**
-	 * Returns the members that the snapshot listed at startup: those that were alive or
-	 * had failed at the end of the previous run.
-	 * @return the names, without this member's own; empty without a snapshot
-	 */
-	Set<String> remembered();
-
-	/**
 	 * Adds or changes tags of this member and announces them. All other tags are kept.
 	 * @param tags the tags to set; all tags together have up to 512 bytes when encoded
 	 * @return completes when the change is queued for gossip; fails with a

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-import io.membership.ConfigException;
 import io.membership.Membership;
 import io.membership.Subscription;
 import io.membership.runtime.Mailbox;
@@ -46,7 +45,6 @@ public final class Coordination {
 	private volatile @Nullable Poller poller;
 
 	private Coordination(Membership membership, QuorumConfig config) {
-		config.check();
 		this.membership = membership;
 		this.config = config;
 		this.owners = new Owners(membership, this.quorum, this.demand, this::withoutQuorum, Map.of());
@@ -59,7 +57,6 @@ public final class Coordination {
 	 * @param membership the member
 	 * @param config when the member has a quorum
 	 * @return the coordination, to be {@linkplain #start() started}
-	 * @throws ConfigException if a setting is invalid
 	 */
 	public static Coordination of(Membership membership, QuorumConfig config) {
 		return new Coordination(membership, config);
@@ -170,11 +167,8 @@ public final class Coordination {
 
 		@Override
 		public @Nullable Object key(CoordinationEvent event) {
-			if (event instanceof CoordinationEvent.OwnerChanged change) {
-				return new OwnedKey(change.key(), change.tags());
-			}
 			return (event instanceof CoordinationEvent.QuorumChanged
-					|| event instanceof CoordinationEvent.OldestChanged) ? event.getClass() : null;
+					|| event instanceof CoordinationEvent.CandidatesChanged) ? event.getClass() : null;
 		}
 
 		@Override

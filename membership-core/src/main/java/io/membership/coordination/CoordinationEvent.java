@@ -1,8 +1,6 @@
 package io.membership.coordination;
 
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 import io.membership.ClusterMember;
 
@@ -16,7 +14,7 @@ public sealed interface CoordinationEvent {
 
 	/**
 	 * This member has gained, regained or lost its quorum.
-	 * 
+	 *
 	 * @param status the quorum as the member knows it
 	 */
 	record QuorumChanged(QuorumStatus status) implements CoordinationEvent {
@@ -39,25 +37,12 @@ public sealed interface CoordinationEvent {
 	}
 
 	/**
-	 * The oldest member has changed.
-	 * 
-	 * @param previous the previous oldest member; empty at the start
-	 * @param oldest the oldest member
+	 * The members that can own keys, or their tags, have changed, so {@link Owners} may
+	 * give different answers.
+	 *
+	 * @param candidates the members, sorted by name; empty if this member has no quorum
 	 */
-	record OldestChanged(Optional<ClusterMember> previous, ClusterMember oldest) implements CoordinationEvent {
-	}
-
-	/**
-	 * The owner of a watched key has changed.
-	 * 
-	 * @param key the key
-	 * @param tags the tags that an owner must have
-	 * @param previous the previous owner; empty if there was none, and in the first event
-	 * after {@link Owners#watch}
-	 * @param owner the owner; empty if this member has no quorum, or none can own the key
-	 */
-	record OwnerChanged(String key, Map<String, String> tags, Optional<ClusterMember> previous,
-			Optional<ClusterMember> owner) implements CoordinationEvent {
+	record CandidatesChanged(List<ClusterMember> candidates) implements CoordinationEvent {
 	}
 
 }

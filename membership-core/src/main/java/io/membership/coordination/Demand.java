@@ -9,8 +9,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
  */
 final class Demand {
 
-	final WatchedKeys watched = new WatchedKeys();
-
 	final Map<String, Job> jobs = new ConcurrentSkipListMap<>();
 
 	final LastRuns lastRuns = new LastRuns();

@@ -10,9 +10,8 @@ public final class NoQuorumException extends IllegalStateException {
 	private final QuorumStatus status;
 
 	NoQuorumException(QuorumStatus status) {
-		super("This member has no quorum (" + status.state().text() + "): " + status.answering() + " of "
-				+ status.expected() + " members answer, and " + status.required()
-				+ " must. Try again later, or on another member");
+		super("This member has no quorum (" + status.state().text() + "): " + status.answering() + " of the required "
+				+ status.required() + " members are reachable. Try again later, or on another member");
 		this.status = status;
 	}
 

@@ -9,21 +9,21 @@ import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
 import io.membership.Membership;
-import io.membership.Subscription;
 
 /**
  * Assigns keys to members, for work that only one or a few of them should do. Members
  * with the same view compute the same owners. A member that reports that it has no quorum
  * owns nothing. Ownership is advisory: after a membership change, two members can both
- * consider themselves the owner for a few seconds. Use a lock where work must never run
- * twice. Thread-safe and non-blocking.
+ * consider themselves the owner for a few seconds, and each side of a partition that has
+ * a quorum assigns all keys. Use a lock where work must never run twice. Thread-safe and
+ * non-blocking.
  *
  * @since 0.1.0
  */
 public final class Owners {
 
 	/** Oldest first; members that do not announce their start follow, by name. */
-	static final Comparator<ClusterMember> BY_AGE = Comparator.comparingLong(Owners::start)
+	private static final Comparator<ClusterMember> BY_AGE = Comparator.comparingLong(Owners::start)
 		.thenComparing(ClusterMember::name);
 
 	private final Membership membership;
@@ -90,26 +90,13 @@ public final class Owners {
 	}
 
 	/**
-	 * Returns the member that has been running longest, according to each member's own
-	 * clock. Only members with an open channel, such as the service catalog's, announce
-	 * their start time. The others follow, sorted by name. Does not need a quorum: two
-	 * halves of a split cluster have two oldest members.
-	 * @return the oldest member that is alive; empty if there is none with the tags
+	 * Returns the candidate that has been running longest, according to each member's own
+	 * clock. Only members with an open channel, such as those that use this class,
+	 * announce their start time. The others follow, sorted by name.
+	 * @return the oldest member; empty if this member has no quorum, or none has the tags
 	 */
 	public Optional<ClusterMember> oldest() {
-		return oldest(this.membership.allMembers(), this.tags);
-	}
-
-	/**
-	 * Requests a {@link CoordinationEvent.OwnerChanged} for the current owner of a key,
-	 * if there is one, and for each later change. All subscribers receive these events,
-	 * even if the key was already being watched.
-	 * @param key any text, the same on all members
-	 * @return ends the events
-	 */
-	public Subscription watch(String key) {
-		this.demand.requireReports();
-		return this.demand.watched.add(new OwnedKey(key, this.tags));
+		return hasQuorum() ? assignment().candidates().stream().min(BY_AGE) : Optional.empty();
 	}
 
 	private boolean hasQuorum() {
@@ -131,10 +118,6 @@ public final class Owners {
 
 	private boolean isSelf(ClusterMember member) {
 		return member.name().equals(this.membership.name());
-	}
-
-	static Optional<ClusterMember> oldest(List<ClusterMember> members, Map<String, String> tags) {
-		return members.stream().filter((member) -> Rendezvous.isEligible(member, tags)).min(BY_AGE);
 	}
 
 	private static long start(ClusterMember member) {

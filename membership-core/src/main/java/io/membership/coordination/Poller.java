@@ -1,11 +1,9 @@
 package io.membership.coordination;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -16,7 +14,6 @@ import io.membership.ConfigException;
 import io.membership.Membership;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
-import io.membership.cluster.Cluster;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.runtime.NodeRuntime;
@@ -35,12 +32,18 @@ final class Poller {
 	 *
 	 * @param at when it was taken
 	 * @param quorum the quorum
+	 * @param alone whether no other member was present
 	 * @param ready whether the other members have had time to learn that this one has a
 	 * quorum
 	 * @param losses how often the quorum has been lost
 	 * @param withoutQuorum the members that report that they have no quorum
 	 */
-	private record Look(long at, QuorumStatus quorum, boolean ready, int losses, Set<String> withoutQuorum) {
+	private record Look(long at, QuorumStatus quorum, boolean alone, boolean ready, int losses,
+			Set<String> withoutQuorum) {
+	}
+
+	/** What decides whether a candidate owns a key, or is the oldest member. */
+	private record Candidate(String name, long runId, Map<String, String> tags) {
 	}
 
 	/** Name of the channel that replicates the {@link MemberReports}. */
@@ -54,12 +57,6 @@ final class Poller {
 
 	/** Number of polls that the loop may miss before the result counts as stale. */
 	private static final int LATE = 3;
-
-	/**
-	 * Number of probe intervals after which the survivors are the cluster. The smaller
-	 * side of a partition suspects more members than it has in less time.
-	 */
-	private static final int STABLE_PROBES = 30;
 
 	/** Number of reports that may be sent between two polls. */
 	private static final int EXTRA_REPORTS = 10;
@@ -76,15 +73,13 @@ final class Poller {
 
 	private final Consumer<CoordinationEvent> listener;
 
-	private final ExpectedMembers expected;
+	private final boolean expectsOthers;
 
 	private final long patienceNanos;
 
 	private final QuorumTracker quorum;
 
 	private final SplitTracker splits = new SplitTracker();
-
-	private final OwnerTracker owners;
 
 	private final MemberReports reports;
 
@@ -100,10 +95,9 @@ final class Poller {
 
 	private volatile boolean caughtUp;
 
-	/** When the seeds last led, or may have led, to another member. */
-	private long aloneSince;
+	private List<Candidate> candidates = List.of();
 
-	private boolean logged;
+	private boolean warned;
 
 	private boolean refused;
 
@@ -116,26 +110,12 @@ final class Poller {
 		this.demand = demand;
 		this.runtime = membership.runtime();
 		this.listener = listener;
-		this.owners = new OwnerTracker(demand.watched);
 		this.reports = new MemberReports(membership, demand.lastRuns);
 		this.begin = this.runtime.nanoTime();
-		this.aloneSince = this.begin;
-		long stablePolls = gossip.probe().interval().multipliedBy(STABLE_PROBES).dividedBy(Coordination.INTERVAL);
-		this.expected = new ExpectedMembers(config,
-				(membership instanceof Cluster cluster) ? cluster.remembered() : Set.of(), this.runtime.wallClock(),
-				failedRetention(membership), (int) Math.max(STABLE_PROBES, stablePolls));
+		this.expectsOthers = Seeds.suggestOthers(gossip);
 		this.patienceNanos = patience(gossip);
 		this.quorum = new QuorumTracker(config, this.patienceNanos);
-		this.last = new Look(this.begin, QuorumStatus.UNKNOWN, false, 0, Set.of());
-	}
-
-	/** Returns how long a member is still listed after it has failed. */
-	private static Duration failedRetention(Membership membership) {
-		if (membership instanceof Cluster cluster) {
-			return cluster.config().members().reconnectTimeout();
-		}
-		MemberlistConfig config = membership.memberlist().config();
-		return Collections.max(List.of(config.members().deadMemberRetention(), config.gossip().toTheDeadTime()));
+		this.last = new Look(this.begin, QuorumStatus.UNKNOWN, true, false, 0, Set.of());
 	}
 
 	/**
@@ -154,7 +134,7 @@ final class Poller {
 	/** Returns the quorum. After a pause, the latest poll is not trusted. */
 	QuorumStatus status() {
 		Look seen = this.last;
-		boolean fresh = seen.quorum().expected() <= 1 || this.runtime.nanoTime() - seen.at() <= this.patienceNanos;
+		boolean fresh = seen.alone() || this.runtime.nanoTime() - seen.at() <= this.patienceNanos;
 		boolean trusted = seen.quorum().state() != QuorumState.PRESENT
 				|| (fresh && this.membership.memberlist().isActive());
 		return trusted ? seen.quorum() : seen.quorum().with(QuorumState.LOST);
@@ -179,13 +159,11 @@ final class Poller {
 			return Optional.empty();
 		}
 		long job = MemberReports.hash(key);
-		Instant takeover = this.runtime.wallClock().minus(this.config.grace());
 		List<ClusterMember> candidates = new ArrayList<>();
 		for (ClusterMember member : this.membership.allMembers()) {
 			MemberReports.Report report = this.reports.of(member);
 			Boolean running = (report != null) ? report.jobs().get(job) : null;
-			// it may be on the other side of a partition, and not have noticed yet
-			boolean cutOff = member.hasFailed() && !member.failureConfirmed() && member.since().isAfter(takeover);
+			boolean cutOff = isCutOff(member);
 			if (report == null || running == null || !(member.isPresent() || cutOff)) {
 				continue;
 			}
@@ -197,6 +175,15 @@ final class Poller {
 			}
 		}
 		return Rendezvous.among(candidates).owner(key).filter(ClusterMember::isPresent);
+	}
+
+	/**
+	 * Returns whether a member has just stopped responding. It keeps its jobs for the
+	 * grace period, because it may still be running on the other side of a partition.
+	 */
+	private boolean isCutOff(ClusterMember member) {
+		return member.hasFailed() && !member.failureConfirmed()
+				&& member.since().plus(this.config.grace()).isAfter(this.runtime.wallClock());
 	}
 
 	private boolean isSelf(ClusterMember member) {
@@ -217,58 +204,53 @@ final class Poller {
 		List<ClusterMember> members = this.membership.allMembers();
 		Look before = this.last;
 		boolean reported = this.quorum.strictState() == QuorumState.PRESENT;
-		QuorumStatus status = this.quorum.look(now, sight(members, now));
+		int answering = (int) members.stream().filter((member) -> member.isPresent() && !member.suspect()).count();
+		QuorumTracker.Sight sight = sight(members, answering, now);
+		QuorumStatus status = new QuorumStatus(this.quorum.look(now, sight), answering, this.config.size());
 		this.extraReports.set(0);
 		report(true);
 		Set<String> withoutQuorum = this.reports.withoutQuorum(members);
 		boolean changed = status.state() != before.quorum().state();
-		this.last = new Look(now, status,
-				this.quorum.strictState() == QuorumState.PRESENT && (reported || status.expected() <= 1),
+		this.last = new Look(now, status, sight.alone(),
+				this.quorum.strictState() == QuorumState.PRESENT && (reported || sight.alone()),
 				before.losses() + ((changed && status.state() == QuorumState.LOST) ? 1 : 0),
 				withoutQuorum.equals(before.withoutQuorum()) ? before.withoutQuorum() : withoutQuorum);
 		if (changed) {
 			log(before.quorum().state(), status);
 			this.listener.accept(new CoordinationEvent.QuorumChanged(status));
 		}
-		else if (status.state() == QuorumState.FORMING && !this.logged && now - this.begin >= REPORT_NANOS) {
-			this.logged = true;
-			logForming(status);
-		}
+		warnAboutStartup(status, now);
 		this.splits.look(members, now).forEach(this.listener);
-		this.owners.look(members, withoutQuorum, status.state() == QuorumState.PRESENT).forEach(this.listener);
+		publishCandidates((status.state() == QuorumState.PRESENT)
+				? new Rendezvous(members, Map.of(), withoutQuorum).candidates() : List.of());
 	}
 
-	private QuorumTracker.Sight sight(List<ClusterMember> members, long now) {
-		Set<QuorumState> peers = EnumSet.noneOf(QuorumState.class);
-		int present = 0;
-		for (ClusterMember member : members) {
-			present += member.isPresent() ? 1 : 0;
-			MemberReports.Report report = this.reports.of(member);
-			if (report != null && member.isPresent() && !member.suspect() && !isSelf(member)) {
-				peers.add(report.quorum());
-			}
-		}
-		ExpectedMembers.Count count = this.expected.look(members, this.runtime.wallClock(),
-				peers.contains(QuorumState.PRESENT));
-		this.met |= count.answering() > 1;
-		// a member that joins the smaller side of a partition does not know the other
-		boolean formed = this.met
-				? catchUp() && (peers.contains(QuorumState.PRESENT) || !peers.contains(QuorumState.LOST))
-				: isWholeCluster(now);
+	private QuorumTracker.Sight sight(List<ClusterMember> members, int answering, long now) {
+		boolean alone = members.stream().allMatch((member) -> isSelf(member) || !member.isPresent());
+		boolean undisturbed = members.stream().noneMatch((member) -> member.suspect() || isCutOff(member));
+		this.met |= answering > 1;
+		boolean formed = this.met ? catchUp()
+				: !this.expectsOthers || now - this.begin >= this.config.grace().toNanos();
+		int reachable = isLocallyUnhealthy() ? 1 : answering;
+		return new QuorumTracker.Sight(reachable >= this.config.size(), undisturbed, alone, formed,
+				this.membership.memberlist().isActive());
+	}
+
+	/** Such a member is slow to suspect its peers, so its list of them proves nothing. */
+	private boolean isLocallyUnhealthy() {
 		Memberlist memberlist = this.membership.memberlist();
 		int worst = memberlist.config().probe().awarenessMaxMultiplier() - 1;
-		boolean doubts = present > 1 && worst > 0 && memberlist.healthScore() >= worst;
-		return new QuorumTracker.Sight(count, formed, memberlist.isActive(), doubts);
+		return worst > 0 && memberlist.healthScore() >= worst;
 	}
 
-	/** Members that start together may each find only themselves at first. */
-	private boolean isWholeCluster(long now) {
-		Memberlist memberlist = this.membership.memberlist();
-		if (!memberlist.isOnlySeed()) {
-			this.aloneSince = now;
-			return this.config.allowsAlone() || memberlist.config().seeds().isEmpty();
+	private void publishCandidates(List<ClusterMember> members) {
+		List<Candidate> current = members.stream()
+			.map((member) -> new Candidate(member.name(), member.runId(), member.tags()))
+			.toList();
+		if (!current.equals(this.candidates)) {
+			this.candidates = current;
+			this.listener.accept(new CoordinationEvent.CandidatesChanged(members));
 		}
-		return this.config.allowsAlone() || now - this.aloneSince >= this.config.grace().toNanos();
 	}
 
 	/**
@@ -306,33 +288,36 @@ final class Poller {
 		}
 	}
 
-	private void logForming(QuorumStatus status) {
-		if (!this.met) {
-			logger.warn("This member has met no other since its start, so it has no quorum");
+	private void warnAboutStartup(QuorumStatus status, long now) {
+		if (this.warned) {
+			return;
 		}
-		else if (status.answering() >= status.required()) {
-			logger.warn("This member has had no quorum since its start, because the members that it reaches "
-					+ "have lost theirs");
+		if (status.state() == QuorumState.PRESENT && this.expectsOthers && !this.met && this.demand.needsReports()) {
+			this.warned = true;
+			logger.warn("This member has found no other member through its seeds, and now runs all jobs and owns all "
+					+ "keys. If other instances are running, jobs run twice: check the seeds and the network, "
+					+ "or set membership.quorum.size");
 		}
-		else {
+		else if (status.state() == QuorumState.FORMING && now - this.begin >= REPORT_NANOS) {
+			this.warned = true;
 			logger.atWarn()
 				.addKeyValue("answering", status.answering())
 				.addKeyValue("required", status.required())
-				.log("This member has had no quorum since its start: {} of {} members answer, and {} must",
-						status.answering(), status.expected(), status.required());
+				.log("This member has had no quorum since startup: {}", describe(status));
 		}
+	}
+
+	private static String describe(QuorumStatus status) {
+		return status.answering() + " of the required " + status.required() + " members are reachable";
 	}
 
 	/** A member that leaves, and one that has just started, have nothing to report. */
 	private void log(QuorumState before, QuorumStatus status) {
 		if (before == QuorumState.LOST) {
-			logger.atInfo()
-				.addKeyValue("answering", status.answering())
-				.log("This member has a quorum again: {} of {} members answer", status.answering(), status.expected());
+			logger.atInfo().addKeyValue("answering", status.answering()).log("This member has a quorum again");
 		}
 		else if (status.state() == QuorumState.LOST && this.membership.isActive()) {
-			String reason = status.answering() + " of " + status.expected() + " members answer, and "
-					+ status.required() + " must";
+			String reason = describe(status);
 			if (status.answering() >= status.required()) {
 				reason = this.quorum.wasPaused() ? "it was paused for so long that others may have declared it failed"
 						: "its probes get no responses";

@@ -3,9 +3,9 @@ package io.membership.coordination;
 import java.util.function.Supplier;
 
 /**
- * Reports whether this member sees enough of its cluster to act on its behalf. The result
- * is advisory: after a partition, the minority side takes a few seconds to notice.
- * Thread-safe and non-blocking.
+ * Reports whether this member can reach {@linkplain QuorumConfig#size() enough members}
+ * to run jobs and own keys. The result is advisory: after a partition, the minority side
+ * takes a few seconds to notice. Thread-safe and non-blocking.
  *
  * @since 0.1.0
  */

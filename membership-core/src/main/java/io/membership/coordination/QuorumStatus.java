@@ -6,16 +6,14 @@ package io.membership.coordination;
  * @param state whether there is a quorum
  * @param answering number of members that are alive and not suspected, including this one
  * @param required number of members that must answer
- * @param expected number of members that count: those that answer, and those that may be
- * on the other side of a partition
  * @since 0.1.0
  */
-public record QuorumStatus(QuorumState state, int answering, int required, int expected) {
+public record QuorumStatus(QuorumState state, int answering, int required) {
 
-	static final QuorumStatus UNKNOWN = new QuorumStatus(QuorumState.FORMING, 0, 1, 0);
+	static final QuorumStatus UNKNOWN = new QuorumStatus(QuorumState.FORMING, 0, 1);
 
 	QuorumStatus with(QuorumState other) {
-		return (other == this.state) ? this : new QuorumStatus(other, this.answering, this.required, this.expected);
+		return (other == this.state) ? this : new QuorumStatus(other, this.answering, this.required);
 	}
 
 }

@@ -14,13 +14,14 @@ final class QuorumTracker {
 	/**
 	 * One observation of the cluster.
 	 *
-	 * @param count the members that answer, and those that must
-	 * @param formed whether the member may know the whole cluster
-	 * @param takesPart whether the member is running and has not left
-	 * @param doubts whether the member assumes that a local fault causes missing
-	 * responses
+	 * @param enough whether enough members are reachable
+	 * @param undisturbed whether no member is suspected or has just stopped responding
+	 * @param alone whether no other member is present
+	 * @param formed whether the member has found the cluster, or has stopped waiting for
+	 * it
+	 * @param active whether the member is running and has not left
 	 */
-	record Sight(ExpectedMembers.Count count, boolean formed, boolean takesPart, boolean doubts) {
+	record Sight(boolean enough, boolean undisturbed, boolean alone, boolean formed, boolean active) {
 	}
 
 	private final long graceNanos;
@@ -54,14 +55,13 @@ final class QuorumTracker {
 		this.patienceNanos = patienceNanos;
 	}
 
-	QuorumStatus look(long now, Sight sight) {
-		ExpectedMembers.Count count = sight.count();
-		boolean seen = sight.takesPart() && !sight.doubts() && count.isEnough();
-		boolean slept = this.started && count.expected() > 1 && now - this.lastLook > this.patienceNanos;
+	QuorumState look(long now, Sight sight) {
+		boolean seen = sight.active() && sight.enough();
+		boolean slept = this.started && !sight.alone() && now - this.lastLook > this.patienceNanos;
 		if (slept || seen != this.enough || !this.started) {
 			this.since = now;
 		}
-		if (!this.started || (seen && count.answering() >= count.expected())) {
+		if (!this.started || (seen && sight.undisturbed())) {
 			this.complete = now;
 		}
 		this.started = true;
@@ -69,7 +69,7 @@ final class QuorumTracker {
 		this.enough = seen;
 		this.state = next(sight, slept,
 				seen ? now - this.since >= this.graceNanos : now - this.complete > this.graceNanos);
-		return new QuorumStatus(this.state, count.answering(), count.required(), count.expected());
+		return this.state;
 	}
 
 	/** Returns the state without the grace period. */
@@ -87,8 +87,7 @@ final class QuorumTracker {
 			case FORMING -> (this.enough && sight.formed()) ? QuorumState.PRESENT : QuorumState.FORMING;
 			case PRESENT -> {
 				this.woken = slept;
-				yield (slept || !sight.takesPart() || (!this.enough && settled)) ? QuorumState.LOST
-						: QuorumState.PRESENT;
+				yield (slept || !sight.active() || (!this.enough && settled)) ? QuorumState.LOST : QuorumState.PRESENT;
 			}
 			case LOST -> {
 				this.woken |= slept;

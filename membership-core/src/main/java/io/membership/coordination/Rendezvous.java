@@ -57,7 +57,7 @@ final class Rendezvous {
 		return new Rendezvous(candidates, Set.of(), (member) -> true);
 	}
 
-	static boolean isEligible(ClusterMember member, Map<String, String> tags) {
+	private static boolean isEligible(ClusterMember member, Map<String, String> tags) {
 		return member.status().isAliveOrSuspect() && member.tags().entrySet().containsAll(tags.entrySet());
 	}
 
@@ -65,6 +65,11 @@ final class Rendezvous {
 	@SuppressWarnings("ReferenceEquality")
 	boolean isOf(List<ClusterMember> members, Set<String> names) {
 		return this.view == members && this.excluded == names;
+	}
+
+	/** Returns the members that can own a key, sorted by name. */
+	List<ClusterMember> candidates() {
+		return this.candidates.stream().map(Optional::orElseThrow).toList();
 	}
 
 	Optional<ClusterMember> owner(String key) {

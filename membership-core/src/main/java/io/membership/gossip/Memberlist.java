@@ -167,13 +167,6 @@ public interface Memberlist extends Membership {
 	int healthScore();
 
 	/**
-	 * Returns whether the latest attempt to join found that the seeds lead to no address
-	 * but this member's own.
-	 * @return {@code false} also before the first attempt has ended, and without seeds
-	 */
-	boolean isOnlySeed();
-
-	/**
 	 * Sends a message to a member by UDP. It may be lost, duplicated or reordered.
 	 * @param to the member
 	 * @param message the bytes, at most about 64 KiB; a packet that exceeds the MTU of

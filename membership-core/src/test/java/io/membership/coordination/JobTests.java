@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
+import ch.qos.logback.classic.Level;
 import io.membership.ClusterMember;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-/** Jobs of instances that never return under their names, with default settings. */
+/** Jobs of instances that never return under their names. */
 class JobTests {
 
 	private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -26,7 +28,7 @@ class JobTests {
 
 	private static final List<String> KEYS = IntStream.range(0, 12).mapToObj((i) -> "job-" + i).toList();
 
-	private final Coordinations coordinations = new Coordinations(QuorumConfig.DEFAULT);
+	private Coordinations coordinations = new Coordinations(QuorumConfig.DEFAULT);
 
 	private SimulatedCluster cluster = SimulatedCluster.of(0).start();
 
@@ -53,24 +55,116 @@ class JobTests {
 	}
 
 	@Test
-	void whenTwoInstancesLoseEachOtherTheOlderOneContinuesAndTheOtherWaitsForTheWindow() {
-		start(2, 1);
-		this.cluster.partition(this.cluster.member(2));
-		awaitOwners(List.of(this.cluster.member(1)), 30);
-		this.cluster.advance(Duration.ofMinutes(58));
-		assertThat(KEYS).allSatisfy((key) -> assertThat(runners(key)).containsExactly(this.cluster.member(1)));
-		this.cluster.member(1).crash();
-		awaitOwners(this.cluster.running(), 180);
+	void aMemberThatRestartsWhileItsOnlyPeerIsDownRunsTheJobsAfterTheGracePeriodAndWarns() {
+		List<String> seeds = List.of("10.0.0.1:7946", "10.0.0.2:7946");
+		SimulatedMember a = add("a", seeds);
+		SimulatedMember b = add("b", seeds);
+		awaitOwners(this.cluster.members(), 5);
+		b.stop();
+		a.stop();
+		try (RecordedLog log = new RecordedLog(Poller.class.getName())) {
+			a.start();
+			register(a);
+			this.cluster.advance(Duration.ofSeconds(9));
+			assertThat(KEYS).allSatisfy((key) -> assertThat(runners(key)).isEmpty());
+			awaitOwners(List.of(a), 2);
+			this.cluster.advance(MINUTE.multipliedBy(5));
+			assertThat(log.at(Level.WARN)).singleElement().asString().contains("no other member through its seeds");
+		}
 	}
 
 	@Test
-	void aReplacementEndsTheWaitOfTheYoungerInstance() {
+	void theGreenInstancesTakeOverWhenTheBlueHostsAreSwitchedOff() {
+		start(3, 1);
+		List<SimulatedMember> blue = List.copyOf(this.cluster.members());
+		IntStream.range(0, 3).forEach((i) -> add("green-" + i));
+		watch(60);
+		blue.forEach(this::loseHost);
+		awaitOwners(this.cluster.running(), 45);
+	}
+
+	@Test
+	void aRollingUpdateAndScalingNeverRunAJobTwice() {
+		start(3, 1);
+		for (int i = 0; i < 6; i++) {
+			add("new-" + i);
+			watch(5);
+			if (i < 3) {
+				this.cluster.running().get(0).stop();
+			}
+			awaitOwners(this.cluster.running(), 3);
+		}
+		while (this.cluster.running().size() > 1) {
+			this.cluster.running().get(0).stop();
+			awaitOwners(this.cluster.running(), 3);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2 })
+	void theSurvivorOfTwoTakesOverWhenTheHostOfTheOtherDies(int lost) {
 		start(2, 1);
-		loseHost(this.cluster.member(1));
-		this.cluster.advance(MINUTE);
-		assertThat(runners("job-1")).isEmpty();
-		add("new");
-		awaitOwners(this.cluster.running(), 10);
+		loseHost(this.cluster.member(lost));
+		awaitOwners(this.cluster.running(), 20);
+	}
+
+	/** As behind a TCP proxy, which hides the exit from the exit watch. */
+	@Test
+	void theSurvivorOfTwoTakesOverAfterAnExitThatIsNotConfirmed() {
+		this.cluster = SimulatedCluster.of(2)
+			.settings((config) -> config
+				.withMemberlist((gossip) -> gossip.withProbe((probe) -> probe.withExitWatch(false))))
+			.start();
+		this.cluster.members().forEach(this::register);
+		awaitOwners(this.cluster.members(), 5);
+		SimulatedMember older = this.cluster.member(1);
+		older.crash();
+		awaitOwners(this.cluster.running(), 20);
+		assertThat(this.cluster.member(2).cluster().member(older.name()).orElseThrow().failureConfirmed()).isFalse();
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3 })
+	void aMajorityPreventsDoubleRunsWhenOneMemberIsCutOffAfterAnother(long seed) {
+		this.coordinations = new Coordinations(QuorumConfig.DEFAULT.withSize(2));
+		start(3, seed);
+		this.cluster.partition(this.cluster.member(1));
+		watch(90);
+		this.cluster.heal();
+		this.cluster.partition(this.cluster.member(2));
+		watch(180);
+		assertThat(allRunOnce(List.of(this.cluster.member(1), this.cluster.member(3)))).isTrue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3, 4, 5 })
+	void theOnlySeedIsFoundBeforeItRunsJobsHoweverLongItWasDown(long seed) {
+		this.cluster = SimulatedCluster.of(0).seed(seed).start();
+		List.of("a", "b", "c").forEach((name) -> add(name, List.of("10.0.0.1:7946")));
+		awaitOwners(this.cluster.members(), 5);
+		SimulatedMember a = this.cluster.member("a");
+		a.stop();
+		this.cluster.advance(MINUTE.multipliedBy(15));
+		a.start();
+		register(a);
+		watch(60);
+		assertThat(KEYS).anySatisfy((key) -> assertThat(runners(key)).containsExactly(a));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2, 1", "3, 1", "4, 2", "12, 1", "13, 6" })
+	void eachSideOfAPartitionRunsEveryJobUntilItHeals(int size, int cut) {
+		start(size, size);
+		List<SimulatedMember> first = this.cluster.members().subList(0, cut);
+		List<SimulatedMember> second = this.cluster.members().subList(cut, size);
+		this.cluster.partition(List.of(first, second));
+		this.cluster.advance(MINUTE.multipliedBy(5));
+		assertThat(KEYS).allSatisfy((key) -> assertThat(runners(key))
+			.satisfiesExactly((one) -> assertThat(one).isIn(first), (other) -> assertThat(other).isIn(second)));
+		this.cluster.heal();
+		this.cluster.awaitAgreement(MINUTE.multipliedBy(5));
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(allRunOnce(this.cluster.members())).isTrue();
 	}
 
 	@ParameterizedTest
@@ -84,13 +178,13 @@ class JobTests {
 			this.cluster.advance(Duration.ofSeconds(seconds));
 		}
 		awaitOwners(this.cluster.running(), 30);
-		this.cluster.advance(MINUTE);
-		assertThat(this.coordinations.of(this.cluster.member(1)).quorum().status().expected()).isEqualTo(size);
+
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "3, 1, false", "4, 2, true", "5, 2, false", "5, 3, true", "12, 1, false", "13, 6, false" })
-	void onlyOneSideOfASplitRunsJobsAndNeverBothAtOnce(int size, int oldest, boolean oldestWin) {
+	@CsvSource({ "3, 1, false", "5, 2, false", "5, 3, true", "12, 1, false", "13, 6, false" })
+	void withAMajorityOnlyOneSideOfAPartitionRunsJobs(int size, int oldest, boolean oldestWin) {
+		this.coordinations = new Coordinations(QuorumConfig.DEFAULT.withSize(size / 2 + 1));
 		start(size, size);
 		List<SimulatedMember> first = this.cluster.members().subList(0, oldest);
 		List<SimulatedMember> second = this.cluster.members().subList(oldest, size);
@@ -102,21 +196,6 @@ class JobTests {
 		this.cluster.awaitAgreement(MINUTE.multipliedBy(5));
 		this.cluster.advance(MINUTE);
 		assertThat(allRunOnce(this.cluster.members())).isTrue();
-	}
-
-	@Test
-	void aMemberThatJoinsTheSmallerSideRunsNoJobs() {
-		start(5, 1);
-		List<SimulatedMember> larger = List.copyOf(this.cluster.members().subList(2, 5));
-		this.cluster.partition(List.of(this.cluster.members().subList(0, 2), larger));
-		this.cluster.advance(MINUTE);
-		SimulatedMember added = this.cluster.start("new", (config) -> config.withMemberlist((gossip) -> gossip
-			.withSeeds((seeds) -> seeds.withAddresses(List.of(this.cluster.member(1).joinAddress())))));
-		this.cluster.partition(List.of(List.of(this.cluster.member(1), this.cluster.member(2), added), larger));
-		register(added);
-		this.cluster.advance(MINUTE.multipliedBy(5));
-		assertThat(added.alive()).hasSize(3);
-		assertThat(allRunOnce(larger)).isTrue();
 	}
 
 	@Test
@@ -154,6 +233,7 @@ class JobTests {
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3 })
 	void aRunOnTheSmallerSideIsInvalidBeforeTheLargerSideStartsTheJob(long seed) {
+		this.coordinations = new Coordinations(QuorumConfig.DEFAULT.withSize(3));
 		start(5, seed);
 		SimulatedMember owner = runners("job-1").get(0);
 		Job.Run run = job(owner, "job-1").tryStart().orElseThrow();
@@ -203,9 +283,14 @@ class JobTests {
 	}
 
 	private void add(String name) {
-		String seed = this.cluster.running().get(0).joinAddress();
-		register(this.cluster.start(name, (config) -> config
-			.withMemberlist((gossip) -> gossip.withSeeds((seeds) -> seeds.withAddresses(List.of(seed))))));
+		add(name, List.of(this.cluster.running().get(0).joinAddress()));
+	}
+
+	private SimulatedMember add(String name, List<String> addresses) {
+		SimulatedMember member = this.cluster.start(name, (config) -> config
+			.withMemberlist((gossip) -> gossip.withSeeds((seeds) -> seeds.withAddresses(addresses))));
+		register(member);
+		return member;
 	}
 
 	private void register(SimulatedMember member) {
@@ -225,6 +310,14 @@ class JobTests {
 			assertThat(KEYS).allSatisfy((key) -> assertThat(runners(key)).hasSizeLessThan(2));
 		}
 		assertThat(allRunOnce(expected)).as("each job has an owner after %d s", seconds).isTrue();
+	}
+
+	/** Fails if two members can start the same job during this time. */
+	private void watch(int seconds) {
+		for (int step = 0; step < seconds * 4; step++) {
+			this.cluster.advance(STEP);
+			assertThat(KEYS).allSatisfy((key) -> assertThat(runners(key)).hasSizeLessThan(2));
+		}
 	}
 
 	private boolean allRunOnce(List<SimulatedMember> expected) {

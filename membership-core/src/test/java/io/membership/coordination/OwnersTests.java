@@ -9,11 +9,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.membership.ClusterMember;
-import io.membership.Subscription;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannelConfig;
-import io.membership.coordination.CoordinationEvent.OldestChanged;
-import io.membership.coordination.CoordinationEvent.OwnerChanged;
+import io.membership.coordination.CoordinationEvent.CandidatesChanged;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -27,12 +25,13 @@ class OwnersTests {
 
 	private static final Duration MINUTE = Duration.ofMinutes(1);
 
-	private final Coordinations coordinations = new Coordinations(QuorumConfig.DEFAULT);
+	private Coordinations coordinations = new Coordinations(QuorumConfig.DEFAULT);
 
 	/** What gossip can and cannot promise. */
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3 })
 	void aKeyMovesToTheLargerSideOfASplitAndBack(long seed) {
+		this.coordinations = new Coordinations(QuorumConfig.DEFAULT.withSize(3));
 		SimulatedCluster cluster = start(5, seed);
 		assertThat(owners(cluster, "billing")).hasSize(1);
 		SimulatedMember owner = owners(cluster, "billing").get(0);
@@ -61,41 +60,22 @@ class OwnersTests {
 	}
 
 	@Test
-	void watchersHearWhoOwnsAKeyUntilTheyEnd() {
+	void oneEventReportsEachChangeOfTheCandidatesOrTheirTags() {
 		SimulatedCluster cluster = start(3, 1);
-		SimulatedMember owner = owners(cluster, "billing").get(0);
-		SimulatedMember watcher = cluster.members().stream().filter((member) -> member != owner).findFirst().get();
-		Subscription watch = this.coordinations.of(watcher).owners().watch("billing");
-		cluster.advance(Duration.ofSeconds(5));
-		owner.stop();
-		cluster.advance(Duration.ofSeconds(5));
-		String next = owners(cluster, "billing").get(0).name();
-		assertThat(this.coordinations.events(watcher, OwnerChanged.class))
-			.extracting((event) -> event.key() + ": " + name(event.previous()) + " to " + name(event.owner()))
-			.containsExactly("billing: none to " + owner.name(), "billing: " + owner.name() + " to " + next);
-		watch.close();
-		watch.close();
-		owner.restart();
+		SimulatedMember observer = cluster.member(1);
+		assertThat(this.coordinations.events(observer, CandidatesChanged.class)).singleElement()
+			.satisfies((event) -> assertThat(event.candidates()).hasSize(3));
+		cluster.member(3).stop();
 		cluster.advance(MINUTE);
-		assertThat(this.coordinations.events(watcher, OwnerChanged.class)).hasSize(2);
-	}
-
-	@Test
-	void eachWatcherOfAKeyHearsThePresentOwner() {
-		SimulatedCluster cluster = start(3, 1);
-		SimulatedMember watcher = cluster.member(1);
-		watcher.setTags(Map.of("role", "worker"));
+		cluster.member(2).setTags(Map.of("role", "worker"));
 		cluster.advance(MINUTE);
-		Owners owners = this.coordinations.of(watcher).owners();
-		String owner = owners(cluster, "billing").get(0).name();
-		owners.watch("billing");
-		cluster.advance(Duration.ofSeconds(5));
-		owners.watch("billing");
-		owners.withTags(Map.of("role", "worker")).watch("billing");
-		cluster.advance(Duration.ofSeconds(5));
-		assertThat(this.coordinations.events(watcher, OwnerChanged.class))
-			.extracting((event) -> event.tags() + " none to " + name(event.owner()))
-			.containsExactlyInAnyOrder("{} none to " + owner, "{} none to " + owner, "{role=worker} none to member-1");
+		cluster.await(observer.cluster().leave());
+		cluster.advance(MINUTE);
+		assertThat(this.coordinations.events(observer, CandidatesChanged.class))
+			.extracting((event) -> event.candidates().stream().map((member) -> member.name() + member.tags()).toList())
+			.startsWith(List.of("member-1{}", "member-2{}", "member-3{}"), List.of("member-1{}", "member-2{}"),
+					List.of("member-1{}", "member-2{role=worker}"))
+			.endsWith(List.of());
 	}
 
 	@ParameterizedTest
@@ -177,9 +157,7 @@ class OwnersTests {
 		announceStartTime(cluster.member("c"));
 		cluster.advance(MINUTE);
 		assertThat(oldest(cluster.member("d"))).isEqualTo("a");
-		assertThat(this.coordinations.events(cluster.member("b"), OldestChanged.class))
-			.extracting((event) -> event.oldest().name())
-			.endsWith("c", "a");
+
 	}
 
 	/** A member announces its start time when it opens a channel. */

@@ -1,6 +1,5 @@
 package io.membership.coordination;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -13,7 +12,6 @@ import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,11 +23,12 @@ class QuorumTests {
 
 	private static final Duration MINUTE = Duration.ofMinutes(1);
 
-	private final Coordinations coordinations = new Coordinations(QuorumConfig.DEFAULT);
+	private Coordinations coordinations = new Coordinations(QuorumConfig.DEFAULT);
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4, 5 })
 	void onlyTheLargerPartOfASplitClusterKeepsItsQuorum(long seed) {
+		require(3);
 		SimulatedCluster cluster = start(5, seed);
 		cluster.partition(cluster.member(1), cluster.member(2));
 		cluster.await("the smaller part notices",
@@ -49,7 +48,7 @@ class QuorumTests {
 		}
 		assertThatExceptionOfType(NoQuorumException.class)
 			.isThrownBy(this.coordinations.of(cluster.member(1)).quorum()::require)
-			.withMessageContaining("2 of 5 members answer, and 3 must");
+			.withMessageContaining("2 of the required 3 members are reachable");
 		cluster.heal();
 		cluster.awaitAgreement(Duration.ofMinutes(5));
 		cluster.advance(MINUTE);
@@ -60,16 +59,8 @@ class QuorumTests {
 	}
 
 	@Test
-	void ofTwoEqualHalvesTheOneWithTheOldestMemberKeepsItsQuorum() {
-		SimulatedCluster cluster = start(4, 1);
-		cluster.partition(cluster.member(1), cluster.member(2));
-		cluster.advance(MINUTE.multipliedBy(2));
-		assertThat(cluster.members()).extracting(this.coordinations::stateOf)
-			.containsExactly(QuorumState.PRESENT, QuorumState.PRESENT, QuorumState.LOST, QuorumState.LOST);
-	}
-
-	@Test
 	void aClusterOfTwentyNoticesAnIsolatedMemberOnlyThere() {
+		require(11);
 		SimulatedCluster cluster = start(20, 1);
 		cluster.partition(cluster.member(7));
 		cluster.await("it notices", () -> this.coordinations.stateOf(cluster.member(7)) == QuorumState.LOST,
@@ -87,7 +78,7 @@ class QuorumTests {
 			cluster.advance(MINUTE);
 		}
 		assertThat(this.coordinations.of(cluster.member(1)).quorum().status())
-			.isEqualTo(new QuorumStatus(QuorumState.PRESENT, 1, 1, 1));
+			.isEqualTo(new QuorumStatus(QuorumState.PRESENT, 1, 1));
 		assertThat(this.coordinations.events(cluster.member(1), QuorumChanged.class)).hasSize(1);
 	}
 
@@ -119,72 +110,8 @@ class QuorumTests {
 	}
 
 	@Test
-	void aMemberThatRestartsInTheSmallerPartRemembersTheLargerOne(@TempDir Path directory) {
-		SimulatedCluster cluster = SimulatedCluster.of(5)
-			.settings((config) -> config
-				.withSnapshot((snapshot) -> snapshot.withPath(directory.resolve(config.memberlist().name()))))
-			.start();
-		this.coordinations.start(cluster.members());
-		cluster.advance(MINUTE);
-		cluster.partition(cluster.member(1), cluster.member(2));
-		cluster.advance(MINUTE);
-		cluster.member(1).crash();
-		cluster.member(1).restart();
-		this.coordinations.start(List.of(cluster.member(1)));
-		cluster.advance(MINUTE);
-		assertThat(this.coordinations.of(cluster.member(1)).quorum().status())
-			.isEqualTo(new QuorumStatus(QuorumState.FORMING, 2, 3, 5));
-		cluster.heal();
-		cluster.awaitAgreement(Duration.ofMinutes(5));
-		cluster.advance(MINUTE);
-		assertThat(this.coordinations.stateOf(cluster.member(1))).isEqualTo(QuorumState.PRESENT);
-	}
-
-	@Test
-	void theSmallerPartGetsNoQuorumWhenItForgetsTheLargerOne() {
-		SimulatedCluster cluster = SimulatedCluster.of(5).memberlist().start();
-		List<Coordination> all = cluster.members()
-			.stream()
-			.map((member) -> Coordination.of(member.memberlist(), QuorumConfig.DEFAULT))
-			.toList();
-		all.forEach(Coordination::start);
-		cluster.advance(MINUTE);
-		cluster.partition(cluster.member(1), cluster.member(2));
-		cluster.advance(MINUTE.multipliedBy(15));
-		assertThat(cluster.member(1).memberlist().allMembers()).hasSize(2);
-		assertThat(all.get(0).quorum().status()).isEqualTo(new QuorumStatus(QuorumState.LOST, 2, 3, 5));
-
-		assertThat(all.get(4).quorum().status()).isEqualTo(new QuorumStatus(QuorumState.PRESENT, 3, 2, 3));
-	}
-
-	@Test
-	void aMemberThatAnOperatorRemovesDoesNotCount() {
-		SimulatedCluster cluster = start(3, 1);
-		cluster.partition(cluster.member(3));
-		cluster.advance(Duration.ofHours(2));
-		assertThat(this.coordinations.of(cluster.member(3)).quorum().status())
-			.isEqualTo(new QuorumStatus(QuorumState.LOST, 1, 2, 3));
-		cluster.await(cluster.member(3).cluster().forceLeave("member-1", true));
-		cluster.await(cluster.member(3).cluster().forget("member-2"));
-		cluster.advance(Duration.ofSeconds(2));
-		assertThat(this.coordinations.of(cluster.member(3)).quorum().status())
-			.isEqualTo(new QuorumStatus(QuorumState.PRESENT, 1, 1, 1));
-	}
-
-	@Test
-	void aMemberAloneIsEnoughWhereTheSettingsSaySo() {
-		SimulatedCluster cluster = SimulatedCluster.of(1)
-			.settings((config) -> config
-				.withMemberlist((gossip) -> gossip.withSeeds((seeds) -> seeds.withAddresses(List.of("10.9.9.9:7946")))))
-			.start();
-		Coordination coordination = Coordination.of(cluster.member(1).cluster(), QuorumConfig.DEFAULT.withSize(1));
-		coordination.start();
-		cluster.advance(Duration.ofSeconds(1));
-		assertThat(coordination.quorum().isPresent()).isTrue();
-	}
-
-	@Test
 	void aMemberThatMeetsNoOtherSaysOnceThatItHasNoQuorum() {
+		require(2);
 		try (RecordedLog log = new RecordedLog(Poller.class.getName())) {
 			SimulatedCluster cluster = SimulatedCluster.of(1)
 				.settings((config) -> config.withMemberlist(
@@ -194,9 +121,19 @@ class QuorumTests {
 			cluster.advance(MINUTE.minusSeconds(1));
 			assertThat(log.at(Level.WARN)).isEmpty();
 			cluster.advance(MINUTE.multipliedBy(5));
-			assertThat(log.at(Level.WARN))
-				.containsExactly("This member has met no other since its start, so it has no quorum");
+			assertThat(log.at(Level.WARN)).containsExactly(
+					"This member has had no quorum since startup: 1 of the required 2 members are reachable");
 		}
+	}
+
+	@Test
+	void aMemberThatHasTheWorstLocalHealthDoesNotCountItsPeers() {
+		require(11);
+		SimulatedCluster cluster = start(20, 1);
+		cluster.partition(cluster.member(7));
+		cluster.await("it notices", () -> this.coordinations.stateOf(cluster.member(7)) == QuorumState.LOST,
+				MINUTE.multipliedBy(2));
+		assertThat(this.coordinations.of(cluster.member(7)).quorum().status().answering()).isGreaterThan(11);
 	}
 
 	@Test
@@ -204,6 +141,10 @@ class QuorumTests {
 		SimulatedCluster cluster = start(3, 1);
 		cluster.await(cluster.member(1).cluster().leave());
 		assertThat(this.coordinations.of(cluster.member(1)).quorum().isPresent()).isFalse();
+	}
+
+	private void require(int size) {
+		this.coordinations = new Coordinations(QuorumConfig.DEFAULT.withSize(size));
 	}
 
 	private SimulatedCluster start(int members, long seed) {

@@ -5,8 +5,6 @@ import java.time.Duration;
 import io.membership.ConfigException;
 import io.membership.coordination.QuorumTracker.Sight;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -21,13 +19,6 @@ class QuorumTrackerTests {
 	private final QuorumTracker tracker = new QuorumTracker(QuorumConfig.DEFAULT, Duration.ofSeconds(4).toNanos());
 
 	private long now = -3_000_000_000L;
-
-	@ParameterizedTest
-	@CsvSource({ "0, 50, 1, 1", "0, 50, 2, 2", "0, 50, 3, 2", "0, 50, 4, 3", "0, 50, 5, 3", "0, 66, 3, 2",
-			"0, 66, 100, 67", "0, 99, 7, 7", "0, 0, 9, 1", "4, 50, 9, 4", "4, 50, 1, 4" })
-	void moreThanTheShareOrTheSizeMustAnswer(int size, int share, int expected, int required) {
-		assertThat(QuorumConfig.DEFAULT.withSize(size).withShare(share).required(expected)).isEqualTo(required);
-	}
 
 	@Test
 	void aQuorumIsLostWhenItHasBeenMissingForTheGrace() {
@@ -63,18 +54,12 @@ class QuorumTrackerTests {
 	@Test
 	void aMemberThatLeavesLosesItsQuorumAtOnce() {
 		look(1, ALL);
-		assertThat(look(1, new Sight(count(5, 5), true, false, false))).isEqualTo(QuorumState.LOST);
-	}
-
-	@Test
-	void aMemberThatTakesItselfForTheCauseOfMissingAnswersHasNoQuorum() {
-		look(1, ALL);
-		assertThat(look(11, new Sight(count(5, 5), true, true, true))).isEqualTo(QuorumState.LOST);
+		assertThat(look(1, new Sight(true, true, false, true, false))).isEqualTo(QuorumState.LOST);
 	}
 
 	@Test
 	void aMemberThatHasNotMetTheOthersYetIsForming() {
-		assertThat(look(60, new Sight(count(1, 1), false, true, false))).isEqualTo(QuorumState.FORMING);
+		assertThat(look(60, new Sight(true, true, true, false, true))).isEqualTo(QuorumState.FORMING);
 		assertThat(look(1, sight(2, 2))).isEqualTo(QuorumState.PRESENT);
 	}
 
@@ -87,26 +72,22 @@ class QuorumTrackerTests {
 
 	@Test
 	void anInvalidSettingIsNamed() {
-		assertThatExceptionOfType(ConfigException.class).isThrownBy(QuorumConfig.DEFAULT.withShare(100)::check)
-			.withMessageContaining("quorum.share")
-			.withMessageContaining("100");
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> QuorumConfig.DEFAULT.withSize(-7))
+			.withMessageContaining("quorum.size")
+			.withMessageContaining("-7");
 	}
 
 	private QuorumState look(int seconds, Sight sight) {
 		QuorumState state = QuorumState.FORMING;
 		for (int second = 0; second < seconds; second++) {
 			this.now += Duration.ofSeconds(1).toNanos();
-			state = this.tracker.look(this.now, sight).state();
+			state = this.tracker.look(this.now, sight);
 		}
 		return state;
 	}
 
 	private static Sight sight(int answering, int expected) {
-		return new Sight(count(answering, expected), true, true, false);
-	}
-
-	private static ExpectedMembers.Count count(int answering, int expected) {
-		return new ExpectedMembers.Count(answering, expected / 2 + 1, expected);
+		return new Sight(answering > expected / 2, answering == expected, expected == 1, true, true);
 	}
 
 }

@@ -97,16 +97,6 @@ class SeedProviderTests {
 	}
 
 	@Test
-	void aMemberWhoseProviderFailsDoesNotAssumeThatItIsTheOnlyOne() {
-		List<String> known = new ArrayList<>();
-		SimulatedMember member = start("first", () -> List.of(known.get(0)));
-		this.cluster.advance(Duration.ofSeconds(20));
-		assertThat(member.memberlist().isOnlySeed()).isFalse();
-		known.add(member.joinAddress());
-		this.cluster.await("the provider answers", member.memberlist()::isOnlySeed, A_ROUND);
-	}
-
-	@Test
 	void aProviderIsAskedForAsLongAsTheMemberRuns() {
 		List<String> known = new ArrayList<>(List.of("10.0.0.1:7946"));
 		this.cluster.start("seed");

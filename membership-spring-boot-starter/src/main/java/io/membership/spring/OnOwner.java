@@ -17,9 +17,10 @@ import java.lang.annotation.Target;
  * <p>
  * A scheduled run that no member could start, for example during startup or a failover,
  * runs late unless {@link #skipIfMissed()} is set. Direct calls are never deferred. The
- * job does not move while a call is running, and a shutdown waits for the call. If the
- * member loses its quorum, the call is interrupted. During a network partition, runs can
- * overlap until then, so use a lock if that must never happen. With
+ * job does not move while a call is running, and a shutdown waits for the call. During a
+ * network partition, each side runs the job, unless {@code membership.quorum.size} is
+ * set. If the member loses that quorum, the call is interrupted. Use
+ * {@code @LeaderElected} if runs must never overlap. With
  * {@code membership.enabled=false}, the annotation has no effect.
  * <p>
  * A Kotlin {@code suspend} function is guarded until its coroutine ends, and is canceled

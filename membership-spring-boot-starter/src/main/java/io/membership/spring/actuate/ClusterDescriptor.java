@@ -92,12 +92,11 @@ public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int t
 	 * @param state forming, present or lost
 	 * @param answering members that are alive and not suspected
 	 * @param required members that must answer
-	 * @param expected members that count
 	 */
-	public record Quorum(String state, int answering, int required, int expected) {
+	public record Quorum(String state, int answering, int required) {
 
 		static Quorum of(QuorumStatus status) {
-			return new Quorum(status.state().text(), status.answering(), status.required(), status.expected());
+			return new Quorum(status.state().text(), status.answering(), status.required());
 		}
 
 	}

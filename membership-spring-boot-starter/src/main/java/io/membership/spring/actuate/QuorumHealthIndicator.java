@@ -38,8 +38,7 @@ public final class QuorumHealthIndicator extends AbstractHealthIndicator impleme
 		}
 		builder.withDetail("state", status.state())
 			.withDetail("answering", status.answering())
-			.withDetail("required", status.required())
-			.withDetail("expected", status.expected());
+			.withDetail("required", status.required());
 	}
 
 }

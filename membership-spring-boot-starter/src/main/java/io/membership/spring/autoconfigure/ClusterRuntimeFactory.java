@@ -195,9 +195,7 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 
 	private static QuorumConfig quorum(MembershipProperties from) {
 		QuorumProperties quorum = from.quorum();
-		QuorumConfig config = new QuorumConfig(quorum.size(), quorum.share(), quorum.grace(), quorum.window());
-		config.check();
-		return config;
+		return new QuorumConfig(quorum.size(), quorum.grace());
 	}
 
 	private <T> List<T> all(Class<T> type) {

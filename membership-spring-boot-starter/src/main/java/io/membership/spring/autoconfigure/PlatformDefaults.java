@@ -1,7 +1,6 @@
 package io.membership.spring.autoconfigure;
 
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -47,15 +46,13 @@ final class PlatformDefaults implements EnvironmentPostProcessor, Ordered {
 		CloudPlatform platform = platform(environment);
 		if (platform != null) {
 			MembersProperties members = properties.members();
-			Duration minority = Collections.max(List.of(members.reconnectTimeout(), properties.quorum().window()));
 			LoggerFactory.getLogger(PlatformDefaults.class)
 				.atInfo()
 				.addKeyValue("platform", platform)
 				.log("Detected the platform {}: failed members are listed for {} "
 						+ "(membership.members.reconnect-timeout) and left members for {} "
-						+ "(membership.members.tombstone-timeout). The minority of a partition waits {} before it "
-						+ "forms a quorum (membership.quorum.window)", platform, text(members.reconnectTimeout()),
-						text(members.tombstoneTimeout()), text(minority));
+						+ "(membership.members.tombstone-timeout)", platform, text(members.reconnectTimeout()),
+						text(members.tombstoneTimeout()));
 		}
 	}
 

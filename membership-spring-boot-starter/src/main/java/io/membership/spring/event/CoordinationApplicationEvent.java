@@ -16,8 +16,8 @@ import org.springframework.context.ApplicationEvent;
  *
  * @since 0.1.0
  */
-public abstract sealed class CoordinationApplicationEvent extends ApplicationEvent permits QuorumLostEvent,
-		QuorumRestoredEvent, ClusterSplitEvent, ClusterMergedEvent, OldestMemberChangedEvent, OwnershipChangedEvent {
+public abstract sealed class CoordinationApplicationEvent extends ApplicationEvent
+		permits QuorumLostEvent, QuorumRestoredEvent, ClusterSplitEvent, ClusterMergedEvent, OwnersChangedEvent {
 
 	CoordinationApplicationEvent(LocalNode source) {
 		super(source);
@@ -43,11 +43,8 @@ public abstract sealed class CoordinationApplicationEvent extends ApplicationEve
 		if (event instanceof CoordinationEvent.Split split) {
 			return new ClusterSplitEvent(source, split.members());
 		}
-		if (event instanceof CoordinationEvent.OldestChanged change) {
-			return new OldestMemberChangedEvent(source, change);
-		}
-		if (event instanceof CoordinationEvent.OwnerChanged change) {
-			return new OwnershipChangedEvent(source, change);
+		if (event instanceof CoordinationEvent.CandidatesChanged changed) {
+			return new OwnersChangedEvent(source, changed.candidates());
 		}
 		return new ClusterMergedEvent(source, ((CoordinationEvent.Merged) event).members());
 	}

@@ -8,9 +8,6 @@ import java.util.Map;
 
 import io.membership.ClusterMember;
 import io.membership.cluster.ClusterConfig;
-import io.membership.coordination.Coordination;
-import io.membership.coordination.QuorumConfig;
-import io.membership.coordination.QuorumState;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -99,22 +96,6 @@ class PlatformDefaultsTests {
 			assertThat(pods).allSatisfy((pod) -> assertThat(pod.cluster().allMembers()).extracting(ClusterMember::name)
 				.containsExactlyInAnyOrderElementsOf(names));
 		}
-	}
-
-	@Test
-	void theMinorityOfAPartitionWaitsForTheWindowAlthoughItHasReapedTheOthers() {
-		SimulatedCluster cluster = pods(5);
-		Coordination minority = Coordination.of(cluster.members().get(4).cluster(), QuorumConfig.DEFAULT);
-		minority.start();
-		cluster.advance(Duration.ofMinutes(1));
-		cluster.partition(cluster.members().get(3), cluster.members().get(4));
-		cluster.advance(Duration.ofMinutes(59));
-		assertThat(cluster.members().get(4).cluster().allMembers()).hasSize(2);
-		assertThat(minority.quorum().status().state()).isEqualTo(QuorumState.LOST);
-		cluster.advance(Duration.ofMinutes(3));
-		assertThat(minority.quorum().status().state()).isEqualTo(QuorumState.PRESENT);
-		cluster.heal();
-		cluster.awaitAgreement(Duration.ofMinutes(5));
 	}
 
 	private SimulatedCluster pods(int count) {

@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.membership.ClusterMember;
 import io.membership.coordination.Owners;
 import io.membership.spring.LocalNode;
 import io.membership.spring.OnOwner;
 import io.membership.spring.actuate.ClusterDescriptor;
 import io.membership.spring.actuate.ClusterEndpoint;
-import io.membership.spring.event.OldestMemberChangedEvent;
-import io.membership.spring.event.OwnershipChangedEvent;
+import io.membership.spring.event.OwnersChangedEvent;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,6 +27,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.test.util.TestSocketUtils;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -50,7 +51,6 @@ class OnOwnerTests {
 				Owners owners = one.getBean(Owners.class);
 				await("one owner")
 					.until(() -> owners.isOwner("billing") != two.getBean(Owners.class).isOwner("billing"));
-				owners.watch("billing");
 				Work working = (owners.isOwner("billing") ? one : two).getBean(Work.class);
 				Work idle = (owners.isOwner("billing") ? two : one).getBean(Work.class);
 				await("the end of runs that had begun").until(() -> {
@@ -66,8 +66,19 @@ class OnOwnerTests {
 			}
 			int before = alone.runs();
 			await("the work of the member that is left").until(() -> alone.runs() > before);
-			await("the events").until(() -> alone.heard().contains("owner one"));
-			assertThat(alone.heard()).contains("oldest one");
+			await("the events").until(() -> alone.heard().lastIndexOf("[one]") > alone.heard().indexOf("[one, two]"));
+			assertThat(alone.heard()).containsSubsequence("[one]", "[one, two]", "[one]");
+		}
+	}
+
+	@Test
+	void theOnlyInstanceDoesNotWaitForASeedThatIsItsOwnLoopbackAddress(CapturedOutput output) {
+		int port = TestSocketUtils.findAvailableTcpPort();
+		try (ConfigurableApplicationContext context = run(Application.class, "one", "--membership.bind-port=" + port,
+				"--membership.join=localhost:" + port, "--membership.quorum.grace=1h")) {
+			await("the work").until(() -> context.getBean(Work.class).runs() > 0);
+			assertThat(context.getBean(Owners.class).isOwner("billing")).isTrue();
+			assertThat(output).doesNotContain("found no other member");
 		}
 	}
 
@@ -171,13 +182,8 @@ class OnOwnerTests {
 		}
 
 		@EventListener
-		void oldest(OldestMemberChangedEvent event) {
-			this.heard.add("oldest " + event.getOldest().name());
-		}
-
-		@EventListener
-		void owner(OwnershipChangedEvent event) {
-			event.getOwner().ifPresent((owner) -> this.heard.add("owner " + owner.name()));
+		void ownersChanged(OwnersChangedEvent event) {
+			this.heard.add(event.getCandidates().stream().map(ClusterMember::name).toList().toString());
 		}
 
 	}

@@ -75,8 +75,8 @@ class QuorumIntegrationTests {
 
 	@Test
 	void anInvalidSettingIsNamed(CapturedOutput output) {
-		assertThatThrownBy(() -> run("one", "--membership.quorum.share=100")).isNotNull();
-		assertThat(output).contains("The property membership.quorum.share is invalid");
+		assertThatThrownBy(() -> run("one", "--membership.quorum.size=0")).isNotNull();
+		assertThat(output).contains("The property membership.quorum.size is invalid");
 		assertThatThrownBy(() -> run("one", "--membership.start.min-members=3")).isNotNull();
 		assertThat(output).contains("The property membership.start.min-members is invalid");
 	}

@@ -163,11 +163,6 @@ public final class DefaultCluster implements Cluster {
 	}
 
 	@Override
-	public Set<String> remembered() {
-		return this.core.persistent().snapshot().others(this.core.config().memberlist().name()).keySet();
-	}
-
-	@Override
 	public CompletableFuture<Void> updateTags(Map<String, String> tags, Collection<String> remove) {
 		return changeTags(tags, remove::contains);
 	}

@@ -196,11 +196,6 @@ public final class DefaultMemberlist implements Memberlist {
 	}
 
 	@Override
-	public boolean isOnlySeed() {
-		return isRunning() && !config().seeds().isEmpty() && this.core.parts().reconnector.isOnlySeed();
-	}
-
-	@Override
 	public int healthScore() {
 		return this.core.metrics().healthScore();
 	}

@@ -36,8 +36,8 @@ import org.slf4j.event.Level;
  * Until a seed is reached, all seeds are retried with a jittered delay that backs off
  * once the other members have had time to start. After that, seeds are resolved again at
  * long intervals, and addresses that belong to no live member are contacted. Intervals
- * are shorter for a while after the last seed has gone, because a restarted seed knows
- * only the other seeds.
+ * are shorter while no seed is a member, because a restarted seed knows only the other
+ * seeds.
  * <p>
  * Each side of a partition tries about {@value #PER_ROUND} lost members per round in
  * total, regardless of its size, because a single exchange merges two sides. Confined to
@@ -78,10 +78,7 @@ public final class Reconnector {
 	/** Backoff is minimal while the other members may still be starting. */
 	private static final long EAGER_NANOS = 30_000_000_000L;
 
-	/** How long a seed is expected to return after the last one has gone. */
-	private static final long EXPECTED_NANOS = Duration.ofMinutes(10).toNanos();
-
-	/** Interval for lost members, and for such a seed in a small cluster. */
+	/** Interval for lost members, and for missing seeds in a small cluster. */
 	private static final long SHORT_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
 
 	/** In a cluster above this size, each member waits longer in proportion. */
@@ -118,14 +115,10 @@ public final class Reconnector {
 
 	private boolean toldAlone;
 
-	private volatile boolean onlySeed;
-
 	private final long startedAt;
 
 	/** The addresses to which the seeds last resolved. */
 	private Set<InetSocketAddress> seedAddresses = Set.of();
-
-	private long seedExpectedUntil;
 
 	/** Identifies the timer of the next round; {@code null} during a round. */
 	private @Nullable Object timer;
@@ -142,7 +135,6 @@ public final class Reconnector {
 		this.listener = listener;
 		this.delay = context.config().seeds().retry().initialDelay().toNanos();
 		this.startedAt = context.now();
-		this.seedExpectedUntil = this.startedAt;
 	}
 
 	/** Adds a member of a snapshot. Called before {@link #start()}. */
@@ -172,11 +164,6 @@ public final class Reconnector {
 	/** Returns whether a seed or a member of the snapshot has yet to be tried once. */
 	public boolean isFirstAttemptRunning() {
 		return !(this.seedsTried || this.joined) || !this.snapshot.isEmpty();
-	}
-
-	/** Returns whether the seeds last led only to this member. Thread-safe. */
-	public boolean isOnlySeed() {
-		return this.onlySeed;
 	}
 
 	private void joinSeeds() {
@@ -221,7 +208,6 @@ public final class Reconnector {
 		}
 		this.context.metrics().increment(Counter.REJOIN_ATTEMPTS);
 		boolean onlySelf = result.reached() == 0 && result.failures().isEmpty();
-		this.onlySeed = onlySelf && !this.seeds.hasFailed();
 		// host names and providers may soon resolve to more than this member
 		this.joined = result.reached() > 0 || (onlySelf && !this.seeds.isChanging());
 		log(attempt, onlySelf);
@@ -285,11 +271,8 @@ public final class Reconnector {
 	}
 
 	private void gone(InetSocketAddress address) {
-		if (this.seedAddresses.contains(address) && isWithoutSeed()) {
-			this.seedExpectedUntil = this.context.now() + EXPECTED_NANOS;
-			if (this.joined && this.timer != null) {
-				scheduleNext();
-			}
+		if (this.seedAddresses.contains(address) && isWithoutSeed() && this.joined && this.timer != null) {
+			scheduleNext();
 		}
 	}
 
@@ -299,7 +282,7 @@ public final class Reconnector {
 
 	private long interval() {
 		long usual = this.context.config().seeds().retry().interval().toNanos();
-		if (this.context.now() - this.seedExpectedUntil < 0 && isWithoutSeed()) {
+		if (!this.seeds.isEmpty() && isWithoutSeed()) {
 			return Math.min(usual, SHORT_INTERVAL_NANOS * Math.max(1, this.table.clusterSize() / SMALL_CLUSTER));
 		}
 		return usual;

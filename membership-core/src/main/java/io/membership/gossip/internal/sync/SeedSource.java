@@ -125,11 +125,6 @@ public final class SeedSource {
 				: List.of();
 	}
 
-	/** Whether a provider has failed or not answered, so that it may hide seeds. */
-	boolean hasFailed() {
-		return this.question.isOpen() || providers().stream().anyMatch((each) -> each.last().error() != null);
-	}
-
 	/** Adds all seeds to a run and seals it; the configured ones start immediately. */
 	void feed(JoinRun run) {
 		run.addSeeds(this.fixed);

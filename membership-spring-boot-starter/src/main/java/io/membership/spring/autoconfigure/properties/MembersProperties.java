@@ -24,9 +24,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Serf's protocol, reconnect-timeout and tombstone-timeout decide that, and the default
  * suits nearly every cluster.
  * @param reconnectTimeout Time after which a failed member is reaped. Defaults to 5m on
- * Kubernetes and other cloud platforms, where members come back under new names. The
- * minority of a partition waits this long before it forms a quorum, and at least for
- * quorum.window. Requires Serf's protocol, like the following properties of this group.
+ * Kubernetes and other cloud platforms, where members come back under new names. Requires
+ * Serf's protocol, like the following properties of this group.
  * @param tombstoneTimeout Time after which a member that left is reaped. Defaults to 5m
  * on Kubernetes and other cloud platforms, where members come back under new names.
  * @param nameConflictResolution Whether the member asks the cluster which node is the

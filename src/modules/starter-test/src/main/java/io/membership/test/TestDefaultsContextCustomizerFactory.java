@@ -44,7 +44,7 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 			Map.entry("seeds.file", ""), Map.entry("seeds.discovery-client", ""),
 			Map.entry("seeds.jdbc.enabled", "false"), Map.entry("seeds.beans", "false"),
 			Map.entry("wait-for-join", "0s"), Map.entry("start.min-members", "2"), Map.entry("fail-fast", "false"),
-			Map.entry("quorum.size", "0"), Map.entry("snapshot.path", ""), Map.entry("encryption.keys", ""),
+			Map.entry("quorum.size", "1"), Map.entry("snapshot.path", ""), Map.entry("encryption.keys", ""),
 			Map.entry("encryption.keyring-file", ""), Map.entry("encryption.required", "false"),
 			Map.entry("transport.cidrs-allowed", ""), Map.entry("ssl.bundle", ""), Map.entry("ssl.peer-name", ""),
 			Map.entry("ssl.verify-address", "false"), Map.entry("event-handlers", ""),

@@ -31,7 +31,7 @@ class SplitTests {
 	}
 
 	private static Owners owners(SimulatedMember member) {
-		Coordination coordination = Coordination.of(member.cluster(), QuorumConfig.DEFAULT);
+		Coordination coordination = Coordination.of(member.cluster(), QuorumConfig.DEFAULT.withSize(3));
 		coordination.start();
 		return coordination.owners();
 	}

@@ -93,17 +93,14 @@ final class HistoryRecorder {
 		if (event instanceof CoordinationEvent.QuorumChanged changed) {
 			QuorumStatus status = changed.status();
 			this.history.add((status.state() == QuorumState.PRESENT) ? "quorum" : "quorum-lost", null, null,
-					status.answering() + " of " + status.expected() + " members are reachable, " + status.required()
-							+ " are required");
+					status.answering() + " reachable, " + status.required() + " required");
 		}
 		else if (event instanceof CoordinationEvent.Split split) {
 			this.history.add("split", null, null, "Lost at the same time: " + names(split.members()));
 		}
 		else if (event instanceof CoordinationEvent.Merged merged) {
 			this.history.add("merged", null, null, "Returned: " + names(merged.members()));
-		}
-		else if (event instanceof CoordinationEvent.OldestChanged change) {
-			this.history.add("oldest", change.oldest().name(), null, "Is now the oldest member");
+
 		}
 	}
 

@@ -55,7 +55,7 @@ export function health() {
   }
   const {quorum, self, serf} = store.cluster;
   const reasons = warnings();
-  const reachable = `This member reaches ${quorum.answering} of ${count(quorum.expected, 'member')} and needs ${quorum.required}.`;
+  const reachable = `This member reaches ${count(quorum.answering, 'member')} and needs ${quorum.required}.`;
   if (self.status !== 'alive' || (serf && serf.state !== 'alive')) {
     return {level: 'critical', title: 'Not in the cluster', reasons: ['This member is leaving, has left or has stopped. Its view may be out of date.']};
   }

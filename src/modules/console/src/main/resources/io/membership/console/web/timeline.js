@@ -26,10 +26,9 @@ const KINDS = {
   'quorum-lost': ['failed', 'cluster', 'The quorum is lost'],
   split: ['failed', 'cluster', 'The cluster has split'],
   merged: ['alive', 'cluster', 'The parts of the cluster have merged'],
-  oldest: ['info', 'cluster', 'is the oldest member'],
 };
 const GROUPS = ['all', 'members', 'suspicions', 'messages', 'cluster'];
-const SELF_EXPLAINING = ['oldest', 'key', 'stalled'];
+const SELF_EXPLAINING = ['key', 'stalled'];
 
 const chosen = {group: 'all', text: ''};
 let parts = null;

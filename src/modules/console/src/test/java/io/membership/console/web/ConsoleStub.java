@@ -205,7 +205,7 @@ final class ConsoleStub implements AutoCloseable {
 	private static Quorum quorum(List<MemberDescriptor> all) {
 		int answering = (int) all.stream().filter((it) -> it.status().equals("alive") && !it.suspect()).count();
 		int required = all.size() / 2 + 1;
-		return new Quorum((answering >= required) ? "present" : "lost", answering, required, all.size());
+		return new Quorum((answering >= required) ? "present" : "lost", answering, required);
 	}
 
 	private static List<ClusterDescriptor.Job> jobs(List<MemberDescriptor> all) {

@@ -53,7 +53,7 @@ class OverviewPageTests {
 					"reportsleadershop-1", "30 min ago");
 			screenshot(page, "healthy.png");
 			show(5, 2);
-			awaitText(page, ".verdict.critical", "Quorum lost", "reaches 2 of 5 members and needs 3");
+			awaitText(page, ".verdict.critical", "Quorum lost", "reaches 2 members and needs 3");
 			assertThat(page.evaluate("document.querySelectorAll('.passing').length").asInt()).isZero();
 			screenshot(page, "split.png");
 			page.evaluate("location.hash = 'map'");
