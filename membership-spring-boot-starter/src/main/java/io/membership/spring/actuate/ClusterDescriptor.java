@@ -1,7 +1,9 @@
 package io.membership.spring.actuate;
 
 import java.util.List;
+import java.util.Map;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
@@ -30,13 +32,24 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param broadcastQueue broadcasts waiting to be gossiped
  * @param directBroadcast retransmissions, losses and back pressure of direct broadcast
  * @param serf details of Serf's protocol; absent with memberlist's
+ * @param sections what the {@link ClusterEndpointContributor contributors} have added
  * @since 0.1.0
  */
 public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int total, Counts counts, Quorum quorum,
-		List<Job> jobs, BroadcastQueue broadcastQueue, DirectBroadcast directBroadcast,
-		@Nullable Serf serf) implements OperationResponseBody {
+		List<Job> jobs, BroadcastQueue broadcastQueue, DirectBroadcast directBroadcast, @Nullable Serf serf,
+		Map<String, Object> sections) implements OperationResponseBody {
 
-	static ClusterDescriptor of(LocalNode node, List<MemberDescriptor> members) {
+	/**
+	 * Returns the contributed sections, which are top-level fields in JSON.
+	 * @return the sections by name
+	 */
+	@Override
+	@JsonAnyGetter
+	public Map<String, Object> sections() {
+		return this.sections;
+	}
+
+	static ClusterDescriptor of(LocalNode node, List<MemberDescriptor> members, Map<String, Object> sections) {
 		LocalNode.Counts counts = node.counts();
 		return new ClusterDescriptor(Self.of(node.memberlist()), members, members.size(), Counts.of(counts),
 				Quorum.of(node.coordination().quorum().status()),
@@ -46,7 +59,7 @@ public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int t
 					.map((job) -> new Job(job.key(), job.owner().map(ClusterMember::name).orElse(null)))
 					.toList(),
 				BroadcastQueue.of(node.memberlist().metrics()), DirectBroadcast.of(node.memberlist().metrics()),
-				node.cluster().map(Serf::of).orElse(null));
+				node.cluster().map(Serf::of).orElse(null), sections);
 	}
 
 	/**

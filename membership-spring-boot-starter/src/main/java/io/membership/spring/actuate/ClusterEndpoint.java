@@ -1,5 +1,6 @@
 package io.membership.spring.actuate;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,14 +42,18 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 
 	private final TagSanitizer sanitizer;
 
+	private final List<ClusterEndpointContributor> contributors;
+
 	/**
 	 * Creates the endpoint.
 	 * @param node the local member
 	 * @param sanitizer hides values of tags
+	 * @param contributors add sections to the response
 	 */
-	public ClusterEndpoint(LocalNode node, TagSanitizer sanitizer) {
+	public ClusterEndpoint(LocalNode node, TagSanitizer sanitizer, List<ClusterEndpointContributor> contributors) {
 		this.node = node;
 		this.sanitizer = sanitizer;
+		this.contributors = List.copyOf(contributors);
 	}
 
 	/**
@@ -67,6 +72,8 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 			throw new BadRequestException("With memberlist's protocol members have no tags.", List.of("status"));
 		}
 		Set<String> statuses = StatusFilter.parse(status, STATUSES);
+		Map<String, Object> sections = new LinkedHashMap<>();
+		this.contributors.forEach((contributor) -> contributor.contribute(sections));
 		return ClusterDescriptor.of(this.node,
 				this.node.membership()
 					.allMembers()
@@ -76,7 +83,8 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 					.filter((member) -> TagFilter.matches(tags, member.tags()))
 					.map((member) -> MemberDescriptor.of(this.node, member, this.sanitizer))
 					.map((member) -> Boolean.TRUE.equals(coordinates) ? member.withCoordinate(this.node) : member)
-					.toList());
+					.toList(),
+				sections);
 	}
 
 	/**

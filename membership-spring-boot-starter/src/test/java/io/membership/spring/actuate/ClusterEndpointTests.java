@@ -89,8 +89,8 @@ class ClusterEndpointTests {
 
 	@Test
 	void aMemberIsShownWithAllThatIsKnownOfIt() {
-		assertThat(this.endpoint.member(null, "b")).isEqualTo(new MemberDescriptor("b", "10.0.0.1:7946", "failed",
-				false, false, MemberlistFixture.SINCE, 7L, 2, "", "text", null, null, null, null, null, null));
+		assertThat(this.endpoint.member("b")).isEqualTo(new MemberDescriptor("b", "10.0.0.1:7946", "failed", false,
+				false, MemberlistFixture.SINCE, 7L, 2, "", "text", null, null, null, null, null, null));
 	}
 
 	@Test
@@ -99,14 +99,14 @@ class ClusterEndpointTests {
 		Member exited = new Member(silent.state().withExit(1), silent.versions(), silent.since());
 		ClusterEndpoint endpoint = endpoint(
 				MemberlistFixture.memberlist(MemberlistFixture.member("self", MemberStatus.ALIVE), exited));
-		assertThat(endpoint.member(null, "b").failureConfirmed()).isTrue();
-		assertThat(endpoint.member(null, "self").failureConfirmed()).isNull();
+		assertThat(endpoint.member("b").failureConfirmed()).isTrue();
+		assertThat(endpoint.member("self").failureConfirmed()).isNull();
 		assertThat(new MemberFailedEvent(mock(LocalNode.class), ClusterMember.of(exited)).isConfirmed()).isTrue();
 	}
 
 	@Test
 	void anUnknownMemberIsNull() {
-		assertThat(this.endpoint.member(null, "nobody")).isNull();
+		assertThat(this.endpoint.member("nobody")).isNull();
 	}
 
 	@Test
@@ -133,19 +133,19 @@ class ClusterEndpointTests {
 
 	@Test
 	void aFailedMemberIsForgotten() {
-		assertThat(this.endpoint.forget(null, "b").outcome()).isEqualTo(Outcome.FORGOTTEN);
+		assertThat(this.endpoint.forget("b").outcome()).isEqualTo(Outcome.FORGOTTEN);
 		verify(this.memberlist).forget("b");
 	}
 
 	@Test
 	void anUnknownMemberCannotBeForgotten() {
-		assertThat(this.endpoint.forget(null, "nobody").outcome()).isEqualTo(Outcome.UNKNOWN);
+		assertThat(this.endpoint.forget("nobody").outcome()).isEqualTo(Outcome.UNKNOWN);
 		verify(this.memberlist, never()).forget(anyString());
 	}
 
 	@Test
 	void aPresentMemberIsNotForgottenAndTheReasonIsGiven() {
-		ForgetDescriptor result = this.endpoint.forget(null, "a");
+		ForgetDescriptor result = this.endpoint.forget("a");
 		assertThat(result.outcome()).isEqualTo(Outcome.REFUSED);
 		assertThat(result.reason()).contains("alive").contains("only a failed or left one");
 		verify(this.memberlist, never()).forget(anyString());
@@ -154,22 +154,22 @@ class ClusterEndpointTests {
 	@Test
 	void aMemberThatTheCoreKeepsIsRefused() {
 		given(this.memberlist.forget("b")).willReturn(CompletableFuture.completedFuture(false));
-		assertThat(this.endpoint.forget(null, "b").outcome()).isEqualTo(Outcome.REFUSED);
+		assertThat(this.endpoint.forget("b").outcome()).isEqualTo(Outcome.REFUSED);
 	}
 
 	@Test
 	void aFailureToForgetIsAnError() {
 		given(this.memberlist.forget("b")).willReturn(CompletableFuture.failedFuture(new IOException("broken")));
-		assertThatIllegalStateException().isThrownBy(() -> this.endpoint.forget(null, "b"))
+		assertThatIllegalStateException().isThrownBy(() -> this.endpoint.forget("b"))
 			.withRootCauseInstanceOf(IOException.class);
 	}
 
 	private static MemberDescriptor shown(Member member) {
-		return Objects.requireNonNull(endpoint(MemberlistFixture.memberlist(member)).member(null, member.name()));
+		return Objects.requireNonNull(endpoint(MemberlistFixture.memberlist(member)).member(member.name()));
 	}
 
 	private static ClusterEndpoint endpoint(Memberlist memberlist) {
-		return new ClusterEndpoint(new LocalNode(memberlist), new TagSanitizer(List.of()));
+		return new ClusterEndpoint(new LocalNode(memberlist), new TagSanitizer(List.of()), List.of());
 	}
 
 }

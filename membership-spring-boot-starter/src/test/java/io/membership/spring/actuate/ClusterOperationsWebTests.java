@@ -30,6 +30,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 import static io.membership.testing.Eventually.await;
@@ -70,6 +71,12 @@ class ClusterOperationsWebTests {
 	}
 
 	@Test
+	void aContributorAddsATopLevelSection() throws Exception {
+		Map<String, Object> body = JsonPath.read(get("/actuator/cluster").body(), "$");
+		assertThat(body).containsEntry("region", Map.of("name", "eu")).doesNotContainKey("sections");
+	}
+
+	@Test
 	void theClusterIsShownInSerfsTerms() throws Exception {
 		String body = get("/actuator/cluster").body();
 		Map<String, ?> member = JsonPath.read(body, "$.members[0]");
@@ -92,9 +99,8 @@ class ClusterOperationsWebTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(quoteCharacter = '"',
-			value = { "tag=role,'role' is not a tag", "tag==web,'=web' is not a tag",
-					"status=none,Unknown status 'none'", "tag=a=b&tag=a=c,The tag 'a' is given twice" })
+	@CsvSource(quoteCharacter = '"', value = { "tag=role,'role' is not a tag", "tag==web,'=web' is not a tag",
+			"status=none,Unknown status 'none'", "tag=a=b&tag=a=c,The tag 'a' is given twice" })
 	void aFilterThatMakesNoSenseIsABadRequest(String query, String error) throws Exception {
 		HttpResponse<String> response = get("/actuator/cluster?" + query);
 		assertThat(response.statusCode()).isEqualTo(400);
@@ -319,6 +325,11 @@ class ClusterOperationsWebTests {
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	static class Application {
+
+		@Bean
+		ClusterEndpointContributor regionContributor() {
+			return (sections) -> sections.put("region", Map.of("name", "eu"));
+		}
 
 		@OnQuery("load")
 		String load(String what) {

@@ -341,7 +341,8 @@ class MembershipAutoConfigurationTests {
 
 	@Test
 	void anEndpointOfTheApplicationsOwnReplacesOurs() {
-		ClusterEndpoint own = new ClusterEndpoint(new LocalNode(mock(Memberlist.class)), new TagSanitizer(List.of()));
+		ClusterEndpoint own = new ClusterEndpoint(new LocalNode(mock(Memberlist.class)), new TagSanitizer(List.of()),
+				List.of());
 		this.runner.withPropertyValues("management.endpoints.web.exposure.include=cluster")
 			.withBean("own", ClusterEndpoint.class, () -> own)
 			.run((context) -> assertThat(context.getBean(ClusterEndpoint.class)).isSameAs(own));

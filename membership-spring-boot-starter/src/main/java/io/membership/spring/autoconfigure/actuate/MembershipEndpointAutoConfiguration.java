@@ -1,6 +1,7 @@
 package io.membership.spring.autoconfigure.actuate;
 
 import io.membership.spring.actuate.ClusterEndpoint;
+import io.membership.spring.actuate.ClusterEndpointContributor;
 import io.membership.spring.actuate.ClusterEndpointWebExtension;
 import io.membership.spring.actuate.TagSanitizer;
 import io.membership.spring.autoconfigure.ClusterRuntime;
@@ -31,8 +32,10 @@ public final class MembershipEndpointAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterEndpoint membershipClusterEndpoint(ClusterRuntime runtime, ObjectProvider<SanitizingFunction> sanitizing) {
-		return new ClusterEndpoint(runtime.node(), new TagSanitizer(sanitizing.orderedStream().toList()));
+	ClusterEndpoint membershipClusterEndpoint(ClusterRuntime runtime, ObjectProvider<SanitizingFunction> sanitizing,
+			ObjectProvider<ClusterEndpointContributor> contributors) {
+		return new ClusterEndpoint(runtime.node(), new TagSanitizer(sanitizing.orderedStream().toList()),
+				contributors.orderedStream().toList());
 	}
 
 	@Bean
