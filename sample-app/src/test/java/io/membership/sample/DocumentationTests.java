@@ -77,7 +77,7 @@ class DocumentationTests {
 			.append("You can also set any property as an environment variable: use uppercase, replace dots with "
 					+ "underscores and omit dashes (`MEMBERSHIP_SEEDS_RETRY_MAXDELAY`).\nThree defaults are those of the "
 					+ "lan / wan / local profiles. A duration without a unit is in milliseconds.\n\n"
-					+ "At startup, an unknown key or a setting without effect is logged as a warning with its origin. "
+					+ "At startup, an unknown key is logged as a warning with its origin. "
 					+ "An unknown key under `encryption` or `ssl`\nstops the startup, and so does a feature whose "
 					+ "module is missing.\n");
 		Map<String, Property> properties = new TreeMap<>();

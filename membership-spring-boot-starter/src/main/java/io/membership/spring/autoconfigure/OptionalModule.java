@@ -4,43 +4,38 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.ConfigException;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.handler.IgnoreErrorsBindHandler;
 
 /**
- * A module that the starter does not depend on.
+ * A module that the starter does not depend on. It announces its presence with a resource
+ * that is named after it, such as {@code META-INF/membership/membership-bus}.
  *
  * @param artifact the Maven artifact ID
- * @param markerClass a class of the module
- * @param propertiesClass its configuration properties, if it has any
  * @param features its property prefixes, without {@code membership.}
  * @param endpoints the IDs of its actuator endpoints
  */
-record OptionalModule(String artifact, String markerClass, @Nullable String propertiesClass, List<String> features,
-		List<String> endpoints) {
+record OptionalModule(String artifact, List<String> features, List<String> endpoints) {
 
 	/** An endpoint of the starter whose only read operation comes with the console. */
 	private static final String EVENTS = "clusterevents";
 
 	static final List<OptionalModule> ALL = List.of(
 			// Serf's RPC, event handlers and mDNS
-			new OptionalModule("membership-agent", "io.membership.agent.RpcServer",
-					"io.membership.agent.autoconfigure.MembershipAgentProperties",
+			new OptionalModule("membership-agent",
 					List.of("rpc", "event-handlers", "event-handler", "seeds.mdns", "seeds.mdns-interface"), List.of()),
 			// remote events, cache eviction and refresh
-			new OptionalModule("membership-bus", "io.membership.bus.RemoteEvent",
-					"io.membership.bus.autoconfigure.RemoteEventsProperties", List.of("remote-events"),
-					List.of("clusterrefresh")),
+			new OptionalModule("membership-bus", List.of("remote-events"), List.of("clusterrefresh")),
 			// web console
-			new OptionalModule("membership-console", "io.membership.console.actuate.ClusterConsoleEndpoint", null,
-					List.of(), List.of("clusterconsole", EVENTS)),
+			new OptionalModule("membership-console", List.of(), List.of("clusterconsole", EVENTS)),
 			// leader election
-			new OptionalModule("membership-leadership", "io.membership.leadership.Leadership",
-					"io.membership.leadership.autoconfigure.MembershipLeadershipProperties", List.of("leadership"),
-					List.of("clusterleadership")));
+			new OptionalModule("membership-leadership", List.of("leadership"), List.of("clusterleadership")));
+
+	boolean isPresent(ClassLoader classes) {
+		return classes.getResource("META-INF/membership/" + this.artifact) != null;
+	}
 
 	/** Fails if an endpoint of this module, which is missing, is configured. */
 	void checkEndpoints(Binder binder) {

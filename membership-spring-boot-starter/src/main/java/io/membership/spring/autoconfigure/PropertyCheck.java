@@ -1,15 +1,14 @@
 package io.membership.spring.autoconfigure;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 
 import io.membership.ConfigException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,54 +16,31 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.NativeDetector;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
-import org.springframework.util.ClassUtils;
 
 /**
  * Reports the {@code membership.*} settings that Spring Boot would ignore silently:
- * unknown keys, and keys whose module is missing, whose feature is off or which belong to
- * the other protocol. The startup fails if it would continue without security or without
- * a requested feature; everything else is a warning. Values are never reported.
+ * unknown keys, and keys whose module is missing or which belong to the other protocol.
+ * An unknown key is a warning, unless it concerns security; the others fail the startup.
+ * Values are never reported.
  */
 final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructureBean {
 
 	private static final Logger logger = LoggerFactory.getLogger(PropertyCheck.class);
 
 	/** Features that memberlist's protocol does not have. */
-	private static final List<String> SERF_FEATURES = List.of("tags", "snapshot.path", "encryption.keyring-file",
-			"seeds.mdns", "rpc.enabled", "event-handlers");
+	private static final List<String> SERF_FEATURES = List.of("snapshot.path", "encryption.keyring-file", "seeds.mdns",
+			"rpc.enabled", "event-handlers");
 
-	/** Settings that memberlist's protocol does not use. */
-	private static final List<String> SERF_SETTINGS = List.of("coordinates", "events.buffer", "events.coalesce",
-			"events.replay-on-join", "events.size-limit", "queries", "members.reconnect-timeout",
-			"members.tombstone-timeout", "members.name-conflict-resolution", "versions.serf", "services",
-			"remote-events");
-
-	/** Groups that are on unless their {@code enabled} property is false. */
-	private static final List<String> ON_BY_DEFAULT = List.of("seeds.retry", "services", "services.drain",
-			"services.preservation", "services.registration", "remote-events");
-
-	/** A property or group, followed by the properties of which it requires one. */
-	private static final List<List<String>> REQUIREMENTS = List.of(List.of("rpc", "rpc.enabled"),
-			List.of("event-handler", "event-handlers"), List.of("seeds.jdbc", "seeds.jdbc.enabled"),
-			List.of("seeds.mdns-interface", "seeds.mdns"), List.of("seeds.name-servers", "seeds.dns", "seeds.srv"),
-			List.of("snapshot.rejoin-after-leave", "snapshot.path"), List.of("services.consul", "services.consul.url"),
-			List.of("remote-events", "remote-events.enabled", "remote-events.caches"),
-			List.of("leadership.storage", "leadership.voter"), List.of("leadership.port", "leadership.voter"),
-			List.of("leadership.bind-address", "leadership.voter"));
+	/** System properties of the test tools, which have no metadata. */
+	private static final List<String> TEST_TOOLS = List.of("simulation", "interop");
 
 	private final Environment environment;
-
-	private final PropertyNames names = new PropertyNames();
-
-	private final List<OptionalModule> missing = new ArrayList<>();
-
-	/** The setting with the highest precedence, by property name. */
-	private final Map<String, Setting> effective = new HashMap<>();
 
 	PropertyCheck(Environment environment) {
 		this.environment = environment;
@@ -72,9 +48,10 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
-		// a native image cannot look up classes by name; it was checked when it was built
+		// a native image has no metadata; it was checked when it was built
 		if (!NativeDetector.inNativeImage()) {
-			check(beanFactory.getBeanClassLoader()).forEach(logger::warn);
+			check(Objects.requireNonNullElse(beanFactory.getBeanClassLoader(), getClass().getClassLoader()))
+				.forEach(logger::warn);
 		}
 	}
 
@@ -83,128 +60,87 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 	 * @return the warnings
 	 * @throws ConfigException if the startup must not continue
 	 */
-	List<String> check(@Nullable ClassLoader classes) {
-		findModules(classes);
-		List<Setting> settings = new ArrayList<>();
-		Set<Object> seen = new HashSet<>();
-		for (Setting setting : Setting.all(this.environment)) {
-			if (!setting.isServiceLink() && seen.add(setting.property().getName())) {
-				settings.add(setting);
-				String name = this.names.find(setting);
-				if (name != null) {
-					this.effective.putIfAbsent(name, setting);
-				}
+	List<String> check(ClassLoader classes) {
+		List<Setting> settings = effectiveSettings();
+		PropertyNames names = new PropertyNames(classes);
+		// a shaded jar retains the metadata of only one of its parts
+		boolean namesAreComplete = names.contains("enabled");
+		List<String> unchecked = new ArrayList<>(TEST_TOOLS);
+		for (OptionalModule module : OptionalModule.ALL) {
+			if (module.isPresent(classes)) {
+				namesAreComplete &= module.features().stream().allMatch(names::contains);
+			}
+			else {
+				module.features().forEach((feature) -> refuseWithoutModule(module, feature, settings));
+				module.checkEndpoints(Binder.get(this.environment));
+				unchecked.addAll(module.features());
 			}
 		}
+		refuseOtherProtocol(settings);
 		List<String> warnings = new ArrayList<>();
 		for (Setting setting : settings) {
-			String problem = setting.isLibraryDefault() ? null : problem(setting, settings);
-			if (problem != null) {
-				warnings.add("The property " + setting + " " + problem + " It is set by " + setting.origin() + ".");
+			if (namesAreComplete && names.find(setting) == null
+					&& unchecked.stream().allMatch((prefix) -> setting.after(prefix) == null)) {
+				checkUnknown(setting, names, warnings);
 			}
-		}
-		for (OptionalModule module : this.missing) {
-			module.checkEndpoints(Binder.get(this.environment));
 		}
 		return warnings;
 	}
 
-	private void findModules(@Nullable ClassLoader classes) {
-		this.names.add(MembershipProperties.class);
-		// by name, because these packages depend on this one
-		for (String name : List.of(".discovery.MembershipServicesProperties", ".actuate.MembershipWebProperties")) {
-			this.names
-				.add(ClassUtils.resolveClassName(getClass().getPackageName() + name, getClass().getClassLoader()));
+	/** Returns the setting with the highest precedence for each key. */
+	private List<Setting> effectiveSettings() {
+		Set<ConfigurationPropertyName> seen = new HashSet<>();
+		return Setting.all(this.environment)
+			.stream()
+			.filter((setting) -> !setting.isServiceLink() && seen.add(setting.property().getName()))
+			.toList();
+	}
+
+	/** Returns whether the setting of a property that takes precedence matches. */
+	private static boolean is(String name, List<Setting> settings, Predicate<Setting> condition) {
+		return settings.stream().filter((setting) -> setting.after(name) != null).limit(1).anyMatch(condition);
+	}
+
+	private void refuseWithoutModule(OptionalModule module, String feature, List<Setting> settings) {
+		if (is(feature + ".enabled", settings, Setting::isOff)) {
+			return;
 		}
-		// switches of the test tools
-		this.names.addProperty("test.defaults", Boolean.class);
-		this.names.addProperty("simulation.seed", Long.class);
-		this.names.addProperty("interop.required", Boolean.class);
-		this.names.addProperty("interop.gopath", String.class);
-		for (OptionalModule module : OptionalModule.ALL) {
-			String properties = module.propertiesClass();
-			if (!ClassUtils.isPresent(module.markerClass(), classes)) {
-				this.missing.add(module);
-			}
-			else if (properties != null) {
-				this.names.add(ClassUtils.resolveClassName(properties, classes));
+		for (Setting setting : settings) {
+			List<String> rest = setting.after(feature);
+			if (rest != null && !setting.value().isEmpty() && !setting.isTestDefault() && !isPlaceholder(setting)) {
+				ConfigurationPropertyName name = setting.property().getName();
+				String separator = (rest.isEmpty() || PropertyNames.isIndex(rest)) ? "" : ".";
+				throw module.missing(feature + separator + name.subName(name.getNumberOfElements() - rest.size()),
+						"it");
 			}
 		}
 	}
 
-	private @Nullable String problem(Setting setting, List<Setting> settings) {
-
-		for (OptionalModule module : this.missing) {
-			for (String feature : module.features()) {
-				if (setting.after(feature) != null) {
-					return withoutModule(setting, module, feature, settings);
-				}
-			}
-		}
-		String name = this.names.find(setting);
-		if (name == null) {
-			return unknown(setting);
-		}
-		Setting winner = this.effective.getOrDefault(name, setting);
-		if (setting.value().isEmpty() || !winner.source().equals(setting.source())) {
-			return null;
-		}
-		refuseOtherProtocol(setting, name);
-		// a list or map is reported once
-		boolean first = winner.property().getName().equals(setting.property().getName());
-		String reason = (first && !setting.value().equalsIgnoreCase("false")) ? withoutEffect(name) : null;
-		return (reason != null) ? "has no effect: " + reason + "." : null;
-	}
-
-	private @Nullable String withoutModule(Setting setting, OptionalModule module, String feature,
-			List<Setting> settings) {
-		List<String> rest = setting.after(feature);
-		if (rest == null || setting.value().isEmpty() || isPlaceholder(setting)) {
-			return null;
-		}
-		for (Setting other : settings) {
-			if (List.of("enabled").equals(other.after(feature))) {
-				if (!other.isOff()) {
-					break;
-				}
-				return (rest.equals(List.of("enabled")) || other.isLibraryDefault()) ? null
-						: "has no effect: " + module.artifact() + " is not on the class path.";
-			}
-		}
-		String suffix = (rest.isEmpty() || PropertyNames.isIndex(rest)) ? "" : ".";
-		String written = setting.property().getName().subName(size(setting) - rest.size()).toString();
-		throw module.missing(feature + suffix + written, "it");
-	}
-
-	private static int size(Setting setting) {
-		return setting.property().getName().getNumberOfElements();
-	}
-
-	private @Nullable String unknown(Setting setting) {
-		String prefix = "membership.";
-		String group = this.names.findGroup(setting);
+	private void checkUnknown(Setting setting, PropertyNames names, List<String> warnings) {
+		String group = names.findGroup(setting);
 		if (group != null && setting.value().isEmpty()) {
-			return null;
+			return;
 		}
 		if ("seeds".equals(group)) {
 			throw new ConfigException(setting.name(), "it is a group of properties, not a list of addresses.",
-					"Use " + prefix + "join for the addresses of other members.");
+					"Use membership.join for the addresses of other members.");
 		}
-		String nearest = this.names.nearest(setting);
+		String nearest = names.nearest(setting);
 		if (group != null) {
 			throw new ConfigException(setting.name(), "it is a group of properties and has no value.",
-					"Set a property of the group, such as " + prefix + nearest + ".");
+					"Set a property of the group, such as membership." + nearest + ".");
 		}
 		if (isPlaceholder(setting)) {
-			return null;
+			return;
 		}
-		String suggestion = "The nearest valid name is " + prefix + nearest + ".";
+		String suggestion = "The nearest valid name is membership." + nearest + ".";
 		if (isSecurity(String.join("", setting.elements()))
 				|| (isSecurity(nearest.replace(".", "")) && PropertyNames.distance(setting, nearest) < 300)) {
 			throw new ConfigException(setting.name(),
 					"there is no such property, and ignoring it could leave the cluster unprotected.", suggestion);
 		}
-		return "is unknown and is ignored. " + suggestion;
+		warnings.add("The property " + setting + " is unknown and is ignored. " + suggestion + " It is set by "
+				+ setting.origin() + ".");
 	}
 
 	private static boolean isSecurity(String letters) {
@@ -234,76 +170,25 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 		return text.replaceAll("[-_.\\[\\]]", "").toLowerCase(Locale.ROOT);
 	}
 
-	private void refuseOtherProtocol(Setting setting, String name) {
-		String action = "Remove it, or set membership.protocol=serf.";
-		if (!isMemberlist()) {
-			if (name.equals("metadata")) {
-				throw new ConfigException(name, "Serf's protocol uses the metadata for its tags.",
+	private static void refuseOtherProtocol(List<Setting> settings) {
+		Predicate<Setting> hasValue = (setting) -> !setting.value().isEmpty();
+		if (!is("protocol", settings, (setting) -> setting.value().equalsIgnoreCase("memberlist"))) {
+			if (is("metadata", settings, hasValue)) {
+				throw new ConfigException("metadata", "Serf's protocol uses the metadata for its tags.",
 						"Use membership.tags, or set membership.protocol=memberlist.");
 			}
+			return;
 		}
-
-		else if (name.equals("tags")) {
-			throw new ConfigException(name, "memberlist's protocol has no tags.",
+		if (is("tags", settings, hasValue)) {
+			throw new ConfigException("tags", "memberlist's protocol has no tags.",
 					"Use membership.metadata, or set membership.protocol=serf.");
 		}
-		else if (SERF_FEATURES.contains(name) && !setting.isOff()) {
-			throw new ConfigException(name, "memberlist's protocol does not have this feature.", action);
-		}
-	}
-
-	private @Nullable String withoutEffect(String name) {
-
-		if (isMemberlist() && isInAny(name, SERF_SETTINGS)) {
-			return "it requires membership.protocol=serf";
-		}
-		for (String group : ON_BY_DEFAULT) {
-			if (isIn(name, group) && isDisabled(group + ".enabled")) {
-				return "membership." + group + ".enabled is false";
+		for (String feature : SERF_FEATURES) {
+			if (is(feature, settings, (setting) -> !setting.isOff())) {
+				throw new ConfigException(feature, "memberlist's protocol does not have this feature.",
+						"Remove it, or set membership.protocol=serf.");
 			}
 		}
-		for (List<String> requirement : REQUIREMENTS) {
-			List<String> required = requirement.subList(1, requirement.size());
-			if (isIn(name, requirement.get(0)) && !required.contains(name) && !isAnyOn(required)) {
-				String prefix = "membership.";
-				return "it requires " + prefix + String.join(" or " + prefix, required);
-			}
-		}
-		return null;
-	}
-
-	private boolean isMemberlist() {
-		Setting protocol = this.effective.get("protocol");
-		return protocol != null && protocol.value().equalsIgnoreCase("memberlist");
-	}
-
-	private boolean isDisabled(String name) {
-		Setting setting = this.effective.get(name);
-		return setting != null && Setting.isFalse(setting.value());
-	}
-
-	/** What the test defaults turn off says nothing about the configuration. */
-	private boolean isAnyOn(List<String> properties) {
-		for (String name : properties) {
-			Setting setting = this.effective.get(name);
-			if (setting != null && (!setting.isOff() || setting.isLibraryDefault())) {
-				return true;
-			}
-		}
-		return false;
-	}
-
-	private static boolean isInAny(String name, List<String> groups) {
-		for (String group : groups) {
-			if (isIn(name, group)) {
-				return true;
-			}
-		}
-		return false;
-	}
-
-	private static boolean isIn(String name, String group) {
-		return name.equals(group) || name.startsWith(group + ".");
 	}
 
 }

@@ -1,60 +1,71 @@
 package io.membership.spring.autoconfigure;
 
-import java.lang.reflect.Parameter;
-import java.util.Collection;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.BeanUtils;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
 /**
- * The valid property names, without {@code membership.}. They are read from the records
- * that Spring Boot binds, so there is no list to maintain.
+ * The valid property names, without {@code membership.}. They are read from the
+ * configuration metadata on the class path, so there is no list to maintain.
  */
 final class PropertyNames {
 
-	private final Map<String, Class<?>> types = new LinkedHashMap<>();
+	/**
+	 * The start of a property or group, as the annotation processor writes it. The
+	 * starter cannot rely on a JSON library.
+	 */
+	private static final Pattern ITEM = Pattern
+		.compile("\"name\": \"membership\\.([^\"]+)\",\\s*\"type\": \"([^\"]+)\"");
+
+	private static final String METADATA = "classpath*:META-INF/spring-configuration-metadata.json";
+
+	private final Map<String, String> types = new TreeMap<>();
 
 	private final Set<String> groups = new HashSet<>();
 
-	/** Adds the properties of a {@link ConfigurationProperties} record. */
-	void add(Class<?> properties) {
-		String prefix = properties.getAnnotation(ConfigurationProperties.class).value() + ".";
-		add(prefix.substring("membership.".length()), properties);
-	}
-
-	private void add(String prefix, Class<?> group) {
-		if (!prefix.isEmpty()) {
-			this.groups.add(prefix.substring(0, prefix.length() - 1));
-		}
-		for (Parameter parameter : BeanUtils.getResolvableConstructor(group).getParameters()) {
-			String name = prefix + DataObjectPropertyName.toDashedForm(parameter.getName());
-			if (parameter.getType().isRecord()) {
-				add(name + ".", parameter.getType());
-			}
-			else {
-				addProperty(name, parameter.getType());
+	PropertyNames(ClassLoader classes) {
+		try {
+			for (Resource resource : new PathMatchingResourcePatternResolver(classes).getResources(METADATA)) {
+				ITEM.matcher(resource.getContentAsString(StandardCharsets.UTF_8))
+					.results()
+					.forEach((item) -> add(item.group(1), item.group(2)));
 			}
 		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("Failed to read the configuration metadata", ex);
+		}
+		this.types.keySet().removeAll(this.groups);
 	}
 
-	void addProperty(String name, Class<?> type) {
+	private void add(String name, String type) {
 		this.types.put(name, type);
+		for (int dot = name.indexOf('.'); dot > 0; dot = name.indexOf('.', dot + 1)) {
+			this.groups.add(name.substring(0, dot));
+		}
+	}
+
+	/** Returns whether there is a property or a group with this name. */
+	boolean contains(String name) {
+		return this.types.containsKey(name) || this.groups.contains(name);
 	}
 
 	/** Returns the property that a setting is bound to, or {@code null} for none. */
 	@Nullable String find(Setting setting) {
-		for (Map.Entry<String, Class<?>> entry : this.types.entrySet()) {
+		for (Map.Entry<String, String> entry : this.types.entrySet()) {
 			List<String> rest = setting.after(entry.getKey());
-			if (rest != null && (rest.isEmpty() || entry.getValue() == Map.class
-					|| (Collection.class.isAssignableFrom(entry.getValue()) && isIndex(rest)))) {
+			if (rest != null && (rest.isEmpty() || entry.getValue().startsWith("java.util.Map")
+					|| (entry.getValue().matches("java\\.util\\.(List|Set).*") && isIndex(rest)))) {
 				return entry.getKey();
 			}
 		}

@@ -117,10 +117,9 @@ record Setting(List<String> elements, ConfigurationProperty property, String val
 				|| (name.endsWith(".port") && this.value.matches("(tcp|udp|sctp)://.*")));
 	}
 
-	/** Returns whether the test starter or the platform detection has set this. */
-	boolean isLibraryDefault() {
-		return this.source.equals("membershipTestDefaults")
-				|| (this.source.equals("defaultProperties") && after("members") != null);
+	/** Returns whether the test starter has set this, whichever modules are present. */
+	boolean isTestDefault() {
+		return this.source.equals("membershipTestDefaults");
 	}
 
 	boolean isOff() {

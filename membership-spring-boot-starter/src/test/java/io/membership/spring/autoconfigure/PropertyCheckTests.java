@@ -1,5 +1,10 @@
 package io.membership.spring.autoconfigure;
 
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,9 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -105,11 +111,10 @@ class PropertyCheckTests {
 			.withMessageNotContaining("s3cret");
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "membership.seeds=a:7946" })
-	void anApplicationWithAddressesAsSeedsFailsWithTheAdviceToUseJoin(String property) {
+	@Test
+	void anApplicationWithAddressesAsSeedsFailsWithTheAdviceToUseJoin() {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(MembershipAutoConfiguration.class))
-			.withPropertyValues(property)
+			.withPropertyValues("membership.seeds=a:7946")
 			.run((context) -> assertThat(context).getFailure()
 				.isInstanceOf(ConfigException.class)
 				.hasMessageContaining(".join for the addresses"));
@@ -128,8 +133,7 @@ class PropertyCheckTests {
 	@ValueSource(strings = { "membership.bindPort=0 membership.node_name=a membership.join[0]=a membership.tags.a.b=c",
 			"MEMBERSHIP_BIND_PORT=0 MEMBERSHIP_CLUSTERNAME=a MEMBERSHIP_JOIN_0=a MEMBERSHIP_SEEDS_RETRY_MAX_DELAY=1s",
 			"MEMBERSHIP_ENCRYPTION_KEY=a membership.encryption.keys=${MEMBERSHIP_ENCRYPTION_KEY}",
-			"membership.simulation.seed=1 membership.interop.required=true",
-			"membership.seeds= membership.test.defaults=false membership.web.allowed-hosts=a",
+			"membership.simulation.seed=1 membership.interop.required=true", "membership.seeds=",
 			"membership.seeds.jdbc.enabled=true membership.seeds.jdbc.expiry=1m",
 			"membership.seeds.srv[0]=a membership.seeds.name-servers=b",
 			"membership.protocol=memberlist membership.metadata=a membership.services.enabled=false" })
@@ -137,17 +141,23 @@ class PropertyCheckTests {
 		assertThat(check(properties)).isEmpty();
 	}
 
-	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
-			membership.seeds.jdbc.expiry=1m | requires membership.seeds.jdbc.enabled
-			MEMBERSHIP_SEEDS_NAME_SERVERS=a | requires membership.seeds.dns or membership.seeds.srv
-			membership.services.consul.token=a | requires membership.services.consul.url
-			membership.services.nearest=true MEMBERSHIP_SERVICES_ENABLED=false | services.enabled is false
-			membership.protocol=memberlist membership.queries.buffer=1 | requires membership.protocol=serf
-			membership.rpc.enabled=false membership.rpc.address=a | membership-agent is not on the class path
-			""")
-	void aSettingWithoutEffectIsReportedWithTheReason(String properties, String reason) {
-		assertThat(check(properties)).singleElement().asString().contains("has no effect", reason, "It is set by");
+	@Test
+	void withoutMetadataNoKeyIsUnknown() throws IOException {
+		MockEnvironment environment = new MockEnvironment().withProperty("membership.encryption.keys", "a");
+		try (URLClassLoader shaded = new URLClassLoader(new URL[0], null)) {
+			assertThat(new PropertyCheck(environment).check(shaded)).isEmpty();
+		}
+	}
+
+	@Test
+	void everyPropertyOfTheMetadataIsKnown() throws IOException {
+		PropertyNames names = new PropertyNames(getClass().getClassLoader());
+		JsonNode metadata = JsonMapper.shared()
+			.readTree(Files.readString(Path.of("target/classes/META-INF/spring-configuration-metadata.json")));
+		assertThat(metadata.get("properties").values()).map((property) -> property.get("name").asString())
+			.filteredOn((name) -> name.startsWith("membership."))
+			.isNotEmpty()
+			.allMatch((name) -> names.contains(name.substring("membership.".length())));
 	}
 
 	@ParameterizedTest
@@ -181,7 +191,7 @@ class PropertyCheckTests {
 	}
 
 	private static List<String> check(MockEnvironment environment) {
-		return new PropertyCheck(environment).check(new FilteredClassLoader("io.membership"));
+		return new PropertyCheck(environment).check(PropertyCheckTests.class.getClassLoader());
 	}
 
 }
