@@ -720,7 +720,6 @@
 											<exclude>io.membership.spring.discovery</exclude>
 											<exclude>io.membership.spring.lifecycle</exclude>
 											<exclude>io.membership.spring.metrics</exclude>
-											<exclude>io.membership.spring.web</exclude>
 										</excludes>
 									</parameter>
 								</configuration>

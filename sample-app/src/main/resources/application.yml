@@ -10,9 +10,6 @@ server:
 membership:
   bind-address: 127.0.0.1
   bind-port: 7946
-  # The console needs no login. Without this check, a web site could read it through the browser of a developer (DNS rebinding).
-  web:
-    check-all-requests: true
   # Members on one machine hear of each other within a fraction of a second.
   profile: local
 
@@ -21,7 +18,8 @@ management:
     web:
       exposure:
         include: health,info,prometheus,metrics,cluster,clusterconsole,clusterdiagnosis,clusterevents,clusterkeys,clustermembers,clusterqueries,clusterservices
-  # Everything that the console can do. Fine for local access; elsewhere, require authentication before you allow this.
+  # Everything that the console can do. There is no login, so even on this machine a website can reach these operations through your
+  # browser (DNS rebinding). Require authentication before you join a real cluster: see src/docs/guides/security.md.
   endpoint:
     clusterconsole:
       access: read-only

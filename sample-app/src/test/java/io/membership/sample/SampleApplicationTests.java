@@ -6,17 +6,13 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.List;
 
 import io.membership.gossip.Memberlist;
 import io.membership.testing.Browser;
 import io.membership.testing.BrowserTab;
-import io.membership.testing.RawHttp;
 import io.membership.testing.RequiresProgram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -62,19 +58,6 @@ class SampleApplicationTests {
 	void showsNothingElse() throws Exception {
 		assertThat(get("/actuator/env").statusCode()).isEqualTo(404);
 		assertThat(get("/actuator/heapdump").statusCode()).isEqualTo(404);
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "GET /", "GET /actuator/clusterconsole/", "GET /actuator/cluster",
-			"POST /actuator/clusterevents" })
-	void noWebSiteReachesThePageUnderItsOwnName(String request) throws IOException {
-		String body = "{\"message\": \"hello\"}";
-		assertThat(RawHttp.send(this.port, request, "evil.example", body)).startsWith("HTTP/1.1 403")
-			.contains("membership.web.allowed-hosts");
-		for (String own : List.of("localhost", "127.0.0.1", "[::1]")) {
-			assertThat(RawHttp.send(this.port, request, own + ":" + this.port, body)).as(own)
-				.doesNotStartWith("HTTP/1.1 403");
-		}
 	}
 
 	@Test

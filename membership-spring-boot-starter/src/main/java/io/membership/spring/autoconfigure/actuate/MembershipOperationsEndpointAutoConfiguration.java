@@ -5,7 +5,6 @@ import io.membership.spring.actuate.ClusterEventsEndpoint;
 import io.membership.spring.actuate.ClusterKeysEndpoint;
 import io.membership.spring.actuate.ClusterMembersEndpoint;
 import io.membership.spring.actuate.ClusterQueriesEndpoint;
-import io.membership.spring.actuate.ClusterRequestAdvisor;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 
@@ -30,11 +29,6 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnSingleCandidate(Cluster.class)
 @ConditionalOnBean(ClusterRuntime.class)
 public final class MembershipOperationsEndpointAutoConfiguration {
-
-	@Bean
-	ClusterRequestAdvisor membershipClusterRequestAdvisor() {
-		return new ClusterRequestAdvisor();
-	}
 
 	@Bean
 	@ConditionalOnMissingBean

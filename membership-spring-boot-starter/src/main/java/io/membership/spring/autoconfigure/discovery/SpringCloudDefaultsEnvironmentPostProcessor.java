@@ -33,7 +33,6 @@ final class SpringCloudDefaultsEnvironmentPostProcessor implements EnvironmentPo
 	private static final String LOAD_BALANCER = "org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager";
 
 	private static final String IMMUTABLE = "io.membership.spring.autoconfigure.MembershipProperties,"
-			+ "io.membership.spring.autoconfigure.actuate.MembershipWebProperties,"
 			+ "io.membership.spring.autoconfigure.discovery.MembershipServicesProperties";
 
 	@Override

@@ -55,7 +55,7 @@ class MockedBeansTests {
 	private static final Set<String> INTERNAL = Set.of("io.membership.agent.autoconfigure",
 			"io.membership.spring.discovery", "io.membership.spring.discovery.cloud", "io.membership.spring.event",
 			"io.membership.spring.event.internal", "io.membership.spring.guard", "io.membership.spring.lifecycle",
-			"io.membership.spring.metrics", "io.membership.spring.observation", "io.membership.spring.web");
+			"io.membership.spring.metrics", "io.membership.spring.observation");
 
 	@Nested
 	@SpringBootTest

@@ -40,7 +40,6 @@ class WebTests {
 			ApplicationProcess application = applications.start("webflux", MemberApplication.class, OPEN);
 			assertThat(application.actuator().get("cluster").get("counts").get("alive").asInt()).isEqualTo(1);
 			assertThat(application.actuator().send("POST", "clusterevents", EVENT).statusCode()).isLessThan(300);
-			assertThat(publishThroughOtherSite(application)).isEqualTo(403);
 			assertThat(application.actuator().send("GET", "cluster?status=odd", null).statusCode()).isEqualTo(400);
 			assertThat(application.http().get("versions").toString()).contains("4.1.");
 			eventually(() -> assertThat(application.actuator().get("clusterservices/catalog/app-0").toString())
@@ -107,15 +106,8 @@ class WebTests {
 	}
 
 	private static int publishAsOperator(ApplicationProcess application) throws Exception {
-		return publish(application, "Authorization", OPERATOR);
-	}
-
-	private static int publishThroughOtherSite(ApplicationProcess application) throws Exception {
-		return publish(application, "X-Forwarded-Host", "evil.example");
-	}
-
-	private static int publish(ApplicationProcess application, String header, String value) throws Exception {
-		return send(request(application, "clusterevents").header(header, value)
+		
+		return send(request(application, "clusterevents").header("Authorization", OPERATOR)
 			.header("Content-Type", "application/json")
 			.POST(HttpRequest.BodyPublishers.ofString(Json.write(EVENT)))).statusCode();
 	}
