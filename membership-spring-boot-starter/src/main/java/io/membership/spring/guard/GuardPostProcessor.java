@@ -157,7 +157,7 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 				// a run that another member has missed can be due before the first
 				// trigger
 				methods.forEach(
-						(method) -> interceptor.runs(proxy, AopUtils.selectInvocableMethod(method, proxy.getClass())));
+						(method) -> interceptor.track(proxy, AopUtils.selectInvocableMethod(method, proxy.getClass())));
 			});
 		}
 	}

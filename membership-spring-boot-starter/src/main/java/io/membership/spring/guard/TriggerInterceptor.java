@@ -1,6 +1,7 @@
 package io.membership.spring.guard;
 
 import java.lang.reflect.Method;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,33 +15,30 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.ProxyMethodInvocation;
-import org.springframework.aop.SpringProxy;
 import org.springframework.core.KotlinDetector;
 import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.Task;
+import org.springframework.scheduling.config.TaskExecutionOutcome;
+import org.springframework.scheduling.config.TaskExecutionOutcome.Status;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
 /**
  * Distinguishes the scheduler's calls of one bean from direct calls, and submits late
  * runs. It is the outermost advice, because {@code @Async} moves the rest of the call,
  * including the guard, to a thread on which the caller is unknown.
+ * <p>
+ * Spring records the start of each execution in its {@link Task}, just before it calls
+ * the method. The first call after such a start is the scheduler's. Unlike the scheduling
+ * observation, this record cannot be disabled, and also exists for suspending functions.
  */
 final class TriggerInterceptor implements MethodInterceptor {
 
 	private static final String ATTRIBUTE = TriggerInterceptor.class.getName();
 
-	/** Where the scheduler subscribes to a suspending function. */
-	private static final String SUBSCRIBER = "org.springframework.scheduling.annotation.ScheduledAnnotationReactiveSupport";
-
-	/** The code between that subscription and the function. */
-	private static final List<String> COROUTINE_FRAMES = List.of("kotlin.", "kotlinx.", "reactor.", "io.micrometer.",
-			"org.springframework.core.");
-
-	private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
-
-	private static final ThreadLocal<@Nullable String> LATE = new ThreadLocal<>();
+	/** The method whose late run the current thread is about to call. */
+	private static final ThreadLocal<@Nullable Triggered> LATE = new ThreadLocal<>();
 
 	/** By name, because scheduled methods have no parameters. */
 	private final Map<String, Triggered> methods = new ConcurrentHashMap<>();
@@ -61,41 +59,50 @@ final class TriggerInterceptor implements MethodInterceptor {
 
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-		if (isCalledByScheduler(KotlinDetector.isSuspendingFunction(invocation.getMethod()))) {
-			ProxyMethodInvocation call = (ProxyMethodInvocation) invocation;
-			ScheduledRuns runs = runs(call.getProxy(), call.getMethod());
-			Trigger trigger = call.getMethod().getName().equals(LATE.get()) ? runs::beginLate : runs::begin;
-			call.setUserAttribute(ATTRIBUTE, trigger);
+		ProxyMethodInvocation call = (ProxyMethodInvocation) invocation;
+		Triggered triggered = find(call.getProxy(), call.getMethod());
+		if (triggered != null) {
+			boolean started = triggered.claimExecution();
+			if (triggered.equals(LATE.get())) {
+				LATE.remove();
+				call.setUserAttribute(ATTRIBUTE, (Trigger) triggered.runs()::beginLate);
+			}
+			else if (started) {
+				call.setUserAttribute(ATTRIBUTE, (Trigger) triggered.runs()::begin);
+			}
 		}
 		return invocation.proceed();
 	}
 
-	/** Returns the runs of a method, which can run late from the first call on. */
-	ScheduledRuns runs(Object proxy, Method method) {
-		return this.methods.computeIfAbsent(method.getName(), (name) -> triggered(proxy, method)).runs();
+	/** Tracks the runs of a method, which can run late from now on. */
+	void track(Object proxy, Method method) {
+		this.methods.computeIfAbsent(method.getName(), (name) -> triggered(proxy, method));
 	}
 
-	private static boolean isCalledByScheduler(boolean suspending) {
-		return STACK.walk((frames) -> frames.map(StackWalker.StackFrame::getDeclaringClass)
-			.dropWhile((type) -> type == TriggerInterceptor.class || SpringProxy.class.isAssignableFrom(type)
-					|| type.getName().startsWith("org.springframework.aop.")
-					|| (suspending && COROUTINE_FRAMES.stream().anyMatch(type.getName()::startsWith)))
-			.findFirst()
-			.filter((type) -> type == ScheduledMethodRunnable.class
-					|| (suspending && type.getName().startsWith(SUBSCRIBER)))
-			.isPresent());
+	/** A bean that is created after startup is tracked from its first execution on. */
+	private @Nullable Triggered find(Object proxy, Method method) {
+		if (!this.methods.containsKey(method.getName()) && schedules(proxy, method).stream()
+			.anyMatch((task) -> task.getLastExecutionOutcome().status() == Status.STARTED)) {
+			track(proxy, method);
+		}
+		return this.methods.get(method.getName());
 	}
 
 	/** A task reveals its method only through its description. */
-	private Triggered triggered(Object proxy, Method method) {
+	private List<Task> schedules(Object proxy, Method method) {
 		String description = KotlinDetector.isSuspendingFunction(method)
 				? proxy.getClass().getName() + "." + method.getName()
 				: new ScheduledMethodRunnable(proxy, method).toString();
-		List<Task> schedules = this.tasks.get().stream().filter((task) -> description.equals(task.toString())).toList();
+		return this.tasks.get().stream().filter((task) -> description.equals(task.toString())).toList();
+	}
+
+	private Triggered triggered(Object proxy, Method method) {
+		List<Task> schedules = schedules(proxy, method);
 		String qualifier = (!schedules.isEmpty()
 				&& schedules.get(0).getRunnable() instanceof SchedulingAwareRunnable runnable) ? runnable.getQualifier()
 						: null;
-		return new Triggered(proxy, method, qualifier, schedules, this.factory.apply(method, schedules));
+		return new Triggered(proxy, method, qualifier, schedules, this.factory.apply(method, schedules),
+				new ConcurrentHashMap<>());
 	}
 
 	void submitLateRuns(ScheduledTaskRegistrar registrar) {
@@ -119,26 +126,42 @@ final class TriggerInterceptor implements MethodInterceptor {
 	}
 
 	private record Triggered(Object proxy, Method method, @Nullable String qualifier, List<Task> schedules,
-			ScheduledRuns runs) {
+			ScheduledRuns runs, Map<Task, Instant> claimed) {
+
+		/**
+		 * Returns {@code true} once for each execution that the scheduler has started.
+		 */
+		boolean claimExecution() {
+			for (Task task : this.schedules) {
+				TaskExecutionOutcome outcome = task.getLastExecutionOutcome();
+				Instant start = outcome.executionTime();
+				if (outcome.status() == Status.STARTED && start != null
+						&& !start.equals(this.claimed.put(task, start))) {
+					return true;
+				}
+			}
+			return false;
+		}
+
 	}
 
 	/** Has the scheduler, the advice and the observation of a regular run. */
 	private static final class LateRun extends ScheduledMethodRunnable {
 
-		private final List<Task> schedules;
+		private final Triggered triggered;
 
 		LateRun(Triggered triggered, ScheduledTaskRegistrar registrar) {
 			super(triggered.proxy(), triggered.method(), triggered.qualifier(),
 					() -> Objects.requireNonNullElse(registrar.getObservationRegistry(), ObservationRegistry.NOOP));
-			this.schedules = triggered.schedules();
+			this.triggered = triggered;
 		}
 
 		@Override
 		public void run() {
-			LATE.set(getMethod().getName());
+			LATE.set(this.triggered);
 			try {
 				if (KotlinDetector.isSuspendingFunction(getMethod())) {
-					this.schedules.get(0).getRunnable().run();
+					this.triggered.schedules().get(0).getRunnable().run();
 				}
 				else {
 					super.run();

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -103,6 +104,19 @@ class GuardTests {
 		this.context.getBean(Yearly.class).run();
 		this.context.getBean(Yearly.class).run();
 		assertThat(this.probe.events).filteredOn("returned"::equals).hasSize(2);
+	}
+
+	@Test
+	void aDirectCallDuringAScheduledRunIsNotTakenForATrigger() {
+		this.context.registerBean("reports", TaskScheduler.class, ThreadPoolTaskScheduler::new);
+		this.lease.held = true;
+		this.context.registerBean("work", Hourly.class);
+		start(Scheduling.class);
+		await("the scheduled run").until(() -> this.probe.events.size() == 1);
+		Optional<Instant> recorded = this.lease.lastRun("billing/work.run");
+		new SimpleAsyncTaskExecutor("caller-").execute(this.context.getBean(Hourly.class)::run);
+		await("the direct call").until(() -> this.probe.events.contains("caller-1"));
+		assertThat(this.lease.lastRun("billing/work.run")).isPresent().isEqualTo(recorded);
 	}
 
 	@ParameterizedTest
