@@ -93,17 +93,6 @@ public interface Membership extends AutoCloseable {
 	StateChannel channel(StateChannelConfig settings, ReplicatedState state);
 
 	/**
-	 * Waits until all present members that run this library have acknowledged the
-	 * broadcasts sent so far: user events, queries, direct broadcasts, channel changes
-	 * and membership updates. A member acknowledges a message when it has queued it for
-	 * its listeners. An unresponsive member delays the result until it is declared
-	 * failed. Gossip is not acknowledged.
-	 * @return completes then; fails with an {@link IllegalStateException} if this member
-	 * stops first
-	 */
-	CompletableFuture<Void> flush();
-
-	/**
 	 * Returns the topics of the current run, for modules built on this member. They are
 	 * confined to the event loop.
 	 * @return the topics

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A member of a cluster that speaks Serf's protocol. Members have tags, and are retained
- * for a while after they leave or fail. User events arrive in the order of their sender,
- * queries are answered directly to the sender, and encryption keys can change at runtime.
- * A member also keeps network coordinates, and a snapshot from which it rejoins after a
+ * for a while after they leave or fail. User events are gossiped to all members, queries
+ * are answered directly to the sender, and encryption keys can change at runtime. A
+ * member also keeps network coordinates, and a snapshot from which it rejoins after a
  * restart. Wire-compatible with Serf agents.
  * <p>
  * Every method may be called from any thread. Methods that return a future never block,
@@ -130,11 +130,10 @@ public interface Cluster extends Membership {
 	CompletableFuture<Void> replaceTags(Map<String, String> tags);
 
 	/**
-	 * Sends a user event to the whole cluster, including this member. Members that
-	 * support direct broadcast receive it once and in call order, or get a
-	 * {@link ClusterEvent.MessagesLost}; others receive it by gossip. Events are queued
-	 * if they are published faster than the members and their listeners can receive them.
-	 * {@link #flush()} waits for the acknowledgments.
+	 * Sends a user event to the whole cluster, including this member. As in Serf,
+	 * delivery is best effort: a member receives an event at most once, in any order, and
+	 * can miss it. Events are queued if they are published faster than the cluster can
+	 * gossip them.
 	 * @param name its name
 	 * @param payload its payload; name and payload together must not exceed the
 	 * configured limit
@@ -161,14 +160,13 @@ public interface Cluster extends Membership {
 			@Nullable String traceParent);
 
 	/**
-	 * Leaves the cluster: waits until earlier messages are acknowledged, announces an
-	 * intent, so other members do not mistake the leave for a failure, and then leaves
+	 * Leaves the cluster: waits until earlier user events have been gossiped, announces
+	 * an intent, so other members do not mistake the leave for a failure, and then leaves
 	 * the gossip layer. The member keeps answering until {@link #shutdown()}.
-	 * @return completes as soon as all other members have acknowledged the leave, at the
-	 * latest after {@link LeaveConfig#broadcastTimeout()} plus
-	 * {@link LeaveConfig#propagateDelay()}; immediately if there is no other member, or
-	 * this one has left before. Fails with an {@link IllegalStateException} while another
-	 * leave is in progress
+	 * @return completes when the leave has been gossiped, at the latest after
+	 * {@link LeaveConfig#broadcastTimeout()} plus {@link LeaveConfig#propagateDelay()};
+	 * immediately if there is no other member, or this one has left before. Fails with an
+	 * {@link IllegalStateException} while another leave is in progress
 	 */
 	CompletableFuture<@Nullable Void> leave();
 
@@ -176,9 +174,8 @@ public interface Cluster extends Membership {
 	 * Announces that this member is about to {@link #leave()}, for a member that first
 	 * completes its work in progress. From now on all members see it as leaving, so it
 	 * owns no keys and its services get no calls, but it still receives all updates.
-	 * @return completes as soon as all other members have acknowledged the announcement,
-	 * at the latest after {@link LeaveConfig#propagateDelay()}; immediately if this
-	 * member is not alive
+	 * @return completes when the announcement has been sent; immediately if this member
+	 * is not alive
 	 */
 	CompletableFuture<@Nullable Void> announceLeave();
 

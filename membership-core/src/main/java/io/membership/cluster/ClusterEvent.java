@@ -52,17 +52,6 @@ public sealed interface ClusterEvent {
 	}
 
 	/**
-	 * User events or queries of another member can no longer be delivered, because this
-	 * member was unreachable or too slow for too long, or the sender crashed. Some of the
-	 * events may still arrive through push/pull.
-	 *
-	 * @param sender the name of the sender
-	 * @param count the number of events and queries
-	 */
-	record MessagesLost(String sender, long count) implements ClusterEvent {
-	}
-
-	/**
 	 * A query arrived that this member may answer. Only the first answer of all listeners
 	 * counts.
 	 *

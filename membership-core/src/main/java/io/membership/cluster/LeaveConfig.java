@@ -7,13 +7,12 @@ import io.membership.SettingRules;
 /**
  * Settings for leaving the cluster.
  *
- * @param broadcastTimeout longest time that a leaving member waits until its earlier
- * messages are acknowledged, and that a forced leave waits until it has been sent. Raise
+ * @param broadcastTimeout longest time that a leaving member waits until its earlier user
+ * events have been gossiped, and that a forced leave waits until it has been sent. Raise
  * it if a member may have many unsent events when it stops
- * @param propagateDelay longest time that a leaving member waits until all others have
- * acknowledged its leave. They usually do so within milliseconds, and a member that is
- * alone does not wait. Raise it on networks that lose many packets. With zero the member
- * notifies its peers once and does not wait
+ * @param propagateDelay longest time that a leaving member waits until its leave has been
+ * gossiped. A member that is alone does not wait. Raise it on networks that lose many
+ * packets. With zero the member notifies its peers once and does not wait
  * @since 0.1.0
  */
 public record LeaveConfig(Duration broadcastTimeout, Duration propagateDelay) {

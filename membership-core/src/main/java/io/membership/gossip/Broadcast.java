@@ -28,8 +28,7 @@ public interface Broadcast {
 
 	/**
 	 * Called once when the broadcast has been transmitted often enough, was replaced or
-	 * was dropped. {@link Memberlist#broadcast} and {@link Memberlist#broadcastDirect}
-	 * call it off the event loop.
+	 * was dropped. {@link Memberlist#broadcast} calls it off the event loop.
 	 */
 	default void finished() {
 	}

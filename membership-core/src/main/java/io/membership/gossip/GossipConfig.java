@@ -36,14 +36,14 @@ import io.membership.SettingRules;
  * @param maxBroadcasts maximum number of queued application broadcasts. Beyond it, the
  * member drops the most often transmitted ones. Raise it for bursts; each queued
  * broadcast takes memory
- * @param direct whether this member uses reliable, ordered broadcast for membership
- * updates, user events and queries, with each member that supports it. Set it to false to
- * send and receive them by gossip, as memberlist does. Channels and remote events always
- * use direct broadcast
+ * @param direct whether this member sends each member one unacknowledged copy of its own
+ * joins, leaves, verdicts, tag changes, user events and queries, in addition to gossiping
+ * them. They then arrive within one network delay. Set it to false for the traffic of
+ * memberlist
  * @param bandwidth bytes per second up to which gossip rounds speed up while more
- * broadcasts are queued than one round carries. Raise it to clear bursts sooner in a
- * cluster with Serf agents or Go members; all members then receive more packets during a
- * burst. 0 keeps the interval, as memberlist does
+ * broadcasts are queued than one round carries. Raise it to clear bursts sooner; all
+ * members then receive more packets during a burst. 0 keeps the interval, as memberlist
+ * does
  * @since 0.1.0
  */
 public record GossipConfig(Duration interval, int nodes, Duration toTheDeadTime, int retransmitMultiplier,

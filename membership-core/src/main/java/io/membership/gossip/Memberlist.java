@@ -131,9 +131,9 @@ public interface Memberlist extends Membership {
 	 * Announces that this member is leaving, so that peers mark it as left rather than
 	 * failed. The member keeps answering until {@link #shutdown()}. Idempotent.
 	 * @param timeout how long to wait for the others
-	 * @return completes when all other members have acknowledged the announcement, or it
-	 * has been gossiped often enough, or immediately if no other member is present; fails
-	 * with {@link java.util.concurrent.TimeoutException} after the timeout
+	 * @return completes when the announcement has been sent to each member and gossiped,
+	 * or immediately if no other member is present; fails with
+	 * {@link java.util.concurrent.TimeoutException} after the timeout
 	 */
 	CompletableFuture<Void> leave(Duration timeout);
 
@@ -207,11 +207,8 @@ public interface Memberlist extends Membership {
 
 	/**
 	 * Queues a broadcast for gossip, replacing the queued broadcasts that it invalidates.
-	 * A {@link #broadcastDirect direct broadcast} can be replaced only after the event
-	 * loop has queued its gossip. As in memberlist, only this member transmits the
-	 * message, to a few peers; to reach a larger cluster, each receiver must relay it by
-	 * calling this method. {@link #broadcastDirect} reaches all members sooner and with
-	 * fewer packets.
+	 * As in memberlist, only this member transmits the message, to a few peers; to reach
+	 * a larger cluster, each receiver must relay it by calling this method.
 	 * @param broadcast the message; its methods are invoked on the calling thread
 	 * @throws IllegalArgumentException if it is longer than {@link #maxBroadcastBytes()}
 	 * @throws IllegalStateException if this member is not running
@@ -224,42 +221,6 @@ public interface Memberlist extends Membership {
 	 * @return the number of bytes
 	 */
 	int maxBroadcastBytes();
-
-	/**
-	 * Sends a new message to all present members. Never blocks.
-	 * <p>
-	 * Each member that supports {@linkplain GossipConfig#direct() direct broadcast}
-	 * receives this member's messages once and in order, through
-	 * {@link MemberlistListener#directMessage}, or is notified of their loss through
-	 * {@link MemberlistListener#messagesLost}. If this member crashes, the receivers
-	 * relay its last messages to each other. The application must not relay them.
-	 * <p>
-	 * Other members, such as Go's memberlist, receive a message by gossip if it is no
-	 * longer than {@link #maxBroadcastBytes()}. Gossip can lose, duplicate and reorder
-	 * messages. If direct broadcast is disabled, this method is equivalent to
-	 * {@link #broadcast}.
-	 * <p>
-	 * The broadcast replaces the queued gossip that it invalidates. A later broadcast can
-	 * cancel its gossip, but not the direct delivery.
-	 * @param broadcast the message; its methods are invoked on the calling thread
-	 * @return completes, like {@link Broadcast#finished()}, when the message has been
-	 * sent and its gossip, if any, has ended. That takes longer while receivers are slow,
-	 * so a fast sender should wait for it after each batch. Fails with an
-	 * {@link IllegalStateException} if too many messages are waiting: 32 MiB, or a
-	 * quarter of the memory budget
-	 * @throws IllegalArgumentException if it is longer than {@link #maxDirectBytes()}
-	 * @throws IllegalStateException if this member is not running
-	 * @see #flush()
-	 */
-	CompletableFuture<Void> broadcastDirect(Broadcast broadcast);
-
-	/**
-	 * Returns the size of the largest message that {@link #broadcastDirect} accepts: 1
-	 * MiB, unless direct broadcast is disabled.
-	 * @return the number of bytes
-	 * @throws IllegalStateException if this member was not started
-	 */
-	int maxDirectBytes();
 
 	/**
 	 * Opens a channel that replicates application state among members. It carries changes

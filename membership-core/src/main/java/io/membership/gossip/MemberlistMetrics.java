@@ -194,13 +194,6 @@ public interface MemberlistMetrics {
 	int healthScore();
 
 	/**
-	 * Returns how many present members are reached only by gossip, because they or this
-	 * member lack direct broadcast.
-	 * @return the number of members
-	 */
-	int gossipOnlyMembers();
-
-	/**
 	 * Returns the number of queued membership and user broadcasts.
 	 * @return the queue depth
 	 */

@@ -2,7 +2,6 @@ package io.membership.gossip;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -141,34 +140,6 @@ public final class TransmitLimitedQueue {
 		add(new QueuedBroadcast(encoded, name, null, finished));
 	}
 
-	/** Queues an item, which replaces one of the same name. Runs no application code. */
-	@Internal
-	public void add(QueuedBroadcast item) {
-		int max = this.capacity.getAsInt();
-		change((queued) -> {
-			queued.add(item, max);
-			return true;
-		});
-	}
-
-	/** Removes the broadcasts that another one invalidates, without queueing that one. */
-	@Internal
-	public void invalidate(Broadcast broadcast) {
-		if (this.size == 0) {
-			return;
-		}
-		if (broadcast instanceof StandardBroadcast standard) {
-			change((queued) -> queued.remove(queued.named(standard.name())));
-			return;
-		}
-		// invalidates() may be slow, so it is called outside the lock
-		List<QueuedBroadcast> invalid = this.tiers.with(BroadcastTiers::custom)
-			.stream()
-			.filter((other) -> broadcast.invalidates(Objects.requireNonNull(other.custom)))
-			.toList();
-		change((queued) -> queued.remove(invalid));
-	}
-
 	/** Removes all broadcasts, which do not count as dropped. */
 	@Internal
 	public void clear() {
@@ -265,6 +236,15 @@ public final class TransmitLimitedQueue {
 			throw new IllegalArgumentException(name + " must be at least 1, but is " + value);
 		}
 		return value;
+	}
+
+	/** Queues an item, which replaces one of the same name. */
+	private void add(QueuedBroadcast item) {
+		int max = this.capacity.getAsInt();
+		change((queued) -> {
+			queued.add(item, max);
+			return true;
+		});
 	}
 
 }

@@ -35,23 +35,4 @@ public interface UserDelegate {
 	default void mergeRemoteState(byte[] state, boolean join) {
 	}
 
-	/**
-	 * Called when a {@linkplain Memberlist#broadcastDirect direct broadcast} has arrived.
-	 * It must not be relayed. By default, it is passed to {@link #message}.
-	 * @param sender the name of the sender
-	 * @param message the bytes, owned by the callee
-	 */
-	default void directMessage(String sender, byte[] message) {
-		message(message);
-	}
-
-	/**
-	 * Called when direct broadcasts can no longer be delivered, because this member was
-	 * unreachable or too slow for too long, or their sender crashed.
-	 * @param sender the name of the sender
-	 * @param count the number of messages
-	 */
-	default void messagesLost(String sender, long count) {
-	}
-
 }

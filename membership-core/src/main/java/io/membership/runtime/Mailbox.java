@@ -102,17 +102,6 @@ public final class Mailbox<E> {
 		@Nullable E merge(E first, E last);
 
 		/**
-		 * Adds the count of an event to a later one of the same key, before they are
-		 * merged.
-		 * @param earlier a waiting event
-		 * @param last the later event
-		 * @return the later event, by default unchanged
-		 */
-		default E accumulate(E earlier, E last) {
-			return last;
-		}
-
-		/**
 		 * Returns whether a merged event says that its key is permanently gone. The
 		 * mailbox keeps at most its capacity of such events, so keys that come and go
 		 * while the receiver is stuck cannot exhaust memory.

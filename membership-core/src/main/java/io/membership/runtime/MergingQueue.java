@@ -134,15 +134,11 @@ final class MergingQueue<E> {
 			return true;
 		}
 		this.metrics.merged(waiting.size());
-		E last = event;
-		for (Slot<E> slot : waiting) {
-			last = this.rule.accumulate(slot.event, last);
-		}
 		while (waiting.size() > 1) {
 			remove(waiting.getLast());
 		}
 		Slot<E> oldest = waiting.getFirst();
-		E merged = this.rule.merge(oldest.first, last);
+		E merged = this.rule.merge(oldest.first, event);
 		if (merged == null) {
 			this.metrics.merged(1);
 			remove(oldest);

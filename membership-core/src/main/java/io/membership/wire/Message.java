@@ -170,11 +170,6 @@ public sealed interface Message {
 	record Alive(long incarnation, String node, byte @Nullable [] addr, int port, byte @Nullable [] meta,
 			byte @Nullable [] vsn, int extensions, long run) implements Message {
 
-		/**
-		 * Capability: receives membership updates and user messages by direct broadcast.
-		 */
-		public static final int DIRECT = 4;
-
 		/** Capability: socket-based failure detection. */
 		public static final int EXIT_WATCH = 64;
 

@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 import io.membership.MemberStatus;
-import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.ProbeConfig;
 import io.membership.simulation.Traffic;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -30,9 +29,6 @@ class CostTests extends ClusterScenario {
 		Traffic before = this.simulation.network().traffic();
 		run(10);
 		assertThat(packetsSince(before) / 600.0).isLessThan(2.05);
-		assertThat(this.nodes).allSatisfy(
-				(node) -> assertThat(node.cluster().memberlist().metrics().count(Counter.DIRECT_BROADCASTS_LOST))
-					.isZero());
 	}
 
 	@Test
@@ -43,9 +39,9 @@ class CostTests extends ClusterScenario {
 		for (int i = 0; i < 500; i++) {
 			node(0).cluster().publish("e" + i, new byte[64], false);
 		}
-		run(1);
+		run(8);
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.userEvents()).hasSize(500));
-		assertThat(packetsSince(before) / (500.0 * 9)).isLessThan(0.2);
+		assertThat(packetsSince(before) / (500.0 * 9)).isLessThan(1.2);
 	}
 
 	@Test
@@ -80,8 +76,9 @@ class CostTests extends ClusterScenario {
 		assertThat(this.nodes).allMatch((node) -> node.statusOf("n7") == MemberStatus.LEFT);
 		run(2);
 		assertThat(left).isCompleted();
-		// the leave, its acknowledgment and two heartbeats; without the probes
-		assertThat((packetsSince(before) - 200) / 49.0).isLessThan(4.5);
+		// the copy, and eight transmissions each of the intent and the leave; without the
+		// probes
+		assertThat((packetsSince(before) - 200) / 49.0).isLessThan(17);
 	}
 
 	@Test

@@ -10,7 +10,6 @@ import java.util.stream.IntStream;
 import io.membership.cluster.ClusterMetrics.Counter;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistMetrics;
-import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
@@ -25,14 +24,14 @@ class EventBurstTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@CsvSource({ "2, lan", "2, local", "10, lan", "10, local" })
-	void aBurstArrivesWholeAndInOrder(int members, String profile) {
+	void aBurstArrivesWhole(int members, String profile) {
 		form(members, (config) -> profile.equals("lan") ? config : config.withMemberlist(
 				(gossip) -> MemberlistConfig.local(gossip.name()).withNetwork((network) -> gossip.network())));
 		List<String> sent = burst(node(0), 2000);
 		expect(() -> this.nodes.stream().allMatch((node) -> node.userEvents().size() >= 2000), 30);
 		run(60);
 		for (SimulatedMember node : this.nodes) {
-			assertThat(node.userEvents()).isEqualTo(sent);
+			assertThat(node.userEvents()).containsExactlyInAnyOrderElementsOf(sent);
 			assertThat(node.cluster().metrics().count(Counter.EVENTS_TOO_OLD)).isZero();
 		}
 	}
@@ -43,9 +42,9 @@ class EventBurstTests extends ClusterScenario {
 		form(3);
 		run(60);
 		List<String> sent = burst(node(0), 3500);
-		run(5);
+		run(60);
 		for (SimulatedMember node : this.nodes) {
-			assertThat(node.userEvents()).isEqualTo(sent);
+			assertThat(node.userEvents()).containsExactlyInAnyOrderElementsOf(sent);
 		}
 	}
 
@@ -72,8 +71,8 @@ class EventBurstTests extends ClusterScenario {
 		assertThat(lonely.userEvents()).hasSize(1000);
 		SimulatedMember late = start("late", (config) -> config);
 		finish(late.join(lonely));
-		run(1);
-		assertThat(late.userEvents()).hasSize(512).endsWith("e999=");
+		run(10);
+		assertThat(late.userEvents()).hasSize(512).contains("e999=");
 		assertThat(lonely.cluster().metrics().count(Counter.EVENTS_NOT_SENT)).isEqualTo(1000 - 512);
 		assertThat(late.cluster().metrics().count(Counter.EVENTS_TOO_OLD)).isZero();
 	}
@@ -91,7 +90,7 @@ class EventBurstTests extends ClusterScenario {
 		finish(late.cluster().publish("joined", bytes(""), false));
 		run(60);
 		for (SimulatedMember node : this.nodes) {
-			assertThat(node.userEvents()).containsExactly("hello=", "joined=");
+			assertThat(node.userEvents()).containsExactlyInAnyOrder("hello=", "joined=");
 			assertThat(node.cluster().metrics().count(Counter.EVENTS_TOO_OLD)).as(node.name()).isZero();
 		}
 	}
@@ -146,14 +145,13 @@ class EventBurstTests extends ClusterScenario {
 	}
 
 	@Test
-	void aBurstArrivesWholeAlthoughPacketsAreLost() {
+	void heavyPacketLossCostsFewEventsAndRepeatsNone() {
 		form(5);
 		this.simulation.network().loss(0.2);
-		List<String> sent = burst(node(0), 1000);
+		burst(node(0), 1000);
 		run(120);
-		for (SimulatedMember node : this.nodes) {
-			assertThat(node.userEvents()).isEqualTo(sent);
-		}
+		assertThat(this.nodes)
+			.allSatisfy((node) -> assertThat(node.userEvents()).doesNotHaveDuplicates().hasSizeGreaterThan(950));
 	}
 
 	@Test
@@ -190,36 +188,38 @@ class EventBurstTests extends ClusterScenario {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "520, 1, 0", "5120, 5120, 0", "5120, 700, 0.05" })
-	void concurrentBurstsBeyondTheLamportBufferArriveOnceAndInOrder(int first, int second, double loss) {
-		form(4);
-		this.simulation.network().loss(loss);
-		List<List<String>> sent = List.of(burst(node(0), first), burst(node(1), second));
-		run(40);
-		for (SimulatedMember node : this.nodes) {
-			assertThat(node.userEvents()).hasSize(first + second);
-			for (List<String> events : sent) {
-				assertThat(node.userEvents().stream().filter(Set.copyOf(events)::contains).toList()).isEqualTo(events);
+	@CsvSource({ "4, 2, 5120", "10, 10, 1000", "50, 5, 600" })
+	void burstsOfSeveralSendersBeyondTheLamportBufferAreThrottledAndLoseNothing(int members, int senders, int count) {
+		form(members);
+		for (int i = 0; i < count; i++) {
+			for (int sender = 0; sender < senders; sender++) {
+				// small events are gossiped faster than large ones, and must not overtake
+				// them by too much
+				node(sender).cluster().publish(sender + "-" + i, new byte[(sender == 0) ? 400 : 1], false);
 			}
 		}
+		this.world.advance(Duration.ofMillis(100));
+		assertThat(node(0).userEvents()).hasSizeLessThan(senders * count);
+		for (int seconds = 0; seconds < 300
+				&& this.nodes.stream().anyMatch((node) -> node.userEvents().size() < senders * count); seconds += 5) {
+			run(5);
+		}
+		assertThat(this.nodes)
+			.allSatisfy((node) -> assertThat(Set.copyOf(node.userEvents()).size()).isEqualTo(node.userEvents().size())
+				.isEqualTo(senders * count));
 	}
 
 	@Test
-	void aGossipOnlyMemberWeakensNoGuaranteeOfTheOthersAndGetsTheWholeBurst() {
-		form(5, (config) -> config.withMemberlist(
-				(gossip) -> gossip.withGossip((settings) -> settings.withDirect(!gossip.name().equals("n4")))));
-		this.simulation.network().loss(0.02);
-		List<String> sent = burst(node(0), 3000);
-		run(60);
-		assertThat(this.nodes.subList(0, 4)).allSatisfy((node) -> assertThat(node.userEvents()).isEqualTo(sent));
-		assertThat(Set.copyOf(node(4).userEvents())).isEqualTo(Set.copyOf(sent));
-		assertThat(node(0).cluster().memberlist().metrics().gossipOnlyMembers()).isOne();
+	void aPublisherWhoseLastPeerLeavesIsNotHeldUp() {
+		form(2);
+		burst(node(0), 2000);
+		node(1).stop();
+		expect(() -> node(0).userEvents().size() == 2000, 5);
 	}
 
 	@Test
 	void eventsThatGossipMissedForGoodAreCounted() {
-		form(3, (config) -> config
-			.withMemberlist((gossip) -> gossip.withGossip((settings) -> settings.withDirect(false))));
+		form(3);
 		this.simulation.network().partition(List.of(node(2).address()));
 		burst(node(0), 2000);
 		run(60);
@@ -227,33 +227,6 @@ class EventBurstTests extends ClusterScenario {
 		run(120);
 		assertThat(node(2).cluster().metrics().count(Counter.EVENTS_TOO_OLD)).isPositive()
 			.isEqualTo(2000 - node(2).userEvents().size());
-	}
-
-	@Test
-	void aMemberThatWasPausedUntilItFailedStillGetsTheEvents() {
-		form(3);
-		finish(node(0).cluster().publish("before", bytes(""), false));
-		run(5);
-		this.simulation.node(node(2).address()).pause(Duration.ofSeconds(20));
-		List<String> sent = burst(node(0), 2000);
-		run(120);
-		assertThat(node(1).userEvents()).hasSize(2001).containsAll(sent);
-		assertThat(node(2).userEvents()).hasSize(2001);
-	}
-
-	@Test
-	void eventsThatAPushPullHasDeliveredAreNotDeliveredAgainWhenPacketsGetThrough() {
-		form(2, (config) -> config.withEvents((events) -> events.withBuffer(8192)));
-		this.simulation.network().conditions(LinkConditions.GOOD.withPacketsBlocked());
-		List<String> sent = burst(node(0), 6000);
-		expect(() -> node(0).cluster().metrics().value(ClusterMetrics.Gauge.EVENT_TIME) > 6000, 30);
-		finish(node(1).join(node(0)));
-		run(1);
-		assertThat(node(1).userEvents()).hasSameSizeAs(sent);
-		this.simulation.network().conditions(LinkConditions.GOOD);
-		finish(node(0).cluster().flush());
-		run(1);
-		assertThat(node(1).userEvents()).isEqualTo(sent);
 	}
 
 	@Test
@@ -287,7 +260,7 @@ class EventBurstTests extends ClusterScenario {
 		finish(node(0).cluster().leave());
 		node(0).cluster().shutdown();
 		run(5);
-		assertThat(node(2).userEvents()).isEqualTo(sent);
+		assertThat(node(2).userEvents()).containsExactlyInAnyOrderElementsOf(sent);
 	}
 
 	private long exchanges() {

@@ -9,7 +9,6 @@ import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,8 +17,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** How long a leave takes, and what the other members see of it. */
 class LeaveTests extends ClusterScenario {
-
-	private static final Duration TWO_ROUND_TRIPS = Duration.ofMillis(20);
 
 	private static final Duration LIMIT = LeaveConfig.DEFAULT.propagateDelay();
 
@@ -39,17 +36,11 @@ class LeaveTests extends ClusterScenario {
 		assertThat(timeToLeave(node)).isLessThan(Duration.ofMillis(1));
 	}
 
-	@Test
-	@Tag("slow")
-	void aMemberOfALargeClusterHasLeftAsSoonAsAllOthersHaveAcknowledgedIt() {
-		aMemberHasLeftAsSoonAsAllOthersHaveAcknowledgedIt(80);
-	}
-
 	@ParameterizedTest
-	@ValueSource(ints = { 2, 5 })
-	void aMemberHasLeftAsSoonAsAllOthersHaveAcknowledgedIt(int members) {
+	@ValueSource(ints = { 2, 5, 40 })
+	void aMemberHasLeftWhenItsLeaveHasBeenGossiped(int members) {
 		form(members);
-		assertThat(timeToLeave(node(1))).isLessThan(TWO_ROUND_TRIPS);
+		assertThat(timeToLeave(node(1))).isLessThan(LIMIT);
 		node(1).cluster().shutdown();
 		assertThat(others(node(1)))
 			.allSatisfy((other) -> assertThat(other.statusOf("n1")).isEqualTo(MemberStatus.LEFT));
@@ -59,7 +50,7 @@ class LeaveTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@ValueSource(doubles = { 0.1, 0.3, 0.5 })
-	void whenPacketsAreLostAMemberRepeatsItsLeaveUntilAllHaveIt(double loss) {
+	void allMembersSeeALeaveDespitePacketLoss(double loss) {
 		form(6);
 		this.simulation.network().loss(loss);
 		// the caller learns of the end of the limit a moment later
@@ -72,10 +63,10 @@ class LeaveTests extends ClusterScenario {
 	}
 
 	@Test
-	void aMemberThatDoesNotAnswerDelaysALeaveForThePropagateDelayAtMost() {
+	void aPausedMemberDoesNotDelayALeaveAndStillSeesIt() {
 		form(4);
 		node(3).faults().pause(Duration.ofSeconds(3));
-		assertThat(timeToLeave(node(1))).isBetween(LIMIT, LIMIT.plusMillis(5));
+		assertThat(timeToLeave(node(1))).isLessThan(LIMIT);
 		node(1).cluster().shutdown();
 		run(60);
 		assertAllSawItLeave(node(1));
@@ -128,8 +119,6 @@ class LeaveTests extends ClusterScenario {
 					(gossip) -> gossip.withSeeds((join) -> join.withAddresses(seeds)));
 			this.nodes.remove(guest);
 			this.simulation.runFor(Duration.ofNanos(micros * 1000L));
-			// the members acknowledge it once they have checked the former address of its
-			// name
 			assertThat(timeToLeave(guest)).isLessThan(Duration.ofMillis(700));
 			finish(guest.cluster().shutdown());
 			run(60);
@@ -138,18 +127,6 @@ class LeaveTests extends ClusterScenario {
 				assertThat(node.statusOf("guest")).as(this.world::timeline).isIn(null, MemberStatus.LEFT);
 			}
 		}
-	}
-
-	@Test
-	void aGossipOnlyMemberGetsTheIntentBeforeTheDeparture() {
-		form(2, (config) -> config.withMemberlist(
-				(gossip) -> gossip.withGossip((settings) -> settings.withDirect(!gossip.name().equals("n0")))));
-		run(5);
-		node(1).cluster().leave();
-		this.simulation.runFor(Duration.ofMillis(100));
-		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.LEAVING);
-		run(1);
-		assertThat(node(0).changesOf("n1")).endsWith(MemberChange.LEFT).doesNotContain(MemberChange.FAILED);
 	}
 
 	private Duration timeToLeave(SimulatedMember node) {

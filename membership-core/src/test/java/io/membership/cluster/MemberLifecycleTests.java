@@ -188,12 +188,11 @@ class MemberLifecycleTests extends ClusterScenario {
 
 	@Test
 	void aForcedLeaveWithPruneOfOneThatIsLeavingForgetsItOnceItIsGone() {
-		// with direct broadcast, a member is leaving and gone in one packet
-		form(3, (config) -> config, (config) -> config.withGossip((gossip) -> gossip.withDirect(false)));
-		CompletableFuture<?> left = node(2).cluster().leave();
+		form(3);
+		node(2).cluster().announceLeave();
 		expect(() -> node(0).statusOf("n2") == MemberStatus.LEAVING, 5);
 		node(0).cluster().forceLeave("n2", true);
-		finish(left);
+		finish(node(2).cluster().leave());
 		node(2).cluster().shutdown();
 		expect(() -> node(0).cluster().member("n2").isEmpty() && node(1).cluster().member("n2").isEmpty(), 30);
 		assertThat(node(0).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.LEFT,

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 
-import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
@@ -31,23 +29,6 @@ class QueryTests extends ClusterScenario {
 		assertThat(heard.closed).isTrue();
 		assertThat(result.acks()).isEmpty();
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(queries(node)).containsExactly("load"));
-	}
-
-	@Test
-	void aQueryThatTheFullSendQueueRefusesDoesNotCountAsSent() {
-		SimulatedCluster small = SimulatedCluster.of(2)
-			.settings((config) -> config
-				.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(4 << 20))))
-			.start();
-		Cluster asker = small.members().get(0).cluster();
-		List<PendingQuery> queries = Stream
-			.generate(() -> asker.query(QueryRequest.of("load", new byte[800]), new Answers()))
-			.limit(2000)
-			.toList();
-		small.advance(Duration.ofSeconds(1));
-		assertThat(queries.get(0).sent()).isCompleted();
-		assertThat(queries.get(1999).sent()).isCompletedExceptionally();
-		assertThat(queries.get(1999).result()).isCompletedExceptionally();
 	}
 
 	@Test

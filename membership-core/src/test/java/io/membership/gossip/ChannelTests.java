@@ -59,7 +59,7 @@ class ChannelTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "sendBestEffort", "sendReliable", "broadcast", "broadcastDirect" })
+	@ValueSource(strings = { "sendBestEffort", "sendReliable", "broadcast" })
 	void aChannelNeverTakesAMessageOfTheApplication(String route) {
 		form(2);
 		Memberlist sender = this.cluster.members().get(0).memberlist();
@@ -74,8 +74,7 @@ class ChannelTests {
 						this.cluster.await(sender.sendBestEffort(receiver.memberlist().localMember(), message));
 					case "sendReliable" ->
 						this.cluster.await(sender.sendReliable(receiver.memberlist().localMember(), message));
-					case "broadcast" -> sender.broadcast(Broadcast.unique(message));
-					default -> sender.broadcastDirect(Broadcast.unique(message));
+					default -> sender.broadcast(Broadcast.unique(message));
 				}
 			}
 		}

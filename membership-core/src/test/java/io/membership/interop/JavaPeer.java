@@ -151,8 +151,8 @@ final class JavaPeer implements Peer, EventDelegate, UserDelegate, ConflictDeleg
 		this.memberlist.broadcast(Broadcast.unique(bytes(message)));
 	}
 
-	void broadcastDirect(String message, Runnable finished) {
-		this.memberlist.broadcastDirect(Broadcast.unique(bytes(message), finished));
+	void broadcast(String message, Runnable finished) {
+		this.memberlist.broadcast(Broadcast.unique(bytes(message), finished));
 	}
 
 	@Override

@@ -116,7 +116,7 @@ class MemberlistInteropTests {
 	}
 
 	@Test
-	void aDirectBroadcastReachesAJavaMemberDirectlyAndAGoMemberByGossip() {
+	void aBroadcastReachesAJavaMemberAndAGoMemberAndThenFinishes() {
 		JavaPeer sender = (JavaPeer) this.cluster.start(Kind.JAVA.namedInCluster("sender"));
 		Peer java = joined(sender, Kind.JAVA.namedInCluster("java"));
 		Peer go = this.cluster.start(Kind.GO.namedInCluster("go"));
@@ -124,13 +124,13 @@ class MemberlistInteropTests {
 		this.cluster.awaitAgreement(sender, java, go);
 		AtomicBoolean finished = new AtomicBoolean();
 
-		sender.broadcastDirect("to all", () -> finished.set(true));
+		sender.broadcast("to all", () -> finished.set(true));
 
 		eventually().untilAsserted(() -> {
 			assertThat(finished).isTrue();
-			// gossip repeats a message, direct broadcast does not
+			// gossip repeats a message
 			assertThat(go.messages()).containsOnly("to all");
-			assertThat(java.messages()).containsExactly("to all");
+			assertThat(java.messages()).containsOnly("to all");
 		});
 	}
 

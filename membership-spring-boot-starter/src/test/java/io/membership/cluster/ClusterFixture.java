@@ -23,7 +23,7 @@ public final class ClusterFixture {
 	public static void countEverything(Cluster cluster) {
 		ClusterCounters counters = (ClusterCounters) cluster.metrics();
 		Arrays.stream(Counter.values()).forEach(counters::increment);
-		Arrays.stream(Gauge.values()).forEach((gauge) -> counters.set(gauge, 1));
+		Arrays.stream(Gauge.values()).forEach((gauge) -> counters.observe(gauge, () -> 1));
 	}
 
 }

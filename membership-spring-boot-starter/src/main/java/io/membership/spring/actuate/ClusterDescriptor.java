@@ -30,13 +30,12 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param quorum whether the local member sees enough of the cluster to act for it
  * @param jobs the jobs for which the local member is a candidate, with their owners
  * @param broadcastQueue broadcasts waiting to be gossiped
- * @param directBroadcast retransmissions, losses and back pressure of direct broadcast
  * @param serf details of Serf's protocol; absent with memberlist's
  * @param sections what the {@link ClusterEndpointContributor contributors} have added
  * @since 0.1.0
  */
 public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int total, Counts counts, Quorum quorum,
-		List<Job> jobs, BroadcastQueue broadcastQueue, DirectBroadcast directBroadcast, @Nullable Serf serf,
+		List<Job> jobs, BroadcastQueue broadcastQueue,  @Nullable Serf serf,
 		Map<String, Object> sections) implements OperationResponseBody {
 
 	/**
@@ -58,7 +57,7 @@ public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int t
 					.stream()
 					.map((job) -> new Job(job.key(), job.owner().map(ClusterMember::name).orElse(null)))
 					.toList(),
-				BroadcastQueue.of(node.memberlist().metrics()), DirectBroadcast.of(node.memberlist().metrics()),
+				BroadcastQueue.of(node.memberlist().metrics()), 
 				node.cluster().map(Serf::of).orElse(null), sections);
 	}
 
@@ -180,29 +179,6 @@ public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int t
 			return new BroadcastQueue(metrics.broadcastQueueDepth(), metrics.broadcastQueueBytes(),
 					metrics.userBroadcastQueueDepth(), metrics.count(Counter.TRANSMITS),
 					metrics.count(Counter.BROADCASTS_DROPPED));
-		}
-
-	}
-
-	/**
-	 * Totals of direct broadcast since the local member started.
-	 *
-	 * @param retransmits number of packets that it retransmitted
-	 * @param lost number of messages of other members that it missed
-	 * @param refused number of its messages that were refused because the send queue was
-	 * full
-	 * @param abandoned number of its messages that were unacknowledged when it stopped
-	 * @param backPressureSeconds time during which its messages waited for receivers
-	 * @param gossipOnlyMembers current number of members that it reaches by gossip only
-	 */
-	public record DirectBroadcast(long retransmits, long lost, long refused, long abandoned, double backPressureSeconds,
-			int gossipOnlyMembers) {
-
-		static DirectBroadcast of(MemberlistMetrics metrics) {
-			return new DirectBroadcast(metrics.count(Counter.DIRECT_RETRANSMITS),
-					metrics.count(Counter.DIRECT_BROADCASTS_LOST), metrics.count(Counter.DIRECT_REFUSED),
-					metrics.count(Counter.DIRECT_ABANDONED), metrics.count(Counter.DIRECT_BACK_PRESSURE_NANOS) / 1e9,
-					metrics.gossipOnlyMembers());
 		}
 
 	}

@@ -37,16 +37,6 @@ final class CompositeUserDelegate implements UserDelegate {
 	}
 
 	@Override
-	public void directMessage(String sender, byte[] message) {
-		CompositeDelegates.tell(this.all, (delegate) -> delegate.directMessage(sender, message.clone()));
-	}
-
-	@Override
-	public void messagesLost(String sender, long count) {
-		CompositeDelegates.tell(this.all, (delegate) -> delegate.messagesLost(sender, count));
-	}
-
-	@Override
 	public byte[] localState(boolean join) {
 		return this.withState.isEmpty() ? NO_STATE : this.withState.get(0).localState(join);
 	}

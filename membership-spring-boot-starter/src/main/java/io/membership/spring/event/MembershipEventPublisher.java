@@ -24,9 +24,8 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * Publishes the events of the cluster as application events: {@link MembershipEvent},
  * {@link UserEvent}, {@link QueryEvent} and {@link NameConflictEvent}; with memberlist's
  * protocol {@link MembershipEvent} and {@link UserMessageEvent}; with either
- * {@link MessagesLostEvent} and {@link CoordinationApplicationEvent}. Events that arrive
- * before the {@linkplain ContextRefreshedEvent context is refreshed} are published
- * afterward.
+ * {@link CoordinationApplicationEvent}. Events that arrive before the
+ * {@linkplain ContextRefreshedEvent context is refreshed} are published afterward.
  * <p>
  * Membership changes are published sequentially and in order, as are user events. Queries
  * are published concurrently, so that any listener can send queries. An exception from a
@@ -68,7 +67,7 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 		ClusterListener listener = (event) -> publish(node, cluster, event);
 		add(cluster.subscribePaused(listener,
 				Set.of(ClusterEvent.MembersChanged.class, ClusterEvent.NameConflict.class)));
-		add(cluster.subscribePaused(listener, Set.of(ClusterEvent.User.class, ClusterEvent.MessagesLost.class)));
+		add(cluster.subscribePaused(listener, Set.of(ClusterEvent.User.class)));
 		add(cluster.subscribePaused((event) -> onQueryThread(() -> publish(node, cluster, event)),
 				Set.of(ClusterEvent.Query.class)));
 	}
@@ -81,9 +80,6 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 		}
 		else if (event instanceof ClusterEvent.User user) {
 			publish(node, new UserEvent(cluster, user));
-		}
-		else if (event instanceof ClusterEvent.MessagesLost lost) {
-			publish(node, new MessagesLostEvent(node, lost.sender(), lost.count()));
 		}
 		else if (event instanceof ClusterEvent.Query query) {
 			publish(node, new QueryEvent(cluster, query.query()));
@@ -120,11 +116,6 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 		@Override
 		public void message(byte[] message) {
 			publish(this.node, new UserMessageEvent(this.node.memberlist(), message));
-		}
-
-		@Override
-		public void messagesLost(String sender, long count) {
-			publish(this.node, new MessagesLostEvent(this.node, sender, count));
 		}
 
 	}

@@ -85,10 +85,6 @@ public enum ClusterMeter implements MeterDefinition {
 	BROADCAST_BACK_PRESSURE("membership.broadcast.back.pressure", Meter.Type.COUNTER, "seconds",
 			"Time during which this member's direct broadcasts waited for receivers, summed over all topics."),
 
-	/** Members without direct broadcast. */
-	BROADCAST_GOSSIP_ONLY("membership.broadcast.gossip.only", Meter.Type.GAUGE, "members",
-			"Other members that this member reaches by gossip only, such as Serf agents."),
-
 	/** Probes by outcome. */
 	PROBES("membership.probes", Meter.Type.COUNTER, "probes",
 			"Probes by outcome: direct ack, ack late or through a helper, answered by TCP only (UDP does not work between "

@@ -105,8 +105,6 @@ public final class GossipMeters implements MeterBinder, AopInfrastructureBean {
 		undelivered(registry, "abandoned", Counter.DIRECT_ABANDONED);
 		counter(registry, ClusterMeter.BROADCAST_BACK_PRESSURE, Tags.empty(),
 				(metrics) -> metrics.count(Counter.DIRECT_BACK_PRESSURE_NANOS) / NANOS_PER_SECOND);
-		gauge(registry, ClusterMeter.BROADCAST_GOSSIP_ONLY, Tags.empty(),
-				(member) -> member.metrics().gossipOnlyMembers());
 	}
 
 	private void undelivered(MeterRegistrar registry, String reason, Counter counter) {

@@ -49,7 +49,6 @@ class ClusterEndpointTests {
 		assertThat(cluster.total()).isEqualTo(5);
 		assertThat(cluster.counts()).isEqualTo(new ClusterDescriptor.Counts(2, 1, 2, 1, 0));
 		assertThat(cluster.broadcastQueue()).isEqualTo(new ClusterDescriptor.BroadcastQueue(5, 700, 3, 1, 1));
-		assertThat(cluster.directBroadcast()).isEqualTo(new ClusterDescriptor.DirectBroadcast(1, 1, 1, 1, 1, 0));
 	}
 
 	@Test

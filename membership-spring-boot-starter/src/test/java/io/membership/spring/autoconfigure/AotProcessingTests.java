@@ -77,7 +77,7 @@ class AotProcessingTests {
 				SuspicionProperties.class, PushPullProperties.class, TransportProperties.class,
 				VersionsProperties.class, LeaveProperties.class, MetricsProperties.class, ClusterDescriptor.class,
 				ClusterDescriptor.Self.class, ClusterDescriptor.Counts.class, ClusterDescriptor.BroadcastQueue.class,
-				ClusterDescriptor.DirectBroadcast.class, MemberDescriptor.class, ForgetDescriptor.class,
+				 MemberDescriptor.class, ForgetDescriptor.class,
 				ErrorDescriptor.class, MembershipServicesProperties.class,
 				MembershipServicesProperties.Registration.class, MembershipServicesProperties.Consul.class,
 				ClusterServicesDescriptor.class, ClusterServicesDescriptor.Local.class,

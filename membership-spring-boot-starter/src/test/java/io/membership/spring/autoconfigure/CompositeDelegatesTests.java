@@ -185,28 +185,6 @@ class CompositeDelegatesTests {
 			.withMessageContaining(WithState.class.getName());
 	}
 
-	@Test
-	void everyUserDelegateGetsTheSenderOfADirectBroadcastAndReportsOfLoss() {
-		List<String> calls = new ArrayList<>();
-		UserDelegate delegate = new UserDelegate() {
-
-			@Override
-			public void directMessage(String sender, byte[] message) {
-				calls.add(sender);
-			}
-
-			@Override
-			public void messagesLost(String sender, long count) {
-				calls.add(count + " of " + sender);
-			}
-
-		};
-		UserDelegate both = CompositeDelegates.user(Stream.of(delegate, delegate));
-		both.directMessage("a", new byte[1]);
-		both.messagesLost("a", 3);
-		assertThat(calls).containsExactly("a", "a", "3 of a", "3 of a");
-	}
-
 	private static final class WithState implements UserDelegate {
 
 		@Override

@@ -6,7 +6,6 @@ import java.util.function.IntSupplier;
 import io.membership.cluster.BroadcastLimits;
 import io.membership.cluster.ClusterMetrics;
 import io.membership.gossip.internal.node.LayerContext;
-import io.membership.gossip.internal.send.Disseminator;
 
 /**
  * Serf's three queues of broadcasts. Gossip drains them in this order: intents, queries,
@@ -16,8 +15,6 @@ public final class Broadcasts {
 
 	private final ClusterContext context;
 
-	private final Disseminator disseminator;
-
 	private final SerfBroadcastQueue intents;
 
 	private final SerfBroadcastQueue queries;
@@ -26,12 +23,11 @@ public final class Broadcasts {
 
 	public Broadcasts(ClusterContext context, LayerContext gossip, IntSupplier members, IntSupplier maxBytes) {
 		this.context = context;
-		this.disseminator = gossip.broadcasts();
 		BroadcastLimits limits = context.config().broadcasts();
 		IntSupplier limit = () -> (limits.minDepth() > 0) ? Math.max(limits.minDepth(), 2 * members.getAsInt())
 				: limits.maxDepth();
 		// gossip drains its queues in the order of their creation
-		this.intents = new SerfBroadcastQueue("intent", gossip.broadcasts().newMembershipQueue(), limit, maxBytes,
+		this.intents = new SerfBroadcastQueue("intent", gossip.broadcasts().newUpdateQueue(), limit, maxBytes,
 				context.metrics(), ClusterMetrics.Gauge.INTENT_QUEUE);
 		this.queries = new SerfBroadcastQueue("query", gossip.broadcasts().newMessageQueue(false), limit, maxBytes,
 				context.metrics(), ClusterMetrics.Gauge.QUERY_QUEUE);
@@ -42,11 +38,6 @@ public final class Broadcasts {
 	/** Starts the periodic check of the queue depths. */
 	public void start() {
 		this.context.after(this.context.config().broadcasts().checkInterval(), this::check);
-	}
-
-	/** Returns whether the messages of a member arrive directly and by gossip. */
-	public boolean arrivesBothWays(String name) {
-		return this.disseminator.arrivesBothWays(name);
 	}
 
 	public SerfBroadcastQueue intents() {

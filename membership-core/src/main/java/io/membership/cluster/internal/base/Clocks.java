@@ -20,15 +20,10 @@ public record Clocks(LamportClock member, LamportClock event, LamportClock query
 		Runnable refused = () -> metrics.increment(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED);
 		Clocks clocks = new Clocks(new LamportClock(wallClock, refused), new LamportClock(wallClock, refused),
 				new LamportClock(wallClock, refused));
-		clocks.show(metrics);
+		metrics.observe(ClusterMetrics.Gauge.MEMBER_TIME, clocks.member::time);
+		metrics.observe(ClusterMetrics.Gauge.EVENT_TIME, clocks.event::time);
+		metrics.observe(ClusterMetrics.Gauge.QUERY_TIME, clocks.query::time);
 		return clocks;
-	}
-
-	/** Publishes the times to readers on other threads. */
-	public void show(ClusterCounters metrics) {
-		metrics.set(ClusterMetrics.Gauge.MEMBER_TIME, this.member.time());
-		metrics.set(ClusterMetrics.Gauge.EVENT_TIME, this.event.time());
-		metrics.set(ClusterMetrics.Gauge.QUERY_TIME, this.query.time());
 	}
 
 }

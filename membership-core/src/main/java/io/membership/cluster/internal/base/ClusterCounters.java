@@ -2,8 +2,10 @@ package io.membership.cluster.internal.base;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 
 import io.membership.MemberStatus;
@@ -15,7 +17,7 @@ public final class ClusterCounters implements ClusterMetrics {
 
 	private final AtomicLongArray counters = new AtomicLongArray(Counter.values().length);
 
-	private final AtomicLongArray gauges = new AtomicLongArray(Gauge.values().length);
+	private final Map<Gauge, LongSupplier> gauges = new ConcurrentHashMap<>();
 
 	private final Map<MemberStatus, IntSupplier> members = new EnumMap<>(MemberStatus.class);
 
@@ -34,7 +36,7 @@ public final class ClusterCounters implements ClusterMetrics {
 
 	@Override
 	public long value(Gauge gauge) {
-		return this.gauges.get(gauge.ordinal());
+		return this.gauges.getOrDefault(gauge, () -> 0).getAsLong();
 	}
 
 	@Override
@@ -56,8 +58,9 @@ public final class ClusterCounters implements ClusterMetrics {
 		this.counters.addAndGet(counter.ordinal(), count);
 	}
 
-	public void set(Gauge gauge, long value) {
-		this.gauges.set(gauge.ordinal(), value);
+	/** Sets the source of a gauge, which any thread may call. */
+	public void observe(Gauge gauge, LongSupplier source) {
+		this.gauges.put(gauge, source);
 	}
 
 }

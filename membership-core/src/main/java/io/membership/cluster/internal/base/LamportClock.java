@@ -29,7 +29,8 @@ public final class LamportClock {
 
 	private final Runnable onRefused;
 
-	private long time = 1;
+	/** Written on the event loop, and read by gauges on any thread. */
+	private volatile long time = 1;
 
 	private boolean started;
 
@@ -59,7 +60,9 @@ public final class LamportClock {
 	 */
 	public long increment() {
 		correct();
-		return ++this.time;
+		long next = this.time + 1;
+		this.time = next;
+		return next;
 	}
 
 	/**

@@ -6,8 +6,9 @@ import java.util.function.IntSupplier;
 
 import io.membership.cluster.ClusterMetrics;
 import io.membership.gossip.internal.send.BroadcastQueue;
-import io.membership.gossip.internal.table.Origin;
 import io.membership.runtime.RateLimit;
+import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,18 +32,13 @@ public final class SerfBroadcastQueue {
 
 	private final IntSupplier maxBytes;
 
-	private final ClusterCounters metrics;
-
-	private final ClusterMetrics.Gauge gauge;
-
 	SerfBroadcastQueue(String name, BroadcastQueue lane, IntSupplier limit, IntSupplier maxBytes,
 			ClusterCounters metrics, ClusterMetrics.Gauge gauge) {
 		this.name = name;
 		this.lane = lane;
 		this.limit = limit;
 		this.maxBytes = maxBytes;
-		this.metrics = metrics;
-		this.gauge = gauge;
+		metrics.observe(gauge, lane::size);
 	}
 
 	/**
@@ -66,31 +62,32 @@ public final class SerfBroadcastQueue {
 	}
 
 	/**
-	 * Disseminates a message. One that is larger than a packet, which a member with
-	 * larger packets may have sent, is not relayed.
-	 * @param encoded the bytes
-	 * @param finished called when it has been sent and its gossip has ended
-	 * @return {@code false} if a local message was refused because the queue is full
+	 * Disseminates a message of this member.
+	 * @param encoded the bytes, which must fit into a packet
+	 * @param finished called when its copies have been sent and its gossip has ended
 	 */
-	public boolean spread(byte[] encoded, Origin origin, @Nullable Runnable finished) {
-		if (origin != Origin.LOCAL && !fits(encoded)) {
-			logger.atDebug()
-				.addKeyValue("queue", this.name)
-				.addKeyValue("bytes", encoded.length)
-				.log("A message is larger than a packet and is not passed on");
-			return true;
-		}
-		boolean accepted = this.lane.spread(encoded, origin, () -> {
-			show();
-			if (finished != null) {
-				finished.run();
-			}
-		});
-		if (this.lane.size() > 0) {
+	public void originate(byte[] encoded, @Nullable Runnable finished) {
+		this.lane.originate(wrap(encoded), null, finished);
+		this.lane.prune(this.limit.getAsInt());
+	}
+
+	/**
+	 * Gossips a message of another member. One that is larger than a packet, which a
+	 * member with larger packets may have sent, is not relayed.
+	 * @param encoded the bytes
+	 */
+	public void relay(byte[] encoded) {
+		if (fits(encoded)) {
+			this.lane.gossip(wrap(encoded), null);
 			this.lane.prune(this.limit.getAsInt());
 		}
-		show();
-		return accepted;
+		else {
+			logger.debug("A message of {} bytes is larger than a packet and is not relayed", encoded.length);
+		}
+	}
+
+	private static byte[] wrap(byte[] payload) {
+		return MessageCodec.encode(new Message.User(payload));
 	}
 
 	/**
@@ -99,7 +96,7 @@ public final class SerfBroadcastQueue {
 	 */
 	public void queueFew(List<byte[]> encoded) {
 		if (encoded.stream().mapToInt((message) -> message.length).sum() <= this.maxBytes.getAsInt()) {
-			encoded.forEach((message) -> spread(message, Origin.GOSSIP, null));
+			encoded.forEach(this::relay);
 		}
 	}
 
@@ -118,10 +115,6 @@ public final class SerfBroadcastQueue {
 			.addKeyValue("depth", this.lane.size())
 			.log("The {} queue has {} broadcasts waiting to be gossiped", this.name, this.lane.size());
 		return true;
-	}
-
-	private void show() {
-		this.metrics.set(this.gauge, this.lane.size());
 	}
 
 }

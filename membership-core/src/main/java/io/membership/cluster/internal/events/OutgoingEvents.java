@@ -2,9 +2,7 @@ package io.membership.cluster.internal.events;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
@@ -13,7 +11,6 @@ import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.LamportBuffer;
 import io.membership.cluster.internal.members.Members;
-import io.membership.gossip.internal.node.LayerContext;
 import io.membership.runtime.LoopCalls;
 import io.membership.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +22,8 @@ import org.slf4j.LoggerFactory;
  * to the event loop.
  * <p>
  * An event gets its Lamport time when it is released, and only a few released events may
- * wait for room in the send buffer or for the end of their gossip. That passes on the
- * back pressure of direct broadcast, and keeps gossip within the Lamport buffer of Serf
- * agents, which reject an event that is 512 times old.
+ * wait for the end of their gossip. That keeps a burst within the Lamport buffers of the
+ * receivers, which reject an event that is 512 times old.
  */
 public final class OutgoingEvents {
 
@@ -43,8 +39,6 @@ public final class OutgoingEvents {
 	private static final Duration POLL = Duration.ofMillis(2);
 
 	private final ClusterContext context;
-
-	private final LayerContext gossip;
 
 	private final UserEvents events;
 
@@ -67,12 +61,13 @@ public final class OutgoingEvents {
 
 	private int inFlight;
 
+	/** Runs when no event is left to send. */
+	private @Nullable Runnable whenSent;
+
 	private boolean scheduled;
 
-	public OutgoingEvents(ClusterContext context, LayerContext gossip, UserEvents events, Members members,
-			BooleanSupplier backlogged) {
+	public OutgoingEvents(ClusterContext context, UserEvents events, Members members, BooleanSupplier backlogged) {
 		this.context = context;
-		this.gossip = gossip;
 		this.events = events;
 		this.members = members;
 		this.backlogged = backlogged;
@@ -89,21 +84,14 @@ public final class OutgoingEvents {
 			refuse(result);
 			return;
 		}
-		this.waiting.add(new Draft(content, result, new ArrayList<>(0)));
+		this.waiting.add(new Draft(content, result));
 		advance();
 	}
 
-	/**
-	 * Runs an action when all members have acknowledged the events and other broadcasts
-	 * so far.
-	 */
-	public void flush(Runnable acknowledged) {
-		if (this.waiting.isEmpty()) {
-			this.gossip.flush(acknowledged);
-		}
-		else {
-			this.waiting.getLast().flushes().add(acknowledged);
-		}
+	/** Runs an action once all events have been sent and gossiped. */
+	public void whenSent(Runnable action) {
+		this.whenSent = action;
+		advance();
 	}
 
 	/**
@@ -121,7 +109,7 @@ public final class OutgoingEvents {
 			this.forgotten = 0;
 		}
 		while (!this.unsent.isEmpty()) {
-			this.waiting.addFirst(new Draft(this.unsent.removeLast(), null, new ArrayList<>(0)));
+			this.waiting.addFirst(new Draft(this.unsent.removeLast(), null));
 		}
 		// after the others have become members
 		advanceAfter(Duration.ZERO);
@@ -137,7 +125,7 @@ public final class OutgoingEvents {
 		}
 	}
 
-	private void refuse(LoopCalls.@Nullable Result<@Nullable Void> result) {
+	private void refuse(LoopCalls.Result<@Nullable Void> result) {
 		this.context.metrics().increment(ClusterMetrics.Counter.EVENTS_NOT_SENT);
 		String problem = "User event refused: " + this.waiting.size()
 				+ " events wait to be sent, the limit of membership.events.queue-capacity. "
@@ -145,25 +133,34 @@ public final class OutgoingEvents {
 		if (this.warnings.tryAcquire(this.context.now())) {
 			logger.atWarn().addKeyValue("waiting", this.waiting.size()).log("{}", problem);
 		}
-		if (result != null) {
-			result.fail(new IllegalStateException(problem));
-		}
+		result.fail(new IllegalStateException(problem));
 	}
 
 	private void advance() {
-		while (!this.waiting.isEmpty() && this.inFlight < this.window) {
+		// the gossip of an event does not end while there is nobody to receive it
+		boolean alone = !this.members.hasOthers();
+		while (!this.waiting.isEmpty() && (this.inFlight < this.window || alone)) {
 			if (this.backlogged.getAsBoolean()) {
 				advanceAfter(POLL);
 				return;
 			}
 			Draft draft = this.waiting.remove();
 			release(draft.content(), draft.result());
-			draft.flushes().forEach(this.gossip::flush);
+		}
+		Runnable action = this.whenSent;
+		if (action != null && this.waiting.isEmpty() && (this.inFlight == 0 || alone)) {
+			this.whenSent = null;
+			action.run();
 		}
 	}
 
+	/** Called when a member has gone, which may have been the last receiver. */
+	public void memberGone() {
+		advanceAfter(Duration.ZERO);
+	}
+
 	private void advanceAfter(Duration delay) {
-		if (!this.scheduled && !this.waiting.isEmpty()) {
+		if (!this.scheduled && (!this.waiting.isEmpty() || this.whenSent != null)) {
 			this.scheduled = true;
 			this.context.after(delay, () -> {
 				this.scheduled = false;
@@ -174,19 +171,16 @@ public final class OutgoingEvents {
 
 	private void release(EventContent content, LoopCalls.@Nullable Result<@Nullable Void> result) {
 		try {
-			// direct broadcast retains events for a failed member
+			// a failed member gets the events by push/pull when it returns
 			if (!this.members.hasOthers() && this.members.in(MemberStatus.FAILED).isEmpty()) {
 				if (result != null) {
 					this.events.deliverHere(content);
 				}
 				keep(content);
 			}
-			else if (this.events.send(content, result != null, this::finished)) {
-				this.inFlight++;
-			}
 			else {
-				refuse(result);
-				return;
+				this.events.send(content, result != null, this::finished);
+				this.inFlight++;
 			}
 			if (result != null) {
 				result.complete(null);
@@ -216,10 +210,8 @@ public final class OutgoingEvents {
 	 * @param content the event
 	 * @param result completed on release; {@code null} if the event was already delivered
 	 * while this member was alone
-	 * @param flushes the calls of {@link #flush} that followed it
 	 */
-	private record Draft(EventContent content, LoopCalls.@Nullable Result<@Nullable Void> result,
-			List<Runnable> flushes) {
+	private record Draft(EventContent content, LoopCalls.@Nullable Result<@Nullable Void> result) {
 	}
 
 }

@@ -17,10 +17,8 @@ import io.membership.cluster.TraceParent;
 import io.membership.cluster.internal.base.Broadcasts;
 import io.membership.cluster.internal.base.Clocks;
 import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.internal.base.EventDispatcher;
 import io.membership.cluster.internal.base.LamportBuffer;
-import io.membership.cluster.internal.members.Members;
-import io.membership.gossip.MemberlistMetrics;
-import io.membership.gossip.internal.table.Origin;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.RateLimit;
 import io.membership.wire.SerfCodec;
@@ -31,9 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stamps, deduplicates, relays and delivers user events. Gossip and push/pull deliver an
- * event once if it is not older than the Lamport buffer; a direct broadcast is delivered
- * whatever its time. Confined to the event loop.
+ * Stamps, deduplicates, relays and delivers user events. An event is delivered once if it
+ * is not older than the Lamport buffer. Confined to the event loop.
  */
 public final class UserEvents {
 
@@ -50,23 +47,13 @@ public final class UserEvents {
 
 	private final Broadcasts broadcasts;
 
-	private final Members members;
-
-	private final GossipCopies copies;
-
-	private final MemberlistMetrics gossip;
+	private final EventDispatcher dispatcher;
 
 	/** The times from {@link #checked} on for which an event has arrived. */
 	private final NavigableSet<Long> times = new TreeSet<>(Long::compareUnsigned);
 
 	/** The first time that has not been checked for a missing event. */
 	private long checked;
-
-	/** The times of local events that wait for room in the send buffer. */
-	private final NavigableSet<Long> queued = new TreeSet<>(Long::compareUnsigned);
-
-	/** Whether some events arrive only by gossip. A partition does not change it. */
-	private boolean dependsOnGossip;
 
 	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(1));
 
@@ -78,14 +65,11 @@ public final class UserEvents {
 	/** Whether this member has exchanged its state in this run. */
 	private boolean settled;
 
-	public UserEvents(ClusterContext context, Clocks clocks, Broadcasts broadcasts, Members members,
-			GossipCopies copies, MemberlistMetrics gossip) {
+	public UserEvents(ClusterContext context, Clocks clocks, Broadcasts broadcasts, EventDispatcher dispatcher) {
 		this.context = context;
 		this.clocks = clocks;
 		this.broadcasts = broadcasts;
-		this.members = members;
-		this.copies = copies;
-		this.gossip = gossip;
+		this.dispatcher = dispatcher;
 		// a restarted member has already seen the earlier events
 		this.checked = clocks.event().time();
 		this.buffer = new LamportBuffer<>(clocks.event(), context.config().events().buffer(),
@@ -97,28 +81,16 @@ public final class UserEvents {
 	 * Gives an event of this member its time, and sends it to the others.
 	 * @param here whether to deliver it to this member, too
 	 * @param finished called when it has been sent and gossiped
-	 * @return {@code false} if the queue is full
 	 * @throws IllegalArgumentException if it is too large
 	 */
-	boolean send(EventContent content, boolean here, Runnable finished) {
+	void send(EventContent content, boolean here, Runnable finished) {
 		SerfMessage.UserEvent event = next(content);
-		Runnable sent = () -> {
-			this.queued.remove(event.ltime());
-			finished.run();
-		};
-		if (!this.broadcasts.events().spread(here ? encode(event) : encoded(event), Origin.LOCAL, sent)) {
-			return false;
-		}
-		if (this.context.config().memberlist().gossip().direct() && this.gossip.gossipOnlyMembers() == 0) {
-			this.queued.add(event.ltime());
-		}
+		this.broadcasts.events().originate(here ? encode(event) : encoded(event), finished);
 		this.clocks.event().increment();
 		remember(event);
 		if (here) {
-			this.copies.local(toEvent(event));
+			deliver(event);
 		}
-		this.clocks.show(this.context.metrics());
-		return true;
 	}
 
 	/**
@@ -132,8 +104,7 @@ public final class UserEvents {
 		this.clocks.event().increment();
 		this.times.add(event.ltime());
 		countMissing();
-		this.copies.local(toEvent(event));
-		this.clocks.show(this.context.metrics());
+		deliver(event);
 	}
 
 	private SerfMessage.UserEvent next(EventContent content) {
@@ -178,19 +149,10 @@ public final class UserEvents {
 	 * Handles a received event.
 	 * @param message its bytes, which are relayed unchanged if it is new
 	 */
-	public void receive(SerfMessage.UserEvent event, byte[] message, Origin origin) {
-		if (isOversized(event)) {
-			return;
-		}
-		boolean unseen = remember(event);
-		if (origin == Origin.DIRECT) {
-			this.copies.direct(toEvent(event));
-		}
-		else if (unseen) {
-			copy(event);
-		}
-		if (unseen) {
-			this.broadcasts.events().spread(message, origin, null);
+	public void receive(SerfMessage.UserEvent event, byte[] message) {
+		if (!isOversized(event) && remember(event)) {
+			deliver(event);
+			this.broadcasts.events().relay(message);
 		}
 	}
 
@@ -207,14 +169,10 @@ public final class UserEvents {
 		return oversized;
 	}
 
-	private void copy(SerfMessage.UserEvent event) {
-		boolean hasDirectPeers = this.members.presentCount() - 1 > this.gossip.gossipOnlyMembers();
-		this.copies.copy(toEvent(event), this.settled && hasDirectPeers);
-	}
-
-	private static ClusterEvent.User toEvent(SerfMessage.UserEvent event) {
-		return new ClusterEvent.User(event.ltime(), event.name(), WireBytes.orEmpty(event.payload()), event.coalesce(),
-				TraceParent.orNull(event.traceParent()));
+	private void deliver(SerfMessage.UserEvent event) {
+		this.context.metrics().increment(ClusterMetrics.Counter.USER_EVENTS);
+		this.dispatcher.dispatch(new ClusterEvent.User(event.ltime(), event.name(), WireBytes.orEmpty(event.payload()),
+				event.coalesce(), TraceParent.orNull(event.traceParent())));
 	}
 
 	/** Adds an event to the Lamport buffer, and returns whether it is new there. */
@@ -234,11 +192,8 @@ public final class UserEvents {
 	 * gossip cannot deliver it anymore.
 	 */
 	private void countMissing() {
-		if (this.members.hasOthers()) {
-			this.dependsOnGossip = this.gossip.gossipOnlyMembers() > 0;
-		}
 		long missing = skipTo(this.buffer.floor());
-		if (missing > 0 && (this.joined || this.settled) && this.dependsOnGossip) {
+		if (missing > 0 && (this.joined || this.settled)) {
 			this.context.metrics().add(ClusterMetrics.Counter.EVENTS_TOO_OLD, missing);
 			long total = this.context.metrics().count(ClusterMetrics.Counter.EVENTS_TOO_OLD);
 			if (this.warnings.tryAcquire(this.context.now())) {
@@ -267,11 +222,7 @@ public final class UserEvents {
 	public List<SerfMessage.@Nullable EventSlot> slots() {
 		List<SerfMessage.@Nullable EventSlot> slots = new ArrayList<>(this.context.config().events().buffer());
 		for (LamportBuffer.Slot<SerfMessage.Event> slot : this.buffer.slots()) {
-			// receivers do not know that such events are coming, so a copy could overtake
-			// earlier ones
-			if (this.queued.floor(slot.time()) == null) {
-				slots.add(new SerfMessage.EventSlot(slot.time(), slot.entries()));
-			}
+			slots.add(new SerfMessage.EventSlot(slot.time(), slot.entries()));
 		}
 		while (slots.size() < this.context.config().events().buffer()) {
 			slots.add(null);
@@ -314,7 +265,7 @@ public final class UserEvents {
 					SerfMessage.UserEvent one = new SerfMessage.UserEvent(slot.ltime(), event.name(), event.payload(),
 							false);
 					if (!isOversized(one) && remember(one)) {
-						copy(one);
+						deliver(one);
 						missed.add(SerfCodec.encode(one));
 					}
 				}

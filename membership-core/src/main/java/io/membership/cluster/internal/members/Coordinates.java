@@ -81,7 +81,8 @@ public final class Coordinates {
 
 	private void tell() {
 		Coordinate now = this.own.coordinate();
-		this.metrics.set(ClusterMetrics.Gauge.COORDINATE_RESETS, this.own.resets());
+		long resets = this.own.resets();
+		this.metrics.observe(ClusterMetrics.Gauge.COORDINATE_RESETS, () -> resets);
 		this.ackPayload
 			.accept(new CoordinatePayload(now.vector(), now.error(), now.adjustment(), now.height()).encode());
 	}

@@ -6,7 +6,6 @@ import io.membership.cluster.internal.base.Broadcasts;
 import io.membership.cluster.internal.base.Clocks;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.ClusterSnapshot;
-import io.membership.gossip.internal.table.Origin;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
 
@@ -46,8 +45,7 @@ public final class Intents {
 	public void join() {
 		SerfMessage.Join join = new SerfMessage.Join(this.clocks.member().time(), this.context.name());
 		this.rules.join(join);
-		this.broadcasts.intents().spread(SerfCodec.encode(join), Origin.LOCAL, null);
-		this.clocks.show(this.context.metrics());
+		this.broadcasts.intents().originate(SerfCodec.encode(join), null);
 	}
 
 	/**
@@ -72,12 +70,14 @@ public final class Intents {
 		SerfMessage.Leave leave = new SerfMessage.Leave(this.clocks.member().time(), node, prune);
 		this.clocks.member().increment();
 		this.rules.leave(leave);
-		this.clocks.show(this.context.metrics());
 		boolean alone = this.members.in(MemberStatus.ALIVE)
 			.stream()
 			.allMatch((entry) -> entry.name().equals(this.context.name()));
-		if (alone || !this.broadcasts.intents().spread(SerfCodec.encode(leave), Origin.LOCAL, announced)) {
+		if (alone) {
 			announced.run();
+		}
+		else {
+			this.broadcasts.intents().originate(SerfCodec.encode(leave), announced);
 		}
 	}
 
@@ -85,9 +85,9 @@ public final class Intents {
 	 * Applies a received join intent.
 	 * @param message its bytes, which are relayed unchanged if the intent is new
 	 */
-	public void receive(SerfMessage.Join join, byte[] message, Origin origin) {
+	public void receive(SerfMessage.Join join, byte[] message) {
 		if (this.rules.join(join)) {
-			passOn(message, origin);
+			passOn(message);
 		}
 	}
 
@@ -95,15 +95,15 @@ public final class Intents {
 	 * Applies a received leave intent.
 	 * @param message its bytes, which are relayed unchanged if the intent is new
 	 */
-	public void receive(SerfMessage.Leave leave, byte[] message, Origin origin) {
+	public void receive(SerfMessage.Leave leave, byte[] message) {
 		if (this.rules.leave(leave)) {
-			passOn(message, origin);
+			passOn(message);
 		}
 	}
 
-	private void passOn(byte[] message, Origin origin) {
+	private void passOn(byte[] message) {
 		this.context.metrics().increment(ClusterMetrics.Counter.INTENTS);
-		this.broadcasts.intents().spread(message, origin, null);
+		this.broadcasts.intents().relay(message);
 	}
 
 }

@@ -197,7 +197,10 @@ final class ClusterCore implements ProtocolLayer {
 		switch (event.type()) {
 			case JOINED -> running().members().joined(member);
 			case UPDATED -> running().members().updated(member);
-			case LEFT, FAILED -> running().members().gone(member);
+			case LEFT, FAILED -> {
+				running().members().gone(member);
+				running().outgoing().memberGone();
+			}
 			case SUSPECTED, RECOVERED -> running().members().suspicion(event.type(), member);
 			case REAPED -> throw new IllegalStateException("The gossip layer does not report reaped members");
 		}
@@ -227,7 +230,6 @@ final class ClusterCore implements ProtocolLayer {
 		@Override
 		public void mergeRemoteState(byte[] remote, boolean join) {
 			running().exchange().merge(remote, join);
-			running().clocks().show(ClusterCore.this.metrics);
 		}
 
 	}

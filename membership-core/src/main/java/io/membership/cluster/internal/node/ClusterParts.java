@@ -17,7 +17,6 @@ import io.membership.cluster.internal.base.ClusterSnapshot;
 import io.membership.cluster.internal.base.EventCoalescing;
 import io.membership.cluster.internal.base.EventDispatcher;
 import io.membership.cluster.internal.base.Lifecycle;
-import io.membership.cluster.internal.events.GossipCopies;
 import io.membership.cluster.internal.events.OutgoingEvents;
 import io.membership.cluster.internal.events.UserEvents;
 import io.membership.cluster.internal.members.Coordinates;
@@ -136,13 +135,8 @@ final class ClusterParts {
 				this::refute);
 		this.broadcasts = new Broadcasts(context, gossip, () -> this.members.size(), memberlist::maxBroadcastBytes);
 		this.intents = new Intents(context, this.clocks, this.members, rules, this.broadcasts, this.snapshot);
-		this.events = new UserEvents(context, this.clocks, this.broadcasts, this.members,
-				new GossipCopies(context, gossip.broadcasts()::isCaughtUp, (event) -> {
-					context.metrics().increment(Counter.USER_EVENTS);
-					eventDispatcher.dispatch(event);
-				}), memberlist.metrics());
-		this.outgoing = new OutgoingEvents(context, gossip, this.events, this.members,
-				persistent.subscribers()::isBacklogged);
+		this.events = new UserEvents(context, this.clocks, this.broadcasts, eventDispatcher);
+		this.outgoing = new OutgoingEvents(context, this.events, this.members, persistent.subscribers()::isBacklogged);
 
 		PendingQueries pending = new PendingQueries(context.name());
 		Replies replies = new Replies(context, memberlist, this.members, pending, calls, this::receive);
@@ -166,9 +160,8 @@ final class ClusterParts {
 			.create(config.memberlist().encryption().keyring(), config.keyringFile(), context.runtime().blocking())
 			.register(config.queries().responseSizeLimit(),
 					(operation, handler) -> this.queryReceiver.handle(operation, handler::accept));
-		this.inbox = new Inbox(context, this.clocks, this.intents, this.events, pending, this.queryReceiver, replies,
-				persistent.subscribers(), eventDispatcher, memberlist.metrics());
-		gossip.receiveBroadcasts(this.inbox);
+		this.inbox = new Inbox(context, this.intents, this.events, pending, this.queryReceiver, replies,
+				memberlist.metrics());
 
 		this.exchange = new StateExchange(context.metrics(), this.clocks, this.members, rules, this.events,
 				this.outgoing, gossip::isClaimed);
@@ -186,7 +179,6 @@ final class ClusterParts {
 			this.events.ignoreBefore(this.clocks.event().time());
 			this.queryReceiver.ignoreBefore(this.clocks.query().time());
 		}
-		this.clocks.show(this.context.metrics());
 		this.snapshot.start(this.context.runtime(), this.clocks.member()::time,
 				() -> this.context.metrics().increment(Counter.SNAPSHOT_ERRORS));
 		this.context.after(config.members().reconnectTimeout(), () -> this.snapshot
@@ -203,10 +195,6 @@ final class ClusterParts {
 
 	ClusterContext context() {
 		return this.context;
-	}
-
-	Clocks clocks() {
-		return this.clocks;
 	}
 
 	/** Returns the executor of the application's listeners; it keeps no order. */

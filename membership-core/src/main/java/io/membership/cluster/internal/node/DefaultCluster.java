@@ -182,11 +182,6 @@ public final class DefaultCluster implements Cluster {
 	}
 
 	@Override
-	public CompletableFuture<Void> flush() {
-		return call((parts, result) -> parts.outgoing().flush(() -> result.complete(null)));
-	}
-
-	@Override
 	public CompletableFuture<@Nullable Void> publish(String name, byte[] payload, boolean coalesce) {
 		return publish(name, payload, coalesce, null);
 	}

@@ -69,8 +69,8 @@ final class Departures {
 		}
 		return this.calls.call((result) -> {
 			linger(0, 0);
-			this.gossip.memberlist().flush().whenComplete((nothing, stopped) -> result.complete(null));
-			this.context.after(this.context.config().leave().propagateDelay(), () -> result.complete(null));
+			// the direct copies are sent first
+			this.context.runtime().execute(() -> result.complete(null));
 		});
 	}
 
@@ -117,7 +117,7 @@ final class Departures {
 				}
 			};
 			this.context.after(this.context.config().leave().broadcastTimeout(), leave);
-			this.events.flush(leave);
+			this.events.whenSent(() -> this.gossip.flush(leave));
 		});
 	}
 
@@ -135,13 +135,15 @@ final class Departures {
 	}
 
 	/**
-	 * Only gossip needs a head start for the intent. Direct broadcast keeps the order.
+	 * Members of this library report a leave correctly even if it overtakes its intent.
 	 */
 	private void announce(Runnable next) {
-		boolean gossiped = this.gossip.memberlist().metrics().gossipOnlyMembers() > 0;
-		this.intents.leave(gossiped ? () -> this.context.after(HEAD_START, next) : () -> {
-		});
-		if (!gossiped) {
+		if (this.gossip.hasForeignMembers()) {
+			this.intents.leave(() -> this.context.after(HEAD_START, next));
+		}
+		else {
+			this.intents.leave(() -> {
+			});
 			next.run();
 		}
 	}

@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides what happens to events when the mailbox of a listener is full. Coalesces
  * changes of one member into their {@linkplain MemberChange#netEffect net effect}, keeps
- * only the latest conflict about this member's name, adds up the reports of lost
- * messages, and drops user events and queries.
+ * only the latest conflict about this member's name, and drops user events and queries.
  */
 final class EventRule implements Mailbox.Rule<ClusterEvent> {
 
@@ -22,9 +21,6 @@ final class EventRule implements Mailbox.Rule<ClusterEvent> {
 	public @Nullable Object key(ClusterEvent event) {
 		if (event instanceof ClusterEvent.MembersChanged change && change.members().size() == 1) {
 			return change.members().get(0).name();
-		}
-		if (event instanceof ClusterEvent.MessagesLost lost) {
-			return new ClusterEvent.MessagesLost(lost.sender(), 0);
 		}
 		return (event instanceof ClusterEvent.NameConflict) ? ClusterEvent.NameConflict.class : null;
 	}
@@ -50,12 +46,6 @@ final class EventRule implements Mailbox.Rule<ClusterEvent> {
 		change.members()
 			.forEach((member) -> parts.add(new ClusterEvent.MembersChanged(change.type(), List.of(member))));
 		return parts;
-	}
-
-	@Override
-	public ClusterEvent accumulate(ClusterEvent earlier, ClusterEvent last) {
-		return (earlier instanceof ClusterEvent.MessagesLost before && last instanceof ClusterEvent.MessagesLost after)
-				? new ClusterEvent.MessagesLost(after.sender(), before.count() + after.count()) : last;
 	}
 
 	@Override

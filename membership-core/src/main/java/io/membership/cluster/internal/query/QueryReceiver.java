@@ -1,7 +1,6 @@
 package io.membership.cluster.internal.query;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 
@@ -15,8 +14,6 @@ import io.membership.cluster.internal.base.EventDispatcher;
 import io.membership.cluster.internal.base.LamportBuffer;
 import io.membership.cluster.internal.base.LamportClock;
 import io.membership.cluster.internal.base.LocalTags;
-import io.membership.gossip.internal.table.Origin;
-import io.membership.gossip.internal.table.RecentMap;
 import io.membership.runtime.LimitedExecutor;
 import io.membership.runtime.MemoryBudget;
 import io.membership.wire.SerfCodec;
@@ -57,9 +54,6 @@ public final class QueryReceiver {
 	/** Matches tags off the event loop, because expressions take time. */
 	private final Executor matcher;
 
-	/** The recent queries that arrived by gossip, and may still arrive directly. */
-	private final Map<List<Long>, Boolean> gossiped = new RecentMap<>(4096);
-
 	private int matching;
 
 	public QueryReceiver(ClusterContext context, LamportClock clock, LocalTags tags, Broadcasts broadcasts,
@@ -89,54 +83,31 @@ public final class QueryReceiver {
 	}
 
 	/**
-	 * Handles a query from the network or of this member itself.
+	 * Handles a query from the network.
+	 * @param encoded its bytes, which are relayed unchanged if it is new
 	 * @param ageNanos how long it is known to have been on its way
-	 * @return {@code false} if a local query was refused because the queue is full
 	 */
-	public boolean receive(SerfMessage.Query query, byte[] encoded, Origin origin, long ageNanos) {
-		if (isRedundant(query, origin) || !isNew(query, origin)) {
-			return true;
+	public void receive(SerfMessage.Query query, byte[] encoded, long ageNanos) {
+		if (accept(query, ageNanos) && !query.noBroadcast()) {
+			this.broadcasts.queries().relay(encoded);
+		}
+	}
+
+	/**
+	 * Delivers a query if its filters match.
+	 * @return whether it is new and has not expired
+	 */
+	boolean accept(SerfMessage.Query query, long ageNanos) {
+		if (this.seen.offer(query.ltime(), query.id(), Boolean.TRUE) != LamportBuffer.Verdict.NEW) {
+			return false;
 		}
 		IncomingQuery incoming = new IncomingQuery(this.context, this.replies, query, ageNanos);
 		if (ageNanos > 0 && incoming.expire()) {
-			return true;
-		}
-		if (!query.noBroadcast() && !this.broadcasts.queries().spread(encoded, origin, null)) {
 			return false;
 		}
 		this.context.metrics().increment(ClusterMetrics.Counter.QUERIES);
 		filter(incoming, QueryFilters.decode(query.filters(), this.context.name()));
 		return true;
-	}
-
-	/** Returns whether another query can be filtered. */
-	public boolean isReady() {
-		return this.matching < MAX_MATCHING;
-	}
-
-	/**
-	 * Gossip keeps neither the order nor the age of queries, so a copy that a gossip-only
-	 * member has relayed must not replace the direct broadcast.
-	 */
-	private boolean isRedundant(SerfMessage.Query query, Origin origin) {
-		return origin == Origin.GOSSIP && !query.name().startsWith(QueryRequest.INTERNAL_PREFIX)
-				&& this.broadcasts.arrivesBothWays(query.sourceNode());
-	}
-
-	/**
-	 * A direct broadcast is new whatever its Lamport time, unless gossip has overtaken
-	 * it.
-	 */
-	private boolean isNew(SerfMessage.Query query, Origin origin) {
-		LamportBuffer.Verdict verdict = this.seen.offer(query.ltime(), query.id(), Boolean.TRUE);
-		List<Long> key = List.of(query.ltime(), query.id());
-		if (origin == Origin.DIRECT) {
-			return this.gossiped.remove(key) == null;
-		}
-		if (origin == Origin.GOSSIP && verdict == LamportBuffer.Verdict.NEW) {
-			this.gossiped.put(key, Boolean.TRUE);
-		}
-		return verdict == LamportBuffer.Verdict.NEW;
 	}
 
 	private void filter(IncomingQuery incoming, QueryFilters filters) {
@@ -146,7 +117,7 @@ public final class QueryReceiver {
 		if (filters.tags().isEmpty()) {
 			matched(incoming);
 		}
-		else if (isReady()) {
+		else if (this.matching < MAX_MATCHING) {
 			this.matching++;
 			Map<String, String> own = this.tags.get();
 			this.matcher.execute(() -> {

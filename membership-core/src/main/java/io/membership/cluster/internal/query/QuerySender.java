@@ -13,7 +13,6 @@ import io.membership.cluster.internal.base.Clocks;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.members.Members;
 import io.membership.gossip.Memberlist;
-import io.membership.gossip.internal.table.Origin;
 import io.membership.runtime.LoopCalls;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
@@ -120,18 +119,9 @@ public final class QuerySender {
 		query.sending(message.ltime(), id, this.members.presentCount());
 		this.pending.add(query);
 		this.context.after(timeout, () -> this.pending.close(query));
-		// members ignore the direct broadcasts of a node whose name they know from
-		// another
-		boolean disputed = request.name().equals(QueryRequest.INTERNAL_PREFIX + NameConflicts.QUERY);
-		if (this.receiver.receive(message, encoded, disputed ? Origin.GOSSIP : Origin.LOCAL, 0)) {
-			query.queued();
-		}
-		else {
-			query.refuse(new IllegalStateException(
-					"Query refused: too many bytes are waiting for slower members. Send fewer queries at a time"));
-			this.pending.close(query);
-		}
-		this.clocks.show(this.context.metrics());
+		this.broadcasts.queries().originate(encoded, null);
+		this.receiver.accept(message, 0);
+		query.queued();
 	}
 
 }

@@ -31,14 +31,6 @@ import io.membership.wire.WireException;
  */
 public final class DirectBroadcast implements Topics {
 
-	/** The topic of membership updates and Serf's intents. */
-	public static final String MEMBERS = DirectMessage.MEMBERS_TOPIC;
-
-	/**
-	 * The topic of user events, queries and the broadcasts of a memberlist application.
-	 */
-	public static final String MESSAGES = DirectMessage.MESSAGES_TOPIC;
-
 	/**
 	 * Maximum number of streams of one run. Each topic has one, unless packets are
 	 * forged.
@@ -117,7 +109,6 @@ public final class DirectBroadcast implements Topics {
 		if (status.isPresent() || (known != null && known.id == id)) {
 			Peer peer = this.peers.add(state.name(), id, address);
 			peer.address = address;
-			peer.capabilities = state.extensions();
 			peer.older = state.run() < this.run;
 			change(peer, status);
 		}

@@ -183,7 +183,7 @@ final class LocalTopic implements Topic {
 		else {
 			this.failed.remove(peer);
 		}
-		if (peer.status == MemberStatus.LEFT || !peer.supports(this.name)) {
+		if (peer.status == MemberStatus.LEFT) {
 			this.stream.remove(peer);
 			return;
 		}

@@ -4,7 +4,6 @@ import java.net.InetSocketAddress;
 
 import io.membership.MemberStatus;
 import io.membership.runtime.StableHash;
-import io.membership.wire.Message;
 
 /**
  * One run of another member that supports topics, and the path to it. Confined to the
@@ -29,8 +28,6 @@ final class Peer {
 	final long since;
 
 	InetSocketAddress address;
-
-	int capabilities;
 
 	/** Whether this run started before the local one, by the wall clocks. */
 	boolean older;
@@ -63,12 +60,6 @@ final class Peer {
 
 	static long idOf(String name, long run) {
 		return StableHash.of(name + '\0' + run) | 1;
-	}
-
-	/** Returns whether it receives a topic. */
-	boolean supports(String topic) {
-		boolean optional = topic.equals(DirectMessage.MEMBERS_TOPIC) || topic.equals(DirectMessage.MESSAGES_TOPIC);
-		return !optional || (this.capabilities & Message.Alive.DIRECT) != 0;
 	}
 
 	/** Updates the estimate of the round-trip time, as in RFC 6298, section 2. */

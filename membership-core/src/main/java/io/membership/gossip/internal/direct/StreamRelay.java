@@ -132,7 +132,7 @@ final class StreamRelay {
 	void reportEnd(Peer peer, long failed) {
 		boolean overlaps = failed - this.heard < ReceiveStream.EXPIRY_NANOS && peer.since - this.heard < 0;
 		if (overlaps && !this.stream.sender.status.isPresent() && this.sending == null
-				&& this.peers.now() - this.heard >= SETTLE_NANOS && peer.supports(this.stream.id.topic())
+				&& this.peers.now() - this.heard >= SETTLE_NANOS
 				&& this.peers.watches(this.peers.self, this.stream.id)) {
 			Position end = this.retained.end();
 			// what a later arrival was meant to get is known only to the sender
@@ -190,8 +190,7 @@ final class StreamRelay {
 			// The sender learned of a run at about the same time as this member.
 			Position first = this.retained.since(peer.since);
 			boolean meant = first.segment() < this.retained.end().segment();
-			if (meant && peer.status.isPresent() && !peer.name.equals(this.stream.sender.name)
-					&& peer.supports(this.stream.id.topic())) {
+			if (meant && peer.status.isPresent() && !peer.name.equals(this.stream.sender.name)) {
 				relay.update(peer, (peer.since - this.started < 0 && first.equals(this.retained.first()))
 						? this.startMessage : first.messages(), first);
 			}

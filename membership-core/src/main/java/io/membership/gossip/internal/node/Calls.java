@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 import io.membership.Addresses;
@@ -19,9 +18,7 @@ import io.membership.gossip.Diagnosis;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.send.PacketSender;
-import io.membership.gossip.internal.send.QueuedBroadcast;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.gossip.internal.table.Origin;
 import io.membership.runtime.LoopCalls;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
@@ -36,8 +33,6 @@ public final class Calls {
 
 	/** Largest UDP payload, minus the overhead of labels, encryption and CRC. */
 	private static final int MAX_PACKET_MESSAGE = 65507 - 512;
-
-	private static final int MAX_DIRECT_MESSAGE = 1024 * 1024;
 
 	private final LoopCalls calls;
 
@@ -105,8 +100,8 @@ public final class Calls {
 		return this.calls.call((result) -> {
 			parts().leaving.announce(parts().directBroadcast::flush, timeout.toNanos(), () -> result.complete(null));
 			parts().context.pauses()
-				.after(timeout.toNanos(), () -> result
-					.fail(new TimeoutException("not every member has acknowledged the leave within " + timeout)));
+				.after(timeout.toNanos(),
+						() -> result.fail(new TimeoutException("the leave was not gossiped within " + timeout)));
 		});
 	}
 
@@ -150,51 +145,26 @@ public final class Calls {
 	 * Queues a broadcast on the calling thread, because this can run application code.
 	 */
 	void broadcast(Broadcast broadcast) {
-		byte[] encoded = encode(broadcast, this::maxBroadcastBytes);
+		byte[] encoded = encode(broadcast);
 		GossipParts running = parts();
-		running.broadcasts.invalidate(broadcast);
 		running.queues.user().queue(encoded, broadcast);
 		this.calls.run(running.queues::queued);
 	}
 
-	/** Evaluates a broadcast on the calling thread, then sends it on the event loop. */
-	CompletableFuture<Void> broadcastDirect(Broadcast broadcast) {
-		byte[] encoded = encode(broadcast, this::maxDirectBytes);
-		GossipParts running = parts();
-		running.broadcasts.invalidate(broadcast);
-		QueuedBroadcast item = QueuedBroadcast.of(encoded, broadcast);
-		return this.calls.call((result) -> {
-			Runnable finished = () -> result.complete(null);
-			if (!running.broadcasts.broadcast(item.then(running.delegateDispatcher::callback, finished),
-					Origin.LOCAL)) {
-				result.fail(new IllegalStateException(
-						"Broadcast refused: too many bytes are waiting for slower members. Wait for the futures of earlier broadcasts before sending more"));
-			}
-		});
-	}
-
-	CompletableFuture<Void> flush() {
-		return this.calls.call((result) -> parts().directBroadcast.flush(() -> result.complete(null)));
-	}
-
-	private byte[] encode(Broadcast broadcast, IntSupplier limit) {
+	private byte[] encode(Broadcast broadcast) {
 		if (!this.calls.isOpen()) {
 			throw this.calls.notRunning();
 		}
 		byte[] message = broadcast.message();
-		if (message.length > limit.getAsInt()) {
+		if (message.length > maxBroadcastBytes()) {
 			throw new IllegalArgumentException("A broadcast of " + message.length + " bytes exceeds the limit of "
-					+ limit.getAsInt() + " bytes; send it reliably");
+					+ maxBroadcastBytes() + " bytes; send it reliably");
 		}
 		return MessageCodec.encode(new Message.User(message.clone()));
 	}
 
 	int maxBroadcastBytes() {
 		return parts().sender.maxMessageBytes();
-	}
-
-	int maxDirectBytes() {
-		return parts().context.config().gossip().direct() ? MAX_DIRECT_MESSAGE : maxBroadcastBytes();
 	}
 
 	StateChannel open(Channels channels, StateChannelConfig settings, ReplicatedState state) {

@@ -231,23 +231,8 @@ public final class DefaultMemberlist implements Memberlist {
 	}
 
 	@Override
-	public CompletableFuture<Void> broadcastDirect(Broadcast broadcast) {
-		return this.calls.broadcastDirect(broadcast);
-	}
-
-	@Override
-	public CompletableFuture<Void> flush() {
-		return this.calls.flush();
-	}
-
-	@Override
 	public Topics topics() {
 		return this.core.parts().directBroadcast;
-	}
-
-	@Override
-	public int maxDirectBytes() {
-		return this.calls.maxDirectBytes();
 	}
 
 	@Override

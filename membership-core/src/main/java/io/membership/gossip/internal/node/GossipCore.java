@@ -277,15 +277,7 @@ public final class GossipCore {
 			}
 			else if (notice instanceof Notice.Message message) {
 				// each listener owns its copy
-				if (message.sender() != null) {
-					listener.directMessage(message.sender(), message.payload().clone());
-				}
-				else {
-					listener.message(message.payload().clone());
-				}
-			}
-			else if (notice instanceof Notice.Loss loss) {
-				listener.messagesLost(loss.sender(), loss.count());
+				listener.message(message.payload().clone());
 			}
 		}, paused);
 	}

@@ -8,7 +8,6 @@ import io.membership.channel.ChannelNetwork.FirstJoin;
 import io.membership.channel.ChannelSupport;
 import io.membership.channel.Channels;
 import io.membership.channel.MemberChannelMetrics;
-import io.membership.channel.Topic;
 import io.membership.gossip.BroadcastDelegate;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
@@ -27,7 +26,6 @@ import io.membership.gossip.internal.probe.SocketFailureDetector;
 import io.membership.gossip.internal.probe.SuspicionPolicy;
 import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.BroadcastQueues;
-import io.membership.gossip.internal.send.Disseminator;
 import io.membership.gossip.internal.send.Gossiper;
 import io.membership.gossip.internal.send.MemberNetwork;
 import io.membership.gossip.internal.send.PacketSender;
@@ -63,7 +61,6 @@ import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.Notice;
 import io.membership.gossip.internal.table.OpenJoins;
-import io.membership.gossip.internal.table.Origin;
 import io.membership.gossip.internal.table.Vetoes;
 import io.membership.runtime.LimitedExecutor;
 import io.membership.runtime.MemoryBudget;
@@ -105,13 +102,6 @@ public final class GossipParts {
 	final DirectBroadcast directBroadcast;
 
 	final BroadcastQueues queues;
-
-	final Disseminator broadcasts;
-
-	/**
-	 * Receives the direct broadcasts of the upper layer; {@code null} if there is none.
-	 */
-	Topic.@Nullable Listener layerBroadcasts;
 
 	final AliveGate gate;
 
@@ -205,8 +195,6 @@ public final class GossipParts {
 				this::callBack, memory.share(MemoryBudget.Use.BROADCASTS));
 		this.sender = new PacketSender(transport, packetCodec, this.queues, view, metrics,
 				config.gossip().udpBufferSize());
-		this.broadcasts = new Disseminator(this.context, this.table, this.queues, this.sender::maxMessageBytes,
-				this.directBroadcast, new InboundBroadcasts(this, true), new InboundBroadcasts(this, false));
 		this.streams = new Streams(transport, frames, metrics);
 		OpenJoins joins = new OpenJoins(this.context);
 
@@ -240,22 +228,21 @@ public final class GossipParts {
 		this.lost = new LostMembers(this.context, this.table);
 		Transitions transitions = new Transitions(this.context, local, this.table, suspicions, this.claims, this.lost,
 				this.delegateDispatcher);
-		this.self = new LocalMember(this.context, local, this.table, this.broadcasts, awareness, suspicions, this.lost,
-				transitions);
+		this.self = new LocalMember(this.context, local, this.table, this.queues.updates(), awareness, suspicions,
+				this.lost, transitions);
 		MemberCapacity room = new MemberCapacity(this.context, this.table, transitions::evict);
 		AliveValidator aliveValidator = new AliveValidator(this.context, this.table, room, this::ask);
-		this.state = new StateMachine(this.context, local, this.table, this.broadcasts, suspicions, this.claims,
+		this.state = new StateMachine(this.context, local, this.table, this.queues.updates(), suspicions, this.claims,
 				this.stateRepair, room, aliveValidator, transitions, this.self);
 		this.gate = new AliveGate(this.context, local, this.table, vetoes, delegates.alive(), this.state);
 
 		// full state synchronization
 		LocalState localState = new LocalState(this.context, this.table, this.claims, delegates.user(), layered);
 		this.pushPull = new PushPull(this.context, this.table, this.streams, localState, new StateMerger(this.context,
-				this.table, this.gate, aliveValidator, this.broadcasts, this.delegateDispatcher),
-				this.delegateDispatcher);
+				this.table, this.gate, aliveValidator, this.queues, this.delegateDispatcher), this.delegateDispatcher);
 		this.joiner = new Joiner(this.context, local, this.table, resolver, this.pushPull, this.lost, joins,
 				this.self::introduce);
-		this.leaving = new LeaveAnnouncement(this.context, joins, this.self, this.broadcasts, this.table);
+		this.leaving = new LeaveAnnouncement(this.context, joins, this.self, this.table);
 		SeedSource seeds = new SeedSource(this.context, resolver);
 		this.reconnector = new Reconnector(this.context, this.table, joins, seeds, this.joiner, this.lost,
 				this.stateRepair, layer);
@@ -273,7 +260,7 @@ public final class GossipParts {
 						suspicionPolicy, this.delegateDispatcher, target, observer)
 					.start());
 		this.pings = new PingResponder(this.context, local, this.sender, this.pinger, this.state);
-		this.gossiper = new Gossiper(this.context, this.table, view, this.queues, this.sender);
+		this.gossiper = new Gossiper(this.context, this.table, this.queues, this.sender);
 		this.encryptionMonitor = new EncryptionMonitor(this.context, this.table, EncryptionMonitor.WARN_AT);
 		InboundPackets packets = new InboundPackets(this.context, packetCodec, this.acks, this.pings, this.gate,
 				this.delegateDispatcher, this.directBroadcast);
@@ -364,11 +351,11 @@ public final class GossipParts {
 	}
 
 	private void declareDead(Message.Dead dead) {
-		this.state.dead(dead, Origin.LOCAL);
+		this.state.declareDead(dead);
 	}
 
 	private void retryClaim(Message.Alive alive) {
-		this.state.alive(alive, Origin.GOSSIP);
+		this.state.alive(alive);
 	}
 
 }

@@ -7,10 +7,9 @@ import java.util.function.Consumer;
 
 import io.membership.Addresses;
 import io.membership.channel.ChannelNetwork;
-import io.membership.channel.Topic;
 import io.membership.gossip.JoinAddress;
 import io.membership.gossip.Memberlist;
-import io.membership.gossip.internal.send.Disseminator;
+import io.membership.gossip.internal.send.BroadcastQueues;
 import io.membership.gossip.internal.state.NameOwnerCheck;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.runtime.MemoryBudget;
@@ -48,18 +47,18 @@ public final class LayerContext {
 	 * Returns the factory of the layer's broadcast queues. Gossip drains them in the
 	 * order of their creation, after membership and before the broadcasts of
 	 * {@link Memberlist#broadcast}.
-	 * @return the disseminator, confined to the event loop
+	 * @return the queues, confined to the event loop
 	 */
-	public Disseminator broadcasts() {
-		return this.parts.broadcasts;
+	public BroadcastQueues broadcasts() {
+		return this.parts.queues;
 	}
 
 	/**
-	 * Sets the receiver of the layer's direct broadcasts.
-	 * @param listener gets the payloads of the user messages
+	 * Returns whether a present member is not known to run this library.
+	 * @return whether there may be Serf agents
 	 */
-	public void receiveBroadcasts(Topic.Listener listener) {
-		this.parts.layerBroadcasts = listener;
+	public boolean hasForeignMembers() {
+		return this.parts.table.hasForeignMembers();
 	}
 
 	/**

@@ -4,23 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-import io.membership.MemberStatus;
-import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.TransmitLimitedQueue;
 import io.membership.gossip.internal.table.GossipCounters;
-import io.membership.gossip.internal.table.MemberTable;
 import io.membership.runtime.MemoryBudget;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Queues membership and application broadcasts, and divides each packet between them.
- * {@link BroadcastQueue} decides which messages need gossip.
  * <p>
  * Membership has priority, but cannot starve the application: the application earns
  * credit with every packet, and once it has enough for its next message, that space is
@@ -29,18 +23,6 @@ import org.jspecify.annotations.Nullable;
  * queue.
  */
 public final class BroadcastQueues {
-
-	/** A queue, and the members that its broadcasts go to; {@code null} for all. */
-	private record Lane(TransmitLimitedQueue queue, @Nullable Predicate<Member> audience) {
-
-		/**
-		 * Whether a broadcast is queued for a member; {@code null} means an unknown node.
-		 */
-		private boolean hasFor(@Nullable Member target) {
-			return this.queue.size() > 0 && (this.audience == null || (target != null && this.audience.test(target)));
-		}
-
-	}
 
 	/** Half of the memory divided by the usual number of queues. */
 	private static final int QUEUES_IN_MEMORY = 10;
@@ -51,27 +33,25 @@ public final class BroadcastQueues {
 	private final TransmitLimitedQueue user;
 
 	/** The non-membership queues, in the order in which they are drained. */
-	private final List<Lane> lanes = new ArrayList<>();
-
-	private final List<TransmitLimitedQueue> gossipOnly = new ArrayList<>();
+	private final List<TransmitLimitedQueue> lanes = new ArrayList<>();
 
 	private final IntSupplier nodes;
 
 	private final MemberlistConfig config;
 
+	private final int multiplier;
+
 	private final int userShare;
 
 	private final GossipCounters metrics;
 
-	/** Notifies failed members that they are considered failed. */
-	private final TransmitLimitedQueue toTheDead;
+	/** The direct copies of membership updates and intents, which go first. */
+	private final TransmitLimitedQueue updateCopies;
 
-	/**
-	 * Local messages that go once to each gossip-only member. Random gossip alone depends
-	 * on the relays of those members, which fall behind in a burst until Serf discards
-	 * the events as too old.
-	 */
-	private final TransmitLimitedQueue toEach;
+	/** The direct copies of all other messages. */
+	private final TransmitLimitedQueue messageCopies;
+
+	private final BroadcastQueue updates;
 
 	private final MemoryBudget.Share memory;
 
@@ -97,18 +77,16 @@ public final class BroadcastQueues {
 			GossipCounters metrics, Executor callbacks, MemoryBudget.Share memory) {
 		this.memory = memory;
 
-		int multiplier = config.gossip().retransmitMultiplier();
-		this.membership = new TransmitLimitedQueue(nodes, multiplier, maxMembership, memory.limit() / 2, Runnable::run);
+		this.multiplier = config.gossip().retransmitMultiplier();
+		this.membership = new TransmitLimitedQueue(nodes, this.multiplier, maxMembership, memory.limit() / 2,
+				Runnable::run);
 		this.nodes = nodes;
 		this.config = config;
-		this.user = newQueue(nodes, multiplier, callbacks);
-		this.lanes.add(new Lane(this.user, null));
-		this.toTheDead = newQueue(() -> 1, multiplier, Runnable::run);
-		this.lanes.add(new Lane(this.toTheDead, (member) -> member.status() == MemberStatus.FAILED));
-		this.toEach = newQueue(
-				TransmitLimitedQueue.oldestFirst(() -> 1, 1, config.gossip()::maxBroadcasts, queueMemory()),
-				(member) -> false);
-		this.gossipOnly.add(this.toEach);
+		this.user = newQueue(nodes, this.multiplier, callbacks);
+		this.lanes.add(this.user);
+		this.updateCopies = newOrderedQueue(() -> 1, 1);
+		this.messageCopies = newOrderedQueue(() -> 1, 1);
+		this.updates = withCopies(this.membership, this.updateCopies);
 		this.userShare = config.gossip().userBroadcastShare();
 		this.metrics = metrics;
 	}
@@ -118,64 +96,66 @@ public final class BroadcastQueues {
 		this.onQueued = listener;
 	}
 
-	/** Returns the queue of the membership updates. */
+	/** Returns the queue of the membership updates, which are named after their node. */
+	public BroadcastQueue updates() {
+		return this.updates;
+	}
+
+	/** Returns the membership updates that wait to be gossiped. */
 	public TransmitLimitedQueue membership() {
 		return this.membership;
 	}
 
-	/** Queues a message about a node that goes only to failed members. */
-	void toTheDead(String node, byte[] encoded) {
-		this.toTheDead.queue(encoded, node, null);
-		queued();
+	/**
+	 * Creates a queue for the upper layer whose copies stay in order with those of the
+	 * membership updates.
+	 */
+	public BroadcastQueue newUpdateQueue() {
+		return withCopies(addLane(newQueue(this.nodes, this.multiplier, Runnable::run)), this.updateCopies);
 	}
 
-	/** Creates a queue that is drained before that of {@link #user}. */
-	TransmitLimitedQueue newQueue(boolean oldestFirst) {
-		return newQueue(oldestFirst ? newOrderedQueue()
-				: newQueue(this.nodes, this.config.gossip().retransmitMultiplier(), Runnable::run), null);
+	/**
+	 * Creates a queue for other messages of the upper layer.
+	 * @param oldestFirst whether gossip prefers older messages
+	 * @return the queue
+	 */
+	public BroadcastQueue newMessageQueue(boolean oldestFirst) {
+		return withCopies(addLane(oldestFirst ? newOrderedQueue(this.nodes, this.multiplier)
+				: newQueue(this.nodes, this.multiplier, Runnable::run)), this.messageCopies);
 	}
 
-	private TransmitLimitedQueue newOrderedQueue() {
-		return TransmitLimitedQueue.oldestFirst(this.nodes, this.config.gossip().retransmitMultiplier(),
-				this.config.gossip()::maxBroadcasts, queueMemory());
+	private BroadcastQueue withCopies(TransmitLimitedQueue gossip, TransmitLimitedQueue copies) {
+		return new BroadcastQueue(gossip, this.config.gossip().direct() ? copies : null, this::queued);
 	}
 
-	/** Creates a queue for the members that lack direct broadcast. */
-	TransmitLimitedQueue newGossipOnlyQueue() {
-		TransmitLimitedQueue queue = newQueue(newOrderedQueue(), MemberTable::isGossipOnly);
-		this.gossipOnly.add(queue);
+	/**
+	 * Lanes are drained in the order of their creation, and that of the application last.
+	 */
+	private TransmitLimitedQueue addLane(TransmitLimitedQueue queue) {
+		this.lanes.add(this.lanes.size() - 1, queue);
 		return queue;
 	}
 
-	TransmitLimitedQueue toEach() {
-		return this.toEach;
+	private TransmitLimitedQueue newOrderedQueue(IntSupplier size, int multiplier) {
+		return TransmitLimitedQueue.oldestFirst(size, multiplier, this.config.gossip()::maxBroadcasts, queueMemory());
 	}
 
-	/** Takes the messages for one packet that goes to each gossip-only member. */
-	List<byte[]> takeForEach(int overhead, int free) {
-		List<byte[]> parts = this.toEach.take(overhead, free);
+	boolean hasCopies() {
+		return this.updateCopies.size() > 0 || this.messageCopies.size() > 0;
+	}
+
+	/** Takes the direct copies for one packet. */
+	List<byte[]> takeCopies(int overhead, int free) {
+		TransmitLimitedQueue copies = (this.updateCopies.size() > 0) ? this.updateCopies : this.messageCopies;
+		// the first one always goes, so that it cannot block the others
+		List<byte[]> parts = copies.take(overhead, Math.max(free, copies.firstLength() + overhead));
 		report();
 		return parts;
 	}
 
-	/**
-	 * Ends the gossip for the members that lack direct broadcast, when the last one is
-	 * gone.
-	 */
-	void clearGossipOnly() {
-		this.gossipOnly.forEach(TransmitLimitedQueue::clear);
-		report();
-	}
-
 	/** Creates a queue that transmits each broadcast once. */
 	public TransmitLimitedQueue newSendOnceQueue() {
-		return newQueue(newQueue(() -> 1, 1, Runnable::run), null);
-	}
-
-	private TransmitLimitedQueue newQueue(TransmitLimitedQueue queue, @Nullable Predicate<Member> audience) {
-		// before the queues of the application and for failed members
-		this.lanes.add(this.lanes.size() - 2, new Lane(queue, audience));
-		return queue;
+		return addLane(newQueue(() -> 1, 1, Runnable::run));
 	}
 
 	/**
@@ -186,32 +166,28 @@ public final class BroadcastQueues {
 		return this.user;
 	}
 
-	/** Takes the broadcasts for one packet to an unknown node. */
+	/** Takes the broadcasts for one packet, which counts toward their transmit limit. */
 	public List<byte[]> take(int overhead, int free) {
-		return take(overhead, free, null, true);
+		return take(overhead, free, true);
 	}
 
 	/**
 	 * Takes the broadcasts for one packet.
 	 * @param overhead bytes that each message costs in addition
 	 * @param free bytes that are free in the packet
-	 * @param target the member that the packet goes to, if known
 	 * @param counts whether this counts toward the transmit limit
 	 * @return the encoded messages, those about the membership first
 	 */
-	List<byte[]> take(int overhead, int free, @Nullable Member target, boolean counts) {
+	List<byte[]> take(int overhead, int free, boolean counts) {
 		if (isEmpty()) {
 			return new ArrayList<>();
 		}
-		int reserved = reserve(overhead, free, target);
+		int reserved = reserve(overhead, free);
 		List<byte[]> parts = new ArrayList<>(this.membership.take(overhead, free - reserved, counts));
 		int left = free - bytesOf(parts, overhead);
 		int offered = left;
-		for (Lane lane : this.lanes) {
-			if (!lane.hasFor(target)) {
-				continue;
-			}
-			for (byte[] part : lane.queue().take(overhead, left, counts)) {
+		for (TransmitLimitedQueue lane : this.lanes) {
+			for (byte[] part : lane.take(overhead, left, counts)) {
 				parts.add(part);
 				left -= overhead + part.length;
 			}
@@ -241,15 +217,10 @@ public final class BroadcastQueues {
 		return this.membership.bytes() + sum(TransmitLimitedQueue::bytes);
 	}
 
-	/** Whether any broadcast is queued for a member. */
-	boolean hasFor(@Nullable Member target) {
-		return this.membership.size() > 0 || this.lanes.stream().anyMatch((lane) -> lane.hasFor(target));
-	}
-
-	private int reserve(int overhead, int free, @Nullable Member target) {
+	private int reserve(int overhead, int free) {
 		int next = this.lanes.stream()
-			.filter((lane) -> lane.hasFor(target))
-			.mapToInt((lane) -> lane.queue().firstLength())
+			.filter((lane) -> lane.size() > 0)
+			.mapToInt(TransmitLimitedQueue::firstLength)
 			.findFirst()
 			.orElse(0);
 		if (next == 0 || free <= 0) {
@@ -276,13 +247,13 @@ public final class BroadcastQueues {
 
 	private long sum(ToLongFunction<TransmitLimitedQueue> figure) {
 		long sum = 0;
-		for (Lane lane : this.lanes) {
-			sum += figure.applyAsLong(lane.queue());
+		for (TransmitLimitedQueue lane : this.lanes) {
+			sum += figure.applyAsLong(lane);
 		}
 		return sum;
 	}
 
-	/** Requests an early gossip round for a new broadcast. */
+	/** Requests the direct copies and an early gossip round for a new broadcast. */
 	public void queued() {
 		report();
 		this.onQueued.run();
@@ -291,7 +262,8 @@ public final class BroadcastQueues {
 	private void report() {
 		int userSize = userSize();
 		this.metrics.queues(this.membership.size() + userSize, bytes(), userSize);
-		this.memory.add(this.membership.memory() + sum(TransmitLimitedQueue::memory) - this.memory.used());
+		this.memory.add(this.membership.memory() + sum(TransmitLimitedQueue::memory) + this.updateCopies.memory()
+				+ this.messageCopies.memory() - this.memory.used());
 		long drops = sum(TransmitLimitedQueue::dropped);
 		this.metrics.add(Counter.BROADCASTS_DROPPED, drops - this.reportedDrops);
 		this.reportedDrops = drops;

@@ -163,25 +163,13 @@ public final class BroadcastTiers {
 		return this.items.ceiling(longest);
 	}
 
-	/** Returns the item of a name, if there is one. */
-	public List<QueuedBroadcast> named(@Nullable String name) {
-		QueuedBroadcast item = this.byName.get(name);
-		return (item != null) ? List.of(item) : List.of();
-	}
-
-	/** Returns the items with custom invalidation rules. */
-	public List<QueuedBroadcast> custom() {
-		return List.copyOf(this.custom.values());
-	}
-
-	/** Removes the given items if they are still queued. Returns how many are left. */
-	public int remove(Collection<QueuedBroadcast> obsolete) {
+	/** Removes the given items if they are still queued. */
+	private void remove(Collection<QueuedBroadcast> obsolete) {
 		for (QueuedBroadcast item : obsolete) {
 			if (this.items.ceiling(item) == item) {
 				finish(item);
 			}
 		}
-		return this.items.size();
 	}
 
 	/** Removes all items. Returns how many there were. */

@@ -7,7 +7,6 @@ import java.util.Map;
 import io.membership.MemberStatus;
 import io.membership.gossip.GossipConfig;
 import io.membership.gossip.internal.table.MemberTable;
-import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.gossip.internal.table.RecentMap;
@@ -34,11 +33,11 @@ public final class Gossiper {
 
 	private final MemberTable table;
 
-	private final MemberView view;
-
 	private final BroadcastQueues queues;
 
 	private final PacketSender sender;
+
+	private final DirectCopies copies;
 
 	private int earlyRounds = MAX_EARLY_ROUNDS;
 
@@ -46,12 +45,6 @@ public final class Gossiper {
 
 	/** The number of the latest round that each node of a small cluster was in. */
 	private final Map<String, Long> latestRounds = new RecentMap<>(2 * SMALL);
-
-	/**
-	 * The same for the rounds that are only for some members. Counted together, those
-	 * members would always be the last to get the broadcasts for all.
-	 */
-	private final Map<String, Long> latestPartialRounds = new RecentMap<>(2 * SMALL);
 
 	private boolean earlyPending;
 
@@ -69,11 +62,10 @@ public final class Gossiper {
 	 */
 	private boolean heard;
 
-	public Gossiper(NodeContext context, MemberTable table, MemberView view, BroadcastQueues queues,
-			PacketSender sender) {
+	public Gossiper(NodeContext context, MemberTable table, BroadcastQueues queues, PacketSender sender) {
 		this.context = context;
 		this.table = table;
-		this.view = view;
+		this.copies = new DirectCopies(context, table, queues, sender);
 		this.queues = queues;
 		this.sender = sender;
 	}
@@ -84,6 +76,7 @@ public final class Gossiper {
 	}
 
 	private void queued() {
+		this.copies.queued();
 		if (!this.ticking) {
 			tickAfter(interval() - (this.context.now() - this.phase) % interval());
 		}
@@ -108,9 +101,6 @@ public final class Gossiper {
 
 	private void tick() {
 		this.phase = this.context.now();
-		if (this.table.gossipOnlyCount() == 0) {
-			this.queues.clearGossipOnly();
-		}
 		long pause = pause();
 		if (pause == interval()) {
 			this.earlyRounds = Math.min(MAX_EARLY_ROUNDS, this.earlyRounds + 1);
@@ -149,12 +139,8 @@ public final class Gossiper {
 		// suspected and failed members are unlikely to receive it; in a small cluster
 		// they would use up the few transmissions that the others need
 		this.heard = chosen.stream().anyMatch((node) -> node.status() == MemberStatus.ALIVE);
-		boolean sent = this.queues.toEach().size() > 0;
-		if (sent) {
-			this.sender.gossipToEach(this.table.all().stream().filter((node) -> node.gossipOnly).toList());
-		}
+		boolean sent = false;
 		for (NodeRecord node : chosen) {
-			// some broadcasts are only for some members, so there may be nothing to send
 			sent |= this.sender.gossip(node, !this.heard || node.status() == MemberStatus.ALIVE);
 		}
 		return sent;
@@ -170,16 +156,15 @@ public final class Gossiper {
 			return this.table.random(count, this::isAudience);
 		}
 		List<NodeRecord> all = this.table.random(SMALL, this::isAudience);
-		Map<String, Long> latest = this.queues.hasFor(null) ? this.latestRounds : this.latestPartialRounds;
-		all.sort(Comparator.comparingLong((node) -> latest.getOrDefault(node.name, 0L)));
+		all.sort(Comparator.comparingLong((node) -> this.latestRounds.getOrDefault(node.name, 0L)));
 		List<NodeRecord> chosen = all.subList(0, Math.min(count, all.size()));
 		this.rounds++;
-		chosen.forEach((node) -> latest.put(node.name, this.rounds));
+		chosen.forEach((node) -> this.latestRounds.put(node.name, this.rounds));
 		return chosen;
 	}
 
 	private boolean isAudience(NodeRecord node) {
-		return mayListen(node) && !this.context.isSelf(node.name) && this.queues.hasFor(this.view.get(node.name));
+		return mayListen(node) && !this.context.isSelf(node.name);
 	}
 
 	private boolean mayListen(NodeRecord node) {

@@ -63,7 +63,7 @@ public final class PacketSender {
 	/** Sends one message to a known node, with as many broadcasts as fit beside it. */
 	public void send(NodeRecord to, Message message, Transport.@Nullable FailureCallback onFailure) {
 		Member target = this.view.get(to.name);
-		List<byte[]> parts = withBroadcasts(message, target);
+		List<byte[]> parts = withBroadcasts(message);
 		// a ping names its recipient itself
 		sendEncoded(to.address(), (message instanceof Message.Ping) ? parts : addressed(target, parts), false,
 				onFailure);
@@ -71,21 +71,21 @@ public final class PacketSender {
 
 	/** Sends one message to an address, with as many broadcasts as fit beside it. */
 	public void send(InetSocketAddress to, Message message, Transport.@Nullable FailureCallback onFailure) {
-		sendEncoded(to, withBroadcasts(message, null), false, onFailure);
+		sendEncoded(to, withBroadcasts(message), false, onFailure);
 	}
 
 	/** Sends a response to the named node, with as many broadcasts as fit beside it. */
 	public void reply(InetSocketAddress to, String name, Message message) {
-		List<byte[]> parts = withBroadcasts(message, null);
+		List<byte[]> parts = withBroadcasts(message);
 		sendEncoded(to, (parts.size() > 1) ? addressed(this.view.get(name), parts) : parts, false, null);
 	}
 
-	private List<byte[]> withBroadcasts(Message message, @Nullable Member target) {
+	private List<byte[]> withBroadcasts(Message message) {
 		byte[] encoded = MessageCodec.encode(message);
 		int free = this.packetSize - encoded.length - HEADER - COMPOUND_PART - this.codec.overhead();
 		List<byte[]> parts = new ArrayList<>();
 		parts.add(encoded);
-		parts.addAll(this.broadcasts.take(COMPOUND_PART, free, target, true));
+		parts.addAll(this.broadcasts.take(COMPOUND_PART, free));
 		return parts;
 	}
 
@@ -128,7 +128,7 @@ public final class PacketSender {
 	boolean gossip(NodeRecord to, boolean counts) {
 		boolean crc = knowsCrc(to);
 		int free = this.packetSize - HEADER - this.codec.overhead() - (crc ? CRC_BYTES : 0);
-		List<byte[]> parts = this.broadcasts.take(COMPOUND_PART, free, this.view.get(to.name), counts);
+		List<byte[]> parts = this.broadcasts.take(COMPOUND_PART, free, counts);
 		if (parts.isEmpty()) {
 			return false;
 		}
@@ -136,11 +136,9 @@ public final class PacketSender {
 		return true;
 	}
 
-	/** Sends the same packet of local broadcasts to each of the given nodes. */
-	void gossipToEach(List<NodeRecord> nodes) {
-		List<byte[]> parts = this.broadcasts.takeForEach(COMPOUND_PART,
-				this.packetSize - HEADER - this.codec.overhead() - CRC_BYTES);
-		nodes.forEach((node) -> sendAlone(node, parts, null));
+	/** Takes the direct copies for one packet. */
+	List<byte[]> takeCopies() {
+		return this.broadcasts.takeCopies(COMPOUND_PART, this.packetSize - HEADER - this.codec.overhead() - CRC_BYTES);
 	}
 
 	/** Returns the size of the largest user message that fits into a packet. */

@@ -1,7 +1,5 @@
 package io.membership.gossip.internal.send;
 
-import java.util.concurrent.Executor;
-
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.StandardBroadcast;
 import io.membership.gossip.TransmitLimitedQueue;
@@ -46,17 +44,6 @@ public final class QueuedBroadcast {
 			return new QueuedBroadcast(encoded, standard.name(), null, standard.callback());
 		}
 		return new QueuedBroadcast(encoded, null, broadcast, broadcast::finished);
-	}
-
-	/** Returns a copy that passes its callback to an executor, and then runs another. */
-	public QueuedBroadcast then(Executor callbacks, Runnable next) {
-		Runnable first = this.finished;
-		return new QueuedBroadcast(this.message, this.name, this.custom, () -> {
-			if (first != null) {
-				callbacks.execute(first);
-			}
-			next.run();
-		});
 	}
 
 }

@@ -18,7 +18,6 @@ import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.gossip.internal.table.Origin;
 import io.membership.gossip.internal.table.VersionRules;
 import io.membership.gossip.internal.table.Vetoes;
 import io.membership.wire.Message;
@@ -71,16 +70,16 @@ public final class AliveGate {
 	}
 
 	/** Applies an alive message, unless the delegate vetoes it. */
-	public void alive(Message.Alive alive, Origin origin) {
+	public void alive(Message.Alive alive) {
 		AliveDelegate asked = this.delegate;
 		if (asked == null || changesNothing(alive)) {
-			this.state.alive(alive, origin);
+			this.state.alive(alive);
 		}
 		else if (this.behind.containsKey(alive.node())) {
-			inOrder(alive.node(), () -> alive(alive, origin));
+			inOrder(alive.node(), () -> alive(alive));
 		}
 		else {
-			ask(asked, alive, origin);
+			ask(asked, alive);
 		}
 	}
 
@@ -94,24 +93,24 @@ public final class AliveGate {
 	}
 
 	/** Applies a dead message, unless it is about a former owner of the name. */
-	public void dead(Message.Dead dead, Origin origin) {
+	public void dead(Message.Dead dead) {
 		inOrder(dead.node(), () -> {
 			if (!this.state.isOfFormerOwner(dead.node(), dead.incarnation())) {
-				this.state.dead(dead, origin);
+				this.state.dead(dead);
 			}
 		});
 	}
 
 	/** Applies one push/pull entry. */
-	public void merge(Message.NodeState node, Origin origin) {
+	public void merge(Message.NodeState node) {
 		if (node.state() == StatusCodes.memberlist(MemberStatus.FAILED)) {
 			inOrder(node.name(), () -> this.state.failedElsewhere(node));
 		}
 		switch (node.state()) {
-			case 0 -> alive(aliveOf(node), origin);
+			case 0 -> alive(aliveOf(node));
 			// a dead node may not know yet and gets its chance to refute
 			case 1, 2 -> suspect(new Message.Suspect(node.incarnation(), node.name(), this.context.name()));
-			case 3 -> dead(new Message.Dead(node.incarnation(), node.name(), node.name()), origin);
+			case 3 -> dead(new Message.Dead(node.incarnation(), node.name(), node.name()));
 			default -> this.context.metrics().increment(WireDrop.MALFORMED);
 		}
 	}
@@ -136,7 +135,7 @@ public final class AliveGate {
 		}
 	}
 
-	private void ask(AliveDelegate asked, Message.Alive alive, Origin origin) {
+	private void ask(AliveDelegate asked, Message.Alive alive) {
 		Member member = memberOf(alive);
 		if (member == null) {
 			return;
@@ -150,7 +149,7 @@ public final class AliveGate {
 		this.vetoes.ask(() -> asked.vetoAlive(member), (veto) -> {
 			this.waiting--;
 			if (veto == null) {
-				this.state.alive(alive, origin);
+				this.state.alive(alive);
 			}
 			else {
 				logger.atDebug().addKeyValue("member", member).addKeyValue("reason", veto).log("Member vetoed");

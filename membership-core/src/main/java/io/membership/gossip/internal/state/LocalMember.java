@@ -5,7 +5,7 @@ import java.util.List;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.gossip.internal.send.Disseminator;
+import io.membership.gossip.internal.send.BroadcastQueue;
 import io.membership.gossip.internal.send.StateRepair;
 import io.membership.gossip.internal.table.Incarnations;
 import io.membership.gossip.internal.table.LocalAddress;
@@ -13,9 +13,9 @@ import io.membership.gossip.internal.table.LostMembers;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.gossip.internal.table.Origin;
 import io.membership.gossip.internal.table.VersionRules;
 import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
 import io.membership.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ public final class LocalMember {
 
 	private final MemberTable table;
 
-	private final Disseminator broadcasts;
+	private final BroadcastQueue updates;
 
 	private final Awareness awareness;
 
@@ -48,12 +48,12 @@ public final class LocalMember {
 
 	private boolean leaving;
 
-	public LocalMember(NodeContext context, LocalAddress local, MemberTable table, Disseminator broadcasts,
+	public LocalMember(NodeContext context, LocalAddress local, MemberTable table, BroadcastQueue updates,
 			Awareness awareness, Suspicions suspicions, LostMembers lost, Transitions transitions) {
 		this.context = context;
 		this.local = local;
 		this.table = table;
-		this.broadcasts = broadcasts;
+		this.updates = updates;
 		this.awareness = awareness;
 		this.suspicions = suspicions;
 		this.lost = lost;
@@ -98,15 +98,12 @@ public final class LocalMember {
 		Message.Alive alive = new Message.Alive(this.incarnation, this.context.name(), this.local.ip(),
 				this.local.port(), (metadata.length > 0) ? metadata : null, this.versions.toWire(), extensions(),
 				this.context.runId());
-		// a member that is alone gossips its arrival after its join, in case the seed
-		// fails to announce it
-		this.broadcasts.update(self.name, alive, (this.table.othersCount() > 0) ? Origin.LOCAL : Origin.GOSSIP, null);
+		this.updates.originate(MessageCodec.encode(alive), self.name, null);
 		this.transitions.alive(self, alive, this.local.advertised());
 	}
 
 	private int extensions() {
-		return Message.Alive.TOPICS | (this.context.config().gossip().direct() ? Message.Alive.DIRECT : 0)
-				| (this.context.config().probe().exitWatch() ? Message.Alive.EXIT_WATCH : 0);
+		return Message.Alive.TOPICS | (this.context.config().probe().exitWatch() ? Message.Alive.EXIT_WATCH : 0);
 	}
 
 	/**
@@ -116,7 +113,7 @@ public final class LocalMember {
 	public void introduce() {
 		NodeRecord self = this.table.get(this.context.name());
 		if (self != null && !this.leaving) {
-			this.broadcasts.update(self.name, StateRepair.aliveOf(self), Origin.LOCAL, null);
+			this.updates.originate(MessageCodec.encode(StateRepair.aliveOf(self)), self.name, null);
 		}
 	}
 
@@ -132,7 +129,7 @@ public final class LocalMember {
 			return;
 		}
 		Message.Dead dead = new Message.Dead(self.incarnation(), self.name, self.name);
-		this.broadcasts.update(self.name, dead, Origin.LOCAL, sent);
+		this.updates.originate(MessageCodec.encode(dead), self.name, sent);
 		this.transitions.gone(self, dead);
 	}
 
@@ -152,7 +149,7 @@ public final class LocalMember {
 		self.incarnation(this.incarnation);
 		this.context.metrics().increment(Counter.REFUTATIONS);
 		this.awareness.apply(1);
-		this.broadcasts.update(self.name, StateRepair.aliveOf(self), Origin.GOSSIP, null);
+		this.updates.gossip(MessageCodec.encode(StateRepair.aliveOf(self)), self.name);
 		this.table.publish(self, self.status());
 	}
 

@@ -7,7 +7,7 @@ import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.SafeText;
 import io.membership.gossip.GossipDrop;
-import io.membership.gossip.internal.send.Disseminator;
+import io.membership.gossip.internal.send.BroadcastQueue;
 import io.membership.gossip.internal.send.StateRepair;
 import io.membership.gossip.internal.table.AddressRules;
 import io.membership.gossip.internal.table.Incarnations;
@@ -18,10 +18,10 @@ import io.membership.gossip.internal.table.MessageChecks;
 import io.membership.gossip.internal.table.NameDispute;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.gossip.internal.table.Origin;
 import io.membership.gossip.internal.table.VersionRules;
 import io.membership.runtime.DropReason;
 import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +41,7 @@ public final class StateMachine {
 
 	private final MemberTable table;
 
-	private final Disseminator broadcasts;
+	private final BroadcastQueue updates;
 
 	private final Suspicions suspicions;
 
@@ -59,13 +59,13 @@ public final class StateMachine {
 
 	private final ProtocolVersions versions;
 
-	public StateMachine(NodeContext context, LocalAddress local, MemberTable table, Disseminator broadcasts,
+	public StateMachine(NodeContext context, LocalAddress local, MemberTable table, BroadcastQueue updates,
 			Suspicions suspicions, NameClaims claims, StateRepair stateRepair, MemberCapacity room,
 			AliveValidator aliveValidator, Transitions transitions, LocalMember self) {
 		this.context = context;
 		this.local = local;
 		this.table = table;
-		this.broadcasts = broadcasts;
+		this.updates = updates;
 		this.suspicions = suspicions;
 		this.claims = claims;
 		this.stateRepair = stateRepair;
@@ -77,7 +77,7 @@ public final class StateMachine {
 	}
 
 	/** Applies an alive message. */
-	public void alive(Message.Alive alive, Origin origin) {
+	public void alive(Message.Alive alive) {
 		boolean own = this.context.isSelf(alive.node());
 		if (own && this.self.isLeaving()) {
 			return;
@@ -118,7 +118,7 @@ public final class StateMachine {
 		else if (reclaimed || alive.incarnation() > node.incarnation()) {
 			long knownRun = node.state().run();
 			this.transitions.alive(node, alive, address);
-			spread(node, alive, origin, knownRun);
+			spread(node, alive, knownRun);
 			if (reclaimed) {
 				this.stateRepair.notifyNewOwner(node);
 			}
@@ -129,17 +129,16 @@ public final class StateMachine {
 		else if (alive.incarnation() == node.incarnation() && node.state().run() == 0 && alive.run() != 0) {
 			// the first message was relayed by a member that drops these fields
 			this.transitions.extend(node, alive);
-			spread(node, alive, origin, 0);
+			spread(node, alive, 0);
 		}
 		else if (alive.incarnation() == node.incarnation() && !node.isDescribedBy(alive)) {
 			this.stateRepair.notifyOwner(node);
 		}
 	}
 
-	private void spread(NodeRecord node, Message.Alive alive, Origin origin, long knownRun) {
-		this.broadcasts.update(node.name, alive, origin, null);
-		if (origin == Origin.GOSSIP && alive.run() != knownRun && alive.run() != 0
-				&& this.table.gossipOnlyCount() > 0) {
+	private void spread(NodeRecord node, Message.Alive alive, long knownRun) {
+		gossip(node, alive);
+		if (alive.run() != knownRun && alive.run() != 0 && this.table.hasForeignMembers()) {
 			// it may have joined through a member that drops the capabilities from the
 			// state
 			this.stateRepair.introduce(node.name);
@@ -154,7 +153,7 @@ public final class StateMachine {
 		}
 		if (node.suspicion() != null) {
 			if (this.suspicions.confirm(node, suspect.from())) {
-				this.broadcasts.update(node.name, suspect, Origin.GOSSIP, null);
+				gossip(node, suspect);
 			}
 			return;
 		}
@@ -165,7 +164,7 @@ public final class StateMachine {
 			this.self.refute(node, suspect.incarnation());
 			return;
 		}
-		this.broadcasts.update(node.name, suspect, Origin.GOSSIP, null);
+		gossip(node, suspect);
 		this.transitions.suspect(node, suspect);
 	}
 
@@ -175,50 +174,58 @@ public final class StateMachine {
 		if (node != null && entry.incarnation() >= node.incarnation()
 				&& node.isAt(AddressRules.ofWire(entry.addr(), entry.port()))) {
 			if (entry.exited() && entry.run() == node.state().run() && !this.context.isSelf(node.name)) {
-				dead(new Message.Dead(entry.incarnation(), node.name, this.context.name(), entry.run()), Origin.GOSSIP);
+				dead(new Message.Dead(entry.incarnation(), node.name, this.context.name(), entry.run()));
 			}
 			this.suspicions.failedElsewhere(node);
 		}
 	}
 
 	/** Applies a dead message: the node has failed, or left if it says so itself. */
-	public void dead(Message.Dead dead, Origin origin) {
+	public void dead(Message.Dead dead) {
+		if (apply(dead)) {
+			this.updates.gossip(MessageCodec.encode(dead), dead.node());
+		}
+	}
+
+	/** Applies and announces this member's own verdict that a node has failed. */
+	public void declareDead(Message.Dead dead) {
+		if (dead.exited() == 0 && isUnhealthy()) {
+			// An unhealthy member's verdict is often wrong. Gossip is slow enough for the
+			// refutation to overtake it.
+			dead(dead);
+		}
+		else if (apply(dead)) {
+			this.updates.originate(MessageCodec.encode(dead), dead.node(), null);
+		}
+	}
+
+	/** Returns whether the message has changed the member table. */
+	private boolean apply(Message.Dead dead) {
 		this.claims.left(dead);
 		NodeRecord node = accused(dead.node(), dead.incarnation(), dead.from());
 		if (node == null) {
-			return;
+			return false;
 		}
 		if (!node.status().isPresent()) {
-			if (this.transitions.confirm(node, dead)) {
-				this.broadcasts.update(node.name, dead, originOf(dead, origin), null);
-			}
-			return;
+			return this.transitions.confirm(node, dead);
 		}
 		if (this.context.isSelf(node.name)) {
 			if (!this.self.isLeaving()) {
 				this.suspicions.end(node);
 				this.self.refute(node, dead.incarnation());
-
 			}
-			return;
+			return false;
 		}
 		this.transitions.gone(node, dead);
-		if (origin == Origin.GOSSIP && node.status() == MemberStatus.FAILED && dead.exited() == 0) {
+		if (node.status() == MemberStatus.FAILED && dead.exited() == 0) {
 			// lets the refutation of a wrong verdict start before gossip has spread it
 			this.stateRepair.notifyFailedNode(node, dead);
 		}
-		this.broadcasts.update(node.name, dead, originOf(dead, origin), null);
+		return true;
 	}
 
-	private Origin originOf(Message.Dead dead, Origin received) {
-		if (received == Origin.DIRECT && this.broadcasts.hasRecentJoin()) {
-			// its sender may be gone before it learns of the member that joins here
-			return Origin.LOCAL;
-		}
-		// An unhealthy member's verdict is often wrong. Gossip is slow enough for the
-		// refutation to overtake it.
-		boolean unconfirmed = !dead.node().equals(dead.from()) && dead.exited() == 0;
-		return (received == Origin.LOCAL && unconfirmed && isUnhealthy()) ? Origin.GOSSIP : received;
+	private void gossip(NodeRecord node, Message update) {
+		this.updates.gossip(MessageCodec.encode(update), node.name);
 	}
 
 	/**

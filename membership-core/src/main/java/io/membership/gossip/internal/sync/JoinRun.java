@@ -77,9 +77,6 @@ final class JoinRun {
 
 	private boolean reused;
 
-	/** Whether it found members to which no seed announces this one. */
-	private boolean unintroduced;
-
 	/**
 	 * Creates a run.
 	 * @param enough number of reached members after which no more exchanges start
@@ -174,9 +171,8 @@ final class JoinRun {
 			this.quietDelays = this.ticking ? -1 : 0;
 			this.through = (this.through != null) ? this.through : address;
 			this.news |= merged.news();
-			this.unintroduced |= (merged.news() || merged.disagreement()) && !merged.newcomer();
 			if (this.reported) {
-				this.joiner.followUp(this.unintroduced);
+				this.joiner.followUp();
 			}
 		}
 		ended(address);
@@ -200,7 +196,7 @@ final class JoinRun {
 		}
 		this.reported = true;
 		if (this.reached > 0) {
-			this.joiner.followUp(this.unintroduced);
+			this.joiner.followUp();
 		}
 		Map<String, String> all = new LinkedHashMap<>(this.failures);
 		this.unanswered.forEach((seed) -> all.put(seed, "no answer yet; the attempt continues in the background"));

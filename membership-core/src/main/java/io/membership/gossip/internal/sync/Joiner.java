@@ -135,12 +135,9 @@ public final class Joiner {
 		return Math.min(MAX_CONCURRENCY, MAX_COPIED_MEMBERS / Math.max(1, this.table.size()));
 	}
 
-	/** Catches up after a join, and announces this member if no seed does. */
-	void followUp(boolean introduce) {
+	/** Catches up after a join. */
+	void followUp() {
 		this.pushPull.afterJoin();
-		if (introduce) {
-			this.introduction.run();
-		}
 	}
 
 	/** Returns the last attempt to join through an address, if it is remembered. */
@@ -218,6 +215,9 @@ public final class Joiner {
 			public void succeeded(PushPull.Merged merged) {
 				remember(address, null);
 				Joiner.this.reachedMember |= !merged.onlySelf();
+				if (merged.news() || merged.disagreement()) {
+					Joiner.this.introduction.run();
+				}
 				close();
 				run.succeeded(address, merged);
 			}
@@ -264,7 +264,7 @@ public final class Joiner {
 
 	/**
 	 * Outcome of a join attempt.
-	 * 
+	 *
 	 * @param result the result; this member's own addresses are not in it
 	 * @param seeds the addresses to which the seeds resolved
 	 * @param through the first address that was reached, or {@code null}

@@ -4,15 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-import io.membership.gossip.internal.send.Disseminator;
 import io.membership.gossip.internal.state.LocalMember;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.OpenJoins;
 
 /**
- * Announces, once, that this member is leaving, and waits until the members that support
- * direct broadcast have acknowledged that and the gossip for the others has ended.
+ * Announces, once, that this member is leaving, and waits until its gossip has ended.
  * Confined to the event loop.
  */
 public final class LeaveAnnouncement {
@@ -25,8 +23,6 @@ public final class LeaveAnnouncement {
 
 	private final LocalMember self;
 
-	private final Disseminator broadcasts;
-
 	private final MemberTable table;
 
 	/** Callbacks to run once the other members have been notified. */
@@ -36,12 +32,10 @@ public final class LeaveAnnouncement {
 
 	private boolean done;
 
-	public LeaveAnnouncement(NodeContext context, OpenJoins joins, LocalMember self, Disseminator broadcasts,
-			MemberTable table) {
+	public LeaveAnnouncement(NodeContext context, OpenJoins joins, LocalMember self, MemberTable table) {
 		this.context = context;
 		this.joins = joins;
 		this.self = self;
-		this.broadcasts = broadcasts;
 		this.table = table;
 	}
 
@@ -69,7 +63,7 @@ public final class LeaveAnnouncement {
 	}
 
 	private void leave() {
-		this.self.leave(() -> this.broadcasts.whenUpdatesAcknowledged(this::done));
+		this.self.leave(this::done);
 		finishWhenAlone();
 	}
 

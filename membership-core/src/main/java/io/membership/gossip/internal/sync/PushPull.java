@@ -66,10 +66,8 @@ public final class PushPull {
 	 * @param onlySelf whether the only node present there is this member in its current
 	 * run. Every other member is present in its own state, so the answer came from this
 	 * member itself, for example through a load balancer
-	 * @param newcomer whether this member was alone and unknown to the other side, which
-	 * announces it to the cluster
 	 */
-	public record Merged(boolean disagreement, boolean news, boolean onlySelf, boolean newcomer) {
+	public record Merged(boolean disagreement, boolean news, boolean onlySelf) {
 
 	}
 

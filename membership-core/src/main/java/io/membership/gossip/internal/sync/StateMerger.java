@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import io.membership.MemberStatus;
 import io.membership.SafeText;
 import io.membership.gossip.Member;
-import io.membership.gossip.internal.send.Disseminator;
+import io.membership.gossip.internal.send.BroadcastQueues;
 import io.membership.gossip.internal.send.StateRepair;
 import io.membership.gossip.internal.state.AliveGate;
 import io.membership.gossip.internal.state.AliveValidator;
@@ -19,9 +19,9 @@ import io.membership.gossip.internal.table.DelegateDispatcher;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.gossip.internal.table.Origin;
 import io.membership.gossip.internal.table.VersionRules;
 import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
 import io.membership.wire.StatusCodes;
 import io.membership.wire.WireBytes;
 import io.membership.wire.WireDrop;
@@ -54,17 +54,17 @@ public final class StateMerger {
 
 	private final AliveValidator aliveValidator;
 
-	private final Disseminator broadcasts;
+	private final BroadcastQueues queues;
 
 	private final DelegateDispatcher delegateDispatcher;
 
 	public StateMerger(NodeContext context, MemberTable table, AliveGate gate, AliveValidator aliveValidator,
-			Disseminator broadcasts, DelegateDispatcher delegateDispatcher) {
+			BroadcastQueues queues, DelegateDispatcher delegateDispatcher) {
 		this.context = context;
 		this.table = table;
 		this.gate = gate;
 		this.aliveValidator = aliveValidator;
-		this.broadcasts = broadcasts;
+		this.queues = queues;
 		this.delegateDispatcher = delegateDispatcher;
 	}
 
@@ -105,19 +105,17 @@ public final class StateMerger {
 	private void apply(Message.PushPull remote, Source source, boolean join, PushPull.Outcome outcome) {
 		List<Message.NodeState> different = remote.nodes().stream().filter(this::differs).toList();
 		PushPull.Merged merged = compare(remote.nodes(), different, source);
-		Origin origin = join ? Origin.LOCAL : Origin.GOSSIP;
-		if (join && !source.asked()) {
-			this.broadcasts.joinAnswered();
-		}
-		else if (join && source.alone() && this.table.othersCount() == 0) {
-			// the seed's cluster already has this state
-			origin = Origin.DIRECT;
-		}
-		else if (join && source.alone()) {
-			origin = Origin.GOSSIP;
+		boolean first = join && source.alone() && this.table.othersCount() == 0;
+		if (join && source.alone() && !first) {
 			gossipAllBut(remote.nodes());
 		}
-		mergeNodes(different, source, origin);
+		mergeNodes(different, source);
+		if (first && merged.news() && this.context.config().gossip().direct()) {
+			// The seed's cluster already has this state. Only the local member is new to
+			// it,
+			// and announces itself next.
+			this.queues.membership().clear();
+		}
 		if (remote.userState().length > 0) {
 			this.delegateDispatcher.mergeUserState(remote.userState(), join);
 		}
@@ -136,18 +134,17 @@ public final class StateMerger {
 		}
 		boolean onlySelf = nodes.stream()
 			.allMatch((node) -> !isPresent(node) || isSelf(node, this.table.get(node.name())));
-		boolean newcomer = source.alone() && nodes.stream().noneMatch((node) -> this.context.isSelf(node.name()));
-		return new PushPull.Merged(disagreement, news, onlySelf, newcomer);
+		return new PushPull.Merged(disagreement, news, onlySelf);
 	}
 
-	private void mergeNodes(List<Message.NodeState> different, Source source, Origin origin) {
+	private void mergeNodes(List<Message.NodeState> different, Source source) {
 		for (Message.NodeState node : different) {
 			if (source.asked() && isPresent(node)
 					&& source.address().equals(AddressRules.ofWire(node.addr(), node.port()))
 					&& !this.context.isSelf(node.name())) {
 				this.aliveValidator.introduce(node);
 			}
-			this.gate.merge(node, origin);
+			this.gate.merge(node);
 		}
 	}
 
@@ -159,7 +156,7 @@ public final class StateMerger {
 		Set<String> known = nodes.stream().map(Message.NodeState::name).collect(Collectors.toSet());
 		for (NodeRecord node : this.table.all()) {
 			if (node.status() == MemberStatus.ALIVE && !known.contains(node.name)) {
-				this.broadcasts.update(node.name, StateRepair.aliveOf(node), Origin.GOSSIP, null);
+				this.queues.updates().gossip(MessageCodec.encode(StateRepair.aliveOf(node)), node.name);
 			}
 		}
 	}

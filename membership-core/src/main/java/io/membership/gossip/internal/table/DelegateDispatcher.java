@@ -104,11 +104,7 @@ public final class DelegateDispatcher {
 	/** Delivers a message sent by another member's application. */
 	public void userMessage(byte[] payload) {
 
-		notify(new Notice.Message(payload, null));
-	}
-
-	/** Delivers a message, or the report of lost ones. */
-	public void notify(Notice message) {
+		Notice message = new Notice.Message(payload);
 		if (this.delegates.user() != null) {
 			this.outlet.accept(message);
 		}
@@ -167,13 +163,8 @@ public final class DelegateDispatcher {
 		this.measurements.pushPull(duration, success);
 	}
 
-	/** Returns whether a delegate or a listener needs back pressure. */
-	public boolean isBacklogged() {
-		return this.application.isBacklogged() || this.subscribers.isBacklogged();
-	}
-
 	/** Calls the application through its mailbox, or the upper layer immediately. */
-	public void call(Runnable work, int bytes) {
+	private void call(Runnable work, int bytes) {
 		this.outlet.accept(new Notice.Call(work, bytes));
 	}
 
@@ -182,15 +173,7 @@ public final class DelegateDispatcher {
 			this.delegates.events().memberEvent(change.event());
 		}
 		else if (notice instanceof Notice.Message message && this.delegates.user() != null) {
-			if (message.sender() != null) {
-				this.delegates.user().directMessage(message.sender(), message.payload());
-			}
-			else {
-				this.delegates.user().message(message.payload());
-			}
-		}
-		else if (notice instanceof Notice.Loss loss && this.delegates.user() != null) {
-			this.delegates.user().messagesLost(loss.sender(), loss.count());
+			this.delegates.user().message(message.payload());
 		}
 		else if (notice instanceof Notice.Call call) {
 			call.work().run();

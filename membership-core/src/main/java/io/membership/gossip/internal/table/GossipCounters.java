@@ -37,8 +37,6 @@ public final class GossipCounters implements MemberlistMetrics {
 
 	private volatile int healthScore;
 
-	private volatile int gossipOnlyMembers;
-
 	private volatile int queueDepth;
 
 	private volatile long queueBytes;
@@ -114,11 +112,6 @@ public final class GossipCounters implements MemberlistMetrics {
 	@Override
 	public int healthScore() {
 		return this.healthScore;
-	}
-
-	@Override
-	public int gossipOnlyMembers() {
-		return this.gossipOnlyMembers;
 	}
 
 	@Override
@@ -221,10 +214,6 @@ public final class GossipCounters implements MemberlistMetrics {
 		add(this.streamBytes, direction.ordinal(), bytes);
 	}
 
-	public void gossipOnlyMembers(int value) {
-		this.gossipOnlyMembers = value;
-	}
-
 	public void healthScore(int value) {
 		this.healthScore = value;
 	}
@@ -241,7 +230,6 @@ public final class GossipCounters implements MemberlistMetrics {
 		this.lastPushPullNanoTime = nanoTime;
 		this.stalled = false;
 		this.healthScore = 0;
-		this.gossipOnlyMembers = 0;
 	}
 
 	public void heartbeat(long nanoTime) {

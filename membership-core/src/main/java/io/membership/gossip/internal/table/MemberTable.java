@@ -21,14 +21,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import io.membership.MemberStatus;
-import io.membership.SafeText;
 import io.membership.gossip.Member;
 import io.membership.gossip.internal.direct.DirectBroadcast;
 import io.membership.runtime.MemoryBudget;
 import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * All known nodes in random probe order, with limits on how many failed and left nodes
@@ -36,8 +33,6 @@ import org.slf4j.LoggerFactory;
  * that it maintains.
  */
 public final class MemberTable {
-
-	private static final Logger logger = LoggerFactory.getLogger(MemberTable.class);
 
 	/** Number of failed and left members that are retained regardless of cluster size. */
 	private static final int MIN_GONE_KEPT = 256;
@@ -73,7 +68,7 @@ public final class MemberTable {
 
 	private int present;
 
-	private int gossipOnly;
+	private int foreign;
 
 	/**
 	 * Creates an empty table.
@@ -258,31 +253,19 @@ public final class MemberTable {
 			return;
 		}
 		this.directBroadcast.update(node.state(), node.address(), status);
-		boolean direct = this.context.config().gossip().direct();
-		boolean gossiped = status.isPresent() && (!direct || isGossipOnly(node.member()));
-		if (gossiped == node.gossipOnly) {
-			return;
-		}
-		node.gossipOnly = gossiped;
-		this.gossipOnly += gossiped ? 1 : -1;
-		this.context.metrics().gossipOnlyMembers(this.gossipOnly);
-		if (direct && gossiped && this.gossipOnly == 1) {
-			logger.atInfo()
-				.addKeyValue("member", SafeText.of(node.name))
-				.log("Member {} does not announce direct broadcast, so it receives broadcasts by gossip",
-						node.describe());
+		boolean isForeign = status.isPresent() && node.state().run() == 0;
+		if (isForeign != node.foreign) {
+			node.foreign = isForeign;
+			this.foreign += isForeign ? 1 : -1;
 		}
 	}
 
-	/** Returns whether a member is present and does not announce direct broadcast. */
-	public static boolean isGossipOnly(Member member) {
-		return member.status().isPresent()
-				&& (member.state().run() == 0 || (member.state().extensions() & Message.Alive.DIRECT) == 0);
-	}
-
-	/** Returns the number of other present members that only gossip reaches. */
-	public int gossipOnlyCount() {
-		return this.gossipOnly;
+	/**
+	 * Returns whether a present member is not known to run this library: a Serf agent, a
+	 * Go member, or one that has only been heard of through them.
+	 */
+	public boolean hasForeignMembers() {
+		return this.foreign > 0;
 	}
 
 	private static int costOf(NodeRecord node) {

@@ -29,11 +29,8 @@ public final class NodeRecord {
 
 	public long statusChangedNanos;
 
-	/** When this member learned of the node's current run. */
-	public long runChangedNanos;
-
-	/** Whether the table counts it as a member that only gossip reaches. */
-	public boolean gossipOnly;
+	/** Whether the table counts it as a present member that does not run this library. */
+	boolean foreign;
 
 	/** Whether a probe of this node has not ended yet. */
 	public boolean probed;
@@ -86,10 +83,6 @@ public final class NodeRecord {
 				&& Arrays.equals(address.getAddress().getAddress(), state().addr());
 	}
 
-	public boolean isGossipOnly() {
-		return this.gossipOnly;
-	}
-
 	public MemberStatus status() {
 		return this.member.status();
 	}
@@ -119,9 +112,6 @@ public final class NodeRecord {
 	 */
 	void change(Message.NodeState state, long now, Instant wallClock) {
 		Instant since = this.member.since();
-		if (state.run() != state().run()) {
-			this.runChangedNanos = now;
-		}
 		if (state.state() != state().state()) {
 			this.hidden = false;
 			this.statusChangedNanos = now;
@@ -170,7 +160,7 @@ public final class NodeRecord {
 
 	/** Discards state from the local member's previous run. */
 	void forgetRun() {
-		this.gossipOnly = false;
+		this.foreign = false;
 		endSuspicion();
 		this.voidProbes = 0;
 		this.tcpOnlyNanos = 0;

@@ -21,18 +21,8 @@ public sealed interface Notice {
 	 * A message has arrived.
 	 *
 	 * @param payload the bytes
-	 * @param sender the name of the sender of a direct broadcast; otherwise {@code null}
 	 */
-	record Message(byte[] payload, @Nullable String sender) implements Notice {
-	}
-
-	/**
-	 * Direct broadcasts were lost.
-	 *
-	 * @param sender the name of their sender
-	 * @param count how many
-	 */
-	record Loss(String sender, long count) implements Notice {
+	record Message(byte[] payload) implements Notice {
 	}
 
 	/**
@@ -46,29 +36,13 @@ public sealed interface Notice {
 
 	/**
 	 * Decides what happens to notices when a mailbox is full: merges changes of one
-	 * member into their net effect, adds up the losses of one sender, and drops all
-	 * others. A dropped direct broadcast counts as lost.
+	 * member into their net effect, and drops all others.
 	 */
 	final class Rule implements Mailbox.Rule<Notice> {
 
 		@Override
 		public @Nullable Object key(Notice notice) {
-			if (notice instanceof Loss loss) {
-				return new Loss(loss.sender(), 0);
-			}
 			return (notice instanceof Change change) ? change.event().member().name() : null;
-		}
-
-		@Override
-		public @Nullable Notice dropped(Notice notice) {
-			return (notice instanceof Message message && message.sender() != null) ? new Loss(message.sender(), 1)
-					: null;
-		}
-
-		@Override
-		public Notice accumulate(Notice earlier, Notice last) {
-			return (earlier instanceof Loss before && last instanceof Loss after)
-					? new Loss(after.sender(), before.count() + after.count()) : last;
 		}
 
 		@Override

@@ -103,18 +103,6 @@ class EventRuleTests {
 	}
 
 	@Test
-	void reportsOfLostMessagesAreAddedUpAndNeverDropped() {
-		this.mailbox.put(new ClusterEvent.MessagesLost("a", 1));
-		user("x");
-		this.mailbox.put(new ClusterEvent.MessagesLost("a", 20));
-		this.mailbox.put(new ClusterEvent.MessagesLost("b", 7));
-		this.mailbox.put(new ClusterEvent.MessagesLost("a", 300));
-		this.mailbox.put(new ClusterEvent.MessagesLost("a", 4000));
-		catchUp();
-		assertThat(this.heard).containsExactly("4321 of a", "x", "7 of b");
-	}
-
-	@Test
 	void anUpdateDuringASuspicionIsNotLost() {
 		Stream.of("x", "y", "z").forEach(this::user);
 		put(MemberChange.SUSPECTED, "a");
@@ -159,9 +147,6 @@ class EventRuleTests {
 	private void hear(ClusterEvent event) {
 		if (event instanceof ClusterEvent.MembersChanged change) {
 			this.heard.add(change.type() + " " + change.members().get(0).name());
-		}
-		else if (event instanceof ClusterEvent.MessagesLost lost) {
-			this.heard.add(lost.count() + " of " + lost.sender());
 		}
 		else if (event instanceof ClusterEvent.User user) {
 			this.heard.add(user.name());

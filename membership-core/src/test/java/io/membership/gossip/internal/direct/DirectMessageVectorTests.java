@@ -38,14 +38,13 @@ class DirectMessageVectorTests {
 	private static final byte[] PAYLOAD = HexFormat.of().parseHex("03656e64" + "036f6e65" + "00" + "ac0268656164");
 
 	static Stream<Arguments> messages() {
-		StreamId stream = new StreamId(A, DirectBroadcast.MESSAGES, -2);
+		StreamId stream = new StreamId(A, "_messages", -2);
 		Range range = new Range(2, new Position(3, 5), 4, new Position(9, 200));
 		return Stream.of(
 				arguments("segment",
 						new Data(new Route(A, B, 0), stream, true, 1_000_000, range, new Segment(8, 12, PAYLOAD))),
 				arguments("heartbeat",
-						new Data(new Route(C, B, 0), new StreamId(A, DirectBroadcast.MEMBERS, 7), false, 1_000_000,
-								range, null)),
+						new Data(new Route(C, B, 0), new StreamId(A, "_members", 7), false, 1_000_000, range, null)),
 				arguments("status",
 						new Status(new Route(B, A, C), stream, true, 1_000_000, 6, Long.MIN_VALUE | 6, 150)));
 	}

@@ -274,9 +274,7 @@ class TopicTests {
 
 	private void awaitFlush(Duration limit) {
 		this.cluster.advance(Duration.ZERO);
-		List<CompletableFuture<Void>> flushes = this.endpoints.stream()
-			.map((each) -> each.member.memberlist().flush())
-			.toList();
+		List<CompletableFuture<Void>> flushes = this.endpoints.stream().map(Endpoint::flush).toList();
 		this.cluster.await("all acknowledgments", () -> flushes.stream().allMatch(CompletableFuture::isDone), limit);
 	}
 
@@ -330,6 +328,12 @@ class TopicTests {
 					}
 				}
 			});
+		}
+
+		CompletableFuture<Void> flush() {
+			CompletableFuture<Void> flushed = new CompletableFuture<>();
+			this.member.memberlist().runtime().execute(() -> this.topic.flush(() -> flushed.complete(null)));
+			return flushed;
 		}
 
 		List<Integer> from(int sender) {

@@ -35,11 +35,10 @@ class CallsTests {
 	private final ScriptedPeer b = ScriptedPeer.joined(this.cluster, "b", this.a);
 
 	@Test
-	void aLeaveThatAMemberDoesNotAcknowledgeTimesOut() {
+	void aLeaveThatIsNotGossipedInTimeFails() {
 		List<SimulatedMember> members = this.cluster.form(2);
 		this.cluster.advance(Duration.ofSeconds(3));
-		members.get(1).pause(Duration.ofSeconds(1));
-		CompletableFuture<Void> leave = members.get(0).memberlist().leave(Duration.ofMillis(480));
+		CompletableFuture<Void> leave = members.get(0).memberlist().leave(Duration.ofMillis(100));
 		this.cluster.advance(Duration.ofSeconds(2));
 		assertThatThrownBy(() -> leave.getNow(null)).hasCauseInstanceOf(TimeoutException.class);
 	}

@@ -12,83 +12,39 @@ import io.membership.gossip.ScriptedPeer;
 import io.membership.runtime.MemoryBudget;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.ByteWriter;
 import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Which way news takes, and what the queues report. */
+/** How updates are disseminated, and what the queues report. */
 class BroadcastQueuesTests {
 
 	private final SimulatedCluster cluster = Memberlists.cluster(8, Memberlists::unassisted);
 
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void anUpdateIsGossipedOnlyIfAMemberLacksDirectBroadcast(boolean lacks) {
-		List<SimulatedMember> members = this.cluster.form(3);
-		SimulatedMember last = this.cluster.startMemberlist("last",
-				(config) -> config.withGossip((gossip) -> gossip.withDirect(!lacks)));
-		last.join(members.get(0));
+	@Test
+	void everyMemberGossipsAnUpdateAlthoughAllHaveItsDirectCopy() {
+		List<SimulatedMember> members = this.cluster.form(4);
 		this.cluster.advance(Duration.ofSeconds(5));
 		long before = transmits();
 		members.get(0).memberlist().updateMetadata(new byte[] { 7 });
-		this.cluster.advance(Duration.ofMillis(5));
-		assertThat(last.memberlist().member("m0").orElseThrow().metadata()).containsExactly(7);
 		this.cluster.advance(Duration.ofSeconds(2));
-		assertThat(transmits() - before).as("the first copy, and four by each member").isEqualTo(lacks ? 17 : 0);
+		assertThat(transmits() - before).isEqualTo(4 * 4);
 	}
 
 	@Test
-	void aMemberThatHasDirectBroadcastSwitchedOffGossipsItsOwnNews() {
-		List<SimulatedMember> members = this.cluster.form(3);
-		SimulatedMember last = this.cluster.startMemberlist("last",
-				(config) -> config.withGossip((gossip) -> gossip.withDirect(false)));
-		last.join(members.get(0));
-		this.cluster.advance(Duration.ofSeconds(5));
-		long before = last.memberlist().metrics().count(Counter.TRANSMITS);
-		last.memberlist().updateMetadata(new byte[] { 7 });
-		this.cluster.advance(Duration.ofSeconds(2));
-		assertThat(last.memberlist().metrics().count(Counter.TRANSMITS) - before).isEqualTo(4);
-	}
-
-	@Test
-	void aStrangerCannotEndTheGossipOfARefutationByClaimingThatAllHaveIt() {
-		SimulatedCluster strict = Memberlists.cluster(8);
-		SimulatedMember accused = strict.form(12).get(3);
-		strict.advance(Duration.ofSeconds(5));
-		ScriptedPeer stranger = new ScriptedPeer(strict, "stranger");
-		stranger.send(accused.address(), new Message.Suspect(1, accused.name(), "m0"));
-		strict.advance(Duration.ofMillis(2));
-		assertThat(accused.memberlist().localMember().incarnation()).isEqualTo(2);
-		byte[] refutation = MessageCodec
-			.encode(new Message.Alive(2, accused.name(), accused.address().getAddress().getAddress(),
-					accused.address().getPort(), null, accused.memberlist().localMember().versions().toWire(),
-					Message.Alive.DIRECT | Message.Alive.EXIT_WATCH, accused.memberlist().runId()));
-		Message copy = new Message.User(new ByteWriter().u8(0xc6).u8(1).u8(5).bytes(refutation).toByteArray());
-
-		stranger.send(accused.address(), copy);
-		strict.advance(Duration.ofMillis(2));
-
-		assertThat(accused.memberlist().metrics().broadcastQueueDepth()).isOne();
-	}
-
-	@Test
-	void onlyTheNewcomerGossipsAJoin() {
+	void aNewMemberDoesNotGossipTheMembersThatItsSeedSentIt() {
 		List<SimulatedMember> members = this.cluster.form(4);
 		this.cluster.advance(Duration.ofSeconds(5));
 		long before = transmits();
 		this.cluster.start("late").join(members.get(0));
 		this.cluster.advance(Duration.ofSeconds(3));
 		assertThat(this.cluster.agreed()).isTrue();
-		assertThat(transmits() - before).isEqualTo(4);
+		assertThat(transmits() - before).as("four transmissions of its own arrival by each member").isEqualTo(5 * 4);
 	}
 
 	@Test
-	void aMemberThatMissesADirectBroadcastLearnsOfItFromAProbe() {
+	void aMemberThatMissesADirectCopyLearnsOfTheUpdateByGossip() {
 		List<SimulatedMember> members = this.cluster.form(2);
 		this.cluster.advance(Duration.ofSeconds(5));
 		this.cluster.simulation().network().loss(1);

@@ -2,16 +2,12 @@ package io.membership.gossip.internal.table;
 
 import java.net.InetSocketAddress;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberEvent;
-import io.membership.runtime.Mailbox;
-import io.membership.runtime.MailboxMetrics;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,24 +31,10 @@ class NoticeTests {
 
 	@Test
 	void messagesAndCallsCountWithTheirBytesAndAreNotMerged() {
-		Notice message = new Notice.Message(new byte[3], null);
+		Notice message = new Notice.Message(new byte[3]);
 		assertThat(this.rule.key(message)).isNull();
 		assertThat(this.rule.bytes(message)).isEqualTo(3);
 		assertThat(this.rule.bytes(new Notice.Call(Thread::yield, 5))).isEqualTo(5);
-	}
-
-	@Test
-	void directBroadcastsThatAStuckListenerMissesAreReportedAsLost() {
-		List<Notice> received = new ArrayList<>();
-		Mailbox<Notice> mailbox = new Mailbox<>("test", received::add, Runnable::run, Mailbox.Limits.of(2), this.rule,
-				new MailboxMetrics(), () -> 0L);
-		mailbox.pause();
-		for (int i = 0; i < 22; i++) {
-			mailbox.put(new Notice.Message(new byte[1], "a"));
-		}
-		mailbox.put(new Notice.Loss("a", 100));
-		mailbox.resume();
-		assertThat(received).hasSize(3).endsWith(new Notice.Loss("a", 120));
 	}
 
 	@Test

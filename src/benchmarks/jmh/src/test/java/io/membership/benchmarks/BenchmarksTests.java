@@ -71,7 +71,7 @@ class BenchmarksTests {
 	void aSimulatedClusterIsMeasuredAndDrawn(@TempDir Path folder) throws Exception {
 		GrowthBenchmark.run(new String[] { "4" }, this.out);
 		assertThat(records()).extracting(Measurement::metric)
-			.contains("join_ms", "idle_packets", "idle_stream_bytes", "event_packets", "event_ms", "crash_ms");
+			.contains("join_ms", "idle_packets", "idle_stream_bytes", "update_packets", "update_ms", "crash_ms");
 		Path file = folder.resolve("records.jsonl");
 		Files.write(file, this.printed.toByteArray());
 		this.printed.reset();

@@ -83,9 +83,6 @@ final class Ledger implements Checker {
 		else if (event instanceof ClusterEvent.Query asked && asked.query().name().equals(NAME)) {
 			delivered(at, Way.QUERY, asked.query().payload());
 		}
-		else if (event instanceof ClusterEvent.MessagesLost lost) {
-			lost(new Account(lost.sender(), at, true), lost.count());
-		}
 	}
 
 	@Nullable Sent delivered(Life at, Way way, byte[] payload) {

@@ -3,30 +3,33 @@ package io.membership.benchmarks.cluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.gossip.Broadcast;
+import io.membership.channel.Topic;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.UserDelegate;
 import io.membership.runtime.TransportFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A member of the gossip layer alone. Its application sends each broadcast by direct
- * broadcast, so receivers pass nothing on.
+ * A member of the gossip layer alone. It sends its messages on a reliable topic, as
+ * remote events do, but without Spring and JSON.
  */
-final class MemberlistBenchmarkMember extends MembershipMember implements UserDelegate {
+final class MemberlistBenchmarkMember extends MembershipMember implements Topic.Listener {
 
 	private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(20);
 
 	private final Memberlist memberlist;
 
+	/** Confined to the event loop. */
+	private @Nullable Topic topic;
+
 	MemberlistBenchmarkMember(Reports cluster, int index, MemberlistConfig config, TransportFactory transports) {
 		super(cluster, index, config.name());
-		this.memberlist = Memberlist.create(config, Delegates.none().withEvents(this::memberEvent).withUser(this),
-				transports);
+		this.memberlist = Memberlist.create(config, Delegates.none().withEvents(this::memberEvent), transports);
 	}
 
 	@Override
@@ -37,6 +40,8 @@ final class MemberlistBenchmarkMember extends MembershipMember implements UserDe
 	@Override
 	protected void start() throws IOException {
 		this.memberlist.start();
+		this.memberlist.runtime()
+			.execute(() -> this.topic = this.memberlist.topics().open("benchmark", Topic.Kind.MESSAGES, this));
 	}
 
 	@Override
@@ -56,12 +61,23 @@ final class MemberlistBenchmarkMember extends MembershipMember implements UserDe
 
 	@Override
 	protected void broadcast(long id, byte[] message) {
-		throttle(this.memberlist.broadcastDirect(Broadcast.unique(message)), message.length);
+		CompletableFuture<Void> sent = new CompletableFuture<>();
+		this.memberlist.runtime().execute(() -> {
+			if (!Objects.requireNonNull(this.topic).send(message, () -> sent.complete(null))) {
+				sent.completeExceptionally(new IllegalStateException("The send queue is full"));
+			}
+		});
+		throttle(sent, message.length);
 	}
 
 	@Override
-	public void message(byte[] message) {
-		arrived(message);
+	public void message(Topic.Delivery message) {
+		arrived(message.payload());
+	}
+
+	@Override
+	public void lost(String sender, long count) {
+		// the benchmark counts the arrivals
 	}
 
 	private void memberEvent(MemberEvent event) {

@@ -6,6 +6,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -13,7 +14,6 @@ import java.util.function.Predicate;
 import com.sun.management.OperatingSystemMXBean;
 import io.membership.MemberStatus;
 import io.membership.benchmarks.Measurement;
-import io.membership.gossip.Broadcast;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.JoinResult;
 import io.membership.simulation.Traffic;
@@ -77,7 +77,7 @@ public final class GrowthBenchmark {
 		join();
 		settle();
 		idle();
-		event();
+		update();
 		record("heap_per_known_member", (liveHeap() - this.heapBefore) / this.size / this.size, "bytes");
 		crash();
 	}
@@ -120,18 +120,20 @@ public final class GrowthBenchmark {
 		record("idle_cpu_us", (OS.getProcessCpuTime() - cpu) / 1e3 / memberSeconds, "per member and s");
 	}
 
-	private void event() {
+	private void update() {
 		Traffic before = traffic();
 		this.cluster.advance(SETTLED);
 		long idle = traffic().since(before).packetsSent();
 		before = traffic();
 		Duration start = this.cluster.now();
 		SimulatedMember sender = this.members.get(1);
-		sender.memberlist().broadcastDirect(Broadcast.unique(MESSAGE.getBytes(StandardCharsets.UTF_8)));
-		waitUntil(this.members, (member) -> member == sender || !member.messages().isEmpty());
-		record("event_ms", millisSince(start), "ms");
+		byte[] metadata = MESSAGE.getBytes(StandardCharsets.UTF_8);
+		sender.memberlist().updateMetadata(metadata);
+		waitUntil(this.members, (member) -> Arrays
+			.equals(member.memberlist().member(sender.name()).orElseThrow().metadata(), metadata));
+		record("update_ms", millisSince(start), "ms");
 		this.cluster.advance(SETTLED.minus(this.cluster.now().minus(start)));
-		record("event_packets", (traffic().since(before).packetsSent() - idle) / (this.size - 1.0), "per delivery");
+		record("update_packets", (traffic().since(before).packetsSent() - idle) / (this.size - 1.0), "per delivery");
 	}
 
 	private void crash() {

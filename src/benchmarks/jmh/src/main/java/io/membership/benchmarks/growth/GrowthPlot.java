@@ -56,8 +56,8 @@ public final class GrowthPlot {
 		titles.put("idle_stream_bytes", "Idle: stream bytes a second");
 		titles.put("idle_cpu_us", "Idle: CPU microseconds a second");
 		titles.put("heap_per_known_member", "Heap bytes per known member");
-		titles.put("event_packets", "Event: packets per delivery");
-		titles.put("event_ms", "Event: ms until known to all");
+		titles.put("update_packets", "Update: packets per delivery");
+		titles.put("update_ms", "Update: ms until known to all");
 		titles.put("crash_ms", "Crash: ms until known to all");
 		titles.put("join_ms", "Last 50 joins: ms until all agree");
 		return titles;

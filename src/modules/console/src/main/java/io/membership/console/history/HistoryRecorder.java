@@ -80,9 +80,6 @@ final class HistoryRecorder {
 		else if (event instanceof ClusterEvent.Query query) {
 			this.history.add("query", query.query().source(), query.query().name(), text(query.query().payload()));
 		}
-		else if (event instanceof ClusterEvent.MessagesLost lost) {
-			this.history.add("messages-lost", lost.sender(), null, "User events and queries lost: " + lost.count());
-		}
 		else if (event instanceof ClusterEvent.NameConflict conflict) {
 			this.history.add("conflict", conflict.name(), null, Addresses.format(conflict.other())
 					+ " uses this member's name, which " + (conflict.lost() ? "lost" : "won") + " the vote");

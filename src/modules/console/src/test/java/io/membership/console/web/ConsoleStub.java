@@ -168,7 +168,7 @@ final class ConsoleStub implements AutoCloseable {
 			case "clusterconsole" -> new ConsoleDescriptor("clusterconsole", true, this.endpoints);
 			case "cluster" -> new ClusterDescriptor(new Self(SELF, "10.20.0.2:7946", "alive", 1, 0), all, all.size(),
 					new Counts(all.size(), 0, 0, 0, 0), quorum(all), jobs(all), new BroadcastQueue(0, 0, 0, 0, 0),
-					new ClusterDescriptor.DirectBroadcast(0, 0, 0, 0, 0, 0), null, Map.of());
+					 null, Map.of());
 			case "clusterconsole/overview" -> overview(all);
 			case "clusterkeys" -> this.encrypted
 					? new Keys(all.size(), all.size() - 1, 0, null,

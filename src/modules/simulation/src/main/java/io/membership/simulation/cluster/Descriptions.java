@@ -34,9 +34,6 @@ final class Descriptions {
 		if (event instanceof ClusterEvent.Query query) {
 			return "receives the query '" + query.query().name() + "' of " + query.query().source();
 		}
-		if (event instanceof ClusterEvent.MessagesLost lost) {
-			return "loses " + lost.count() + " messages of " + lost.sender();
-		}
 		if (event instanceof ClusterEvent.NameConflict conflict) {
 			return (conflict.lost() ? "loses" : "keeps") + " the name " + conflict.name();
 		}

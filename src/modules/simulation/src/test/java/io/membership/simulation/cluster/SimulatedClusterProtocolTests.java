@@ -54,7 +54,7 @@ class SimulatedClusterProtocolTests {
 	@Test
 	void plainMembersRecordEventsAndMessages() {
 		SimulatedCluster cluster = start(true);
-		cluster.member(1).memberlist().broadcastDirect(Broadcast.unique(new byte[] { 7 }));
+		cluster.member(1).memberlist().broadcast(Broadcast.unique(new byte[] { 7 }));
 		cluster.advance(Duration.ofSeconds(1));
 		assertThat(cluster.member(2).messages()).containsExactly(new byte[] { 7 });
 		assertThat(cluster.member(2).memberEvents("member-1")).containsExactly(MemberChange.JOINED);

@@ -1,0 +1,176 @@
+package io.membership.cluster;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
+import io.membership.simulation.cluster.SimulatedMember;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Every message is gossiped, and its originator also sends each member one copy. */
+class DisseminationTests extends ClusterScenario {
+
+	private static final Duration ONE_HOP = Duration.ofMillis(2);
+
+	@Test
+	void aUserEventReachesAllMembersInOneHopAndIsDeliveredOnce() {
+		form(50);
+		node(0).cluster().publish("hello", bytes(""), false);
+		this.world.advance(ONE_HOP);
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.userEvents()).containsExactly("hello="));
+		run(60);
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.userEvents()).containsExactly("hello="));
+	}
+
+	@Test
+	void aQueryReachesAllMembersInOneHopAndRunsOnce() {
+		form(50);
+		query(node(0), "load");
+		this.world.advance(ONE_HOP);
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(queries(node)).containsExactly("load"));
+		run(60);
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(queries(node)).containsExactly("load"));
+	}
+
+	@Test
+	void aTagChangeAndALeaveReachAllMembersInOneHop() {
+		form(50);
+		SimulatedMember member = this.nodes.remove(7);
+		member.cluster().replaceTags(Map.of("role", "web"));
+		this.world.advance(ONE_HOP);
+		assertThat(this.nodes)
+			.allSatisfy((node) -> assertThat(node.view("n7").orElseThrow().tags()).containsEntry("role", "web"));
+		member.cluster().leave();
+		this.world.advance(ONE_HOP);
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.statusOf("n7")).isEqualTo(MemberStatus.LEFT));
+	}
+
+	@Test
+	void aNewMemberIsKnownToAllOneHopAfterItsJoin() {
+		form(50);
+		finish(start("late", (config) -> config).join(node(0)));
+		this.world.advance(ONE_HOP);
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.statusOf("late")).isEqualTo(MemberStatus.ALIVE));
+	}
+
+	@Test
+	void aFailureReachesAllMembersInOneHop() {
+		form(20);
+		SimulatedMember victim = this.nodes.remove(7);
+		this.world.partition(victim);
+		while (this.nodes.stream().noneMatch((node) -> node.statusOf("n7") == MemberStatus.FAILED)) {
+			this.world.advance(ONE_HOP);
+		}
+		this.world.advance(ONE_HOP);
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.statusOf("n7")).isEqualTo(MemberStatus.FAILED));
+	}
+
+	@Test
+	void aKilledProcessIsKnownToAllWithinAFractionOfAProbeInterval() {
+		form(50);
+		run(30);
+		this.nodes.remove(7).crash();
+		this.world.advance(Duration.ofMillis(110));
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.statusOf("n7")).isEqualTo(MemberStatus.FAILED));
+	}
+
+	@Test
+	void gossipDeliversWhatALostCopyDidNot() {
+		form(10, (config) -> config, (gossip) -> gossip.withPushPull((each) -> each.withInterval(Duration.ZERO)));
+		this.simulation.network().cut(node(0).address(), node(4).address());
+		node(0).cluster().replaceTags(Map.of("role", "web"));
+		node(0).cluster().publish("hello", bytes(""), false);
+		query(node(0), "load");
+		run(1);
+		assertThat(node(4).view("n0").orElseThrow().tags()).containsEntry("role", "web");
+		assertThat(node(4).userEvents()).containsExactly("hello=");
+		assertThat(queries(node(4))).containsExactly("load");
+	}
+
+	@Test
+	void aMemberWithoutDirectCopiesOnlyGossips() {
+		form(50, (config) -> config, (gossip) -> gossip.withGossip((each) -> each.withDirect(false)));
+		node(0).cluster().publish("hello", bytes(""), false);
+		this.world.advance(Duration.ofMillis(1));
+		assertThat(this.nodes).filteredOn((node) -> !node.userEvents().isEmpty()).hasSizeLessThan(25);
+		run(5);
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.userEvents()).containsExactly("hello="));
+	}
+
+	@Test
+	void theCopiesOfABurstArePacedAndDoNotDelayALeave() {
+		form(40);
+		AtomicInteger packets = new AtomicInteger();
+		this.simulation.network()
+			.observe((from, to, packet, outcome) -> packets.addAndGet(from.equals(node(0).address()) ? 1 : 0));
+		for (int i = 0; i < 128; i++) {
+			node(0).cluster().publish("e" + i, new byte[400], false);
+		}
+		this.world.advance(Duration.ofMillis(90));
+		assertThat(packets.get()).isBetween(256, 290);
+		node(0).cluster().announceLeave();
+		this.world.advance(Duration.ofMillis(20));
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.statusOf("n0")).isEqualTo(MemberStatus.LEAVING));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0, 0", "0, 300", "0.01, 0", "0.01, 300" })
+	void noLeaveIsSeenAsAFailureWhenATenthOfAHundredMembersIsReplaced(double loss, int apartMillis) {
+		form(100);
+		this.world.loss(loss);
+		for (int i = 0; i < 10; i++) {
+			SimulatedMember old = node(90 + i);
+			start("new" + i, (config) -> config).join(node(i));
+			old.cluster().leave().thenRun(old.cluster()::shutdown);
+			this.world.advance(Duration.ofMillis(apartMillis));
+		}
+		run(60);
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.events())
+			.noneMatch((event) -> event instanceof ClusterEvent.MembersChanged change
+					&& change.type() == MemberChange.FAILED));
+		assertThat(node(105).alive()).hasSize(100);
+	}
+
+	@Test
+	void aMemberThatReturnsDoesNotRunAFinishedQueryAgain() {
+		form(3);
+		finish(query(node(0), "restart").result());
+		node(2).stop();
+		run(5);
+		node(2).restart();
+		run(1);
+		node(0).sendEvent("next", "");
+		run(60);
+		assertThat(queries(node(2))).containsExactly("restart");
+		assertThat(node(2).userEvents()).containsExactly("next=");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "pause", "listener" })
+	void aQueryThatWaitsInAMemberPastItsDeadlineIsSkippedAndCounted(String cause) {
+		form(3);
+		if (cause.equals("pause")) {
+			node(2).pause(Duration.ofSeconds(2));
+		}
+		else {
+			node(2).faults().stickBlocking(Duration.ofSeconds(2));
+		}
+		query(node(0), "restart");
+		run(7);
+		assertThat(queries(node(1))).containsExactly("restart");
+		assertThat(queries(node(2))).isEmpty();
+		assertThat(node(2).cluster().metrics().count(ClusterMetrics.Counter.QUERIES_SKIPPED)).isOne();
+	}
+
+	private static PendingQuery query(SimulatedMember from, String name) {
+		return from.cluster().query(QueryRequest.of(name, bytes("")).withTimeout(Duration.ofSeconds(1)), new Answers());
+	}
+
+}
