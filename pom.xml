@@ -29,9 +29,9 @@
 		<module>src/testing/test-support</module>
 		<module>membership-core</module>
 		<module>src/modules/simulation</module>
-		<module>src/modules/catalog</module>
-		<module>src/testing/campaign</module>
 		<module>membership-spring-boot-starter</module>
+		<module>src/modules/discovery</module>
+		<module>src/testing/campaign</module>
 		<module>src/modules/starter-test</module>
 		<module>src/modules/leadership</module>
 		<module>src/modules/agent</module>
@@ -118,7 +118,7 @@
 			</dependency>
 			<dependency>
 				<groupId>io.membership</groupId>
-				<artifactId>membership-catalog</artifactId>
+				<artifactId>membership-discovery</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>
@@ -717,7 +717,7 @@
 											<exclude>io.membership.cluster.file</exclude>
 											<exclude>io.membership.cluster.snapshot</exclude>
 											<exclude>io.membership.console.web</exclude>
-											<exclude>io.membership.spring.discovery</exclude>
+											<exclude>io.membership.discovery.registration</exclude>
 											<exclude>io.membership.spring.lifecycle</exclude>
 											<exclude>io.membership.spring.metrics</exclude>
 										</excludes>

@@ -23,10 +23,6 @@
 			<artifactId>membership-core</artifactId>
 		</dependency>
 		<dependency>
-			<groupId>io.membership</groupId>
-			<artifactId>membership-catalog</artifactId>
-		</dependency>
-		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter</artifactId>
 		</dependency>
@@ -64,12 +60,7 @@
 			<groupId>tools.jackson.core</groupId>
 			<artifactId>jackson-databind</artifactId>
 		</dependency>
-		<!-- Optional: what an application brings that has a web server, or uses Spring Cloud. -->
-		<dependency>
-			<groupId>org.springframework.boot</groupId>
-			<artifactId>spring-boot-web-server</artifactId>
-			<optional>true</optional>
-		</dependency>
+		<!-- Optional: what an application brings that uses Reactor, Kotlin or Spring Cloud. -->
 		<dependency>
 			<groupId>io.projectreactor</groupId>
 			<artifactId>reactor-core</artifactId>
@@ -88,17 +79,7 @@
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.cloud</groupId>
-			<artifactId>spring-cloud-commons</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.cloud</groupId>
 			<artifactId>spring-cloud-context</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.cloud</groupId>
-			<artifactId>spring-cloud-loadbalancer</artifactId>
 			<optional>true</optional>
 		</dependency>
 		<!-- Seeds from the database of the application. -->

@@ -28,6 +28,10 @@
 		</dependency>
 		<dependency>
 			<groupId>io.membership</groupId>
+			<artifactId>membership-discovery</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
 			<artifactId>membership-agent</artifactId>
 		</dependency>
 		<dependency>

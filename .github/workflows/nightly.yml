@@ -79,7 +79,7 @@ jobs:
           distribution: temurin
           java-version: '17'
           cache: maven
-      - run: ./mvnw -B test-compile -pl src/modules/catalog -am -Dmutation=${{ matrix.package }} -Dthreads=4
+      - run: ./mvnw -B test-compile -pl src/modules/discovery -am -Dmutation=${{ matrix.package }} -Dthreads=4
       - uses: actions/upload-artifact@v7
         with:
           name: mutation-${{ matrix.package }}

@@ -27,7 +27,7 @@
 		</dependency>
 		<dependency>
 			<groupId>io.membership</groupId>
-			<artifactId>membership-catalog</artifactId>
+			<artifactId>membership-discovery</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>io.membership</groupId>

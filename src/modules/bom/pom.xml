@@ -33,7 +33,7 @@
 			</dependency>
 			<dependency>
 				<groupId>io.membership</groupId>
-				<artifactId>membership-catalog</artifactId>
+				<artifactId>membership-discovery</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>

@@ -21,6 +21,11 @@
 		</dependency>
 		<dependency>
 			<groupId>io.membership</groupId>
+			<artifactId>membership-discovery</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
 			<artifactId>membership-bus</artifactId>
 			<optional>true</optional>
 		</dependency>

@@ -33,7 +33,7 @@
 		</dependency>
 		<dependency>
 			<groupId>io.membership</groupId>
-			<artifactId>membership-catalog</artifactId>
+			<artifactId>membership-discovery</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<!-- Only its message log, which does not use Spring. -->

@@ -19,7 +19,7 @@ status=0
 mutant() { # name, class below io/membership, substitution
   [[ -z $only || $1 == *$only* ]] || return 0
   local module=membership-core
-  [[ $2 != catalog/* ]] || module=src/modules/catalog
+  [[ $2 != catalog/* ]] || module=src/modules/discovery
   local source=$module/src/main/java/io/membership/$2.java out="$work/classes"
   rm -rf "$out"
   mkdir -p "$out"

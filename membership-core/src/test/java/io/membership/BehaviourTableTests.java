@@ -28,7 +28,7 @@ class BehaviourTableTests {
 	/** The modules other than the core, by the first package of a test's name. */
 	private static final Map<String, String> MODULES = Map.of("test", "../src/modules/starter-test", "leadership",
 			"../src/modules/leadership", "campaign", "../src/testing/campaign", "agent", "../src/modules/agent", "bus",
-			"../src/modules/bus", "catalog", "../src/modules/catalog", "spring", "../membership-spring-boot-starter",
+			"../src/modules/bus", "catalog", "../src/modules/discovery", "spring", "../membership-spring-boot-starter",
 			"sample", "../sample-app");
 
 	private static final Pattern ROW = Pattern.compile("^\\| *([A-Z]{1,2}\\d+) *\\|.*\\|(.*)\\|$");

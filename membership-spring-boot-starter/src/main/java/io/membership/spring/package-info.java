@@ -2,7 +2,7 @@
  * API for applications: {@link io.membership.spring.ClusterTemplate},
  * {@link io.membership.spring.LocalNode}, and the annotations
  * {@link io.membership.spring.OnUserEvent}, {@link io.membership.spring.OnQuery} and
- * {@link io.membership.spring.OnServiceChange}.
+ * {@link io.membership.discovery.OnServiceChange}.
  */
 @NullMarked
 package io.membership.spring;

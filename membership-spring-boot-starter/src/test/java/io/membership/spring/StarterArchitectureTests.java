@@ -1,5 +1,10 @@
 package io.membership.spring;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -8,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** The shape of the starter as rules. */
 class StarterArchitectureTests {
@@ -28,13 +34,12 @@ class StarterArchitectureTests {
 	}
 
 	@Test
-	void theAutoConfigurationOfAMemberKnowsNeitherItsEndpointsNorServiceDiscovery() {
+	void theAutoConfigurationOfAMemberDoesNotKnowItsEndpoints() {
 		noClasses().that()
 			.resideInAPackage("io.membership.spring.autoconfigure")
 			.should()
 			.dependOnClassesThat()
-			.resideInAnyPackage("io.membership.spring.autoconfigure.actuate..",
-					"io.membership.spring.autoconfigure.discovery..")
+			.resideInAPackage("io.membership.spring.autoconfigure.actuate..")
 			.check(classes);
 	}
 
@@ -53,10 +58,7 @@ class StarterArchitectureTests {
 	@Test
 	void onlyWhatIsMadeForItKnowsSpringCloud() {
 		noClasses().that()
-			.resideOutsideOfPackages("io.membership.spring.discovery.cloud..",
-					"io.membership.spring.autoconfigure.cloud..")
-			.and()
-			.haveNameNotMatching(".*\\.MembershipDiscoveryClientAutoConfiguration(\\$.*)?")
+			.resideOutsideOfPackage("io.membership.spring.autoconfigure.cloud..")
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("org.springframework.cloud..")
@@ -66,9 +68,9 @@ class StarterArchitectureTests {
 	@Test
 	void onlyWhatIsMadeForItKnowsReactor() {
 		noClasses().that()
-			.resideOutsideOfPackages("io.membership.spring.discovery.cloud..", "io.membership.spring.reactive..")
+			.resideOutsideOfPackage("io.membership.spring.reactive..")
 			.and()
-			.haveNameNotMatching(".*\\.(\\w+WebFilter|MembershipDiscoveryClientAutoConfiguration"
+			.haveNameNotMatching(".*\\.(\\w+WebFilter"
 					+ "|MessagingConfiguration\\$Reactive|GuardedCoroutine|SuspendingFunctions\\$Invoker)(\\$.*)?")
 			.should()
 			.dependOnClassesThat()
@@ -76,16 +78,16 @@ class StarterArchitectureTests {
 			.check(classes);
 	}
 
+	/**
+	 * Reads the files, because the compiler cannot see a name in a string or a resource.
+	 */
 	@Test
-	void onlyTheReadingOfItsPortsKnowsTheWebServer() {
-		noClasses().that()
-			.doNotHaveSimpleName("WebServerPorts")
-			.and()
-			.haveNameNotMatching(".*\\$WebServerConfiguration")
-			.should()
-			.dependOnClassesThat()
-			.resideInAPackage("org.springframework.boot.web..")
-			.check(classes);
+	void noSourceOrResourceNamesAPackageOfServiceDiscovery() throws IOException {
+		try (Stream<Path> files = Files.walk(Path.of("src/main"))) {
+			assertThat(files.filter(Files::isRegularFile)).isNotEmpty()
+				.allSatisfy((file) -> assertThat(file).content()
+					.doesNotContain("io.membership.catalog", "io.membership.discovery"));
+		}
 	}
 
 }

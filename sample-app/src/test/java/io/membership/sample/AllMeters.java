@@ -3,6 +3,7 @@ package io.membership.sample;
 import java.util.List;
 
 import io.membership.bus.cache.CacheMeters;
+import io.membership.discovery.actuate.ServiceMeters;
 import io.membership.spring.metrics.ClusterMeter;
 import io.membership.spring.metrics.MeterDefinition;
 
@@ -13,7 +14,8 @@ public final class AllMeters {
 	}
 
 	public static List<MeterDefinition> list() {
-		List<List<MeterDefinition>> byModule = List.of(List.of(ClusterMeter.values()), CacheMeters.DEFINITIONS);
+		List<List<MeterDefinition>> byModule = List.of(List.of(ClusterMeter.values()), ServiceMeters.DEFINITIONS,
+				CacheMeters.DEFINITIONS);
 		return byModule.stream().flatMap(List::stream).toList();
 	}
 

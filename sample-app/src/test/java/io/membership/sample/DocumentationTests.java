@@ -178,9 +178,9 @@ class DocumentationTests {
 			case "io.membership.spring.autoconfigure.MembershipProperties$Protocol" -> "`serf` or `memberlist`";
 			case "io.membership.runtime.PacketProtocol" -> "`udp` or `tcp`";
 			case "java.util.Map<java.lang.String,java.lang.String>" -> "map of texts";
-			case "io.membership.spring.autoconfigure.discovery.MembershipServicesProperties$Scheme" ->
+			case "io.membership.discovery.autoconfigure.MembershipServicesProperties$Scheme" ->
 				"`auto`, `http` or `https`";
-			case "io.membership.spring.autoconfigure.discovery.MembershipServicesProperties$DrainStatus" ->
+			case "io.membership.discovery.autoconfigure.MembershipServicesProperties$DrainStatus" ->
 				"`warning` or `critical`";
 			case "io.membership.spring.autoconfigure.properties.SeedsProperties$InitializeSchema" ->
 				"`embedded`, `always` or `never`";

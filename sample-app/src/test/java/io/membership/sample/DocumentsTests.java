@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.membership.spring.discovery.ApplicationService;
+import io.membership.discovery.registration.ApplicationService;
 import io.membership.spring.metrics.MeterDefinition;
 import io.membership.spring.observation.DefaultMessageProcessObservationConvention;
 import io.membership.spring.observation.DefaultMessageSendObservationConvention;

@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ModuleArchitectureTests {
 
 	private static final List<String> PACKAGES = List.of("io.membership.spring", "io.membership.agent",
-			"io.membership.bus", "io.membership.console");
+			"io.membership.bus", "io.membership.console", "io.membership.discovery");
 
 	private static final JavaClasses classes = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

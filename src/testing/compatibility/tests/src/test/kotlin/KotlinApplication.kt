@@ -4,10 +4,10 @@ import io.membership.leadership.LeaderElected
 import io.membership.spring.ClusterTemplate
 import io.membership.spring.OnOwner
 import io.membership.spring.OnQuery
-import io.membership.spring.OnServiceChange
+import io.membership.discovery.OnServiceChange
 import io.membership.spring.OnUserEvent
 import io.membership.spring.event.QueryEvent
-import io.membership.spring.event.ServiceEvent
+import io.membership.discovery.ServiceEvent
 import io.membership.spring.guard.GuardPostProcessor
 import io.membership.spring.guard.Lease
 import jakarta.annotation.PreDestroy

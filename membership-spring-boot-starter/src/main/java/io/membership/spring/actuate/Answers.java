@@ -27,7 +27,8 @@ public final class Answers {
 	 * Returns the body with 200, 404 if there is none, or the reason with 400 if the
 	 * request is invalid.
 	 */
-	static WebEndpointResponse<OperationResponseBody> orNotFound(Supplier<@Nullable OperationResponseBody> operation) {
+	public static WebEndpointResponse<OperationResponseBody> orNotFound(
+			Supplier<@Nullable OperationResponseBody> operation) {
 		return respond(() -> {
 			OperationResponseBody body = operation.get();
 			return (body != null) ? new WebEndpointResponse<>(body)
@@ -36,7 +37,7 @@ public final class Answers {
 	}
 
 	/** Returns the response, or the reason with 400 if the request is invalid. */
-	static WebEndpointResponse<OperationResponseBody> respond(
+	public static WebEndpointResponse<OperationResponseBody> respond(
 			Supplier<WebEndpointResponse<OperationResponseBody>> operation) {
 		try {
 			return operation.get();

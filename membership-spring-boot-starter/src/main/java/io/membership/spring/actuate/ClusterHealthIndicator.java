@@ -1,7 +1,6 @@
 package io.membership.spring.actuate;
 
 import java.time.Duration;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 import io.membership.MemberStatus;
@@ -41,23 +40,19 @@ public final class ClusterHealthIndicator extends AbstractHealthIndicator implem
 
 	private final LocalNode node;
 
-	private final IntSupplier omittedInstances;
-
 	private final LongSupplier nanoTime;
 
 	/**
 	 * Creates the indicator.
 	 * @param node the local member
-	 * @param omittedInstances the number of instances for which its catalog has no room
 	 */
-	public ClusterHealthIndicator(LocalNode node, IntSupplier omittedInstances) {
-		this(node, omittedInstances, System::nanoTime);
+	public ClusterHealthIndicator(LocalNode node) {
+		this(node, System::nanoTime);
 	}
 
-	ClusterHealthIndicator(LocalNode node, IntSupplier omittedInstances, LongSupplier nanoTime) {
+	ClusterHealthIndicator(LocalNode node, LongSupplier nanoTime) {
 		super("The health of the cluster member could not be read");
 		this.node = node;
-		this.omittedInstances = omittedInstances;
 		this.nanoTime = nanoTime;
 	}
 
@@ -70,10 +65,6 @@ public final class ClusterHealthIndicator extends AbstractHealthIndicator implem
 			builder.down().withDetail("clusterState", ClusterCondition.STOPPED);
 		}
 		this.node.cluster().ifPresent((cluster) -> describeSerf(builder, cluster));
-		int omitted = this.omittedInstances.getAsInt();
-		if (omitted > 0) {
-			builder.withDetail("catalog", "full").withDetail("omittedInstances", omitted);
-		}
 	}
 
 	/**

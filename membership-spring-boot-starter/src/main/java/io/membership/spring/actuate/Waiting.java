@@ -32,7 +32,7 @@ public final class Waiting {
 	 * @throws IllegalStateException if the operation failed for another reason or timed
 	 * out
 	 */
-	static <T extends @Nullable Object> T of(CompletableFuture<T> future, Duration limit, String problem) {
+	public static <T extends @Nullable Object> T of(CompletableFuture<T> future, Duration limit, String problem) {
 		try {
 			return future.get(limit.toMillis(), TimeUnit.MILLISECONDS);
 		}

@@ -164,7 +164,6 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 	private MemberlistConfig createMemberlistConfig() {
 		UnresolvedPlaceholders.check(this.environment);
 		String name = NodeName.of(this.properties, this.environment);
-		NodeName.logDefaults(name, this.properties.nodeName(), this.environment);
 		MembershipConnectionDetails connection = this.beans.getBean(MembershipConnectionDetails.class);
 		MemberlistConfig config = withSeedsAndTls(new MembershipConfigMapper(this.properties, connection).map(name));
 		this.derived = config;

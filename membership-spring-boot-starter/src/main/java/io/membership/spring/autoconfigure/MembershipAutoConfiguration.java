@@ -31,11 +31,6 @@ import org.springframework.core.env.Environment;
 public final class MembershipAutoConfiguration {
 
 	@Bean
-	static DiscoveryClientSeedsFactory membershipDiscoveryClientSeeds(ApplicationContext context) {
-		return new DiscoveryClientSeedsFactory(context);
-	}
-
-	@Bean
 	static JdbcSeedsFactory membershipJdbcSeeds(ApplicationContext context, MembershipProperties properties) {
 		return new JdbcSeedsFactory(context, properties);
 	}

@@ -4,7 +4,6 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.function.Supplier;
 
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,25 +46,6 @@ final class NodeName {
 						+ "Set membership.node-name to a name that stays the same", name);
 		}
 		return name;
-	}
-
-	/**
-	 * Logs once if the member and its service use the default names, which all unnamed
-	 * applications share.
-	 * @param name name of the member
-	 * @param configured the configured name, if there is one
-	 */
-	static void logDefaults(String name, @Nullable String configured, Environment environment) {
-		boolean memberNamed = StringUtils.hasText(configured);
-		boolean serviceNamed = StringUtils.hasText(environment.getProperty("membership.services.registration.name"));
-		if (StringUtils.hasText(environment.getProperty(APPLICATION_NAME)) || (memberNamed && serviceNamed)) {
-			return;
-		}
-		logger.atInfo()
-			.addKeyValue("member", name)
-			.log("spring.application.name is not set, so this member is called {} and its service is called {}. Set "
-					+ "it to distinguish the services of different applications", name,
-					serviceNamed ? environment.getProperty("membership.services.registration.name") : "application");
 	}
 
 	static String of(Environment environment, String host, int bindPort) {

@@ -30,6 +30,9 @@ record OptionalModule(String artifact, List<String> features, List<String> endpo
 			new OptionalModule("membership-bus", List.of("remote-events"), List.of("clusterrefresh")),
 			// web console
 			new OptionalModule("membership-console", List.of(), List.of("clusterconsole", EVENTS)),
+			// service discovery
+			new OptionalModule("membership-discovery", List.of("services", "seeds.discovery-client"),
+					List.of("clusterservices")),
 			// leader election
 			new OptionalModule("membership-leadership", List.of("leadership"), List.of("clusterleadership")));
 

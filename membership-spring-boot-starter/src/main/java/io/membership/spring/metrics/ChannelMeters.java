@@ -1,6 +1,5 @@
 package io.membership.spring.metrics;
 
-import io.membership.catalog.ServiceDiscovery;
 import io.membership.channel.ChannelMetrics;
 import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.channel.MemberChannelMetrics;
@@ -12,7 +11,7 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 
 /**
  * Binds the meters of {@link ClusterMeter} about the channels of the application, for
- * each channel when it is first opened. The service catalog has separate meters.
+ * each channel when it is first opened.
  */
 public final class ChannelMeters implements MeterBinder, AopInfrastructureBean {
 
@@ -32,11 +31,8 @@ public final class ChannelMeters implements MeterBinder, AopInfrastructureBean {
 
 	@Override
 	public void bindTo(MeterRegistry registry) {
-		this.channelMetrics.subscribe((channel, metrics) -> {
-			if (!channel.equals(ServiceDiscovery.CHANNEL)) {
-				bind(new MeterRegistrar(registry, this.commonTags.and("channel", channel)), metrics);
-			}
-		});
+		this.channelMetrics.subscribe((channel,
+				metrics) -> bind(new MeterRegistrar(registry, this.commonTags.and("channel", channel)), metrics));
 	}
 
 	private static void bind(MeterRegistrar registry, ChannelMetrics metrics) {

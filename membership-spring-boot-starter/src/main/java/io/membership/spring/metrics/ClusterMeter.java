@@ -4,9 +4,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-import io.membership.catalog.CatalogMetrics.SyncKind;
-import io.membership.catalog.CatalogMetrics.SyncOutcome;
-import io.membership.catalog.HealthStatus;
 import io.membership.gossip.MemberlistMetrics;
 import io.micrometer.core.instrument.Meter;
 import org.jspecify.annotations.Nullable;
@@ -248,42 +245,6 @@ public enum ClusterMeter implements MeterDefinition {
 	SNAPSHOT_ERRORS("membership.snapshot.errors", Meter.Type.COUNTER, "errors",
 			"Failed attempts to write the snapshot."),
 
-	/** Instances in the catalog. */
-	SERVICE_INSTANCES("membership.services.instances", Meter.Type.GAUGE, "instances",
-			"Service instances of all members in this member's catalog, by health.",
-			MeterTag.of("status", HealthStatus.class)),
-
-	/** Syncs of this member's services with the catalogs. */
-	SERVICE_SYNC("membership.services.sync", Meter.Type.TIMER, "seconds",
-			"Syncs of this member's services with a catalog, by kind and outcome.", MeterTag.of("kind", SyncKind.class),
-			MeterTag.of("outcome", SyncOutcome.class)),
-
-	/** Age of the last full sync. */
-	SERVICE_FULL_SYNC_AGE("membership.services.full.sync.age", Meter.Type.GAUGE, "seconds",
-			"Time since a full sync of this member's services last succeeded; no value before the first."),
-
-	/** Services whose current state a catalog does not hold. */
-	SERVICE_OUT_OF_SYNC("membership.services.out.of.sync", Meter.Type.GAUGE, null,
-			"Services of this member whose current state a catalog does not hold yet, or that it still holds after "
-					+ "they were deregistered."),
-
-	/** Instances for which the catalog has no room. */
-	SERVICE_OMITTED("membership.services.omitted", Meter.Type.GAUGE, null,
-			"Instances that are missing from this member's catalog because it is full."),
-
-	/** Bytes of replication. */
-	SERVICE_REPLICATION_BYTES("membership.services.replication.bytes", Meter.Type.COUNTER, "bytes",
-			"Bytes sent and received to replicate the catalog, each transmission counted.",
-			MeterTag.of("direction", "in", "out")),
-
-	/** Instances that are hidden from Spring Cloud. */
-	SERVICE_UNUSABLE("membership.services.unusable", Meter.Type.COUNTER, "instances",
-			"Instances that were hidden from Spring Cloud because their name, host or port cannot be part of a URI."),
-
-	/** Updates of other members' services over a limit. */
-	SERVICE_REFUSALS("membership.services.refusals", Meter.Type.COUNTER, "refusals",
-			"Updates of other members' services for which the limits left no room, so that a service is missing here."),
-
 	/** Changes on channels of the application. */
 	CHANNEL_CHANGES("membership.channel.changes", Meter.Type.COUNTER, "changes",
 			"Changes of the application's channels that were sent or received.", MeterTag.ofChannel(),
@@ -305,7 +266,7 @@ public enum ClusterMeter implements MeterDefinition {
 			"Bytes sent and received on channels, without protocol overhead and retransmissions.", MeterTag.ofChannel(),
 			MeterTag.of("direction", "in", "out"));
 
-	private static final Set<ClusterMeter> SERF_ONLY = EnumSet.range(USER_EVENTS, SERVICE_REFUSALS);
+	private static final Set<ClusterMeter> SERF_ONLY = EnumSet.range(USER_EVENTS, SNAPSHOT_ERRORS);
 
 	private final String meterName;
 

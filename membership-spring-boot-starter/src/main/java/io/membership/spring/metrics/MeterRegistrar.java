@@ -53,7 +53,7 @@ public record MeterRegistrar(MeterRegistry registry, Tags commonTags) {
 	 * Registers a timer. Each bucket is a separate time series, so only timers that need
 	 * quantiles have any.
 	 */
-	Timer timer(MeterDefinition meter, Tags tags, Duration... buckets) {
+	public Timer timer(MeterDefinition meter, Tags tags, Duration... buckets) {
 		return Timer.builder(meter.meterName())
 			.description(meter.description())
 			.tags(this.commonTags.and(tags))

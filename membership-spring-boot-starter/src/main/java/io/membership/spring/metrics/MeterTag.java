@@ -39,7 +39,13 @@ public record MeterTag(String key, List<String> values) {
 				Arrays.stream(MessageType.values()).filter(MessageType::isMessage).map(MeterTag::valueOf).toList());
 	}
 
-	static MeterTag of(String key, String... values) {
+	/**
+	 * Defines a tag by its values.
+	 * @param key key of the tag
+	 * @param values all values that it can have
+	 * @return the tag
+	 */
+	public static MeterTag of(String key, String... values) {
 		return new MeterTag(key, List.of(values));
 	}
 

@@ -38,8 +38,8 @@ public enum MembershipObservation implements ObservationDocumentation {
 
 	/**
 	 * A call of a method annotated with {@link io.membership.spring.OnUserEvent},
-	 * {@link io.membership.spring.OnQuery} or
-	 * {@link io.membership.spring.OnServiceChange}, until its result is complete.
+	 * {@link io.membership.spring.OnQuery} or {@code @OnServiceChange}, until its result
+	 * is complete.
 	 */
 	PROCESS {
 

@@ -32,18 +32,6 @@ class ClusterHealthIndicatorTests {
 
 	private final AtomicLong now = new AtomicLong(System.nanoTime());
 
-	private int omitted;
-
-	@Test
-	void aFullCatalogShowsInTheDetailsAndDoesNotChangeTheStatus() {
-		Memberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self, this.other);
-		assertThat(health(memberlist).getDetails()).doesNotContainKey("catalog");
-		this.omitted = 12;
-		assertThat(health(memberlist).getStatus()).isEqualTo(Status.UP);
-		assertThat(health(memberlist).getDetails()).containsEntry("catalog", "full")
-			.containsEntry("omittedInstances", 12);
-	}
-
 	@Test
 	void aMemberThatHasLostItsNameIsDown() {
 		Memberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self, this.other);
@@ -51,8 +39,7 @@ class ClusterHealthIndicatorTests {
 		given(cluster.memberlist()).willReturn(memberlist);
 		given(cluster.metrics()).willReturn(ClusterFixture.cluster().metrics());
 		given(cluster.state()).willReturn(LifecycleState.ALIVE);
-		ClusterHealthIndicator indicator = new ClusterHealthIndicator(new LocalNode(cluster), () -> this.omitted,
-				this.now::get);
+		ClusterHealthIndicator indicator = new ClusterHealthIndicator(new LocalNode(cluster), this.now::get);
 		assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
 		assertThat(indicator.health().getDetails()).containsEntry("memberState", "alive");
 		given(cluster.state()).willReturn(LifecycleState.NAME_LOST);
@@ -195,7 +182,7 @@ class ClusterHealthIndicatorTests {
 	}
 
 	private Health health(Memberlist memberlist) {
-		return new ClusterHealthIndicator(new LocalNode(memberlist), () -> this.omitted, this.now::get).health();
+		return new ClusterHealthIndicator(new LocalNode(memberlist), this.now::get).health();
 	}
 
 }

@@ -39,8 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The endpoints of a real member that speaks Serf's protocol, in a real web server. */
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = { "membership.bind-address=127.0.0.1",
-		"membership.bind-port=0", "membership.node-name=self", "membership.profile=local",
-		"membership.services.enabled=false", "membership.tags.role=web",
+		"membership.bind-port=0", "membership.node-name=self", "membership.profile=local", "membership.tags.role=web",
 		"membership.tags.db-password=" + ClusterOperationsWebTests.SECRET,
 		"membership.encryption.keys=" + ClusterOperationsWebTests.KEY, "management.endpoints.web.exposure.include=*",
 		"management.endpoint.env.show-values=always", "management.endpoint.configprops.show-values=always",

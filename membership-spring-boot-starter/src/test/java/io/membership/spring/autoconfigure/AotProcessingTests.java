@@ -12,10 +12,8 @@ import io.membership.spring.actuate.ClusterEventsEndpoint;
 import io.membership.spring.actuate.ClusterKeysEndpoint;
 import io.membership.spring.actuate.ClusterMembersEndpoint;
 import io.membership.spring.actuate.ClusterQueriesEndpoint;
-import io.membership.spring.actuate.ClusterServicesDescriptor;
 import io.membership.spring.actuate.ErrorDescriptor;
 import io.membership.spring.actuate.MemberDescriptor;
-import io.membership.spring.autoconfigure.discovery.MembershipServicesProperties;
 import io.membership.spring.autoconfigure.properties.EncryptionProperties;
 import io.membership.spring.autoconfigure.properties.EventsProperties;
 import io.membership.spring.autoconfigure.properties.GossipProperties;
@@ -78,13 +76,7 @@ class AotProcessingTests {
 				VersionsProperties.class, LeaveProperties.class, MetricsProperties.class, ClusterDescriptor.class,
 				ClusterDescriptor.Self.class, ClusterDescriptor.Counts.class, ClusterDescriptor.BroadcastQueue.class,
 				 MemberDescriptor.class, ForgetDescriptor.class,
-				ErrorDescriptor.class, MembershipServicesProperties.class,
-				MembershipServicesProperties.Registration.class, MembershipServicesProperties.Consul.class,
-				ClusterServicesDescriptor.class, ClusterServicesDescriptor.Local.class,
-				ClusterServicesDescriptor.LocalServiceDescriptor.class, ClusterServicesDescriptor.CheckDescriptor.class,
-				ClusterServicesDescriptor.SyncerDescriptor.class, ClusterServicesDescriptor.Catalog.class,
-				ClusterServicesDescriptor.ServiceDescriptor.class,
-				ClusterServicesDescriptor.InstanceDescriptor.class }) {
+				ErrorDescriptor.class }) {
 			assertThat(RuntimeHintsPredicates.reflection().onType(type)).as(type.getName()).accepts(hints);
 		}
 		for (Class<?> type : new Class<?>[] { MembersProperties.class, EventsProperties.class,

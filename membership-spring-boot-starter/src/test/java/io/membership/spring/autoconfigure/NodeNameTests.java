@@ -4,7 +4,6 @@ import io.membership.gossip.MemberlistConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.env.MockEnvironment;
 
@@ -50,22 +49,6 @@ class NodeNameTests {
 	void membersOnHostsWithoutANameHaveDifferentNames() {
 		String name = NodeName.of(this.environment, "", 7946);
 		assertThat(name).matches("orders-[0-9a-f]{8}-7946").isNotEqualTo(NodeName.of(this.environment, "", 7946));
-	}
-
-	@Test
-	void namesThatAnyApplicationMayHaveAreToldOnce(CapturedOutput output) {
-		NodeName.logDefaults("application-host-7946", null, new MockEnvironment());
-		assertThat(output)
-			.contains("spring.application.name is not set, so this member is called application-host-7946 "
-					+ "and its service is called application");
-	}
-
-	@Test
-	void configuredNamesAreNotTold(CapturedOutput output) {
-		NodeName.logDefaults("orders-host-7946", null, this.environment);
-		NodeName.logDefaults("mine", "mine",
-				new MockEnvironment().withProperty("membership.services.registration.name", "orders"));
-		assertThat(output).doesNotContain("spring.application.name");
 	}
 
 	@Test

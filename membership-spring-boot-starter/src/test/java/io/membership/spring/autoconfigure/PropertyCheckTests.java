@@ -44,6 +44,9 @@ class PropertyCheckTests {
 					management.endpoints.web.exposure.include=health,clusterconsole | management.endpoints.web.exposure.include | console
 					MANAGEMENT_ENDPOINT_CLUSTERCONSOLE_ACCESS=read-only | management.endpoint.clusterconsole.access | console
 					management.endpoint.clusterevents.access=READ_ONLY | management.endpoint.clusterevents.access | console
+					membership.services.registration.name=orders | services.registration.name | discovery
+					membership.seeds.discovery-client=orders | seeds.discovery-client | discovery
+					management.endpoints.web.exposure.include=clusterservices | management.endpoints.web.exposure.include | discovery
 					membership.leadership.voter=true | leadership.voter | leadership
 					""")
 	void aPropertyOfAMissingModuleNamesTheArtifact(String property, String setting, String module) {
@@ -80,7 +83,7 @@ class PropertyCheckTests {
 			membership.probe.intervall=s3cret | membership.probe.interval
 			membership.dns=s3cret | membership.seeds.dns
 			membership.seeds.join=s3cret | membership.join
-			membership.services.registration.nmae=s3cret | membership.services.registration.name
+			membership.seeds.retry.enabeld=s3cret | membership.seeds.retry.enabled
 			MEMBERSHIP_CLUSTER_NAMES=s3cret | membership.cluster-name
 			""")
 	void anUnknownKeyIsReportedWithItsOriginAndTheNearestName(String property, String nearest) {

@@ -4,10 +4,7 @@ import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.Map;
 
-import io.membership.spring.autoconfigure.discovery.MembershipServicesProperties;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
@@ -16,9 +13,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class PropertyGroupsTests {
 
-	@ParameterizedTest
-	@ValueSource(classes = { MembershipProperties.class, MembershipServicesProperties.class })
-	void aGroupWithoutPropertiesHasTheDefaultsThatSpringBootBinds(Class<?> type) throws Exception {
+	@Test
+	void aGroupWithoutPropertiesHasTheDefaultsThatSpringBootBinds() throws Exception {
+		Class<?> type = MembershipProperties.class;
 		Binder binder = new Binder(new MapConfigurationPropertySource());
 		Object properties = binder.bindOrCreate("any", type);
 		for (RecordComponent component : type.getRecordComponents()) {

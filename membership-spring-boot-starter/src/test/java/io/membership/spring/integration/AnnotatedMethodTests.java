@@ -18,7 +18,6 @@ import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryRequest;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
-import io.membership.spring.OnServiceChange;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.event.QueryEvent;
@@ -256,8 +255,6 @@ class AnnotatedMethodTests {
 				new Object[] { PromisedFlux.class,
 						"returns a reactor.core.publisher.Flux, but a query has one answer" },
 				new Object[] { NoName.class, "has no name" },
-				new Object[] { ServiceAsText.class,
-						"takes a java.lang.String, which is not a ServiceEvent or CatalogService" },
 				new Object[] { TwoAnswers.class, "answers the query 'load', as " });
 	}
 
@@ -598,14 +595,6 @@ class AnnotatedMethodTests {
 		@OnUserEvent("deploy")
 		String on() {
 			return "";
-		}
-
-	}
-
-	static class ServiceAsText {
-
-		@OnServiceChange("stock")
-		void on(String stock) {
 		}
 
 	}

@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-import io.membership.catalog.ServiceCatalog;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
@@ -44,7 +43,7 @@ class ApplicationSettingsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.main.lazy-initialization=true", "spring.threads.virtual.enabled=true",
 			"management.server.port=0" })
-	void theMemberHearsAnswersAndIsRegistered(String setting) throws Exception {
+	void theMemberReceivesEventsAndAnswersQueries(String setting) throws Exception {
 		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class).run(
 				"--" + setting, "--spring.application.name=orders", "--server.port=0", "--server.address=127.0.0.1",
 				"--membership.bind-address=127.0.0.1", "--membership.bind-port=0", "--membership.profile=local",
@@ -58,7 +57,6 @@ class ApplicationSettingsTests {
 			assertThat(template.query("size", null, Duration.ofSeconds(5))).singleElement()
 				.satisfies(
 						(answer) -> assertThat(new String(answer.payload(), StandardCharsets.UTF_8)).isEqualTo("42"));
-			await("the service").until(() -> context.getBean(ServiceCatalog.class).passing("orders").size() == 1);
 			String port = context.getEnvironment()
 				.getProperty("local.management.port", context.getEnvironment().getProperty("local.server.port"));
 			assertThat(get("http://127.0.0.1:" + port + "/actuator/prometheus")).contains("membership_members");

@@ -1,6 +1,5 @@
 package io.membership.spring.integration;
 
-import io.membership.catalog.LocalServices;
 import io.membership.spring.ClusterTemplate;
 import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
@@ -17,7 +16,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,7 +29,6 @@ class AspectTests {
 		try (ConfigurableApplicationContext context = run(Timing.class)) {
 			assertThat(context.getBean(PriceService.class).price()).isEqualTo(43);
 			context.getBean(ClusterTemplate.class).publish("deployed", "v7").join();
-			await("the registration").until(() -> !context.getBean(LocalServices.class).services().isEmpty());
 		}
 	}
 

@@ -10,8 +10,6 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.membership.MemberStatus;
-import io.membership.catalog.CatalogInstance;
-import io.membership.catalog.ServiceCatalog;
 import io.membership.cluster.Cluster;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnUserEvent;
@@ -49,23 +47,16 @@ class ContextRestartTests {
 		ConfigurableApplicationContext stays = start("stays");
 		ConfigurableApplicationContext restarts = start("restarts", "--membership.join=" + address(stays));
 		Cluster cluster = restarts.getBean(Cluster.class);
-		ServiceCatalog seenByOther = stays.getBean(ServiceCatalog.class);
-		await("the service").until(() -> seenByOther.passing("restarts").size() == 1);
 		Application application = restarts.getBean(Application.class);
 		await("the events").until(() -> application.joined.size() == 2);
 
 		restarts.stop();
 		assertThat(cluster.memberlist().isRunning()).isFalse();
 		await("the leave").until(() -> stateSeenBy(stays) == MemberStatus.LEFT);
-		assertThat(seenByOther.instances("restarts")).isEmpty();
 
 		restarts.start();
 		await("the return").until(() -> stateSeenBy(stays) == MemberStatus.ALIVE);
-		await("the service").until(() -> seenByOther.passing("restarts").size() == 1);
-		assertThat(seenByOther.passing("restarts").get(0).service().port()).isEqualTo(port(restarts));
 		assertThat(health(restarts).statusCode()).isEqualTo(200);
-		await("the service of the other")
-			.until(() -> restarts.getBean(ServiceCatalog.class).passing("stays").size() == 1);
 		stays.getBean(ClusterTemplate.class).publish("deploy", "v2");
 		await("the user event").until(() -> application.deployed.contains("v2"));
 		await("the own join").until(() -> application.joined.size() == 3);
@@ -73,13 +64,11 @@ class ContextRestartTests {
 	}
 
 	@Test
-	void aCopyOfACheckpointStartsWithItsOwnNameAddressAndServiceId() {
+	void aCopyOfACheckpointStartsWithItsOwnNameAndAddress() {
 		ConfigurableApplicationContext stays = start("stays");
 		ConfigurableApplicationContext copy = start("copy", "--membership.join=" + address(stays));
 		Cluster cluster = copy.getBean(Cluster.class);
 		cluster.replaceTags(Map.of("role", "web")).join();
-		ServiceCatalog catalog = stays.getBean(ServiceCatalog.class);
-		await("the service").until(() -> catalog.passing("copy").size() == 1);
 		copy.stop();
 		// another copy keeps the name
 		start("copy", "--membership.join=" + address(stays));
@@ -91,12 +80,8 @@ class ContextRestartTests {
 		copy.start();
 		assertThat(cluster.name()).isEqualTo("renamed");
 		assertThat(cluster.config().memberlist().network().advertiseAddress()).isNotNull();
-		await("both services")
-			.untilAsserted(() -> assertThat(catalog.passing("copy")).extracting(CatalogInstance::member)
-				.containsExactlyInAnyOrder("copy", "renamed"));
-		assertThat(catalog.passing("copy")).allMatch((instance) -> instance.service().id().endsWith(instance.member()));
+		await("the copy").until(() -> stays.getBean(Cluster.class).member("renamed").isPresent());
 		assertThat(stays.getBean(Cluster.class).member("renamed").orElseThrow().tags()).containsEntry("role", "web");
-		await("the other copy").until(() -> copy.getBean(ServiceCatalog.class).passing("copy").size() == 2);
 		assertThat(cluster.isActive()).isTrue();
 	}
 

@@ -35,11 +35,8 @@ class ExcludedJarsTests {
 	@Test
 	@Tag("slow")
 	void everythingIsThereByDefault() throws Exception {
-		assertThat(beansWithout("nothing"))
-			.contains("ClusterEndpoint", "ClusterHealthIndicator", "ClusterInfoContributor", "GossipMeters",
-					"ClusterTimers", "ServiceCatalog", "LocalServices", "ClusterServicesEndpoint", "ServiceMeters",
-					"ServiceRegistrationLifecycle")
-			.doesNotContain("WebServerPorts", "MembershipDiscoveryClient");
+		assertThat(beansWithout("nothing")).contains("ClusterEndpoint", "ClusterHealthIndicator",
+				"ClusterInfoContributor", "GossipMeters", "ClusterTimers");
 	}
 
 	@Test

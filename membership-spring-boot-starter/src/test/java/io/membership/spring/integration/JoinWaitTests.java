@@ -26,10 +26,10 @@ class JoinWaitTests {
 
 	private static final String[] ARGUMENTS = { "--membership.bind-address=127.0.0.1", "--membership.bind-port=0",
 			"--membership.profile=local", "--membership.node-name=node", "--membership.join=127.0.0.1:1",
-			"--membership.services.registration.port=4711", "--spring.main.banner-mode=off" };
+			"--spring.main.banner-mode=off" };
 
 	@Test
-	void closingTheContextEndsTheWaitAtOnceAndRegistersNothing(CapturedOutput output) throws Exception {
+	void closingTheContextEndsTheWaitImmediately(CapturedOutput output) throws Exception {
 		AtomicReference<ConfigurableApplicationContext> context = new AtomicReference<>();
 		CompletableFuture<Throwable> failure = new CompletableFuture<>();
 		Thread main = new Thread(() -> {
@@ -45,7 +45,7 @@ class JoinWaitTests {
 		context.get().close();
 		await("the end of the start").until(failure::isDone);
 		assertThat(failure.get()).hasRootCauseInstanceOf(MembershipJoinException.class);
-		assertThat(output).contains("stopped while it waited to join").doesNotContain("Registered as a service");
+		assertThat(output).contains("stopped while it waited to join");
 	}
 
 	@Test

@@ -9,18 +9,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-import io.membership.catalog.LocalServices;
-import io.membership.catalog.ServiceDefinition;
-import io.membership.catalog.ServiceRegistration;
 import io.membership.cluster.Cluster;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
-import io.membership.spring.OnServiceChange;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.Payloads;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipObservationAutoConfiguration;
-import io.membership.spring.autoconfigure.discovery.MembershipServicesAutoConfiguration;
 import io.membership.spring.observation.DefaultMessageProcessObservationConvention;
 import io.membership.spring.observation.MessageObserver;
 import io.membership.spring.observation.MessageProcessObservationContext;
@@ -53,8 +48,8 @@ class ObservationTests {
 	private final Recorder recorder = new Recorder();
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
-		.withConfiguration(AutoConfigurations.of(MembershipAutoConfiguration.class,
-				MembershipObservationAutoConfiguration.class, MembershipServicesAutoConfiguration.class))
+		.withConfiguration(
+				AutoConfigurations.of(MembershipAutoConfiguration.class, MembershipObservationAutoConfiguration.class))
 		.withBean(Methods.class)
 		.withPropertyValues("membership.bind-address=127.0.0.1", "membership.bind-port=0", "membership.profile=local",
 				"membership.node-name=self");
@@ -129,19 +124,6 @@ class ObservationTests {
 	}
 
 	@Test
-	void aChangeOfAServiceIsObserved() {
-		this.runner.withPropertyValues("membership.services.enabled=true")
-			.withBean(ObservationRegistry.class, this.recorder::registry)
-			.run((context) -> {
-				ServiceDefinition shop = ServiceDefinition.of("shop", 80);
-				context.getBean(LocalServices.class).register(ServiceRegistration.of(shop)).join();
-				eventually(() -> assertThat(this.recorder.stopped).contains(new Stopped("membership.message.process",
-						Map.of("name", "shop", "type", "service-change", "method", "ObservationTests.Methods.shop"),
-						null)));
-			});
-	}
-
-	@Test
 	void aConventionOfTheApplicationReplacesTheDefault() {
 		this.runner.withBean(ObservationRegistry.class, this.recorder::registry)
 			.withBean(MessageProcessObservationConvention.class, OwnConvention::new)
@@ -181,16 +163,13 @@ class ObservationTests {
 
 	@Test
 	void theLogLinesOfHandlersNameTheClusterAndTheMember() {
-		this.runner.withPropertyValues("membership.services.enabled=true").run((context) -> {
+		this.runner.run((context) -> {
 			ClusterTemplate template = context.getBean(ClusterTemplate.class);
 			assertThat(template.query("scope", null, DEADLINE))
 				.extracting((answer) -> template.read(answer, String.class))
 				.containsExactly("primary self");
 			template.publish("scope", null).join();
-			ServiceRegistration scope = ServiceRegistration.of(ServiceDefinition.of("scope", 80));
-			context.getBean(LocalServices.class).register(scope).join();
-			eventually(() -> assertThat(context.getBean(Methods.class).scopes).containsOnly("event primary self",
-					"service primary self"));
+			eventually(() -> assertThat(context.getBean(Methods.class).scopes).containsOnly("event primary self"));
 		});
 	}
 
@@ -268,11 +247,6 @@ class ObservationTests {
 			this.scopes.add("event " + scope());
 		}
 
-		@OnServiceChange("scope")
-		void scopeOfService() {
-			this.scopes.add("service " + scope());
-		}
-
 		@OnQuery("load")
 		String load() {
 			return "0.5";
@@ -294,10 +268,6 @@ class ObservationTests {
 
 		@OnUserEvent
 		void any() {
-		}
-
-		@OnServiceChange("shop")
-		void shop() {
 		}
 
 	}

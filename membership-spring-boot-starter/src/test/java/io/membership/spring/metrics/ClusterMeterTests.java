@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Set;
 
 import io.membership.MemberStatus;
-import io.membership.catalog.CatalogMetrics;
-import io.membership.catalog.ServiceDiscovery;
 import io.membership.channel.ChannelFixture;
 import io.membership.channel.MemberChannelMetrics;
 import io.membership.cluster.ClusterFixture;
@@ -27,7 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.Mockito.mock;
 
 /** The binders register what {@link ClusterMeter} lists, and nothing else. */
 class ClusterMeterTests {
@@ -118,14 +115,13 @@ class ClusterMeterTests {
 
 	private static <R extends MeterRegistry> R bindOptional(R registry) {
 		new JobMeters(List.of(TestLease.guardOf("flags")), Tags.empty()).bindTo(registry);
-		new ChannelMeters(ChannelFixture.figures("flags", ServiceDiscovery.CHANNEL), Tags.empty()).bindTo(registry);
+		new ChannelMeters(ChannelFixture.figures("flags"), Tags.empty()).bindTo(registry);
 		return registry;
 	}
 
 	private static <R extends MeterRegistry> R bind(R registry) {
 		bindGossip(registry);
 		new ClusterMeters(ClusterFixture.cluster(), Tags.empty()).bindTo(registry);
-		new ServiceMeters(mock(CatalogMetrics.class), Tags.empty()).bindTo(registry);
 		return registry;
 	}
 

@@ -4,9 +4,7 @@ import io.membership.spring.actuate.ClusterHealthIndicator;
 import io.membership.spring.actuate.QuorumHealthIndicator;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.autoconfigure.discovery.CatalogRuntime;
 
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -30,10 +28,8 @@ public final class MembershipHealthContributorAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = { "clusterHealthIndicator", "clusterHealthContributor" })
-	ClusterHealthIndicator clusterHealthIndicator(ClusterRuntime runtime, ObjectProvider<CatalogRuntime> catalogs) {
-		CatalogRuntime catalog = catalogs.getIfAvailable();
-		return new ClusterHealthIndicator(runtime.node(),
-				(catalog != null) ? catalog.discovery().metrics()::omitted : () -> 0);
+	ClusterHealthIndicator clusterHealthIndicator(ClusterRuntime runtime) {
+		return new ClusterHealthIndicator(runtime.node());
 	}
 
 	@Bean

@@ -2,9 +2,6 @@ package io.membership.spring.autoconfigure.diagnostics;
 
 import java.util.Set;
 
-import io.membership.catalog.LocalServices;
-import io.membership.catalog.ServiceCatalog;
-import io.membership.catalog.ServiceDiscovery;
 import io.membership.cluster.Cluster;
 import io.membership.coordination.Owners;
 import io.membership.coordination.Quorum;
@@ -35,9 +32,6 @@ final class MissingBeanFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBea
 	private static final Set<Class<?>> SERF = Set.of(Cluster.class, ClusterTemplate.class,
 			ReactiveClusterTemplate.class);
 
-	private static final Set<Class<?>> SERVICES = Set.of(ServiceCatalog.class, LocalServices.class,
-			ServiceDiscovery.class);
-
 	private final Environment environment;
 
 	MissingBeanFailureAnalyzer(Environment environment) {
@@ -50,8 +44,7 @@ final class MissingBeanFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBea
 		if (type == null || cause.getNumberOfBeansFound() > 0) {
 			return null;
 		}
-		boolean services = SERVICES.contains(type);
-		boolean serf = services || SERF.contains(type);
+		boolean serf = SERF.contains(type);
 		if (!serf && !MEMBER.contains(type)) {
 			return null;
 		}
@@ -61,9 +54,6 @@ final class MissingBeanFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBea
 		if (serf && protocol() == Protocol.MEMBERLIST) {
 			return analysis(type, "membership.protocol=memberlist selects a protocol without it.",
 					"Set membership.protocol=serf or inject " + Memberlist.class.getName() + " instead", cause);
-		}
-		if (services && isOff("membership.services.enabled")) {
-			return leftOut(type, "membership.services.enabled", "service discovery", cause);
 		}
 		return null;
 	}

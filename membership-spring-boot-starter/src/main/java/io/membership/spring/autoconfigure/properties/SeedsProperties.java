@@ -23,16 +23,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param beans Whether the member also joins the members that SeedProvider beans of the
  * application find. Set it to false where the application must stay alone, as the test
  * starter does in tests.
- * @param discoveryClient Comma-separated list of service IDs whose instances the member
- * joins, as the Spring Cloud DiscoveryClient of another registry lists them. The value
- * true stands for the name of this application.
  * @param jdbc Discovery through a table in the database of the application.
  * @param retry Attempts to reach seeds and lost members.
  * @since 0.1.0
  */
 public record SeedsProperties(@DefaultValue List<String> dns, @DefaultValue List<String> srv,
 		@DefaultValue List<String> nameServers, @Nullable Path file, @DefaultValue("true") boolean beans,
-		@DefaultValue List<String> discoveryClient, @DefaultValue Jdbc jdbc, @DefaultValue Retry retry) {
+		@DefaultValue Jdbc jdbc, @DefaultValue Retry retry) {
 
 	/**
 	 * Discovery through a table in the database of the application.

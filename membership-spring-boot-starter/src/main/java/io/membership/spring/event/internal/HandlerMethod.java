@@ -1,33 +1,25 @@
 package io.membership.spring.event.internal;
 
 import java.lang.reflect.Method;
-import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.membership.catalog.CatalogService;
-import io.membership.spring.Payloads;
-import io.membership.spring.event.QueryEvent;
-import io.membership.spring.event.ServiceEvent;
+import io.membership.spring.OnQuery;
 import io.membership.spring.observation.MessageObserver.HandledMessage;
 import io.membership.spring.observation.ObservedMessageType;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.context.ApplicationEvent;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * An annotated bean method that handles events of one kind. The constructor checks its
- * signature.
+ * An annotated bean method that handles the events with certain names.
  */
-final class HandlerMethod {
-
-	private static final String PARAMETERS = "Declare the event, and the payload as byte[], String or, with a "
-			+ "Jackson mapper, any other type; at most one of each.";
+public final class HandlerMethod {
 
 	private final Supplier<Object> bean;
 
@@ -39,42 +31,37 @@ final class HandlerMethod {
 
 	private final ResolvableType result;
 
-	private final Class<?> event;
-
 	private final Class<?> annotation;
 
 	private final Set<String> names;
 
-	private final Payloads payloads;
-
 	/**
-	 * Creates the handler method and checks its signature.
+	 * Creates the handler method.
 	 * @param bean supplies the bean at each call
 	 * @param method the method of the bean's class
 	 * @param invocable the same method, invocable on the bean, which may be a proxy
 	 * @param types the types that the method declares
-	 * @param annotation the annotation, for messages
-	 * @param event the event type that it may declare as a parameter
+	 * @param annotation the annotation that marks it
 	 * @param names names to listen to; none for all
-	 * @param payloads encodes and decodes payloads
 	 */
 	HandlerMethod(Supplier<Object> bean, Method method, Method invocable, HandlerTypes types, Class<?> annotation,
-			Class<?> event, Set<String> names, Payloads payloads) {
+			Set<String> names) {
 		SuspendingFunctions.requireLibraries(method, annotation);
 		this.bean = bean;
 		this.method = method;
 		this.invocable = invocable;
 		this.parameters = types.parameters();
 		this.result = types.result();
-		this.event = event;
 		this.annotation = annotation;
 		this.names = names;
-		this.payloads = payloads;
-		checkParameters();
+		if (annotation != OnQuery.class && !isVoid(this.result)) {
+			throw invalid("returns a value, but return values of event handlers are ignored.", "Let it return void.");
+		}
 		ReflectionUtils.makeAccessible(invocable);
 	}
 
-	boolean takes(String name) {
+	/** Returns whether the method handles the events with this name. */
+	public boolean takes(String name) {
 		return this.names.isEmpty() || this.names.contains(name);
 	}
 
@@ -83,14 +70,18 @@ final class HandlerMethod {
 	}
 
 	/** Describes a message for this method to observers. */
-	HandledMessage message(ObservedMessageType type, String name, @Nullable String traceParent) {
+	public HandledMessage message(ObservedMessageType type, String name, @Nullable String traceParent) {
 		return new HandledMessage(type, this.names.isEmpty() ? null : name,
 				ClassUtils.getShortName(this.method.getDeclaringClass()) + "." + this.method.getName(), traceParent);
 	}
 
-	/** Returns whether the method returns a value. */
-	boolean returns() {
-		return !isVoid(this.result);
+	Class<?> annotation() {
+		return this.annotation;
+	}
+
+	/** Returns the types of the parameters. */
+	public List<ResolvableType> parameters() {
+		return this.parameters;
 	}
 
 	/** Returns whether the method returns an answer, directly or asynchronously. */
@@ -109,90 +100,23 @@ final class HandlerMethod {
 
 	/**
 	 * Calls the method.
-	 * @param event the event
-	 * @param payload the payload of the event
+	 * @param resolver provides the argument for each parameter type
 	 * @return the result of the method
-	 * @throws RuntimeException if the method throws it, or if the payload cannot be
-	 * converted to its parameter
 	 */
-	@Nullable Object call(Object event, Supplier<byte[]> payload) {
-		Object[] arguments = this.parameters.stream()
-			.map((type) -> isEvent(type) ? event : this.payloads.decode(payload.get(), payloadType(type)))
-			.toArray();
-		return invoke(arguments);
-	}
-
-	/**
-	 * Calls a method that watches services.
-	 * @param event the change
-	 * @throws RuntimeException if the method throws it
-	 */
-	void call(ServiceEvent event) {
-		Object[] arguments = this.parameters.stream()
-			.map((type) -> isEvent(type) ? event : event.getCatalog().service(event.getServiceName()))
-			.toArray();
-		invoke(arguments);
-	}
-
-	private @Nullable Object invoke(Object[] arguments) {
+	public @Nullable Object call(Function<ResolvableType, @Nullable Object> resolver) {
+		Object[] arguments = this.parameters.stream().map(resolver).toArray();
 		if (!KotlinDetector.isSuspendingFunction(this.method)) {
 			return ReflectionUtils.invokeMethod(this.invocable, this.bean.get(), arguments);
 		}
 		// queries are concurrent, but events are handled in order
-		return (this.event == QueryEvent.class)
+		return (this.annotation == OnQuery.class)
 				? SuspendingFunctions.Invoker.defer(this.invocable, this.bean.get(), arguments)
 				: SuspendingFunctions.Invoker.await(this.invocable, this.bean.get(), arguments);
 	}
 
-	InvalidHandlerMethodException invalid(String problem, String action) {
+	/** Creates the exception that rejects this method at startup. */
+	public InvalidHandlerMethodException invalid(String problem, String action) {
 		return new InvalidHandlerMethodException(this.method, this.annotation, problem, action);
-	}
-
-	private void checkParameters() {
-		int events = 0;
-		int payloadParameters = 0;
-		for (ResolvableType type : this.parameters) {
-			if (isEvent(type)) {
-				events++;
-			}
-			else if (this.event == ServiceEvent.class) {
-				if (type.toClass() != CatalogService.class) {
-					throw invalid("takes a " + type.toClass().getName() + ", which is not a ServiceEvent or "
-							+ "CatalogService.", "Declare a ServiceEvent, a CatalogService, or both.");
-				}
-				payloadParameters++;
-			}
-			else if (ApplicationEvent.class.isAssignableFrom(type.toClass())) {
-				throw invalid("takes a " + type.toClass().getSimpleName() + ", which is not a "
-						+ this.event.getSimpleName() + ".", PARAMETERS);
-			}
-			else if (!this.payloads.supports(payloadType(type))) {
-				throw invalid(
-						"takes a " + type.toClass().getName()
-								+ ", which needs a Jackson mapper, but none is available.",
-						"Add spring-boot-starter-jackson, or declare byte[] or String.");
-			}
-			else {
-				payloadParameters++;
-			}
-		}
-		if (events > 1 || payloadParameters > 1) {
-			throw invalid("has more than one parameter for the event or for the payload.", PARAMETERS);
-		}
-	}
-
-	private boolean isEvent(ResolvableType type) {
-		Class<?> raw = type.toClass();
-		return ApplicationEvent.class.isAssignableFrom(raw) && raw.isAssignableFrom(this.event);
-	}
-
-	private Type payloadType(ResolvableType type) {
-		Type resolved = HandlerTypes.resolve(type);
-		if (resolved == null) {
-			throw invalid("takes a " + type + ", whose type variable the bean does not state.",
-					"State it in a subclass, or in the return type of the @Bean method.");
-		}
-		return resolved;
 	}
 
 	@Override

@@ -7,7 +7,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 import io.membership.SafeText;
-import io.membership.catalog.ServiceDiscovery;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ReceivedQuery;
@@ -27,10 +26,9 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Calls the methods annotated with {@link OnUserEvent}, {@link OnQuery} and
- * {@link io.membership.spring.OnServiceChange}. Finds and checks them after all
- * singletons have been created. User events are handled sequentially and in order, and
- * queries concurrently, so that a method can send queries.
+ * Calls the methods annotated with {@link OnUserEvent} and {@link OnQuery}. Finds and
+ * checks them after all singletons have been created. User events are handled
+ * sequentially and in order, and queries concurrently, so that a method can send queries.
  */
 public final class HandlerMethodDispatcher extends ContextSubscriber implements SmartInitializingSingleton {
 
@@ -64,8 +62,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	@Override
 	public void afterSingletonsInstantiated() {
 		Cluster cluster = this.cluster.get();
-		HandlerMethods methods = new HandlerMethods(this.context.getBeanFactory(), this.payloads);
-		methods.find();
+		MessageHandlers methods = new MessageHandlers(this.context.getBeanFactory(), this.payloads);
 		HandlerScope scope = new HandlerScope(cluster);
 		if (!methods.onUserEvent().isEmpty()) {
 			add(cluster.subscribePaused((event) -> scope.run(() -> userEvent(methods, cluster, event)),
@@ -75,20 +72,9 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 			add(cluster.subscribePaused((event) -> query(methods, scope, cluster, event),
 					Set.of(ClusterEvent.Query.class)));
 		}
-		if (!methods.onServiceChange().isEmpty()) {
-			watchServices(methods.onServiceChange(), scope);
-		}
 	}
 
-	private void watchServices(List<HandlerMethod> methods, HandlerScope scope) {
-		this.context.addApplicationListener(new ServiceChangeListener(methods, scope, this.observer));
-		if (this.context.getBeanProvider(ServiceDiscovery.class).stream().findAny().isEmpty()) {
-			logger.warn("Never called, because this application has no service catalog: {}. "
-					+ "Set membership.services.enabled=true.", methods);
-		}
-	}
-
-	private void userEvent(HandlerMethods methods, Cluster cluster, ClusterEvent event) {
+	private void userEvent(MessageHandlers methods, Cluster cluster, ClusterEvent event) {
 		ClusterEvent.User user = (ClusterEvent.User) event;
 		for (HandlerMethod method : methods.onUserEvent()) {
 			if (method.takes(user.name())) {
@@ -97,7 +83,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		}
 	}
 
-	private void query(HandlerMethods methods, HandlerScope scope, Cluster cluster, ClusterEvent event) {
+	private void query(MessageHandlers methods, HandlerScope scope, Cluster cluster, ClusterEvent event) {
 		ReceivedQuery query = ((ClusterEvent.Query) event).query();
 		List<HandlerMethod> handlers = methods.onQuery()
 			.stream()
@@ -120,7 +106,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	private void call(HandlerMethod method, Cluster cluster, UserEvent event) {
 		try {
 			this.observer.process(method.message(ObservedMessageType.EVENT, event.getName(), event.traceParent()),
-					() -> AsyncResult.of(method.call(event, event::getPayload)));
+					() -> AsyncResult.of(MessageHandlers.call(method, event, event::getPayload, this.payloads)));
 		}
 		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
 			failed(method, cluster, event.getName(), ex);
@@ -131,7 +117,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		try {
 			this.observer
 				.process(method.message(ObservedMessageType.QUERY, event.getName(), event.traceParent()),
-						() -> AsyncResult.of(method.call(event, event::getPayload)))
+						() -> AsyncResult.of(MessageHandlers.call(method, event, event::getPayload, this.payloads)))
 				.whenComplete((value, failure) -> {
 					if (failure != null) {
 						failed(method, cluster, event.getName(), failure);

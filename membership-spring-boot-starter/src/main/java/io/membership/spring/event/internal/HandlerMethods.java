@@ -7,21 +7,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.membership.spring.OnQuery;
-import io.membership.spring.OnServiceChange;
-import io.membership.spring.OnUserEvent;
-import io.membership.spring.Payloads;
-import io.membership.spring.event.QueryEvent;
-import io.membership.spring.event.ServiceEvent;
-import io.membership.spring.event.UserEvent;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
@@ -40,77 +31,53 @@ import org.springframework.util.ReflectionUtils;
  * Finds the annotated methods of all beans in the same way as Spring finds event
  * listeners.
  */
-final class HandlerMethods {
-
-	private static final List<Class<? extends Annotation>> ANNOTATIONS = List.of(OnUserEvent.class, OnQuery.class,
-			OnServiceChange.class);
+public final class HandlerMethods {
 
 	private final ConfigurableListableBeanFactory beans;
 
-	private final Payloads payloads;
+	private final List<Class<? extends Annotation>> annotations;
 
-	private final List<HandlerMethod> onUserEvent = new ArrayList<>();
-
-	private final List<HandlerMethod> onQuery = new ArrayList<>();
-
-	private final List<HandlerMethod> onServiceChange = new ArrayList<>();
-
-	HandlerMethods(ConfigurableListableBeanFactory beans, Payloads payloads) {
+	/**
+	 * Creates the search.
+	 * @param beans the beans to inspect
+	 * @param annotations the annotations to look for; their {@code value} lists names
+	 */
+	public HandlerMethods(ConfigurableListableBeanFactory beans, List<Class<? extends Annotation>> annotations) {
 		this.beans = beans;
-		this.payloads = payloads;
-	}
-
-	List<HandlerMethod> onUserEvent() {
-		return this.onUserEvent;
-	}
-
-	List<HandlerMethod> onQuery() {
-		return this.onQuery;
-	}
-
-	List<HandlerMethod> onServiceChange() {
-		return this.onServiceChange;
+		this.annotations = annotations;
 	}
 
 	/**
 	 * Inspects all beans, without creating lazy ones.
+	 * @return the annotated methods
 	 * @throws InvalidHandlerMethodException if a method has an invalid signature or
 	 * annotation
 	 */
-	void find() {
-		forEachCandidate(this.beans, this::find);
-		for (HandlerMethod method : Stream.concat(this.onUserEvent.stream(), this.onServiceChange.stream()).toList()) {
-			if (method.returns()) {
-				throw method.invalid("returns a value, but return values of event handlers are ignored.",
-						"Let it return void.");
-			}
-		}
-		for (HandlerMethod method : this.onQuery) {
-			checkResult(method);
-		}
-		checkOneAnswerEach();
+	public List<HandlerMethod> find() {
+		List<HandlerMethod> found = new ArrayList<>();
+		forEachCandidate((name, type) -> found.addAll(find(name, type)));
+		return found;
 	}
 
 	/** Returns the annotated methods of all beans, without checking them. */
-	static List<Method> annotated(ConfigurableListableBeanFactory beans) {
+	List<Method> annotated() {
 		List<Method> methods = new ArrayList<>();
-		forEachCandidate(beans, (name, type) -> methods.addAll(annotated(type)));
+		forEachCandidate((name, type) -> methods.addAll(annotated(type)));
 		return methods;
 	}
 
-	private static Set<Method> annotated(Class<?> type) {
+	private Set<Method> annotated(Class<?> type) {
 		return MethodIntrospector.selectMethods(type, (ReflectionUtils.MethodFilter) (method) -> {
-			MergedAnnotations annotations = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
-			return ANNOTATIONS.stream().anyMatch(annotations::isPresent);
+			MergedAnnotations present = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
+			return this.annotations.stream().anyMatch(present::isPresent);
 		});
 	}
 
-	private static void forEachCandidate(ConfigurableListableBeanFactory beans,
-			BiConsumer<String, Class<?>> candidate) {
-		AnnotatedTypes annotated = new AnnotatedTypes(ANNOTATIONS);
-		for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
+	private void forEachCandidate(BiConsumer<String, Class<?>> candidate) {
+		AnnotatedTypes annotated = new AnnotatedTypes(this.annotations);
+		for (String name : this.beans.getBeanNamesForType(Object.class, true, false)) {
 			Class<?> type = ScopedProxyUtils.isScopedTarget(name) ? null
-					: AutoProxyUtils.determineTargetClass(beans, definition(beans, name));
+					: AutoProxyUtils.determineTargetClass(this.beans, definition(name));
 			if (type != null && !isPartOfSpring(type) && annotated.includes(type)) {
 				candidate.accept(name, type);
 			}
@@ -118,9 +85,9 @@ final class HandlerMethods {
 	}
 
 	/** Returns the name under which a bean is defined: behind a scoped proxy, another. */
-	private static String definition(ConfigurableListableBeanFactory beans, String name) {
+	private String definition(String name) {
 		String target = ScopedProxyUtils.getTargetBeanName(name);
-		return beans.containsBeanDefinition(target) ? target : name;
+		return this.beans.containsBeanDefinition(target) ? target : name;
 	}
 
 	/**
@@ -132,30 +99,27 @@ final class HandlerMethods {
 				&& !AnnotatedElementUtils.isAnnotated(ClassUtils.getUserClass(type), Component.class);
 	}
 
-	private void find(String beanName, Class<?> type) {
-		String definition = definition(this.beans, beanName);
+	private List<HandlerMethod> find(String beanName, Class<?> type) {
+		String definition = definition(beanName);
 		ResolvableType bean = HandlerTypes.ofBean(type, this.beans.containsBeanDefinition(definition)
 				? this.beans.getMergedBeanDefinition(definition).getResolvableType() : null);
-		Map<Method, OnUserEvent> events = MethodIntrospector.selectMethods(type,
-				(Method method) -> AnnotatedElementUtils.findMergedAnnotation(method, OnUserEvent.class));
-		events.forEach((method, annotation) -> this.onUserEvent
-			.add(handler(beanName, bean, method, OnUserEvent.class, UserEvent.class, annotation.value())));
-		Map<Method, OnQuery> queries = MethodIntrospector.selectMethods(type,
-				(Method method) -> AnnotatedElementUtils.findMergedAnnotation(method, OnQuery.class));
-		queries.forEach((method, annotation) -> this.onQuery
-			.add(handler(beanName, bean, method, OnQuery.class, QueryEvent.class, annotation.value())));
-		Map<Method, OnServiceChange> changes = MethodIntrospector.selectMethods(type,
-				(Method method) -> AnnotatedElementUtils.findMergedAnnotation(method, OnServiceChange.class));
-		changes.forEach((method, annotation) -> this.onServiceChange
-			.add(handler(beanName, bean, method, OnServiceChange.class, ServiceEvent.class, annotation.value())));
+		List<HandlerMethod> found = new ArrayList<>();
+		for (Method method : annotated(type)) {
+			MergedAnnotations present = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
+			for (Class<? extends Annotation> annotation : this.annotations) {
+				present.get(annotation)
+					.getValue("value", String[].class)
+					.ifPresent((names) -> found.add(handler(beanName, bean, method, annotation, names)));
+			}
+		}
+		return found;
 	}
 
 	private HandlerMethod handler(String beanName, ResolvableType bean, Method method, Class<?> annotation,
-			Class<?> event, String[] names) {
+			String[] names) {
 		Set<String> resolved = resolve(names);
 		HandlerMethod handler = new HandlerMethod(() -> this.beans.getBean(beanName), method,
-				invocable(beanName, method, bean.toClass()), new HandlerTypes(method, bean), annotation, event,
-				resolved, this.payloads);
+				invocable(beanName, method, bean.toClass()), new HandlerTypes(method, bean), annotation, resolved);
 		if (resolved.contains("") || (resolved.isEmpty() && annotation == OnQuery.class)) {
 			throw handler.invalid("has no name.",
 					"Write the name, as in @" + annotation.getSimpleName() + "(\"name\").");
@@ -185,41 +149,6 @@ final class HandlerMethods {
 		return Arrays.stream(texts)
 			.map((text) -> Objects.requireNonNullElse(this.beans.resolveEmbeddedValue(text), ""))
 			.collect(Collectors.toCollection(LinkedHashSet::new));
-	}
-
-	private void checkResult(HandlerMethod method) {
-		if (AsyncResult.isUnsupported(method.resultType())) {
-			throw method.invalid("returns a " + method.resultType().getName() + ", but a query has one answer.",
-					"Return the value, a CompletableFuture, or a type with one value such as Mono.");
-		}
-		if (method.answers() && !this.payloads.supports(method.resultType())) {
-			throw method.invalid(
-					"returns a " + method.resultType().getName()
-							+ ", which needs a Jackson mapper, but none is available.",
-					"Add spring-boot-starter-jackson, or return byte[] or String.");
-		}
-	}
-
-	/**
-	 * Rejects two methods that answer the same query: only the first answer counts, so
-	 * the result would be arbitrary.
-	 */
-	private void checkOneAnswerEach() {
-		List<HandlerMethod> answering = this.onQuery.stream().filter(HandlerMethod::answers).toList();
-		for (int i = 0; i < answering.size(); i++) {
-			for (HandlerMethod other : answering.subList(i + 1, answering.size())) {
-				String name = commonName(answering.get(i), other);
-				if (name != null) {
-					throw answering.get(i)
-						.invalid("answers the query '" + name + "', as " + other + " does.",
-								"Let only one of them answer, or return void.");
-				}
-			}
-		}
-	}
-
-	private static @Nullable String commonName(HandlerMethod one, HandlerMethod other) {
-		return one.names().stream().filter(other.names()::contains).findFirst().orElse(null);
 	}
 
 }

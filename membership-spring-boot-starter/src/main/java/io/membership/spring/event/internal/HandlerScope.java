@@ -10,12 +10,13 @@ import org.slf4j.MDC;
  *
  * @param cluster the local member
  */
-record HandlerScope(Cluster cluster) {
+public record HandlerScope(Cluster cluster) {
 
 	/** Key of the member's name in the logging context. */
 	static final String MEMBER = "member";
 
-	void run(Runnable handler) {
+	/** Runs a handler with the entry set. */
+	public void run(Runnable handler) {
 		Map<String, String> outer = MDC.getCopyOfContextMap();
 		MDC.put(MEMBER, this.cluster.name());
 		try {

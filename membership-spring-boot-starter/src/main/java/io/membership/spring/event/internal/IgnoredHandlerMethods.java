@@ -12,9 +12,9 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
- * Warns about methods with {@link io.membership.spring.OnUserEvent},
- * {@link io.membership.spring.OnQuery} or {@link io.membership.spring.OnServiceChange} if
- * the member speaks memberlist's protocol, which has no user events, queries or services.
+ * Warns about methods with {@link io.membership.spring.OnUserEvent} or
+ * {@link io.membership.spring.OnQuery} if the member speaks memberlist's protocol, which
+ * has no user events or queries.
  */
 public final class IgnoredHandlerMethods implements SmartInitializingSingleton, AopInfrastructureBean {
 
@@ -32,10 +32,10 @@ public final class IgnoredHandlerMethods implements SmartInitializingSingleton, 
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		List<Method> ignored = HandlerMethods.annotated(this.beans);
+		List<Method> ignored = new HandlerMethods(this.beans, MessageHandlers.ANNOTATIONS).annotated();
 		if (!ignored.isEmpty()) {
 			logger.warn(
-					"Never called, because membership.protocol=memberlist has no user events, queries or services: {}. "
+					"Never called, because membership.protocol=memberlist has no user events or queries: {}. "
 							+ "Set membership.protocol=serf, or listen to UserMessageEvent with @EventListener.",
 					ignored.stream()
 						.map((method) -> method.getDeclaringClass().getName() + "." + method.getName())

@@ -8,21 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.membership.catalog.CatalogService;
-import io.membership.catalog.ServiceCatalog;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.UserDelegate;
 import io.membership.spring.OnOwner;
 import io.membership.spring.OnQuery;
-import io.membership.spring.OnServiceChange;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.autoconfigure.ClusterConfigCustomizer;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.autoconfigure.discovery.MembershipRegistrationAutoConfiguration;
-import io.membership.spring.autoconfigure.discovery.MembershipServicesAutoConfiguration;
-import io.membership.spring.event.ServiceEvent;
 import io.membership.spring.event.UserEvent;
 import io.membership.testing.Advice;
 import kotlin.coroutines.Continuation;
@@ -103,8 +97,7 @@ class AdviceTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration({ MembershipAutoConfiguration.class, SslAutoConfiguration.class,
-			MembershipServicesAutoConfiguration.class, MembershipRegistrationAutoConfiguration.class })
+	@ImportAutoConfiguration({ MembershipAutoConfiguration.class, SslAutoConfiguration.class })
 	static class Application {
 
 	}
@@ -126,13 +119,6 @@ class AdviceTests {
 	static class NeedsMemberlist {
 
 		NeedsMemberlist(Memberlist dependency) {
-		}
-
-	}
-
-	static class NeedsCatalog {
-
-		NeedsCatalog(ServiceCatalog dependency) {
 		}
 
 	}
@@ -199,10 +185,6 @@ class AdviceTests {
 			return Mono.just("a");
 		}
 
-		@OnServiceChange
-		void changed(ServiceEvent event, CatalogService service) {
-		}
-
 	}
 
 	static class EventWithResult {
@@ -244,14 +226,6 @@ class AdviceTests {
 
 		@OnUserEvent
 		void event(String one, String other) {
-		}
-
-	}
-
-	static class ServiceChangeWithText {
-
-		@OnServiceChange
-		void changed(String service) {
 		}
 
 	}

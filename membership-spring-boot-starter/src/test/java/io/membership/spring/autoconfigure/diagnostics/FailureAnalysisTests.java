@@ -117,8 +117,7 @@ class FailureAnalysisTests {
 			"io.membership.gossip.Memberlist|enabled=false|Remove membership.enabled=false",
 			"io.membership.cluster.Cluster|enabled=no|Remove membership.enabled=no",
 			"io.membership.spring.reactive.ReactiveClusterTemplate|enabled=false|Remove membership.enabled=false",
-			"io.membership.spring.ClusterTemplate|protocol=memberlist|Set membership.protocol=serf or inject",
-			"io.membership.catalog.ServiceCatalog|services.enabled=false|Remove membership.services.enabled=false" })
+			"io.membership.spring.ClusterTemplate|protocol=memberlist|Set membership.protocol=serf or inject" })
 	void aBeanThatAPropertyLeavesOutIsNamedWithThatProperty(Class<?> type, String property, String action,
 			CapturedOutput output) {
 		assertThatThrownBy(() -> new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)

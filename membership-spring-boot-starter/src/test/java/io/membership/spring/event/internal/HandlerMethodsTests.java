@@ -127,8 +127,7 @@ class HandlerMethodsTests {
 
 	private void assertCalled(Class<?> configuration, String bean) {
 		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext(configuration)) {
-			HandlerMethods methods = new HandlerMethods(context.getDefaultListableBeanFactory(), this.payloads);
-			methods.find();
+			MessageHandlers methods = new MessageHandlers(context.getDefaultListableBeanFactory(), this.payloads);
 			methods.onUserEvent()
 				.stream()
 				.filter((method) -> method.takes(bean))
@@ -173,15 +172,15 @@ class HandlerMethodsTests {
 	}
 
 	private HandlerMethod only(DefaultListableBeanFactory beans) {
-		HandlerMethods methods = new HandlerMethods(beans, this.payloads);
-		methods.find();
+		MessageHandlers methods = new MessageHandlers(beans, this.payloads);
 		assertThat(methods.onUserEvent()).hasSize(1);
 		return methods.onUserEvent().get(0);
 	}
 
-	private static void call(HandlerMethod method, String payload) {
+	private void call(HandlerMethod method, String payload) {
 		byte[] bytes = payload.getBytes(StandardCharsets.UTF_8);
-		method.call(new UserEvent(Mockito.mock(Cluster.class), Mockito.mock(ClusterEvent.User.class)), () -> bytes);
+		MessageHandlers.call(method, new UserEvent(Mockito.mock(Cluster.class), Mockito.mock(ClusterEvent.User.class)),
+				() -> bytes, this.payloads);
 	}
 
 	record Order(int id) {

@@ -8,15 +8,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
+import io.membership.discovery.ServiceEvent;
 import io.membership.spring.event.ClusterApplicationEvent;
 import io.membership.spring.event.MembershipEvent;
 import io.membership.spring.event.NameConflictEvent;
 import io.membership.spring.event.QueryEvent;
-import io.membership.spring.event.ServiceEvent;
 import io.membership.spring.event.UserEvent;
 import org.assertj.core.api.AssertProvider;
 
 import org.springframework.context.ApplicationEvent;
+import org.springframework.util.ClassUtils;
 
 /**
  * The events of the cluster that the application has published, in order, since the
@@ -31,6 +32,9 @@ import org.springframework.context.ApplicationEvent;
  */
 public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> {
 
+	private static final boolean DISCOVERY_PRESENT = ClassUtils.isPresent("io.membership.discovery.ServiceEvent",
+			ClusterEvents.class.getClassLoader());
+
 	private final List<ApplicationEvent> events = new ArrayList<>();
 
 	private final Map<String, MembershipEvent> latest = new HashMap<>();
@@ -44,7 +48,7 @@ public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> 
 			this.latest.put(change.getMember().name(), change);
 			this.events.add(event);
 		}
-		else if (event instanceof ClusterApplicationEvent || event instanceof ServiceEvent) {
+		else if (event instanceof ClusterApplicationEvent || isServiceEvent(event)) {
 			this.events.add(event);
 		}
 		notifyAll();
@@ -87,10 +91,14 @@ public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> 
 		if (event instanceof QueryEvent query) {
 			return "query " + query.getName();
 		}
-		if (event instanceof ServiceEvent service) {
-			return "service " + service.getServiceName() + " " + kind(service, "Service");
+		if (isServiceEvent(event)) {
+			return "service " + ((ServiceEvent) event).getServiceName() + " " + kind(event, "Service");
 		}
 		return (event instanceof NameConflictEvent) ? "name conflict" : event.toString();
+	}
+
+	private static boolean isServiceEvent(ApplicationEvent event) {
+		return DISCOVERY_PRESENT && event instanceof ServiceEvent;
 	}
 
 	/** For example {@code joined} of {@code MemberJoinedEvent}. */

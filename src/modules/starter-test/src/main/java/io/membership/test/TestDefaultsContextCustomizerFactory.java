@@ -41,8 +41,7 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 			Map.entry("bind-interface", ""), Map.entry("bind-port", "0"), Map.entry("advertise-address", ""),
 			Map.entry("advertise-port", "0"), Map.entry("profile", "local"), Map.entry("join", ""),
 			Map.entry("seeds.dns", ""), Map.entry("seeds.srv", ""), Map.entry("seeds.mdns", ""),
-			Map.entry("seeds.file", ""), Map.entry("seeds.discovery-client", ""),
-			Map.entry("seeds.jdbc.enabled", "false"), Map.entry("seeds.beans", "false"),
+			Map.entry("seeds.file", ""), Map.entry("seeds.jdbc.enabled", "false"), Map.entry("seeds.beans", "false"),
 			Map.entry("wait-for-join", "0s"), Map.entry("start.min-members", "2"), Map.entry("fail-fast", "false"),
 			Map.entry("quorum.size", "1"), Map.entry("snapshot.path", ""), Map.entry("encryption.keys", ""),
 			Map.entry("encryption.keyring-file", ""), Map.entry("encryption.required", "false"),
@@ -77,13 +76,16 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 		Map<String, Object> defaults = new LinkedHashMap<>();
 		ISOLATION.forEach((name, value) -> defaults.put("membership." + name, value));
 		defaults.put("membership.node-name", "application-" + APPLICATIONS.incrementAndGet());
-		defaults.put("membership.services.consul.url", "");
 		// the startup fails if a property is set without its module
+		if (ClassUtils.isPresent("io.membership.catalog.ServiceCatalog", null)) {
+			defaults.put("membership.seeds.discovery-client", "");
+			defaults.put("membership.services.consul.url", "");
+			defaults.put("membership.services.registration.deregister-delay", "0s");
+		}
 		if (ClassUtils.isPresent("io.membership.leadership.Leadership", null)) {
 			defaults.put("membership.leadership.voter", "false");
 			defaults.put("membership.leadership.ssl.bundle", "");
 		}
-		defaults.put("membership.services.registration.deregister-delay", "0s");
 		return defaults;
 	}
 

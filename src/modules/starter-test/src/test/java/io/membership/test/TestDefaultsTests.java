@@ -73,7 +73,6 @@ class TestDefaultsTests {
 		@Test
 		void usesNeitherADatabaseNorADiscoveryClientForSeeds() {
 			assertThat(this.properties.seeds().jdbc().enabled()).isFalse();
-			assertThat(this.properties.seeds().discoveryClient()).isEmpty();
 		}
 
 		@Test

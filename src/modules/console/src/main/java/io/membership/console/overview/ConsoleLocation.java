@@ -1,11 +1,12 @@
 package io.membership.console.overview;
 
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.membership.spring.discovery.UriHost;
+import io.membership.Addresses;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.env.Environment;
@@ -71,8 +72,9 @@ final class ConsoleLocation {
 		if (!parts.matches() || Integer.parseInt(parts.group(2)) > MAX_PORT) {
 			return null;
 		}
-		return parts.group(1) + "://" + UriHost.of(address.getHostAddress()) + ":" + parts.group(2) + parts.group(3)
-				+ "/";
+		return parts.group(1) + "://"
+				+ Addresses.formatWithoutScope(new InetSocketAddress(address, Integer.parseInt(parts.group(2))))
+				+ parts.group(3) + "/";
 	}
 
 }

@@ -4,6 +4,7 @@ import {store} from './store.js';
 
 export const title = 'Services';
 export const needs = ['clusterservices'];
+export const optional = true;
 
 const ASK_MILLIS = 4000;
 

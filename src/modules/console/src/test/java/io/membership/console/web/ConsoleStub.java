@@ -34,9 +34,6 @@ import io.membership.spring.actuate.ClusterDescriptor.Quorum;
 import io.membership.spring.actuate.ClusterDescriptor.Self;
 import io.membership.spring.actuate.ClusterKeysEndpoint.Key;
 import io.membership.spring.actuate.ClusterKeysEndpoint.Keys;
-import io.membership.spring.actuate.ClusterServicesDescriptor.Catalog;
-import io.membership.spring.actuate.ClusterServicesDescriptor.InstanceDescriptor;
-import io.membership.spring.actuate.ClusterServicesDescriptor.ServiceDescriptor;
 import io.membership.spring.actuate.MemberDescriptor;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -181,8 +178,8 @@ final class ConsoleStub implements AutoCloseable {
 								.collect(Collectors.toMap(MemberDescriptor::name,
 										(member) -> "Keyring is empty (encryption not enabled)")),
 							List.of());
-			case "clusterservices/catalog" ->
-				new Catalog(1, false, List.of(service("shop", all), service("stock", all.subList(0, all.size() / 2))));
+			case "clusterservices/catalog" -> Map.of("index", 1, "stale", false, "services",
+					List.of(service("shop", all), service("stock", all.subList(0, all.size() / 2))));
 			case "clusterdiagnosis" -> !this.findings ? Map.of("findings", List.of()) : JsonMapper.shared().readTree("""
 					{"findings": [{"problem": "The seed 10.20.0.9:7946 does not answer by UDP.",
 						"action": "Open UDP port 7946 in both directions.", "at": "2026-12-01T10:00:00Z"}],
@@ -240,15 +237,14 @@ final class ConsoleStub implements AutoCloseable {
 							Map.of("name", "nightly-clean-up", "token", 1797935820863L)));
 	}
 
-	private ServiceDescriptor service(String name, List<MemberDescriptor> members) {
-		return new ServiceDescriptor(name, 1, false,
-				members.stream()
-					.limit(12)
-					.map((member) -> new InstanceDescriptor(member.name(), name, "10.20.0.7", 8080, List.of("v2"),
-							(member.name().equals(SELF) && !this.reason.isEmpty()) ? Map.of("_reason", this.reason)
-									: Map.of(),
-							member.status().equals("alive") ? "passing" : "critical", false))
-					.toList());
+	private Map<String, Object> service(String name, List<MemberDescriptor> members) {
+		return Map.of("name", name, "index", 1, "stale", false, "instances", members.stream()
+			.limit(12)
+			.map((member) -> Map.of("member", member.name(), "id", name, "address", "10.20.0.7", "port", 8080, "tags",
+					List.of("v2"), "metadata",
+					(member.name().equals(SELF) && !this.reason.isEmpty()) ? Map.of("_reason", this.reason) : Map.of(),
+					"status", member.status().equals("alive") ? "passing" : "critical", "stale", false))
+			.toList());
 	}
 
 	private static void send(HttpExchange exchange, ConsoleFile file) throws IOException {

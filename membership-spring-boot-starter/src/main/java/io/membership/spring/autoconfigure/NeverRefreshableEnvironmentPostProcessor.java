@@ -1,0 +1,18 @@
+package io.membership.spring.autoconfigure;
+
+import org.springframework.boot.EnvironmentPostProcessor;
+import org.springframework.boot.SpringApplication;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/**
+ * Excludes {@link MembershipProperties} from Spring Cloud's refresh, which cannot rebind
+ * a record.
+ */
+final class NeverRefreshableEnvironmentPostProcessor implements EnvironmentPostProcessor {
+
+	@Override
+	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
+		NeverRefreshable.add(environment, application.getClassLoader(), MembershipProperties.class.getName());
+	}
+
+}

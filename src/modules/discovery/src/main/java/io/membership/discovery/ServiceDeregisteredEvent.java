@@ -1,0 +1,18 @@
+package io.membership.discovery;
+
+import io.membership.catalog.CatalogInstance;
+import io.membership.catalog.ServiceCatalog;
+
+/**
+ * Published when an instance of a service is removed, because it was deregistered or
+ * because its member has left or was forgotten.
+ *
+ * @since 0.1.0
+ */
+public final class ServiceDeregisteredEvent extends ServiceEvent {
+
+	ServiceDeregisteredEvent(ServiceCatalog source, CatalogInstance instance) {
+		super(source, instance);
+	}
+
+}

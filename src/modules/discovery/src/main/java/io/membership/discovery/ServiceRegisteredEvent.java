@@ -1,0 +1,17 @@
+package io.membership.discovery;
+
+import io.membership.catalog.CatalogInstance;
+import io.membership.catalog.ServiceCatalog;
+
+/**
+ * Published when a new instance of a service is available in the catalog.
+ *
+ * @since 0.1.0
+ */
+public final class ServiceRegisteredEvent extends ServiceEvent {
+
+	ServiceRegisteredEvent(ServiceCatalog source, CatalogInstance instance) {
+		super(source, instance);
+	}
+
+}

@@ -1,0 +1,83 @@
+package io.membership.discovery.autoconfigure;
+
+import java.net.URI;
+import java.util.List;
+import java.util.function.Supplier;
+
+import io.membership.ConfigException;
+import io.membership.catalog.CatalogBackend;
+import io.membership.catalog.CatalogConfig;
+import io.membership.catalog.HealthStatus;
+import io.membership.catalog.consul.ConsulCatalogBackend;
+import io.membership.catalog.consul.ConsulConfig;
+
+import org.springframework.util.StringUtils;
+
+/** Maps the properties to the core's settings of service discovery. */
+final class CatalogConfigMapper {
+
+	private static final double PERCENT = 100;
+
+	private CatalogConfigMapper() {
+	}
+
+	/**
+	 * Maps the properties.
+	 * @param properties the properties
+	 * @param member name of this member
+	 */
+	static CatalogConfig map(MembershipServicesProperties properties, Supplier<String> member) {
+		MembershipServicesProperties.Sync sync = properties.sync();
+		MembershipServicesProperties.Preservation preservation = properties.preservation();
+		return CatalogConfig.DEFAULT
+			.withSync(new CatalogConfig.Sync(sync.interval(), sync.retryInterval(),
+					CatalogConfig.Sync.DEFAULT.triggerStagger(), sync.timeout()))
+			.withPreservation(new CatalogConfig.Preservation(preservation.enabled(),
+					share("services.preservation.share", preservation.share()), preservation.minimum(),
+					preservation.window(), preservation.limit()))
+			.withDrain(drain(properties.drain()))
+			.withExchangeInterval(properties.exchangeInterval())
+			.withBackends(consul(properties.consul(), member));
+	}
+
+	private static CatalogConfig.Drain drain(MembershipServicesProperties.Drain properties) {
+		if (properties.after().isNegative() || properties.after().isZero()) {
+			throw new ConfigException("services.drain.after", properties.after() + " is not positive.",
+					"Use a duration such as 30s.");
+		}
+		return new CatalogConfig.Drain(properties.enabled(), HealthStatus.valueOf(properties.status().name()),
+				properties.after(), CatalogConfig.Drain.DEFAULT.stalled(), CatalogConfig.Drain.DEFAULT.healthScore(),
+				share("services.drain.share", properties.share()));
+	}
+
+	private static double share(String property, int percent) {
+		if (percent < 0 || percent > PERCENT) {
+			throw new ConfigException(property, percent + " is not a percentage.", "Use 0 to 100.");
+		}
+		return percent / PERCENT;
+	}
+
+	private static List<CatalogBackend> consul(MembershipServicesProperties.Consul properties,
+			Supplier<String> member) {
+		if (!StringUtils.hasText(properties.url())) {
+			return List.of();
+		}
+		return List.of(ConsulCatalogBackend.create(member, new ConsulConfig(url(properties.url().strip()),
+				properties.token(), properties.timeout(), properties.timeToLive(), properties.deregisterAfter())));
+	}
+
+	private static URI url(String text) {
+		try {
+			return ConsulConfig.of(URI.create(text)).url();
+		}
+		catch (IllegalArgumentException ex) {
+			// neither the text nor the cause is reported, because they may contain a
+			// token
+			throw new ConfigException("services.consul.url",
+					"The value is not an http or https URL, or it has credentials, a query or a fragment.",
+					"Use the address of a Consul agent, such as http://127.0.0.1:8500, "
+							+ "and put the token in membership.services.consul.token.");
+		}
+	}
+
+}

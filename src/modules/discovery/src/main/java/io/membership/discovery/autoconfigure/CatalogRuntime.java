@@ -1,0 +1,24 @@
+package io.membership.discovery.autoconfigure;
+
+import java.util.function.Supplier;
+
+import io.membership.Internal;
+import io.membership.catalog.LocalServices;
+import io.membership.catalog.ServiceDiscovery;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+
+/**
+ * The service discovery of the local member. The starter and its modules inject it
+ * instead of the beans that applications inject, so that a test can replace those with
+ * mocks.
+ *
+ * @param discovery the service discovery
+ * @param local supplies the services of the local member; lazily, because an application
+ * may define them as a bean that depends on {@code discovery}
+ */
+@Internal
+public record CatalogRuntime(ServiceDiscovery discovery,
+		Supplier<LocalServices> local) implements AopInfrastructureBean {
+
+}

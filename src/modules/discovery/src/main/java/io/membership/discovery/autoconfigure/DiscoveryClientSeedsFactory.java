@@ -1,0 +1,78 @@
+package io.membership.discovery.autoconfigure;
+
+import java.util.List;
+
+import io.membership.ConfigException;
+import io.membership.discovery.cloud.DiscoveryClientSeeds;
+import io.membership.discovery.cloud.OtherRegistries;
+import io.membership.seeds.AnnouncingSeedProvider;
+import io.membership.spring.autoconfigure.SeedProviderFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
+
+/** Maps the property {@code seeds.discovery-client} to a seed provider. */
+final class DiscoveryClientSeedsFactory implements SeedProviderFactory, SmartInitializingSingleton,
+		ApplicationListener<ContextRefreshedEvent>, AopInfrastructureBean {
+
+	private static final String PROPERTY = "seeds.discovery-client";
+
+	private final ApplicationContext context;
+
+	private volatile @Nullable OtherRegistries registries;
+
+	DiscoveryClientSeedsFactory(ApplicationContext context) {
+		this.context = context;
+	}
+
+	@Override
+	public @Nullable AnnouncingSeedProvider create() {
+		MembershipDiscoverySeedsProperties from = this.context.getBean(MembershipDiscoverySeedsProperties.class);
+		List<String> services = from.discoveryClient()
+			.stream()
+			.filter(StringUtils::hasText)
+			.map(String::strip)
+			.filter((service) -> !service.equals("false"))
+			.map((service) -> service.equals("true")
+					? this.context.getEnvironment().getProperty("spring.application.name", "application") : service)
+			.toList();
+		if (services.isEmpty()) {
+			return null;
+		}
+		if (!ClassUtils.isPresent("org.springframework.cloud.client.discovery.DiscoveryClient",
+				this.context.getClassLoader())) {
+			throw noClient();
+		}
+		OtherRegistries others = new OtherRegistries(this.context);
+		this.registries = others;
+		return new DiscoveryClientSeeds(others, services);
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		OtherRegistries others = this.registries;
+		if (others != null && !others.hasClient()) {
+			throw noClient();
+		}
+	}
+
+	@Override
+	public void onApplicationEvent(ContextRefreshedEvent event) {
+		OtherRegistries others = this.registries;
+		if (others != null && this.context.equals(event.getApplicationContext())) {
+			others.started();
+		}
+	}
+
+	private static ConfigException noClient() {
+		return new ConfigException(PROPERTY, "it requires a blocking DiscoveryClient of another registry.",
+				"Add Spring Cloud's starter for Eureka, Consul or Kubernetes, or remove the property.");
+	}
+
+}

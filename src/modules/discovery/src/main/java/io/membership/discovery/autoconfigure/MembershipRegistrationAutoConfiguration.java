@@ -1,0 +1,73 @@
+package io.membership.discovery.autoconfigure;
+
+import io.membership.catalog.LocalServices;
+import io.membership.cluster.Cluster;
+import io.membership.discovery.autoconfigure.MembershipServicesProperties.Registration;
+import io.membership.discovery.registration.ApplicationService;
+import io.membership.discovery.registration.LocalServiceRegistrar;
+import io.membership.discovery.registration.ServiceRegistrar;
+import io.membership.discovery.registration.ServiceRegistrationLifecycle;
+import io.membership.discovery.registration.WebServerPorts;
+import io.membership.spring.autoconfigure.ClusterRuntime;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.web.server.context.WebServerInitializedEvent;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+
+/**
+ * Auto-configuration of the registration of the application itself. Spring Cloud's
+ * property for disabling it is respected, too.
+ *
+ * @since 0.1.0
+ */
+@AutoConfiguration(after = MembershipServicesAutoConfiguration.class)
+@ConditionalOnSingleCandidate(LocalServices.class)
+@ConditionalOnBean(Cluster.class)
+@ConditionalOnBooleanProperty(name = "membership.services.registration.enabled", matchIfMissing = true)
+@ConditionalOnBooleanProperty(name = "spring.cloud.service-registry.auto-registration.enabled", matchIfMissing = true)
+public final class MembershipRegistrationAutoConfiguration {
+
+	@Bean
+	@ConditionalOnMissingBean
+	ApplicationService membershipApplicationService(MembershipServicesProperties properties, Environment environment,
+			ClusterRuntime runtime) {
+		return new ApplicationService(
+				RegistrationSettingsMapper.map(properties.registration(), environment, runtime.cluster().config()),
+				() -> RegistrationSettingsMapper.map(
+						Binder.get(environment).bindOrCreate("membership.services.registration", Registration.class),
+						environment, runtime.cluster().config()));
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	ServiceRegistrationLifecycle membershipServiceRegistrationLifecycle(ApplicationService service,
+			CatalogRuntime catalog, ClusterRuntime runtime, ObjectProvider<ServiceRegistrar> registrar) {
+		LocalServices services = catalog.local().get();
+		return new ServiceRegistrationLifecycle(service,
+				registrar.getIfAvailable(() -> new LocalServiceRegistrar(services)), services,
+				runtime.node().memberlist());
+	}
+
+	/** Separate, because an application without a web server may lack the module. */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(WebServerInitializedEvent.class)
+	static class WebServerConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean
+		WebServerPorts membershipWebServerPorts(ApplicationService service) {
+			return new WebServerPorts(service);
+		}
+
+	}
+
+}

@@ -1,0 +1,35 @@
+package io.membership.discovery.autoconfigure;
+
+import io.membership.discovery.OnServiceChange;
+import io.membership.discovery.ServiceChangeListener;
+import io.membership.spring.autoconfigure.ClusterRuntime;
+import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.observation.MessageObserver;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+
+/**
+ * Auto-configuration of {@link OnServiceChange} methods. Also applies without a catalog,
+ * to warn that the methods are never called.
+ *
+ * @since 0.1.0
+ */
+@AutoConfiguration(after = MembershipAutoConfiguration.class)
+@ConditionalOnBean(ClusterRuntime.class)
+public final class MembershipServiceChangeAutoConfiguration {
+
+	/**
+	 * Belongs to one context: a child context has methods that its parent does not see.
+	 */
+	@Bean
+	ServiceChangeListener membershipServiceChangeListener(ConfigurableApplicationContext context,
+			ObjectProvider<ClusterRuntime> runtime, ObjectProvider<MessageObserver> observer) {
+		return new ServiceChangeListener(context, () -> runtime.getObject().cluster(),
+				observer.getIfAvailable(() -> MessageObserver.NONE));
+	}
+
+}

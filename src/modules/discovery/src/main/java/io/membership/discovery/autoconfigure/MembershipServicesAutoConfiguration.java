@@ -1,0 +1,104 @@
+package io.membership.discovery.autoconfigure;
+
+import io.membership.catalog.CatalogConfig;
+import io.membership.catalog.LocalServices;
+import io.membership.catalog.ServiceCatalog;
+import io.membership.catalog.ServiceDiscovery;
+import io.membership.cluster.Cluster;
+import io.membership.discovery.ServiceEventPublisher;
+import io.membership.discovery.registration.ServiceDiscoveryLifecycle;
+import io.membership.spring.autoconfigure.ApplicationBeans;
+import io.membership.spring.autoconfigure.ClusterRuntime;
+import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+
+/**
+ * Auto-configuration of service discovery: the {@link ServiceCatalog} of the cluster and
+ * the {@link LocalServices} of this member to inject, and events. Needs no Spring Cloud.
+ *
+ * @since 0.1.0
+ */
+@AutoConfiguration(after = MembershipAutoConfiguration.class)
+@ConditionalOnSingleCandidate(Cluster.class)
+@ConditionalOnBooleanProperty(name = "membership.services.enabled", matchIfMissing = true)
+@EnableConfigurationProperties(MembershipServicesProperties.class)
+public final class MembershipServicesAutoConfiguration {
+
+	@Bean
+	@ConditionalOnMissingBean({ ServiceDiscovery.class, CatalogConfig.class })
+	CatalogConfig membershipCatalogConfig(MembershipServicesProperties properties, ClusterRuntime runtime,
+			ObjectProvider<CatalogConfigCustomizer> customizers) {
+		return settings(properties, runtime.cluster(), customizers);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	CatalogRuntime membershipCatalogRuntime(BeanFactory beans, MembershipServicesProperties properties,
+			ClusterRuntime runtime, ObjectProvider<CatalogConfigCustomizer> customizers) {
+		ServiceDiscovery discovery = ApplicationBeans.getOrCreate(beans, "membershipServiceDiscovery",
+				ServiceDiscovery.class,
+				() -> ServiceDiscovery.create(runtime.cluster(),
+						ApplicationBeans.getOrCreate(beans, "membershipCatalogConfig", CatalogConfig.class,
+								() -> settings(properties, runtime.cluster(), customizers))));
+		return new CatalogRuntime(discovery, () -> ApplicationBeans.getOrCreate(beans, "membershipLocalServices",
+				LocalServices.class, discovery::local));
+	}
+
+	private static CatalogConfig settings(MembershipServicesProperties properties, Cluster cluster,
+			ObjectProvider<CatalogConfigCustomizer> customizers) {
+		CatalogConfig config = CatalogConfigMapper.map(properties, cluster::name);
+		for (CatalogConfigCustomizer customizer : customizers.orderedStream().toList()) {
+			config = customizer.customize(config);
+		}
+		return config;
+	}
+
+	/**
+	 * The lifecycle closes this bean; its destroy method, which then has no effect,
+	 * covers a context that never started it.
+	 */
+	@Bean
+	@ConditionalOnMissingBean
+	ServiceDiscovery membershipServiceDiscovery(CatalogRuntime runtime) {
+		return runtime.discovery();
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	@ConditionalOnSingleCandidate(ServiceDiscovery.class)
+	ServiceCatalog membershipServiceCatalog(CatalogRuntime runtime) {
+		return runtime.discovery().catalog();
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	@ConditionalOnSingleCandidate(ServiceDiscovery.class)
+	LocalServices membershipLocalServices(CatalogRuntime runtime) {
+		return runtime.discovery().local();
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	ServiceEventPublisher membershipServiceEventPublisher(ApplicationContext context) {
+		return new ServiceEventPublisher(context);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	@ConditionalOnSingleCandidate(ServiceDiscovery.class)
+	ServiceDiscoveryLifecycle membershipServiceDiscoveryLifecycle(CatalogRuntime runtime,
+			ServiceEventPublisher publisher, ClusterRuntime member) {
+		return new ServiceDiscoveryLifecycle(runtime.discovery(), publisher, member.node(),
+				member.properties().waitForJoin());
+	}
+
+}

@@ -1,0 +1,106 @@
+package io.membership.discovery.autoconfigure;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+
+import io.membership.ConfigException;
+import io.membership.SettingRules;
+import io.membership.cluster.ClusterConfig;
+import io.membership.discovery.autoconfigure.MembershipServicesProperties.Registration;
+import io.membership.discovery.autoconfigure.MembershipServicesProperties.Scheme;
+import io.membership.discovery.registration.ApplicationService;
+import io.membership.discovery.registration.RegistrationSettings;
+import io.membership.discovery.registration.UriHost;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
+
+/** Maps the properties to the settings of the registration. */
+final class RegistrationSettingsMapper {
+
+	private static final String DEFAULT_NAME = "application";
+
+	/** The tag of the member, and the metadata key of the instance. */
+	private static final String ZONE = "zone";
+
+	private RegistrationSettingsMapper() {
+	}
+
+	static RegistrationSettings map(Registration properties, Environment environment, ClusterConfig cluster) {
+		String name = text(properties.name(), environment.getProperty("spring.application.name"));
+		Duration delay = notNegative("deregister-delay", properties.deregisterDelay());
+		SettingRules.positive("services.registration.health-interval", properties.healthInterval());
+		String address = address(text(properties.address(), serverAddress(environment)));
+		return new RegistrationSettings(name.isEmpty() ? DEFAULT_NAME : name,
+				StringUtils.hasText(properties.id()) ? properties.id().strip() : null, cluster.memberlist().name(),
+				address, properties.port(), isSecure(properties.scheme(), environment), properties.tags(),
+				metadata(properties, environment, cluster), properties.followReadiness(),
+				StringUtils.hasText(properties.healthGroup()) ? properties.healthGroup().strip() : null,
+				properties.healthInterval(), delay, notNegative("slow-start", properties.slowStart()));
+	}
+
+	private static Duration notNegative(String property, Duration value) {
+		if (value.isNegative()) {
+			throw new ConfigException("services.registration." + property, value + " is negative.",
+					"Use zero or a positive duration.");
+		}
+		return value;
+	}
+
+	private static String address(String text) {
+		try {
+			return text.isEmpty() ? text : UriHost.check(text);
+		}
+		catch (IllegalArgumentException ex) {
+			throw new ConfigException("services.registration.address", ex.getMessage() + ".",
+					"Set it to an IP address, or to a host name of letters, digits, hyphens and dots. By default it is "
+							+ "server.address, or else the address of the member.");
+		}
+	}
+
+	/**
+	 * Adds the zone of the member, which Spring Cloud's load balancing reads, and the
+	 * path of the actuator, which Spring Boot Admin and Prometheus read.
+	 */
+	private static Map<String, String> metadata(Registration properties, Environment environment,
+			ClusterConfig cluster) {
+		Map<String, String> metadata = new TreeMap<>(properties.metadata());
+		String zone = cluster.tags().get(ZONE);
+		if (StringUtils.hasText(zone)) {
+			metadata.putIfAbsent(ZONE, zone);
+		}
+		String management = ManagementPath.of(environment);
+		if (!management.equals(ManagementPath.DEFAULT)) {
+			metadata.putIfAbsent(ApplicationService.MANAGEMENT_PATH, management);
+		}
+		ManagementPath.scheme(environment)
+			.ifPresent((scheme) -> metadata.putIfAbsent(ApplicationService.MANAGEMENT_SCHEME, scheme));
+		ManagementPath.prometheus(environment)
+			.ifPresent((path) -> metadata.putIfAbsent(ApplicationService.PROMETHEUS_PATH, path));
+		return metadata;
+	}
+
+	private static String text(@Nullable String first, @Nullable String second) {
+		if (StringUtils.hasText(first)) {
+			return first.strip();
+		}
+		return StringUtils.hasText(second) ? second.strip() : "";
+	}
+
+	/** Returns the address that the web server is bound to, unless it is a wildcard. */
+	private static @Nullable String serverAddress(Environment environment) {
+		String address = environment.getProperty("server.address");
+		return (address == null || address.strip().matches("0\\.0\\.0\\.0|::|\\[::]|0(:0){7}")) ? null : address;
+	}
+
+	private static boolean isSecure(Scheme scheme, Environment environment) {
+		return switch (scheme) {
+			case HTTP -> false;
+			case HTTPS -> true;
+			case AUTO -> ManagementPath.hasSsl(environment, "server");
+		};
+	}
+
+}

@@ -1,0 +1,79 @@
+package io.membership.catalog;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import io.membership.catalog.internal.local.SocketCheckProbe;
+import io.membership.testing.Determinism;
+import org.junit.jupiter.api.Test;
+
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+class ArchitectureTest {
+
+	private static final JavaClasses classes = new ClassFileImporter()
+		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+		.importPackages("io.membership.catalog", "io.membership.discovery");
+
+	@Test
+	void theCatalogIsDeterministicExceptForHealthCheckSockets() {
+		Determinism.check(classes
+			.that(resideInAPackage("io.membership.catalog..").and(not(belongToAnyOf(SocketCheckProbe.class)))));
+	}
+
+	@Test
+	void noInternalPackageOfTheCoreIsUsed() {
+		noClasses().should()
+			.dependOnClassesThat()
+			.resideInAnyPackage("io.membership.gossip.internal..", "io.membership.cluster.internal..")
+			.check(classes);
+	}
+
+	@Test
+	void theReplicaDoesNotDependOnTheLocalServices() {
+		noClasses().that()
+			.resideInAPackage("..internal.replica")
+			.should()
+			.dependOnClassesThat()
+			.resideInAPackage("..internal.local")
+			.check(classes);
+	}
+
+	@Test
+	void theCatalogDoesNotDependOnSpring() {
+		noClasses().that()
+			.resideInAPackage("io.membership.catalog..")
+			.should()
+			.dependOnClassesThat()
+			.resideInAnyPackage("org.springframework..", "io.membership.spring..", "io.membership.discovery..")
+			.check(classes);
+	}
+
+	@Test
+	void springCloudAndReactorAreOptional() {
+		noClasses().that()
+			.resideOutsideOfPackage("io.membership.discovery.cloud")
+			.and()
+			.haveNameNotMatching(".*\\.Membership(DiscoveryClient|ServiceRegistryEndpoint)AutoConfiguration(\\$.*)?")
+			.should()
+			.dependOnClassesThat()
+			.resideInAnyPackage("org.springframework.cloud..", "reactor..")
+			.check(classes);
+	}
+
+	@Test
+	void theWebServerIsOptional() {
+		noClasses().that()
+			.doNotHaveSimpleName("WebServerPorts")
+			.and()
+			.haveNameNotMatching(".*\\$WebServerConfiguration")
+			.should()
+			.dependOnClassesThat()
+			.resideInAPackage("org.springframework.boot.web..")
+			.check(classes);
+	}
+
+}

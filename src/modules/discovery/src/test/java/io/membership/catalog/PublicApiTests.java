@@ -1,0 +1,30 @@
+package io.membership.catalog;
+
+import io.membership.testing.PublicApi;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Compares the API with {@code discovery-public-api.txt}, which lists its types.
+ */
+class PublicApiTests {
+
+	private final PublicApi api = PublicApi.of("io.membership");
+
+	@Test
+	void thePublicTypesAreThoseThatTheListNames() {
+		assertThat(this.api.types()).containsExactlyElementsOf(PublicApi.listed("/discovery-public-api.txt"));
+	}
+
+	@Test
+	void everyTypeNamesTheVersionThatIntroducedIt() {
+		assertThat(this.api.typesWithoutSince()).isEmpty();
+	}
+
+	@Test
+	void noSignatureOfTheApiShowsAnInternalType() {
+		assertThat(this.api.leaks()).isEmpty();
+	}
+
+}

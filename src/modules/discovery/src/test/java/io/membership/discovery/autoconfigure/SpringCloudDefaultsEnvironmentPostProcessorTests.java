@@ -1,0 +1,135 @@
+package io.membership.discovery.autoconfigure;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+import io.membership.spring.autoconfigure.MembershipProperties;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.boot.Banner;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.PropertySource;
+import org.springframework.core.io.DefaultResourceLoader;
+import org.springframework.core.type.filter.AnnotationTypeFilter;
+import org.springframework.core.type.filter.RegexPatternTypeFilter;
+import org.springframework.mock.env.MockEnvironment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class SpringCloudDefaultsEnvironmentPostProcessorTests {
+
+	private static final String PROPERTY = "spring.cloud.loadbalancer.cache.enabled";
+
+	private final MockEnvironment environment = new MockEnvironment();
+
+	@Test
+	void theCacheIsOffUnlessTheApplicationSaysOtherwise() {
+		process(new SpringApplication());
+		assertThat(this.environment.getProperty(PROPERTY)).isEqualTo("false");
+		this.environment.setProperty(PROPERTY, "true");
+		assertThat(this.environment.getProperty(PROPERTY)).isEqualTo("true");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "membership.enabled", "membership.services.enabled" })
+	void whoDoesNotDiscoverAnythingIsLeftAlone(String property) {
+		this.environment.setProperty(property, "false");
+		process(new SpringApplication());
+		assertThat(this.environment.containsProperty(PROPERTY)).isFalse();
+	}
+
+	@Test
+	void theZoneOfCallersIsThatOfTheMember() {
+		process(new SpringApplication());
+		assertThat(this.environment.containsProperty("spring.cloud.loadbalancer.zone")).isFalse();
+		this.environment.setProperty("membership.tags.zone", "a");
+		process(new SpringApplication());
+		assertThat(this.environment.getProperty("spring.cloud.loadbalancer.zone")).isEqualTo("a");
+	}
+
+	@Test
+	void healthChecksOfTheLoadBalancerFetchTheInstancesAgain() {
+		process(new SpringApplication());
+		assertThat(this.environment.getProperty("spring.cloud.loadbalancer.health-check.refetch-instances"))
+			.isEqualTo("true");
+	}
+
+	@Test
+	void aRefreshLeavesAllPropertiesOfTheStarterAlone() {
+		process(new SpringApplication());
+		ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
+		scanner.addIncludeFilter(new AnnotationTypeFilter(ConfigurationProperties.class));
+		scanner.addExcludeFilter(new RegexPatternTypeFilter(Pattern.compile(".*Tests.*")));
+		assertThat(this.environment.getProperty("spring.cloud.refresh.never-refreshable", "").split(","))
+			.contains("com.zaxxer.hikari.HikariDataSource", MembershipProperties.class.getName())
+			.containsAll(scanner.findCandidateComponents("io.membership.spring")
+				.stream()
+				.map(BeanDefinition::getBeanClassName)
+				.toList());
+	}
+
+	@Test
+	void classesThatTheApplicationExcludesFromARefreshAreAddedToThoseOfTheStarter() {
+		this.environment.setProperty("spring.cloud.refresh.never-refreshable", "com.example.Pool");
+		process(new SpringApplication());
+		assertThat(this.environment.getProperty("spring.cloud.refresh.never-refreshable", "").split(","))
+			.contains("com.example.Pool", MembershipProperties.class.getName());
+	}
+
+	@Test
+	void whoHasNoLoadBalancerIsLeftAlone() {
+		process(new SpringApplication(
+				new DefaultResourceLoader(new FilteredClassLoader(LoadBalancerCacheManager.class))));
+		assertThat(this.environment.containsProperty(PROPERTY)).isFalse();
+	}
+
+	@Test
+	void everyWayToSetThePropertyWins(@TempDir Path folder) throws IOException {
+		Path file = Files.writeString(folder.resolve("cache.properties"), PROPERTY + "=true");
+		assertThat(cache(new SpringApplicationBuilder(Empty.class))).isEqualTo("false");
+		assertThat(cache(new SpringApplicationBuilder(Empty.class).properties(PROPERTY + "=true"))).isEqualTo("true");
+		assertThat(cache(new SpringApplicationBuilder(Empty.class), "--" + PROPERTY + "=true")).isEqualTo("true");
+		assertThat(cache(new SpringApplicationBuilder(Empty.class), "--spring.config.location=" + file.toUri()))
+			.isEqualTo("true");
+		assertThat(cache(new SpringApplicationBuilder(WithPropertySource.class), "--source=" + file.toUri()))
+			.isEqualTo("true");
+	}
+
+	private static String cache(SpringApplicationBuilder application, String... arguments) {
+		try (ConfigurableApplicationContext context = application.web(WebApplicationType.NONE)
+			.bannerMode(Banner.Mode.OFF)
+			.run(arguments)) {
+			return context.getEnvironment().getProperty(PROPERTY);
+		}
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class Empty {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@PropertySource("${source}")
+	static class WithPropertySource {
+
+	}
+
+	private void process(SpringApplication application) {
+		new SpringCloudDefaultsEnvironmentPostProcessor().postProcessEnvironment(this.environment, application);
+	}
+
+}

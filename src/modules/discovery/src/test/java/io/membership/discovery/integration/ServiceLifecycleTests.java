@@ -1,0 +1,289 @@
+package io.membership.discovery.integration;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
+import io.membership.catalog.CatalogInstance;
+import io.membership.catalog.CatalogMetrics;
+import io.membership.catalog.HealthStatus;
+import io.membership.catalog.LocalServices;
+import io.membership.catalog.ServiceCatalog;
+import io.membership.catalog.ServiceDefinition;
+import io.membership.catalog.ServiceDiscovery;
+import io.membership.catalog.ServiceRegistration;
+import io.membership.cluster.Cluster;
+import io.membership.coordination.Owners;
+import io.membership.discovery.ServiceRegisteredEvent;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.boot.web.server.context.WebServerInitializedEvent;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+import static io.membership.testing.Eventually.await;
+import static io.membership.testing.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** Service discovery from the start of real applications to their shutdown. */
+@Tag("interop")
+@ExtendWith(OutputCaptureExtension.class)
+class ServiceLifecycleTests {
+
+	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
+
+	@AfterEach
+	void closeAll() {
+		this.contexts.forEach(ConfigurableApplicationContext::close);
+	}
+
+	@Test
+	void anApplicationHasTheCatalogBeforeItsWebServerStarts() {
+		startRepeatedly(2);
+	}
+
+	@Test
+	@Tag("slow")
+	void anApplicationHasTheCatalogInEachOfManyStarts() {
+		startRepeatedly(20);
+	}
+
+	private void startRepeatedly(int starts) {
+		ConfigurableApplicationContext seed = start(withoutWeb(), "seed");
+		ConfigurableApplicationContext stock = start(withoutWeb(), "stock", join(seed),
+				"membership.services.registration.port=4711");
+		await("stock").until(() -> catalog(seed).passing("stock").size() == 1);
+		for (int i = 0; i < starts; i++) {
+			try (ConfigurableApplicationContext shop = start(withWeb(), "shop", join((i % 2 == 0) ? seed : stock))) {
+				assertThat(shop.getBean(Application.class).stocksAtStart).as("start " + i).isOne();
+			}
+		}
+	}
+
+	@Test
+	void anApplicationWhoseSeedsAreDownStartsAndLogsThat(CapturedOutput output) {
+		start(withoutWeb(), "shop", "membership.join=127.0.0.1:1");
+		assertThat(output).contains("because the seeds have led to no other member");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "management.server.port=0", "membership.leave.on-shutdown=false", "child" })
+	void aRequestInProgressDuringTheShutdownSeesANewInstance(String variant) {
+		ConfigurableApplicationContext other = start(withoutWeb(), "other");
+		boolean child = variant.equals("child");
+		ConfigurableApplicationContext shop = child
+				? start(withoutWeb(), "shop", join(other), "membership.services.registration.port=4711")
+				: start(withWeb(), "shop", join(other), variant);
+		ConfigurableApplicationContext web = child ? start(withWeb().parent(shop), "shop") : shop;
+		Application application = web.getBean(Application.class);
+		Application listener = shop.getBean(Application.class);
+		await("shop").until(() -> catalog(other).passing("shop").size() == 1);
+		URI uri = URI.create("http://127.0.0.1:" + ((WebServerApplicationContext) web).getWebServer().getPort());
+		CompletableFuture<HttpResponse<String>> response = HttpClient.newHttpClient()
+			.sendAsync(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+		await("the request").until(application.requested::isDone);
+
+		Thread closing = new Thread(shop::close);
+		closing.start();
+		try {
+			await("the deregistration").until(() -> catalog(other).instances("shop").isEmpty());
+			if (variant.startsWith("management")) {
+				await("the announcement").until(() -> status(other, "shop") == MemberStatus.LEAVING);
+				assertThat(other.getBean(Owners.class).owners("job", 2)).extracting(ClusterMember::name)
+					.doesNotContain("shop");
+			}
+			other.getBean(LocalServices.class).register(ServiceRegistration.of(ServiceDefinition.of("stock", 4712)));
+			await("the event").until(() -> listener.registered.contains("stock"));
+		}
+		finally {
+			application.released.complete(true);
+		}
+		assertThat(response.join().body()).isEqualTo("1");
+		await("the shutdown").until(() -> !closing.isAlive());
+		assertThat(status(other, "shop") == MemberStatus.LEFT).isEqualTo(!variant.contains("on-shutdown"));
+	}
+
+	@Test
+	void aChildContextWithAConfiguredPortHasDeregisteredEverywhereWhenItIsClosed() {
+		ConfigurableApplicationContext other = start(withoutWeb(), "other");
+		ConfigurableApplicationContext parent = start(withoutWeb(), "shop", join(other),
+				"membership.services.registration.port=4711");
+		ConfigurableApplicationContext child = start(withWeb().parent(parent), "shop");
+		await("shop").until(() -> catalog(other).passing("shop").size() == 1);
+		child.close();
+		assertThat(catalog(other).instances("shop")).isEmpty();
+	}
+
+	@Test
+	void aMemberThatDoesNotLeaveHasDeregisteredEverywhereWhenItIsClosed() {
+		ConfigurableApplicationContext other = start(withoutWeb(), "other");
+		ConfigurableApplicationContext shop = start(withoutWeb(), "shop", join(other),
+				"membership.services.registration.port=4711", "membership.leave.on-shutdown=false");
+		await("shop").until(() -> catalog(other).passing("shop").size() == 1);
+		shop.close();
+		assertThat(catalog(other).instances("shop")).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "readiness", "traffic" })
+	void anInstanceFollowsItsHealthGroupAndItsLiveness(String group) {
+		ConfigurableApplicationContext stock = start(withWeb(), "stock",
+				"management.endpoint.health.group." + group + ".include=readinessState,database,cluster",
+				"membership.services.registration.health-group=" + (group.equals("readiness") ? "" : group),
+				"membership.services.registration.health-interval=20ms");
+		ServiceCatalog catalog = catalog(stock);
+		Application application = stock.getBean(Application.class);
+		await("passing").until(() -> catalog.passing("stock").size() == 1);
+
+		application.database = Health.down().build();
+		await("critical").until(() -> catalog.passing("stock").isEmpty());
+		assertThat(catalog.instances("stock")).extracting(CatalogInstance::reason)
+			.containsExactly(Optional.of("health group " + group + " is DOWN"));
+
+		application.database = Health.unknown().build();
+		await("passing").until(() -> catalog.passing("stock").size() == 1);
+		AvailabilityChangeEvent.publish(stock, LivenessState.BROKEN);
+		eventually(() -> assertThat(catalog.instances("stock")).extracting(CatalogInstance::health)
+			.containsExactly(HealthStatus.CRITICAL));
+		AvailabilityChangeEvent.publish(stock, LivenessState.CORRECT);
+		await("passing").until(() -> catalog.passing("stock").size() == 1);
+	}
+
+	@Test
+	void aHealthGroupThatDoesNotExistStopsTheStart(CapturedOutput output) {
+		assertThatThrownBy(() -> start(withWeb(), "stock", "membership.services.registration.health-group=typo"))
+			.isNotNull();
+		assertThat(output).contains("membership.services.registration.health-group").contains("no group 'typo'");
+	}
+
+	@Test
+	void whatCannotBePartOfAUriIsHiddenFromSpringCloudAndReported(CapturedOutput output) {
+		ConfigurableApplicationContext context = start(withoutWeb(), "orders", "spring.application.name=Order Service",
+				"membership.services.registration.port=4711");
+		List<ServiceDefinition> services = new ArrayList<>(List.of(ServiceDefinition.of("stock", 0),
+				ServiceDefinition.of("stock", 1).withId("host").withAddress("a b"),
+				ServiceDefinition.of("stock", 2).withId("good")));
+		List.of("a/b", "a_b", "{a}", "a:1", "::1", "[::1]", "a@b", "a%20b", "a?", "a*", "b\u00e4r", "a\nb", "..")
+			.forEach((name) -> services.add(ServiceDefinition.of(name, 1)));
+		services.forEach((service) -> context.getBean(LocalServices.class).register(ServiceRegistration.of(service)));
+
+		CatalogMetrics metrics = context.getBean(ServiceDiscovery.class).metrics();
+		eventually(() -> assertThat(metrics.count(CatalogMetrics.Counter.UNUSABLE)).isEqualTo(services.size()));
+		assertThat(context.getBean(DiscoveryClient.class).getServices()).containsExactly("stock");
+		eventually(() -> assertThat(context.getBean(DiscoveryClient.class).getInstances("stock")).hasSize(1));
+		assertThat(output).contains("An instance is hidden from Spring Cloud")
+			.contains("Spring Cloud cannot call this application, because its name 'Order Service'");
+	}
+
+	private static SpringApplicationBuilder withWeb() {
+		return new SpringApplicationBuilder(Application.class);
+	}
+
+	private static SpringApplicationBuilder withoutWeb() {
+		return withWeb().web(WebApplicationType.NONE);
+	}
+
+	private ConfigurableApplicationContext start(SpringApplicationBuilder builder, String name, String... more) {
+		Map<String, String> properties = new LinkedHashMap<>(Map.of("spring.application.name", name, "server.port", "0",
+				"server.address", "127.0.0.1", "membership.bind-address", "127.0.0.1", "membership.bind-port", "0",
+				"membership.node-name", name, "spring.main.banner-mode", "off"));
+		for (String property : more) {
+			properties.put(property.split("=", 2)[0], property.split("=", 2)[1]);
+		}
+		ConfigurableApplicationContext context = builder.run(properties.entrySet()
+			.stream()
+			.map((property) -> "--" + property.getKey() + "=" + property.getValue())
+			.toArray(String[]::new));
+		this.contexts.add(0, context);
+		return context;
+	}
+
+	private static String join(ConfigurableApplicationContext other) {
+		return "membership.join=127.0.0.1:"
+				+ other.getBean(Cluster.class).memberlist().localMember().address().getPort();
+	}
+
+	private static ServiceCatalog catalog(ConfigurableApplicationContext context) {
+		return context.getBean(ServiceCatalog.class);
+	}
+
+	private static MemberStatus status(ConfigurableApplicationContext context, String member) {
+		return context.getBean(Cluster.class).member(member).orElseThrow().status();
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	@RestController
+	static class Application {
+
+		private final CompletableFuture<Boolean> requested = new CompletableFuture<>();
+
+		private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+
+		private final Queue<String> registered = new ConcurrentLinkedQueue<>();
+
+		private volatile Health database = Health.up().build();
+
+		private volatile int stocksAtStart = -1;
+
+		@Autowired
+		private ServiceCatalog catalog;
+
+		@Bean
+		HealthIndicator databaseHealthIndicator() {
+			return () -> this.database;
+		}
+
+		@GetMapping("/")
+		int stocks() {
+			this.requested.complete(true);
+			this.released.join();
+			return this.catalog.passing("stock").size();
+		}
+
+		@EventListener(WebServerInitializedEvent.class)
+		void started() {
+			this.stocksAtStart = this.catalog.passing("stock").size();
+		}
+
+		@EventListener
+		void registered(ServiceRegisteredEvent event) {
+			this.registered.add(event.getServiceName());
+		}
+
+	}
+
+}
