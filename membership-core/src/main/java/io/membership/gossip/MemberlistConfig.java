@@ -119,7 +119,7 @@ public record MemberlistConfig(String name, String label, byte[] metadata, int e
 	/** Returns whether a key, or TLS, encrypts all traffic. The keyring can change. */
 	@Internal
 	public boolean isEncrypted() {
-		return !this.encryption.keyring().isEmpty() || this.transport.isAuthenticated();
+		return !this.encryption.keyring().isEmpty() || this.transport.tls() != null;
 	}
 
 	/** Returns a copy with another {@link #name()}. */

@@ -35,18 +35,19 @@ import org.jspecify.annotations.Nullable;
  * @param inboundByteBudget memory for messages that are being received over TCP, in
  * bytes, all connections together. A connection that would exceed it is closed. Raise it
  * for very large clusters or large application state
- * @param tls protects all TCP connections between members by TLS; all members need it
- * then. {@code null} for plain TCP. Requires {@code io.netty:netty-handler}
- * @param packets the protocol that carries packets, the same in the whole cluster. Choose
- * TCP in networks without UDP; it requires {@code io.netty:netty-handler}
+ * @param tls protects all traffic between members by TLS; all members need it then.
+ * {@code null} for no TLS. Requires {@code io.netty:netty-handler}
+ * @param packets the protocol that carries packets, the same in the whole cluster;
+ * {@code null} for UDP, or for TCP with TLS, which cannot protect UDP. Choose TCP in
+ * networks without UDP; it requires {@code io.netty:netty-handler}
  * @since 0.1.0
  */
 public record TransportConfig(Duration tcpTimeout, boolean compression, List<CidrBlock> cidrsAllowed,
 		boolean skipInboundLabelCheck, int maxInboundStreams, int maxInboundStreamsPerAddress, long inboundByteBudget,
-		@Nullable TlsEngines tls, PacketProtocol packets) {
+		@Nullable TlsEngines tls, @Nullable PacketProtocol packets) {
 
 	static final TransportConfig DEFAULT = new TransportConfig(Duration.ofSeconds(10), true, List.of(), false, 256, 64,
-			64L * 1024 * 1024, null, PacketProtocol.UDP);
+			64L * 1024 * 1024, null, null);
 
 	/** Copies the networks. */
 	public TransportConfig {
@@ -94,7 +95,7 @@ public record TransportConfig(Duration tcpTimeout, boolean compression, List<Cid
 	}
 
 	/** Returns a copy with other {@link #packets()}. */
-	public TransportConfig withPackets(PacketProtocol value) {
+	public TransportConfig withPackets(@Nullable PacketProtocol value) {
 		return Records.with(this, "packets", value);
 	}
 
@@ -104,10 +105,12 @@ public record TransportConfig(Duration tcpTimeout, boolean compression, List<Cid
 		return this.cidrsAllowed.isEmpty() || this.cidrsAllowed.stream().anyMatch((block) -> block.contains(address));
 	}
 
-	/** Returns whether all traffic between members is authenticated by certificates. */
-	@Internal
-	public boolean isAuthenticated() {
-		return this.tls != null && this.packets == PacketProtocol.TCP;
+	/** Returns the protocol in effect: {@link #packets()}, or its default. */
+	public PacketProtocol packetProtocol() {
+		if (this.packets != null) {
+			return this.packets;
+		}
+		return (this.tls != null) ? PacketProtocol.TCP : PacketProtocol.UDP;
 	}
 
 	/** Checks the settings. */
@@ -115,6 +118,10 @@ public record TransportConfig(Duration tcpTimeout, boolean compression, List<Cid
 		SettingRules.positive("transport.tcp-timeout", this.tcpTimeout);
 		SettingRules.between("transport.max-inbound-streams", this.maxInboundStreams, 1, 65535);
 		SettingRules.between("transport.max-inbound-streams-per-address", this.maxInboundStreamsPerAddress, 1, 65535);
+		if (this.tls != null && this.packets == PacketProtocol.UDP) {
+			throw new ConfigException("transport.packets", "it is udp, but TLS cannot protect UDP packets.",
+					"Remove it: with TLS, packets travel by TCP.");
+		}
 		if (this.inboundByteBudget < 1024 * 1024) {
 			throw new ConfigException("TransportConfig.inboundByteBudget",
 					this.inboundByteBudget + " bytes is too little.", "Set at least 1 MiB.");

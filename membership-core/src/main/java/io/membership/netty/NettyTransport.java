@@ -59,9 +59,6 @@ final class NettyTransport implements Transport {
 
 	private final PacketOutput packets;
 
-	/** Admits datagrams; {@code null} without TLS or without UDP. */
-	private final @Nullable AuthenticatedDatagrams datagrams;
-
 	private final AtomicBoolean started = new AtomicBoolean();
 
 	private final AtomicBoolean closing = new AtomicBoolean();
@@ -95,14 +92,10 @@ final class NettyTransport implements Transport {
 		Channel udp = bound.udp();
 		if (udp != null) {
 			this.sockets = List.of(udp, bound.tcp());
-			PacketSender sender = new PacketSender(udp, this.runtime, this.address);
-			this.datagrams = (options.tls() != null) ? new AuthenticatedDatagrams(sender, this.connector, this.streams)
-					: null;
-			this.packets = (this.datagrams != null) ? this.datagrams : sender;
+			this.packets = new PacketSender(udp, this.runtime, this.address);
 		}
 		else {
 			this.sockets = List.of(bound.tcp());
-			this.datagrams = null;
 			this.packets = new PacketConnections(this.connector, this.streams, this.address);
 		}
 		boundary.failure().thenRun(this::close);
@@ -132,7 +125,6 @@ final class NettyTransport implements Transport {
 		this.runtime.execute(() -> {
 			this.handler = handler;
 			this.streams.boundary().handler(handler);
-			this.receiver.admission(this.datagrams);
 			this.receiver.handler(handler);
 			this.sockets.forEach((socket) -> socket.config().setAutoRead(true));
 		});
@@ -143,9 +135,6 @@ final class NettyTransport implements Transport {
 		stream.closeFuture().addListener((future) -> this.inbound.remove(stream));
 		TransportHandler receiver = Objects.requireNonNull(this.handler, "accepting before start");
 		this.tls.accept(stream);
-		if (this.datagrams != null) {
-			stream.pipeline().addLast(this.datagrams.issuer());
-		}
 		if (this.streams.options().packets() == PacketProtocol.TCP) {
 			PacketFrameDecoder decoder = new PacketFrameDecoder();
 			stream.pipeline()
@@ -161,11 +150,6 @@ final class NettyTransport implements Transport {
 		if (!this.runtime.isClosed()) {
 			this.packets.send(to, packet, onFailure);
 		}
-	}
-
-	@Override
-	public int packetOverhead() {
-		return (this.datagrams != null) ? Ticket.HEADER_BYTES : 0;
 	}
 
 	@Override

@@ -1,7 +1,5 @@
 package io.membership.netty;
 
-import java.net.InetSocketAddress;
-
 import io.membership.runtime.TransportHandler;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandler;
@@ -24,8 +22,6 @@ final class PacketReceiver extends ChannelInboundHandlerAdapter {
 
 	private @Nullable TransportHandler handler;
 
-	private @Nullable AuthenticatedDatagrams admission;
-
 	PacketReceiver(Boundary boundary, HandOver blocking) {
 		this.boundary = boundary;
 		this.blocking = blocking;
@@ -34,11 +30,6 @@ final class PacketReceiver extends ChannelInboundHandlerAdapter {
 	/** Sets the receiver of packets; {@code null} drops them. */
 	void handler(@Nullable TransportHandler handler) {
 		this.handler = handler;
-	}
-
-	/** Sets the check that datagrams must pass; {@code null} delivers all. */
-	void admission(@Nullable AuthenticatedDatagrams admission) {
-		this.admission = admission;
 	}
 
 	@Override
@@ -58,11 +49,7 @@ final class PacketReceiver extends ChannelInboundHandlerAdapter {
 		}
 		this.blocking.hold();
 		try {
-			InetSocketAddress from = AddressFamilies.normalize(datagram.sender());
-			byte[] admitted = (this.admission != null) ? this.admission.receive(from, packet) : packet;
-			if (admitted != null) {
-				receiver.packet(from, admitted);
-			}
+			receiver.packet(AddressFamilies.normalize(datagram.sender()), packet);
 		}
 		catch (Throwable ex) {
 			this.boundary.caught(Boundary.Part.PACKET, ex);

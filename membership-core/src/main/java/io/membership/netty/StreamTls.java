@@ -102,7 +102,7 @@ final class StreamTls {
 				if (!handshake.isSuccess()) {
 					secure.setFailure(guard.failure(handshake.cause()));
 				}
-				else if (monitor.trust().isExpired()) {
+				else if (monitor.isExpired()) {
 					secure.setFailure(Failures.tls(to, new SSLException("its certificate has expired")));
 					monitor.close(connection.channel());
 				}

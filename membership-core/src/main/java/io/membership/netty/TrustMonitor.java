@@ -1,9 +1,13 @@
 package io.membership.netty;
 
 import java.net.InetSocketAddress;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 
 import io.membership.runtime.TlsEngines;
 import io.membership.runtime.TransportDrop;
@@ -15,7 +19,8 @@ import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Closes a TLS connection when its {@link PeerTrust} ends. TLS itself verifies a
+ * Closes a TLS connection when the peer's certificate expires or the trust store is
+ * replaced. TLS itself verifies a
  * certificate only in a full handshake, not when a session is resumed or while a
  * connection is open. Confined to the event loop.
  */
@@ -34,7 +39,8 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 
 	private final StreamContext streams;
 
-	private @Nullable PeerTrust trust;
+	/** The earliest expiry in the peer's chain, in epoch milliseconds, once it is known. */
+	private @Nullable Long notAfter;
 
 	private TimerQueue.@Nullable Timer timer;
 
@@ -47,20 +53,30 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 		this.streams = streams;
 	}
 
-	/** Returns the trust in the peer of a connection whose handshake has succeeded. */
-	static PeerTrust trustOf(Channel connection) {
-		return connection.pipeline().get(TrustMonitor.class).trust();
-	}
-
 	SSLEngine engine() {
 		return this.engine;
 	}
 
-	PeerTrust trust() {
-		if (this.trust == null) {
-			this.trust = PeerTrust.of(this.engines, this.generation, this.engine.getSession());
+	/** Returns whether a certificate of the peer has expired. Requires a handshake. */
+	boolean isExpired() {
+		if (this.notAfter == null) {
+			this.notAfter = notAfter(this.engine.getSession());
 		}
-		return this.trust;
+		return this.engines.clock().millis() > this.notAfter;
+	}
+
+	/** Reads the peer's chain from the session, which a resumed session has too. */
+	private static long notAfter(SSLSession session) {
+		try {
+			long notAfter = Long.MAX_VALUE;
+			for (Certificate certificate : session.getPeerCertificates()) {
+				notAfter = Math.min(notAfter, ((X509Certificate) certificate).getNotAfter().toInstant().toEpochMilli());
+			}
+			return notAfter;
+		}
+		catch (SSLPeerUnverifiedException ex) {
+			return Long.MIN_VALUE;
+		}
 	}
 
 	/**
@@ -70,7 +86,7 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 	void checkLater(Channel connection) {
 		long interval = Math.min(MAX_INTERVAL.toNanos(), this.streams.options().streamTimeout().toNanos());
 		this.timer = this.streams.timers().schedule(interval, () -> {
-			if (trust().isCurrent()) {
+			if (this.generation == this.engines.generation() && !isExpired()) {
 				checkLater(connection);
 			}
 			else {
@@ -81,7 +97,7 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 
 	@Override
 	public void channelRead(ChannelHandlerContext context, Object message) {
-		if (trust().isExpired()) {
+		if (isExpired()) {
 			ReferenceCountUtil.release(message);
 			close(context.channel());
 		}
@@ -102,7 +118,7 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 	void close(Channel connection) {
 		this.engine.getSession().invalidate();
 		if (connection.isOpen()) {
-			if (trust().isExpired()) {
+			if (isExpired()) {
 				this.streams.boundary().dropped(TransportDrop.TLS_REFUSED, this.peer);
 			}
 			// a reset would make the peer conclude that this process has exited

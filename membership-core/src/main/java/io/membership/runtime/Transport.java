@@ -56,14 +56,6 @@ public interface Transport {
 	void sendPacket(InetSocketAddress to, byte[] packet, @Nullable FailureCallback onFailure);
 
 	/**
-	 * Returns how many bytes the transport adds to each datagram.
-	 * @return the number of bytes
-	 */
-	default int packetOverhead() {
-		return 0;
-	}
-
-	/**
 	 * Reports that a peer is alive but did not answer a packet. A transport that sends
 	 * packets on a connection replaces it, unless it knows that the connection makes
 	 * progress.

@@ -26,11 +26,6 @@ public enum TransportDrop implements DropReason {
 	UNEXPECTED_ENCRYPTION,
 	/** The TLS handshake failed: a certificate, a version or a cipher is not accepted. */
 	TLS_REFUSED,
-	/**
-	 * A datagram does not prove a current TLS handshake. A few are normal after a restart
-	 * or a reload.
-	 */
-	NOT_ADMITTED,
 	/** A peer sends its packets by TCP, but this member by UDP, or the reverse. */
 	VERSION_INVALID,
 	/** The frame of a packet that arrived by TCP is malformed. */

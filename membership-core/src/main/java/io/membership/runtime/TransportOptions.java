@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * buffered at the same time over all streams; a stream that would exceed it is closed
  * @param udpReceiveBufferBytes requested size of the socket's receive buffer; halved
  * until the operating system accepts it
- * @param tls protects the streams by TLS; {@code null} for plain TCP
+ * @param tls protects the streams by TLS; {@code null} for plain TCP. Requires packets
+ * over TCP
  * @param packets the protocol that carries packets. With TCP, no UDP socket is bound
  * @since 0.1.0
  */
@@ -30,6 +31,13 @@ public record TransportOptions(InetSocketAddress bind, Duration streamTimeout, i
 
 	/** Largest frame that memberlist accepts, with room for the frame's own header. */
 	public static final int DEFAULT_MAX_FRAME_BYTES = 20 * 1024 * 1024 + 1024;
+
+	/** Rejects TLS with UDP, which would let packets bypass it. */
+	public TransportOptions {
+		if (tls != null && packets == PacketProtocol.UDP) {
+			throw new IllegalArgumentException("TLS requires packets over TCP");
+		}
+	}
 
 	/**
 	 * Returns options with default limits.

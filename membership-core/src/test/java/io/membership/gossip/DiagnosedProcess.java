@@ -73,7 +73,7 @@ public final class DiagnosedProcess {
 			.withEncryption((encryption) -> encryption.withKeyring(settings.containsKey("key")
 					? TrafficTests.key(Integer.parseInt(settings.get("key"))) : Keyring.empty()))
 			.withTransport((transport) -> transport.withTls(tls)
-				.withPackets(PacketProtocol.valueOf(settings.getOrDefault("packets", "UDP"))));
+				.withPackets(settings.containsKey("packets") ? PacketProtocol.valueOf(settings.get("packets")) : null));
 	}
 
 	private static TlsEngines engines(Path keystore, Path truststore) throws Exception {

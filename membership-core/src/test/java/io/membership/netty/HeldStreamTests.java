@@ -23,7 +23,7 @@ class HeldStreamTests extends AllSockets {
 	private final List<FrameReply> held = new CopyOnWriteArrayList<>();
 
 	@ParameterizedTest
-	@CsvSource({ "false, UDP", "true, UDP", "false, TCP", "true, TCP" })
+	@CsvSource({ "false, UDP", "false, TCP", "true, TCP" })
 	void aClosedTransportResetsOnlyTheStreamThatRequestedIt(boolean tls, PacketProtocol packets) throws IOException {
 		TestNode a = node(tls, packets);
 		TestNode b = node(tls, packets);
@@ -37,8 +37,8 @@ class HeldStreamTests extends AllSockets {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void aRunningPeerNeverResetsAStream(boolean tls) throws IOException {
-		TestNode a = node(tls, PacketProtocol.UDP);
-		TestNode b = node(tls, PacketProtocol.UDP);
+		TestNode a = node(tls, tls ? PacketProtocol.TCP : PacketProtocol.UDP);
+		TestNode b = node(tls, tls ? PacketProtocol.TCP : PacketProtocol.UDP);
 		Holder abortive = hold(a, b, true);
 		b.onLoop(() -> this.held.get(0).close());
 		assertThat(abortive.wasReset()).isFalse();

@@ -38,7 +38,7 @@ class StreamTlsTests extends AllSockets {
 	@Test
 	void aFrameThatFillsTheSocketBuffersTravelsBothWays() throws IOException {
 		TestNode a = node(TestTls.engines(TestCertificates.MEMBER));
-		TransportOptions options = TestTls.options(TestTls.engines(TestCertificates.RENEWED), PacketProtocol.UDP);
+		TransportOptions options = TestTls.options(TestTls.engines(TestCertificates.RENEWED), PacketProtocol.TCP);
 		TestNode b = new TestNode(this.factory, TestTls.withStreamTimeout(Eventually.LIMIT, options)).start();
 		byte[] frame = TestFrames.frame(5_000_000);
 		assertThat(a.exchange(b.address(), frame, Eventually.LIMIT).reply()).isEqualTo(frame);
@@ -113,7 +113,7 @@ class StreamTlsTests extends AllSockets {
 	}
 
 	private TestNode node(TlsEngines engines) throws IOException {
-		return new TestNode(this.factory, TestTls.options(engines, PacketProtocol.UDP)).start();
+		return new TestNode(this.factory, TestTls.options(engines, PacketProtocol.TCP)).start();
 	}
 
 	private static void expectRefusal(TestNode from, TestNode to, TransportDrop reason, String message) {

@@ -1,5 +1,6 @@
 package io.membership.spring.integration;
 
+import java.net.DatagramSocket;
 import java.nio.file.Path;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -16,6 +17,7 @@ import io.membership.cluster.Cluster;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.Member;
 import io.membership.testing.Eventually;
+import io.membership.testing.Ports;
 import io.membership.testing.TestCertificates;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
@@ -61,8 +63,28 @@ class MemberTlsTests {
 		Cluster one = start("one", TestCertificates.MEMBER, "membership.ssl.verify-address=true");
 		Cluster two = start("two", TestCertificates.RENEWED, "membership.ssl.peer-name=member.test", join(one));
 		awaitEachOther(one, two);
-		await("an answer by UDP").ignoreExceptions()
+		await("an answer").ignoreExceptions()
 			.until(() -> one.memberlist().ping(one.memberlist().member("two").orElseThrow()).join().toNanos() > 0);
+	}
+
+	@Test
+	void aBundleAloneKeepsAllTrafficOffUdp() throws Exception {
+		Cluster one = start("one", TestCertificates.MEMBER, "membership.bind-port=" + Ports.reserve());
+		try (DatagramSocket unused = new DatagramSocket(one.memberlist().localMember().address())) {
+			Cluster two = start("two", TestCertificates.MEMBER, join(one));
+			awaitEachOther(one, two);
+			assertThat(unused.isBound()).isTrue();
+			assertThat(one.memberlist().isEncrypted()).isTrue();
+		}
+	}
+
+	@Test
+	void aBundleWithPacketsOverUdpStopsTheStart() {
+		assertThatThrownBy(() -> start("one", TestCertificates.MEMBER, "membership.transport.packets=udp")).rootCause()
+			.isInstanceOfSatisfying(ConfigException.class, (cause) -> {
+				assertThat(cause.setting()).isEqualTo("transport.packets");
+				assertThat(cause.problem()).isEqualTo("it is udp, but TLS cannot protect UDP packets.");
+			});
 	}
 
 	@Test
@@ -150,8 +172,7 @@ class MemberTlsTests {
 
 	private Cluster start(String name, @Nullable TestCertificates certificate, String... properties) {
 		List<String> arguments = new ArrayList<>(
-				List.of("membership.node-name=" + name, "membership.bind-address=127.0.0.1", "membership.bind-port=0",
-						"membership.profile=local", "spring.main.banner-mode=off"));
+				List.of("membership.node-name=" + name, "membership.bind-address=127.0.0.1", "membership.profile=local", "spring.main.banner-mode=off"));
 		if (certificate != null) {
 			String files = certificate.writeTo(this.folder.resolve(name)).toUri().toString();
 			String bundle = "spring.ssl.bundle.pem.members.";
@@ -163,6 +184,7 @@ class MemberTlsTests {
 		Collections.addAll(arguments, properties);
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 			.web(WebApplicationType.NONE)
+			.properties("membership.bind-port=0")
 			.run(arguments.stream().map((argument) -> "--" + argument).toArray(String[]::new));
 		this.contexts.add(context);
 		return context.getBean(Cluster.class);

@@ -16,7 +16,6 @@ import java.util.Map;
 import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
-import io.membership.runtime.PacketProtocol;
 import io.membership.testing.ApplicationProcess;
 import io.membership.testing.ProgramResult;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -25,8 +24,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
 import org.springframework.boot.WebApplicationType;
@@ -74,9 +71,9 @@ class TlsInProcessesTests {
 
 	@Test
 	void theEndpointNamesAServerOnlyCertificateAndTheHttpPortOfASeed() throws Exception {
-		startMember(PacketProtocol.UDP, "ours");
+		startMember("ours");
 		issue("peer", "ours", Duration.ofHours(1), "-ext", "eku=serverAuth");
-		startPeer(PacketProtocol.UDP);
+		startPeer();
 		JsonNode first = this.peer.actuator().get("clusterdiagnosis").path("findings").path(0);
 		assertThat(first.toString()).contains("lacks clientAuth", "membership.ssl.bundle");
 		assertThat(Instant.parse(first.path("at").asString())).isBeforeOrEqualTo(Instant.now());
@@ -87,9 +84,9 @@ class TlsInProcessesTests {
 
 	@Test
 	void aMemberWithARefusedCertificateIsNeverListedEvenAfterADiagnosis() throws Exception {
-		startMember(PacketProtocol.UDP, "ours");
+		startMember("ours");
 		issue("peer", "theirs", Duration.ofHours(1));
-		startPeer(PacketProtocol.UDP);
+		startPeer();
 		assertThat(this.peer.actuator().get("clusterdiagnosis").toString()).contains("certificates");
 		await("the automatic diagnosis").until(() -> this.peer.log().contains("has reached no other member"));
 		await("no admission").during(Duration.ofSeconds(5)).until(() -> this.member.members().size() == 1);
@@ -99,9 +96,9 @@ class TlsInProcessesTests {
 
 	@Test
 	void aMemberThatRestartsAtItsAddressWithARefusedCertificateStaysFailed() throws Exception {
-		startMember(PacketProtocol.UDP, "ours");
+		startMember("ours");
 		issue("peer", "ours", Duration.ofHours(1));
-		startPeer(PacketProtocol.UDP);
+		startPeer();
 		awaitStatus(MemberStatus.ALIVE);
 		this.peer.kill();
 		issue("peer", "theirs", Duration.ofHours(1));
@@ -113,9 +110,9 @@ class TlsInProcessesTests {
 
 	@Test
 	void aTrustedMemberSurvivesAReloadAndLeavesOnSigterm() throws Exception {
-		startMember(PacketProtocol.UDP, "ours");
+		startMember("ours");
 		issue("peer", "ours", Duration.ofHours(1));
-		startPeer(PacketProtocol.UDP);
+		startPeer();
 		awaitStatus(MemberStatus.ALIVE);
 		trust("peer", "ours");
 		await("the reload").until(() -> this.peer.log().contains("use the reloaded SSL bundle"));
@@ -126,24 +123,22 @@ class TlsInProcessesTests {
 		awaitStatus(MemberStatus.LEFT);
 	}
 
-	@ParameterizedTest
-	@EnumSource
-	void aMemberFailsWithinAMinuteAfterItsCertificateExpires(PacketProtocol packets) throws Exception {
-		startMember(packets, "ours");
+	@Test
+	void aMemberFailsWithinAMinuteAfterItsCertificateExpires() throws Exception {
+		startMember("ours");
 		Instant expiry = issue("peer", "ours", Duration.ofSeconds(60));
-		startPeer(packets);
+		startPeer();
 		awaitStatus(MemberStatus.ALIVE);
 		awaitStatus(MemberStatus.FAILED);
 		assertThat(Instant.now()).isBetween(expiry, expiry.plusSeconds(60));
 		assertStaysFailed();
 	}
 
-	@ParameterizedTest
-	@EnumSource
-	void aMemberFailsWithinAMinuteAfterItsAuthorityIsRemoved(PacketProtocol packets) throws Exception {
-		startMember(packets, "ours", "theirs");
+	@Test
+	void aMemberFailsWithinAMinuteAfterItsAuthorityIsRemoved() throws Exception {
+		startMember("ours", "theirs");
 		issue("peer", "theirs", Duration.ofHours(1));
-		startPeer(packets);
+		startPeer();
 		awaitStatus(MemberStatus.ALIVE);
 		await("an answer").ignoreExceptions()
 			.until(() -> this.member.memberlist()
@@ -175,9 +170,9 @@ class TlsInProcessesTests {
 		return this.context.getBean(MeterRegistry.class).get(name).gauge().value();
 	}
 
-	private void startMember(PacketProtocol packets, String... authorities) throws Exception {
+	private void startMember(String... authorities) throws Exception {
 		trust("member", authorities);
-		Map<String, Object> properties = properties("member", packets);
+		Map<String, Object> properties = properties("member");
 		properties.putAll(Map.of("membership.bind-address", "127.0.0.1", "membership.bind-port", 0,
 				"membership.quorum.size", 2, "spring.main.banner-mode", "off"));
 		this.context = new SpringApplicationBuilder(HeldApplication.class).web(WebApplicationType.NONE)
@@ -185,8 +180,8 @@ class TlsInProcessesTests {
 		this.member = this.context.getBean(Cluster.class);
 	}
 
-	private void startPeer(PacketProtocol packets) {
-		Map<String, Object> properties = properties("peer", packets);
+	private void startPeer() {
+		Map<String, Object> properties = properties("peer");
 		properties.putAll(Map.of("membership.join", Addresses.format(this.member.memberlist().localMember().address()),
 				"management.endpoints.web.exposure.include", "clusterdiagnosis",
 				"management.endpoint.clusterdiagnosis.access", "unrestricted"));
@@ -195,10 +190,10 @@ class TlsInProcessesTests {
 		this.peer.start();
 	}
 
-	private Map<String, Object> properties(String name, PacketProtocol packets) {
+	private Map<String, Object> properties(String name) {
 		String bundle = "spring.ssl.bundle.jks.members.";
 		Map<String, Object> properties = new LinkedHashMap<>(Map.of("membership.node-name", name,
-				"membership.transport.packets", packets, "membership.encryption.keys",
+				"membership.encryption.keys",
 				Base64.getEncoder().encodeToString(new byte[32]), "membership.ssl.bundle", "members",
 				"membership.seeds.retry.max-delay", "2s", "spring.ssl.bundle.watch.file.quiet-period", "200ms"));
 		properties.putAll(Map.of(bundle + "reload-on-update", true, bundle + "keystore.location",

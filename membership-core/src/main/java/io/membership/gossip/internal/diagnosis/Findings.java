@@ -286,7 +286,7 @@ public final class Findings {
 	}
 
 	private boolean hasPacketsByTcp() {
-		return this.context.config().transport().packets() == PacketProtocol.TCP;
+		return this.context.config().transport().packetProtocol() == PacketProtocol.TCP;
 	}
 
 	/** Adds an observation unless it is outdated, and returns the number added. */

@@ -131,7 +131,7 @@ public final class SeedCheck {
 				return;
 			}
 			target.udpError = (cause instanceof PingTimeoutException) ? NO_ANSWER : String.valueOf(cause.getMessage());
-			if (target.tcp != null && this.context.config().transport().packets() == PacketProtocol.TCP) {
+			if (target.tcp != null && this.context.config().transport().packetProtocol() == PacketProtocol.TCP) {
 				pingSelf(target);
 			}
 			answered();

@@ -70,11 +70,6 @@ final class DetachableTransport implements Transport {
 	}
 
 	@Override
-	public int packetOverhead() {
-		return this.network.packetOverhead();
-	}
-
-	@Override
 	public void reconnect(InetSocketAddress peer) {
 		this.network.reconnect(peer);
 	}

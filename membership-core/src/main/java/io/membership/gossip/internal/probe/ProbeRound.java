@@ -189,7 +189,7 @@ public final class ProbeRound {
 		logger.atWarn()
 			.addKeyValue("member", SafeText.of(this.target.name))
 			.addKeyValue("address", Addresses.format(this.target.address()))
-			.log((this.context.config().transport().packets() == PacketProtocol.TCP)
+			.log((this.context.config().transport().packetProtocol() == PacketProtocol.TCP)
 					? "Member {} answers on a new connection but not on the open ones; check for firewalls that drop connections"
 					: "Member {} answers by TCP but not by UDP; check the network's rules for UDP",
 					this.target.describe());

@@ -57,7 +57,7 @@ public final class PacketSender {
 
 		this.view = view;
 		this.metrics = metrics;
-		this.packetSize = packetSize - transport.packetOverhead();
+		this.packetSize = packetSize;
 	}
 
 	/** Sends one message to a known node, with as many broadcasts as fit beside it. */
