@@ -2,6 +2,7 @@ package io.membership.netty;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,9 +14,11 @@ import io.membership.runtime.TransportDrop;
 import io.membership.runtime.TransportOptions;
 import io.membership.testing.Eventually;
 import io.membership.testing.TestCertificates;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.testing.Eventually.await;
+import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class StreamTlsTests extends AllSockets {
@@ -110,6 +113,29 @@ class StreamTlsTests extends AllSockets {
 			assertThat(check.getInputStream().read()).isEqualTo(-1);
 		}
 		assertThat(member.drops).isEmpty();
+	}
+
+	/** Netty's own handshake timeout is ten seconds. */
+	@Test
+	@Tag("slow")
+	void aHandshakeThatOutlastsNettysTimeoutIsNoRefusedCertificate() throws IOException {
+		expectTimeoutOfASilentClient(Duration.ofSeconds(12));
+	}
+
+	@Test
+	void aHandshakeThatNeverBeginsIsATimeout() throws IOException {
+		expectTimeoutOfASilentClient(Duration.ofMillis(200));
+	}
+
+	private void expectTimeoutOfASilentClient(Duration streamTimeout) throws IOException {
+		TransportOptions options = TestTls.options(TestTls.engines(TestCertificates.MEMBER), PacketProtocol.TCP);
+		TestNode member = new TestNode(this.factory, TestTls.withStreamTimeout(streamTimeout, options)).start();
+		try (Socket silent = member.connect()) {
+			silent.setSoTimeout((int) Eventually.LIMIT.toMillis());
+			silent.getInputStream().readAllBytes();
+		}
+		result(member.transport.close().toCompletableFuture(), "the end of the transport");
+		assertThat(member.drops).containsExactly(TransportDrop.STREAM_TIMEOUT);
 	}
 
 	private TestNode node(TlsEngines engines) throws IOException {
