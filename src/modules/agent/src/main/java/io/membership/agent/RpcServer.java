@@ -3,6 +3,7 @@ package io.membership.agent;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.membership.Addresses;
 import io.membership.cluster.Cluster;
@@ -14,6 +15,8 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -51,7 +54,12 @@ public final class RpcServer implements AutoCloseable {
 
 	private final MultiThreadIoEventLoopGroup loop;
 
+	/** The listening socket and the connections of the clients. */
+	private final ChannelGroup channels;
+
 	private final InetSocketAddress address;
+
+	private final AtomicBoolean closed = new AtomicBoolean();
 
 	/** Event loop only. */
 	private final RpcPlaces places;
@@ -61,6 +69,7 @@ public final class RpcServer implements AutoCloseable {
 		this.places = new RpcPlaces(context.config().limits(), context.problems());
 		this.loop = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("membership-rpc", true),
 				NioIoHandler.newFactory());
+		this.channels = new DefaultChannelGroup(this.loop.next(), true);
 		try {
 			this.address = (InetSocketAddress) bind().localAddress();
 		}
@@ -123,6 +132,7 @@ public final class RpcServer implements AutoCloseable {
 			throw new IOException("The RPC server cannot listen on " + Addresses.format(this.context.config().address())
 					+ ": " + bound.cause().getMessage(), bound.cause());
 		}
+		this.channels.add(bound.channel());
 		return bound.channel();
 	}
 
@@ -133,6 +143,7 @@ public final class RpcServer implements AutoCloseable {
 		RpcSession session = new RpcSession(this.context, channel);
 		if (this.places.take(channel, session)) {
 			channel.pipeline().addLast(session);
+			this.channels.add(channel);
 		}
 		else {
 			channel.close();
@@ -145,7 +156,11 @@ public final class RpcServer implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		this.loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
+		if (this.closed.compareAndSet(false, true)) {
+			// a loop that is shut down while it runs a task can end with its channels open
+			this.channels.close()
+				.addListener((done) -> this.loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS));
+		}
 		for (EventExecutor executor : this.loop) {
 			if (executor.inEventLoop()) {
 				return;

@@ -20,6 +20,7 @@ import io.membership.cluster.LifecycleState;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.netty.NettyTransportFactory;
 import io.membership.testing.Eventually;
+import io.membership.testing.Ports;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,6 +67,18 @@ class RpcServerTests {
 			this.open.get(i).close();
 		}
 		this.transports.close();
+	}
+
+	@Test
+	void thePortIsFreeAfterCloseEvenIfAClientHasJustDisconnected() throws Exception {
+		RpcServerConfig config = new RpcServerConfig(
+				new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.reserve()), null,
+				RpcServerConfig.Limits.DEFAULT);
+		for (int restart = 0; restart < 1000; restart++) {
+			try (RpcServer restarted = server(config); Client client = client(restarted)) {
+				assertThat(client.ask("handshake", 1, Map.of("Version", 1))).isEmpty();
+			}
+		}
 	}
 
 	@Test
