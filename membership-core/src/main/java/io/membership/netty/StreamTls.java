@@ -71,7 +71,8 @@ final class StreamTls {
 		}
 		TlsGuard guard = new TlsGuard(peer, inbound, this.streams.runtime(), this.streams.boundary());
 		SslHandler handler = new SslHandler(engine, guard);
-		// every connection has a deadline, and Netty would report its own as a TLS failure
+		// every connection has a deadline, and Netty would report its own as a TLS
+		// failure
 		handler.setHandshakeTimeoutMillis(0);
 		// Alertmanager drops what follows a frame in the same TLS record
 		handler.setWrapDataSize(0);

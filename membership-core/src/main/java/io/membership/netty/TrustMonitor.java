@@ -20,9 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Closes a TLS connection when the peer's certificate expires or the trust store is
- * replaced. TLS itself verifies a
- * certificate only in a full handshake, not when a session is resumed or while a
- * connection is open. Confined to the event loop.
+ * replaced. TLS itself verifies a certificate only in a full handshake, not when a
+ * session is resumed or while a connection is open. Confined to the event loop.
  */
 final class TrustMonitor extends ChannelInboundHandlerAdapter {
 
@@ -39,7 +38,9 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 
 	private final StreamContext streams;
 
-	/** The earliest expiry in the peer's chain, in epoch milliseconds, once it is known. */
+	/**
+	 * The earliest expiry in the peer's chain, in epoch milliseconds, once it is known.
+	 */
 	private @Nullable Long notAfter;
 
 	private TimerQueue.@Nullable Timer timer;

@@ -187,7 +187,8 @@ class TlsAdmissionTests {
 
 	/** A stream timeout below ten seconds is also the interval of the checks. */
 	private TestNode node(TlsEngines engines, Duration streamTimeout) throws IOException {
-		TransportOptions options = TestTls.withStreamTimeout(streamTimeout, TestTls.options(engines, PacketProtocol.TCP));
+		TransportOptions options = TestTls.withStreamTimeout(streamTimeout,
+				TestTls.options(engines, PacketProtocol.TCP));
 		return new TestNode(this.factory, options).start();
 	}
 

@@ -135,8 +135,9 @@ class DocumentationTests {
 		assertThat(ConfigurationMetadata.properties()
 			.stream()
 			.filter((property) -> property.isOurs() && property.defaultValue() == null)
-			// its absence has a meaning that no value has
-			.filter((property) -> !property.name().equals("membership.wait-for-join"))
+			// their absence has a meaning that no value has
+			.filter((property) -> !List.of("membership.wait-for-join", "membership.transport.packets")
+				.contains(property.name()))
 			.filter((property) -> !property.type().equals("java.lang.String")
 					&& !property.type().equals("java.nio.file.Path") && !property.type().startsWith("java.util."))
 			.map(Property::name)).containsExactlyInAnyOrderElementsOf(BY_PROFILE.keySet());

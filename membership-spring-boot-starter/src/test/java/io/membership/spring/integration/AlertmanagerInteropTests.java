@@ -42,7 +42,8 @@ class AlertmanagerInteropTests {
 		String files = TestCertificates.MEMBER.writeTo(this.folder.resolve("member")).toUri().toString();
 		String bundle = "--spring.ssl.bundle.pem.members.";
 		this.application = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
-			.run("--membership.protocol=memberlist", "--membership.ssl.bundle=members", bundle + "keystore.certificate=" + files + "cert.pem",
+			.run("--membership.protocol=memberlist", "--membership.ssl.bundle=members",
+					bundle + "keystore.certificate=" + files + "cert.pem",
 					bundle + "keystore.private-key=" + files + "key.pem",
 					bundle + "truststore.certificate=" + files + "ca.pem", "--membership.node-name=application",
 					"--membership.bind-address=127.0.0.1", "--membership.bind-port=0", "--membership.profile=local",

@@ -171,8 +171,8 @@ class MemberTlsTests {
 	}
 
 	private Cluster start(String name, @Nullable TestCertificates certificate, String... properties) {
-		List<String> arguments = new ArrayList<>(
-				List.of("membership.node-name=" + name, "membership.bind-address=127.0.0.1", "membership.profile=local", "spring.main.banner-mode=off"));
+		List<String> arguments = new ArrayList<>(List.of("membership.node-name=" + name,
+				"membership.bind-address=127.0.0.1", "membership.profile=local", "spring.main.banner-mode=off"));
 		if (certificate != null) {
 			String files = certificate.writeTo(this.folder.resolve(name)).toUri().toString();
 			String bundle = "spring.ssl.bundle.pem.members.";

@@ -193,9 +193,9 @@ class TlsInProcessesTests {
 	private Map<String, Object> properties(String name) {
 		String bundle = "spring.ssl.bundle.jks.members.";
 		Map<String, Object> properties = new LinkedHashMap<>(Map.of("membership.node-name", name,
-				"membership.encryption.keys",
-				Base64.getEncoder().encodeToString(new byte[32]), "membership.ssl.bundle", "members",
-				"membership.seeds.retry.max-delay", "2s", "spring.ssl.bundle.watch.file.quiet-period", "200ms"));
+				"membership.encryption.keys", Base64.getEncoder().encodeToString(new byte[32]), "membership.ssl.bundle",
+				"members", "membership.seeds.retry.max-delay", "2s", "spring.ssl.bundle.watch.file.quiet-period",
+				"200ms"));
 		properties.putAll(Map.of(bundle + "reload-on-update", true, bundle + "keystore.location",
 				"file:" + store(name, "key"), bundle + "keystore.password", PASSWORD, bundle + "truststore.location",
 				"file:" + store(name, "trust"), bundle + "truststore.password", PASSWORD));

@@ -366,7 +366,8 @@ public final class GossipCore {
 				this.config.transport().maxInboundStreams(), this.config.transport().maxInboundStreamsPerAddress(),
 				Math.min(this.config.transport().inboundByteBudget(),
 						memory(this.config, this.transports).share(MemoryBudget.Use.STREAMS).limit()),
-				defaults.udpReceiveBufferBytes(), this.config.transport().tls(), this.config.transport().packetProtocol());
+				defaults.udpReceiveBufferBytes(), this.config.transport().tls(),
+				this.config.transport().packetProtocol());
 	}
 
 	private void warnIfPlaintext(LocalAddress local) {

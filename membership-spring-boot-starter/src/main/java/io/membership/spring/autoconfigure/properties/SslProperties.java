@@ -7,8 +7,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * TLS between members.
  *
- * @param bundle Name of an SSL bundle, as in spring.ssl.bundle.pem.NAME. With it, all traffic between members uses TCP and TLS, and each side must present a certificate that the
- * other trusts. Set it on all members or on none. Requires the dependency
+ * @param bundle Name of an SSL bundle, as in spring.ssl.bundle.pem.NAME. With it, all
+ * traffic between members uses TCP and TLS, and each side must present a certificate that
+ * the other trusts. Set it on all members or on none. Requires the dependency
  * io.netty:netty-handler.
  * @param peerName Name that the certificates of all members share, such as
  * members.example.org. The member refuses certificates without it. Set it where the

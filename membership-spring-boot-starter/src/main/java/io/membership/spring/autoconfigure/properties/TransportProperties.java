@@ -30,8 +30,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Raise it if many members share an address, as behind NAT.
  * @param packets Protocol that carries packets, the same in the whole cluster. Defaults
  * to udp, or to tcp with an SSL bundle, which cannot protect UDP. Choose tcp where the
- * network or a service mesh blocks UDP. Packets then travel on TCP connections that stay open, and no UDP port is
- * bound. The value tcp requires the dependency io.netty:netty-handler.
+ * network or a service mesh blocks UDP. Packets then travel on TCP connections that stay
+ * open, and no UDP port is bound. The value tcp requires the dependency
+ * io.netty:netty-handler.
  * @since 0.1.0
  */
 public record TransportProperties(@Nullable Duration tcpTimeout, @DefaultValue("true") boolean compression,

@@ -157,7 +157,8 @@ public final class RpcServer implements AutoCloseable {
 	@Override
 	public void close() {
 		if (this.closed.compareAndSet(false, true)) {
-			// a loop that is shut down while it runs a task can end with its channels open
+			// a loop that is shut down while it runs a task can end with its channels
+			// open
 			this.channels.close()
 				.addListener((done) -> this.loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS));
 		}
