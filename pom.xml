@@ -33,6 +33,7 @@
 		<module>src/modules/discovery</module>
 		<module>src/testing/campaign</module>
 		<module>src/modules/starter-test</module>
+		<module>src/modules/jobs</module>
 		<module>src/modules/leadership</module>
 		<module>src/modules/agent</module>
 		<module>src/modules/bus</module>
@@ -139,6 +140,11 @@
 			<dependency>
 				<groupId>io.membership</groupId>
 				<artifactId>membership-bus</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.membership</groupId>
+				<artifactId>membership-jobs</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>

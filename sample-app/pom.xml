@@ -40,6 +40,10 @@
 		</dependency>
 		<dependency>
 			<groupId>io.membership</groupId>
+			<artifactId>membership-jobs</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
 			<artifactId>membership-console</artifactId>
 		</dependency>
 		<dependency>

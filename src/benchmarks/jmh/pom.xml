@@ -45,6 +45,16 @@
 			</exclusions>
 		</dependency>
 		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-jobs</artifactId>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.cloud</groupId>
 			<artifactId>spring-cloud-commons</artifactId>
 			<exclusions>

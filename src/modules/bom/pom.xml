@@ -58,6 +58,11 @@
 			</dependency>
 			<dependency>
 				<groupId>io.membership</groupId>
+				<artifactId>membership-jobs</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.membership</groupId>
 				<artifactId>membership-console</artifactId>
 				<version>${project.version}</version>
 			</dependency>

@@ -19,6 +19,12 @@
 			<groupId>io.membership</groupId>
 			<artifactId>membership-spring-boot-starter</artifactId>
 		</dependency>
+		<!-- Adds changes of the quorum and partitions to the history. -->
+		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-jobs</artifactId>
+			<optional>true</optional>
+		</dependency>
 		<dependency>
 			<groupId>org.jspecify</groupId>
 			<artifactId>jspecify</artifactId>

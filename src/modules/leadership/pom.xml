@@ -20,6 +20,10 @@
 			<artifactId>membership-spring-boot-starter</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-jobs</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.apache.ratis</groupId>
 			<artifactId>ratis-server</artifactId>
 		</dependency>

@@ -50,6 +50,11 @@
 		</dependency>
 		<dependency>
 			<groupId>io.membership</groupId>
+			<artifactId>membership-jobs</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
 			<artifactId>membership-test-support</artifactId>
 			<scope>test</scope>
 		</dependency>

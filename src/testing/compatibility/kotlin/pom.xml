@@ -20,6 +20,10 @@
 			<artifactId>membership-leadership</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-jobs</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-webmvc</artifactId>
 		</dependency>

@@ -46,7 +46,7 @@ class ArchitectureTest {
 
 	/** What must run the same in the simulator and on Netty. */
 	private static final String[] DETERMINISTIC = { "io.membership.wire..", "io.membership.channel..",
-			"io.membership.gossip..", "io.membership.cluster..", "io.membership.coordination.." };
+			"io.membership.gossip..", "io.membership.cluster.." };
 
 	private static final int LARGEST_CIRCLE = 3;
 
@@ -75,8 +75,6 @@ class ArchitectureTest {
 			.definedBy("io.membership.cluster..")
 			.layer("seeds")
 			.definedBy("io.membership.seeds..")
-			.layer("coordination")
-			.definedBy("io.membership.coordination..")
 			.whereLayer("runtime")
 			.mayNotAccessAnyLayer()
 			.whereLayer("netty")
@@ -89,8 +87,6 @@ class ArchitectureTest {
 			.mayOnlyAccessLayers("channel", "wire", "runtime")
 			.whereLayer("cluster")
 			.mayOnlyAccessLayers("gossip", "channel", "wire", "runtime")
-			.whereLayer("coordination")
-			.mayOnlyAccessLayers("cluster", "gossip", "channel", "wire", "runtime")
 			.whereLayer("seeds")
 			.mayOnlyAccessLayers("gossip", "runtime");
 		rule.check(classes);

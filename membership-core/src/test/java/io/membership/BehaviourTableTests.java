@@ -29,7 +29,7 @@ class BehaviourTableTests {
 	private static final Map<String, String> MODULES = Map.of("test", "../src/modules/starter-test", "leadership",
 			"../src/modules/leadership", "campaign", "../src/testing/campaign", "agent", "../src/modules/agent", "bus",
 			"../src/modules/bus", "catalog", "../src/modules/discovery", "spring", "../membership-spring-boot-starter",
-			"sample", "../sample-app");
+			"jobs", "../src/modules/jobs", "sample", "../sample-app");
 
 	private static final Pattern ROW = Pattern.compile("^\\| *([A-Z]{1,2}\\d+) *\\|.*\\|(.*)\\|$");
 

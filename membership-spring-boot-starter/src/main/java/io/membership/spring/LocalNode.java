@@ -10,8 +10,6 @@ import io.membership.MemberStatus;
 import io.membership.Membership;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.coordinate.Coordinate;
-import io.membership.coordination.Coordination;
-import io.membership.coordination.QuorumConfig;
 import io.membership.gossip.Memberlist;
 import org.jspecify.annotations.Nullable;
 
@@ -22,18 +20,9 @@ import org.springframework.aop.framework.AopInfrastructureBean;
  * {@link #start()} blocks.
  *
  * @param membership the member
- * @param coordination its quorum, owners and splits; starts with the member
  * @since 0.1.0
  */
-public record LocalNode(Membership membership, Coordination coordination) implements AopInfrastructureBean {
-
-	/**
-	 * Creates the local member with the default quorum settings.
-	 * @param membership the member
-	 */
-	public LocalNode(Membership membership) {
-		this(membership, Coordination.of(membership, QuorumConfig.DEFAULT));
-	}
+public record LocalNode(Membership membership) implements AopInfrastructureBean {
 
 	/**
 	 * Returns the gossip layer of the member, which is present with both protocols.
@@ -103,7 +92,6 @@ public record LocalNode(Membership membership, Coordination coordination) implem
 	 */
 	public void start() throws IOException {
 		this.membership.start();
-		this.coordination.start();
 	}
 
 	/**

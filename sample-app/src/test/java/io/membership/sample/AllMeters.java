@@ -4,6 +4,7 @@ import java.util.List;
 
 import io.membership.bus.cache.CacheMeters;
 import io.membership.discovery.actuate.ServiceMeters;
+import io.membership.jobs.actuate.JobMeters;
 import io.membership.spring.metrics.ClusterMeter;
 import io.membership.spring.metrics.MeterDefinition;
 
@@ -14,7 +15,7 @@ public final class AllMeters {
 	}
 
 	public static List<MeterDefinition> list() {
-		List<List<MeterDefinition>> byModule = List.of(List.of(ClusterMeter.values()), ServiceMeters.DEFINITIONS,
+		List<List<MeterDefinition>> byModule = List.of(List.of(ClusterMeter.values()), ServiceMeters.DEFINITIONS, JobMeters.DEFINITIONS,
 				CacheMeters.DEFINITIONS);
 		return byModule.stream().flatMap(List::stream).toList();
 	}

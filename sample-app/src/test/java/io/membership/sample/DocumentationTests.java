@@ -49,6 +49,7 @@ class DocumentationTests {
 	private static final List<Map.Entry<String, String>> SECTIONS = List.of(
 			Map.entry("membership\\.services\\..*", "Service discovery"),
 			Map.entry("membership\\.remote-events\\..*", "Remote events and caching (membership-bus)"),
+			Map.entry("membership\\.quorum\\..*", "Scheduled jobs (membership-jobs)"),
 			Map.entry("membership\\.leadership\\..*", "Leader election (membership-leadership)"),
 			Map.entry("membership\\.(rpc|event-handler|seeds\\.mdns).*", "Serf agent features (membership-agent)"),
 			Map.entry("membership\\.test\\..*", "Testing (membership-spring-boot-starter-test)"),
@@ -109,7 +110,7 @@ class DocumentationTests {
 	void theTableOfMetersIsThatOfTheDefinitions() throws IOException {
 		StringBuilder text = new StringBuilder(GENERATED).append("# Meters\n\n")
 			.append("Every combination of tag values exists from the start, except those of channels: these appear "
-					+ "with the first channel. `membership.cache.clears` requires remote events. `membership.leadership.*` requires membership-leadership, and its `voter` meters exist only on voters. No member's name is ever a tag.\n\nA timer has `_count`, `_sum` "
+					+ "with the first channel. `membership.quorum` and `membership.job.*` require membership-jobs. `membership.cache.clears` requires remote events. `membership.leadership.*` requires membership-leadership, and its `voter` meters exist only on voters. No member's name is ever a tag.\n\nA timer has `_count`, `_sum` "
 					+ "and `_max` in Prometheus, `membership.probe.round.trip` also `_bucket`. Meters with the protocol "
 					+ "`serf` do not exist with `membership.protocol=memberlist`.\n\n")
 			.append("| meter | in Prometheus | protocol | type | unit | tags | description |\n")

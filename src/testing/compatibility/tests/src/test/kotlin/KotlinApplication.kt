@@ -2,14 +2,14 @@ package io.membership.compatibility
 
 import io.membership.leadership.LeaderElected
 import io.membership.spring.ClusterTemplate
-import io.membership.spring.OnOwner
+import io.membership.jobs.OnOwner
 import io.membership.spring.OnQuery
 import io.membership.discovery.OnServiceChange
 import io.membership.spring.OnUserEvent
 import io.membership.spring.event.QueryEvent
 import io.membership.discovery.ServiceEvent
-import io.membership.spring.guard.GuardPostProcessor
-import io.membership.spring.guard.Lease
+import io.membership.jobs.guard.GuardPostProcessor
+import io.membership.jobs.guard.Lease
 import jakarta.annotation.PreDestroy
 import java.time.Duration
 import java.time.Instant

@@ -9,7 +9,6 @@ import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.ClusterMetrics.Gauge;
-import io.membership.coordination.QuorumStatus;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistMetrics;
@@ -27,15 +26,13 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * reaped; only those of the requested statuses
  * @param total number of members in this answer
  * @param counts number of known members by status, regardless of the requested statuses
- * @param quorum whether the local member sees enough of the cluster to act for it
- * @param jobs the jobs for which the local member is a candidate, with their owners
  * @param broadcastQueue broadcasts waiting to be gossiped
  * @param serf details of Serf's protocol; absent with memberlist's
  * @param sections what the {@link ClusterEndpointContributor contributors} have added
  * @since 0.1.0
  */
-public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int total, Counts counts, Quorum quorum,
-		List<Job> jobs, BroadcastQueue broadcastQueue,  @Nullable Serf serf,
+public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int total, Counts counts,
+		BroadcastQueue broadcastQueue, @Nullable Serf serf,
 		Map<String, Object> sections) implements OperationResponseBody {
 
 	/**
@@ -51,14 +48,7 @@ public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int t
 	static ClusterDescriptor of(LocalNode node, List<MemberDescriptor> members, Map<String, Object> sections) {
 		LocalNode.Counts counts = node.counts();
 		return new ClusterDescriptor(Self.of(node.memberlist()), members, members.size(), Counts.of(counts),
-				Quorum.of(node.coordination().quorum().status()),
-				node.coordination()
-					.jobs()
-					.stream()
-					.map((job) -> new Job(job.key(), job.owner().map(ClusterMember::name).orElse(null)))
-					.toList(),
-				BroadcastQueue.of(node.memberlist().metrics()), 
-				node.cluster().map(Serf::of).orElse(null), sections);
+				BroadcastQueue.of(node.memberlist().metrics()), node.cluster().map(Serf::of).orElse(null), sections);
 	}
 
 	/**
@@ -96,30 +86,6 @@ public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int t
 			return new Counts(counts.alive(), counts.suspect(), counts.failed(), counts.left(), counts.leaving());
 		}
 
-	}
-
-	/**
-	 * Whether the local member sees enough of the cluster to act for it.
-	 *
-	 * @param state forming, present or lost
-	 * @param answering members that are alive and not suspected
-	 * @param required members that must answer
-	 */
-	public record Quorum(String state, int answering, int required) {
-
-		static Quorum of(QuorumStatus status) {
-			return new Quorum(status.state().text(), status.answering(), status.required());
-		}
-
-	}
-
-	/**
-	 * A job that one member runs.
-	 *
-	 * @param key its name
-	 * @param owner the member that runs it; absent without a quorum and during a failover
-	 */
-	public record Job(String key, @Nullable String owner) {
 	}
 
 	/**

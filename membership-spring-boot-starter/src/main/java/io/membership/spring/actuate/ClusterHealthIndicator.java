@@ -97,7 +97,6 @@ public final class ClusterHealthIndicator extends AbstractHealthIndicator implem
 			.withDetail("alive", counts.alive())
 			.withDetail("suspect", counts.suspect())
 			.withDetail("failed", counts.failed())
-			.withDetail("quorum", node.coordination().quorum().status().state())
 			.withDetail("lastStallMs", Duration.ofNanos(metrics.lastStallNanos()).toMillis())
 			.withDetail("heartbeatAgeMs", Duration.ofNanos(heartbeatAge).toMillis())
 			.withDetail("pushPullAgeMs", Duration.ofNanos(Math.max(0, now - metrics.lastPushPullNanoTime())).toMillis())

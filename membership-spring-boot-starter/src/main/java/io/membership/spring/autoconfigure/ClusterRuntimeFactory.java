@@ -8,8 +8,6 @@ import io.membership.Membership;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.GossipHooks;
-import io.membership.coordination.Coordination;
-import io.membership.coordination.QuorumConfig;
 import io.membership.gossip.AliveDelegate;
 import io.membership.gossip.BroadcastDelegate;
 import io.membership.gossip.ConflictDelegate;
@@ -28,7 +26,6 @@ import io.membership.runtime.TransportFactory;
 import io.membership.spring.LocalNode;
 import io.membership.spring.autoconfigure.MembershipProperties.Protocol;
 import io.membership.spring.autoconfigure.diagnostics.OccupiedDelegateException;
-import io.membership.spring.autoconfigure.properties.QuorumProperties;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -121,7 +118,6 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 	}
 
 	private LocalNode createNode() {
-		QuorumConfig quorum = quorum(this.properties);
 		// an application that defines the Memberlist has no Cluster, whatever the
 		// protocol
 		boolean serf = this.properties.protocol() == Protocol.SERF && (this.beans.containsBean("membershipCluster")
@@ -130,7 +126,7 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 				? ApplicationBeans.getOrCreate(this.beans, "membershipCluster", Cluster.class, this::createCluster)
 				: ApplicationBeans.getOrCreate(this.beans, "membershipMemberlist", Memberlist.class,
 						this::createMemberlist);
-		return new LocalNode(member, Coordination.of(member, quorum));
+		return new LocalNode(member);
 	}
 
 	private Memberlist createMemberlist() {
@@ -190,11 +186,6 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 		TlsEngines tls = BundleEngines.of(this.properties.ssl(), this.beans.getBeanProvider(SslBundles.class));
 		return config.withSeeds((join) -> join.withProvider(provider))
 			.withTransport((transport) -> transport.withTls(tls));
-	}
-
-	private static QuorumConfig quorum(MembershipProperties from) {
-		QuorumProperties quorum = from.quorum();
-		return new QuorumConfig(quorum.size(), quorum.grace());
 	}
 
 	private <T> List<T> all(Class<T> type) {

@@ -1,14 +1,9 @@
 package io.membership.spring.autoconfigure;
 
-import io.membership.coordination.Owners;
-import io.membership.coordination.Quorum;
 import io.membership.gossip.Memberlist;
 import io.membership.spring.LocalNode;
-import io.membership.spring.OnOwner;
 import io.membership.spring.event.MembershipEventPublisher;
 import io.membership.spring.event.ParentEvents;
-import io.membership.spring.guard.GuardPostProcessor;
-import io.membership.spring.guard.JobLease;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -34,29 +29,6 @@ class LocalNodeConfiguration {
 	@ConditionalOnMissingBean
 	LocalNode membershipLocalNode(ClusterRuntime runtime) {
 		return runtime.node();
-	}
-
-	@Bean
-	@ConditionalOnMissingBean
-	Quorum membershipQuorum(ClusterRuntime runtime) {
-		return runtime.node().coordination().quorum();
-	}
-
-	@Bean
-	@ConditionalOnMissingBean
-	Owners membershipOwners(ClusterRuntime runtime) {
-		return runtime.node().coordination().owners();
-	}
-
-	/**
-	 * Defined in every context, because a parent's post-processors do not apply to a
-	 * child's beans.
-	 */
-	@Bean
-	static GuardPostProcessor membershipOnOwnerGuard(ApplicationContext context,
-			ObjectProvider<ClusterRuntime> runtime) {
-		return new GuardPostProcessor(OnOwner.class, context,
-				(method, attributes) -> new JobLease(attributes, runtime.getObject().node()));
 	}
 
 	@Bean

@@ -15,7 +15,6 @@ import io.membership.spring.autoconfigure.properties.ProbeProperties;
 import io.membership.spring.autoconfigure.properties.PropertyGroups;
 import io.membership.spring.autoconfigure.properties.PushPullProperties;
 import io.membership.spring.autoconfigure.properties.QueriesProperties;
-import io.membership.spring.autoconfigure.properties.QuorumProperties;
 import io.membership.spring.autoconfigure.properties.SeedsProperties;
 import io.membership.spring.autoconfigure.properties.SnapshotProperties;
 import io.membership.spring.autoconfigure.properties.SslProperties;
@@ -99,8 +98,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param versions Protocol versions that the member speaks. Change them only for a
  * cluster with old members.
  * @param snapshot Snapshot file for rejoining after a restart.
- * @param quorum Conditions under which this member sees enough of its cluster to act for
- * it.
  * @param metrics Meters of the member.
  * @since 0.1.0
  */
@@ -121,7 +118,7 @@ public record MembershipProperties(@DefaultValue("true") boolean enabled, @Defau
 		@NestedConfigurationProperty MembersProperties members, @NestedConfigurationProperty LimitsProperties limits,
 		@NestedConfigurationProperty EventsProperties events, @NestedConfigurationProperty QueriesProperties queries,
 		@NestedConfigurationProperty LeaveProperties leave, @NestedConfigurationProperty VersionsProperties versions,
-		@NestedConfigurationProperty SnapshotProperties snapshot, @NestedConfigurationProperty QuorumProperties quorum,
+		@NestedConfigurationProperty SnapshotProperties snapshot,
 
 		@NestedConfigurationProperty MetricsProperties metrics) {
 
@@ -143,7 +140,6 @@ public record MembershipProperties(@DefaultValue("true") boolean enabled, @Defau
 		leave = PropertyGroups.orDefaults(leave, LeaveProperties.class);
 		versions = PropertyGroups.orDefaults(versions, VersionsProperties.class);
 		snapshot = PropertyGroups.orDefaults(snapshot, SnapshotProperties.class);
-		quorum = PropertyGroups.orDefaults(quorum, QuorumProperties.class);
 		metrics = PropertyGroups.orDefaults(metrics, MetricsProperties.class);
 	}
 

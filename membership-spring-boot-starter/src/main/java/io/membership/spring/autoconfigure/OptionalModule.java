@@ -33,6 +33,8 @@ record OptionalModule(String artifact, List<String> features, List<String> endpo
 			// service discovery
 			new OptionalModule("membership-discovery", List.of("services", "seeds.discovery-client"),
 					List.of("clusterservices")),
+			// scheduled jobs, owners and quorum
+			new OptionalModule("membership-jobs", List.of("quorum"), List.of()),
 			// leader election
 			new OptionalModule("membership-leadership", List.of("leadership"), List.of("clusterleadership")));
 

@@ -5,10 +5,14 @@ import java.util.List;
 
 import io.membership.Internal;
 import io.membership.Subscription;
+import io.membership.spring.LocalNode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.context.event.ContextClosedEvent;
@@ -31,6 +35,8 @@ public abstract class ContextSubscriber
 		STARTING, READY, CLOSED
 
 	}
+
+	private static final Logger logger = LoggerFactory.getLogger(ContextSubscriber.class);
 
 	private final ApplicationContext context;
 
@@ -61,6 +67,21 @@ public abstract class ContextSubscriber
 			case CLOSED -> paused.close();
 		}
 		return paused;
+	}
+
+	/**
+	 * Publishes an application event. An exception from a listener is logged and counted.
+	 * @param node the local member
+	 * @param event the event
+	 */
+	protected final void publish(LocalNode node, ApplicationEvent event) {
+		try {
+			this.context.publishEvent(event);
+		}
+		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
+			node.memberlist().metrics().listeners().failed(ex);
+			logger.atWarn().setCause(ex).addKeyValue("event", event).log("A listener of {} has failed", event);
+		}
 	}
 
 	/**

@@ -11,21 +11,17 @@ import io.membership.cluster.ClusterListener;
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.MemberlistListener;
 import io.membership.spring.LocalNode;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationEvent;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
  * Publishes the events of the cluster as application events: {@link MembershipEvent},
  * {@link UserEvent}, {@link QueryEvent} and {@link NameConflictEvent}; with memberlist's
- * protocol {@link MembershipEvent} and {@link UserMessageEvent}; with either
- * {@link CoordinationApplicationEvent}. Events that arrive before the
- * {@linkplain ContextRefreshedEvent context is refreshed} are published afterward.
+ * protocol {@link MembershipEvent} and {@link UserMessageEvent}. Events that arrive
+ * before the {@linkplain ContextRefreshedEvent context is refreshed} are published
+ * afterward.
  * <p>
  * Membership changes are published sequentially and in order, as are user events. Queries
  * are published concurrently, so that any listener can send queries. An exception from a
@@ -33,10 +29,6 @@ import org.springframework.context.event.ContextRefreshedEvent;
  */
 @Internal
 public final class MembershipEventPublisher extends ContextSubscriber implements SmartInitializingSingleton {
-
-	private static final Logger logger = LoggerFactory.getLogger(MembershipEventPublisher.class);
-
-	private final ApplicationEventPublisher target;
 
 	private final Supplier<LocalNode> node;
 
@@ -49,15 +41,12 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 	 */
 	public MembershipEventPublisher(ApplicationContext context, Supplier<LocalNode> node) {
 		super(context);
-		this.target = context;
 		this.node = node;
 	}
 
 	@Override
 	public void afterSingletonsInstantiated() {
 		LocalNode node = this.node.get();
-		add(node.coordination()
-			.subscribePaused((event) -> publish(node, CoordinationApplicationEvent.of(node, event))));
 		node.cluster()
 			.ifPresentOrElse((cluster) -> subscribe(node, cluster),
 					() -> add(node.memberlist().subscribePaused(new MemberlistEvents(node))));
@@ -86,16 +75,6 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 		}
 		else if (event instanceof ClusterEvent.NameConflict conflict) {
 			publish(node, new NameConflictEvent(cluster, conflict));
-		}
-	}
-
-	private void publish(LocalNode node, ApplicationEvent event) {
-		try {
-			this.target.publishEvent(event);
-		}
-		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
-			node.memberlist().metrics().listeners().failed(ex);
-			logger.atWarn().setCause(ex).addKeyValue("event", event).log("A listener of {} has failed", event);
 		}
 	}
 

@@ -2,6 +2,7 @@ package io.membership.spring.event;
 
 import io.membership.Internal;
 import io.membership.Subscription;
+import io.membership.spring.LocalNode;
 
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.context.ApplicationEvent;
@@ -49,7 +50,7 @@ public final class ParentEvents extends ContextSubscriber {
 
 		private static boolean isOfMember(ApplicationEvent event) {
 			return event.getClass().getPackageName().equals(ParentEvents.class.getPackageName())
-					|| event.getSource() instanceof ContextSubscriber;
+					|| event.getSource() instanceof LocalNode || event.getSource() instanceof ContextSubscriber;
 		}
 
 		@Override

@@ -3,6 +3,7 @@ package io.membership.spring.lifecycle;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.membership.runtime.Futures;
@@ -31,6 +32,8 @@ public final class MemberLeave implements AopInfrastructureBean {
 	/** The leave, once it has begun. */
 	private final AtomicReference<@Nullable CompletableFuture<@Nullable Object>> leave = new AtomicReference<>();
 
+	private volatile BooleanSupplier postponed = () -> false;
+
 	/**
 	 * Creates the leave.
 	 * @param node the local member
@@ -41,6 +44,15 @@ public final class MemberLeave implements AopInfrastructureBean {
 		this.timeout = timeout;
 	}
 
+	/**
+	 * Keeps a member that uses memberlist's protocol in the cluster until the
+	 * application's work has ended.
+	 * @param condition is evaluated when the shutdown begins
+	 */
+	public void postponeIf(BooleanSupplier condition) {
+		this.postponed = condition;
+	}
+
 	/** Prepares for the next run of the member. */
 	void reset() {
 		this.leave.set(null);
@@ -48,13 +60,13 @@ public final class MemberLeave implements AopInfrastructureBean {
 
 	/**
 	 * Announces the leave. Memberlist's protocol has no such step, so the member leaves
-	 * immediately, unless it has jobs whose runs must end first.
+	 * immediately, unless a module has postponed that.
 	 */
 	CompletableFuture<?> announce() {
 		if (this.node.cluster().isPresent()) {
 			return limited(() -> this.node.cluster().orElseThrow().announceLeave());
 		}
-		return this.node.coordination().jobs().isEmpty() ? complete() : CompletableFuture.completedFuture(null);
+		return this.postponed.getAsBoolean() ? CompletableFuture.completedFuture(null) : complete();
 	}
 
 	/** Leaves, once in each run. */

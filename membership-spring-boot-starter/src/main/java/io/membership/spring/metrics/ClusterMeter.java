@@ -23,19 +23,6 @@ public enum ClusterMeter implements MeterDefinition {
 					+ "until this member forgets them.",
 			MeterTag.of("status", "alive", "suspect", "leaving", "left", "failed")),
 
-	/** Whether this member has a quorum. */
-	QUORUM("membership.quorum", Meter.Type.GAUGE, null,
-			"1 if this member has a quorum, 0 if it has lost it or has had none since its start."),
-
-	/** Whether this member owns a job. */
-	JOB_OWNER("membership.job.owner", Meter.Type.GAUGE, null,
-			"1 if this member owns the job or holds the role, otherwise 0.", MeterTag.of("name")),
-
-	/** Runs of a job on this member. */
-	JOB_RUNS("membership.job.runs", Meter.Type.COUNTER, "runs",
-			"Runs of the job's methods: started on time, started late, skipped by all members, or interrupted.",
-			MeterTag.of("name"), MeterTag.of("outcome", "started", "late", "skipped", "interrupted")),
-
 	/** Lifeguard's local health score. */
 	HEALTH_SCORE("membership.health.score", Meter.Type.GAUGE, null,
 			"Local health score of Lifeguard: 0 is healthy, a higher value means that this member itself may be slow."),

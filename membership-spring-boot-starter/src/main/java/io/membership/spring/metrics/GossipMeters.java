@@ -70,8 +70,6 @@ public final class GossipMeters implements MeterBinder, AopInfrastructureBean {
 		members(registry, "leaving", LocalNode.Counts::leaving);
 		members(registry, "left", LocalNode.Counts::left);
 		members(registry, "failed", LocalNode.Counts::failed);
-		registry.gauge(ClusterMeter.QUORUM, Tags.empty(), this.node.coordination().quorum(),
-				(quorum) -> quorum.isPresent() ? 1 : 0);
 		registry.counter(ClusterMeter.SEED_FAILURES, Tags.empty(), this.memberlist,
 				(member) -> (member.config().seeds().provider() instanceof JoinDiscovery seeds) ? seeds.failures() : 0);
 		counter(registry, ClusterMeter.REJOIN_ATTEMPTS, Counter.REJOIN_ATTEMPTS);

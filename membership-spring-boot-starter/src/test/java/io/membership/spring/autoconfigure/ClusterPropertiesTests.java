@@ -13,9 +13,7 @@ import io.membership.Keyring;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.EventsConfig;
 import io.membership.cluster.QueryLimits;
-import io.membership.coordination.QuorumConfig;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.spring.autoconfigure.properties.QuorumProperties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,12 +34,6 @@ class ClusterPropertiesTests {
 	@Test
 	void withoutPropertiesTheSettingsAreSerfs() {
 		assertThat(map(Map.of())).isEqualTo(ClusterConfig.of(GOSSIP));
-	}
-
-	@Test
-	void theDefaultsOfTheQuorumAreThoseOfTheCore() {
-		QuorumProperties quorum = new Binder().bindOrCreate("membership", MembershipProperties.class).quorum();
-		assertThat(QuorumConfig.DEFAULT).usingRecursiveComparison().isEqualTo(quorum);
 	}
 
 	@Test

@@ -90,7 +90,6 @@ class TlsInProcessesTests {
 		assertThat(this.peer.actuator().get("clusterdiagnosis").toString()).contains("certificates");
 		await("the automatic diagnosis").until(() -> this.peer.log().contains("has reached no other member"));
 		await("no admission").during(Duration.ofSeconds(5)).until(() -> this.member.members().size() == 1);
-		assertThat(gauge("membership.quorum")).isZero();
 		assertThat(gauge("membership.certificate.expiry")).isBetween(3000.0, 3600.0);
 	}
 
@@ -174,7 +173,7 @@ class TlsInProcessesTests {
 		trust("member", authorities);
 		Map<String, Object> properties = properties("member");
 		properties.putAll(Map.of("membership.bind-address", "127.0.0.1", "membership.bind-port", 0,
-				"membership.quorum.size", 2, "spring.main.banner-mode", "off"));
+				"spring.main.banner-mode", "off"));
 		this.context = new SpringApplicationBuilder(HeldApplication.class).web(WebApplicationType.NONE)
 			.run(properties.entrySet().stream().map((property) -> "--" + property).toArray(String[]::new));
 		this.member = this.context.getBean(Cluster.class);

@@ -13,7 +13,6 @@ import io.membership.cluster.ClusterFixture;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistFixture;
 import io.membership.spring.LocalNode;
-import io.membership.spring.guard.TestLease;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -108,13 +107,12 @@ class ClusterMeterTests {
 			.doesNotContain("channel-99");
 	}
 
-	/** Binds the meters of an application that has a channel and a job. */
+	/** Binds the meters of an application that has a channel. */
 	private static <R extends MeterRegistry> R bindAll(R registry) {
 		return bind(bindOptional(registry));
 	}
 
 	private static <R extends MeterRegistry> R bindOptional(R registry) {
-		new JobMeters(List.of(TestLease.guardOf("flags")), Tags.empty()).bindTo(registry);
 		new ChannelMeters(ChannelFixture.figures("flags"), Tags.empty()).bindTo(registry);
 		return registry;
 	}

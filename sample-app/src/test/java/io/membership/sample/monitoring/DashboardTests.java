@@ -15,7 +15,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.Cluster;
-import io.membership.spring.OnOwner;
+import io.membership.jobs.OnOwner;
 import io.membership.testing.Browser;
 import io.membership.testing.BrowserTab;
 import io.membership.testing.PrometheusQuery;

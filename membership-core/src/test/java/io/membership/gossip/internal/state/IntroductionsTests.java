@@ -44,8 +44,8 @@ class IntroductionsTests {
 			members.subList(first, first + 50).forEach((member) -> member.join(members.get(0)));
 		}
 		// the copies for 500 members take two periods
-this.cluster.advance(Duration.ofMillis(250));
-assertThat(this.cluster.agreed()).isTrue();
+		this.cluster.advance(Duration.ofMillis(250));
+		assertThat(this.cluster.agreed()).isTrue();
 	}
 
 	@Test

@@ -1,12 +1,10 @@
 package io.membership.spring.autoconfigure.actuate;
 
 import io.membership.spring.actuate.ClusterHealthIndicator;
-import io.membership.spring.actuate.QuorumHealthIndicator;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
@@ -30,13 +28,6 @@ public final class MembershipHealthContributorAutoConfiguration {
 	@ConditionalOnMissingBean(name = { "clusterHealthIndicator", "clusterHealthContributor" })
 	ClusterHealthIndicator clusterHealthIndicator(ClusterRuntime runtime) {
 		return new ClusterHealthIndicator(runtime.node());
-	}
-
-	@Bean
-	@ConditionalOnMissingBean
-	@ConditionalOnBooleanProperty("membership.quorum.readiness")
-	QuorumHealthIndicator membershipQuorumHealthIndicator(ClusterRuntime runtime) {
-		return new QuorumHealthIndicator(runtime.node().coordination().quorum());
 	}
 
 }

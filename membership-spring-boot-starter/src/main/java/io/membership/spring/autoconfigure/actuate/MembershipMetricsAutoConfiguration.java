@@ -4,15 +4,12 @@ import io.membership.cluster.Cluster;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.MembershipProperties;
-import io.membership.spring.guard.GuardPostProcessor;
 import io.membership.spring.metrics.ChannelMeters;
 import io.membership.spring.metrics.ClusterMeters;
 import io.membership.spring.metrics.ClusterTimers;
 import io.membership.spring.metrics.GossipMeters;
-import io.membership.spring.metrics.JobMeters;
 import io.micrometer.core.instrument.MeterRegistry;
 
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -43,12 +40,6 @@ public final class MembershipMetricsAutoConfiguration {
 	@ConditionalOnMissingBean
 	ChannelMeters membershipChannelMeters(ClusterRuntime runtime, MembershipProperties properties) {
 		return new ChannelMeters(runtime.node().memberlist().channelMetrics(), ClusterNameTag.of(properties));
-	}
-
-	@Bean
-	@ConditionalOnMissingBean
-	JobMeters membershipJobMeters(ObjectProvider<GuardPostProcessor> guards, MembershipProperties properties) {
-		return new JobMeters(guards.stream().toList(), ClusterNameTag.of(properties));
 	}
 
 	@Bean

@@ -3,11 +3,8 @@ package io.membership.spring.autoconfigure.diagnostics;
 import java.util.Set;
 
 import io.membership.cluster.Cluster;
-import io.membership.coordination.Owners;
-import io.membership.coordination.Quorum;
 import io.membership.gossip.Memberlist;
 import io.membership.spring.ClusterTemplate;
-import io.membership.spring.LocalNode;
 import io.membership.spring.autoconfigure.MembershipProperties.Protocol;
 import io.membership.spring.reactive.ReactiveClusterTemplate;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +24,6 @@ import org.springframework.core.env.Environment;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class MissingBeanFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException> {
 
-	private static final Set<Class<?>> MEMBER = Set.of(Memberlist.class, LocalNode.class, Quorum.class, Owners.class);
-
 	private static final Set<Class<?>> SERF = Set.of(Cluster.class, ClusterTemplate.class,
 			ReactiveClusterTemplate.class);
 
@@ -45,7 +40,7 @@ final class MissingBeanFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBea
 			return null;
 		}
 		boolean serf = SERF.contains(type);
-		if (!serf && !MEMBER.contains(type)) {
+		if (!type.getName().startsWith("io.membership.")) {
 			return null;
 		}
 		if (isOff("membership.enabled")) {

@@ -12,7 +12,6 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.UserDelegate;
-import io.membership.spring.OnOwner;
 import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.autoconfigure.ClusterConfigCustomizer;
@@ -226,43 +225,6 @@ class AdviceTests {
 
 		@OnUserEvent
 		void event(String one, String other) {
-		}
-
-	}
-
-	static class Job implements Runnable {
-
-		@OnOwner("job")
-		void work() {
-		}
-
-		@Override
-		public void run() {
-		}
-
-	}
-
-	static class JobWithResult {
-
-		@OnOwner("job")
-		int work() {
-			return 1;
-		}
-
-	}
-
-	static class FinalMethodJob {
-
-		@OnOwner("job")
-		final void work() {
-		}
-
-	}
-
-	static final class FinalClassJob {
-
-		@OnOwner("job")
-		void work() {
 		}
 
 	}

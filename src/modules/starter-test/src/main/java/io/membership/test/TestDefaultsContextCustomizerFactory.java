@@ -43,11 +43,10 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 			Map.entry("seeds.dns", ""), Map.entry("seeds.srv", ""), Map.entry("seeds.mdns", ""),
 			Map.entry("seeds.file", ""), Map.entry("seeds.jdbc.enabled", "false"), Map.entry("seeds.beans", "false"),
 			Map.entry("wait-for-join", "0s"), Map.entry("start.min-members", "2"), Map.entry("fail-fast", "false"),
-			Map.entry("quorum.size", "1"), Map.entry("snapshot.path", ""), Map.entry("encryption.keys", ""),
-			Map.entry("encryption.keyring-file", ""), Map.entry("encryption.required", "false"),
-			Map.entry("transport.cidrs-allowed", ""), Map.entry("ssl.bundle", ""), Map.entry("ssl.peer-name", ""),
-			Map.entry("ssl.verify-address", "false"), Map.entry("event-handlers", ""),
-			Map.entry("rpc.enabled", "false"));
+			Map.entry("snapshot.path", ""), Map.entry("encryption.keys", ""), Map.entry("encryption.keyring-file", ""),
+			Map.entry("encryption.required", "false"), Map.entry("transport.cidrs-allowed", ""),
+			Map.entry("ssl.bundle", ""), Map.entry("ssl.peer-name", ""), Map.entry("ssl.verify-address", "false"),
+			Map.entry("event-handlers", ""), Map.entry("rpc.enabled", "false"));
 
 	@Override
 	public ContextCustomizer createContextCustomizer(Class<?> testClass,
@@ -81,6 +80,9 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 			defaults.put("membership.seeds.discovery-client", "");
 			defaults.put("membership.services.consul.url", "");
 			defaults.put("membership.services.registration.deregister-delay", "0s");
+		}
+		if (ClassUtils.isPresent("io.membership.jobs.Quorum", null)) {
+			defaults.put("membership.quorum.size", "1");
 		}
 		if (ClassUtils.isPresent("io.membership.leadership.Leadership", null)) {
 			defaults.put("membership.leadership.voter", "false");

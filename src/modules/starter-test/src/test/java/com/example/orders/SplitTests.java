@@ -3,9 +3,9 @@ package com.example.orders;
 import java.time.Duration;
 
 import io.membership.ClusterMember;
-import io.membership.coordination.Coordination;
-import io.membership.coordination.Owners;
-import io.membership.coordination.QuorumConfig;
+import io.membership.jobs.Coordination;
+import io.membership.jobs.Owners;
+import io.membership.jobs.QuorumConfig;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.test.ClusterSimulation;

@@ -3,11 +3,11 @@ package io.membership.test;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.membership.jobs.OnOwner;
 import io.membership.leadership.LeaderElected;
 import io.membership.leadership.Leadership;
 import io.membership.leadership.session.HeldLock;
 import io.membership.leadership.session.SessionKeeper;
-import io.membership.spring.OnOwner;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;

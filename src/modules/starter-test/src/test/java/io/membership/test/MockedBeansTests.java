@@ -15,10 +15,10 @@ import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDiscovery;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.coordination.Owners;
-import io.membership.coordination.Quorum;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.jobs.Owners;
+import io.membership.jobs.Quorum;
 import io.membership.leadership.Leadership;
 import io.membership.runtime.TransportFactory;
 import io.membership.spring.ClusterTemplate;
@@ -54,8 +54,9 @@ class MockedBeansTests {
 	/** Packages of beans that applications do not inject. */
 	private static final Set<String> INTERNAL = Set.of("io.membership.agent.autoconfigure",
 			"io.membership.spring.discovery", "io.membership.spring.discovery.cloud", "io.membership.spring.event",
-			"io.membership.spring.event.internal", "io.membership.spring.guard", "io.membership.spring.lifecycle",
-			"io.membership.spring.metrics", "io.membership.spring.observation");
+			"io.membership.spring.event.internal", "io.membership.jobs.actuate", "io.membership.jobs.event",
+			"io.membership.jobs.guard", "io.membership.spring.lifecycle", "io.membership.spring.metrics",
+			"io.membership.spring.observation");
 
 	@Nested
 	@SpringBootTest

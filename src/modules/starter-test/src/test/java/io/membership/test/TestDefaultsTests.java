@@ -5,8 +5,8 @@ import java.util.List;
 
 import io.membership.agent.autoconfigure.AgentLifecycle;
 import io.membership.cluster.Cluster;
-import io.membership.coordination.Quorum;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.jobs.Quorum;
 import io.membership.spring.autoconfigure.MembershipProperties;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

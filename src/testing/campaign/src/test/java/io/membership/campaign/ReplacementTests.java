@@ -12,9 +12,9 @@ import java.util.stream.IntStream;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import io.membership.coordination.Coordination;
-import io.membership.coordination.Job;
-import io.membership.coordination.QuorumConfig;
+import io.membership.jobs.Coordination;
+import io.membership.jobs.Job;
+import io.membership.jobs.QuorumConfig;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.AfterEach;

@@ -1,7 +1,9 @@
 package io.membership.console.autoconfigure;
 
 import io.membership.console.actuate.ClusterEventsEndpointWebExtension;
+import io.membership.console.history.CoordinationRecorder;
 import io.membership.console.history.HistoryLifecycle;
+import io.membership.jobs.event.CoordinationApplicationEvent;
 import io.membership.spring.actuate.ClusterEventsEndpoint;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.actuate.MembershipOperationsEndpointAutoConfiguration;
@@ -14,6 +16,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 
 /**
  * Auto-configuration for the event history of the {@code clusterevents} endpoint.
@@ -34,6 +37,17 @@ public final class MembershipHistoryAutoConfiguration {
 	@ConditionalOnMissingBean
 	ClusterEventsEndpointWebExtension membershipClusterEventsEndpointWebExtension(HistoryLifecycle lifecycle) {
 		return new ClusterEventsEndpointWebExtension(lifecycle.history());
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(CoordinationApplicationEvent.class)
+	static class Jobs {
+
+		@Bean
+		CoordinationRecorder membershipCoordinationRecorder(HistoryLifecycle lifecycle) {
+			return new CoordinationRecorder(lifecycle.history());
+		}
+
 	}
 
 }

@@ -2,8 +2,6 @@ package io.membership.console.history;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
-import java.util.stream.Collectors;
 
 import io.membership.Addresses;
 import io.membership.ClusterMember;
@@ -12,9 +10,6 @@ import io.membership.MemberChange;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
-import io.membership.coordination.CoordinationEvent;
-import io.membership.coordination.QuorumState;
-import io.membership.coordination.QuorumStatus;
 import io.membership.gossip.MemberlistMetrics;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.spring.LocalNode;
@@ -23,13 +18,11 @@ import org.jspecify.annotations.Nullable;
 /** Records the events of one cluster in its history. */
 final class HistoryRecorder {
 
-	private static final int NAMES_SHOWN = 10;
-
 	private final ClusterHistory history;
 
 	private final LocalNode node;
 
-	private final List<Subscription> subscriptions;
+	private final Subscription subscription;
 
 	private long stalls;
 
@@ -39,9 +32,8 @@ final class HistoryRecorder {
 		this.history = history;
 		this.node = node;
 		this.key = primaryKey();
-		this.subscriptions = List.of(cluster.subscribePaused(this::record),
-				node.coordination().subscribePaused(this::record));
-		this.subscriptions.forEach(Subscription::resume);
+		this.subscription = cluster.subscribePaused(this::record);
+		this.subscription.resume();
 	}
 
 	/** Polls for changes that raise no event: local pauses and a new primary key. */
@@ -62,7 +54,7 @@ final class HistoryRecorder {
 	}
 
 	void close() {
-		this.subscriptions.forEach(Subscription::close);
+		this.subscription.close();
 	}
 
 	private @Nullable String primaryKey() {
@@ -86,21 +78,6 @@ final class HistoryRecorder {
 		}
 	}
 
-	private void record(CoordinationEvent event) {
-		if (event instanceof CoordinationEvent.QuorumChanged changed) {
-			QuorumStatus status = changed.status();
-			this.history.add((status.state() == QuorumState.PRESENT) ? "quorum" : "quorum-lost", null, null,
-					status.answering() + " reachable, " + status.required() + " required");
-		}
-		else if (event instanceof CoordinationEvent.Split split) {
-			this.history.add("split", null, null, "Lost at the same time: " + names(split.members()));
-		}
-		else if (event instanceof CoordinationEvent.Merged merged) {
-			this.history.add("merged", null, null, "Returned: " + names(merged.members()));
-
-		}
-	}
-
 	private void add(String kind, ClusterMember member) {
 		this.history.add(kind, member.name(), null, Addresses.format(member.address()));
 	}
@@ -115,11 +92,6 @@ final class HistoryRecorder {
 			case FAILED -> "failed";
 			case REAPED -> "forgotten";
 		};
-	}
-
-	private static String names(List<ClusterMember> members) {
-		String names = members.stream().limit(NAMES_SHOWN).map(ClusterMember::name).collect(Collectors.joining(", "));
-		return (members.size() > NAMES_SHOWN) ? names + " and " + (members.size() - NAMES_SHOWN) + " more" : names;
 	}
 
 	private static @Nullable String text(byte[] payload) {

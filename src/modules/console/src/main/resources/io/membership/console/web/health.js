@@ -31,7 +31,7 @@ function named(members, one, many) {
 function warnings() {
   const {quorum, jobs} = store.cluster;
   const findings = store.diagnosis?.findings?.length;
-  const ownerless = quorum.state === 'present' ? jobs.filter((job) => !job.owner).length : 0;
+  const ownerless = quorum?.state === 'present' ? jobs.filter((job) => !job.owner).length : 0;
   const voter = store.leadership?.voter;
   return [
     named(store.members.filter(({state}) => state === 'failed'), 'has failed', 'have failed'),
@@ -55,20 +55,20 @@ export function health() {
   }
   const {quorum, self, serf} = store.cluster;
   const reasons = warnings();
-  const reachable = `This member reaches ${count(quorum.answering, 'member')} and needs ${quorum.required}.`;
+  const reachable = quorum && `This member reaches ${count(quorum.answering, 'member')} and needs ${quorum.required}.`;
   if (self.status !== 'alive' || (serf && serf.state !== 'alive')) {
     return {level: 'critical', title: 'Not in the cluster', reasons: ['This member is leaving, has left or has stopped. Its view may be out of date.']};
   }
-  if (quorum.state === 'lost') {
+  if (quorum?.state === 'lost') {
     return {level: 'critical', title: 'Quorum lost', reasons: [quorum.answering < quorum.required ? reachable
       : 'This member has contact with the cluster again and is waiting for the grace period to end.', ...reasons]};
   }
-  if (quorum.state !== 'present') {
+  if (quorum && quorum.state !== 'present') {
     return {level: 'warning', title: 'No quorum yet', reasons: [quorum.answering < quorum.required ? reachable : 'The cluster is still forming.', ...reasons]};
   }
   if (reasons.length) {
     return {level: 'warning', title: 'Degraded', reasons};
   }
   return store.diagnosis === undefined ? {level: 'info', title: 'Checking', reasons: ['Waiting for the diagnosis.']}
-    : {level: 'passing', title: 'Healthy', reasons: ['No member has failed, and the quorum is present.']};
+    : {level: 'passing', title: 'Healthy', reasons: [quorum ? 'No member has failed, and the quorum is present.' : 'No member has failed.']};
 }

@@ -29,7 +29,7 @@ function item(render, ...values) {
 export function update() {
   list(parts.verdict, [item(verdict, health(), store.overview?.name, store.cluster?.self.name)]);
   const known = Boolean(store.cluster);
-  list(parts.tiles, known ? [members(), quorum(), speaksSerf() && agreement(), broadcasts()].filter(Boolean)
+  list(parts.tiles, known ? [members(), store.cluster.quorum && quorum(), speaksSerf() && agreement(), broadcasts()].filter(Boolean)
     .map((values) => ({...item(tile, values), key: values.label})) : []);
   const deviating = [...viewsThat('differs'), ...viewsThat('silent')];
   const found = store.diagnosis?.findings ?? [];
@@ -38,7 +38,7 @@ export function update() {
     deviating.length > 0 && item(deviations, deviating, store.overview.agreement.members),
     item(trend),
     speaksSerf() && can('clusterevents') && item(changes, recent()),
-    item(owners, store.cluster.jobs, store.leadership?.roles ?? []),
+    store.cluster.jobs && item(owners, store.cluster.jobs, store.leadership?.roles ?? []),
     found.length === 0 && item(findings, store.diagnosis && {findings: [], error: store.diagnosis.error}),
   ].filter(Boolean) : []);
   const plot = parts.panels.querySelector('.plot');

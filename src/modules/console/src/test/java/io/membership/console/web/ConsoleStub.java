@@ -27,10 +27,11 @@ import io.membership.console.history.HistoryStream;
 import io.membership.console.overview.Agreement;
 import io.membership.console.overview.MemberCounts.Sample;
 import io.membership.console.overview.Overviews.Overview;
+import io.membership.jobs.actuate.JobsEndpointContributor.JobDescriptor;
+import io.membership.jobs.actuate.JobsEndpointContributor.QuorumDescriptor;
 import io.membership.spring.actuate.ClusterDescriptor;
 import io.membership.spring.actuate.ClusterDescriptor.BroadcastQueue;
 import io.membership.spring.actuate.ClusterDescriptor.Counts;
-import io.membership.spring.actuate.ClusterDescriptor.Quorum;
 import io.membership.spring.actuate.ClusterDescriptor.Self;
 import io.membership.spring.actuate.ClusterKeysEndpoint.Key;
 import io.membership.spring.actuate.ClusterKeysEndpoint.Keys;
@@ -66,6 +67,8 @@ final class ConsoleStub implements AutoCloseable {
 	volatile boolean encrypted = true;
 
 	volatile boolean findings = true;
+
+	volatile boolean jobsModule = true;
 
 	/** The results of comparing the member lists, for the members that do not agree. */
 	final Map<String, String> deviations = new ConcurrentHashMap<>();
@@ -164,8 +167,8 @@ final class ConsoleStub implements AutoCloseable {
 		return switch (path) {
 			case "clusterconsole" -> new ConsoleDescriptor("clusterconsole", true, this.endpoints);
 			case "cluster" -> new ClusterDescriptor(new Self(SELF, "10.20.0.2:7946", "alive", 1, 0), all, all.size(),
-					new Counts(all.size(), 0, 0, 0, 0), quorum(all), jobs(all), new BroadcastQueue(0, 0, 0, 0, 0),
-					 null, Map.of());
+					new Counts(all.size(), 0, 0, 0, 0), new BroadcastQueue(0, 0, 0, 0, 0), null,
+					this.jobsModule ? Map.of("quorum", quorum(all), "jobs", jobs(all)) : Map.of());
 			case "clusterconsole/overview" -> overview(all);
 			case "clusterkeys" -> this.encrypted
 					? new Keys(all.size(), all.size() - 1, 0, null,
@@ -199,14 +202,14 @@ final class ConsoleStub implements AutoCloseable {
 		};
 	}
 
-	private static Quorum quorum(List<MemberDescriptor> all) {
+	private static QuorumDescriptor quorum(List<MemberDescriptor> all) {
 		int answering = (int) all.stream().filter((it) -> it.status().equals("alive") && !it.suspect()).count();
 		int required = all.size() / 2 + 1;
-		return new Quorum((answering >= required) ? "present" : "lost", answering, required);
+		return new QuorumDescriptor((answering >= required) ? "present" : "lost", answering, required);
 	}
 
-	private static List<ClusterDescriptor.Job> jobs(List<MemberDescriptor> all) {
-		return List.of(new ClusterDescriptor.Job("InvoiceJobs.sendReminders",
+	private static List<JobDescriptor> jobs(List<MemberDescriptor> all) {
+		return List.of(new JobDescriptor("InvoiceJobs.sendReminders",
 				quorum(all).state().equals("present") ? all.get(1).name() : null));
 	}
 

@@ -14,12 +14,24 @@ import java.util.List;
 
 import com.jayway.jsonpath.JsonPath;
 import io.membership.cluster.Cluster;
+import io.membership.console.actuate.ClusterConsoleEndpoint;
+import io.membership.console.autoconfigure.MembershipConsoleEndpointAutoConfiguration;
+import io.membership.console.autoconfigure.MembershipHistoryAutoConfiguration;
+import io.membership.console.history.CoordinationRecorder;
+import io.membership.console.history.HistoryLifecycle;
+import io.membership.spring.actuate.ClusterEndpoint;
+import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.autoconfigure.actuate.MembershipEndpointAutoConfiguration;
+import io.membership.spring.autoconfigure.actuate.MembershipOperationsEndpointAutoConfiguration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
@@ -82,6 +94,34 @@ class ConsoleWebTests {
 				assertThat(stream.readLine()).startsWith("retry: ");
 			}
 		}
+	}
+
+	@Test
+	void theJobsModuleAddsItsSectionsAndEvents() throws Exception {
+		try (ConfigurableApplicationContext application = start(OPEN, EVENTS)) {
+			URI root = root(application, "local.server.port", "/actuator/");
+			eventually(() -> assertThat(get(root.resolve("clusterevents"), "application/json").body())
+				.contains("1 reachable, 1 required"));
+			String cluster = get(root.resolve("cluster"), "application/json").body();
+			assertThat(JsonPath.<String>read(cluster, "$.quorum.state")).isEqualTo("present");
+			assertThat(JsonPath.<List<?>>read(cluster, "$.jobs")).isEmpty();
+		}
+	}
+
+	@Test
+	void theConsoleWorksWithoutTheJobsModule() {
+		new WebApplicationContextRunner().withClassLoader(new FilteredClassLoader("io.membership.jobs"))
+			.withConfiguration(AutoConfigurations.of(MembershipAutoConfiguration.class,
+					MembershipEndpointAutoConfiguration.class, MembershipOperationsEndpointAutoConfiguration.class,
+					MembershipHistoryAutoConfiguration.class, MembershipConsoleEndpointAutoConfiguration.class))
+			.withPropertyValues(OPEN.substring(2), EVENTS.substring(2), "membership.bind-address=127.0.0.1",
+					"membership.bind-port=0", "management.endpoints.web.exposure.include=*")
+			.run((context) -> {
+				assertThat(context).hasSingleBean(HistoryLifecycle.class)
+					.hasSingleBean(ClusterConsoleEndpoint.class)
+					.doesNotHaveBean(CoordinationRecorder.class);
+				assertThat(context.getBean(ClusterEndpoint.class).cluster(null, null, null).sections()).isEmpty();
+			});
 	}
 
 	@Test

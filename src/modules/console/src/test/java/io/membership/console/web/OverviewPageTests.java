@@ -62,6 +62,19 @@ class OverviewPageTests {
 	}
 
 	@Test
+	void withoutTheJobsModuleTheQuorumAndTheJobsAreHidden() {
+		show(5, 5);
+		this.stub.jobsModule = false;
+		this.stub.findings = false;
+		try (BrowserTab page = open("")) {
+			awaitText(page, ".verdict.passing", "No member has failed.");
+			awaitText(page, "main", "5 of 5 alive");
+			assertThat(page.evaluate("/quorum|jobs/i.test(document.querySelector('main').textContent)").asBoolean())
+				.isFalse();
+		}
+	}
+
+	@Test
 	void membersThatDisagreeAndFindingsAreNamed() {
 		show(5, 5);
 		this.stub.findings = true;

@@ -13,7 +13,6 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.CatalogMetrics;
@@ -24,7 +23,6 @@ import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceDiscovery;
 import io.membership.catalog.ServiceRegistration;
 import io.membership.cluster.Cluster;
-import io.membership.coordination.Owners;
 import io.membership.discovery.ServiceRegisteredEvent;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -122,8 +120,6 @@ class ServiceLifecycleTests {
 			await("the deregistration").until(() -> catalog(other).instances("shop").isEmpty());
 			if (variant.startsWith("management")) {
 				await("the announcement").until(() -> status(other, "shop") == MemberStatus.LEAVING);
-				assertThat(other.getBean(Owners.class).owners("job", 2)).extracting(ClusterMember::name)
-					.doesNotContain("shop");
 			}
 			other.getBean(LocalServices.class).register(ServiceRegistration.of(ServiceDefinition.of("stock", 4712)));
 			await("the event").until(() -> listener.registered.contains("stock"));

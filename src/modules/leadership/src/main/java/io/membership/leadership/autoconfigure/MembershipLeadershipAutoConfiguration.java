@@ -9,6 +9,8 @@ import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.cluster.Cluster;
 import io.membership.gossip.MemberlistMetrics;
+import io.membership.jobs.autoconfigure.JobsRuntime;
+import io.membership.jobs.guard.GuardPostProcessor;
 import io.membership.leadership.LeaderElected;
 import io.membership.leadership.Leadership;
 import io.membership.leadership.consensus.ConsensusEngine;
@@ -31,7 +33,6 @@ import io.membership.leadership.voter.StandaloneVoter;
 import io.membership.leadership.voter.VoterRunner;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.guard.GuardPostProcessor;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -193,10 +194,10 @@ public final class MembershipLeadershipAutoConfiguration {
 
 	@Bean
 	static GuardPostProcessor membershipLeaderElectedGuard(ApplicationContext context,
-			ObjectProvider<LeadershipRuntime> leadership, ObjectProvider<ClusterRuntime> runtime) {
+			ObjectProvider<LeadershipRuntime> leadership, ObjectProvider<JobsRuntime> jobs) {
 		return new GuardPostProcessor(LeaderElected.class, context,
 				(method, attributes) -> new RoleLease(attributes.apply("value"), leadership.getObject().candidacies(),
-						Optional.ofNullable(runtime.getIfAvailable()).map((member) -> member.node().coordination())));
+						Optional.ofNullable(jobs.getIfAvailable()).map(JobsRuntime::coordination)));
 	}
 
 	@Bean

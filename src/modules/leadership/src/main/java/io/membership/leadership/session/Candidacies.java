@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
+import io.membership.jobs.guard.Lease;
 import io.membership.leadership.Consistency;
 import io.membership.leadership.Leadership;
 import io.membership.leadership.VotersUnavailableException;
 import io.membership.leadership.table.CommandCodec;
 import io.membership.leadership.table.Session;
-import io.membership.spring.guard.Lease;
 import org.jspecify.annotations.Nullable;
 
 /** The roles for which this member is a candidate. Each role is a lock. */

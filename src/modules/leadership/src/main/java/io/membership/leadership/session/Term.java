@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-import io.membership.spring.guard.Lease;
+import io.membership.jobs.guard.Lease;
 
 /**
  * One period in which this member holds a role, with the guarded calls that run in it.

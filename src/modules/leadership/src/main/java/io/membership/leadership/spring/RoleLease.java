@@ -3,9 +3,9 @@ package io.membership.leadership.spring;
 import java.time.Instant;
 import java.util.Optional;
 
-import io.membership.coordination.Coordination;
+import io.membership.jobs.Coordination;
+import io.membership.jobs.guard.Lease;
 import io.membership.leadership.session.Candidacies;
-import io.membership.spring.guard.Lease;
 
 /** A role, which is the lease behind {@code @LeaderElected}. */
 public final class RoleLease implements Lease {

@@ -14,10 +14,10 @@ import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.cluster.Cluster;
+import io.membership.jobs.OnOwner;
 import io.membership.leadership.LeaderElected;
 import io.membership.leadership.Leadership;
 import io.membership.leadership.voter.VoterRunner;
-import io.membership.spring.OnOwner;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberJoinedEvent;
 

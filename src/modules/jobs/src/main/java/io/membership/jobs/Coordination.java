@@ -1,0 +1,181 @@
+package io.membership.jobs;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+import io.membership.Membership;
+import io.membership.Subscription;
+import io.membership.runtime.Mailbox;
+import io.membership.runtime.MailboxMetrics;
+import io.membership.runtime.Subscribers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Derives coordination state from one member's view of the cluster: whether there is a
+ * {@link Quorum}, whether the cluster has split, and which members are the
+ * {@link Owners}. Polls once per second on the member's event loop. Works with either
+ * protocol. Thread-safe.
+ *
+ * @since 0.1.0
+ */
+public final class Coordination {
+
+	/** The polling interval. */
+	static final Duration INTERVAL = Duration.ofSeconds(1);
+
+	private static final int WAITING_EVENTS = 1000;
+
+	private final Membership membership;
+
+	private final QuorumConfig config;
+
+	private final Subscribers<CoordinationEvent> subscribers;
+
+	private final Quorum quorum = new Quorum(this::status);
+
+	private final Demand demand = new Demand();
+
+	private final Owners owners;
+
+	private volatile @Nullable Poller poller;
+
+	private Coordination(Membership membership, QuorumConfig config) {
+		this.membership = membership;
+		this.config = config;
+		this.owners = new Owners(membership, this.quorum, this.demand, this::withoutQuorum, Map.of());
+		this.subscribers = new Subscribers<>(Mailbox.Limits.of(WAITING_EVENTS), new LatestState(), new MailboxMetrics(),
+				(work) -> membership.runtime().blocking().execute(work), () -> membership.runtime().nanoTime());
+	}
+
+	/**
+	 * Creates the coordination for a member.
+	 * @param membership the member
+	 * @param config when the member has a quorum
+	 * @return the coordination, to be {@linkplain #start() started}
+	 */
+	public static Coordination of(Membership membership, QuorumConfig config) {
+		return new Coordination(membership, config);
+	}
+
+	/**
+	 * Starts polling. Call this after each start of the member; polling stops when the
+	 * member is shut down.
+	 * @throws IllegalStateException if the member was not started
+	 */
+	public void start() {
+		Poller started = new Poller(this.membership, this.config, this.demand, this.subscribers::publish);
+		this.poller = started;
+		started.start();
+	}
+
+	/**
+	 * Returns the quorum.
+	 * @return the quorum as this member sees it
+	 */
+	public Quorum quorum() {
+		return this.quorum;
+	}
+
+	/**
+	 * Returns the assignment of keys to members.
+	 * @return the owners as this member sees them
+	 */
+	public Owners owners() {
+		return this.owners;
+	}
+
+	/**
+	 * Registers this member as a candidate for a job that one member should run. Only
+	 * candidates can own it, which excludes other applications and older versions that do
+	 * not have the job.
+	 * @param key the name of the job, the same on all members
+	 * @return the job; the same object for the same key
+	 * @throws IllegalArgumentException if this member has 1,000 jobs already
+	 */
+	public Job job(String key) {
+		if (this.demand.jobs.size() >= MemberReports.MAX_JOBS && !this.demand.jobs.containsKey(key)) {
+			throw new IllegalArgumentException("A member can have " + MemberReports.MAX_JOBS + " jobs at most");
+		}
+		Job job = this.demand.jobs.computeIfAbsent(key, (name) -> new Job(name, () -> this.poller));
+		this.demand.requireReports();
+		return job;
+	}
+
+	/**
+	 * Returns the jobs for which this member is a candidate.
+	 * @return the jobs, sorted by key
+	 */
+	public List<Job> jobs() {
+		return List.copyOf(this.demand.jobs.values());
+	}
+
+	/**
+	 * Records on all members that a scheduled task has started, so that its next owner
+	 * does not repeat the run.
+	 * @param task the name of the task, the same on all members
+	 * @param scheduled the time for which the run was scheduled; kept to the millisecond
+	 */
+	public void recordRun(String task, Instant scheduled) {
+		this.demand.lastRuns.record(MemberReports.hash(task), scheduled.toEpochMilli());
+		this.demand.requireReports();
+		Poller current = this.poller;
+		if (current != null) {
+			current.reportSoon();
+		}
+	}
+
+	/**
+	 * Returns the latest time that any member has {@linkplain #recordRun recorded} for a
+	 * task. The times are kept in memory, so they are lost when all members have stopped.
+	 * They are replicated from the first use of this method, a job or an owner.
+	 * @param task the name of the task
+	 * @return the time; empty if this member knows of no run
+	 */
+	public Optional<Instant> lastRun(String task) {
+		this.demand.requireReports();
+		return Optional.ofNullable(this.demand.lastRuns.get(MemberReports.hash(task))).map(Instant::ofEpochMilli);
+	}
+
+	/**
+	 * Adds a listener whose events are buffered until {@link Subscription#resume()}. It
+	 * is called off the event loop, with one event at a time. If too many are pending,
+	 * later states replace earlier ones.
+	 * @param listener receives the events
+	 * @return resumes and ends the subscription
+	 */
+	public Subscription subscribePaused(Consumer<CoordinationEvent> listener) {
+		return this.subscribers.add(listener.getClass().getName(), listener, true);
+	}
+
+	private Set<String> withoutQuorum() {
+		Poller current = this.poller;
+		return (current != null) ? current.withoutQuorum() : Set.of();
+	}
+
+	private QuorumStatus status() {
+		Poller current = this.poller;
+		return (current != null) ? current.status() : QuorumStatus.UNKNOWN;
+	}
+
+	/** Keeps the latest state for a listener that is stuck. */
+	private static final class LatestState implements Mailbox.Rule<CoordinationEvent> {
+
+		@Override
+		public @Nullable Object key(CoordinationEvent event) {
+			return (event instanceof CoordinationEvent.QuorumChanged
+					|| event instanceof CoordinationEvent.CandidatesChanged) ? event.getClass() : null;
+		}
+
+		@Override
+		public CoordinationEvent merge(CoordinationEvent first, CoordinationEvent last) {
+			return last;
+		}
+
+	}
+
+}

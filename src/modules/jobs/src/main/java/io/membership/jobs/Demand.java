@@ -1,0 +1,29 @@
+package io.membership.jobs;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/**
+ * What the application has asked the coordination for. Outlives the runs of the member.
+ * Thread-safe.
+ */
+final class Demand {
+
+	final Map<String, Job> jobs = new ConcurrentSkipListMap<>();
+
+	final LastRuns lastRuns = new LastRuns();
+
+	private volatile boolean needsReports;
+
+	/** A member that uses neither jobs nor owners opens no channel. */
+	boolean needsReports() {
+		return this.needsReports;
+	}
+
+	void requireReports() {
+		if (!this.needsReports) {
+			this.needsReports = true;
+		}
+	}
+
+}

@@ -1,0 +1,239 @@
+package io.membership.jobs;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
+
+import io.membership.ClusterMember;
+import io.membership.Membership;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannel;
+import io.membership.runtime.StableHash;
+import io.membership.wire.ByteReader;
+import io.membership.wire.ByteWriter;
+import io.membership.wire.WireException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What each member reports about itself, so that all members choose the same owners: its
+ * quorum, its jobs, and which of them it is running. A member writes only its own report,
+ * and the higher version wins. Confined to the event loop, except for {@link #of}. <pre>
+ *  01 | count, (task, time of the last run)... | (member, run id, version, quorum, count, (job, running)...)...
+ * </pre>
+ */
+final class MemberReports implements ReplicatedState {
+
+	/** Maximum number of jobs per member. */
+	static final int MAX_JOBS = 1000;
+
+	private static final int FORMAT = 1;
+
+	private static final int MAX_NAME_BYTES = 255;
+
+	/** Maximum number of reports that wait for their member to appear. */
+	private static final int MAX_EARLY = 256;
+
+	/** Maximum tolerated clock skew between two members. */
+	private static final Duration CLOCK_SKEW = Duration.ofDays(1);
+
+	private static final List<QuorumState> STATES = List.of(QuorumState.FORMING, QuorumState.PRESENT, QuorumState.LOST);
+
+	/**
+	 * The report of one member.
+	 *
+	 * @param runId the run of the member that wrote it
+	 * @param version a time in epoch milliseconds that increases with each change
+	 * @param quorum its quorum, without the grace period
+	 * @param jobs whether it is running each of its jobs, by the hash of the key
+	 */
+	record Report(long runId, long version, QuorumState quorum, SortedMap<Long, Boolean> jobs) {
+	}
+
+	private final Membership membership;
+
+	private final LastRuns lastRuns;
+
+	private final Map<String, Report> reports = new ConcurrentSkipListMap<>();
+
+	/** Reports that arrived before their member. They are not passed on. */
+	private final Map<String, Report> early = new HashMap<>();
+
+	private final Set<String> members = new HashSet<>();
+
+	private @Nullable Report own;
+
+	/** The version that the next own report must exceed. */
+	private long version;
+
+	MemberReports(Membership membership, LastRuns lastRuns) {
+		this.membership = membership;
+		this.lastRuns = lastRuns;
+	}
+
+	static long hash(String name) {
+		return StableHash.of(name);
+	}
+
+	/** Returns the report of a member's current run, if there is one. Thread-safe. */
+	@Nullable Report of(ClusterMember member) {
+		Report report = this.reports.get(member.name());
+		// memberlist's protocol does not announce run ids
+		boolean current = report != null && member.channels()
+				&& (member.runId() == 0 || member.runId() == report.runId());
+		return current ? report : null;
+	}
+
+	/** Returns the names of the members that report that they have no quorum. */
+	Set<String> withoutQuorum(List<ClusterMember> listed) {
+		return listed.stream().filter((member) -> {
+			Report report = of(member);
+			return report != null && report.quorum() != QuorumState.PRESENT;
+		}).map(ClusterMember::name).collect(Collectors.toUnmodifiableSet());
+	}
+
+	/**
+	 * Broadcasts what has changed.
+	 * @param release whether to report that runs have ended. Without it, a frequent job
+	 * would cause a broadcast for each run
+	 */
+	void send(StateChannel channel, QuorumState quorum, Collection<Job> jobs, boolean release) {
+		Report before = this.own;
+		SortedMap<Long, Boolean> running = new TreeMap<>();
+		if (before != null && !release) {
+			running.putAll(before.jobs());
+		}
+		jobs.forEach((job) -> running.merge(hash(job.key()), job.isRunning(), Boolean::logicalOr));
+		Map<String, Report> changed = Map.of();
+		if (before == null || before.version() < this.version || before.quorum() != quorum
+				|| !before.jobs().equals(running)) {
+			this.version = Math.max(this.version + 1, now());
+			this.own = new Report(this.membership.runId(), this.version, quorum, running);
+			changed = Map.of(this.membership.name(), this.own);
+			this.reports.putAll(changed);
+		}
+		Map<Long, Long> runs = this.lastRuns.takeUnsent();
+		if (!changed.isEmpty() || !runs.isEmpty()) {
+			channel.broadcast(encode(runs, changed));
+		}
+	}
+
+	@Override
+	public byte[] snapshot() {
+		return encode(this.lastRuns.all(), this.reports);
+	}
+
+	private static byte[] encode(Map<Long, Long> runs, Map<String, Report> reports) {
+		ByteWriter out = new ByteWriter().u8(FORMAT).number(runs.size());
+		runs.forEach((task, time) -> out.number(task).number(time));
+		reports.forEach((member, report) -> {
+			out.text(member).number(report.runId()).number(report.version());
+			out.u8(STATES.indexOf(report.quorum())).number(report.jobs().size());
+			report.jobs().forEach((job, running) -> out.number(job).u8(running ? 1 : 0));
+		});
+		return out.toByteArray();
+	}
+
+	/** The channel logs and counts the exceptions. */
+	@Override
+	public void merge(byte[] change) {
+		long latest = now() + CLOCK_SKEW.toMillis();
+		int future = 0;
+		try {
+			ByteReader in = new ByteReader(change, 0);
+			if (in.u8() != FORMAT) {
+				throw new IllegalArgumentException("Unknown format of the reports of other members");
+			}
+			for (int left = in.count(LastRuns.CAPACITY); left > 0; left--) {
+				long task = in.number();
+				long time = in.number();
+				if (Long.compareUnsigned(time, latest) > 0) {
+					future++;
+				}
+				else {
+					this.lastRuns.merge(task, time);
+				}
+			}
+			while (!in.isAtEnd()) {
+				String member = in.text(MAX_NAME_BYTES);
+				Report report = read(in);
+				if (Long.compareUnsigned(report.version(), latest) > 0) {
+					future++;
+				}
+				else {
+					merge(member, report);
+				}
+			}
+		}
+		catch (WireException ex) {
+			throw new IllegalArgumentException("Malformed reports of other members: " + ex.getMessage(), ex);
+		}
+		if (future > 0) {
+			throw new IllegalArgumentException("Ignored " + future
+					+ " reports of other members that are dated more than a day ahead; synchronize the clocks");
+		}
+	}
+
+	private static Report read(ByteReader in) throws WireException {
+		long runId = in.number();
+		long version = in.number();
+		QuorumState quorum = STATES.get(in.count(STATES.size() - 1));
+		SortedMap<Long, Boolean> jobs = new TreeMap<>();
+		for (int left = in.count(MAX_JOBS); left > 0; left--) {
+			jobs.put(in.number(), in.u8() != 0);
+		}
+		return new Report(runId, version, quorum, jobs);
+	}
+
+	private void merge(String member, Report report) {
+		if (member.equals(this.membership.name())) {
+			// from a run before the clock was set back, or forged: the next one wins
+			if (!report.equals(this.own) && report.version() >= this.version) {
+				this.version = report.version() + 1;
+			}
+		}
+		else if (this.members.contains(member)) {
+			this.reports.merge(member, report, MemberReports::newer);
+		}
+		else {
+			if (this.early.size() >= MAX_EARLY) {
+				// state exchanges recover them
+				this.early.clear();
+			}
+			this.early.merge(member, report, MemberReports::newer);
+		}
+	}
+
+	private static Report newer(Report known, Report received) {
+		return (received.version() > known.version()) ? received : known;
+	}
+
+	@Override
+	public void memberChanged(ClusterMember member, boolean known) {
+		if (member.name().equals(this.membership.name())) {
+			return;
+		}
+		if (!known || member.hasLeft()) {
+			this.members.remove(member.name());
+			this.reports.remove(member.name());
+			return;
+		}
+		this.members.add(member.name());
+		Report report = this.early.remove(member.name());
+		if (report != null) {
+			merge(member.name(), report);
+		}
+	}
+
+	private long now() {
+		return this.membership.runtime().wallClock().toEpochMilli();
+	}
+
+}

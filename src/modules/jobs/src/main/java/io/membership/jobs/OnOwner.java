@@ -1,0 +1,52 @@
+package io.membership.jobs;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Restricts a method to the member that owns a key; on other members, calls do nothing.
+ * The owner is chosen among the members that have a method with this key, so other
+ * applications in the cluster are never selected. Use it for scheduled methods that only
+ * one instance of an application should run: <pre class="code">
+ * &#64;OnOwner("billing") &#64;Scheduled(cron = "0 0 2 * * *") void bill()
+ * </pre> The method must return {@code void}, and neither it nor its class may be final.
+ * It must not be private or static.
+ * <p>
+ * A scheduled run that no member could start, for example during startup or a failover,
+ * runs late unless {@link #skipIfMissed()} is set. Direct calls are never deferred. The
+ * job does not move while a call is running, and a shutdown waits for the call. During a
+ * network partition, each side runs the job, unless {@code membership.quorum.size} is
+ * set. If the member loses that quorum, the call is interrupted. Use
+ * {@code @LeaderElected} if runs must never overlap. With
+ * {@code membership.enabled=false}, the annotation has no effect.
+ * <p>
+ * A Kotlin {@code suspend} function is guarded until its coroutine ends, and is canceled
+ * instead of interrupted.
+ * <p>
+ * Can also be used as a meta-annotation.
+ *
+ * @since 0.1.0
+ */
+@Documented
+@Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
+@Retention(RetentionPolicy.RUNTIME)
+public @interface OnOwner {
+
+	/**
+	 * The key, such as the name of the job; may contain placeholders. Methods with
+	 * different keys can run on different members.
+	 * @return the key, the same on all members
+	 */
+	String value();
+
+	/**
+	 * Whether to skip a scheduled run that no member could start on time, for example
+	 * during startup or a failover. By default, it runs late.
+	 * @return {@code true} to wait for the next trigger instead
+	 */
+	boolean skipIfMissed() default false;
+
+}

@@ -1,0 +1,127 @@
+package io.membership.jobs;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+import io.membership.ClusterMember;
+import io.membership.Membership;
+
+/**
+ * Assigns keys to members, for work that only one or a few of them should do. Members
+ * with the same view compute the same owners. A member that reports that it has no quorum
+ * owns nothing. Ownership is advisory: after a membership change, two members can both
+ * consider themselves the owner for a few seconds, and each side of a partition that has
+ * a quorum assigns all keys. Use a lock where work must never run twice. Thread-safe and
+ * non-blocking.
+ *
+ * @since 0.1.0
+ */
+public final class Owners {
+
+	/** Oldest first; members that do not announce their start follow, by name. */
+	private static final Comparator<ClusterMember> BY_AGE = Comparator.comparingLong(Owners::start)
+		.thenComparing(ClusterMember::name);
+
+	private final Membership membership;
+
+	private final Quorum quorum;
+
+	private final Demand demand;
+
+	private final Supplier<Set<String>> withoutQuorum;
+
+	private final Map<String, String> tags;
+
+	private volatile Rendezvous assignment = Rendezvous.among(List.of());
+
+	Owners(Membership membership, Quorum quorum, Demand demand, Supplier<Set<String>> withoutQuorum,
+			Map<String, String> tags) {
+		this.membership = membership;
+		this.quorum = quorum;
+		this.demand = demand;
+		this.withoutQuorum = withoutQuorum;
+		this.tags = tags;
+	}
+
+	/**
+	 * Restricts ownership to members with the given tags, which requires Serf's protocol.
+	 * @param required the tags that an owner must have
+	 * @return a view limited to those members; keep it, because it caches the assignment
+	 */
+	public Owners withTags(Map<String, String> required) {
+		return new Owners(this.membership, this.quorum, this.demand, this.withoutQuorum, Map.copyOf(required));
+	}
+
+	/**
+	 * Returns the owner of a key.
+	 * @param key any text, the same on all members
+	 * @return the owner; empty if this member has no quorum, or none has the tags
+	 */
+	public Optional<ClusterMember> owner(String key) {
+		return hasQuorum() ? assignment().owner(key) : Optional.empty();
+	}
+
+	/**
+	 * Returns several owners of a key, for example for replicas.
+	 * @param key any text, the same on all members
+	 * @param count the number of owners
+	 * @return the owners, in order of preference; fewer if there are not enough members,
+	 * and none if this member has no quorum
+	 */
+	public List<ClusterMember> owners(String key, int count) {
+		if (count < 0) {
+			throw new IllegalArgumentException("The number of owners is " + count + "; use 0 or more");
+		}
+		return hasQuorum() ? assignment().owners(key, count) : List.of();
+	}
+
+	/**
+	 * Returns whether this member owns a key.
+	 * @param key any text, the same on all members
+	 * @return {@code true} if it is the owner and has a quorum
+	 */
+	public boolean isOwner(String key) {
+		Optional<ClusterMember> owner = owner(key);
+		return owner.isPresent() && isSelf(owner.get());
+	}
+
+	/**
+	 * Returns the candidate that has been running longest, according to each member's own
+	 * clock. Only members with an open channel, such as those that use this class,
+	 * announce their start time. The others follow, sorted by name.
+	 * @return the oldest member; empty if this member has no quorum, or none has the tags
+	 */
+	public Optional<ClusterMember> oldest() {
+		return hasQuorum() ? assignment().candidates().stream().min(BY_AGE) : Optional.empty();
+	}
+
+	private boolean hasQuorum() {
+		this.demand.requireReports();
+		return this.quorum.isPresent();
+	}
+
+	/** Rebuilds the assignment at most once for each change of the membership. */
+	private Rendezvous assignment() {
+		List<ClusterMember> members = this.membership.allMembers();
+		Rendezvous current = this.assignment;
+		Set<String> excluded = this.withoutQuorum.get();
+		if (!current.isOf(members, excluded)) {
+			current = new Rendezvous(members, this.tags, excluded);
+			this.assignment = current;
+		}
+		return current;
+	}
+
+	private boolean isSelf(ClusterMember member) {
+		return member.name().equals(this.membership.name());
+	}
+
+	private static long start(ClusterMember member) {
+		return (member.runId() > 0) ? member.runId() : Long.MAX_VALUE;
+	}
+
+}

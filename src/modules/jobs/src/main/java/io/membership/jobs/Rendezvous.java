@@ -1,0 +1,100 @@
+package io.membership.jobs;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+import io.membership.ClusterMember;
+import io.membership.runtime.StableHash;
+
+/**
+ * Assigns keys to the members of one view by rendezvous hashing (Thaler and Ravishankar,
+ * 1998): each member gets a score from its name and the key, and the highest score wins.
+ * Members with the same view therefore choose the same owner, and a member that joins or
+ * leaves moves only its own keys. Immutable.
+ */
+final class Rendezvous {
+
+	private final List<ClusterMember> view;
+
+	private final Set<String> excluded;
+
+	/**
+	 * Sorted by name, which breaks ties. Wrapped once, so that lookups do not allocate.
+	 */
+	private final List<Optional<ClusterMember>> candidates;
+
+	private final long[] nameHashes;
+
+	/**
+	 * Prepares the assignment. Only members that are alive own keys, so a leaving member
+	 * hands its keys over.
+	 * @param view all known members
+	 * @param tags tags that an owner must have
+	 * @param excluded names of members that own nothing
+	 */
+	Rendezvous(List<ClusterMember> view, Map<String, String> tags, Set<String> excluded) {
+		this(view, excluded, (member) -> isEligible(member, tags) && !excluded.contains(member.name()));
+	}
+
+	private Rendezvous(List<ClusterMember> view, Set<String> excluded, Predicate<ClusterMember> filter) {
+		List<ClusterMember> eligible = view.stream()
+			.filter(filter)
+			.sorted(Comparator.comparing(ClusterMember::name))
+			.toList();
+		this.view = view;
+		this.excluded = excluded;
+		this.candidates = eligible.stream().map(Optional::of).toList();
+		this.nameHashes = eligible.stream().mapToLong((member) -> StableHash.of(member.name())).toArray();
+	}
+
+	/** Assigns keys to the given members, whatever their status. */
+	static Rendezvous among(List<ClusterMember> candidates) {
+		return new Rendezvous(candidates, Set.of(), (member) -> true);
+	}
+
+	private static boolean isEligible(ClusterMember member, Map<String, String> tags) {
+		return member.status().isAliveOrSuspect() && member.tags().entrySet().containsAll(tags.entrySet());
+	}
+
+	/** Returns whether this was built from these very objects. */
+	@SuppressWarnings("ReferenceEquality")
+	boolean isOf(List<ClusterMember> members, Set<String> names) {
+		return this.view == members && this.excluded == names;
+	}
+
+	/** Returns the members that can own a key, sorted by name. */
+	List<ClusterMember> candidates() {
+		return this.candidates.stream().map(Optional::orElseThrow).toList();
+	}
+
+	Optional<ClusterMember> owner(String key) {
+		long keyHash = StableHash.of(key);
+		int best = -1;
+		long highest = Long.MIN_VALUE;
+		for (int i = 0; i < this.nameHashes.length; i++) {
+			long score = StableHash.of(keyHash, this.nameHashes[i]);
+			if (score > highest || best < 0) {
+				highest = score;
+				best = i;
+			}
+		}
+		return (best >= 0) ? this.candidates.get(best) : Optional.empty();
+	}
+
+	/** Returns up to {@code count} owners, in order of preference. */
+	List<ClusterMember> owners(String key, int count) {
+		long keyHash = StableHash.of(key);
+		return IntStream.range(0, this.nameHashes.length)
+			.boxed()
+			.sorted(Comparator.<Integer>comparingLong((i) -> StableHash.of(keyHash, this.nameHashes[i])).reversed())
+			.limit(count)
+			.map((i) -> this.candidates.get(i).orElseThrow())
+			.toList();
+	}
+
+}

@@ -1,0 +1,37 @@
+package io.membership.jobs.autoconfigure;
+
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.spring.lifecycle.MembershipLifecycle;
+import io.membership.spring.lifecycle.MembershipTransportLifecycle;
+
+/** Starts the coordination after each start of the member. It stops with the member. */
+final class JobsLifecycle extends MembershipLifecycle {
+
+	private final JobsRuntime runtime;
+
+	private volatile boolean started;
+
+	JobsLifecycle(JobsRuntime runtime) {
+		super(MembershipTransportLifecycle.PHASE + 1);
+		this.runtime = runtime;
+	}
+
+	@Override
+	public void start() {
+		this.runtime.coordination().start();
+		this.started = true;
+	}
+
+	@Override
+	protected CompletableFuture<?> end() {
+		this.started = false;
+		return CompletableFuture.completedFuture(null);
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.started;
+	}
+
+}

@@ -1,0 +1,19 @@
+package io.membership.jobs.autoconfigure;
+
+import io.membership.Internal;
+import io.membership.jobs.Coordination;
+import io.membership.spring.LocalNode;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+
+/**
+ * The coordination of the local member. Infrastructure injects it instead of the beans
+ * that applications inject, so that a test can replace those with mocks.
+ *
+ * @param node the local member
+ * @param coordination its quorum, owners and jobs
+ */
+@Internal
+public record JobsRuntime(LocalNode node, Coordination coordination) implements AopInfrastructureBean {
+
+}

@@ -1,0 +1,132 @@
+package io.membership.jobs.autoconfigure;
+
+import io.membership.jobs.Coordination;
+import io.membership.jobs.OnOwner;
+import io.membership.jobs.Owners;
+import io.membership.jobs.Quorum;
+import io.membership.jobs.QuorumConfig;
+import io.membership.jobs.actuate.JobMeters;
+import io.membership.jobs.actuate.JobsEndpointContributor;
+import io.membership.jobs.actuate.QuorumHealthIndicator;
+import io.membership.jobs.event.CoordinationEventPublisher;
+import io.membership.jobs.guard.GuardPostProcessor;
+import io.membership.jobs.guard.JobLease;
+import io.membership.spring.autoconfigure.ClusterRuntime;
+import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.autoconfigure.MembershipProperties;
+import io.membership.spring.autoconfigure.actuate.ClusterNameTag;
+import io.membership.spring.lifecycle.MemberLeave;
+import io.micrometer.core.instrument.MeterRegistry;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+
+/**
+ * Auto-configuration for {@link OnOwner}, {@link Owners} and the {@link Quorum}.
+ *
+ * @since 0.1.0
+ */
+@AutoConfiguration(after = MembershipAutoConfiguration.class,
+		afterName = { "org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration",
+				"org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration" },
+		beforeName = "org.springframework.boot.health.autoconfigure.contributor.HealthContributorAutoConfiguration")
+@ConditionalOnBooleanProperty(name = "membership.enabled", matchIfMissing = true)
+@ConditionalOnSingleCandidate(ClusterRuntime.class)
+@EnableConfigurationProperties(QuorumProperties.class)
+public final class MembershipJobsAutoConfiguration {
+
+	@Bean
+	@ConditionalOnMissingBean
+	JobsRuntime membershipJobsRuntime(ClusterRuntime runtime, QuorumProperties properties,
+			ObjectProvider<MemberLeave> leaves) {
+		Coordination coordination = Coordination.of(runtime.node().membership(),
+				new QuorumConfig(properties.size(), properties.grace()));
+		// once this member has left, another one would start the jobs that it is still
+		// running
+		leaves.ifAvailable((leave) -> leave.postponeIf(() -> !coordination.jobs().isEmpty()));
+		return new JobsRuntime(runtime.node(), coordination);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	JobsLifecycle membershipJobsLifecycle(JobsRuntime runtime) {
+		return new JobsLifecycle(runtime);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	Quorum membershipQuorum(JobsRuntime runtime) {
+		return runtime.coordination().quorum();
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	Owners membershipOwners(JobsRuntime runtime) {
+		return runtime.coordination().owners();
+	}
+
+	/**
+	 * Defined in every context, because a parent's post-processors do not apply to a
+	 * child's beans.
+	 */
+	@Bean
+	static GuardPostProcessor membershipOnOwnerGuard(ApplicationContext context, ObjectProvider<JobsRuntime> runtimes) {
+		return new GuardPostProcessor(OnOwner.class, context, (method, attributes) -> {
+			JobsRuntime runtime = runtimes.getObject();
+			return new JobLease(attributes.apply("value"), runtime.coordination(), runtime.node());
+		});
+	}
+
+	@Bean
+	@Lazy(false)
+	@ConditionalOnMissingBean
+	CoordinationEventPublisher membershipCoordinationEventPublisher(ApplicationContext context, JobsRuntime runtime) {
+		return new CoordinationEventPublisher(context, runtime.node(), runtime.coordination());
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	JobsEndpointContributor membershipJobsEndpointContributor(JobsRuntime runtime) {
+		return new JobsEndpointContributor(runtime.coordination());
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(HealthIndicator.class)
+	@ConditionalOnBooleanProperty("membership.quorum.readiness")
+	static class Health {
+
+		@Bean
+		@ConditionalOnMissingBean
+		QuorumHealthIndicator membershipQuorumHealthIndicator(JobsRuntime runtime) {
+			return new QuorumHealthIndicator(runtime.coordination().quorum());
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(MeterRegistry.class)
+	@ConditionalOnBean(MeterRegistry.class)
+	static class Metrics {
+
+		@Bean
+		@ConditionalOnMissingBean
+		JobMeters membershipJobMeters(JobsRuntime runtime, ObjectProvider<GuardPostProcessor> guards,
+				MembershipProperties properties) {
+			return new JobMeters(runtime.coordination().quorum(), guards.stream().toList(),
+					ClusterNameTag.of(properties));
+		}
+
+	}
+
+}

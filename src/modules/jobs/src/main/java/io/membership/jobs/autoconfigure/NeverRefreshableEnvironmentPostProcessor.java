@@ -1,0 +1,20 @@
+package io.membership.jobs.autoconfigure;
+
+import io.membership.spring.autoconfigure.NeverRefreshable;
+
+import org.springframework.boot.EnvironmentPostProcessor;
+import org.springframework.boot.SpringApplication;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/**
+ * Excludes {@link QuorumProperties} from Spring Cloud's refresh, which cannot rebind a
+ * record.
+ */
+final class NeverRefreshableEnvironmentPostProcessor implements EnvironmentPostProcessor {
+
+	@Override
+	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
+		NeverRefreshable.add(environment, application.getClassLoader(), QuorumProperties.class.getName());
+	}
+
+}

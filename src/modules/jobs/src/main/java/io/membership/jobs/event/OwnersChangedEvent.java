@@ -1,0 +1,39 @@
+package io.membership.jobs.event;
+
+import java.util.List;
+
+import io.membership.ClusterMember;
+import io.membership.jobs.Owners;
+import io.membership.spring.LocalNode;
+
+/**
+ * Published when keys may have different {@link Owners}: at startup, and within a second
+ * after a candidate has joined, has gone or has changed its tags, or the local member has
+ * lost or regained its quorum. Ask {@link Owners} again for the keys that you use, or for
+ * the oldest member.
+ *
+ * @since 0.1.0
+ */
+public final class OwnersChangedEvent extends CoordinationApplicationEvent {
+
+	private final List<ClusterMember> candidates;
+
+	OwnersChangedEvent(LocalNode source, List<ClusterMember> candidates) {
+		super(source);
+		this.candidates = candidates;
+	}
+
+	/**
+	 * Returns the members that can own keys. Their names and tags are untrusted text.
+	 * @return the members, sorted by name; empty if the local member has no quorum
+	 */
+	public List<ClusterMember> getCandidates() {
+		return this.candidates;
+	}
+
+	@Override
+	public String toString() {
+		return "OwnersChangedEvent[" + this.candidates + "]";
+	}
+
+}

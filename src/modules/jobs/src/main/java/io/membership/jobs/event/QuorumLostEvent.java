@@ -1,0 +1,34 @@
+package io.membership.jobs.event;
+
+import io.membership.jobs.QuorumStatus;
+import io.membership.spring.LocalNode;
+
+/**
+ * Published when the local member no longer sees enough of its cluster, or has begun to
+ * leave. Stop work that only one part of a split cluster may do.
+ *
+ * @since 0.1.0
+ */
+public final class QuorumLostEvent extends CoordinationApplicationEvent {
+
+	private final QuorumStatus status;
+
+	QuorumLostEvent(LocalNode source, QuorumStatus status) {
+		super(source);
+		this.status = status;
+	}
+
+	/**
+	 * Returns what the member sees.
+	 * @return the number of members that answer, and how many must
+	 */
+	public QuorumStatus getStatus() {
+		return this.status;
+	}
+
+	@Override
+	public String toString() {
+		return "QuorumLostEvent[" + this.status + "]";
+	}
+
+}

@@ -1,0 +1,339 @@
+package io.membership.jobs;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+import ch.qos.logback.classic.Level;
+import io.membership.ClusterMember;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.RecordedLog;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+/** Jobs of instances that never return under their names. */
+class JobTests {
+
+	private static final Duration MINUTE = Duration.ofMinutes(1);
+
+	private static final Duration STEP = Duration.ofMillis(250);
+
+	private static final List<String> KEYS = IntStream.range(0, 12).mapToObj((i) -> "job-" + i).toList();
+
+	private Coordinations coordinations = new Coordinations(QuorumConfig.DEFAULT);
+
+	private SimulatedCluster cluster = SimulatedCluster.of(0).start();
+
+	@Test
+	void aSingleInstanceRunsItsJobsImmediately() {
+		start(1, 1);
+		assertThat(allRunOnce(this.cluster.members())).isTrue();
+	}
+
+	@Test
+	void aSingleInstanceWhoseSeedsLeadOnlyToItselfRunsItsJobs() {
+		register(this.cluster.start("alone", (config) -> config
+			.withMemberlist((gossip) -> gossip.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946"))))));
+		assertThat(this.cluster.member(1).joinAddress()).isEqualTo("10.0.0.1:7946");
+		awaitOwners(this.cluster.members(), 15);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2 })
+	void theSurvivorOfTwoTakesOverWithinSecondsOfAKill(int killed) {
+		start(2, 1);
+		this.cluster.member(killed).crash();
+		awaitOwners(this.cluster.running(), 5);
+	}
+
+	@Test
+	void aMemberThatRestartsWhileItsOnlyPeerIsDownRunsTheJobsAfterTheGracePeriodAndWarns() {
+		List<String> seeds = List.of("10.0.0.1:7946", "10.0.0.2:7946");
+		SimulatedMember a = add("a", seeds);
+		SimulatedMember b = add("b", seeds);
+		awaitOwners(this.cluster.members(), 5);
+		b.stop();
+		a.stop();
+		try (RecordedLog log = new RecordedLog(Poller.class.getName())) {
+			a.start();
+			register(a);
+			this.cluster.advance(Duration.ofSeconds(9));
+			assertThat(KEYS).allSatisfy((key) -> assertThat(runners(key)).isEmpty());
+			awaitOwners(List.of(a), 2);
+			this.cluster.advance(MINUTE.multipliedBy(5));
+			assertThat(log.at(Level.WARN)).singleElement().asString().contains("no other member through its seeds");
+		}
+	}
+
+	@Test
+	void theGreenInstancesTakeOverWhenTheBlueHostsAreSwitchedOff() {
+		start(3, 1);
+		List<SimulatedMember> blue = List.copyOf(this.cluster.members());
+		IntStream.range(0, 3).forEach((i) -> add("green-" + i));
+		watch(60);
+		blue.forEach(this::loseHost);
+		awaitOwners(this.cluster.running(), 45);
+	}
+
+	@Test
+	void aRollingUpdateAndScalingNeverRunAJobTwice() {
+		start(3, 1);
+		for (int i = 0; i < 6; i++) {
+			add("new-" + i);
+			watch(5);
+			if (i < 3) {
+				this.cluster.running().get(0).stop();
+			}
+			awaitOwners(this.cluster.running(), 3);
+		}
+		while (this.cluster.running().size() > 1) {
+			this.cluster.running().get(0).stop();
+			awaitOwners(this.cluster.running(), 3);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2 })
+	void theSurvivorOfTwoTakesOverWhenTheHostOfTheOtherDies(int lost) {
+		start(2, 1);
+		loseHost(this.cluster.member(lost));
+		awaitOwners(this.cluster.running(), 20);
+	}
+
+	/** As behind a TCP proxy, which hides the exit from the exit watch. */
+	@Test
+	void theSurvivorOfTwoTakesOverAfterAnExitThatIsNotConfirmed() {
+		this.cluster = SimulatedCluster.of(2)
+			.settings((config) -> config
+				.withMemberlist((gossip) -> gossip.withProbe((probe) -> probe.withExitWatch(false))))
+			.start();
+		this.cluster.members().forEach(this::register);
+		awaitOwners(this.cluster.members(), 5);
+		SimulatedMember older = this.cluster.member(1);
+		older.crash();
+		awaitOwners(this.cluster.running(), 20);
+		assertThat(this.cluster.member(2).cluster().member(older.name()).orElseThrow().failureConfirmed()).isFalse();
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3 })
+	void aMajorityPreventsDoubleRunsWhenOneMemberIsCutOffAfterAnother(long seed) {
+		this.coordinations = new Coordinations(QuorumConfig.DEFAULT.withSize(2));
+		start(3, seed);
+		this.cluster.partition(this.cluster.member(1));
+		watch(90);
+		this.cluster.heal();
+		this.cluster.partition(this.cluster.member(2));
+		watch(180);
+		assertThat(allRunOnce(List.of(this.cluster.member(1), this.cluster.member(3)))).isTrue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3, 4, 5 })
+	void theOnlySeedIsFoundBeforeItRunsJobsHoweverLongItWasDown(long seed) {
+		this.cluster = SimulatedCluster.of(0).seed(seed).start();
+		List.of("a", "b", "c").forEach((name) -> add(name, List.of("10.0.0.1:7946")));
+		awaitOwners(this.cluster.members(), 5);
+		SimulatedMember a = this.cluster.member("a");
+		a.stop();
+		this.cluster.advance(MINUTE.multipliedBy(15));
+		a.start();
+		register(a);
+		watch(60);
+		assertThat(KEYS).anySatisfy((key) -> assertThat(runners(key)).containsExactly(a));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2, 1", "3, 1", "4, 2", "12, 1", "13, 6" })
+	void eachSideOfAPartitionRunsEveryJobUntilItHeals(int size, int cut) {
+		start(size, size);
+		List<SimulatedMember> first = this.cluster.members().subList(0, cut);
+		List<SimulatedMember> second = this.cluster.members().subList(cut, size);
+		this.cluster.partition(List.of(first, second));
+		this.cluster.advance(MINUTE.multipliedBy(5));
+		assertThat(KEYS).allSatisfy((key) -> assertThat(runners(key))
+			.satisfiesExactly((one) -> assertThat(one).isIn(first), (other) -> assertThat(other).isIn(second)));
+		this.cluster.heal();
+		this.cluster.awaitAgreement(MINUTE.multipliedBy(5));
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(allRunOnce(this.cluster.members())).isTrue();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2, 20", "3, 8", "3, 20", "3, 90", "5, 8" })
+	void hostsThatAreLostAndReplacedOneAfterAnotherStopNoJob(int size, int seconds) {
+		start(size, seconds);
+		for (int round = 0; round < 3 * size; round++) {
+			// the oldest member outlives all others
+			loseHost(this.cluster.running().get(1));
+			add("new-" + round);
+			this.cluster.advance(Duration.ofSeconds(seconds));
+		}
+		awaitOwners(this.cluster.running(), 30);
+
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "3, 1, false", "5, 2, false", "5, 3, true", "12, 1, false", "13, 6, false" })
+	void withAMajorityOnlyOneSideOfAPartitionRunsJobs(int size, int oldest, boolean oldestWin) {
+		this.coordinations = new Coordinations(QuorumConfig.DEFAULT.withSize(size / 2 + 1));
+		start(size, size);
+		List<SimulatedMember> first = this.cluster.members().subList(0, oldest);
+		List<SimulatedMember> second = this.cluster.members().subList(oldest, size);
+		this.cluster.partition(List.of(first, second));
+		awaitOwners(oldestWin ? first : second, 60);
+		this.cluster.advance(MINUTE.multipliedBy(3));
+		assertThat(allRunOnce(oldestWin ? first : second)).isTrue();
+		this.cluster.heal();
+		this.cluster.awaitAgreement(MINUTE.multipliedBy(5));
+		this.cluster.advance(MINUTE);
+		assertThat(allRunOnce(this.cluster.members())).isTrue();
+	}
+
+	@Test
+	void aMemberWithoutAQuorumOwnsNothingInTheViewOfTheOthers() {
+		start(2, 1);
+		SimulatedMember strict = this.cluster.start("strict");
+		this.cluster.await(strict.join(this.cluster.member(1)));
+		Coordination coordination = Coordination.of(strict.cluster(), QuorumConfig.DEFAULT.withSize(4));
+		KEYS.forEach(coordination::job);
+		coordination.start();
+		this.cluster.advance(Duration.ofSeconds(5));
+		Coordination other = this.coordinations.of(this.cluster.member(1));
+		assertThat(KEYS).allSatisfy((key) -> {
+			assertThat(other.job(key).owner().orElseThrow().name()).isNotEqualTo("strict");
+			assertThat(other.owners().owner(key).orElseThrow().name()).isNotEqualTo("strict");
+		});
+	}
+
+	@Test
+	void aJobStaysWithALeavingMemberUntilItsRunHasEnded() {
+		start(3, 1);
+		SimulatedMember owner = runners("job-1").get(0);
+		Job.Run run = job(owner, "job-1").tryStart().orElseThrow();
+		this.cluster.await(owner.cluster().announceLeave());
+		IntStream.range(0, 4).forEach((i) -> add("new-" + i));
+		this.cluster.advance(MINUTE);
+		assertThat(run.isValid()).isTrue();
+		assertThat(runners("job-1")).isEmpty();
+		assertThat(job(this.cluster.member("new-0"), "job-1").owner().map(ClusterMember::name)).contains(owner.name());
+		run.close();
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertThat(runners("job-1")).hasSize(1).doesNotContain(owner);
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3 })
+	void aRunOnTheSmallerSideIsInvalidBeforeTheLargerSideStartsTheJob(long seed) {
+		this.coordinations = new Coordinations(QuorumConfig.DEFAULT.withSize(3));
+		start(5, seed);
+		SimulatedMember owner = runners("job-1").get(0);
+		Job.Run run = job(owner, "job-1").tryStart().orElseThrow();
+		this.cluster.partition(owner);
+		this.cluster.await(() -> runners("job-1").stream().anyMatch((member) -> member != owner), MINUTE);
+		assertThat(run.isValid()).isFalse();
+		this.cluster.heal();
+		this.cluster.advance(MINUTE.multipliedBy(2));
+		assertThat(this.coordinations.stateOf(owner)).isEqualTo(QuorumState.PRESENT);
+		assertThat(run.isValid()).isFalse();
+	}
+
+	@Test
+	void theTimeOfTheLastRunOutlivesTheMembersThatKnewIt() {
+		start(2, 1);
+		Instant scheduled = Instant.ofEpochMilli(this.cluster.member(1).cluster().runId());
+		this.coordinations.of(this.cluster.member(1)).recordRun("task", scheduled);
+		this.coordinations.of(this.cluster.member(2)).recordRun("task", scheduled.minusSeconds(1));
+		for (String name : List.of("a", "b")) {
+			add(name);
+			this.cluster.advance(Duration.ofSeconds(5));
+			this.cluster.running().get(0).stop();
+		}
+		assertThat(this.coordinations.of(this.cluster.member("b")).lastRun("task")).contains(scheduled);
+	}
+
+	@Test
+	void theLeastRecentOfTooManyTasksIsDropped() {
+		LastRuns runs = new LastRuns();
+		IntStream.rangeClosed(0, LastRuns.CAPACITY).forEach((task) -> runs.record(task, task));
+		assertThat(runs.all()).hasSize(LastRuns.CAPACITY).doesNotContainKey(0L);
+	}
+
+	@Test
+	void aMalformedReportIsRejectedWithItsReason() {
+		start(1, 1);
+		MemberReports reports = new MemberReports(this.cluster.member(1).cluster(), new LastRuns());
+		assertThatIllegalArgumentException().isThrownBy(() -> reports.merge(new byte[] { 1, 0, 5, 'a' }))
+			.withMessageContaining("truncated");
+	}
+
+	private void start(int members, long seed) {
+		this.cluster = SimulatedCluster.of(members).seed(seed).start();
+		this.cluster.members().forEach(this::register);
+		this.cluster.advance(Duration.ofMillis((members > 1) ? 5000 : 1));
+		assertThat(allRunOnce(this.cluster.members())).isTrue();
+	}
+
+	private void add(String name) {
+		add(name, List.of(this.cluster.running().get(0).joinAddress()));
+	}
+
+	private SimulatedMember add(String name, List<String> addresses) {
+		SimulatedMember member = this.cluster.start(name, (config) -> config
+			.withMemberlist((gossip) -> gossip.withSeeds((seeds) -> seeds.withAddresses(addresses))));
+		register(member);
+		return member;
+	}
+
+	private void register(SimulatedMember member) {
+		this.coordinations.start(List.of(member));
+		KEYS.forEach(this.coordinations.of(member)::job);
+	}
+
+	private void loseHost(SimulatedMember member) {
+		this.cluster.simulation().network().silent(member.address(), true);
+		member.crash();
+	}
+
+	/** Fails if two members can start the same job in the meantime. */
+	private void awaitOwners(List<SimulatedMember> expected, int seconds) {
+		for (int step = 0; step < seconds * 4 && !allRunOnce(expected); step++) {
+			this.cluster.advance(STEP);
+			assertThat(KEYS).allSatisfy((key) -> assertThat(runners(key)).hasSizeLessThan(2));
+		}
+		assertThat(allRunOnce(expected)).as("each job has an owner after %d s", seconds).isTrue();
+	}
+
+	/** Fails if two members can start the same job during this time. */
+	private void watch(int seconds) {
+		for (int step = 0; step < seconds * 4; step++) {
+			this.cluster.advance(STEP);
+			assertThat(KEYS).allSatisfy((key) -> assertThat(runners(key)).hasSizeLessThan(2));
+		}
+	}
+
+	private boolean allRunOnce(List<SimulatedMember> expected) {
+		return KEYS.stream().map(this::runners).allMatch((all) -> all.size() == 1 && expected.containsAll(all));
+	}
+
+	private List<SimulatedMember> runners(String key) {
+		return this.cluster.running().stream().filter((member) -> {
+			Optional<Job.Run> run = job(member, key).tryStart();
+			run.ifPresent(Job.Run::close);
+			return run.isPresent();
+		}).toList();
+	}
+
+	private Job job(SimulatedMember member, String key) {
+		return this.coordinations.of(member).job(key);
+	}
+
+}

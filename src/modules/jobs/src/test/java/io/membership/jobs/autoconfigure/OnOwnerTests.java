@@ -1,0 +1,192 @@
+package io.membership.jobs.autoconfigure;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.membership.ClusterMember;
+import io.membership.jobs.OnOwner;
+import io.membership.jobs.Owners;
+import io.membership.jobs.actuate.JobsEndpointContributor.JobDescriptor;
+import io.membership.jobs.event.OwnersChangedEvent;
+import io.membership.spring.LocalNode;
+import io.membership.spring.actuate.ClusterEndpoint;
+import io.micrometer.core.instrument.MeterRegistry;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.test.util.TestSocketUtils;
+
+import static io.membership.testing.Eventually.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** Two applications, of which one does the work. */
+@ExtendWith(OutputCaptureExtension.class)
+class OnOwnerTests {
+
+	@Test
+	void aScheduledMethodRunsOnTheOwnerAndMovesWhenItLeaves() {
+		try (ConfigurableApplicationContext one = run(Application.class, "one")) {
+			Work alone = one.getBean(Work.class);
+			await("the work of a member alone").until(() -> alone.runs() > 0);
+			MeterRegistry meters = one.getBean(MeterRegistry.class);
+			assertThat(meters.get("membership.job.owner").tag("name", "billing").gauge().value()).isOne();
+			assertThat(meters.get("membership.job.runs").tag("name", "billing").functionCounters())
+				.anyMatch((runs) -> runs.count() > 0);
+			try (ConfigurableApplicationContext two = run(Application.class, "two",
+					"--membership.join=127.0.0.1:" + port(one), "--membership.wait-for-join=1m")) {
+				Owners owners = one.getBean(Owners.class);
+				await("one owner")
+					.until(() -> owners.isOwner("billing") != two.getBean(Owners.class).isOwner("billing"));
+				Work working = (owners.isOwner("billing") ? one : two).getBean(Work.class);
+				Work idle = (owners.isOwner("billing") ? two : one).getBean(Work.class);
+				await("the end of runs that had begun").until(() -> {
+					int before = idle.runs();
+					int target = working.runs() + 5;
+					await("some runs").until(() -> working.runs() >= target);
+					return idle.runs() == before;
+				});
+				List<JobDescriptor> expected = List
+					.of(new JobDescriptor("billing", owners.isOwner("billing") ? "one" : "two"));
+				await("the owner in both endpoints")
+					.until(() -> jobs(one).equals(expected) && jobs(two).equals(expected));
+			}
+			int before = alone.runs();
+			await("the work of the member that is left").until(() -> alone.runs() > before);
+			await("the events").until(() -> alone.heard().lastIndexOf("[one]") > alone.heard().indexOf("[one, two]"));
+			assertThat(alone.heard()).containsSubsequence("[one]", "[one, two]", "[one]");
+		}
+	}
+
+	@Test
+	void theOnlyInstanceDoesNotWaitForASeedThatIsItsOwnLoopbackAddress(CapturedOutput output) {
+		int port = TestSocketUtils.findAvailableTcpPort();
+		try (ConfigurableApplicationContext context = run(Application.class, "one", "--membership.bind-port=" + port,
+				"--membership.join=localhost:" + port, "--membership.quorum.grace=1h")) {
+			await("the work").until(() -> context.getBean(Work.class).runs() > 0);
+			assertThat(context.getBean(Owners.class).isOwner("billing")).isTrue();
+			assertThat(output).doesNotContain("found no other member");
+		}
+	}
+
+	@Test
+	void theEndpointListsAJobWithoutAnOwner() {
+		try (ConfigurableApplicationContext context = run(Application.class, "one", "--membership.quorum.size=2")) {
+			assertThat(jobs(context)).containsExactly(new JobDescriptor("billing", null));
+			assertThat(context.getBean(MeterRegistry.class).get("membership.job.owner").gauge().value()).isZero();
+		}
+	}
+
+	@Test
+	void withoutAMemberEachInstanceRunsTheMethod() {
+		try (ConfigurableApplicationContext context = run(Application.class, "one", "--membership.enabled=false")) {
+			Work work = context.getBean(Work.class);
+			await("the work").until(() -> work.runs() > 0);
+		}
+	}
+
+	@Test
+	void aGuardedMethodThatReturnsAValueIsRefused(CapturedOutput output) {
+		assertThatThrownBy(() -> run(Answering.class, "one")).isNotNull();
+		assertThat(output).contains("APPLICATION FAILED TO START").contains("Let it return void");
+	}
+
+	@Test
+	void aGuardedMethodThatNoProxyCanGuardIsRefused(CapturedOutput output) {
+		assertThatThrownBy(() -> run(Final.class, "one")).isNotNull();
+		assertThat(output).contains("APPLICATION FAILED TO START").contains("is final, private or static");
+	}
+
+	private static List<Object> jobs(ConfigurableApplicationContext context) {
+		return List
+			.copyOf((List<?>) context.getBean(ClusterEndpoint.class).cluster(null, null, null).sections().get("jobs"));
+	}
+
+	private static int port(ConfigurableApplicationContext context) {
+		return context.getBean(LocalNode.class).memberlist().localMember().address().getPort();
+	}
+
+	private static ConfigurableApplicationContext run(Class<?> application, String name, String... more) {
+		return new SpringApplicationBuilder(application).web(WebApplicationType.NONE)
+			.properties(
+					Map.of("membership.bind-address", "127.0.0.1", "membership.bind-port", "0", "membership.profile",
+							"local", "membership.node-name", name, "spring.main.banner-mode", "off", "work", "billing"))
+			.properties("management.endpoints.web.exposure.include=cluster", "spring.jmx.enabled=false")
+			.run(more);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	@EnableScheduling
+	static class Application {
+
+		@Bean
+		Work work() {
+			return new Work();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Answering {
+
+		@OnOwner("billing")
+		int answer() {
+			return 42;
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Final {
+
+		@OnOwner("billing")
+		final void bill() {
+		}
+
+	}
+
+	static class Work {
+
+		private final AtomicInteger runs = new AtomicInteger();
+
+		private final List<String> heard = new CopyOnWriteArrayList<>();
+
+		/** Called on a proxy, which has no fields of its own. */
+		int runs() {
+			return this.runs.get();
+		}
+
+		List<String> heard() {
+			return this.heard;
+		}
+
+		@OnOwner("${work}")
+		@Scheduled(fixedDelay = 20)
+		void bill() {
+			this.runs.incrementAndGet();
+		}
+
+		@EventListener
+		void ownersChanged(OwnersChangedEvent event) {
+			this.heard.add(event.getCandidates().stream().map(ClusterMember::name).toList().toString());
+		}
+
+	}
+
+}
