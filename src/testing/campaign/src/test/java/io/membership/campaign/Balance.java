@@ -7,11 +7,10 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.campaign.Ledger.Account;
-import io.membership.cluster.ClusterMetrics;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Ledger} balances. Each direct broadcast is delivered or reported as lost at
+ * The {@link Ledger} balances for remote events. Each is delivered or reported as lost at
  * each member whose run the sender knew, and nothing is lost without a cause. If the
  * sender has crashed, that holds for the messages that any survivor has received.
  */
@@ -44,24 +43,24 @@ final class Balance implements Checker {
 		Map<Account, List<Sent>> owed = new LinkedHashMap<>();
 		Map<Account, Integer> undelivered = new HashMap<>();
 		for (Sent message : this.swarm.ledger.sent()) {
-			if (message.received.containsKey(receiver)) {
+			if (message.way != Way.REMOTE_EVENT || message.received.containsKey(receiver)) {
 				continue;
 			}
-			Account account = new Account(message.sender.node.name, receiver, message.way.isSerf());
+			Account account = new Account(message.sender.node.name, receiver);
 			undelivered.merge(account, 1, Integer::sum);
 			if (isOwed(message, receiver)) {
-				if (!mayBeLost(message, receiver)) {
+				if (!isCutOff(receiver, message) && !isCutOff(message.sender, message)) {
 					return receiver + " has not received " + message + ", although no fault explains that";
 				}
 				owed.computeIfAbsent(account, (key) -> new ArrayList<>()).add(message);
 			}
 		}
 		String excess = excessReport(receiver, undelivered);
-		return (excess != null) ? excess : unreported(receiver, owed);
+		return (excess != null) ? excess : unreported(owed);
 	}
 
 	private boolean isOwed(Sent message, Life receiver) {
-		if (message.refused || !message.isDirectTo(receiver) || !message.audience.contains(receiver)) {
+		if (!message.audience.contains(receiver)) {
 			return false;
 		}
 		if (message.sender.isUp()) {
@@ -70,25 +69,17 @@ final class Balance implements Checker {
 		// receivers relay only to members that they can reach, and only for a short time
 		return !isCutOff(receiver, message) && message.received.keySet()
 			.stream()
-			.anyMatch((other) -> other.isUp() && message.isDirectTo(other) && message.audience.contains(other)
-					&& other.knows(receiver) && !isCutOff(other, message));
+			.anyMatch((other) -> other.isUp() && message.audience.contains(other) && other.knows(receiver)
+					&& !isCutOff(other, message));
 	}
 
 	private boolean isCutOff(Life life, Sent message) {
 		return this.swarm.disturbances.cutOff(life, message.at);
 	}
 
-	/** A query also expires while it waits behind a burst or for a retransmission. */
-	private boolean mayBeLost(Sent message, Life receiver) {
-		return isCutOff(receiver, message) || isCutOff(message.sender, message)
-				|| (message.way == Way.QUERY && (this.swarm.disturbances.since(receiver.node.name, message.at)
-						|| this.swarm.disturbances.delayedSince(message.at) || this.swarm.work.hadBurst()));
-	}
-
-	/** Serf's internal queries are not in the ledger, so this checks remote events. */
 	private @Nullable String excessReport(Life receiver, Map<Account, Integer> undelivered) {
 		for (Node sender : this.swarm.nodes()) {
-			Account account = new Account(sender.name, receiver, false);
+			Account account = new Account(sender.name, receiver);
 			long reported = this.swarm.ledger.reported(account);
 			int missing = undelivered.getOrDefault(account, 0);
 			if (reported > missing) {
@@ -98,23 +89,10 @@ final class Balance implements Checker {
 		return null;
 	}
 
-	/** Full mailboxes and expired queries are counted without their sender. */
-	private @Nullable String unreported(Life receiver, Map<Account, List<Sent>> owed) {
-		ClusterMetrics metrics = receiver.cluster.metrics();
-		long dropped = metrics.listeners().dropped();
-		long skipped = metrics.count(ClusterMetrics.Counter.QUERIES_SKIPPED);
+	private @Nullable String unreported(Map<Account, List<Sent>> owed) {
 		for (Map.Entry<Account, List<Sent>> entry : owed.entrySet()) {
 			List<Sent> missing = entry.getValue();
-			long reported = this.swarm.ledger.reported(entry.getKey());
-			long open = Math.max(0, missing.size() - reported);
-			if (entry.getKey().serf()) {
-				long queries = missing.stream().filter((message) -> message.way == Way.QUERY).count();
-				long expired = Math.min(open, Math.min(skipped, queries));
-				long overflowed = Math.min(open - expired, dropped);
-				skipped -= expired;
-				dropped -= overflowed;
-				open -= expired + overflowed;
-			}
+			long open = missing.size() - this.swarm.ledger.reported(entry.getKey());
 			if (open > 0) {
 				return open + " of " + entry.getKey() + " are neither delivered nor reported as lost: " + missing.size()
 						+ " are missing, from " + missing.get(0) + " to " + missing.get(missing.size() - 1);
@@ -125,7 +103,7 @@ final class Balance implements Checker {
 
 	@Override
 	public String toString() {
-		return "Messages are delivered or reported as lost";
+		return "Remote events are delivered or reported as lost";
 	}
 
 }

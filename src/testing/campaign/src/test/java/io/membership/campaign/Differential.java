@@ -1,12 +1,9 @@
 package io.membership.campaign;
 
 import java.util.Collection;
-import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
@@ -24,29 +21,12 @@ final class Differential {
 	/** The number of takes that may be without the difference. */
 	private static final int EXCEPTIONS = 2;
 
-	/**
-	 * The faults under which the defaults are known to be worse, as {@code guarantees.md}
-	 * explains. Only the ledger checks their scenarios.
-	 */
-	private static final Set<Fault> KNOWN_LIMITS = EnumSet.of(Fault.RING, Fault.LINK_AFTER_LINK, Fault.NO_ROUTE);
-
 	private Differential() {
 	}
 
 	/** Returns a description of each scenario in which the defaults are worse. */
 	static List<String> failures(Collection<Variant> variants) {
-		return variants.parallelStream()
-			.filter(Differential::isComparable)
-			.map(Differential::failure)
-			.filter(Objects::nonNull)
-			.toList();
-	}
-
-	private static boolean isComparable(Variant variant) {
-		return variant.focus() != null || Scenario.of(variant)
-			.episodes()
-			.stream()
-			.allMatch((episode) -> Collections.disjoint(episode.faults(), KNOWN_LIMITS));
+		return variants.parallelStream().map(Differential::failure).filter(Objects::nonNull).toList();
 	}
 
 	static @Nullable String failure(Variant variant) {

@@ -25,8 +25,6 @@ final class Disturbances {
 
 	private long unreachableUntil = NEVER;
 
-	private long delayedUntil = NEVER;
-
 	/** When each name was last involved in a false failure. */
 	private final Map<String, Long> expelled = new HashMap<>();
 
@@ -55,10 +53,6 @@ final class Disturbances {
 		this.expelled.put(name, now);
 	}
 
-	void delay(long end) {
-		this.delayedUntil = Math.max(this.delayedUntil, end);
-	}
-
 	void disturbAll(long end) {
 		this.unreachableUntil = Math.max(this.unreachableUntil, end);
 		degradeAll(end);
@@ -74,12 +68,6 @@ final class Disturbances {
 		this.blindUntil.replaceAll((name, end) -> Math.min(end, now));
 		this.allUntil = Math.min(this.allUntil, now);
 		this.unreachableUntil = Math.min(this.unreachableUntil, now);
-		this.delayedUntil = Math.min(this.delayedUntil, now);
-	}
-
-	/** Whether packets may have been delayed since a time. */
-	boolean delayedSince(long time) {
-		return this.delayedUntil >= time - RECOVERY;
 	}
 
 	/** Whether all members have suffered from something since a time. */
@@ -100,6 +88,11 @@ final class Disturbances {
 	/** Whether a member has suffered from something since a time. */
 	boolean since(String name, long time) {
 		return this.allUntil >= time || this.until.getOrDefault(name, NEVER) >= time;
+	}
+
+	/** Whether any fault may have affected the packets of a member since a time. */
+	boolean troubled(Life life, long time) {
+		return cutOff(life, time) || this.allUntil >= time - RECOVERY;
 	}
 
 }

@@ -12,7 +12,7 @@ import io.membership.wire.MessageType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serf's guarantee for user events, which also holds for gossip-only members and across
+ * Serf's guarantee for user events, which also holds without direct copies and across
  * partitions: an event that one member has received reaches all that were members before
  * it, by Lamport time, unless it leaves the buffer first.
  */

@@ -91,11 +91,6 @@ final class Hit {
 		this.swarm.disturbances.degradeAll(this.swarm.now() + this.length.toNanos());
 	}
 
-	/** Packets may spend a long time on the network or in a socket buffer. */
-	void delay() {
-		this.swarm.disturbances.delay(this.swarm.now() + this.length.toNanos());
-	}
-
 	/** Returns a part of this fault that may end earlier. */
 	Hit shortened(Duration limit) {
 		Hit part = new Hit(this.swarm, this.victim, (limit.compareTo(this.length) < 0) ? limit : this.length);

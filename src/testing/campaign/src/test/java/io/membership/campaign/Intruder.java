@@ -72,7 +72,6 @@ final class Intruder implements TransportHandler {
 	}
 
 	static void replay(Hit hit) {
-		hit.delay();
 		Intruder intruder = new Intruder(hit);
 		hit.network().observe(intruder::overhear);
 		hit.undo(() -> hit.network().observe(null));

@@ -13,16 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records every message that is sent, delivered or reported as lost, and checks each
- * delivery: intact, once, in order, not from before the receiver's run, and for a query
- * not after its deadline. {@link Balance} checks that none is missing.
+ * delivery: intact and at most once in a run, and for a remote event also in order and
+ * not from before the receiver's run. {@link Balance} checks that none is missing.
  */
 final class Ledger implements Checker {
 
 	/** The name of the ledger's user events and queries. */
 	static final String NAME = "ledger";
-
-	/** The time on a healthy network, which does not count toward the age of a query. */
-	private static final long TRANSIT_NANOS = 100_000_000L;
 
 	private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
 
@@ -95,9 +92,9 @@ final class Ledger implements Checker {
 		if (message.received.putIfAbsent(at, this.swarm.now()) != null) {
 			violated(at + " receives " + message + " twice");
 		}
-		if (at != message.sender && message.isDirectTo(at)) {
+		if (way == Way.REMOTE_EVENT) {
 			checkOrder(at, message);
-			checkAge(at, message);
+			checkRun(at, message);
 		}
 		return message;
 	}
@@ -106,39 +103,15 @@ final class Ledger implements Checker {
 		if (!message.audience.contains(at)) {
 			return;
 		}
-		Sent before = this.latest.put(new Order(message.sender, at, message.way), message);
-		if (before != null && before.number > message.number && !mayBeOvertaken(at, message)) {
+		Sent before = this.latest.put(new Order(message.sender, at), message);
+		if (before != null && before.number > message.number) {
 			violated(at + " receives " + message + " after " + before);
 		}
 	}
 
-	/**
-	 * Push/pull delivers user events, too, and gossip does while a member needs it. They
-	 * can overtake a stream that is interrupted.
-	 */
-	private boolean mayBeOvertaken(Life at, Sent message) {
-		boolean copies = message.way == Way.EVENT || (message.way == Way.QUERY && this.swarm.scenario.isMixed());
-		Disturbances disturbances = this.swarm.disturbances;
-		return copies && (disturbances.cutOff(at, message.at) || disturbances.cutOff(message.sender, message.at)
-				|| reported(new Account(message.sender.node.name, at, true)) > 0);
-	}
-
-	private void checkAge(Life at, Sent message) {
-		// Serf replays user events, and its gossip does not carry the age of a query
-		if (message.way == Way.EVENT || mayBeOvertaken(at, message)
-				|| (message.way == Way.QUERY && this.swarm.scenario.isMixed() && !message.audience.contains(at))) {
-			return;
-		}
-		if (message.received.entrySet()
-			.stream()
-			.anyMatch((first) -> first.getKey() != message.sender && first.getValue() < at.started)) {
+	private void checkRun(Life at, Sent message) {
+		if (message.received.values().stream().anyMatch((time) -> time < at.started)) {
 			violated(at + " receives " + message + ", which was delivered before its run");
-		}
-		long age = this.swarm.now() - message.at;
-		// a clock may be 10 % slow
-		long limit = message.timeout.toNanos() * 10 / 9 + TRANSIT_NANOS;
-		if (message.way == Way.QUERY && age > limit && !this.swarm.disturbances.delayedSince(message.at)) {
-			violated(at + " runs " + message + " after its deadline, " + age / 1_000_000 + " ms after it was asked");
 		}
 	}
 
@@ -167,23 +140,21 @@ final class Ledger implements Checker {
 	}
 
 	/**
-	 * The messages whose losses are reported together.
+	 * The remote events whose losses are reported together.
 	 *
 	 * @param sender the name of the sender, in any run
 	 * @param receiver the receiver
-	 * @param serf whether they are user events and queries, or remote events
 	 */
-	record Account(String sender, Life receiver, boolean serf) {
+	record Account(String sender, Life receiver) {
 
 		@Override
 		public String toString() {
-			return "the " + (this.serf ? "events and queries" : "remote events") + " from " + this.sender + " to "
-					+ this.receiver;
+			return "the remote events from " + this.sender + " to " + this.receiver;
 		}
 
 	}
 
-	private record Order(Life sender, Life receiver, Way way) {
+	private record Order(Life sender, Life receiver) {
 	}
 
 }

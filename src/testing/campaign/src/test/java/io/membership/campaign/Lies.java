@@ -11,7 +11,6 @@ import io.membership.catalog.ServiceDiscovery;
 import io.membership.channel.ForgedMessages;
 import io.membership.gossip.internal.direct.ForgedDirectMessages;
 import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
 
@@ -49,9 +48,8 @@ final class Lies {
 			case 5 -> serf(new SerfMessage.Join(number(), this.name));
 			case 6 -> serf(new SerfMessage.UserEvent(number(), "forged", text(), false));
 			case 7 -> service();
-			case 8 -> this.random.nextBoolean() ? onTopic("_channel/words", ForgedMessages.change(text()))
-					: onTopic("messages", text());
-			case 9, 10 -> direct();
+			case 8 -> onTopic("_channel/words", ForgedMessages.change(text()));
+			case 9, 10 -> onTopic("messages", text());
 			default -> new Message.Alive(number(), this.name, this.address.getAddress().getAddress(),
 					this.address.getPort(), new byte[this.random.nextInt(600)], version());
 		};
@@ -89,11 +87,6 @@ final class Lies {
 		long epoch = this.random.nextBoolean() ? this.began << 16 : number();
 		return onTopic("_channel/" + ServiceDiscovery.CHANNEL,
 				ForgedMessages.change(ForgedServices.of(this.name, epoch, 1 + number(), this.random.nextInt(500))));
-	}
-
-	private Message direct() {
-		return onTopic("_messages",
-				MessageCodec.encode(serf(new SerfMessage.UserEvent(number(), "forged", text(), false))));
 	}
 
 	private Message onTopic(String topic, byte[] message) {

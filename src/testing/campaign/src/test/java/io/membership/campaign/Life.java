@@ -73,7 +73,7 @@ final class Life {
 
 			@Override
 			public void lost(String sender, long count) {
-				swarm.ledger.lost(new Ledger.Account(sender, Life.this, false), count);
+				swarm.ledger.lost(new Ledger.Account(sender, Life.this), count);
 			}
 
 		});

@@ -21,7 +21,6 @@ final class Links {
 	}
 
 	static void latency(Hit hit) {
-		hit.delay();
 		everywhere(hit, LinkConditions.GOOD.withLatency(Duration.ofMillis(1), hit.millis(2, 900))
 			.withDuplication(0.3 * hit.random.nextDouble()));
 	}

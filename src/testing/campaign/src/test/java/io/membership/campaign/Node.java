@@ -14,7 +14,7 @@ final class Node {
 
 	final String name;
 
-	/** Whether it has direct broadcast. */
+	/** Whether it sends direct copies. */
 	final boolean direct;
 
 	private final Swarm swarm;

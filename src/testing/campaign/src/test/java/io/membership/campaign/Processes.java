@@ -13,7 +13,6 @@ final class Processes {
 	}
 
 	static void pause(Hit hit) {
-		hit.delay();
 		hit.disturb();
 		hit.victim.faults().pause(hit.length);
 	}
@@ -24,7 +23,6 @@ final class Processes {
 	}
 
 	static void throttling(Hit hit) {
-		hit.delay();
 		hit.disturb();
 		NodeFaults process = hit.victim.faults();
 		Duration pause = hit.millis(100, 1000);
@@ -32,7 +30,6 @@ final class Processes {
 	}
 
 	static void slowMotion(Hit hit) {
-		hit.delay();
 		hit.disturbAll();
 		NodeFaults process = hit.victim.faults();
 		process.slow(hit.millis(1, 40));

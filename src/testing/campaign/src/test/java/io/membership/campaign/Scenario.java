@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param seed the seed
  * @param size number of members
  * @param settings settings of all members
- * @param gossipOnly number of members without direct broadcast
+ * @param gossipOnly number of members that send no direct copies
  * @param episodes the episodes, in order
  */
 record Scenario(long seed, int size, Settings settings, int gossipOnly, List<Episode> episodes) {
@@ -30,7 +30,7 @@ record Scenario(long seed, int size, Settings settings, int gossipOnly, List<Epi
 	/** One in this many scenarios has a hostile node. */
 	private static final int HOSTILE_SHARE = 10;
 
-	/** One in this many scenarios has members without direct broadcast. */
+	/** One in this many scenarios has members that send no direct copies. */
 	private static final int MIXED_SHARE = 5;
 
 	/**
@@ -86,11 +86,6 @@ record Scenario(long seed, int size, Settings settings, int gossipOnly, List<Epi
 		boolean drawn = load.isExpensive() ? size <= 4 && random.nextInt(3) == 0
 				: size <= SMALL && random.nextInt(3) == 0;
 		return drawn ? load : null;
-	}
-
-	/** Whether some members have direct broadcast and some do not. */
-	boolean isMixed() {
-		return this.gossipOnly > 0;
 	}
 
 	/** Most clusters are small, where each member counts. */

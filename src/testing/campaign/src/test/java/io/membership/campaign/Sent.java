@@ -74,11 +74,6 @@ final class Sent {
 		return (payload.length == 1) ? payload[0] : -1;
 	}
 
-	/** Whether it travels to a process by direct broadcast. */
-	boolean isDirectTo(Life receiver) {
-		return !this.way.isSerf() || (this.sender.node.direct && receiver.node.direct);
-	}
-
 	@Override
 	public String toString() {
 		return this.way + " " + this.id + " (" + this.size + " bytes, from " + this.sender + " at "

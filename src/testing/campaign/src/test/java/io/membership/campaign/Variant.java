@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param seed decides the scenario, the faults and the work
  * @param focus the only kind of fault, in a small cluster with the default timing;
  * {@code null} to let the seed decide
- * @param plain whether all members use plain gossip: no direct broadcast, no exit watch
+ * @param plain whether all members use plain gossip: no direct copies, no exit watch
  * @param take varies the random choices of the members and the network, but not the
  * scenario
  */

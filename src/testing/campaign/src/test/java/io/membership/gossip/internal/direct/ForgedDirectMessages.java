@@ -9,7 +9,7 @@ import io.membership.gossip.internal.direct.DirectMessage.StreamId;
 import io.membership.wire.ByteWriter;
 import io.membership.wire.Message;
 
-/** Forges packets of direct broadcast, as a host that knows names and runs can. */
+/** Forges packets of a reliable topic, as a host that knows names and runs can. */
 public final class ForgedDirectMessages {
 
 	private ForgedDirectMessages() {
