@@ -104,7 +104,7 @@ class MemberlistTests {
 				Duration.ofSeconds(60));
 		this.cluster.advance(Duration.ofSeconds(1));
 		List<MemberChange> suspected = List.of(MemberChange.JOINED, MemberChange.SUSPECTED, MemberChange.FAILED);
-		// the direct broadcast of the verdict can overtake the gossip of the suspicion
+		// the direct copy of the verdict can overtake the gossip of the suspicion
 		assertThat(members.subList(0, 4)).extracting((member) -> member.memberEvents("m4"))
 			.contains(suspected)
 			.isSubsetOf(List.of(suspected, List.of(MemberChange.JOINED, MemberChange.FAILED)));

@@ -30,14 +30,14 @@ import org.springframework.util.unit.DataSize;
  * @param maxBroadcasts Maximum number of queued application broadcasts. Beyond it, the
  * member drops the most often transmitted ones. Raise it for bursts; each queued
  * broadcast takes memory.
- * @param direct Whether this member uses reliable, ordered broadcast for membership
- * updates, user events and queries, with each member that supports it. Set it to false to
- * send and receive them by gossip, as memberlist does. Channels and remote events always
- * use direct broadcast.
+ * @param direct Whether this member sends each member one unacknowledged copy of its own
+ * joins, leaves, verdicts, tag changes, user events and queries, in addition to gossiping
+ * them. They then arrive within one network delay. Set it to false for the traffic of
+ * memberlist.
  * @param bandwidth Bytes per second up to which gossip rounds speed up while more
- * broadcasts are queued than one round carries. Raise it to clear bursts sooner in a
- * cluster with Serf agents or Go members; all members then receive more packets during a
- * burst. 0 keeps the interval, as memberlist does.
+ * broadcasts are queued than one round carries. Raise it to clear bursts sooner; all
+ * members then receive more packets during a burst. 0 keeps the interval, as memberlist
+ * does.
  * @since 0.1.0
  */
 public record GossipProperties(@Nullable Duration interval, @Nullable Integer nodes, @Nullable Duration toTheDeadTime,

@@ -29,7 +29,7 @@ final class ClusterOptions {
 			  -converge-only    only create and join
 			  -exchange         only push/pull exchanges of two members that know N; -settle is their warm-up
 			  -warm-up          first run other clusters for 10 s, so that the code is compiled
-			  -gossip-only      measure the gossip layer without Serf's protocol; the application uses direct
+			  -gossip-only      measure the gossip layer without Serf's protocol
 			  -bare             measure sockets without a protocol: the limit for rest, broadcasts and leaves
 			  -quick            a look: idle for 5 s, 2 broadcasts, 1 leave, 1 crash
 			""";

@@ -14,9 +14,9 @@ const DIAGNOSIS_MILLIS = 15000;
 export const store = {cluster: null, members: [], events: [], live: false, problem: null, overview: null, consoles: new Map(), leadership: null,
   diagnosis: undefined, lossAt: 0, kinds: new Map()};
 
-/** Returns the number of broadcasts that this member has missed or could not send. */
-export function losses({broadcastQueue, directBroadcast}) {
-  return broadcastQueue.dropped + directBroadcast.lost + directBroadcast.refused;
+/** Returns the number of broadcasts that this member has dropped from a full queue. */
+export function losses({broadcastQueue}) {
+  return broadcastQueue.dropped;
 }
 
 const listeners = new Set();
