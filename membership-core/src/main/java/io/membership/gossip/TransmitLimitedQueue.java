@@ -209,6 +209,13 @@ public final class TransmitLimitedQueue {
 		return this.tiers.with(BroadcastTiers::memory);
 	}
 
+	/** Returns whether more than half of the capacity or the memory is in use. */
+	@Internal
+	public boolean isHalfFull() {
+		int max = this.capacity.getAsInt();
+		return this.tiers.with((queued) -> queued.isHalfFull(max));
+	}
+
 	@Internal
 	public long transmitted() {
 		return this.tiers.with(BroadcastTiers::transmitted);

@@ -209,6 +209,21 @@ class EventBurstTests extends ClusterScenario {
 				.isEqualTo(senders * count));
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "memory", "max-broadcasts" })
+	void burstsAreStillThrottledAndLoseNothingIfTheGossipQueueIsSmall(String limit) {
+		form(5, (config) -> config,
+				(gossip) -> limit.equals("memory") ? gossip.withLimits((limits) -> limits.withMemory(4 << 20))
+						: gossip.withGossip((each) -> each.withMaxBroadcasts(50)));
+		for (int sender = 0; sender < 3; sender++) {
+			for (int i = 0; i < 1000; i++) {
+				node(sender).cluster().publish(sender + "-" + i, new byte[32], false);
+			}
+		}
+		run(120);
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.userEvents().size()).isEqualTo(3000));
+	}
+
 	@Test
 	void aPublisherWhoseLastPeerLeavesIsNotHeldUp() {
 		form(2);

@@ -56,6 +56,11 @@ public final class SerfBroadcastQueue {
 		}
 	}
 
+	/** Returns whether new messages should wait, so that none has to be dropped. */
+	public boolean isBacklogged() {
+		return this.lane.isBacklogged() || this.lane.size() > this.limit.getAsInt() / 2;
+	}
+
 	/** Returns whether a message fits into a packet. */
 	public boolean fits(byte[] encoded) {
 		return encoded.length <= this.maxBytes.getAsInt();

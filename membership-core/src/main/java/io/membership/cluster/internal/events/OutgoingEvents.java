@@ -35,7 +35,7 @@ public final class OutgoingEvents {
 	 */
 	private static final int SHARE = 4;
 
-	/** How often to check whether the local listeners have caught up. */
+	/** How often to check whether the local listeners and gossip have caught up. */
 	private static final Duration POLL = Duration.ofMillis(2);
 
 	private final ClusterContext context;
@@ -140,7 +140,8 @@ public final class OutgoingEvents {
 		// the gossip of an event does not end while there is nobody to receive it
 		boolean alone = !this.members.hasOthers();
 		while (!this.waiting.isEmpty() && (this.inFlight < this.window || alone)) {
-			if (this.backlogged.getAsBoolean()) {
+			// an event that a full queue drops would free its place in the window
+			if (this.backlogged.getAsBoolean() || (!alone && this.events.isBacklogged())) {
 				advanceAfter(POLL);
 				return;
 			}

@@ -107,6 +107,11 @@ public final class UserEvents {
 		deliver(event);
 	}
 
+	/** Returns whether another event could push one out of the broadcast queue. */
+	boolean isBacklogged() {
+		return this.broadcasts.events().isBacklogged();
+	}
+
 	private SerfMessage.UserEvent next(EventContent content) {
 		String span = content.traceParent();
 		return new SerfMessage.UserEvent(this.clocks.event().time(), content.name(), content.payload(),

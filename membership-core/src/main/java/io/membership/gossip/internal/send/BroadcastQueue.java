@@ -70,4 +70,9 @@ public final class BroadcastQueue {
 		return this.gossip.size();
 	}
 
+	/** Returns whether new messages should wait, so that none has to be dropped. */
+	public boolean isBacklogged() {
+		return this.gossip.isHalfFull() || (this.copies != null && this.copies.isHalfFull());
+	}
+
 }

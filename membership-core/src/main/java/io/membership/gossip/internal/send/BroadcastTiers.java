@@ -217,6 +217,11 @@ public final class BroadcastTiers {
 		return this.bytes + (long) ITEM_BYTES * this.items.size();
 	}
 
+	/** Returns whether the items exceed half of a number, or half of the memory. */
+	public boolean isHalfFull(int maxItems) {
+		return this.items.size() > maxItems / 2 || memory() > this.maxBytes / 2;
+	}
+
 	public long dropped() {
 		return this.dropped;
 	}
