@@ -29,6 +29,12 @@
 			<artifactId>spring-tx</artifactId>
 			<optional>true</optional>
 		</dependency>
+		<!-- Keeps the meters of listed caches. -->
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-cache</artifactId>
+			<optional>true</optional>
+		</dependency>
 		<!-- Refreshes the configuration. -->
 		<dependency>
 			<groupId>org.springframework.cloud</groupId>
@@ -66,11 +72,6 @@
 		<dependency>
 			<groupId>io.membership</groupId>
 			<artifactId>membership-simulation</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.boot</groupId>
-			<artifactId>spring-boot-cache</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

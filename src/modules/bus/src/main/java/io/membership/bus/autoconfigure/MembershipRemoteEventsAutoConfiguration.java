@@ -8,6 +8,7 @@ import io.membership.bus.TransactionManagerPostProcessor;
 import io.membership.bus.cache.CacheManagerPostProcessor;
 import io.membership.bus.cache.CacheMeters;
 import io.membership.bus.cache.ClusterCaches;
+import io.membership.bus.cache.ListedCacheMeterBinderProvider;
 import io.membership.bus.cache.MissedEvictionDetector;
 import io.membership.cluster.Cluster;
 import io.membership.spring.autoconfigure.ClusterRuntime;
@@ -22,10 +23,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
 /**
@@ -82,6 +85,19 @@ public final class MembershipRemoteEventsAutoConfiguration {
 	@ConditionalOnMissingBean
 	static CacheManagerPostProcessor membershipCacheManagerPostProcessor(ObjectProvider<ClusterCaches> caches) {
 		return new CacheManagerPostProcessor(caches::getObject);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(CacheMeterBinderProvider.class)
+	static class ListedCacheMetersConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean
+		ListedCacheMeterBinderProvider membershipListedCacheMeterBinderProvider(
+				ObjectProvider<CacheMeterBinderProvider<?>> providers) {
+			return new ListedCacheMeterBinderProvider(() -> providers.orderedStream().toList());
+		}
+
 	}
 
 }

@@ -10,14 +10,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
-import org.springframework.cache.interceptor.AbstractCacheInvoker;
 
 /**
  * Decorates a listed cache: sends its evictions to the other members, and discards values
  * whose keys were evicted while they were being loaded. Each call of {@code getCache}
  * creates a handle. Spring makes that call for every cache operation of an invocation, so
- * a handle can match a {@code put} to the preceding miss, even on another thread.
- * Thread-safe.
+ * a handle can match a {@code put} to the preceding miss, even on another thread. A
+ * {@code put} without such a miss is an update, as from {@code @CachePut}. Thread-safe.
  */
 final class CacheHandle implements Cache {
 
@@ -34,6 +33,9 @@ final class CacheHandle implements Cache {
 	private final ClusterCaches caches;
 
 	private final long created;
+
+	/** Whether an operation has used this handle. */
+	private volatile boolean used;
 
 	/** The times of the misses, oldest first. Guarded by itself. */
 	private final Map<Miss, Long> misses = new LinkedHashMap<>();
@@ -109,6 +111,7 @@ final class CacheHandle implements Cache {
 	}
 
 	private long begin(Object key) {
+		this.used = true;
 		this.caches.keys().learn(key);
 		return this.listed.now();
 	}
@@ -142,28 +145,29 @@ final class CacheHandle implements Cache {
 
 	@Override
 	public void put(Object key, @Nullable Object value) {
+		// @CachePut gets a new handle before it computes the value
+		boolean fresh = !this.used;
 		long now = begin(key);
 		Long missed = takeMiss(key);
 		if (this.listed.isChanging()) {
 			this.target.put(key, value);
 		}
-		else if (missed != null) {
-			if (!this.listed.hasChangedSince(key, missed)) {
-				store(key, value, missed);
-			}
+		else if (missed == null) {
+			update(key, value, fresh ? this.created : now);
 		}
-		else if (isCalledByAnnotation()) {
-			update(key, value);
-		}
-		else {
-			store(key, value, now);
+		else if (!this.listed.hasChangedSince(key, missed)) {
+			write(key, value);
+			stored(key, missed);
 		}
 	}
 
-	/** Handles {@code @CachePut}: the other members evict their outdated values. */
-	private void update(Object key, @Nullable Object value) {
+	/**
+	 * Replaces a value, and makes the other members evict their outdated ones.
+	 * @param since when the computation of the value began
+	 */
+	private void update(Object key, @Nullable Object value, long since) {
 		try {
-			long time = this.listed.replace(key, this.created);
+			long time = this.listed.replace(key, since);
 			this.listed.discard(key, this.target);
 			write(key, value);
 			discardIfChanged(key, time);
@@ -185,27 +189,11 @@ final class CacheHandle implements Cache {
 		}
 	}
 
-	private void store(Object key, @Nullable Object value, long time) {
-		write(key, value);
-		stored(key, time);
-	}
-
 	private void write(Object key, @Nullable Object value) {
 		this.listed.locally(() -> {
 			this.target.put(key, value);
 			return true;
 		});
-	}
-
-	/**
-	 * Distinguishes {@code @CachePut} from an application that fills the cache itself.
-	 * The {@link Cache} interface has one method for both.
-	 */
-	private static boolean isCalledByAnnotation() {
-		return StackWalker.getInstance()
-			.walk((frames) -> frames.limit(32)
-				.anyMatch((frame) -> frame.getClassName().equals(AbstractCacheInvoker.class.getName())
-						&& frame.getMethodName().equals("doPut")));
 	}
 
 	@Override
@@ -265,6 +253,7 @@ final class CacheHandle implements Cache {
 		if (this.listed.isChanging()) {
 			return eviction.get();
 		}
+		this.used = true;
 		this.listed.change(key);
 		try {
 			boolean present = this.listed.locally(eviction);

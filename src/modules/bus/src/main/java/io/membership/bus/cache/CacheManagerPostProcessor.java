@@ -21,8 +21,6 @@ public final class CacheManagerPostProcessor implements BeanPostProcessor, AopIn
 
 	private final Supplier<ClusterCaches> caches;
 
-	private final CacheSubclasses subclasses = new CacheSubclasses();
-
 	/**
 	 * Creates the post-processor.
 	 * @param caches supplies the {@link ClusterCaches}; called only if there is a cache
@@ -51,14 +49,13 @@ public final class CacheManagerPostProcessor implements BeanPostProcessor, AopIn
 		return factory.getProxy(manager.getClass().getClassLoader());
 	}
 
-	private Cache decorate(Cache cache, CacheManager manager, ClusterCaches all) {
+	private static Cache decorate(Cache cache, CacheManager manager, ClusterCaches all) {
 		ListedCache listed = all.listed(cache.getName());
 		if (listed == null) {
 			return cache;
 		}
 		listed.foundIn(manager);
-		CacheHandle inner = CacheSubclasses.handleOf(cache);
-		return this.subclasses.proxy(new CacheHandle((inner != null) ? inner.target() : cache, listed, all));
+		return new CacheHandle((cache instanceof CacheHandle inner) ? inner.target() : cache, listed, all);
 	}
 
 }

@@ -9,7 +9,7 @@ enum ClearReason {
 	/** Remote events were lost, or a sender reported evictions that it did not send. */
 	MISSED_EVICTIONS,
 
-	/** A member joined, left, failed or restarted. */
+	/** A member with the same scope joined, left, failed or restarted. */
 	MEMBERSHIP_CHANGE,
 
 	/** This member was stopped, paused or suspected. */

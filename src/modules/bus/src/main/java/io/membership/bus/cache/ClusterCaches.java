@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.membership.Internal;
@@ -58,6 +59,8 @@ public final class ClusterCaches implements ApplicationListener<ApplicationEvent
 
 	/** The name of this member, once it is running. */
 	private volatile @Nullable String member;
+
+	private volatile Predicate<String> outOfScope = (name) -> false;
 
 	private volatile boolean hasEvicted;
 
@@ -137,9 +140,14 @@ public final class ClusterCaches implements ApplicationListener<ApplicationEvent
 		this.events.accept(new CacheEviction(this.scope, cache, encoded));
 	}
 
-	/** Called when the member can send and receive evictions. */
-	void started(String name) {
+	/**
+	 * Called when the member can send and receive evictions.
+	 * @param name the name of this member
+	 * @param outOfScope tests whether another member is known not to share the scope
+	 */
+	void started(String name, Predicate<String> outOfScope) {
 		this.member = name;
+		this.outOfScope = outOfScope;
 		if (!this.listed.isEmpty() && this.managers.isEmpty()) {
 			logger.warn("Evictions from the caches {} are not propagated, because no CacheManager bean was found. "
 					+ "Enable caching, and declare a custom cache manager with @Bean", names());
@@ -163,7 +171,7 @@ public final class ClusterCaches implements ApplicationListener<ApplicationEvent
 
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
-		if (event instanceof RemoteEventsLostEvent lost) {
+		if (event instanceof RemoteEventsLostEvent lost && !this.outOfScope.test(lost.getMember())) {
 			clearAll(ClearReason.MISSED_EVICTIONS, "events from " + SafeText.of(lost.getMember()) + " were lost");
 		}
 		else if (event instanceof ReceivedRemoteEvent<?> received) {
@@ -228,6 +236,10 @@ public final class ClusterCaches implements ApplicationListener<ApplicationEvent
 	/** Adds a cache manager of this application. */
 	void add(CacheManager manager) {
 		this.managers.add(manager);
+	}
+
+	String scope() {
+		return this.scope;
 	}
 
 	Set<String> names() {

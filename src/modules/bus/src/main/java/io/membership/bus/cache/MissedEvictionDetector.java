@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.membership.ClusterMember;
 import io.membership.Internal;
@@ -25,11 +28,17 @@ import org.slf4j.LoggerFactory;
  * Clears the listed caches whenever this member may have missed an eviction that is not
  * reported as lost. Loss reports cover only events that were sent to this member, and
  * only while a member that knows of them survives.
+ * <p>
+ * Only members with the same cache scope can cause that, so each member announces its
+ * scope in a tag.
  */
 @Internal
 public final class MissedEvictionDetector extends MembershipLifecycle {
 
 	private static final Logger logger = LoggerFactory.getLogger(MissedEvictionDetector.class);
+
+	/** Holds a hash of the scope, which takes little of the limited room for tags. */
+	private static final String TAG = "_cache";
 
 	private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -39,6 +48,13 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 	private final Cluster cluster;
 
 	private final ClusterCaches caches;
+
+	private final String scope;
+
+	/** The live members that have announced the same scope. */
+	private final Set<String> sharing = ConcurrentHashMap.newKeySet();
+
+	private final AtomicBoolean warned = new AtomicBoolean();
 
 	private volatile @Nullable Subscription subscription;
 
@@ -51,13 +67,17 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 		super(MembershipTransportLifecycle.PHASE + 2);
 		this.cluster = cluster;
 		this.caches = caches;
+		this.scope = Integer.toHexString(caches.scope().hashCode());
 	}
 
 	@Override
 	public void start() {
 		Watch watch = new Watch();
 		this.subscription = watch.members;
-		this.caches.started(this.cluster.name());
+		this.sharing.clear();
+		this.cluster.members().stream().filter(this::hasScope).map(ClusterMember::name).forEach(this.sharing::add);
+		announceScope();
+		this.caches.started(this.cluster.name(), this::isOutOfScope);
 		watch.schedule();
 	}
 
@@ -81,16 +101,44 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 			return;
 		}
 		switch (change) {
-			case JOINED -> {
-				clear(member.name(), "has joined");
-				this.caches.reportEarlierEvictions(member.name());
+			case JOINED, UPDATED -> {
+				// the tag of a starting member can follow its join
+				if (hasScope(member) && (this.sharing.add(member.name()) || change == MemberChange.JOINED)) {
+					clear(member.name(), "has joined");
+					this.caches.reportEarlierEvictions(member.name());
+				}
 			}
-			case FAILED -> clear(member.name(), "has failed");
-			case LEFT -> clear(member.name(), "has left");
+			case FAILED, LEFT -> {
+				if (this.sharing.remove(member.name()) || hasScope(member)) {
+					clear(member.name(), (change == MemberChange.LEFT) ? "has left" : "has failed");
+				}
+			}
 			default -> {
 				// a member that stays connected retransmits its evictions
 			}
 		}
+	}
+
+	private boolean hasScope(ClusterMember member) {
+		return this.scope.equals(member.tags().get(TAG));
+	}
+
+	private boolean isOutOfScope(String name) {
+		return !this.sharing.contains(name)
+				&& this.cluster.member(name).filter((known) -> !hasScope(known)).isPresent();
+	}
+
+	/** Sets the tag unless it is there. The application may replace all its tags. */
+	private void announceScope() {
+		if (this.cluster.member(this.cluster.name()).filter(this::hasScope).isPresent()) {
+			return;
+		}
+		this.cluster.updateTags(Map.of(TAG, this.scope)).whenComplete((done, failure) -> {
+			if (failure != null && this.warned.compareAndSet(false, true)) {
+				logger.warn("Could not set the tag {}, so caches may stay stale after this member joins or fails", TAG,
+						failure);
+			}
+		});
 	}
 
 	private void clear(String member, String what) {
@@ -127,6 +175,7 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 				return;
 			}
 			try {
+				announceScope();
 				checkThisMember();
 				checkRestarts();
 			}
@@ -156,7 +205,7 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 			Map<String, Long> before = this.runs;
 			this.runs = runs();
 			this.runs.forEach((name, run) -> {
-				if (!run.equals(before.getOrDefault(name, run))) {
+				if (!run.equals(before.getOrDefault(name, run)) && MissedEvictionDetector.this.sharing.contains(name)) {
 					clear(name, "has restarted");
 					this.caches.reportEarlierEvictions(name);
 				}

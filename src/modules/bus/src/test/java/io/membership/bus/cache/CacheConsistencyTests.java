@@ -3,12 +3,15 @@ package io.membership.bus.cache;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
+import io.membership.bus.RemoteEventsLostEvent;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +21,6 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
-import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
@@ -39,6 +41,11 @@ class CacheConsistencyTests {
 
 	private final Shops.Shop two = this.shops.start(this.world.member(2));
 
+	@BeforeEach
+	void letTheMembersLearnEachOthersScope() {
+		this.shops.settle();
+	}
+
 	@AfterEach
 	void close() {
 		this.shops.close();
@@ -47,12 +54,12 @@ class CacheConsistencyTests {
 	@Test
 	void evictingAKeyWithTwoArgumentsKeepsTheOtherEntries() {
 		for (int i = 0; i < 100; i++) {
-			this.two.cache().put(new SimpleKey(Prices.key(i), LocalDate.EPOCH), i);
-			this.one.cache().put(new SimpleKey(Prices.key(i), LocalDate.EPOCH), i);
+			this.two.cache().putIfAbsent(new SimpleKey(Prices.key(i), LocalDate.EPOCH), i);
+			this.one.cache().putIfAbsent(new SimpleKey(Prices.key(i), LocalDate.EPOCH), i);
 		}
 		this.one.cache().evict(new SimpleKey(Prices.key(7), LocalDate.EPOCH));
 		this.shops.settle();
-		assertThat(((CaffeineCache) this.two.cache()).getNativeCache().asMap()).hasSize(99).doesNotContainValue(7);
+		assertThat(Shops.caffeine(this.two.cache()).asMap()).hasSize(99).doesNotContainValue(7);
 	}
 
 	@Test
@@ -60,22 +67,22 @@ class CacheConsistencyTests {
 		List<Object> keys = List.of("\ud800", "\ud800a", "a\udc00", "\ud83d\ude00", "\0".repeat(60_000), '\ud800',
 				new SimpleKey(null, null), new SimpleKey(null, "null"), new SimpleKey(new Prices.Key(1, null), ""));
 		this.two.price(0);
-		keys.forEach((key) -> this.two.cache().put(key, 1));
+		keys.forEach((key) -> this.two.cache().putIfAbsent(key, 1));
 		keys.forEach(this.one.cache()::evict);
 		this.shops.settle();
-		assertThat(((CaffeineCache) this.two.cache()).getNativeCache().asMap()).containsOnlyKeys(KEY);
+		assertThat(Shops.caffeine(this.two.cache()).asMap()).containsOnlyKeys(KEY);
 	}
 
 	@Test
 	void aCachePutEvictsTheSameNameInOtherLocalManagers() {
 		Cache other = ((CacheManager) new CacheManagerPostProcessor(this.one::caches)
 			.postProcessAfterInitialization(new CaffeineCacheManager(), "other")).getCache("prices");
-		other.put(KEY, 0);
+		other.putIfAbsent(KEY, 0);
 		this.one.prices().raiseAndPut(KEY, Shops.NOTHING);
 		assertThat(other.get(KEY)).isNull();
 		this.shops.inTransaction(true, () -> {
 			this.one.prices().raiseAndPut(KEY, Shops.NOTHING);
-			this.shops.concurrently(() -> other.put(KEY, 1));
+			this.shops.concurrently(() -> other.putIfAbsent(KEY, 1));
 		});
 		assertThat(other.get(KEY)).isNull();
 		assertThat(this.one.cache().get(KEY, Integer.class)).isEqualTo(2);
@@ -104,6 +111,38 @@ class CacheConsistencyTests {
 		this.shops.settle();
 		assertThat(other.has(0)).isTrue();
 		assertThat(this.two.has(0)).isFalse();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "leave", "crash", "restart" })
+	void aMemberOfAnotherApplicationComesAndGoesWithoutClearingAnything(String end) {
+		this.one.price(0);
+		Shops.Shop other = join("other", "billing", new CaffeineCacheManager());
+		this.world.await(this.world.start("plain").join(this.one.member()));
+		other.raise(1);
+		if (end.equals("leave")) {
+			other.member().stop();
+		}
+		else {
+			other.member().crash();
+		}
+		if (end.equals("restart")) {
+			other.member().start().join(this.one.member());
+		}
+		this.world.advance(Duration.ofMinutes(1));
+		this.one.caches().onApplicationEvent(new RemoteEventsLostEvent(this, "other", 1));
+		assertThat(this.one.has(0)).isTrue();
+	}
+
+	@Test
+	void aMemberThatReplacesItsTagsStillSharesTheScope() {
+		this.one.member().setTags(Map.of("role", "web"));
+		this.shops.settle();
+		Shops.Shop late = join("late", "shop", new CaffeineCacheManager());
+		late.price(0);
+		this.one.member().crash();
+		this.world.advance(Duration.ofMinutes(1));
+		assertThat(late.has(0)).isFalse();
 	}
 
 	@Test
@@ -145,7 +184,7 @@ class CacheConsistencyTests {
 	void aCachePutReplacesAValueThatWasCachedBeforeTheCommit() {
 		this.shops.inTransaction(true, () -> {
 			this.one.prices().raiseAndPut(KEY, Shops.NOTHING);
-			((CaffeineCache) this.one.cache()).getNativeCache().invalidateAll();
+			Shops.caffeine(this.one.cache()).invalidateAll();
 			this.shops.concurrently(() -> assertThat(this.one.price(0)).isZero());
 		});
 		assertThat(this.one.price(0)).isEqualTo(1);

@@ -2,6 +2,7 @@ package io.membership.bus.cache;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 import io.membership.bus.ReceivedRemoteEvent;
@@ -10,7 +11,6 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
-import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.support.CompositeCacheManager;
 import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
@@ -33,7 +33,7 @@ class ClusterCachesTests {
 	void managersThatAreBuiltOnOthersDoNotSendAReceivedEvictionAgain() {
 		bean(new CompositeCacheManager(this.manager));
 		bean(new TransactionAwareCacheManagerProxy(this.manager));
-		cache(this.manager).put("tea", 3);
+		cache(this.manager).putIfAbsent("tea", 3);
 		this.caches.onApplicationEvent(new ReceivedRemoteEvent<>(this, "one", eviction("tea")));
 		assertThat(cache(this.manager).get("tea")).isNull();
 		this.caches
@@ -54,10 +54,10 @@ class ClusterCachesTests {
 	@Test
 	void anEvictionAppliesToTheSameNameInAllLocalManagers() {
 		Cache other = cache(bean(new ConcurrentMapCacheManager()));
-		other.put("tea", 3);
-		other.put("milk", 2);
+		other.putIfAbsent("tea", 3);
+		other.putIfAbsent("milk", 2);
 		cache(this.manager).evict("tea");
-		assertThat(((ConcurrentMapCache) other).getNativeCache()).containsOnlyKeys("milk");
+		assertThat(other.getNativeCache()).isEqualTo(Map.of("milk", 2));
 		cache(this.manager).clear();
 		assertThat(other.get("milk")).isNull();
 		assertThat(this.sent).hasSize(2);
@@ -66,7 +66,7 @@ class ClusterCachesTests {
 	@Test
 	void aListedCacheIsNotCreatedInAnUnrelatedManager() {
 		CacheManager unrelated = bean(new ConcurrentMapCacheManager());
-		this.caches.started("one");
+		this.caches.started("one", (name) -> false);
 		this.caches.evict("prices", "tea");
 		assertThat(unrelated.getCacheNames()).isEmpty();
 	}
@@ -101,7 +101,7 @@ class ClusterCachesTests {
 			throw new IllegalStateException("Expected by the test");
 		});
 		multicaster.addApplicationListener(this.caches);
-		cache(this.manager).put("tea", 3);
+		cache(this.manager).putIfAbsent("tea", 3);
 		assertThatIllegalStateException()
 			.isThrownBy(() -> multicaster.multicastEvent(new RemoteEventsLostEvent(this, "one", 1)));
 		assertThat(cache(this.manager).get("tea")).isNull();
@@ -113,14 +113,14 @@ class ClusterCachesTests {
 		multicaster.setTaskExecutor((task) -> {
 		});
 		multicaster.addApplicationListener(this.caches);
-		cache(this.manager).put("tea", 3);
+		cache(this.manager).putIfAbsent("tea", 3);
 		multicaster.multicastEvent(new ReceivedRemoteEvent<>(this, "one", eviction("tea")));
 		assertThat(cache(this.manager).get("tea")).isNull();
 	}
 
 	@Test
 	void allEntriesAreEvictedWhenEventsWereLost() {
-		cache(this.manager).put("tea", 3);
+		cache(this.manager).putIfAbsent("tea", 3);
 		this.manager.getCache("own").put("tea", 3);
 		this.caches.onApplicationEvent(new RemoteEventsLostEvent(this, "one", 1));
 		assertThat(cache(this.manager).get("tea")).isNull();
@@ -129,37 +129,8 @@ class ClusterCachesTests {
 	}
 
 	@Test
-	void aListedCacheKeepsItsClass() {
-		ConcurrentMapCache cache = (ConcurrentMapCache) cache(bean(new CompositeCacheManager(this.manager)));
-		cache.put("tea", 3);
-		assertThat(cache.getNativeCache()).containsEntry("tea", 3);
-		assertThat(cache.isStoreByValue()).isFalse();
-	}
-
-	@Test
-	void aCacheThatCannotBeExtendedStillSendsItsEvictions() {
-		final class FinalCache extends ConcurrentMapCache {
-
-			FinalCache() {
-				super("prices");
-			}
-
-		}
-		CacheManager manager = bean(new ConcurrentMapCacheManager() {
-
-			@Override
-			protected Cache createConcurrentMapCache(String name) {
-				return new FinalCache();
-			}
-
-		});
-		cache(manager).evict("tea");
-		assertThat(this.sent).containsExactly(eviction("tea"));
-	}
-
-	@Test
 	void aKeyThatCannotBeDecodedClearsTheCache() {
-		cache(this.manager).put("tea", 3);
+		cache(this.manager).putIfAbsent("tea", 3);
 		this.caches.onApplicationEvent(
 				new ReceivedRemoteEvent<>(this, "one", new CacheEviction("shop", "prices", List.of("Unknown", "0"))));
 		assertThat(cache(this.manager).get("tea")).isNull();
@@ -175,6 +146,27 @@ class ClusterCachesTests {
 		assertThat(cache.get("tea")).isNull();
 		cache.put("tea", 4);
 		assertThat(cache.get("tea", Integer.class)).isEqualTo(4);
+	}
+
+	@Test
+	void aPutIsAnUpdateUnlessItFollowsAMissOnTheSameCacheInstance() {
+		Cache cache = cache(this.manager);
+		assertThat(cache.get("tea")).isNull();
+		cache.put("tea", 3);
+		cache.putIfAbsent("milk", 2);
+		cache.get("rice", () -> 1);
+		assertThat(this.sent).isEmpty();
+		cache.put("tea", 4);
+		assertThat(this.sent).containsExactly(eviction("tea"));
+		assertThat(cache.get("tea", Integer.class)).isEqualTo(4);
+	}
+
+	@Test
+	void aCacheThatTheApplicationKeepsStoresAValueAfterAnEviction() {
+		Cache cache = cache(this.manager);
+		cache.clear();
+		cache.put("tea", 3);
+		assertThat(cache.get("tea", Integer.class)).isEqualTo(3);
 	}
 
 	private static CacheEviction eviction(String key) {

@@ -87,6 +87,11 @@ final class Shops implements AutoCloseable {
 		template.executeWithoutResult((status) -> work.run());
 	}
 
+	@SuppressWarnings("unchecked")
+	static com.github.benmanes.caffeine.cache.Cache<Object, Object> caffeine(Cache cache) {
+		return (com.github.benmanes.caffeine.cache.Cache<Object, Object>) cache.getNativeCache();
+	}
+
 	void settle() {
 		this.world.advance(Duration.ofSeconds(2));
 	}
