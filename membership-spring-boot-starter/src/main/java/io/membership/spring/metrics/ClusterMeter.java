@@ -203,7 +203,7 @@ public enum ClusterMeter implements MeterDefinition {
 	/** Messages and answers dropped by Serf's layer. */
 	SERF_DROPS("membership.serf.drops", Meter.Type.COUNTER, "drops",
 			"Dropped by Serf's layer: messages with a Lamport time implausibly far ahead, messages that cannot be "
-					+ "decoded, answers to an address of no known member, user events that were too old when they could "
+					+ "decoded, answers with an invalid destination, user events that were too old when they could "
 					+ "have reached this member, and own user events that were not sent because too many waited.",
 			MeterTag.of("reason", "clock_jump", "undecodable", "reply_refused", "too_old", "not_sent")),
 
