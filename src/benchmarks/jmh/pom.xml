@@ -28,6 +28,12 @@
 		<dependency>
 			<groupId>io.membership</groupId>
 			<artifactId>membership-discovery</artifactId>
+			<exclusions>
+				<exclusion>
+					<groupId>io.membership</groupId>
+					<artifactId>membership-spring-boot-starter</artifactId>
+				</exclusion>
+			</exclusions>
 		</dependency>
 		<dependency>
 			<groupId>io.membership</groupId>

@@ -27,6 +27,10 @@
 		</dependency>
 		<dependency>
 			<groupId>io.membership</groupId>
+			<artifactId>membership-discovery</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
 			<artifactId>membership-bus</artifactId>
 		</dependency>
 		<dependency>

@@ -50,6 +50,10 @@
 			<groupId>io.membership</groupId>
 			<artifactId>membership-spring-boot-starter</artifactId>
 		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-discovery</artifactId>
+		</dependency>
 	</dependencies>
 
 	<build>

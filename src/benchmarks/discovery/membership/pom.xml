@@ -17,5 +17,9 @@
 			<groupId>io.membership</groupId>
 			<artifactId>membership-spring-boot-starter</artifactId>
 		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-discovery</artifactId>
+		</dependency>
 	</dependencies>
 </project>

@@ -28,8 +28,8 @@ class BehaviourTableTests {
 	/** The modules other than the core, by the first package of a test's name. */
 	private static final Map<String, String> MODULES = Map.of("test", "../src/modules/starter-test", "leadership",
 			"../src/modules/leadership", "campaign", "../src/testing/campaign", "agent", "../src/modules/agent", "bus",
-			"../src/modules/bus", "catalog", "../src/modules/discovery", "spring", "../membership-spring-boot-starter",
-			"jobs", "../src/modules/jobs", "sample", "../sample-app");
+			"../src/modules/bus", "catalog", "../src/modules/discovery", "discovery", "../src/modules/discovery",
+			"spring", "../membership-spring-boot-starter", "jobs", "../src/modules/jobs", "sample", "../sample-app");
 
 	private static final Pattern ROW = Pattern.compile("^\\| *([A-Z]{1,2}\\d+) *\\|.*\\|(.*)\\|$");
 

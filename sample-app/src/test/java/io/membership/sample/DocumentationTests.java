@@ -47,7 +47,8 @@ class DocumentationTests {
 
 	/** The titles of the sections, by a pattern for their names. The first match wins. */
 	private static final List<Map.Entry<String, String>> SECTIONS = List.of(
-			Map.entry("membership\\.services\\..*", "Service discovery"),
+			Map.entry("membership\\.(services\\..*|seeds\\.discovery-client)",
+					"Service discovery (membership-discovery)"),
 			Map.entry("membership\\.remote-events\\..*", "Remote events and caching (membership-bus)"),
 			Map.entry("membership\\.quorum\\..*", "Scheduled jobs (membership-jobs)"),
 			Map.entry("membership\\.leadership\\..*", "Leader election (membership-leadership)"),

@@ -56,7 +56,7 @@ class MemberlistProtocolTests {
 							.asString())
 					.isEqualTo("Name,Status,Changed,Address");
 				assertThat(page.evaluate("[...document.querySelectorAll('nav a')].map((it) => it.textContent).join()")
-					.asString()).isEqualTo("Overview,Members,Services,Diagnosis");
+					.asString()).isEqualTo("Overview,Members,Diagnosis");
 			}
 		}
 	}

@@ -49,7 +49,8 @@ public final class ParentEvents extends ContextSubscriber {
 		}
 
 		private static boolean isOfMember(ApplicationEvent event) {
-			return event.getClass().getPackageName().equals(ParentEvents.class.getPackageName())
+			return event instanceof ModuleEvent
+					|| event.getClass().getPackageName().equals(ParentEvents.class.getPackageName())
 					|| event.getSource() instanceof LocalNode || event.getSource() instanceof ContextSubscriber;
 		}
 

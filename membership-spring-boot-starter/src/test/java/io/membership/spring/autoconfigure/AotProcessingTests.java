@@ -75,8 +75,7 @@ class AotProcessingTests {
 				SuspicionProperties.class, PushPullProperties.class, TransportProperties.class,
 				VersionsProperties.class, LeaveProperties.class, MetricsProperties.class, ClusterDescriptor.class,
 				ClusterDescriptor.Self.class, ClusterDescriptor.Counts.class, ClusterDescriptor.BroadcastQueue.class,
-				 MemberDescriptor.class, ForgetDescriptor.class,
-				ErrorDescriptor.class }) {
+				MemberDescriptor.class, ForgetDescriptor.class, ErrorDescriptor.class }) {
 			assertThat(RuntimeHintsPredicates.reflection().onType(type)).as(type.getName()).accepts(hints);
 		}
 		for (Class<?> type : new Class<?>[] { MembersProperties.class, EventsProperties.class,

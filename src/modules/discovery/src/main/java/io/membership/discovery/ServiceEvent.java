@@ -3,6 +3,7 @@ package io.membership.discovery;
 import io.membership.catalog.CatalogEvent;
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.ServiceCatalog;
+import io.membership.spring.event.ModuleEvent;
 
 import org.springframework.context.ApplicationEvent;
 
@@ -16,7 +17,7 @@ import org.springframework.context.ApplicationEvent;
  *
  * @since 0.1.0
  */
-public abstract sealed class ServiceEvent extends ApplicationEvent
+public abstract sealed class ServiceEvent extends ApplicationEvent implements ModuleEvent
 		permits ServiceRegisteredEvent, ServiceDeregisteredEvent, ServiceHealthChangedEvent, ServiceUpdatedEvent {
 
 	private final CatalogInstance instance;

@@ -26,8 +26,8 @@ public final class DocumentExamples {
 
 	private static final Pattern CLASS = Pattern.compile("(?m)^(?:public )?class (\\w+)");
 
-	private static final Pattern OPTIONAL_MODULE = Pattern
-		.compile("import io\\.membership\\.(agent|bus|console|jobs)\\.");
+	private static final Pattern OPTIONAL_MODULE = Pattern.compile(
+			"import io\\.membership\\.(agent|bus|catalog|console|discovery|jobs)\\.|import org\\.springframework\\.cloud\\.");
 
 	private DocumentExamples() {
 	}

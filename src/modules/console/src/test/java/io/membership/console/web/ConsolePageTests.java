@@ -257,6 +257,17 @@ class ConsolePageTests {
 	}
 
 	@Test
+	void withoutServiceDiscoveryTheConsoleShowsNoServices() {
+		this.stub.showMembers(3);
+		this.stub.endpoints.remove("clusterservices");
+		try (BrowserTab page = browser.open(this.stub.address() + "#members/shop-2", 1280, 900, "light")) {
+			page.await("document.querySelector('.detail h2')?.textContent.startsWith('shop-2')");
+			assertThat(page.evaluate("document.body.innerText").asString()).contains("Overview", "Diagnosis")
+				.doesNotContain("Services");
+		}
+	}
+
+	@Test
 	void aPartitionIsSeenAsItHappens() throws IOException {
 		this.stub.showMembers(9);
 		try (BrowserTab page = browser.open(this.stub.address() + "#map", 1280, 900, "light")) {

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-import io.membership.spring.autoconfigure.MembershipProperties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,25 +68,25 @@ class SpringCloudDefaultsEnvironmentPostProcessorTests {
 	}
 
 	@Test
-	void aRefreshLeavesAllPropertiesOfTheStarterAlone() {
+	void aRefreshLeavesAllPropertiesOfTheModuleAlone() {
 		process(new SpringApplication());
 		ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
 		scanner.addIncludeFilter(new AnnotationTypeFilter(ConfigurationProperties.class));
 		scanner.addExcludeFilter(new RegexPatternTypeFilter(Pattern.compile(".*Tests.*")));
 		assertThat(this.environment.getProperty("spring.cloud.refresh.never-refreshable", "").split(","))
-			.contains("com.zaxxer.hikari.HikariDataSource", MembershipProperties.class.getName())
-			.containsAll(scanner.findCandidateComponents("io.membership.spring")
+			.contains("com.zaxxer.hikari.HikariDataSource", MembershipServicesProperties.class.getName())
+			.containsAll(scanner.findCandidateComponents("io.membership.discovery")
 				.stream()
 				.map(BeanDefinition::getBeanClassName)
 				.toList());
 	}
 
 	@Test
-	void classesThatTheApplicationExcludesFromARefreshAreAddedToThoseOfTheStarter() {
+	void classesThatTheApplicationExcludesFromARefreshAreAddedToThoseOfTheModule() {
 		this.environment.setProperty("spring.cloud.refresh.never-refreshable", "com.example.Pool");
 		process(new SpringApplication());
 		assertThat(this.environment.getProperty("spring.cloud.refresh.never-refreshable", "").split(","))
-			.contains("com.example.Pool", MembershipProperties.class.getName());
+			.contains("com.example.Pool", MembershipServicesProperties.class.getName());
 	}
 
 	@Test

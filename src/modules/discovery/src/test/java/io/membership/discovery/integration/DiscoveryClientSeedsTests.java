@@ -7,6 +7,7 @@ import java.util.Map;
 import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.discovery.autoconfigure.MembershipDiscoveryClientAutoConfiguration;
+import io.membership.discovery.autoconfigure.MembershipDiscoverySeedsAutoConfiguration;
 import io.membership.discovery.autoconfigure.MembershipServicesAutoConfiguration;
 import io.membership.discovery.cloud.DiscoveryClientSeeds;
 import io.membership.discovery.cloud.OtherRegistries;
@@ -31,7 +32,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DiscoveryClientSeedsTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
-		.withConfiguration(AutoConfigurations.of(MembershipAutoConfiguration.class))
+		.withConfiguration(AutoConfigurations.of(MembershipAutoConfiguration.class,
+				MembershipDiscoverySeedsAutoConfiguration.class))
 		.withPropertyValues("spring.application.name=orders", "membership.bind-address=127.0.0.1",
 				"membership.bind-port=0", "membership.leave.on-shutdown=false");
 
