@@ -11,7 +11,7 @@ updates:
       # Newer versions need JDK 21; the build runs on 17.
       - dependency-name: com.google.errorprone:*
   - package-ecosystem: npm
-    directory: /src/docs/site
+    directories: [/src/docs/site, /src/testing/grafana]
     schedule:
       interval: weekly
   - package-ecosystem: github-actions

@@ -1,23 +1,17 @@
 package io.membership.sample.monitoring;
 
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import com.sun.net.httpserver.HttpServer;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.Cluster;
 import io.membership.jobs.OnOwner;
-import io.membership.testing.Browser;
-import io.membership.testing.BrowserTab;
 import io.membership.testing.PrometheusQuery;
 import io.membership.testing.PrometheusServer;
 import io.membership.testing.RequiresProgram;
@@ -26,7 +20,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
 
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.context.event.EventListener;
@@ -46,8 +39,6 @@ class DashboardTests {
 
 	private PrometheusServer prometheus;
 
-	private long scrapedSince;
-
 	@BeforeAll
 	void threeMembersAreWatchedAndOneIsKilled(@TempDir Path folder) throws Exception {
 		Path logs = Files.createDirectories(Path.of("target", "monitoring"));
@@ -60,7 +51,6 @@ class DashboardTests {
 		this.prometheus = new PrometheusServer(folder,
 				URI.create(seed.actuator().base() + "/clusterservices/prometheus"));
 		this.prometheus.start();
-		this.scrapedSince = System.nanoTime();
 		for (SampleProcess member : this.members) {
 			eventually(() -> assertThat(member.aliveMembers()).isEqualTo(3));
 		}
@@ -89,59 +79,6 @@ class DashboardTests {
 		assertThat(queries).hasSizeGreaterThan(30);
 		for (PrometheusQuery query : queries) {
 			eventually(() -> assertThat(this.prometheus.values(query.expression())).as(query.toString()).isNotEmpty());
-		}
-	}
-
-	/** Leaves a picture in {@code target/monitoring}. */
-	@Test
-	@RequiresProgram("chromium")
-	void thePreviewDrawsEveryPanel(@TempDir Path folder) throws Exception {
-		HttpServer files = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-		files.createContext("/", (exchange) -> {
-			byte[] file = Files
-				.readAllBytes(PrometheusQuery.FOLDER.resolve(exchange.getRequestURI().getPath().substring(1)));
-			exchange.sendResponseHeaders(200, file.length);
-			exchange.getResponseBody().write(file);
-			exchange.close();
-		});
-		files.start();
-		List<String> others = PrometheusQuery.ofDashboard()
-			.stream()
-			.filter(DashboardTests::hasNoData)
-			.map(PrometheusQuery::where)
-			.toList();
-		try (Browser browser = new Browser(folder)) {
-			browser.start();
-			String address = "http://127.0.0.1:%d/preview.html?prometheus=%s".formatted(files.getAddress().getPort(),
-					this.prometheus.address());
-			for (String rows : List.of("", "&open")) {
-				// the page queries only once, and any single scrape may time out
-				eventually(() -> {
-					String range = "&seconds="
-							+ (Duration.ofNanos(System.nanoTime() - this.scrapedSince).toSeconds() + 1);
-					try (BrowserTab page = browser.open(address + range + rows, 1400, rows.isEmpty() ? 1120 : 12000,
-							"dark")) {
-						page.await("document.title.endsWith(' panels')");
-						assertThat(page.evaluate("document.querySelectorAll('line[stroke-dasharray]').length").asInt())
-							.as("marks of the failure")
-							.isPositive();
-						assertThat(page.evaluate("document.querySelector('header').textContent").asString())
-							.startsWith("Preview");
-						assertThat(page.evaluate("document.querySelector('main').textContent").asString())
-							.contains("owned")
-							.doesNotContain("no owner");
-						page.screenshot(Path.of("target", "monitoring", "dashboard" + rows.replace("&", "-") + ".png"));
-						assertThat(page.evaluate("""
-								[...document.querySelectorAll('section')]
-									.filter((it) => it.querySelector('.empty, .error'))
-									.map((it) => `panel '${it.querySelector('h2').textContent}'`)
-								""").valueStream().map(JsonNode::asString)).isSubsetOf(others);
-					}
-				});
-			}
-		}
-		finally {
-			files.stop(0);
 		}
 	}
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
@@ -144,6 +145,29 @@ class DashboardValueTests {
 		assertThat(total).isEqualTo(2 * (3 + 2));
 	}
 
+	@Test
+	@RequiresProgram("npm")
+	void grafanaTransformsTheResultsIntoTables() throws IOException {
+		ProgramResult result = GrafanaChecks.transformations(PrometheusQuery.FOLDER, this.prometheus.address(),
+				START + END);
+		assertThat(result.exitCode()).as(result::output).isZero();
+		JsonNode members = JsonMapper.shared().readTree(result.output()).findValue("Members");
+		assertThat(members.propertyNames()).startsWith("Member", "Cluster", "Application", "Alive");
+		assertThat(members.path("Alive").valueStream().map(JsonNode::asInt)).containsExactlyInAnyOrder(2, 2, 2, 2, 7);
+	}
+
+	@Test
+	@RequiresProgram("npm")
+	void aTransformationOfAMissingColumnIsReported(@TempDir Path folder) throws IOException {
+		Files.writeString(folder.resolve("a.json"), """
+				{"panels": [{"title": "Typo",
+				  "targets": [{"refId": "A", "expr": "membership_members", "format": "table", "instant": true}],
+				  "transformations": [{"id": "organize", "options": {"renameByName": {"instanse": "Member"}}}]}]}""");
+		ProgramResult result = GrafanaChecks.transformations(folder, this.prometheus.address(), START + END);
+		assertThat(result.isSuccess()).isFalse();
+		assertThat(result.output()).contains("a.json, panel 'Typo': 'organize' refers to the column 'instanse'");
+	}
+
 	/**
 	 * Gauges are 1 and counters rise by 1 per second, unless a test needs other values.
 	 */
@@ -173,7 +197,8 @@ class DashboardValueTests {
 		add(member, "membership_leadership_lost_total", "", (time) -> time);
 		Stream.of("roles", "voter_leading", "voter_running", "voter_expected", "voter_term")
 			.forEach((name) -> add(member, "membership_leadership_" + name, "", (time) -> 1));
-		add(member, "ALERTS", ",alertname=\"MembershipNoQuorum\",alertstate=\"firing\"", (time) -> 1);
+		add(member, "ALERTS", ",alertname=\"MembershipNoQuorum\",severity=\"critical\",alertstate=\"firing\"",
+				(time) -> 1);
 	}
 
 	private static List<String> combinations(List<MeterTag> tags) {
