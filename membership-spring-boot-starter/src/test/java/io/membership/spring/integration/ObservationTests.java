@@ -162,14 +162,14 @@ class ObservationTests {
 	}
 
 	@Test
-	void theLogLinesOfHandlersNameTheClusterAndTheMember() {
+	void theLogLinesOfHandlersNameTheMember() {
 		this.runner.run((context) -> {
 			ClusterTemplate template = context.getBean(ClusterTemplate.class);
 			assertThat(template.query("scope", null, DEADLINE))
 				.extracting((answer) -> template.read(answer, String.class))
-				.containsExactly("primary self");
+				.containsExactly("self");
 			template.publish("scope", null).join();
-			eventually(() -> assertThat(context.getBean(Methods.class).scopes).containsOnly("event primary self"));
+			eventually(() -> assertThat(context.getBean(Methods.class).scopes).containsOnly("event self"));
 		});
 	}
 
@@ -239,7 +239,7 @@ class ObservationTests {
 
 		@OnQuery("scope")
 		String scope() {
-			return MDC.get("cluster") + " " + MDC.get("member");
+			return  MDC.get("member");
 		}
 
 		@OnUserEvent("scope")

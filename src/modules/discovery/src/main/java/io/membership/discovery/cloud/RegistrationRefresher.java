@@ -7,7 +7,7 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.context.ApplicationListener;
 
-/** Publishes the application's tags and metadata again, in all clusters, at a refresh. */
+/** Publishes the application's tags and metadata again at a refresh. */
 public final class RegistrationRefresher implements ApplicationListener<EnvironmentChangeEvent>, AopInfrastructureBean {
 
 	private final ListableBeanFactory beans;
