@@ -30,6 +30,7 @@
 		<module>membership-core</module>
 		<module>src/modules/simulation</module>
 		<module>membership-spring-boot-starter</module>
+		<module>src/modules/channels</module>
 		<module>src/modules/discovery</module>
 		<module>src/testing/campaign</module>
 		<module>src/modules/starter-test</module>
@@ -115,6 +116,11 @@
 			<dependency>
 				<groupId>io.membership</groupId>
 				<artifactId>membership-simulation</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.membership</groupId>
+				<artifactId>membership-channels</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>

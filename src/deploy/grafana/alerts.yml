@@ -139,7 +139,7 @@ groups:
           description: Its queue is full. Broadcast less, or send large or frequent data directly.
 
       - alert: MembershipBroadcastsUndelivered
-        expr: increase(membership_broadcast_undelivered_total[5m]) > 0
+        expr: increase(membership_topic_undelivered_total[5m]) > 0
         labels:
           severity: warning
         annotations:

@@ -33,6 +33,11 @@
 			</dependency>
 			<dependency>
 				<groupId>io.membership</groupId>
+				<artifactId>membership-channels</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.membership</groupId>
 				<artifactId>membership-discovery</artifactId>
 				<version>${project.version}</version>
 			</dependency>

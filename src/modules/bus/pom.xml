@@ -20,6 +20,10 @@
 			<artifactId>membership-spring-boot-starter</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-channels</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.jspecify</groupId>
 			<artifactId>jspecify</artifactId>
 		</dependency>

@@ -4,7 +4,6 @@ import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.Map;
 
-import io.membership.channel.StateChannel;
 import io.membership.cluster.AnnouncedTags;
 import io.membership.gossip.Member;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param versions its protocol versions; the delegate ones are Serf's
  * @param reapAt when it will be reaped; {@code null} while it is present, and with
  * memberlist's protocol
- * @param channels whether it supports {@linkplain StateChannel channels}; always
- * {@code true} with memberlist's protocol, which does not announce it
+ * @param channels whether it supports state channels; always {@code true} with
+ * memberlist's protocol, which does not announce it
  * @param runId its {@linkplain Membership#runId() run id} if it has opened a channel in
  * this run; otherwise 0, as always with memberlist's protocol. Untrusted
  * @param failureConfirmed whether it has failed and its process is

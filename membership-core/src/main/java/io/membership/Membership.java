@@ -5,10 +5,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
-import io.membership.channel.ReplicatedState;
-import io.membership.channel.StateChannel;
-import io.membership.channel.StateChannelConfig;
-import io.membership.channel.Topics;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.NetworkConfig;
 import io.membership.runtime.MemoryBudget;
@@ -81,27 +77,6 @@ public interface Membership extends AutoCloseable {
 	 * @return ends the subscription
 	 */
 	Subscription subscribeToMembers(BiConsumer<MemberChange, ClusterMember> listener);
-
-	/**
-	 * Opens a channel on which members replicate a state of the application.
-	 * @param settings name and settings; must be the same on every member
-	 * @param state this member's copy of the state
-	 * @return the channel
-	 * @throws IllegalStateException if this member is not running, or has an open channel
-	 * of that name
-	 */
-	StateChannel channel(StateChannelConfig settings, ReplicatedState state);
-
-	/**
-	 * Returns the topics of the current run, for modules built on this member. They are
-	 * confined to the event loop.
-	 * @return the topics
-	 * @throws IllegalStateException if this member was not started
-	 */
-	@Internal
-	default Topics topics() {
-		return memberlist().topics();
-	}
 
 	/**
 	 * Forgets a failed or left member immediately and stops trying to reach it. Affects

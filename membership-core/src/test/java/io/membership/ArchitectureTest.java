@@ -45,8 +45,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ArchitectureTest {
 
 	/** What must run the same in the simulator and on Netty. */
-	private static final String[] DETERMINISTIC = { "io.membership.wire..", "io.membership.channel..",
-			"io.membership.gossip..", "io.membership.cluster.." };
+	private static final String[] DETERMINISTIC = { "io.membership.wire..", "io.membership.gossip..",
+			"io.membership.cluster.." };
 
 	private static final int LARGEST_CIRCLE = 3;
 
@@ -67,8 +67,6 @@ class ArchitectureTest {
 			.definedBy("io.membership.netty..")
 			.layer("wire")
 			.definedBy("io.membership.wire..")
-			.layer("channel")
-			.definedBy("io.membership.channel..")
 			.layer("gossip")
 			.definedBy("io.membership.gossip..")
 			.layer("cluster")
@@ -81,12 +79,10 @@ class ArchitectureTest {
 			.mayOnlyAccessLayers("runtime")
 			.whereLayer("wire")
 			.mayOnlyAccessLayers("runtime")
-			.whereLayer("channel")
-			.mayOnlyAccessLayers("wire", "runtime")
 			.whereLayer("gossip")
-			.mayOnlyAccessLayers("channel", "wire", "runtime")
+			.mayOnlyAccessLayers("wire", "runtime")
 			.whereLayer("cluster")
-			.mayOnlyAccessLayers("gossip", "channel", "wire", "runtime")
+			.mayOnlyAccessLayers("gossip", "wire", "runtime")
 			.whereLayer("seeds")
 			.mayOnlyAccessLayers("gossip", "runtime");
 		rule.check(classes);
@@ -115,8 +111,7 @@ class ArchitectureTest {
 
 	/** Each internal package uses only those that are listed before it. */
 	@ParameterizedTest
-	@CsvSource({ "gossip, direct table send state sync probe diagnosis node",
-			"cluster, base members events query node" })
+	@CsvSource({ "gossip, table send state sync probe diagnosis node", "cluster, base members events query node" })
 	void theInternalPackagesOfALayerDependDownwardOnly(String layer, String order) {
 		List<String> packages = Stream.of(order.split(" "))
 			.map((name) -> "io.membership." + layer + ".internal." + name)
@@ -156,7 +151,7 @@ class ArchitectureTest {
 	void theClassesOfAProtocolPackageFormNoLargeCycle() {
 		ClassGraph graph = new ClassGraph(classes);
 		assertThat(classes.stream().map(JavaClass::getPackageName).distinct())
-			.filteredOn((name) -> name.matches("io\\.membership\\.(gossip|cluster|channel).*"))
+			.filteredOn((name) -> name.matches("io\\.membership\\.(gossip|cluster).*"))
 			.isNotEmpty()
 			.allSatisfy((name) -> assertThat(graph.circlesIn(name))
 				.allSatisfy((cycle) -> assertThat(cycle).hasSizeLessThanOrEqualTo(LARGEST_CIRCLE)));

@@ -4,11 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.membership.channel.ReplicatedState;
-import io.membership.channel.StateChannelConfig;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,30 +32,6 @@ class BothProtocolsTests {
 		assertThat(membership.isActive()).isTrue();
 		cluster.await(membership.shutdown());
 		assertThat(membership.isActive()).isFalse();
-	}
-
-	@Test
-	void peersSeeTheRunIdOfAMemberWithAChannelAndARestartRaisesIt() {
-		SimulatedCluster cluster = SimulatedCluster.of(2).start();
-		SimulatedMember member = cluster.member(2);
-		long first = member.cluster().runId();
-		cluster.advance(Duration.ofSeconds(5));
-		member.cluster().channel(StateChannelConfig.of("test"), new ReplicatedState() {
-
-			@Override
-			public void merge(byte[] change) {
-			}
-
-			@Override
-			public byte[] snapshot() {
-				return new byte[0];
-			}
-
-		});
-		cluster.await(() -> cluster.member(1).view("member-2").orElseThrow().runId() == first, Duration.ofSeconds(5));
-		member.crash();
-		member.restart();
-		assertThat(member.cluster().runId()).isGreaterThan(first);
 	}
 
 }

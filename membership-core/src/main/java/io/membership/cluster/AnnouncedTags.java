@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.membership.Internal;
-import io.membership.channel.StateChannel;
 import io.membership.gossip.Member;
+import io.membership.gossip.internal.node.ChannelSupport;
 import io.membership.wire.Tags;
 import io.membership.wire.WireException;
 import org.slf4j.Logger;
@@ -35,12 +35,12 @@ public record AnnouncedTags(Map<String, String> own, boolean channels, long runI
 
 	/** Splits all tags of a member. */
 	public static AnnouncedTags of(Map<String, String> all) {
-		String tag = all.get(StateChannel.TAG);
+		String tag = all.get(ChannelSupport.TAG);
 		if (tag == null) {
 			return all.isEmpty() ? NONE : new AnnouncedTags(sorted(all), false, 0);
 		}
 		Map<String, String> own = new HashMap<>(all);
-		own.remove(StateChannel.TAG);
+		own.remove(ChannelSupport.TAG);
 		long run = run(tag);
 		return new AnnouncedTags(sorted(own), run >= 0, Math.abs(run));
 	}

@@ -15,9 +15,6 @@ import io.membership.ConfigException;
 import io.membership.Internal;
 import io.membership.Membership;
 import io.membership.Subscription;
-import io.membership.channel.ReplicatedState;
-import io.membership.channel.StateChannel;
-import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.coordinate.Coordinate;
 import io.membership.cluster.internal.node.DefaultCluster;
 import io.membership.cluster.keys.KeyManager;
@@ -255,24 +252,10 @@ public interface Cluster extends Membership {
 
 	/**
 	 * Returns the current tags of this member, without the tag that the cluster itself
-	 * adds ({@link StateChannel#TAG}).
+	 * adds while a channel is open.
 	 * @return all tags, sorted by name
 	 */
 	Map<String, String> tags();
-
-	/**
-	 * Opens a channel that replicates state among the members that run this library. When
-	 * the first channel opens, this member announces its support by the tag
-	 * {@value StateChannel#TAG}.
-	 * @param settings name and settings; must be the same on every member
-	 * @param state this member's copy of the state
-	 * @return the channel
-	 * @throws IllegalStateException if this member is not running, speaks a protocol
-	 * without tags, or already has an open channel of that name
-	 * @throws ConfigException if there is no room for the tag
-	 */
-	@Override
-	StateChannel channel(StateChannelConfig settings, ReplicatedState state);
 
 	/**
 	 * Sets the location of this member's console, for its {@link ViewReport}.

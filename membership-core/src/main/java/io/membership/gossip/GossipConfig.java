@@ -28,7 +28,7 @@ import io.membership.SettingRules;
  * @param udpBufferSize size in bytes of the largest UDP packet that the member sends,
  * which also limits the size of broadcasts, user events and queries. Raise it only where
  * the path carries larger packets, because IP drops a packet if a single fragment is
- * lost. Lower it if the path has a smaller MTU
+ * lost. The default, as in QUIC, fits the smallest MTU of IPv6
  * @param userBroadcastShare share of each packet, in percent, that is reserved for
  * application broadcasts when membership traffic would fill it. Raise it if broadcasts
  * must arrive in time even while many members come and go; membership changes then spread
@@ -51,7 +51,7 @@ public record GossipConfig(Duration interval, int nodes, Duration toTheDeadTime,
 		long bandwidth) {
 
 	static final GossipConfig DEFAULT = new GossipConfig(Duration.ofMillis(200), 3, Duration.ofSeconds(30), 4, true,
-			1400, 25, 4096, true, 128 * 1024);
+			1200, 25, 4096, true, 128 * 1024);
 
 	/** Returns a copy with another {@link #interval()}. */
 	public GossipConfig withInterval(Duration value) {

@@ -8,17 +8,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.membership.ConfigException;
+import io.membership.Internal;
 import io.membership.Keyring;
 import io.membership.MemberStatus;
 import io.membership.Membership;
 import io.membership.Subscription;
-import io.membership.channel.MemberChannelMetrics;
-import io.membership.channel.ReplicatedState;
-import io.membership.channel.StateChannel;
-import io.membership.channel.StateChannelConfig;
 import io.membership.gossip.internal.node.DefaultMemberlist;
+import io.membership.gossip.internal.node.ProtocolExtension;
 import io.membership.runtime.TransportFactory;
 
 /**
@@ -223,24 +222,12 @@ public interface Memberlist extends Membership {
 	int maxBroadcastBytes();
 
 	/**
-	 * Opens a channel that replicates application state among members. It carries changes
-	 * of any size: small ones are gossiped, larger ones are sent to every member by TCP.
-	 * Every member should open it, see {@link StateChannel}. It is closed when the member
-	 * shuts down; open it again after a restart.
-	 * @param settings name and settings; must be the same on every member
-	 * @param state this member's copy of the state
-	 * @return the channel
-	 * @throws IllegalStateException if this member is not running, has an open channel of
-	 * that name, or speaks Serf's protocol, for which the cluster opens channels
+	 * Returns the extension of this member, for the module that provides channels.
+	 * @param factory creates the extension if the member has none yet
+	 * @return the extension, which survives a restart
 	 */
-	@Override
-	StateChannel channel(StateChannelConfig settings, ReplicatedState state);
-
-	/**
-	 * Returns the metrics of the channels of this member, with either protocol.
-	 * @return the live metrics
-	 */
-	MemberChannelMetrics channelMetrics();
+	@Internal
+	ProtocolExtension extension(Supplier<? extends ProtocolExtension> factory);
 
 	/**
 	 * Sets the payload of the acks with which this member answers direct pings.

@@ -90,24 +90,7 @@ public interface MemberlistMetrics {
 		/** Attempts to reach seeds and lost members in the background. */
 		REJOIN_ATTEMPTS,
 		/** Claims of a known member's name by another address. */
-		NAME_CONFLICTS,
-		/** Direct broadcasts that this member has missed for good. */
-		DIRECT_BROADCASTS_LOST,
-
-		/** Packets of direct broadcast that this member sent again. */
-		DIRECT_RETRANSMITS,
-
-		/** Direct broadcasts that were refused because the send queue was full. */
-		DIRECT_REFUSED,
-
-		/** Direct broadcasts that a member had not acknowledged when this one stopped. */
-		DIRECT_ABANDONED,
-
-		/**
-		 * Time in nanoseconds during which direct broadcasts waited for receivers, summed
-		 * over all topics.
-		 */
-		DIRECT_BACK_PRESSURE_NANOS
+		NAME_CONFLICTS
 
 	}
 

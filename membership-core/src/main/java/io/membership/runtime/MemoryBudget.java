@@ -39,19 +39,19 @@ public final class MemoryBudget {
 		ANSWERS(4),
 		/** Broadcasts that wait to be gossiped. */
 		BROADCASTS(5),
-		/** Direct broadcasts of this member that may have to be retransmitted. */
-		DIRECT_SEND(3),
+		/** Topic messages of this member that may have to be retransmitted. */
+		TOPIC_SEND(3),
 
-		/** Received direct broadcasts that wait for an earlier one or for a listener. */
-		DIRECT_REORDER(2),
+		/** Received topic messages that wait for an earlier one or for a listener. */
+		TOPIC_REORDER(2),
 
-		/** Large direct broadcasts whose fragments are arriving. */
-		DIRECT_REASSEMBLY(3),
+		/** Large topic messages whose fragments are arriving. */
+		TOPIC_REASSEMBLY(3),
 
 		/**
-		 * Delivered direct broadcasts that this member relays if their sender crashes.
+		 * Delivered topic messages that this member relays if their sender crashes.
 		 */
-		DIRECT_RELAY(2),
+		TOPIC_RELAY(2),
 		/** Remediation state received from other members. */
 		CHANNELS(3),
 		/**

@@ -174,9 +174,13 @@ public sealed interface Message {
 		public static final int EXIT_WATCH = 64;
 
 		/**
-		 * Capability: topics, channels and requests. Every member of this library has it.
+		 * Capability: checks the recipient of a packet. Every member of this library has
+		 * it.
 		 */
-		public static final int TOPICS = 16;
+		public static final int RECIPIENT = 16;
+
+		/** Capability: reliable topics and state channels. */
+		public static final int CHANNELS = 4;
 
 		/**
 		 * Creates a message about a node without extensions.
@@ -234,10 +238,10 @@ public sealed interface Message {
 		 */
 		public enum Kind {
 
-			/** Direct broadcast: a segment of a stream. Packets only. */
+			/** Reliable topics: a segment of a stream. Packets only. */
 			SEGMENT,
 
-			/** Direct broadcast: the status of a receiver. Packets only. */
+			/** Reliable topics: the status of a receiver. Packets only. */
 			STATUS,
 
 			/** Anti-entropy of a state channel. Streams only. */

@@ -192,7 +192,7 @@ class QueryTests extends ClusterScenario {
 		PendingQuery query = node(0).cluster().query(QueryRequest.of("big", new byte[2000]), new Answers());
 		assertThat(failure(query.result())).isInstanceOf(IllegalArgumentException.class)
 			.hasMessageMatching("query of 2\\d\\d\\d bytes exceeds the " + room
-					+ " bytes that a packet carries; raise gossip.udp-buffer-size \\(1400 bytes\\).*");
+					+ " bytes that a packet carries; raise gossip.udp-buffer-size \\(1200 bytes\\).*");
 		assertThat(queries(node(0))).isEmpty();
 	}
 

@@ -155,7 +155,7 @@ class UserEventTests extends ClusterScenario {
 		int room = node(0).cluster().memberlist().maxBroadcastBytes();
 		assertThat(failureOf(new byte[2000])).isInstanceOf(IllegalArgumentException.class)
 			.hasMessageMatching("event of 20\\d\\d bytes exceeds the " + room
-					+ " bytes that a packet carries; raise gossip.udp-buffer-size \\(1400 bytes\\).*");
+					+ " bytes that a packet carries; raise gossip.udp-buffer-size \\(1200 bytes\\).*");
 		assertThat(node(0).cluster().metrics().value(ClusterMetrics.Gauge.EVENT_QUEUE)).isZero();
 		assertThat(node(0).userEvents()).isEmpty();
 	}

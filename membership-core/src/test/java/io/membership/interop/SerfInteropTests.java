@@ -14,9 +14,6 @@ import java.util.stream.IntStream;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.channel.ReplicatedState;
-import io.membership.channel.StateChannel;
-import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
@@ -233,42 +230,6 @@ class SerfInteropTests {
 				.satisfies((answer) -> assertThat(answer.payload()).isEqualTo(large));
 			assertThat(one.log()).contains("Received event: query: report").doesNotContain("[ERR]", "[WARN]");
 		}
-	}
-
-	@Test
-	void messagesToAllReachTheOthersBesideAnAgent() throws Exception {
-		SerfAgent one = agent("one", "web");
-		List<Integer> received = new CopyOnWriteArrayList<>();
-		try (Cluster other = create("other")) {
-			other.start();
-			StateChannel sender = open(this.cluster, received);
-			open(other, received);
-			result(other.join(List.of(one.address()), false), "the join");
-			result(this.cluster.join(List.of(one.address()), false), "the join");
-			eventually(() -> assertThat(this.cluster.members()).filteredOn(ClusterMember::channels).hasSize(2));
-			sender.broadcast(new byte[10]);
-			sender.broadcast(new byte[100_000]);
-			eventually(() -> assertThat(received).containsOnly(10, 100_000));
-			assertThat(one.log()).doesNotContain("[ERR]", "[WARN]");
-		}
-	}
-
-	private static StateChannel open(Cluster member, List<Integer> received) {
-		return member.channel(StateChannelConfig.of("messages"), new ReplicatedState() {
-
-			@Override
-			public void merge(byte[] change) {
-				if (change.length > 0) {
-					received.add(change.length);
-				}
-			}
-
-			@Override
-			public byte[] snapshot() {
-				return new byte[0];
-			}
-
-		});
 	}
 
 	private static List<String> userEvents(SerfAgent agent) {

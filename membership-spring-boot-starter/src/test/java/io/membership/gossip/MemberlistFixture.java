@@ -17,7 +17,6 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.Subscription;
-import io.membership.channel.MemberChannelMetrics;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.MemberlistMetrics.Direction;
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
@@ -68,7 +67,6 @@ public final class MemberlistFixture {
 		given(memberlist.keyring()).willReturn(config.encryption().keyring());
 		given(memberlist.isEncrypted()).willReturn(config.isEncrypted());
 		given(memberlist.metrics()).willReturn(metrics);
-		given(memberlist.channelMetrics()).willReturn(new MemberChannelMetrics());
 		given(memberlist.memberlist()).willReturn(memberlist);
 		given(memberlist.allMembers())
 			.willReturn(all.stream().map(ClusterMember::of).sorted(Comparator.comparing(ClusterMember::name)).toList());
@@ -114,8 +112,6 @@ public final class MemberlistFixture {
 	public static void countEverything(Memberlist memberlist) {
 		GossipCounters metrics = (GossipCounters) memberlist.metrics();
 		Arrays.stream(Counter.values()).forEach(metrics::increment);
-		// one second, the unit of its meter
-		metrics.add(Counter.DIRECT_BACK_PRESSURE_NANOS, 999_999_999);
 		Arrays.stream(ProbeOutcome.values()).forEach(metrics::increment);
 		Arrays.stream(SuspicionOutcome.values()).forEach(metrics::increment);
 		MemberlistMetrics.dropReasons().forEach(metrics::increment);

@@ -3,6 +3,7 @@ package io.membership.sample;
 import java.util.List;
 
 import io.membership.bus.cache.CacheMeters;
+import io.membership.channel.autoconfigure.TopicMeters;
 import io.membership.discovery.actuate.ServiceMeters;
 import io.membership.jobs.actuate.JobMeters;
 import io.membership.spring.metrics.ClusterMeter;
@@ -15,7 +16,7 @@ public final class AllMeters {
 	}
 
 	public static List<MeterDefinition> list() {
-		List<List<MeterDefinition>> byModule = List.of(List.of(ClusterMeter.values()), ServiceMeters.DEFINITIONS,
+		List<List<MeterDefinition>> byModule = List.of(List.of(ClusterMeter.values()), TopicMeters.DEFINITIONS, ServiceMeters.DEFINITIONS,
 				JobMeters.DEFINITIONS, CacheMeters.DEFINITIONS);
 		return byModule.stream().flatMap(List::stream).toList();
 	}

@@ -55,20 +55,6 @@ public enum ClusterMeter implements MeterDefinition {
 	BROADCAST_DROPPED("membership.broadcast.dropped", Meter.Type.COUNTER, null,
 			"User broadcasts dropped because the queue was full."),
 
-	/** Packets of direct broadcast that were sent again. */
-	BROADCAST_RETRANSMITS("membership.broadcast.retransmits", Meter.Type.COUNTER, null,
-			"Packets of direct broadcast that this member retransmitted."),
-
-	/** Direct broadcasts that were not delivered. */
-	BROADCAST_UNDELIVERED("membership.broadcast.undelivered", Meter.Type.COUNTER, null,
-			"Direct broadcasts that were lost on their way to this member, refused because its send queue was full, "
-					+ "or abandoned because it stopped before all members had acknowledged them.",
-			MeterTag.of("reason", "lost", "refused", "abandoned")),
-
-	/** Time under back pressure. */
-	BROADCAST_BACK_PRESSURE("membership.broadcast.back.pressure", Meter.Type.COUNTER, "seconds",
-			"Time during which this member's direct broadcasts waited for receivers, summed over all topics."),
-
 	/** Probes by outcome. */
 	PROBES("membership.probes", Meter.Type.COUNTER, "probes",
 			"Probes by outcome: direct ack, ack late or through a helper, answered by TCP only (UDP does not work between "
@@ -230,28 +216,7 @@ public enum ClusterMeter implements MeterDefinition {
 
 	/** Snapshot errors. */
 	SNAPSHOT_ERRORS("membership.snapshot.errors", Meter.Type.COUNTER, "errors",
-			"Failed attempts to write the snapshot."),
-
-	/** Changes on channels of the application. */
-	CHANNEL_CHANGES("membership.channel.changes", Meter.Type.COUNTER, "changes",
-			"Changes of the application's channels that were sent or received.", MeterTag.ofChannel(),
-			MeterTag.of("kind", "sent", "received")),
-
-	/** Exchanges of the state of channels of the application. */
-	CHANNEL_EXCHANGES("membership.channel.exchanges", Meter.Type.COUNTER, "exchanges",
-			"Comparisons of a channel's state with another member: begun, with a difference, or failed.",
-			MeterTag.ofChannel(), MeterTag.of("kind", "begun", "different", "failed")),
-
-	/** Drops on channels of the application. */
-	CHANNEL_DROPS("membership.channel.drops", Meter.Type.COUNTER, "drops",
-			"Messages of channels that were dropped: invalid, more than a stuck state could queue, too large or too many to "
-					+ "broadcast, lost on the way, and exceptions of the state. An exchange repairs them.",
-			MeterTag.ofChannel(), MeterTag.of("reason", "refused", "overflowed", "deferred", "lost", "state_errors")),
-
-	/** Bytes on channels of the application. */
-	CHANNEL_BYTES("membership.channel.bytes", Meter.Type.COUNTER, "bytes",
-			"Bytes sent and received on channels, without protocol overhead and retransmissions.", MeterTag.ofChannel(),
-			MeterTag.of("direction", "in", "out"));
+			"Failed attempts to write the snapshot.");
 
 	private static final Set<ClusterMeter> SERF_ONLY = EnumSet.range(USER_EVENTS, SNAPSHOT_ERRORS);
 

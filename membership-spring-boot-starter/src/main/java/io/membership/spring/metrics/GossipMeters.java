@@ -58,7 +58,6 @@ public final class GossipMeters implements MeterBinder, AopInfrastructureBean {
 		MeterRegistrar registry = new MeterRegistrar(meterRegistry, this.commonTags);
 		bindMembership(registry);
 		bindQueues(registry);
-		bindDirectBroadcast(registry);
 		bindDetection(registry);
 		bindTraffic(registry);
 		bindHealth(registry);
@@ -94,20 +93,6 @@ public final class GossipMeters implements MeterBinder, AopInfrastructureBean {
 		counter(registry, ClusterMeter.EVENTS_DELIVERED, Tags.empty(), (metrics) -> metrics.listeners().delivered());
 		counter(registry, ClusterMeter.EVENTS_COALESCED, Tags.empty(), (metrics) -> metrics.listeners().merged());
 		counter(registry, ClusterMeter.LISTENER_ERRORS, Tags.empty(), (metrics) -> metrics.listeners().errors());
-	}
-
-	private void bindDirectBroadcast(MeterRegistrar registry) {
-		counter(registry, ClusterMeter.BROADCAST_RETRANSMITS, Counter.DIRECT_RETRANSMITS);
-		undelivered(registry, "lost", Counter.DIRECT_BROADCASTS_LOST);
-		undelivered(registry, "refused", Counter.DIRECT_REFUSED);
-		undelivered(registry, "abandoned", Counter.DIRECT_ABANDONED);
-		counter(registry, ClusterMeter.BROADCAST_BACK_PRESSURE, Tags.empty(),
-				(metrics) -> metrics.count(Counter.DIRECT_BACK_PRESSURE_NANOS) / NANOS_PER_SECOND);
-	}
-
-	private void undelivered(MeterRegistrar registry, String reason, Counter counter) {
-		counter(registry, ClusterMeter.BROADCAST_UNDELIVERED, Tags.of("reason", reason),
-				(metrics) -> metrics.count(counter));
 	}
 
 	private void bindDetection(MeterRegistrar registry) {

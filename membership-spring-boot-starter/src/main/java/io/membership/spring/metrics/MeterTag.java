@@ -26,14 +26,6 @@ public record MeterTag(String key, List<String> values) {
 		values = List.copyOf(values);
 	}
 
-	/**
-	 * Returns the tag with the name of a channel, of which the application chooses the
-	 * values.
-	 */
-	static MeterTag ofChannel() {
-		return new MeterTag("channel", List.of());
-	}
-
 	static MeterTag ofMessages() {
 		return new MeterTag("type",
 				Arrays.stream(MessageType.values()).filter(MessageType::isMessage).map(MeterTag::valueOf).toList());

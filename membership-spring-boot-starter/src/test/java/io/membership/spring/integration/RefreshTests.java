@@ -12,7 +12,6 @@ import java.util.TreeMap;
 
 import io.membership.ClusterMember;
 import io.membership.Keyring;
-import io.membership.channel.StateChannel;
 import io.membership.cluster.Cluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -150,7 +149,6 @@ class RefreshTests {
 
 	private static Map<String, String> tags(Cluster cluster, String member) {
 		Map<String, String> tags = new TreeMap<>(cluster.member(member).map(ClusterMember::tags).orElse(Map.of()));
-		tags.remove(StateChannel.TAG);
 		return tags;
 	}
 

@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Set;
 
 import io.membership.MemberStatus;
-import io.membership.channel.ChannelFixture;
-import io.membership.channel.MemberChannelMetrics;
 import io.membership.cluster.ClusterFixture;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistFixture;
@@ -91,29 +89,12 @@ class ClusterMeterTests {
 		assertThat(registry.scrape().lines().filter((line) -> !line.startsWith("#"))).hasSizeLessThanOrEqualTo(170);
 	}
 
-	@Test
-	void aChannelHasMetersFromTheMomentItIsOpenedAndVeryManyShareOneName() {
-		MeterRegistry registry = new SimpleMeterRegistry();
-		MemberChannelMetrics figures = new MemberChannelMetrics();
-		new ChannelMeters(figures, Tags.empty()).bindTo(registry);
-		assertThat(registry.getMeters()).isEmpty();
-		for (int i = 0; i < 100; i++) {
-			ChannelFixture.open(figures, "channel-" + i);
-		}
-		assertThat(registry.get("membership.channel.drops").tag("reason", "refused").meters())
-			.hasSize(MemberChannelMetrics.MAX_NAMES + 1)
-			.extracting((meter) -> meter.getId().getTag("channel"))
-			.contains("channel-0", MemberChannelMetrics.OTHERS)
-			.doesNotContain("channel-99");
-	}
-
 	/** Binds the meters of an application that has a channel. */
 	private static <R extends MeterRegistry> R bindAll(R registry) {
 		return bind(bindOptional(registry));
 	}
 
 	private static <R extends MeterRegistry> R bindOptional(R registry) {
-		new ChannelMeters(ChannelFixture.figures("flags"), Tags.empty()).bindTo(registry);
 		return registry;
 	}
 

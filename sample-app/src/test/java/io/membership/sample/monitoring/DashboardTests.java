@@ -8,9 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.channel.ReplicatedState;
-import io.membership.channel.StateChannelConfig;
-import io.membership.cluster.Cluster;
 import io.membership.jobs.OnOwner;
 import io.membership.testing.PrometheusQuery;
 import io.membership.testing.PrometheusServer;
@@ -20,9 +17,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-
-import org.springframework.boot.context.event.ApplicationStartedEvent;
-import org.springframework.context.event.EventListener;
 
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -146,13 +140,8 @@ class DashboardTests {
 		eventually(() -> assertThat(this.prometheus.values(expression)).as(expression).hasSize(count));
 	}
 
-	/** Adds two jobs and a channel, which the sample application does not have. */
-	public static class Workload implements ReplicatedState {
-
-		@EventListener
-		public void openChannel(ApplicationStartedEvent event) {
-			event.getApplicationContext().getBean(Cluster.class).channel(StateChannelConfig.of("prices"), this);
-		}
+	/** Adds two jobs, which the sample application does not have. */
+	public static class Workload  {
 
 		@OnOwner("billing")
 		public void bill() {
@@ -160,15 +149,6 @@ class DashboardTests {
 
 		@OnOwner("reports")
 		public void report() {
-		}
-
-		@Override
-		public void merge(byte[] change) {
-		}
-
-		@Override
-		public byte[] snapshot() {
-			return new byte[0];
 		}
 
 	}

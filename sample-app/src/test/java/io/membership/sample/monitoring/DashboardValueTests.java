@@ -187,8 +187,7 @@ class DashboardValueTests {
 					case "membership_members" -> (time) -> tags.contains("alive") ? 2 : tags.contains("failed") ? 1 : 0;
 					case "membership_quorum", "membership_job_owner" -> (time) -> first ? 1 : 0;
 					// three losses, then a restart, then two more
-					case "membership_broadcast_undelivered_total" ->
-						(time) -> (time < 150) ? 10 : (time < 330) ? 13 : 2;
+					case "membership_topic_undelivered_total" -> (time) -> (time < 150) ? 10 : (time < 330) ? 13 : 2;
 					default -> (time) -> (meter.type() == Meter.Type.COUNTER) ? 1000 + time : 1;
 				});
 			}

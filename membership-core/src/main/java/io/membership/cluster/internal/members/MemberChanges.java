@@ -1,32 +1,32 @@
 package io.membership.cluster.internal.members;
 
 import java.util.List;
+import java.util.function.BiConsumer;
 
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
-import io.membership.channel.Channels;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.internal.base.EventDispatcher;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes membership changes to readers, channels and listeners. Confined to the event
- * loop.
+ * Publishes membership changes to readers, the extension and listeners. Confined to the
+ * event loop.
  */
 public final class MemberChanges {
 
 	private final ClusterView view;
 
-	private final Channels channels;
+	private final BiConsumer<ClusterMember, Boolean> extension;
 
 	private final @Nullable Coordinates coordinates;
 
 	private final EventDispatcher eventDispatcher;
 
-	public MemberChanges(ClusterView view, Channels channels, @Nullable Coordinates coordinates,
-			EventDispatcher eventDispatcher) {
+	public MemberChanges(ClusterView view, BiConsumer<ClusterMember, Boolean> extension,
+			@Nullable Coordinates coordinates, EventDispatcher eventDispatcher) {
 		this.view = view;
-		this.channels = channels;
+		this.extension = extension;
 		this.coordinates = coordinates;
 		this.eventDispatcher = eventDispatcher;
 	}
@@ -34,7 +34,7 @@ public final class MemberChanges {
 	/** Publishes the current state of a member without notifying the listeners. */
 	void show(MemberEntry member) {
 		this.view.put(member);
-		this.channels.changed(member.toMember());
+		this.extension.accept(member.toMember(), true);
 	}
 
 	/** Publishes the current state of a member and notifies the listeners. */
@@ -54,7 +54,7 @@ public final class MemberChanges {
 		if (this.coordinates != null) {
 			this.coordinates.forget(last.name());
 		}
-		this.channels.forgotten(last.toMember());
+		this.extension.accept(last.toMember(), false);
 		this.eventDispatcher.dispatch(new ClusterEvent.MembersChanged(MemberChange.REAPED, List.of(last.toMember())));
 	}
 

@@ -6,14 +6,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 import io.membership.SafeText;
-import io.membership.channel.ChannelSupport;
-import io.membership.channel.StateChannel;
 import io.membership.cluster.AnnouncedTags;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.LocalTags;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.node.ChannelSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -107,7 +106,7 @@ public final class TagAnnouncer implements ChannelSupport {
 			logger.atWarn()
 				.addKeyValue("reason", ex.getMessage())
 				.log("There is no room for the tag {}, so other members will not use channels with this one: {}",
-						StateChannel.TAG, SafeText.of(ex.getMessage()));
+						ChannelSupport.TAG, SafeText.of(ex.getMessage()));
 		}
 	}
 
@@ -118,7 +117,7 @@ public final class TagAnnouncer implements ChannelSupport {
 	private static Map<String, String> withTag(Map<String, String> tags, long channels) {
 		Map<String, String> all = new TreeMap<>(tags);
 		if (channels != 0) {
-			all.put(StateChannel.TAG, AnnouncedTags.channelsTag(channels));
+			all.put(ChannelSupport.TAG, AnnouncedTags.channelsTag(channels));
 		}
 		return all;
 	}

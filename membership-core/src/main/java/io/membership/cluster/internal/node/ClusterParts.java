@@ -6,7 +6,6 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
-import io.membership.channel.Channels;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterMetrics.Counter;
 import io.membership.cluster.ViewReport;
@@ -65,8 +64,6 @@ final class ClusterParts {
 
 	private final TagAnnouncer tags;
 
-	private final Channels channels;
-
 	private final @Nullable Coordinates coordinates;
 
 	private final Members members;
@@ -123,11 +120,11 @@ final class ClusterParts {
 		EventDispatcher eventDispatcher = new EventDispatcher(this.snapshot, coalescing);
 
 		this.tags = new TagAnnouncer(context, memberlist, persistent.view(), persistent.tags());
-		this.channels = new Channels(context.name(), context.runtime(), gossip.channelNetwork(),
-				() -> persistent.view().all().stream().map(MemberEntry::toMember).toList(), this.tags);
 		this.coordinates = config.coordinates() ? new Coordinates(context.name(), context.runtime().random(),
 				memberlist::setAckPayload, context.metrics()) : null;
-		MemberChanges changes = new MemberChanges(persistent.view(), this.channels, this.coordinates, eventDispatcher);
+		MemberChanges changes = new MemberChanges(persistent.view(), gossip
+			.exposeMembers(() -> persistent.view().all().stream().map(MemberEntry::toMember).toList(), this.tags),
+				this.coordinates, eventDispatcher);
 		IntentBuffer early = new IntentBuffer(context.memory().share(MemoryBudget.Use.INTENTS));
 		this.members = new Members(context, persistent.view(), new Retention(config), changes,
 				new LeaveTimeout(context, memberlist, persistent.view()), early);
@@ -204,10 +201,6 @@ final class ClusterParts {
 
 	TagAnnouncer tags() {
 		return this.tags;
-	}
-
-	Channels channels() {
-		return this.channels;
 	}
 
 	@Nullable Coordinates coordinates() {

@@ -19,9 +19,6 @@ import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.Subscription;
-import io.membership.channel.ReplicatedState;
-import io.membership.channel.StateChannel;
-import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
@@ -275,11 +272,6 @@ public final class DefaultCluster implements Cluster {
 	}
 
 	@Override
-	public StateChannel channel(StateChannelConfig settings, ReplicatedState state) {
-		return requireRunning().channels().open(settings, state, calls());
-	}
-
-	@Override
 	public NodeRuntime runtime() {
 		return context().runtime();
 	}
@@ -365,14 +357,6 @@ public final class DefaultCluster implements Cluster {
 
 	private LoopCalls calls() {
 		return this.core.persistent().calls();
-	}
-
-	private ClusterParts requireRunning() {
-		ClusterParts parts = this.core.parts();
-		if (parts == null || !this.core.isRunning()) {
-			throw calls().notRunning();
-		}
-		return parts;
 	}
 
 	private boolean isGoneForGood(String name) {

@@ -9,10 +9,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 import io.membership.Addresses;
-import io.membership.channel.Channels;
-import io.membership.channel.ReplicatedState;
-import io.membership.channel.StateChannel;
-import io.membership.channel.StateChannelConfig;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.JoinResult;
@@ -98,7 +94,7 @@ public final class Calls {
 
 	CompletableFuture<Void> leave(Duration timeout) {
 		return this.calls.call((result) -> {
-			parts().leaving.announce(parts().directBroadcast::flush, timeout.toNanos(), () -> result.complete(null));
+			parts().leaving.announce(parts().extension::flush, timeout.toNanos(), () -> result.complete(null));
 			parts().context.pauses()
 				.after(timeout.toNanos(),
 						() -> result.fail(new TimeoutException("the leave was not gossiped within " + timeout)));
@@ -165,10 +161,6 @@ public final class Calls {
 
 	int maxBroadcastBytes() {
 		return parts().sender.maxMessageBytes();
-	}
-
-	StateChannel open(Channels channels, StateChannelConfig settings, ReplicatedState state) {
-		return channels.open(settings, state, this.calls);
 	}
 
 	CompletableFuture<Boolean> forget(String name) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
 import io.membership.ConfigException;
@@ -18,11 +19,6 @@ import io.membership.Keyring;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.Subscription;
-import io.membership.channel.MemberChannelMetrics;
-import io.membership.channel.ReplicatedState;
-import io.membership.channel.StateChannel;
-import io.membership.channel.StateChannelConfig;
-import io.membership.channel.Topics;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Diagnosis;
@@ -231,18 +227,8 @@ public final class DefaultMemberlist implements Memberlist {
 	}
 
 	@Override
-	public Topics topics() {
-		return this.core.parts().directBroadcast;
-	}
-
-	@Override
-	public StateChannel channel(StateChannelConfig settings, ReplicatedState state) {
-		return this.calls.open(this.core.channels(), settings, state);
-	}
-
-	@Override
-	public MemberChannelMetrics channelMetrics() {
-		return this.core.channelMetrics();
+	public ProtocolExtension extension(Supplier<? extends ProtocolExtension> factory) {
+		return this.core.extension(factory);
 	}
 
 	@Override

@@ -10,12 +10,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.Subscription;
-import io.membership.channel.Channels;
-import io.membership.channel.MemberChannelMetrics;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.JoinAddress;
 import io.membership.gossip.Member;
@@ -30,6 +29,7 @@ import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.Notice;
 import io.membership.gossip.internal.table.VersionRules;
+import io.membership.runtime.Guarded;
 import io.membership.runtime.HostNetwork;
 import io.membership.runtime.LimitedExecutor;
 import io.membership.runtime.LoopCalls;
@@ -70,6 +70,15 @@ public final class GossipCore {
 
 	}
 
+	/** The member's extension, and the run that it has to be started in. */
+	private static final class Extension {
+
+		private @Nullable ProtocolExtension added;
+
+		private @Nullable GossipParts running;
+
+	}
+
 	private volatile MemberlistConfig config;
 
 	private final Delegates delegates;
@@ -97,7 +106,7 @@ public final class GossipCore {
 
 	private final GossipCounters metrics;
 
-	private final MemberChannelMetrics channelMetrics = new MemberChannelMetrics();
+	private final Guarded<Extension> extension = new Guarded<>(new Extension());
 
 	private final Subscribers<Notice> subscribers;
 
@@ -205,7 +214,7 @@ public final class GossipCore {
 		MemoryBudget memory = memory(this.config, this.transports);
 		this.metrics.memory(memory);
 		GossipParts started = new GossipParts(this.config, memory, local, transport, this.delegates, this.layer,
-				this.view, this.subscribers, this.metrics, this.channelMetrics, seeds, this.parts);
+				this.view, this.subscribers, this.metrics, seeds, this.parts);
 		this.parts = started;
 		NodeRuntime runtime = transport.runtime();
 		this.applicationCalls.open(runtime, new LimitedExecutor(runtime.blocking(), COMPLETION_THREADS));
@@ -214,6 +223,7 @@ public final class GossipCore {
 			Memberlist onLoop = new DefaultMemberlist(this, new Calls(this.layerCalls, this::parts));
 			this.layer.bound(runtime, new LayerContext(onLoop, started));
 		}
+		setRunning(started);
 		// makes the local member visible to readers; the event loop repeats this
 		this.view.put(new Member(this.config.name(), local.advertised(), MemberStatus.ALIVE,
 				(provided != null) ? provided : this.config.metadata(), 1, VersionRules.announced(this.config),
@@ -307,7 +317,9 @@ public final class GossipCore {
 			this.applicationCalls.refuse();
 			this.layerCalls.refuse();
 			current.bound.thenCompose((transport) -> {
-				transport.runtime().execute(parts().directBroadcast::stop);
+				GossipParts stopping = parts();
+				setRunning(null);
+				transport.runtime().execute(() -> stopping.extension.stop());
 				return transport.close();
 			}).whenComplete((ok, failure) -> {
 				logger.atInfo()
@@ -322,24 +334,29 @@ public final class GossipCore {
 		return current.closed;
 	}
 
-	/**
-	 * Returns the channels of the application.
-	 * @throws IllegalStateException if the member is not running, or has a layer above it
-	 */
-	Channels channels() {
-		Channels channels = parts().channels;
-		if (!isRunning()) {
-			throw new IllegalStateException("Member '" + this.config.name() + "' is not running");
-		}
-		if (channels == null) {
-			throw new IllegalStateException("The channels of member '" + this.config.name()
-					+ "' are those of the protocol above memberlist's; open them with Cluster.channel");
-		}
-		return channels;
+	/** Returns the extension, and adds it if there is none. */
+	ProtocolExtension extension(Supplier<? extends ProtocolExtension> factory) {
+		return this.extension.with((slot) -> {
+			if (slot.added == null) {
+				slot.added = factory.get();
+				extend(slot);
+			}
+			return slot.added;
+		});
 	}
 
-	MemberChannelMetrics channelMetrics() {
-		return this.channelMetrics;
+	private void setRunning(@Nullable GossipParts running) {
+		this.extension.with((slot) -> {
+			slot.running = running;
+			extend(slot);
+			return slot;
+		});
+	}
+
+	private void extend(Extension slot) {
+		if (slot.added != null && slot.running != null) {
+			slot.running.extend(slot.added, this.applicationCalls);
+		}
 	}
 
 	/** Returns the member's metrics, which survive a restart. */

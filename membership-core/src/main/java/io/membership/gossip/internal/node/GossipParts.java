@@ -1,23 +1,18 @@
 package io.membership.gossip.internal.node;
 
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
-import io.membership.channel.ChannelNetwork.FirstJoin;
-import io.membership.channel.ChannelSupport;
-import io.membership.channel.Channels;
-import io.membership.channel.MemberChannelMetrics;
+import io.membership.MemberStatus;
 import io.membership.gossip.BroadcastDelegate;
 import io.membership.gossip.Delegates;
-import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.diagnosis.Diagnoser;
 import io.membership.gossip.internal.diagnosis.EncryptionMonitor;
 import io.membership.gossip.internal.diagnosis.SeedCheck;
-import io.membership.gossip.internal.direct.DirectBroadcast;
-import io.membership.gossip.internal.direct.DirectNetwork;
 import io.membership.gossip.internal.probe.IndirectPinger;
 import io.membership.gossip.internal.probe.PingResponder;
 import io.membership.gossip.internal.probe.ProbeRound;
@@ -27,7 +22,6 @@ import io.membership.gossip.internal.probe.SuspicionPolicy;
 import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.BroadcastQueues;
 import io.membership.gossip.internal.send.Gossiper;
-import io.membership.gossip.internal.send.MemberNetwork;
 import io.membership.gossip.internal.send.PacketSender;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.StateRepair;
@@ -59,10 +53,12 @@ import io.membership.gossip.internal.table.MemberCapacity;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.gossip.internal.table.Notice;
 import io.membership.gossip.internal.table.OpenJoins;
 import io.membership.gossip.internal.table.Vetoes;
 import io.membership.runtime.LimitedExecutor;
+import io.membership.runtime.LoopCalls;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
 import io.membership.runtime.Subscribers;
@@ -99,22 +95,22 @@ public final class GossipParts {
 
 	public final AckHandlers acks;
 
-	final DirectBroadcast directBroadcast;
-
 	final BroadcastQueues queues;
 
 	final AliveGate gate;
 
-	private final StateRepair stateRepair;
+	final StateRepair stateRepair;
 
 	final PacketSender sender;
 
 	final Streams streams;
 
-	final MemberNetwork channelNetwork;
+	ProtocolExtension.Handler extension = ProtocolExtension.Handler.NONE;
 
-	/** The application's channels; {@code null} if an upper layer provides them. */
-	final @Nullable Channels channels;
+	/** The members as the application sees them; a layer replaces it before the start. */
+	Supplier<List<ClusterMember>> members;
+
+	ChannelSupport channelSupport = ChannelSupport.EVERY_MEMBER;
 
 	final DelegateDispatcher delegateDispatcher;
 
@@ -169,22 +165,19 @@ public final class GossipParts {
 	 * @param view publishes the members to readers on other threads
 	 * @param subscribers the listeners of the application
 	 * @param metrics the counters and gauges of the member
-	 * @param channelMetrics the metrics of the channels
 	 * @param resolver resolves the host names of seeds
 	 * @param before the parts of the member's previous run, if there was one
 	 */
 	GossipParts(MemberlistConfig config, MemoryBudget memory, LocalAddress local, DetachableTransport transport,
 			Delegates delegates, Reconnector.@Nullable FirstJoin layer, MemberView view,
-			Subscribers<Notice> subscribers, GossipCounters metrics, MemberChannelMetrics channelMetrics,
-			SeedResolver resolver, @Nullable GossipParts before) {
+			Subscribers<Notice> subscribers, GossipCounters metrics, SeedResolver resolver,
+			@Nullable GossipParts before) {
 		NodeRuntime runtime = transport.runtime();
 		boolean layered = layer != null;
 		this.context = NodeContext.create(config, runtime, metrics, memory);
 		this.local = local;
 		this.transport = transport;
-		this.directBroadcast = new DirectBroadcast(config.name(), this.context.runId(), runtime, new DirectPackets(),
-				memory);
-		this.table = new MemberTable(this.context, view, this.directBroadcast);
+		this.table = new MemberTable(this.context, view, this::nodeChanged);
 		this.former = (before != null) ? before.table : null;
 
 		// sending
@@ -200,12 +193,12 @@ public final class GossipParts {
 
 		// the application
 		Vetoes vetoes = new Vetoes(this.context, new LimitedExecutor(runtime.blocking(), VETO_THREADS));
-		this.channelNetwork = new MemberNetwork(this.context, this.table, this.streams, this.directBroadcast,
-				channelMetrics, this::firstJoin);
-		this.channels = layered ? null : new Channels(config.name(), runtime, this.channelNetwork,
-				() -> view.all().stream().map(ClusterMember::of).toList(), ChannelSupport.EVERY_MEMBER);
-		this.table.onForgotten(this::forgotten);
-		this.delegateDispatcher = new DelegateDispatcher(this.context, delegates, subscribers, vetoes, this.channels);
+		this.members = () -> view.all().stream().map(ClusterMember::of).toList();
+		if (!layered) {
+			this.table.onForgotten((member) -> this.extension.memberChanged(ClusterMember.of(member), false));
+		}
+		this.delegateDispatcher = new DelegateDispatcher(this.context, delegates, subscribers, vetoes, layered,
+				(member) -> this.extension.memberChanged(ClusterMember.of(member), true));
 
 		this.metadataQuestions = new LimitedExecutor(runtime.blocking(), 1);
 		BroadcastDelegate supplier = delegates.broadcasts();
@@ -263,9 +256,9 @@ public final class GossipParts {
 		this.gossiper = new Gossiper(this.context, this.table, this.queues, this.sender);
 		this.encryptionMonitor = new EncryptionMonitor(this.context, this.table, EncryptionMonitor.WARN_AT);
 		InboundPackets packets = new InboundPackets(this.context, packetCodec, this.acks, this.pings, this.gate,
-				this.delegateDispatcher, this.directBroadcast);
+				this.delegateDispatcher, () -> this.extension);
 		this.inbound = new Inbound(this.context.refusals(), frames, packets, new InboundRequests(this.context, frames,
-				this.pings, this.pushPull, this.delegateDispatcher, this.exits, this.channelNetwork));
+				this.pings, this.pushPull, this.delegateDispatcher, this.exits, () -> this.extension));
 	}
 
 	/**
@@ -303,43 +296,27 @@ public final class GossipParts {
 		this.delegateDispatcher.callback(callback);
 	}
 
-	/** Carries direct broadcast in the packets of this member. */
-	private final class DirectPackets implements DirectNetwork {
-
-		@Override
-		public int maxMessageBytes() {
-			return GossipParts.this.sender.maxMessageBytes();
+	/** Starts an extension, before or during this run. Any thread. */
+	void extend(ProtocolExtension added, LoopCalls calls) {
+		ProtocolExtension.Handler handler = added.start(new ExtensionHost(this, calls));
+		Runnable attach = () -> {
+			this.extension = handler;
+			this.table.all()
+				.stream()
+				.filter((node) -> !this.context.isSelf(node.name))
+				.forEach((node) -> nodeChanged(node, node.status()));
+			this.self.announceChannels();
+		};
+		if (this.context.runtime().inEventLoop()) {
+			attach.run();
 		}
-
-		@Override
-		public void send(InetSocketAddress to, Message.Extension message) {
-			// a packet for the former owner of this address would be forwarded forever
-			if (!to.equals(GossipParts.this.local.advertised())) {
-				GossipParts.this.sender.sendExtension(to, message);
-			}
+		else {
+			this.context.runtime().execute(attach);
 		}
-
-		@Override
-		public void introduce(String name) {
-			GossipParts.this.stateRepair.introduce(name);
-		}
-
-		@Override
-		public void count(Counter counter, long amount) {
-			GossipParts.this.context.metrics().add(counter, amount);
-		}
-
 	}
 
-	private FirstJoin firstJoin() {
-		FirstJoin running = this.joiner.hasReachedMember() ? FirstJoin.REACHED : FirstJoin.PENDING;
-		return this.reconnector.isFirstAttemptRunning() ? running : FirstJoin.ENDED;
-	}
-
-	private void forgotten(Member member) {
-		if (this.channels != null) {
-			this.channels.forgotten(ClusterMember.of(member));
-		}
+	private void nodeChanged(NodeRecord node, MemberStatus status) {
+		this.extension.nodeChanged(node.state(), node.address(), status);
 	}
 
 	private void catchUp() {

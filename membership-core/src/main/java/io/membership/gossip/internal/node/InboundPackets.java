@@ -1,11 +1,11 @@
 package io.membership.gossip.internal.node;
 
 import java.net.InetSocketAddress;
+import java.util.function.Supplier;
 
 import io.membership.Addresses;
 import io.membership.gossip.GossipDrop;
 import io.membership.gossip.MemberlistMetrics.Direction;
-import io.membership.gossip.internal.direct.DirectBroadcast;
 import io.membership.gossip.internal.probe.PingResponder;
 import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.Recipient;
@@ -36,10 +36,10 @@ final class InboundPackets {
 
 	private final DelegateDispatcher delegateDispatcher;
 
-	private final DirectBroadcast directBroadcast;
+	private final Supplier<ProtocolExtension.Handler> extension;
 
 	InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, PingResponder pings, AliveGate gate,
-			DelegateDispatcher delegateDispatcher, DirectBroadcast directBroadcast) {
+			DelegateDispatcher delegateDispatcher, Supplier<ProtocolExtension.Handler> extension) {
 		this.context = context;
 		this.codec = codec;
 		this.acks = acks;
@@ -47,7 +47,7 @@ final class InboundPackets {
 
 		this.gate = gate;
 		this.delegateDispatcher = delegateDispatcher;
-		this.directBroadcast = directBroadcast;
+		this.extension = extension;
 
 	}
 
@@ -75,7 +75,7 @@ final class InboundPackets {
 	private void extension(InetSocketAddress from, Message.Extension extension) {
 		try {
 			switch (extension.kind()) {
-				case SEGMENT, STATUS -> this.directBroadcast.receive(from, extension);
+				case SEGMENT, STATUS -> this.extension.get().receive(extension);
 				case RECIPIENT -> {
 					// checked before the dispatch
 				}

@@ -2,12 +2,12 @@ package io.membership.gossip.internal.node;
 
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 import io.membership.Addresses;
 import io.membership.gossip.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.probe.PingResponder;
 import io.membership.gossip.internal.probe.SocketFailureDetector;
-import io.membership.gossip.internal.send.MemberNetwork;
 import io.membership.gossip.internal.sync.PushPull;
 import io.membership.gossip.internal.table.DelegateDispatcher;
 import io.membership.gossip.internal.table.NodeContext;
@@ -20,6 +20,7 @@ import io.membership.runtime.TransportHandler.FrameReply;
 import io.membership.wire.Message;
 import io.membership.wire.StreamCodec;
 import io.membership.wire.WireDrop;
+import io.membership.wire.WireException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +49,7 @@ final class InboundRequests {
 
 	private final SocketFailureDetector exits;
 
-	private final MemberNetwork channels;
+	private final Supplier<ProtocolExtension.Handler> extension;
 
 	private final MemoryBudget.Share memory;
 
@@ -59,14 +60,15 @@ final class InboundRequests {
 	private final Executor codecs;
 
 	InboundRequests(NodeContext context, StreamCodec codec, PingResponder pings, PushPull pushPull,
-			DelegateDispatcher delegateDispatcher, SocketFailureDetector exits, MemberNetwork channels) {
+			DelegateDispatcher delegateDispatcher, SocketFailureDetector exits,
+			Supplier<ProtocolExtension.Handler> extension) {
 		this.context = context;
 		this.codec = codec;
 		this.pings = pings;
 		this.pushPull = pushPull;
 		this.delegateDispatcher = delegateDispatcher;
 		this.exits = exits;
-		this.channels = channels;
+		this.extension = extension;
 		this.memory = context.memory().share(MemoryBudget.Use.STREAMS);
 		this.codecs = new LimitedExecutor(context.runtime().blocking(), CODEC_THREADS);
 	}
@@ -207,7 +209,12 @@ final class InboundRequests {
 					InboundRequests.this.exits.accept(this.from, body, this.reply, InboundRequests.this.codec);
 				case CHANNEL -> {
 					this.reply.close();
-					InboundRequests.this.channels.receive(body);
+					try {
+						InboundRequests.this.extension.get().receive(new Message.Extension(kind, body));
+					}
+					catch (WireException ex) {
+						dropped(ex.reason(), this.from);
+					}
 				}
 				case SEGMENT, STATUS, RECIPIENT -> refuse();
 			}

@@ -3,10 +3,13 @@ package io.membership.gossip.internal.node;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.membership.Addresses;
-import io.membership.channel.ChannelNetwork;
+import io.membership.ClusterMember;
 import io.membership.gossip.JoinAddress;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.send.BroadcastQueues;
@@ -62,19 +65,24 @@ public final class LayerContext {
 	}
 
 	/**
-	 * Runs a callback when all members have acknowledged the direct broadcasts so far.
-	 * @param acknowledged called on the event loop
+	 * Runs a callback when the other members have the messages of the extension.
+	 * @param then called on the event loop
 	 */
-	public void flush(Runnable acknowledged) {
-		this.parts.directBroadcast.flush(acknowledged);
+	public void flush(Runnable then) {
+		this.parts.extension.flush(then);
 	}
 
 	/**
-	 * Returns the network that the layer's channels use.
-	 * @return the network of the channels
+	 * Gives the extension the layer's view. Call it while the layer is bound.
+	 * @param members returns the known members
+	 * @param support announces open channels
+	 * @return receives each change of a member, and whether the member is still known
 	 */
-	public ChannelNetwork channelNetwork() {
-		return this.parts.channelNetwork;
+	public BiConsumer<ClusterMember, Boolean> exposeMembers(Supplier<List<ClusterMember>> members,
+			ChannelSupport support) {
+		this.parts.members = members;
+		this.parts.channelSupport = support;
+		return (member, known) -> this.parts.extension.memberChanged(member, known);
 	}
 
 	/**

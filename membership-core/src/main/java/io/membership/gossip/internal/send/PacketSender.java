@@ -91,7 +91,7 @@ public final class PacketSender {
 
 	/** Prepends the {@link Recipient} if the target supports it. */
 	private static List<byte[]> addressed(@Nullable Member target, List<byte[]> parts) {
-		if (target == null || (target.state().extensions() & Message.Alive.TOPICS) == 0) {
+		if (target == null || (target.state().extensions() & Message.Alive.RECIPIENT) == 0) {
 			return parts;
 		}
 		List<byte[]> all = new ArrayList<>(parts);

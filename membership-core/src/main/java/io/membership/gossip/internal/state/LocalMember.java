@@ -48,6 +48,8 @@ public final class LocalMember {
 
 	private boolean leaving;
 
+	private boolean channels;
+
 	public LocalMember(NodeContext context, LocalAddress local, MemberTable table, BroadcastQueue updates,
 			Awareness awareness, Suspicions suspicions, LostMembers lost, Transitions transitions) {
 		this.context = context;
@@ -102,8 +104,18 @@ public final class LocalMember {
 		this.transitions.alive(self, alive, this.local.advertised());
 	}
 
+	/** Announces from now on that this member supports reliable topics and channels. */
+	public void announceChannels() {
+		this.channels = true;
+		NodeRecord self = this.table.get(this.context.name());
+		if (self != null && !this.leaving) {
+			announce(WireBytes.orEmpty(self.state().meta()));
+		}
+	}
+
 	private int extensions() {
-		return Message.Alive.TOPICS | (this.context.config().probe().exitWatch() ? Message.Alive.EXIT_WATCH : 0);
+		return Message.Alive.RECIPIENT | (this.channels ? Message.Alive.CHANNELS : 0)
+				| (this.context.config().probe().exitWatch() ? Message.Alive.EXIT_WATCH : 0);
 	}
 
 	/**

@@ -6,10 +6,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.channel.Channels;
 import io.membership.gossip.ConflictDelegate;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
@@ -52,21 +50,22 @@ public final class DelegateDispatcher {
 
 	private final Consumer<Notice> outlet;
 
-	private final @Nullable Channels channels;
+	/** Receives each change on the event loop, unless there is a layer. */
+	private final Consumer<Member> onChanged;
 
 	public DelegateDispatcher(NodeContext context, Delegates delegates, Subscribers<Notice> subscribers, Vetoes vetoes,
-			@Nullable Channels channels) {
+			boolean layered, Consumer<Member> onChanged) {
 		this.context = context;
 		this.delegates = delegates;
 		this.subscribers = subscribers;
 		this.vetoes = vetoes;
-		this.layered = channels == null;
+		this.layered = layered;
 		this.measurements = new Measurements(context, delegates.observer());
 		this.application = new Mailbox<>("delegates", this::deliver, context.runtime().blocking(),
 				Mailbox.Limits.of(context.config().eventQueueCapacity(), context.memory()), new Notice.Rule(),
 				context.metrics().listeners(), context::now);
-		this.channels = channels;
-		this.outlet = (channels == null) ? this::notifyLayer : this.application::put;
+		this.onChanged = onChanged;
+		this.outlet = layered ? this::notifyLayer : this.application::put;
 	}
 
 	/** Returns the level for changes of members; a layer logs them itself. */
@@ -76,8 +75,8 @@ public final class DelegateDispatcher {
 
 	/** Reports a change of a member. */
 	public void event(MemberChange type, Member member) {
-		if (this.channels != null) {
-			this.channels.changed(ClusterMember.of(member));
+		if (!this.layered) {
+			this.onChanged.accept(member);
 		}
 		Notice change = new Notice.Change(new MemberEvent(type, member));
 		if (this.delegates.events() != null) {
@@ -88,8 +87,8 @@ public final class DelegateDispatcher {
 
 	/** Reports that a failure has been confirmed later. Listeners get no second event. */
 	public void confirmed(Member member) {
-		if (this.channels != null) {
-			this.channels.changed(ClusterMember.of(member));
+		if (!this.layered) {
+			this.onChanged.accept(member);
 		}
 		else {
 			this.outlet.accept(new Notice.Change(new MemberEvent(MemberChange.FAILED, member)));

@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.Member;
-import io.membership.gossip.internal.direct.DirectBroadcast;
 import io.membership.runtime.MemoryBudget;
 import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ public final class MemberTable {
 
 	private final MemberView view;
 
-	private final DirectBroadcast directBroadcast;
+	private final BiConsumer<NodeRecord, MemberStatus> onChanged;
 
 	private final Map<String, NodeRecord> byName = new LinkedHashMap<>();
 
@@ -74,12 +74,12 @@ public final class MemberTable {
 	 * Creates an empty table.
 	 * @param context the member
 	 * @param view publishes the members to readers on other threads
-	 * @param directBroadcast learns which live members support it
+	 * @param onChanged receives each change of another node, with its new status
 	 */
-	public MemberTable(NodeContext context, MemberView view, DirectBroadcast directBroadcast) {
+	public MemberTable(NodeContext context, MemberView view, BiConsumer<NodeRecord, MemberStatus> onChanged) {
 		this.context = context;
 		this.view = view;
-		this.directBroadcast = directBroadcast;
+		this.onChanged = onChanged;
 	}
 
 	/** Sets the listener that receives the last state of each removed node. */
@@ -173,7 +173,7 @@ public final class MemberTable {
 			node.forgetRun();
 			add(node);
 			this.present += node.status().isPresent() ? 1 : 0;
-			reach(node, node.status());
+			changed(node, node.status());
 		}
 		this.gone.addAll(before.gone);
 	}
@@ -187,7 +187,7 @@ public final class MemberTable {
 		removeAddress(node.address());
 		if (node.status().isPresent()) {
 			this.present--;
-			reach(node, MemberStatus.FAILED);
+			changed(node, MemberStatus.FAILED);
 		}
 		if (!node.hidden) {
 			forgotten(node);
@@ -240,19 +240,18 @@ public final class MemberTable {
 				this.gone.add(node);
 			}
 		}
-		reach(node, node.status());
+		changed(node, node.status());
 		Member member = node.member();
 		this.view.put(member);
 		this.onPublished.run();
 		return member;
 	}
 
-	/** Records how broadcasts reach another member. */
-	private void reach(NodeRecord node, MemberStatus status) {
+	private void changed(NodeRecord node, MemberStatus status) {
 		if (this.context.isSelf(node.name)) {
 			return;
 		}
-		this.directBroadcast.update(node.state(), node.address(), status);
+		this.onChanged.accept(node, status);
 		boolean isForeign = status.isPresent() && node.state().run() == 0;
 		if (isForeign != node.foreign) {
 			node.foreign = isForeign;

@@ -73,7 +73,7 @@ class CallsTests {
 		sender.memberlist().broadcast(Broadcast.unique(new byte[sender.memberlist().maxBroadcastBytes()]));
 		this.cluster.advance(Duration.ofSeconds(3));
 		assertThat(receiver.messages()).isNotEmpty();
-		assertThat(Collections.max(sizes)).isBetween(1396, 1400);
+		assertThat(Collections.max(sizes)).isBetween(1196, 1200);
 	}
 
 	@Test

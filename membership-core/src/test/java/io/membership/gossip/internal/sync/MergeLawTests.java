@@ -32,7 +32,8 @@ class MergeLawTests {
 	private static final List<byte[]> VERSIONS = List.of(ScriptedPeer.VSN, new byte[] { 1, 5, 9, 0, 0, 0 },
 			new byte[] { 1, 5, 2, 3, 4, 9 }, new byte[] { 5, 5, 5, 0, 0, 0 }, new byte[0], new byte[] { 1, 5, 2 });
 
-	private static final List<Integer> EXTENSIONS = List.of(0, Message.Alive.TOPICS, Message.Alive.EXIT_WATCH, 0xffff);
+	private static final List<Integer> EXTENSIONS = List.of(0, Message.Alive.RECIPIENT, Message.Alive.EXIT_WATCH,
+			0xffff);
 
 	@Property(tries = 30)
 	void aMemberHasTheLastWordAboutItself(FuzzedDataProvider data) {

@@ -15,7 +15,6 @@ import java.util.random.RandomGenerator;
 import io.membership.MemberStatus;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.internal.direct.DirectBroadcast;
 import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
@@ -43,8 +42,8 @@ class MemberTableTests {
 				.withMembers((members) -> members.withDeadMemberRetention(Duration.ofSeconds(30))),
 			this.runtime, new GossipCounters(0, new MailboxMetrics()), new MemoryBudget(1L << 30));
 
-	private final MemberTable table = new MemberTable(this.context, this.view,
-			new DirectBroadcast("self", 1, this.runtime, null, new MemoryBudget(1 << 20)));
+	private final MemberTable table = new MemberTable(this.context, this.view, (node, status) -> {
+	});
 
 	// U3
 	@ParameterizedTest

@@ -4,7 +4,6 @@ import io.membership.cluster.Cluster;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.MembershipProperties;
-import io.membership.spring.metrics.ChannelMeters;
 import io.membership.spring.metrics.ClusterMeters;
 import io.membership.spring.metrics.ClusterTimers;
 import io.membership.spring.metrics.GossipMeters;
@@ -34,12 +33,6 @@ public final class MembershipMetricsAutoConfiguration {
 	@ConditionalOnMissingBean
 	GossipMeters membershipGossipMeters(ClusterRuntime runtime, MembershipProperties properties) {
 		return new GossipMeters(runtime.node(), ClusterNameTag.of(properties));
-	}
-
-	@Bean
-	@ConditionalOnMissingBean
-	ChannelMeters membershipChannelMeters(ClusterRuntime runtime, MembershipProperties properties) {
-		return new ChannelMeters(runtime.node().memberlist().channelMetrics(), ClusterNameTag.of(properties));
 	}
 
 	@Bean

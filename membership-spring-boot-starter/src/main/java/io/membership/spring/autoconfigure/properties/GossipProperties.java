@@ -41,7 +41,7 @@ import org.springframework.util.unit.DataSize;
  * @since 0.1.0
  */
 public record GossipProperties(@Nullable Duration interval, @Nullable Integer nodes, @Nullable Duration toTheDeadTime,
-		@Nullable Integer retransmitMultiplier, @DefaultValue("1400B") DataSize udpBufferSize,
+		@Nullable Integer retransmitMultiplier, @DefaultValue("1200B") DataSize udpBufferSize,
 		@DefaultValue("4096") int maxBroadcasts, @DefaultValue("true") boolean direct,
 		@DefaultValue("128KB") DataSize bandwidth) {
 

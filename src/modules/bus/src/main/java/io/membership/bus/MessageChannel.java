@@ -6,7 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 import io.membership.Internal;
-import io.membership.channel.Topic;
+import io.membership.channel.Channels;
+import io.membership.channel.topic.Topic;
 import io.membership.cluster.Cluster;
 import io.membership.runtime.Mailbox;
 import io.membership.runtime.NodeRuntime;
@@ -61,7 +62,8 @@ public final class MessageChannel {
 	public static MessageChannel open(String name, Cluster cluster, Receiver receiver) {
 		MessageChannel channel = new MessageChannel(cluster, receiver);
 		Topic.Listener listener = channel.new Listener();
-		channel.runtime.execute(() -> channel.outbox.open(cluster.topics().open(name, Topic.Kind.EVENTS, listener)));
+		channel.runtime
+			.execute(() -> channel.outbox.open(Channels.of(cluster).topics().open(name, Topic.Kind.EVENTS, listener)));
 		cluster.whenShutDown(channel.outbox::abandon);
 		return channel;
 	}

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-import io.membership.channel.Topic;
+import io.membership.channel.topic.Topic;
 import io.membership.cluster.Cluster;
 import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;

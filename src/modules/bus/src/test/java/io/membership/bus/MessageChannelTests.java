@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-import io.membership.channel.Topic;
+import io.membership.channel.topic.Topic;
 import io.membership.cluster.ClusterConfig;
 import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedCluster;

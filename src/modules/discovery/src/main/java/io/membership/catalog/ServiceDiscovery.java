@@ -24,6 +24,7 @@ import io.membership.catalog.internal.local.SocketCheckProbe;
 import io.membership.catalog.internal.replica.CatalogReplica;
 import io.membership.catalog.internal.replica.CatalogView;
 import io.membership.catalog.internal.replica.GossipCatalogBackend;
+import io.membership.channel.Channels;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.Cluster;
@@ -142,9 +143,9 @@ public final class ServiceDiscovery implements AutoCloseable {
 			replica.begin((before != null) ? before.replica() : null);
 			maintenances.resume(resumed);
 		});
-		StateChannel channel = this.cluster.channel(
-				StateChannelConfig.of(CHANNEL).withExchangeInterval(this.config.exchangeInterval()).withEventLoop(),
-				replica);
+		StateChannel channel = Channels.of(this.cluster)
+			.open(StateChannelConfig.of(CHANNEL).withExchangeInterval(this.config.exchangeInterval()).withEventLoop(),
+					replica);
 		this.metrics.attach(runtime::nanoTime, local::outOfSync, view::count, replica::omitted, channel.metrics());
 		Runnable opened = () -> this.catalog.opened(view, runtime, stalled, this.cluster.metrics().listeners());
 		if (before == null) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.membership.catalog.CatalogCluster.Node;
+import io.membership.channel.Channels;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannelConfig;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,7 +46,7 @@ class ServiceLifeTests {
 	@Test
 	void aMemberThatIsBackWithoutACatalogButWithAnotherChannelHasNoServices() {
 		Node again = this.cluster.start("n1", this.address, false);
-		again.cluster.channel(StateChannelConfig.of("other"), new NoState());
+		Channels.of(again.cluster).open(StateChannelConfig.of("other"), new NoState());
 		again.member.join(this.observer.member);
 		expectNoServices();
 	}

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 
 import io.membership.MemberStatus;
 import io.membership.catalog.CatalogCluster.Node;
+import io.membership.channel.Channels;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannelConfig;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -34,7 +35,7 @@ class StartAndStopTests {
 		form(4);
 		// the seed has no catalog, and a member has crashed unnoticed
 		Node plain = this.cluster.startWithoutCatalog("plain");
-		plain.cluster.channel(StateChannelConfig.of("other"), new NoState());
+		Channels.of(plain.cluster).open(StateChannelConfig.of("other"), new NoState());
 		plain.member.join(this.cluster.node(0).member);
 		this.cluster.world.advance(Duration.ofSeconds(5));
 		this.cluster.node(0).member.crash();
@@ -62,7 +63,7 @@ class StartAndStopTests {
 		Node plain = this.cluster.startWithoutCatalog("plain");
 		assertCatchUp(start("one", plain.member.joinAddress()), false, 1);
 		Node other = this.cluster.startWithoutCatalog("other");
-		other.cluster.channel(StateChannelConfig.of("other"), new NoState());
+		Channels.of(other.cluster).open(StateChannelConfig.of("other"), new NoState());
 		assertCatchUp(start("two", other.member.joinAddress()), false, 1);
 	}
 

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.Membership;
+import io.membership.channel.Channels;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.gossip.Memberlist;
@@ -276,7 +277,8 @@ final class Poller {
 			return;
 		}
 		try {
-			this.channel = this.membership.channel(StateChannelConfig.of(CHANNEL).withEventLoop(), this.reports);
+			this.channel = Channels.of(this.membership)
+				.open(StateChannelConfig.of(CHANNEL).withEventLoop(), this.reports);
 		}
 		catch (IllegalStateException | ConfigException ex) {
 			if (!this.refused && this.membership.isActive()) {

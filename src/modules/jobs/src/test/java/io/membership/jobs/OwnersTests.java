@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.membership.ClusterMember;
+import io.membership.channel.Channels;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannelConfig;
 import io.membership.jobs.CoordinationEvent.CandidatesChanged;
@@ -162,7 +163,7 @@ class OwnersTests {
 
 	/** A member announces its start time when it opens a channel. */
 	private static void announceStartTime(SimulatedMember member) {
-		member.cluster().channel(StateChannelConfig.of("empty"), new ReplicatedState() {
+		Channels.of(member.cluster()).open(StateChannelConfig.of("empty"), new ReplicatedState() {
 
 			@Override
 			public void merge(byte[] change) {

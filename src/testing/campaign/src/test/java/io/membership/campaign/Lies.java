@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 
 import io.membership.catalog.ServiceDiscovery;
 import io.membership.channel.ForgedMessages;
-import io.membership.gossip.internal.direct.ForgedDirectMessages;
+import io.membership.channel.topic.ForgedDirectMessages;
 import io.membership.wire.Message;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;

@@ -14,6 +14,7 @@ import io.membership.bus.MessageChannel;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.ServiceDiscovery;
+import io.membership.channel.Channels;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.Cluster;
@@ -61,7 +62,7 @@ final class Life {
 		this.services = ServiceDiscovery.create(this.cluster,
 				CatalogConfig.DEFAULT.withPreservation(CatalogConfig.Preservation.OFF));
 		this.services.start();
-		this.channel = this.cluster.channel(StateChannelConfig.of("words"), this.words);
+		this.channel = Channels.of(this.cluster).open(StateChannelConfig.of("words"), this.words);
 		this.began = this.cluster.runtime().wallClock().toEpochMilli();
 		this.messages = MessageChannel.open("messages", this.cluster, new MessageChannel.Receiver() {
 

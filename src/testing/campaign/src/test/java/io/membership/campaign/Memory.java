@@ -26,7 +26,7 @@ final class Memory implements Checker {
 		for (Life life : this.swarm.up()) {
 			for (MemoryBudget.Use use : MemoryBudget.Use.values()) {
 				MemoryBudget.Share share = life.cluster.memory().share(use);
-				long limit = Math.max(share.limit(), (use == MemoryBudget.Use.DIRECT_SEND) ? SEND_BUFFERS : 0);
+				long limit = Math.max(share.limit(), (use == MemoryBudget.Use.TOPIC_SEND) ? SEND_BUFFERS : 0);
 				if (share.used() < 0 || share.used() > limit) {
 					return life + " uses " + share.used() + " of " + limit + " bytes for " + use;
 				}

@@ -16,7 +16,7 @@ final class Queues implements Checker {
 
 	/** Memory that is free when nothing happens. */
 	private static final List<MemoryBudget.Use> PASSING = List.of(MemoryBudget.Use.BROADCASTS, MemoryBudget.Use.STREAMS,
-			MemoryBudget.Use.DIRECT_REORDER, MemoryBudget.Use.DIRECT_REASSEMBLY);
+			MemoryBudget.Use.TOPIC_REORDER, MemoryBudget.Use.TOPIC_REASSEMBLY);
 
 	private final Swarm swarm;
 

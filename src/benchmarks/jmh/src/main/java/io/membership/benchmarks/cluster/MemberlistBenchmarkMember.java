@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.channel.Topic;
+import io.membership.channel.Channels;
+import io.membership.channel.topic.Topic;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
@@ -41,7 +42,9 @@ final class MemberlistBenchmarkMember extends MembershipMember implements Topic.
 	protected void start() throws IOException {
 		this.memberlist.start();
 		this.memberlist.runtime()
-			.execute(() -> this.topic = this.memberlist.topics().open("benchmark", Topic.Kind.MESSAGES, this));
+			.execute(() -> this.topic = Channels.of(this.memberlist)
+				.topics()
+				.open("benchmark", Topic.Kind.MESSAGES, this));
 	}
 
 	@Override

@@ -69,7 +69,6 @@ final class MembershipPeer implements Peer {
 	@Override
 	public Map<String, Long> counts() {
 		Map<String, Long> counts = new LinkedHashMap<>();
-		counts.put("retransmits", sum((metrics) -> metrics.count(Counter.DIRECT_RETRANSMITS)));
 		counts.put("stalls", sum((metrics) -> metrics.count(Counter.STALLS)));
 		counts.put("probes_void", sum((metrics) -> metrics.probes(ProbeOutcome.VOID)));
 		counts.put("probes_failed", sum((metrics) -> metrics.probes(ProbeOutcome.FAILED)));

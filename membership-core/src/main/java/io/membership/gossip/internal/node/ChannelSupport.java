@@ -1,0 +1,40 @@
+package io.membership.gossip.internal.node;
+
+import io.membership.ConfigException;
+
+/**
+ * How members learn which others support channels. With Serf's protocol a member has a
+ * tag while a channel is open; with memberlist's, every member counts as one that
+ * supports channels.
+ */
+
+public interface ChannelSupport {
+
+	/** The tag by which a member with Serf's protocol announces its support. */
+	String TAG = "_ms";
+
+	/** Every member supports channels, and need not announce it. */
+	ChannelSupport EVERY_MEMBER = new ChannelSupport() {
+	};
+
+	/**
+	 * Checks that this member can announce its support. Any thread.
+	 * @throws IllegalStateException if it speaks a protocol without tags
+	 * @throws ConfigException if there is no room for the tag
+	 */
+	default void requireRoom() {
+	}
+
+	/**
+	 * Sets whether this member should have the tag; tags that the application sets later
+	 * must leave room for it. Any thread.
+	 * @param wanted whether it should
+	 */
+	default void want(boolean wanted) {
+	}
+
+	/** Announces the support or its end, unless already done. Event loop only. */
+	default void announce() {
+	}
+
+}

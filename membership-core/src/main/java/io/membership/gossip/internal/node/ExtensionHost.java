@@ -1,0 +1,89 @@
+package io.membership.gossip.internal.node;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.function.Consumer;
+
+import io.membership.ClusterMember;
+import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.runtime.LoopCalls;
+import io.membership.wire.Message;
+
+/**
+ * The parts of one run of a member that its {@link ProtocolExtension} may use. Confined
+ * to the event loop, except for {@link #node}, {@link #calls} and {@link #support}.
+ */
+public final class ExtensionHost {
+
+	private final GossipParts parts;
+
+	private final LoopCalls calls;
+
+	ExtensionHost(GossipParts parts, LoopCalls calls) {
+		this.parts = parts;
+		this.calls = calls;
+	}
+
+	/** Returns the name, run id, runtime and memory budget of the member. */
+	public NodeContext node() {
+		return this.parts.context;
+	}
+
+	/** Returns the calls whose futures complete off the event loop. */
+	public LoopCalls calls() {
+		return this.calls;
+	}
+
+	/** Returns how this member announces that it has an open channel. */
+	public ChannelSupport support() {
+		return this.parts.channelSupport;
+	}
+
+	/** Returns the known members, as the application sees them. */
+	public List<ClusterMember> members() {
+		return this.parts.members.get();
+	}
+
+	/** Returns whether a member has announced the extension. */
+	public boolean isSupportedBy(String member) {
+		NodeRecord node = this.parts.table.get(member);
+		return node != null && node.understands(Message.Alive.CHANNELS);
+	}
+
+	/** Returns whether the first attempt to join through the seeds is in progress. */
+	public boolean isJoining() {
+		return this.parts.reconnector.isFirstAttemptRunning();
+	}
+
+	/** Returns whether any join has merged the state of another member. */
+	public boolean hasJoined() {
+		return this.parts.joiner.hasReachedMember();
+	}
+
+	/** Returns the size of the largest message that fits into a packet. */
+	public int maxMessageBytes() {
+		return this.parts.sender.maxMessageBytes();
+	}
+
+	/** Sends a message in a packet. */
+	public void sendPacket(InetSocketAddress to, Message.Extension message) {
+		// a packet for the former owner of this address would be forwarded forever
+		if (!to.equals(this.parts.local.advertised())) {
+			this.parts.sender.sendExtension(to, message);
+		}
+	}
+
+	/** Sends a message on a stream, and calls one of the callbacks. */
+	public void sendOnStream(InetSocketAddress to, Message.Extension message, Runnable sent,
+			Consumer<IOException> failed) {
+		this.parts.streams.send(to, message, node().config().transport().tcpTimeout(), sent, failed::accept);
+	}
+
+	/** Sends the alive message of this member to a peer that may not know its run. */
+	public void introduce(String member) {
+		this.parts.stateRepair.introduce(member);
+	}
+
+}

@@ -1,0 +1,281 @@
+package io.membership.channel;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+import io.membership.ClusterMember;
+import io.membership.channel.ChannelMetrics.Counter;
+import io.membership.channel.topic.Topic;
+import io.membership.channel.topic.Topics;
+import io.membership.gossip.internal.node.ExtensionHost;
+import io.membership.runtime.LoopCalls;
+import io.membership.runtime.NodeRuntime;
+import io.membership.runtime.RateLimit;
+import io.membership.wire.ByteWriter;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One channel of one member: sends changes through a {@link Topic}, and recovers missed
+ * ones through the {@link ChannelExchange}. A message of the topic is one of: <pre>
+ * 00 | change
+ * 01            the sender has changes that it could not send: exchange states with it
+ * </pre> Confined to the event loop, except for the methods of {@link StateChannel}.
+ */
+final class Channel implements StateChannel, Topic.Listener {
+
+	private static final Logger logger = LoggerFactory.getLogger(Channel.class);
+
+	private static final String TOPIC_PREFIX = "_channel/";
+
+	private static final byte CHANGE = 0;
+
+	private static final byte RESYNC = 1;
+
+	private static final long RETRY_NANOS = 200_000_000L;
+
+	/** Time after which unacknowledged changes are also offered over TCP. */
+	private static final long ACK_TIMEOUT_NANOS = 2_000_000_000L;
+
+	private final NodeRuntime runtime;
+
+	private final LoopCalls calls;
+
+	private final Map<String, ClusterMember> members;
+
+	private final StateChannelConfig config;
+
+	private final ChannelMetrics metrics;
+
+	private final StateCalls state;
+
+	private final ChannelExchange exchange;
+
+	private final Consumer<Channel> onClose;
+
+	private final RateLimit warnings = new RateLimit(Duration.ofSeconds(30));
+
+	private final String self;
+
+	private @Nullable ClusterMember local;
+
+	private @Nullable Topic topic;
+
+	/** Whether the other members have yet to be asked to exchange states. */
+	private boolean resyncPending;
+
+	private boolean awaitingAck;
+
+	private boolean closed;
+
+	Channel(ExtensionHost context, ChannelMetrics metrics, Map<String, ClusterMember> members,
+			StateChannelConfig config, ReplicatedState state, Consumer<Channel> onClose) {
+		this.self = context.node().name();
+		this.runtime = context.node().runtime();
+		this.calls = context.calls();
+		this.metrics = metrics;
+		this.members = members;
+		this.config = config;
+		this.state = new StateCalls(this.runtime, config, state, this.metrics);
+		this.exchange = new ChannelExchange(this.self, this.runtime, this, this.state, context, members);
+		this.onClose = onClose;
+	}
+
+	@Override
+	public String name() {
+		return this.config.name();
+	}
+
+	@Override
+	public void broadcast(byte[] change) {
+		if (change.length > this.config.maxStateBytes()) {
+			throw new IllegalArgumentException("A change of " + change.length + " bytes is over the limit of "
+					+ this.config.maxStateBytes() + " bytes of channel '" + name() + "'");
+		}
+		byte[] message = new ByteWriter().u8(CHANGE).raw(change).toByteArray();
+		onLoop(() -> send(message));
+	}
+
+	private void send(byte[] message) {
+		Topic open = this.topic;
+		if (open == null || this.closed) {
+			return;
+		}
+		boolean fits = message.length <= Topic.MAX_MESSAGE_BYTES;
+		if (fits && open.send(message, null)) {
+			this.metrics.increment(Counter.CHANGES_SENT);
+			this.metrics.add(Counter.BYTES_SENT, (long) message.length * this.members.size());
+			awaitAck(open);
+			return;
+		}
+		this.metrics.increment(Counter.DEFERRED);
+		if (this.warnings.tryAcquire(this.runtime.nanoTime())) {
+			logger.atWarn()
+				.addKeyValue("channel", name())
+				.log("A change of channel {} was not broadcast because {}; the other members will fetch it over TCP",
+						name(), fits ? "the send queue is full" : "it exceeds 1 MiB");
+		}
+		if (!this.resyncPending) {
+			this.resyncPending = true;
+			requestResync(open);
+		}
+	}
+
+	private void requestResync(Topic open) {
+		// the delay coalesces the requests of a burst
+		this.runtime.schedule(RETRY_NANOS, () -> {
+			this.resyncPending = !open.send(new byte[] { RESYNC }, null);
+			if (this.resyncPending) {
+				open.flush(() -> requestResync(open));
+			}
+		});
+	}
+
+	/** Falls back to an exchange, which works even if packets are blocked. */
+	private void awaitAck(Topic open) {
+		if (this.awaitingAck) {
+			return;
+		}
+		this.awaitingAck = true;
+		this.runtime.schedule(ACK_TIMEOUT_NANOS, () -> {
+			this.awaitingAck = false;
+			if (!open.isAcknowledged()) {
+				this.exchange.soon();
+			}
+		});
+	}
+
+	@Override
+	public CompletableFuture<@Nullable Void> flush() {
+		return this.calls.call((result) -> flush(() -> result.complete(null)));
+	}
+
+	private void flush(Runnable acknowledged) {
+		if (this.topic == null) {
+			acknowledged.run();
+		}
+		else if (this.resyncPending) {
+			this.runtime.schedule(RETRY_NANOS, () -> flush(acknowledged));
+		}
+		else {
+			this.topic.flush(acknowledged);
+		}
+	}
+
+	@Override
+	public CompletableFuture<Boolean> catchUp(Duration timeout) {
+		return this.calls.call((result) -> onLoop(() -> this.exchange.catchUp().start(timeout.toNanos(), result)));
+	}
+
+	@Override
+	public void exchangeSoon() {
+		onLoop(this.exchange::soon);
+	}
+
+	@Override
+	public void exchangeSoon(String member) {
+		onLoop(() -> this.exchange.soon(member));
+	}
+
+	@Override
+	public ChannelMetrics metrics() {
+		return this.metrics;
+	}
+
+	@Override
+	public void close() {
+		onLoop(() -> {
+			if (!this.closed && this.topic != null) {
+				this.closed = true;
+				this.topic.close();
+				this.exchange.catchUp().complete(false);
+				this.onClose.accept(this);
+			}
+		});
+	}
+
+	@Override
+	public void message(Topic.Delivery delivery) {
+		byte[] message = delivery.payload();
+		String sender = delivery.sender();
+		this.metrics.add(Counter.BYTES_RECEIVED, message.length);
+		if (message.length == 1 && message[0] == RESYNC) {
+			this.exchange.soon(sender);
+		}
+		else if (message.length == 0 || message[0] != CHANGE || message.length - 1 > this.config.maxStateBytes()) {
+			this.metrics.increment(Counter.REFUSED);
+		}
+		else {
+			this.metrics.increment(Counter.CHANGES_RECEIVED);
+			// the change may have overtaken its sender's tag, and the state may reject it
+			this.exchange.whenAppeared(sender);
+			byte[] change = Arrays.copyOfRange(message, 1, message.length);
+			this.state.call(change.length, (replica) -> replica.merge(change), () -> this.exchange.soon(sender));
+		}
+	}
+
+	@Override
+	public void lost(String sender, long count) {
+		this.metrics.add(Counter.LOST, count);
+		this.exchange.soon(sender);
+	}
+
+	@Override
+	public boolean isReady() {
+		return this.state.isReady();
+	}
+
+	StateChannelConfig config() {
+		return this.config;
+	}
+
+	boolean isClosed() {
+		return this.closed;
+	}
+
+	void open(Topics topics) {
+		this.topic = topics.open(TOPIC_PREFIX + name(), Topic.Kind.STATE, this);
+		this.exchange.start();
+	}
+
+	/** Called when a member that supports channels has appeared. */
+	void appeared(String member, boolean wasAlone) {
+		this.exchange.appeared(member, wasAlone);
+	}
+
+	boolean isYoungerThan(ClusterMember other) {
+		return this.local == null || CatchUp.BY_AGE.compare(other, this.local) < 0;
+	}
+
+	void memberChanged(ClusterMember member, boolean known) {
+		if (member.name().equals(this.self)) {
+			this.local = member;
+		}
+		this.state.memberChanged(member, known);
+	}
+
+	void receive(ChannelMessage message, int bytes) {
+		this.metrics.add(Counter.BYTES_RECEIVED, bytes);
+		if (bytes > this.config.maxStateBytes()) {
+			this.metrics.increment(Counter.REFUSED);
+		}
+		else {
+			this.exchange.receive(message);
+		}
+	}
+
+	/** Runs a task on the event loop, after the channel has been opened there. */
+	void onLoop(Runnable work) {
+		if (this.runtime.inEventLoop() && this.topic != null) {
+			work.run();
+		}
+		else {
+			this.runtime.execute(work);
+		}
+	}
+
+}

@@ -1,0 +1,90 @@
+package io.membership.channel;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.gossip.internal.node.ChannelSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a {@link ReplicatedState} in sync between all members that have opened a channel
+ * of the same name, like Alertmanager's channels. Changes are broadcast reliably, and
+ * those of one member arrive in order. Periodically, and soon after a member has appeared
+ * or a change was lost, two members compare their states and send each other the missing
+ * parts.
+ * <p>
+ * Only members that have {@link Channels} participate; Serf agents and Go members receive
+ * no messages of a channel. With Serf's protocol, a member with an open channel announces
+ * it by the tag {@value #TAG}.
+ * <p>
+ * Every method may be called from any thread and never blocks.
+ *
+ * @since 0.1.0
+ */
+public interface StateChannel extends AutoCloseable {
+
+	/**
+	 * The tag by which a member announces that it supports channels. The cluster sets and
+	 * removes it, in addition to the tags of the application.
+	 */
+	String TAG = ChannelSupport.TAG;
+
+	/**
+	 * Returns the name of the channel.
+	 * @return the name
+	 */
+	String name();
+
+	/**
+	 * Sends a change to the other members. This member must already have applied it to
+	 * its own copy. A change that exceeds 1 MiB or finds the send queue full is
+	 * <em>deferred</em>: the other members are asked to exchange states with this one
+	 * instead, which takes longer, and is logged and counted.
+	 * @param change the change, in the form that {@link ReplicatedState#merge} accepts
+	 * @throws IllegalArgumentException if it exceeds
+	 * {@link StateChannelConfig#maxStateBytes()}
+	 */
+	void broadcast(byte[] change);
+
+	/**
+	 * Waits until all present members have acknowledged the changes broadcast so far. A
+	 * member acknowledges a change when it has queued it for merging, and a deferred one
+	 * when it has scheduled the exchange. A member that does not respond delays the
+	 * result until it is declared failed.
+	 * @return completes off the event loop; fails if this member shuts down first
+	 */
+	CompletableFuture<@Nullable Void> flush();
+
+	/**
+	 * Fetches the state from another member immediately, for a member that has just
+	 * started. If the first attempt to join through the seeds is still in progress, waits
+	 * for it, but for no more than half of the timeout.
+	 * @param timeout the longest time to try
+	 * @return completes off the event loop with {@code true} when the state of another
+	 * member has been merged, or with {@code false} if no known member has the state;
+	 * fails with a {@link java.util.concurrent.TimeoutException} if none has sent it in
+	 * time
+	 */
+	CompletableFuture<Boolean> catchUp(Duration timeout);
+
+	/** Exchanges the state with a random member soon. */
+	void exchangeSoon();
+
+	/**
+	 * Exchanges the state soon with a member that has changes which this one lacks.
+	 * @param member the name of the member; if the channel does not know it, a random one
+	 * is used instead
+	 */
+	void exchangeSoon(String member);
+
+	/**
+	 * Returns the counters of the channel.
+	 * @return a live view of the metrics
+	 */
+	ChannelMetrics metrics();
+
+	/** Closes the channel on this member. The state keeps its contents. Idempotent. */
+	@Override
+	void close();
+
+}

@@ -1,0 +1,30 @@
+package io.membership.channel.autoconfigure;
+
+import io.membership.channel.Channels;
+import io.membership.spring.autoconfigure.ClusterRuntime;
+import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.autoconfigure.actuate.ClusterNameTag;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+
+/**
+ * Auto-configuration for the {@link Channels} of the application's member. They are added
+ * before the member starts, so that other members know of them from its join on.
+ *
+ * @since 0.1.0
+ */
+@AutoConfiguration(after = MembershipAutoConfiguration.class)
+@ConditionalOnSingleCandidate(ClusterRuntime.class)
+public final class MembershipChannelsAutoConfiguration {
+
+	@Bean
+	@Lazy(false)
+	TopicMeters membershipTopicMeters(ClusterRuntime runtime) {
+		return new TopicMeters(Channels.of(runtime.node().membership()).metrics(),
+				ClusterNameTag.of(runtime.properties()));
+	}
+
+}

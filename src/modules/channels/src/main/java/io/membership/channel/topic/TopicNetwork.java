@@ -1,0 +1,33 @@
+package io.membership.channel.topic;
+
+import java.net.InetSocketAddress;
+
+import io.membership.Internal;
+import io.membership.wire.Message;
+
+/**
+ * The view of the gossip layer that topics need. Confined to the event loop.
+ */
+@Internal
+public interface TopicNetwork {
+
+	/**
+	 * Returns the size of the largest message that fits into a packet.
+	 * @return the number of bytes
+	 */
+	int maxMessageBytes();
+
+	/**
+	 * Sends one packet.
+	 * @param to the address of a member
+	 * @param message the message
+	 */
+	void send(InetSocketAddress to, Message.Extension message);
+
+	/**
+	 * Sends the alive message of the local member to a peer that may not know its run.
+	 * @param name the name of the peer
+	 */
+	void introduce(String name);
+
+}

@@ -1,0 +1,17 @@
+package io.membership.channel;
+
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import io.membership.testing.Determinism;
+import org.junit.jupiter.api.Test;
+
+class ArchitectureTest {
+
+	@Test
+	void topicsAndChannelsAreDeterministic() {
+		Determinism.check(new ClassFileImporter().withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+			.withImportOption((location) -> !location.contains("autoconfigure"))
+			.importPackages("io.membership.channel"));
+	}
+
+}

@@ -1,0 +1,51 @@
+package io.membership.channel;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.cluster.Cluster;
+import io.membership.cluster.ClusterConfig;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.netty.NettyTransportFactory;
+import org.junit.jupiter.api.Test;
+
+import static io.membership.testing.Eventually.eventually;
+import static io.membership.testing.Eventually.result;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ChannelTagTests {
+
+	@Test
+	void tagsThatChangeWhileChannelsOpenAndCloseAreNotLost() throws IOException {
+		MemberlistConfig config = MemberlistConfig.local("one")
+			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
+		try (Cluster cluster = Cluster.create(ClusterConfig.of(config), NettyTransportFactory.shared())) {
+			cluster.start();
+			for (int i = 0; i < 300; i++) {
+				String round = Integer.toString(i);
+				CompletableFuture<Void> channel = CompletableFuture
+					.runAsync(() -> Channels.of(cluster).open(StateChannelConfig.of(round), new Nothing()).close());
+				Map<String, String> tags = Map.of("round", round);
+				result(cluster.replaceTags(tags), "the change");
+				result(channel, "the channel");
+				eventually(() -> assertThat(cluster.member("one").orElseThrow().tags()).isEqualTo(tags));
+			}
+		}
+	}
+
+	private static final class Nothing implements ReplicatedState {
+
+		@Override
+		public void merge(byte[] change) {
+		}
+
+		@Override
+		public byte[] snapshot() {
+			return new byte[0];
+		}
+
+	}
+
+}

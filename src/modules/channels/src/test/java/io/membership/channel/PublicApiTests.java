@@ -1,0 +1,30 @@
+package io.membership.channel;
+
+import io.membership.testing.PublicApi;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Compares the API with {@code channels-public-api.txt}, which lists its types.
+ */
+class PublicApiTests {
+
+	private final PublicApi api = PublicApi.of("io.membership.channel");
+
+	@Test
+	void thePublicTypesAreThoseThatTheListNames() {
+		assertThat(this.api.types()).containsExactlyElementsOf(PublicApi.listed("/channels-public-api.txt"));
+	}
+
+	@Test
+	void everyTypeNamesTheVersionThatIntroducedIt() {
+		assertThat(this.api.typesWithoutSince()).isEmpty();
+	}
+
+	@Test
+	void noSignatureOfTheApiShowsAnInternalType() {
+		assertThat(this.api.leaks()).isEmpty();
+	}
+
+}

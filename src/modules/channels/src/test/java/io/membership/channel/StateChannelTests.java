@@ -1,0 +1,479 @@
+package io.membership.channel;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import io.membership.MemberChange;
+import io.membership.channel.ChannelMetrics.Counter;
+import io.membership.channel.topic.TopicMetrics;
+import io.membership.cluster.Cluster;
+import io.membership.cluster.ClusterConfig;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.runtime.NodeRuntime;
+import io.membership.runtime.Transport;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Variations;
+import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
+import io.membership.wire.WireException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.mockito.Mockito.CALLS_REAL_METHODS;
+import static org.mockito.Mockito.mock;
+
+/** Applications that share a set of words, in virtual time. */
+class StateChannelTests {
+
+	private final SimulatedCluster world = SimulatedCluster.of(0).seed(18).start();
+
+	private final List<Node> nodes = new ArrayList<>();
+
+	private UnaryOperator<ClusterConfig> settings = (config) -> config;
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 700, 1500, 100_000, 1024 * 1024 })
+	void aChangeOfAnySizeReachesEveryMemberOnceWithoutAnExchange(int size) {
+		form(5);
+		String word = "x".repeat(size);
+		this.nodes.get(3).add(word);
+		this.world.await(this.nodes.get(3).channel.flush());
+		this.world.advance(Duration.ofMillis(5));
+		assertThat(all(word)).isTrue();
+		assertThat(count(3, Counter.CHANGES_SENT)).isOne();
+		assertThat(count(3, Counter.BYTES_SENT)).isGreaterThan(4L * size);
+		assertThat(count(1, Counter.CHANGES_SENT)).isZero();
+		assertThat(count(1, Counter.CHANGES_RECEIVED)).isOne();
+	}
+
+	@Test
+	void aChangeAboveTheLimitOfATopicIsDeferredToAnExchange() {
+		form(4);
+		String large = "x".repeat(2_000_000);
+		this.nodes.get(3).add(large);
+		expect(() -> all(large), 2);
+		assertThat(count(3, Counter.DEFERRED)).isOne();
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> this.nodes.get(3).channel.broadcast(new byte[20 * 1024 * 1024]))
+			.withMessageContaining("over the limit of 19922944 bytes of channel 'words'");
+	}
+
+	@Test
+	void aChangeThatFindsTheSendQueueFullIsDeferredToAnExchange() {
+		this.settings = (config) -> config
+			.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(16L << 20)));
+		form(3);
+		Node sender = this.nodes.get(0);
+		sender.cluster.runtime().execute(() -> {
+			for (int i = 0; i < 300; i++) {
+				sender.channel.broadcast(bytes("x".repeat(20_000)));
+			}
+			sender.add("last" + "x".repeat(20_000));
+		});
+		expect(() -> this.nodes.stream().allMatch((node) -> node.words.contains("last" + "x".repeat(20_000))), 5);
+		assertThat(count(0, Counter.DEFERRED)).isPositive();
+		this.world.await(sender.channel.flush());
+		assertThat(count(1, Counter.CHANGES_RECEIVED) + count(0, Counter.DEFERRED)).isEqualTo(301);
+	}
+
+	@Test
+	void whatOneSideOfAPartitionHasChangedReachesTheOtherSoonAfterAMerge() {
+		form(10);
+		List<Node> others = new ArrayList<>();
+		for (int i = 0; i < 10; i++) {
+			others.add(new Node("other" + i, true));
+			if (i > 0) {
+				others.get(i).join(others.get(0));
+			}
+		}
+		run(5);
+		this.nodes.get(4).add("here");
+		others.get(4).add("there");
+		run(20);
+		others.get(0).join(this.nodes.get(0));
+		this.nodes.addAll(others);
+		expect(() -> all("here") && all("there"), 8);
+	}
+
+	@Test
+	void whatWasMissedIsFoundByAnExchange() {
+		form(5);
+		this.nodes.get(0).words.add("never told");
+		expect(() -> all("never told"), 200);
+	}
+
+	@Test
+	void asLongAsAllAreTheSameAnExchangeIsAFewBytes() {
+		form(5);
+		for (int i = 0; i < 50; i++) {
+			this.nodes.get(i % 5).add("a word of some length, number " + i);
+		}
+		expect(() -> this.nodes.stream().allMatch((node) -> node.words.size() == 50), 60);
+		run(60);
+		long before = this.nodes.get(0).channel.metrics().bytesSent();
+		run(300);
+		assertThat(this.nodes.get(0).channel.metrics().bytesSent() - before).isLessThan(2000);
+	}
+
+	@Test
+	void whoOpensTheChannelLaterLearnsAllThatThereIs() {
+		form(4);
+		this.nodes.get(0).add("old");
+		Node late = new Node("late", true);
+		late.join(this.nodes.get(1));
+		expect(() -> late.words.contains("old"), 3);
+	}
+
+	@Test
+	void aMemberWithoutChannelsIsSentNoneOfTheirMessagesAndDelaysNoFlush() {
+		form(2);
+		SimulatedMember plain = this.world.start("plain");
+		this.world.await(plain.join(this.nodes.get(0).member));
+		this.nodes.get(0).add("hello");
+		CompletableFuture<?> flushed = this.nodes.get(0).channel.flush();
+		this.world.advance(Duration.ofMillis(50));
+		assertThat(flushed).isCompleted();
+		run(120);
+
+		assertThat(Channels.of(this.nodes.get(0).cluster).metrics().count(TopicMetrics.Counter.RETRANSMITS)).isZero();
+	}
+
+	@Test
+	void otherMembersSeeTheRunIdOfAMemberWithAChannelAndARestartRaisesIt() {
+		form(2);
+		Node node = this.nodes.get(1);
+		long first = node.cluster.runId();
+		assertThat(this.nodes.get(0).member.view(node.member.name()).orElseThrow().runId()).isEqualTo(first);
+		node.member.crash();
+		node.member.restart();
+		assertThat(node.member.cluster().runId()).isGreaterThan(first);
+	}
+
+	@Test
+	void theStateIsNeverCalledOnTheEventLoopAndOnlyOneCallAtATime() {
+		form(3);
+		for (int i = 0; i < 20; i++) {
+			this.nodes.get(i % 3).add("w" + i);
+		}
+		run(120);
+		assertThat(this.nodes).allMatch((node) -> node.words.size() == 20 && !node.calledOnLoop);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 3, 20 })
+	void aSlowStateSlowsDownTheSenderAndAStuckOneCatchesUpLater(int seconds) {
+		form(2);
+		this.nodes.get(1).member.faults().stickBlocking(Duration.ofSeconds(seconds));
+		for (int i = 0; i < 12_000; i++) {
+			this.nodes.get(0).add("w" + i);
+		}
+		CompletableFuture<?> flushed = this.nodes.get(0).channel.flush();
+		run(2);
+		assertThat(flushed).isNotDone();
+		run(6);
+		assertThat(flushed).isCompleted();
+		expect(() -> this.nodes.get(1).words.size() == 12_000, 14);
+		assertThat(count(1, Counter.OVERFLOWED) > 0).isEqualTo(seconds > 5);
+	}
+
+	@Test
+	void anExceptionOfTheStateIsCountedAndHarmsNothing() {
+		form(3);
+		this.nodes.get(1).throwing = true;
+		this.nodes.get(0).add("hello");
+		expect(() -> this.nodes.get(2).words.contains("hello"), 3);
+		run(1);
+		assertThat(this.nodes.get(1).channel.metrics().count(Counter.STATE_ERRORS)).isPositive();
+		this.nodes.get(1).throwing = false;
+		expect(() -> all("hello"), 200);
+	}
+
+	@Test
+	void aFlushWaitsForAPausedMemberAndFailsAtShutdown() {
+		form(3);
+		Node sender = this.nodes.get(0);
+		this.nodes.get(2).member.pause(Duration.ofMillis(300));
+		sender.add("one");
+		CompletableFuture<?> flushed = sender.channel.flush();
+		this.world.advance(Duration.ofMillis(250));
+		assertThat(flushed).isNotDone();
+		this.world.await(flushed);
+		this.nodes.get(2).member.pause(Duration.ofSeconds(2));
+		sender.add("two");
+		CompletableFuture<?> interrupted = sender.channel.flush();
+		this.world.await(sender.cluster.shutdown());
+		run(1);
+		assertThat(interrupted).isCompletedExceptionally();
+	}
+
+	@Test
+	void aMemberThatIsAloneWaitsForNoAcknowledgment() {
+		Node alone = new Node("alone", true);
+		alone.add("one");
+		CompletableFuture<?> flushed = alone.channel.flush();
+		this.world.advance(Duration.ofMillis(100));
+		assertThat(flushed).isCompleted();
+	}
+
+	@Test
+	void openingAndClosingAChannelIsNoUpdateForListeners() {
+		form(2);
+		Node late = new Node("late", false);
+		late.join(this.nodes.get(0));
+		SimulatedMember observer = this.nodes.get(1).member;
+		expect(() -> observer.changesOf("late").equals(List.of(MemberChange.JOINED)), 5);
+		late.open();
+		expect(() -> observer.cluster().member("late").orElseThrow().channels(), 5);
+		late.channel.close();
+		expect(() -> !observer.cluster().member("late").orElseThrow().channels(), 5);
+		assertThat(observer.changesOf("late")).containsExactly(MemberChange.JOINED);
+		assertThat(late.member.changesOf("late")).containsExactly(MemberChange.JOINED);
+		late.cluster.replaceTags(Map.of("zone", "b"));
+		expect(() -> observer.changesOf("late").contains(MemberChange.UPDATED), 5);
+	}
+
+	@Test
+	void aChannelThatIsClosedTakesNoPartAndTheTagGoesWithTheLast() {
+		form(3);
+		StateChannel closed = this.nodes.get(1).channel;
+		closed.close();
+		closed.close();
+		expect(() -> !this.nodes.get(0).cluster.member("n1").orElseThrow().channels(), 5);
+		this.nodes.get(0).add("hello");
+		run(60);
+		assertThat(this.nodes.get(1).words).isEmpty();
+		assertThat(this.nodes.get(2).words).containsExactly("hello");
+		Node again = this.nodes.get(1);
+		again.open();
+		expect(() -> all("hello"), 5);
+	}
+
+	@Test
+	void theSameChannelIsNotOpenedTwiceAndNoneBeforeTheStart() {
+		form(1);
+		assertThatIllegalStateException().isThrownBy(() -> this.nodes.get(0).open())
+			.withMessage("Channel 'words' is already open");
+		Cluster fresh = Cluster.create(ClusterConfig.of(MemberlistConfig.lan("fresh")),
+				this.world.simulation().transportFactory());
+		assertThatIllegalStateException()
+			.isThrownBy(() -> Channels.of(fresh).open(StateChannelConfig.of("words"), new Node.Words()));
+		assertThatIllegalStateException().isThrownBy(fresh::runtime);
+		assertThatIllegalArgumentException().isThrownBy(() -> StateChannelConfig.of("two words"));
+	}
+
+	@Test
+	void theTagMustHaveRoom() {
+		Node full = new Node("full", false);
+		full.cluster.replaceTags(Map.of("t", "x".repeat(505)));
+		run(1);
+		assertThatIllegalArgumentException().isThrownBy(full::open).withMessageContaining("512");
+		full.cluster.replaceTags(Map.of("t", "x"));
+		full.open();
+		assertThat(full.cluster.replaceTags(Map.of("t", "x".repeat(505)))).isCompletedExceptionally();
+	}
+
+	@Test
+	void forgedMessagesChangeNothingAndAreNotAnswered() {
+		form(3);
+		Node stranger = new Node("stranger", false);
+		stranger.join(this.nodes.get(0));
+		expect(() -> this.nodes.get(0).cluster.members().size() == 4, 20);
+		SimulatedMember victim = this.nodes.get(0).member;
+		byte[] hash = new byte[ChannelMessage.HASH_BYTES];
+		for (ChannelMessage forged : List.of(new ChannelMessage.Summary("words", "stranger", 1, hash),
+				new ChannelMessage.Summary("words", "nobody", 1, hash),
+				new ChannelMessage.Digest("words", "n1", 7, new byte[0]),
+				new ChannelMessage.Difference("words", "n1", 7, false, new byte[0], bytes("evil")),
+				new ChannelMessage.Difference("words", "n1", 7, true, new byte[0], bytes("evil")),
+				new ChannelMessage.Summary("other", "n1", 1, hash))) {
+			forge(victim, ChannelMessage.encode(forged));
+		}
+		forge(victim, new byte[] { 9 });
+		run(60);
+		assertThat(this.nodes).allMatch((node) -> node.words.isEmpty());
+		assertThat(this.nodes.get(0).channel.metrics().count(Counter.REFUSED)).isEqualTo(4);
+	}
+
+	@Test
+	void forgedMessagesKeepNoChangeFromReachingAll() {
+		form(3);
+		String channel = this.nodes.get(0).channel.name();
+		List<byte[]> messages = Stream
+			.of(new ChannelMessage.Summary(channel, "n1", 5, new byte[16]),
+					new ChannelMessage.Digest(channel, "n1", 5, bytes("forged")),
+					new ChannelMessage.Difference(channel, "n1", 5, false, bytes("forged"), bytes("forged")))
+			.map(ChannelMessage::encode)
+			.toList();
+		Random random = new Random(1);
+		for (int i = 0; i < 500; i++) {
+
+			Node to = this.nodes.get(random.nextInt(3));
+			forge(to.member, Variations.of(messages.get(random.nextInt(messages.size())), random));
+			if (i % 50 == 0) {
+				this.nodes.get(1).add("real" + i);
+				run(1);
+			}
+		}
+		for (int i = 0; i < 500; i += 50) {
+			String word = "real" + i;
+			expect(() -> all(word), 200);
+		}
+	}
+
+	@Test
+	void aMessageOfAnotherVersionIsRefused() {
+		assertThatExceptionOfType(WireException.class).isThrownBy(() -> ChannelMessage.decode(new byte[] { 2 }));
+	}
+
+	private boolean all(String word) {
+		return this.nodes.stream().allMatch((node) -> node.words.contains(word));
+	}
+
+	@Test
+	void whoIsAloneDoesNotWaitForAMemberThatHasLeft() {
+		long idle = new StateChannelTests().eventsAfterTheOtherHasLeft(false);
+		assertThat(eventsAfterTheOtherHasLeft(true)).isBetween(idle - 20, idle + 20);
+	}
+
+	/** Returns how much happens within a minute. */
+	private long eventsAfterTheOtherHasLeft(boolean asked) {
+		form(2);
+		this.nodes.get(1).cluster.leave();
+		if (asked) {
+			this.nodes.get(0).channel.exchangeSoon("n1");
+		}
+		run(10);
+		long before = this.world.simulation().eventCount();
+		run(60);
+		return this.world.simulation().eventCount() - before;
+	}
+
+	private void form(int count) {
+		for (int i = 0; i < count; i++) {
+			Node node = new Node("n" + i, true);
+			this.nodes.add(node);
+			if (i > 0) {
+				node.join(this.nodes.get(0));
+			}
+		}
+		expect(() -> this.nodes.stream()
+			.allMatch((node) -> node.cluster.members().size() == count
+					&& node.cluster.members().stream().allMatch((member) -> member.channels())),
+				30);
+		run(5);
+	}
+
+	private void forge(SimulatedMember to, byte[] body) {
+		byte[] frame = MessageCodec.encodeStream(new Message.Extension(Message.Extension.Kind.CHANNEL, body));
+		Transport intruder = Intruder.bind(this.world);
+		intruder.runtime()
+			.execute(() -> intruder.exchange(to.address(), frame, Duration.ofSeconds(1),
+					mock(Transport.ExchangeCallback.class, CALLS_REAL_METHODS)));
+		this.world.advance(Duration.ofMillis(20));
+	}
+
+	private long count(int node, Counter counter) {
+		return this.nodes.get(node).channel.metrics().count(counter);
+	}
+
+	private void run(int seconds) {
+		this.world.advance(Duration.ofSeconds(seconds));
+	}
+
+	private void expect(BooleanSupplier condition, int seconds) {
+		this.world.await(condition, Duration.ofSeconds(seconds));
+	}
+
+	private static byte[] bytes(String text) {
+		return text.getBytes(StandardCharsets.UTF_8);
+	}
+
+	private final class Node implements ReplicatedState {
+
+		private final SimulatedMember member;
+
+		private final TreeSet<String> words = new TreeSet<>();
+
+		private final Cluster cluster;
+
+		private StateChannel channel;
+
+		private boolean throwing;
+
+		private boolean calledOnLoop;
+
+		private Node(String name, boolean open) {
+			this.member = StateChannelTests.this.world.start(name, StateChannelTests.this.settings);
+			this.cluster = this.member.cluster();
+			if (open) {
+				open();
+			}
+		}
+
+		private void open() {
+			this.channel = Channels.of(this.cluster).open(StateChannelConfig.of("words"), this);
+		}
+
+		private void join(Node other) {
+			this.member.join(other.member);
+		}
+
+		private void add(String word) {
+			this.words.add(word);
+			this.channel.broadcast(bytes(word));
+		}
+
+		@Override
+		public void merge(byte[] change) {
+			called();
+			Stream.of(new String(change, StandardCharsets.UTF_8).split("\n"))
+				.filter((word) -> !word.isEmpty())
+				.forEach(this.words::add);
+		}
+
+		@Override
+		public byte[] snapshot() {
+			called();
+			return bytes(String.join("\n", this.words));
+		}
+
+		private void called() {
+			NodeRuntime runtime = this.cluster.runtime();
+			this.calledOnLoop |= runtime.inEventLoop();
+			if (this.throwing) {
+				throw new IllegalStateException("broken");
+			}
+		}
+
+		/** Words that nobody shares. */
+		private static final class Words implements ReplicatedState {
+
+			@Override
+			public void merge(byte[] change) {
+			}
+
+			@Override
+			public byte[] snapshot() {
+				return new byte[0];
+			}
+
+		}
+
+	}
+
+}

@@ -1,0 +1,90 @@
+package io.membership.channel.autoconfigure;
+
+import java.time.Duration;
+
+import io.membership.channel.Channels;
+import io.membership.channel.topic.Topic;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
+
+/** The meters of the topics follow what happens in a simulated cluster. */
+class TopicMetersTests {
+
+	private final SimulatedCluster cluster = SimulatedCluster.of(3)
+		.memberlist()
+		.settings((config) -> config
+			.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(16 << 20))))
+		.start();
+
+	private final SimulatedMember sender = this.cluster.member(1);
+
+	private final SimulatedMember receiver = this.cluster.member(3);
+
+	private Topic topic;
+
+	@BeforeEach
+	void openTopics() {
+		for (SimulatedMember member : this.cluster.members()) {
+			Topic.Listener listener = mock();
+			given(listener.isReady()).willReturn(true);
+			Channels channels = Channels.of(member.memberlist());
+			member.memberlist().runtime().execute(() -> {
+				Topic opened = channels.topics().open("test", Topic.Kind.EVENTS, listener);
+				this.topic = (member == this.sender) ? opened : this.topic;
+			});
+		}
+		this.cluster.advance(Duration.ofSeconds(1));
+	}
+
+	@Test
+	void packetLossCausesRetransmissionsButNoLostMessages() {
+		this.cluster.loss(0.2);
+		send(50, 1000);
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(value(this.sender, "retransmits")).isPositive();
+		assertThat(value(this.receiver, "undelivered", "reason", "lost")).isZero();
+	}
+
+	@Test
+	void aPausedReceiverCausesBackPressureThenRefusalsAndLosses() {
+		this.receiver.pause(Duration.ofSeconds(3));
+		send(100, 100_000);
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(value(this.sender, "undelivered", "reason", "refused")).isPositive();
+		assertThat(value(this.sender, "back.pressure")).isBetween(1.0, 4.0);
+		assertThat(value(this.receiver, "undelivered", "reason", "lost")).isPositive();
+	}
+
+	@Test
+	void aSenderThatStopsEarlyCountsItsUnacknowledgedMessages() {
+		this.cluster.partition(this.receiver);
+		send(7, 10);
+		this.cluster.advance(Duration.ofMillis(10));
+		this.cluster.await(this.sender.memberlist().shutdown());
+		assertThat(value(this.sender, "undelivered", "reason", "abandoned")).isEqualTo(7);
+	}
+
+	private void send(int count, int size) {
+		this.sender.memberlist().runtime().execute(() -> {
+			for (int i = 0; i < count; i++) {
+				this.topic.send(new byte[size], null);
+			}
+		});
+	}
+
+	private static double value(SimulatedMember member, String name, String... tags) {
+		MeterRegistry registry = new SimpleMeterRegistry();
+		new TopicMeters(Channels.of(member.memberlist()).metrics(), Tags.empty()).bindTo(registry);
+		return registry.get("membership.topic." + name).tags(tags).functionCounter().count();
+	}
+
+}
