@@ -239,7 +239,7 @@ class ObservationTests {
 
 		@OnQuery("scope")
 		String scope() {
-			return  MDC.get("member");
+			return MDC.get("member");
 		}
 
 		@OnUserEvent("scope")

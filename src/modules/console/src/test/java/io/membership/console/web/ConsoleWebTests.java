@@ -114,7 +114,8 @@ class ConsoleWebTests {
 			.withConfiguration(AutoConfigurations.of(MembershipAutoConfiguration.class,
 					MembershipEndpointAutoConfiguration.class, MembershipOperationsEndpointAutoConfiguration.class,
 					MembershipHistoryAutoConfiguration.class, MembershipConsoleEndpointAutoConfiguration.class))
-			.withPropertyValues(OPEN.substring(2), EVENTS.substring(2), "membership.bind-address=127.0.0.1",
+			.withPropertyValues("management.endpoint.clusterconsole.access=READ_ONLY",
+					"management.endpoint.clusterevents.access=UNRESTRICTED", "membership.bind-address=127.0.0.1",
 					"membership.bind-port=0", "management.endpoints.web.exposure.include=*")
 			.run((context) -> {
 				assertThat(context).hasSingleBean(HistoryLifecycle.class)
