@@ -1,0 +1,81 @@
+package io.membership.discovery.integration;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import io.membership.catalog.ServiceCatalog;
+import io.membership.discovery.OnServiceChange;
+import io.membership.discovery.ServiceEvent;
+import io.membership.discovery.actuate.ClusterServicesDescriptor;
+import io.membership.discovery.autoconfigure.MembershipDiscoverySeedsProperties;
+import io.membership.discovery.autoconfigure.MembershipServicesProperties;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.aot.generate.ClassNameGenerator;
+import org.springframework.aot.generate.DefaultGenerationContext;
+import org.springframework.aot.generate.InMemoryGeneratedFiles;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.aot.ApplicationContextAotGenerator;
+import org.springframework.javapoet.ClassName;
+
+import static io.membership.testing.Eventually.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Settings of Spring Boot that change when and where beans are created and called. */
+class ApplicationSettingsTests {
+
+	@ParameterizedTest
+	@ValueSource(strings = { "spring.main.lazy-initialization=true", "spring.threads.virtual.enabled=true",
+			"management.server.port=0" })
+	void theApplicationIsRegisteredAndNotified(String setting) {
+		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class).run(
+				"--" + setting, "--spring.application.name=orders", "--server.port=0", "--server.address=127.0.0.1",
+				"--membership.bind-address=127.0.0.1", "--membership.bind-port=0", "--spring.main.banner-mode=off")) {
+			await("the event").until(() -> context.getBean(Application.class).changed.contains("orders"));
+			await("the service").until(() -> context.getBean(ServiceCatalog.class).passing("orders").size() == 1);
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void aheadOfTimeProcessingSeesWhatNeedsReflection() throws NoSuchMethodException {
+		AnnotationConfigServletWebServerApplicationContext context = new AnnotationConfigServletWebServerApplicationContext();
+		TestPropertyValues.of("management.endpoints.web.exposure.include=*").applyTo(context);
+		context.register(Application.class);
+		RuntimeHints hints = new RuntimeHints();
+		new ApplicationContextAotGenerator().processAheadOfTime(context, new DefaultGenerationContext(
+				new ClassNameGenerator(ClassName.get("com.example", "Test")), new InMemoryGeneratedFiles(), hints));
+		for (Class<?> type : List.of(MembershipServicesProperties.class, MembershipServicesProperties.Registration.class,
+				MembershipServicesProperties.Consul.class, MembershipDiscoverySeedsProperties.class, ClusterServicesDescriptor.class)) {
+			assertThat(RuntimeHintsPredicates.reflection().onType(type)).as(type.getName()).accepts(hints);
+		}
+		assertThat(ClusterServicesDescriptor.class.getClasses()).isNotEmpty()
+			.allMatch((type) -> RuntimeHintsPredicates.reflection().onType(type).test(hints));
+		assertThat(RuntimeHintsPredicates.reflection()
+			.onMethodInvocation(Application.class.getDeclaredMethod("changed", ServiceEvent.class))).accepts(hints);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Application {
+
+		private final List<String> changed = new CopyOnWriteArrayList<>();
+
+		@OnServiceChange
+		void changed(ServiceEvent event) {
+			this.changed.add(event.getServiceName());
+		}
+
+	}
+
+}
