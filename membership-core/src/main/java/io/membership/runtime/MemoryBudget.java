@@ -52,8 +52,6 @@ public final class MemoryBudget {
 		 * Delivered topic messages that this member relays if their sender crashes.
 		 */
 		TOPIC_RELAY(2),
-		/** Remediation state received from other members. */
-		CHANNELS(3),
 		/**
 		 * Messages on streams, once while they arrive and once while they are handled.
 		 */

@@ -1,8 +1,7 @@
 /**
  * API for applications: {@link io.membership.spring.ClusterTemplate},
  * {@link io.membership.spring.LocalNode}, and the annotations
- * {@link io.membership.spring.OnUserEvent}, {@link io.membership.spring.OnQuery} and
- * {@link io.membership.discovery.OnServiceChange}.
+ * {@link io.membership.spring.OnUserEvent} and {@link io.membership.spring.OnQuery}.
  */
 @NullMarked
 package io.membership.spring;

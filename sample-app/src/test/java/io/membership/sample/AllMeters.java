@@ -16,8 +16,8 @@ public final class AllMeters {
 	}
 
 	public static List<MeterDefinition> list() {
-		List<List<MeterDefinition>> byModule = List.of(List.of(ClusterMeter.values()), TopicMeters.DEFINITIONS, ServiceMeters.DEFINITIONS,
-				JobMeters.DEFINITIONS, CacheMeters.DEFINITIONS);
+		List<List<MeterDefinition>> byModule = List.of(List.of(ClusterMeter.values()), TopicMeters.DEFINITIONS,
+				ServiceMeters.DEFINITIONS, JobMeters.DEFINITIONS, CacheMeters.DEFINITIONS);
 		return byModule.stream().flatMap(List::stream).toList();
 	}
 

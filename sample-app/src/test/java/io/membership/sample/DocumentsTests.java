@@ -79,7 +79,10 @@ class DocumentsTests {
 
 	@Test
 	void theExamplesOfOptionalModulesCompile(@TempDir Path output) throws IOException {
-		List<Example> examples = DocumentExamples.all().stream().filter(Example::requiresOptionalModule).toList();
+		List<Example> examples = DocumentExamples.all()
+			.stream()
+			.filter((example) -> example.requiresOptionalModule() && !example.requiresSpringCloud())
+			.toList();
 		assertThat(examples).isNotEmpty();
 		DocumentExamples.compile(examples, output);
 	}

@@ -141,7 +141,7 @@ class DashboardTests {
 	}
 
 	/** Adds two jobs, which the sample application does not have. */
-	public static class Workload  {
+	public static class Workload {
 
 		@OnOwner("billing")
 		public void bill() {

@@ -25,7 +25,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 /** Channels with memberlist's protocol, in virtual time. */
 class MemberlistChannelTests {
 
-	private final SimulatedCluster cluster = SimulatedCluster.of(0).seed(31).memberlist().names((number) -> "m" + (number - 1)).start();
+	private final SimulatedCluster cluster = SimulatedCluster.of(0)
+		.seed(31)
+		.memberlist()
+		.names((number) -> "m" + (number - 1))
+		.start();
 
 	private final List<Words> all = new ArrayList<>();
 

@@ -53,10 +53,10 @@ class MockedBeansTests {
 
 	/** Packages of beans that applications do not inject. */
 	private static final Set<String> INTERNAL = Set.of("io.membership.agent.autoconfigure", "io.membership.discovery",
-			"io.membership.discovery.registration", "io.membership.discovery.cloud", "io.membership.spring.event",
-			"io.membership.spring.event.internal", "io.membership.jobs.actuate", "io.membership.jobs.event",
-			"io.membership.jobs.guard", "io.membership.spring.lifecycle", "io.membership.spring.metrics",
-			"io.membership.spring.observation");
+			"io.membership.discovery.actuate", "io.membership.discovery.registration", "io.membership.discovery.cloud",
+			"io.membership.spring.event", "io.membership.spring.event.internal", "io.membership.jobs.actuate",
+			"io.membership.jobs.event", "io.membership.jobs.guard", "io.membership.spring.lifecycle",
+			"io.membership.spring.metrics", "io.membership.spring.observation");
 
 	@Nested
 	@SpringBootTest

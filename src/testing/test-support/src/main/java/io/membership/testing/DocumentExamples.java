@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,8 +27,8 @@ public final class DocumentExamples {
 
 	private static final Pattern CLASS = Pattern.compile("(?m)^(?:public )?class (\\w+)");
 
-	private static final Pattern OPTIONAL_MODULE = Pattern.compile(
-			"import io\\.membership\\.(agent|bus|catalog|console|discovery|jobs)\\.|import org\\.springframework\\.cloud\\.");
+	private static final Pattern OPTIONAL_MODULE = Pattern
+		.compile("import io\\.membership\\.(agent|bus|catalog|console|discovery|jobs)\\.");
 
 	private DocumentExamples() {
 	}
@@ -71,13 +72,23 @@ public final class DocumentExamples {
 	}
 
 	private static List<Path> documents() throws IOException {
-		try (Stream<Path> files = Files.walk(Path.of("../src/docs"))) {
-			return Stream.concat(Stream.of(Path.of("../README.md")), files)
+		Path root = root();
+		try (Stream<Path> files = Files.walk(root.resolve("src/docs"))) {
+			return Stream.concat(Stream.of(root.resolve("README.md")), files)
 				.filter((file) -> file.toString().endsWith(".md") && !file.endsWith("leader-election.md")
-						&& !file.startsWith("../src/docs/site"))
+						&& !file.startsWith(root.resolve("src/docs/site")))
 				.sorted()
 				.toList();
 		}
+	}
+
+	/** Modules lie at different depths below the root of the repository. */
+	private static Path root() {
+		Path folder = Path.of("").toAbsolutePath();
+		while (!Files.isDirectory(folder.resolve("src/docs"))) {
+			folder = Objects.requireNonNull(folder.getParent(), "No parent directory contains src/docs");
+		}
+		return folder;
 	}
 
 	/** An example in memory. Its URI names the document in messages of the compiler. */
@@ -95,7 +106,15 @@ public final class DocumentExamples {
 		 * @return {@code false} if the starter is sufficient
 		 */
 		public boolean requiresOptionalModule() {
-			return OPTIONAL_MODULE.matcher(this.source).find();
+			return OPTIONAL_MODULE.matcher(this.source).find() || requiresSpringCloud();
+		}
+
+		/**
+		 * Returns whether the example imports a class of Spring Cloud.
+		 * @return {@code true} if it needs the class path of the discovery module's tests
+		 */
+		public boolean requiresSpringCloud() {
+			return this.source.contains("import org.springframework.cloud.");
 		}
 
 		@Override

@@ -55,8 +55,9 @@ class ApplicationSettingsTests {
 		RuntimeHints hints = new RuntimeHints();
 		new ApplicationContextAotGenerator().processAheadOfTime(context, new DefaultGenerationContext(
 				new ClassNameGenerator(ClassName.get("com.example", "Test")), new InMemoryGeneratedFiles(), hints));
-		for (Class<?> type : List.of(MembershipServicesProperties.class, MembershipServicesProperties.Registration.class,
-				MembershipServicesProperties.Consul.class, MembershipDiscoverySeedsProperties.class, ClusterServicesDescriptor.class)) {
+		for (Class<?> type : List.of(MembershipServicesProperties.class,
+				MembershipServicesProperties.Registration.class, MembershipServicesProperties.Consul.class,
+				MembershipDiscoverySeedsProperties.class, ClusterServicesDescriptor.class)) {
 			assertThat(RuntimeHintsPredicates.reflection().onType(type)).as(type.getName()).accepts(hints);
 		}
 		assertThat(ClusterServicesDescriptor.class.getClasses()).isNotEmpty()
