@@ -137,7 +137,7 @@ public final class OutgoingEvents {
 	}
 
 	private void advance() {
-		// the gossip of an event does not end while there is nobody to receive it
+		// the gossip of an event does not end while it has no receiver
 		boolean alone = !this.members.hasOthers();
 		while (!this.waiting.isEmpty() && (this.inFlight < this.window || alone)) {
 			// an event that a full queue drops would free its place in the window
