@@ -6,6 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.ClusterMember;
+import io.membership.cluster.Cluster;
 import io.membership.jobs.OnOwner;
 import io.membership.jobs.Owners;
 import io.membership.jobs.actuate.JobsEndpointContributor.JobDescriptor;
@@ -83,6 +84,21 @@ class OnOwnerTests {
 	}
 
 	@Test
+	void aChildContextRunsJobsAndReceivesEventsThroughTheMemberOfItsParent() {
+		try (ConfigurableApplicationContext parent = run(Parent.class, "one", "--spring.main.lazy-initialization=true");
+				ConfigurableApplicationContext child = new SpringApplicationBuilder(Application.class).parent(parent)
+					.web(WebApplicationType.NONE)
+					.run()) {
+			Work work = child.getBean(Work.class);
+			await("the work").until(() -> work.runs() > 0);
+			assertThat(jobs(parent)).containsExactly(new JobDescriptor("billing", "one"));
+			int before = work.heard().size();
+			parent.getBean(Cluster.class).updateTags(Map.of("role", "worker")).join();
+			await("the event").until(() -> work.heard().size() > before);
+		}
+	}
+
+	@Test
 	void theEndpointListsAJobWithoutAnOwner() {
 		try (ConfigurableApplicationContext context = run(Application.class, "one", "--membership.quorum.size=2")) {
 			assertThat(jobs(context)).containsExactly(new JobDescriptor("billing", null));
@@ -137,6 +153,12 @@ class OnOwnerTests {
 		Work work() {
 			return new Work();
 		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Parent {
 
 	}
 
