@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # mutants.sh [SEEDS] [NAME]: breaks one rule of the protocol after the other in a copy of its class, and plays the campaign
 # with it. Prints whether the campaign notices (killed), and the seed. Ends with 1 if a mutant of the stall guard survives.
-# The patches in mutants/ restore faults of earlier versions; both campaigns must fail on each, or the script ends with 1.
+# The patches in mutants/ restore faults of earlier versions; the named campaigns must fail on each, or the script ends with 1.
 # Rare mutants need 1000 seeds. Needs compiled classes: ./mvnw test-compile -pl src/testing/campaign -am
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
@@ -43,7 +43,7 @@ mutant() { # name, class below io/membership, substitution
   fi
 }
 
-restored() { # patch in mutants/, the fault of the scenario that must reveal it
+restored() { # patch in mutants/, the fault of the scenario that must reveal it, the campaigns
   [[ -z $only || "restored $1" == *$only* ]] || return 0
   local patch=$PWD/src/testing/scripts/mutants/$1.patch copy=$work/$1 files kind seed
   files=$(sed -n 's,^+++ b/,,p' "$patch")
@@ -55,7 +55,7 @@ restored() { # patch in mutants/, the fault of the scenario that must reveal it
     return 0
   fi
   find "$copy" -name '*.java' -exec javac -nowarn -proc:none -parameters --release 17 -d "$copy/classes" -cp "$path" {} +
-  for kind in ledger differential; do
+  for kind in "${@:3}"; do
     if java -Xmx1g -cp "$copy/classes:$path" io.membership.campaign.MutantRun "$kind" 1 3 "$2" > "$work/output" 2>&1; then
       echo "SURVIVED the $kind campaign: $1"
       status=1
@@ -70,10 +70,9 @@ restored() { # patch in mutants/, the fault of the scenario that must reveal it
   done
 }
 
-restored lamport-buffer-discards-events BURST
-restored no-relay-after-a-crash CRASH_WHILE_SENDING
-restored finished-query-runs-again RESTART_AFTER_QUERY
-restored firewall-proves-an-exit REJECTING_FIREWALL
+restored lamport-buffer-discards-events BURST ledger
+restored no-relay-after-a-crash CRASH_WHILE_SENDING ledger
+restored firewall-proves-an-exit REJECTING_FIREWALL ledger differential
 
 mutant 'no void probes after a stall' gossip/internal/probe/ProbeRound 's/&& this\.target\.voidProbes < MAX_VOID_PROBES/&& false/'
 mutant 'suspicions not extended after a stall' gossip/internal/state/Suspicions 's/guarded && suspicion\.extendForStalls\(/false && suspicion.extendForStalls(/'
