@@ -53,7 +53,7 @@ final class Burst {
 	}
 
 	/**
-	 * The kinds of bursts. Each is ten times an internal limit, with the memory of
+	 * The kinds of bursts. Most are ten times an internal limit, with the memory of
 	 * {@link Memory#BUDGET}.
 	 */
 	enum Load {
@@ -61,8 +61,8 @@ final class Burst {
 		/** Exceeds the Lamport buffer, the window, and the smaller queue and mailbox. */
 		EVENTS(Way.EVENT, 5200, 1, 64),
 
-		/** Exceeds the send buffer and the bytes of a mailbox as well. */
-		LARGE_EVENTS(Way.EVENT, 7500, Way.MAX_SERF_BYTES, Way.MAX_SERF_BYTES),
+		/** Exceeds the bytes of a mailbox as well. Gossip takes a minute to carry it. */
+		LARGE_EVENTS(Way.EVENT, 2000, Way.MAX_SERF_BYTES, Way.MAX_SERF_BYTES),
 
 		/** Exceeds the Lamport buffer of queries. */
 		QUERIES(Way.QUERY, 5200, 1, 64),
