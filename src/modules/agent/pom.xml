@@ -30,6 +30,11 @@
 
 		<dependency>
 			<groupId>io.membership</groupId>
+			<artifactId>membership-discovery</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
 			<artifactId>membership-simulation</artifactId>
 			<scope>test</scope>
 		</dependency>
