@@ -34,9 +34,9 @@ class CampaignTests {
 	private static final List<String> RARE = List.of("MemberlistMetrics VOID", "MemberlistMetrics TCP",
 			"MemberlistMetrics INDIRECT", "MemberlistMetrics ACCUSATIONS_SUPPRESSED",
 			"MemberlistMetrics ACCUSATION_BRAKES", "MemberlistMetrics REFUTED", "MemberlistMetrics OVERTAKEN",
-			"MemberlistMetrics NAME_CONFLICTS", "MemberlistMetrics DIRECT_BROADCASTS_LOST",
-			"ClusterMetrics NAME_CONFLICTS", "ClusterMetrics SNAPSHOT_ERRORS", "CatalogMetrics UPDATES_REFUSED",
-			"ChannelMetrics EXCHANGES_FAILED", "dropped DECRYPTION_FAILED", "dropped WRONG_NODE");
+			"MemberlistMetrics NAME_CONFLICTS", "TopicMetrics LOST", "ClusterMetrics NAME_CONFLICTS",
+			"ClusterMetrics SNAPSHOT_ERRORS", "CatalogMetrics UPDATES_REFUSED", "ChannelMetrics EXCHANGES_FAILED",
+			"dropped DECRYPTION_FAILED", "dropped WRONG_NODE");
 
 	private static final int MANY_SEEDS = 1000;
 

@@ -7,6 +7,8 @@ import java.util.stream.Collectors;
 
 import io.membership.catalog.CatalogMetrics;
 import io.membership.channel.ChannelMetrics;
+import io.membership.channel.Channels;
+import io.membership.channel.topic.TopicMetrics;
 import io.membership.cluster.ClusterMetrics;
 import io.membership.gossip.MemberlistMetrics;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,7 @@ final class Reached {
 		note(MemberlistMetrics.SuspicionOutcome.values(), gossip::suspicions);
 		MemberlistMetrics.dropReasons().forEach((reason) -> note("dropped " + reason, gossip.drops(reason)));
 		note(ClusterMetrics.Counter.values(), life.cluster.metrics()::count);
+		note(TopicMetrics.Counter.values(), Channels.of(life.cluster).metrics()::count);
 		note(CatalogMetrics.Counter.values(), life.services.metrics()::count);
 		@Nullable ChannelMetrics channel = life.services.metrics().channel();
 		if (channel != null) {

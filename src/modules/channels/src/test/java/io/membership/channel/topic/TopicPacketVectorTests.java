@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-/** The golden vectors of direct broadcast. */
+/** The golden vectors of reliable topics. */
 class TopicPacketVectorTests {
 
 	private static final long A = Peer.idOf("a", 1_700_000_000_000L);
