@@ -7,15 +7,18 @@ package io.membership;
  */
 public enum MemberStatus {
 
-	/** Answers probes. */
+	/** Is running and reachable. */
 	ALIVE("alive"),
-	/** Missed a probe and has not refuted the suspicion yet. Still a member. */
+	/** Missed a health probe. Usually recovers, so it can still take work. */
 	SUSPECT("alive"),
-	/** Was suspected and did not refute in time; memberlist calls this dead. */
+	/** Has crashed or stayed unreachable; memberlist calls this dead. */
 	FAILED("failed"),
 	/** Left gracefully, or was removed by an operator. */
 	LEFT("left"),
-	/** Announced its intent to leave and is still a member. Only with Serf's protocol. */
+	/**
+	 * Is shutting down gracefully: it finishes its work and should get no more. Does not
+	 * occur with memberlist's protocol.
+	 */
 	LEAVING("leaving");
 
 	private final String serfName;

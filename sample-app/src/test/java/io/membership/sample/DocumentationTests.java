@@ -111,7 +111,7 @@ class DocumentationTests {
 	void theTableOfMetersIsThatOfTheDefinitions() throws IOException {
 		StringBuilder text = new StringBuilder(GENERATED).append("# Meters\n\n")
 			.append("Every combination of tag values exists from the start. "
-+ "`membership.quorum` and `membership.job.*` require membership-jobs. `membership.cache.clears` requires remote events. `membership.leadership.*` requires membership-leadership, and its `voter` meters exist only on voters. No member's name is ever a tag.\n\nA timer has `_count`, `_sum` "
+					+ "`membership.quorum` and `membership.job.*` require membership-jobs. `membership.cache.clears` requires remote events. `membership.leadership.*` requires membership-leadership, and its `voter` meters exist only on voters. No member's name is ever a tag.\n\nA timer has `_count`, `_sum` "
 					+ "and `_max` in Prometheus, `membership.probe.round.trip` also `_bucket`. Meters with the protocol "
 					+ "`serf` do not exist with `membership.protocol=memberlist`.\n\n")
 			.append("| meter | in Prometheus | protocol | type | unit | tags | description |\n")

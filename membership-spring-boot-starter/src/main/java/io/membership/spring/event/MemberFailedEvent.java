@@ -1,11 +1,11 @@
 package io.membership.spring.event;
 
 import io.membership.ClusterMember;
-import io.membership.spring.LocalNode;
 
 /**
  * Published when a member has failed: its process has exited, or it was suspected and did
- * not refute in time.
+ * not refute in time. If a member restarts before its failure is detected, this event is
+ * followed immediately by a {@link MemberJoinedEvent}.
  *
  * @since 0.1.0
  */
@@ -13,11 +13,10 @@ public final class MemberFailedEvent extends MembershipEvent {
 
 	/**
 	 * Creates the event.
-	 * @param source the local member that has observed the change
 	 * @param member the member after the change
 	 */
-	public MemberFailedEvent(LocalNode source, ClusterMember member) {
-		super(source, member);
+	public MemberFailedEvent(ClusterMember member) {
+		super(member);
 	}
 
 	/**

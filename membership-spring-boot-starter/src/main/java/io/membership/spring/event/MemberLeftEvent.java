@@ -1,7 +1,6 @@
 package io.membership.spring.event;
 
 import io.membership.ClusterMember;
-import io.membership.spring.LocalNode;
 
 /**
  * Published when a member has announced its leave and is gone. With Serf's protocol, also
@@ -13,11 +12,10 @@ public final class MemberLeftEvent extends MembershipEvent {
 
 	/**
 	 * Creates the event.
-	 * @param source the local member that has observed the change
 	 * @param member the member after the change
 	 */
-	public MemberLeftEvent(LocalNode source, ClusterMember member) {
-		super(source, member);
+	public MemberLeftEvent(ClusterMember member) {
+		super(member);
 	}
 
 }

@@ -1,7 +1,6 @@
 package io.membership.spring.event;
 
 import io.membership.ClusterMember;
-import io.membership.spring.LocalNode;
 
 /**
  * Published when a failed or left member has been removed, after its retention period or
@@ -13,11 +12,10 @@ public final class MemberReapedEvent extends MembershipEvent {
 
 	/**
 	 * Creates the event.
-	 * @param source the local member that has observed the change
 	 * @param member the member after the change
 	 */
-	public MemberReapedEvent(LocalNode source, ClusterMember member) {
-		super(source, member);
+	public MemberReapedEvent(ClusterMember member) {
+		super(member);
 	}
 
 }

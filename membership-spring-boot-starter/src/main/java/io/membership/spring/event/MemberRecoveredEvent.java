@@ -1,7 +1,6 @@
 package io.membership.spring.event;
 
 import io.membership.ClusterMember;
-import io.membership.spring.LocalNode;
 
 /**
  * Published when a suspected member has refuted.
@@ -12,11 +11,10 @@ public final class MemberRecoveredEvent extends MembershipEvent {
 
 	/**
 	 * Creates the event.
-	 * @param source the local member that has observed the change
 	 * @param member the member after the change
 	 */
-	public MemberRecoveredEvent(LocalNode source, ClusterMember member) {
-		super(source, member);
+	public MemberRecoveredEvent(ClusterMember member) {
+		super(member);
 	}
 
 }

@@ -1,23 +1,39 @@
 package io.membership.spring.event;
 
 import io.membership.ClusterMember;
-import io.membership.spring.LocalNode;
+import io.membership.MemberStatus;
 
 /**
- * Published when the tags, metadata, address or protocol versions of a member have
- * changed.
+ * Published when a member has changed its tags or address, has begun to shut down
+ * gracefully, or has withdrawn that announcement. A member that is shutting down has the
+ * status {@link MemberStatus#LEAVING} and should get no new work.
+ * <p>
+ * The event is also published when only the protocol versions or memberlist's metadata
+ * have changed, and in place of changes that were merged. Compare {@link #getMember()}
+ * with {@link #getPreviousMember()} to find out what differs.
  *
  * @since 0.1.0
  */
 public final class MemberUpdatedEvent extends MembershipEvent {
 
+	private final ClusterMember previousMember;
+
 	/**
 	 * Creates the event.
-	 * @param source the local member that has observed the change
+	 * @param previousMember the member before the change
 	 * @param member the member after the change
 	 */
-	public MemberUpdatedEvent(LocalNode source, ClusterMember member) {
-		super(source, member);
+	public MemberUpdatedEvent(ClusterMember previousMember, ClusterMember member) {
+		super(member);
+		this.previousMember = previousMember;
+	}
+
+	/**
+	 * Returns the member before the change.
+	 * @return the member as the preceding event about it reported it
+	 */
+	public ClusterMember getPreviousMember() {
+		return this.previousMember;
 	}
 
 }

@@ -1,17 +1,17 @@
 package io.membership.spring.event;
 
-import java.util.Optional;
-
 import io.membership.ClusterMember;
-import io.membership.MemberChange;
-import io.membership.cluster.Cluster;
 import io.membership.gossip.Memberlist;
-import io.membership.spring.LocalNode;
 
 import org.springframework.context.ApplicationEvent;
 
 /**
- * Published when a member, possibly the local one, has changed.
+ * Published when a member, possibly the local one, has changed. Every change of its
+ * status, tags or address causes an event, and every event carries the whole member, so
+ * one listener of this type can keep a list of members up to date.
+ * <p>
+ * In a unit test, create an event with
+ * {@code new MemberJoinedEvent(ClusterMember.of("a", Map.of("role", "worker")))}.
  * <p>
  * Events of one member are published in the order of the changes, to one listener at a
  * time. Events are published only between the refresh and the close of the application
@@ -26,8 +26,8 @@ public abstract sealed class MembershipEvent extends ApplicationEvent permits Me
 
 	private final ClusterMember member;
 
-	MembershipEvent(LocalNode source, ClusterMember member) {
-		super(source);
+	MembershipEvent(ClusterMember member) {
+		super(member);
 		this.member = member;
 	}
 
@@ -41,33 +41,9 @@ public abstract sealed class MembershipEvent extends ApplicationEvent permits Me
 		return this.member;
 	}
 
-	/**
-	 * Returns the cluster of the member.
-	 * @return the cluster; empty with memberlist's protocol
-	 */
-	public final Optional<Cluster> getCluster() {
-		return node().cluster();
-	}
-
 	@Override
 	public String toString() {
 		return getClass().getSimpleName() + "[" + this.member + "]";
-	}
-
-	private LocalNode node() {
-		return (LocalNode) getSource();
-	}
-
-	static MembershipEvent of(MemberChange type, LocalNode source, ClusterMember member) {
-		return switch (type) {
-			case JOINED -> new MemberJoinedEvent(source, member);
-			case UPDATED -> new MemberUpdatedEvent(source, member);
-			case LEFT -> new MemberLeftEvent(source, member);
-			case FAILED -> new MemberFailedEvent(source, member);
-			case SUSPECTED -> new MemberSuspectedEvent(source, member);
-			case RECOVERED -> new MemberRecoveredEvent(source, member);
-			case REAPED -> new MemberReapedEvent(source, member);
-		};
 	}
 
 }

@@ -1,10 +1,13 @@
 package io.membership.spring.event;
 
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
 import io.membership.Internal;
+import io.membership.MemberChange;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterListener;
@@ -32,6 +35,9 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 
 	private final Supplier<LocalNode> node;
 
+	/** The present members, as the listeners last saw them. */
+	private final Map<String, ClusterMember> reported = new ConcurrentHashMap<>();
+
 	/**
 	 * Creates the publisher.
 	 * @param context the context to publish in, whose refresh and close the publisher
@@ -53,29 +59,45 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 	}
 
 	private void subscribe(LocalNode node, Cluster cluster) {
-		ClusterListener listener = (event) -> publish(node, cluster, event);
+		ClusterListener listener = (event) -> publish(node, event);
 		add(cluster.subscribePaused(listener,
 				Set.of(ClusterEvent.MembersChanged.class, ClusterEvent.NameConflict.class)));
 		add(cluster.subscribePaused(listener, Set.of(ClusterEvent.User.class)));
-		add(cluster.subscribePaused((event) -> onQueryThread(() -> publish(node, cluster, event)),
+		add(cluster.subscribePaused((event) -> onQueryThread(() -> publish(node, event)),
 				Set.of(ClusterEvent.Query.class)));
 	}
 
-	private void publish(LocalNode node, Cluster cluster, ClusterEvent event) {
+	private void publish(LocalNode node, ClusterEvent event) {
 		if (event instanceof ClusterEvent.MembersChanged change) {
 			for (ClusterMember member : change.members()) {
-				publish(node, MembershipEvent.of(change.type(), node, member));
+				publish(node, eventOf(change.type(), member));
 			}
 		}
 		else if (event instanceof ClusterEvent.User user) {
-			publish(node, new UserEvent(cluster, user));
+			publish(node, new UserEvent(user));
 		}
 		else if (event instanceof ClusterEvent.Query query) {
-			publish(node, new QueryEvent(cluster, query.query()));
+			publish(node, new QueryEvent(query.query()));
 		}
 		else if (event instanceof ClusterEvent.NameConflict conflict) {
-			publish(node, new NameConflictEvent(cluster, conflict));
+			publish(node, new NameConflictEvent(conflict));
 		}
+	}
+
+	private MembershipEvent eventOf(MemberChange type, ClusterMember member) {
+		ClusterMember previous = member.isPresent() ? this.reported.put(member.name(), member)
+				: this.reported.remove(member.name());
+		return switch (type) {
+			case JOINED -> new MemberJoinedEvent(member);
+			// a full mailbox can merge a join into an update
+			case UPDATED ->
+				(previous != null) ? new MemberUpdatedEvent(previous, member) : new MemberJoinedEvent(member);
+			case LEFT -> new MemberLeftEvent(member);
+			case FAILED -> new MemberFailedEvent(member);
+			case SUSPECTED -> new MemberSuspectedEvent(member);
+			case RECOVERED -> new MemberRecoveredEvent(member);
+			case REAPED -> new MemberReapedEvent(member);
+		};
 	}
 
 	/** Listens to a member that speaks memberlist's protocol. */
@@ -89,12 +111,12 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 
 		@Override
 		public void memberEvent(MemberEvent event) {
-			publish(this.node, MembershipEvent.of(event.type(), this.node, ClusterMember.of(event.member())));
+			publish(this.node, eventOf(event.type(), ClusterMember.of(event.member())));
 		}
 
 		@Override
 		public void message(byte[] message) {
-			publish(this.node, new UserMessageEvent(this.node.memberlist(), message));
+			publish(this.node, new UserMessageEvent(message));
 		}
 
 	}

@@ -2,8 +2,9 @@ package io.membership.spring.event;
 
 import java.net.InetSocketAddress;
 
-import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
+
+import org.springframework.context.ApplicationEvent;
 
 /**
  * Published when another node uses this member's name and the cluster has voted on which
@@ -11,17 +12,16 @@ import io.membership.cluster.ClusterEvent;
  *
  * @since 0.1.0
  */
-public final class NameConflictEvent extends ClusterApplicationEvent {
+public final class NameConflictEvent extends ApplicationEvent {
 
 	private final ClusterEvent.NameConflict conflict;
 
 	/**
 	 * Creates the event.
-	 * @param source the local member
 	 * @param conflict the conflict
 	 */
-	public NameConflictEvent(Cluster source, ClusterEvent.NameConflict conflict) {
-		super(source);
+	public NameConflictEvent(ClusterEvent.NameConflict conflict) {
+		super(conflict);
 		this.conflict = conflict;
 	}
 

@@ -6,9 +6,10 @@ import java.util.concurrent.CompletableFuture;
 
 import io.membership.Internal;
 import io.membership.SafeText;
-import io.membership.cluster.Cluster;
 import io.membership.cluster.ReceivedQuery;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.ApplicationEvent;
 
 /**
  * Published when this member receives a query. If several listeners answer, only the
@@ -16,17 +17,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-public final class QueryEvent extends ClusterApplicationEvent {
+public final class QueryEvent extends ApplicationEvent {
 
 	private final ReceivedQuery query;
 
 	/**
 	 * Creates the event.
-	 * @param source the local member
 	 * @param query the query
 	 */
-	public QueryEvent(Cluster source, ReceivedQuery query) {
-		super(source);
+	public QueryEvent(ReceivedQuery query) {
+		super(query);
 		this.query = query;
 	}
 

@@ -4,9 +4,10 @@ import java.nio.charset.StandardCharsets;
 
 import io.membership.Internal;
 import io.membership.SafeText;
-import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.ApplicationEvent;
 
 /**
  * Published once for each user event of Serf's protocol. Name and payload come from the
@@ -14,17 +15,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-public final class UserEvent extends ClusterApplicationEvent {
+public final class UserEvent extends ApplicationEvent {
 
 	private final ClusterEvent.User event;
 
 	/**
 	 * Creates the event.
-	 * @param source the local member
 	 * @param event the user event
 	 */
-	public UserEvent(Cluster source, ClusterEvent.User event) {
-		super(source);
+	public UserEvent(ClusterEvent.User event) {
+		super(event);
 		this.event = event;
 	}
 

@@ -2,8 +2,6 @@ package io.membership.spring.event;
 
 import java.nio.charset.StandardCharsets;
 
-import io.membership.gossip.Memberlist;
-
 import org.springframework.context.ApplicationEvent;
 
 /**
@@ -19,11 +17,10 @@ public final class UserMessageEvent extends ApplicationEvent {
 
 	/**
 	 * Creates the event.
-	 * @param source the local member
 	 * @param message the bytes
 	 */
-	public UserMessageEvent(Memberlist source, byte[] message) {
-		super(source);
+	public UserMessageEvent(byte[] message) {
+		super(message);
 		this.message = message.clone();
 	}
 
@@ -41,14 +38,6 @@ public final class UserMessageEvent extends ApplicationEvent {
 	 */
 	public String getText() {
 		return new String(this.message, StandardCharsets.UTF_8);
-	}
-
-	/**
-	 * Returns the local member that received the message.
-	 * @return the local member
-	 */
-	public Memberlist getMemberlist() {
-		return (Memberlist) getSource();
 	}
 
 	@Override

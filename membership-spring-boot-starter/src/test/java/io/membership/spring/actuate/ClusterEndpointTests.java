@@ -25,7 +25,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.BDDMockito.given;
-import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
 
@@ -100,7 +99,7 @@ class ClusterEndpointTests {
 				MemberlistFixture.memberlist(MemberlistFixture.member("self", MemberStatus.ALIVE), exited));
 		assertThat(endpoint.member("b").failureConfirmed()).isTrue();
 		assertThat(endpoint.member("self").failureConfirmed()).isNull();
-		assertThat(new MemberFailedEvent(mock(LocalNode.class), ClusterMember.of(exited)).isConfirmed()).isTrue();
+		assertThat(new MemberFailedEvent(ClusterMember.of(exited)).isConfirmed()).isTrue();
 	}
 
 	@Test

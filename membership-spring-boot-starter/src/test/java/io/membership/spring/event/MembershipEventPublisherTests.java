@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -94,16 +95,15 @@ class MembershipEventPublisherTests {
 		assertThat(this.received).allSatisfy((event) -> {
 			assertThat(event).isInstanceOf(MembershipEvent.class);
 			assertThat(((MembershipEvent) event).getMember()).isEqualTo(ClusterMember.of(this.member));
-			assertThat(((MembershipEvent) event).getCluster()).isEmpty();
 		});
 	}
 
 	@Test
 	void anEventIsSafeToLog() {
-		assertThat(new MemberJoinedEvent(new LocalNode(this.memberlist), ClusterMember.of(this.member)).toString())
+		assertThat(new MemberJoinedEvent(ClusterMember.of("a\nforged", Map.of("role", "worker"))).toString())
 			.startsWith("MemberJoinedEvent[")
 			.doesNotContain("\n");
-		assertThat(new UserMessageEvent(this.memberlist, "\nforged".getBytes(StandardCharsets.UTF_8)))
+		assertThat(new UserMessageEvent("\nforged".getBytes(StandardCharsets.UTF_8)))
 			.hasToString("UserMessageEvent[7 bytes]");
 	}
 
@@ -117,7 +117,6 @@ class MembershipEventPublisherTests {
 		bytes[0] = 0;
 		event.getMessage()[0] = 0;
 		assertThat(event.getText()).isEqualTo("grüße");
-		assertThat(event.getMemberlist()).isSameAs(this.memberlist);
 	}
 
 	@Test

@@ -31,6 +31,8 @@ import io.membership.spring.reactive.ReactiveClusterTemplate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -68,14 +70,16 @@ class SerfIntegrationTests {
 			.singleElement()
 			.satisfies((event) -> {
 				assertThat(event.getMember().tags()).containsEntry("role", "web");
-				assertThat(event.getCluster()).contains(cluster(second));
 				assertThat(event.getMember().status().isPresent()).isTrue();
 			}));
 
 		cluster(first).replaceTags(Map.of("role", "batch")).join();
 		eventually(() -> assertThat(events(second, MemberUpdatedEvent.class)).filteredOn(named("first"))
 			.first()
-			.satisfies((event) -> assertThat(event.getMember().tags()).containsEntry("role", "batch")));
+			.satisfies((event) -> {
+				assertThat(event.getPreviousMember().tags()).containsEntry("role", "web");
+				assertThat(event.getMember().tags()).containsEntry("role", "batch");
+			}));
 
 		cluster(first).publish("deploy", "v2".getBytes(StandardCharsets.UTF_8), false).join();
 		for (ConfigurableApplicationContext application : List.of(first, second)) {
@@ -186,9 +190,12 @@ class SerfIntegrationTests {
 
 		final List<ApplicationEvent> events = Collections.synchronizedList(new ArrayList<>());
 
+		@Autowired
+		ObjectProvider<Cluster> cluster;
+
 		@OnQuery("name")
-		String name(QueryEvent event) {
-			return "I am " + event.getCluster().config().memberlist().name();
+		String name() {
+			return "I am " + this.cluster.getObject().name();
 		}
 
 		@OnQuery("report")

@@ -78,7 +78,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		ClusterEvent.User user = (ClusterEvent.User) event;
 		for (HandlerMethod method : methods.onUserEvent()) {
 			if (method.takes(user.name())) {
-				call(method, cluster, new UserEvent(cluster, user));
+				call(method, cluster, new UserEvent(user));
 			}
 		}
 	}
@@ -98,8 +98,8 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 					query.refuse("its handler has failed");
 				}
 			};
-			onQueryThread(() -> scope.run(() -> handlers
-				.forEach((method) -> call(method, cluster, new QueryEvent(cluster, query), oneFailed))));
+			onQueryThread(() -> scope
+				.run(() -> handlers.forEach((method) -> call(method, cluster, new QueryEvent(query), oneFailed))));
 		}
 	}
 

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
 import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.OnUserEvent;
@@ -179,8 +178,7 @@ class HandlerMethodsTests {
 
 	private void call(HandlerMethod method, String payload) {
 		byte[] bytes = payload.getBytes(StandardCharsets.UTF_8);
-		MessageHandlers.call(method, new UserEvent(Mockito.mock(Cluster.class), Mockito.mock(ClusterEvent.User.class)),
-				() -> bytes, this.payloads);
+		MessageHandlers.call(method, new UserEvent(Mockito.mock(ClusterEvent.User.class)), () -> bytes, this.payloads);
 	}
 
 	record Order(int id) {

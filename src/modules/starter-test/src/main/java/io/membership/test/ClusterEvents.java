@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 
 import io.membership.discovery.ServiceEvent;
-import io.membership.spring.event.ClusterApplicationEvent;
 import io.membership.spring.event.MembershipEvent;
 import io.membership.spring.event.NameConflictEvent;
 import io.membership.spring.event.QueryEvent;
@@ -18,6 +17,8 @@ import org.assertj.core.api.AssertProvider;
 
 import org.springframework.context.ApplicationEvent;
 import org.springframework.util.ClassUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The events of the cluster that the application has published, in order, since the
@@ -48,7 +49,8 @@ public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> 
 			this.latest.put(change.getMember().name(), change);
 			this.events.add(event);
 		}
-		else if (event instanceof ClusterApplicationEvent || isServiceEvent(event)) {
+		else if (event instanceof UserEvent || event instanceof QueryEvent || event instanceof NameConflictEvent
+				|| isServiceEvent(event)) {
 			this.events.add(event);
 		}
 		notifyAll();

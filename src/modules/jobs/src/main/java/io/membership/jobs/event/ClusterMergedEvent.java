@@ -3,7 +3,6 @@ package io.membership.jobs.event;
 import java.util.List;
 
 import io.membership.ClusterMember;
-import io.membership.spring.LocalNode;
 
 /**
  * Published when members that failed together, as reported by a
@@ -15,8 +14,12 @@ public final class ClusterMergedEvent extends CoordinationApplicationEvent {
 
 	private final List<ClusterMember> members;
 
-	ClusterMergedEvent(LocalNode source, List<ClusterMember> members) {
-		super(source);
+	/**
+	 * Creates the event.
+	 * @param members the members that are back
+	 */
+	public ClusterMergedEvent(List<ClusterMember> members) {
+		super(members);
 		this.members = members;
 	}
 

@@ -3,7 +3,6 @@ package io.membership.jobs.event;
 import java.util.List;
 
 import io.membership.ClusterMember;
-import io.membership.spring.LocalNode;
 
 /**
  * Published when many members have failed together. The network is split, or they have
@@ -15,8 +14,12 @@ public final class ClusterSplitEvent extends CoordinationApplicationEvent {
 
 	private final List<ClusterMember> members;
 
-	ClusterSplitEvent(LocalNode source, List<ClusterMember> members) {
-		super(source);
+	/**
+	 * Creates the event.
+	 * @param members the members that have failed
+	 */
+	public ClusterSplitEvent(List<ClusterMember> members) {
+		super(members);
 		this.members = members;
 	}
 

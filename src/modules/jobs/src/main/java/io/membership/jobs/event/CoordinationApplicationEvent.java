@@ -1,12 +1,9 @@
 package io.membership.jobs.event;
 
-import java.util.Optional;
-
-import io.membership.cluster.Cluster;
 import io.membership.jobs.CoordinationEvent;
 import io.membership.jobs.QuorumState;
-import io.membership.spring.LocalNode;
 import io.membership.spring.event.MembershipEvent;
+import io.membership.spring.event.ModuleEvent;
 
 import org.springframework.context.ApplicationEvent;
 
@@ -17,37 +14,25 @@ import org.springframework.context.ApplicationEvent;
  *
  * @since 0.1.0
  */
-public abstract sealed class CoordinationApplicationEvent extends ApplicationEvent
+public abstract sealed class CoordinationApplicationEvent extends ApplicationEvent implements ModuleEvent
 		permits QuorumLostEvent, QuorumRestoredEvent, ClusterSplitEvent, ClusterMergedEvent, OwnersChangedEvent {
 
-	CoordinationApplicationEvent(LocalNode source) {
+	CoordinationApplicationEvent(Object source) {
 		super(source);
 	}
 
-	/**
-	 * Returns the cluster that the event is about.
-	 * @return the cluster; empty with memberlist's protocol
-	 */
-	public final Optional<Cluster> getCluster() {
-		return node().cluster();
-	}
-
-	private LocalNode node() {
-		return (LocalNode) getSource();
-	}
-
-	static CoordinationApplicationEvent of(LocalNode source, CoordinationEvent event) {
+	static CoordinationApplicationEvent of(CoordinationEvent event) {
 		if (event instanceof CoordinationEvent.QuorumChanged changed) {
-			return (changed.status().state() == QuorumState.PRESENT) ? new QuorumRestoredEvent(source, changed.status())
-					: new QuorumLostEvent(source, changed.status());
+			return (changed.status().state() == QuorumState.PRESENT) ? new QuorumRestoredEvent(changed.status())
+					: new QuorumLostEvent(changed.status());
 		}
 		if (event instanceof CoordinationEvent.Split split) {
-			return new ClusterSplitEvent(source, split.members());
+			return new ClusterSplitEvent(split.members());
 		}
 		if (event instanceof CoordinationEvent.CandidatesChanged changed) {
-			return new OwnersChangedEvent(source, changed.candidates());
+			return new OwnersChangedEvent(changed.candidates());
 		}
-		return new ClusterMergedEvent(source, ((CoordinationEvent.Merged) event).members());
+		return new ClusterMergedEvent(((CoordinationEvent.Merged) event).members());
 	}
 
 }

@@ -19,7 +19,7 @@ public final class CoordinationEventPublisher extends ContextSubscriber {
 	 */
 	public CoordinationEventPublisher(ApplicationContext context, LocalNode node, Coordination coordination) {
 		super(context);
-		add(coordination.subscribePaused((event) -> publish(node, CoordinationApplicationEvent.of(node, event))));
+		add(coordination.subscribePaused((event) -> publish(node, CoordinationApplicationEvent.of(event))));
 	}
 
 }

@@ -4,7 +4,6 @@ import java.util.List;
 
 import io.membership.ClusterMember;
 import io.membership.jobs.Owners;
-import io.membership.spring.LocalNode;
 
 /**
  * Published when keys may have different {@link Owners}: at startup, and within a second
@@ -18,8 +17,12 @@ public final class OwnersChangedEvent extends CoordinationApplicationEvent {
 
 	private final List<ClusterMember> candidates;
 
-	OwnersChangedEvent(LocalNode source, List<ClusterMember> candidates) {
-		super(source);
+	/**
+	 * Creates the event.
+	 * @param candidates the members that can own keys
+	 */
+	public OwnersChangedEvent(List<ClusterMember> candidates) {
+		super(candidates);
 		this.candidates = candidates;
 	}
 

@@ -1,7 +1,6 @@
 package io.membership.jobs.event;
 
 import io.membership.jobs.QuorumStatus;
-import io.membership.spring.LocalNode;
 
 /**
  * Published when the local member no longer sees enough of its cluster, or has begun to
@@ -13,8 +12,12 @@ public final class QuorumLostEvent extends CoordinationApplicationEvent {
 
 	private final QuorumStatus status;
 
-	QuorumLostEvent(LocalNode source, QuorumStatus status) {
-		super(source);
+	/**
+	 * Creates the event.
+	 * @param status what the member sees
+	 */
+	public QuorumLostEvent(QuorumStatus status) {
+		super(status);
 		this.status = status;
 	}
 

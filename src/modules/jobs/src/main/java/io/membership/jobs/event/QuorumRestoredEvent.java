@@ -1,7 +1,6 @@
 package io.membership.jobs.event;
 
 import io.membership.jobs.QuorumStatus;
-import io.membership.spring.LocalNode;
 
 /**
  * Published when the local member sees enough of its cluster to act for it: for the first
@@ -13,8 +12,12 @@ public final class QuorumRestoredEvent extends CoordinationApplicationEvent {
 
 	private final QuorumStatus status;
 
-	QuorumRestoredEvent(LocalNode source, QuorumStatus status) {
-		super(source);
+	/**
+	 * Creates the event.
+	 * @param status what the member sees
+	 */
+	public QuorumRestoredEvent(QuorumStatus status) {
+		super(status);
 		this.status = status;
 	}
 
