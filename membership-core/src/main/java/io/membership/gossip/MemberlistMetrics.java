@@ -177,13 +177,16 @@ public interface MemberlistMetrics {
 	int healthScore();
 
 	/**
-	 * Returns the number of queued membership and user broadcasts.
+	 * Returns the number of broadcasts that this member has accepted and not finished
+	 * sending. It includes membership updates, user events and queries that are being
+	 * gossiped, user events that are throttled, and the messages in the send queues of
+	 * optional modules, such as remote events.
 	 * @return the queue depth
 	 */
 	int broadcastQueueDepth();
 
 	/**
-	 * Returns the total size of the queued broadcasts.
+	 * Returns the total size of the broadcasts in {@link #broadcastQueueDepth()}.
 	 * @return the size in bytes
 	 */
 	long broadcastQueueBytes();

@@ -13,6 +13,7 @@ import io.membership.ConfigException;
 import io.membership.MemberChange;
 import io.membership.Subscription;
 import io.membership.cluster.internal.base.SerfBroadcastQueue;
+import io.membership.gossip.MemberlistMetrics;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -37,6 +38,23 @@ class UserEventTests extends ClusterScenario {
 		run(5);
 		assertThat(node(0).userEvents()).containsExactly("new=a", "late=a");
 		assertThat(node(0).cluster().metrics().value(ClusterMetrics.Gauge.EVENT_TIME)).isEqualTo(101);
+	}
+
+	@Test
+	void theBroadcastQueueCountsThrottledEventsUntilTheyAreSent() {
+		form(3);
+		run(10);
+		MemberlistMetrics metrics = node(0).cluster().memberlist().metrics();
+		for (int i = 0; i < 15_000; i++) {
+			node(0).cluster().publish("flood", new byte[20], false);
+		}
+		this.simulation.runFor(Duration.ZERO);
+		assertThat(metrics.broadcastQueueDepth()).isBetween(14_800, 15_000);
+		assertThat(metrics.broadcastQueueBytes()).isGreaterThan(14_800L * 25);
+		run(120);
+		assertThat(node(1).userEvents()).hasSize(15_000);
+		assertThat(metrics.broadcastQueueDepth()).isZero();
+		assertThat(metrics.broadcastQueueBytes()).isZero();
 	}
 
 	@Test

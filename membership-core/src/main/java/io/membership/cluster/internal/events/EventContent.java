@@ -11,4 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param traceParent the span in which it is published, or {@code null} for none
  */
 public record EventContent(String name, byte[] payload, boolean coalesce, @Nullable String traceParent) {
+	/** Returns the approximate size of the event in bytes. */
+	int size() {
+		return this.name.length() + this.payload.length;
+	}
+
 }

@@ -11,6 +11,7 @@ import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.LamportBuffer;
 import io.membership.cluster.internal.members.Members;
+import io.membership.runtime.Backlog;
 import io.membership.runtime.LoopCalls;
 import io.membership.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,9 @@ public final class OutgoingEvents {
 
 	private final BooleanSupplier backlogged;
 
+	/** Counts the events in {@link #waiting} and {@link #unsent}. */
+	private final Backlog backlog;
+
 	/** Maximum number of events in flight. */
 	private final int window;
 
@@ -66,11 +70,13 @@ public final class OutgoingEvents {
 
 	private boolean scheduled;
 
-	public OutgoingEvents(ClusterContext context, UserEvents events, Members members, BooleanSupplier backlogged) {
+	public OutgoingEvents(ClusterContext context, UserEvents events, Members members, BooleanSupplier backlogged,
+			Backlog backlog) {
 		this.context = context;
 		this.events = events;
 		this.members = members;
 		this.backlogged = backlogged;
+		this.backlog = backlog;
 		this.window = Math.max(1, Math.min(LamportBuffer.DEFAULT_SIZE, context.config().events().buffer()) / SHARE);
 	}
 
@@ -85,6 +91,7 @@ public final class OutgoingEvents {
 			return;
 		}
 		this.waiting.add(new Draft(content, result));
+		this.backlog.add(content.size());
 		advance();
 	}
 
@@ -118,6 +125,7 @@ public final class OutgoingEvents {
 	/** Abandons the queued events. Their futures fail on shutdown. */
 	public void close() {
 		int left = this.waiting.size();
+		this.waiting.forEach((draft) -> this.backlog.remove(draft.content().size()));
 		this.waiting.clear();
 		if (left > 0) {
 			this.context.metrics().add(ClusterMetrics.Counter.EVENTS_NOT_SENT, left);
@@ -146,6 +154,7 @@ public final class OutgoingEvents {
 				return;
 			}
 			Draft draft = this.waiting.remove();
+			this.backlog.remove(draft.content().size());
 			release(draft.content(), draft.result());
 		}
 		Runnable action = this.whenSent;
@@ -194,8 +203,9 @@ public final class OutgoingEvents {
 
 	private void keep(EventContent content) {
 		this.unsent.add(content);
+		this.backlog.add(content.size());
 		if (this.unsent.size() > LamportBuffer.DEFAULT_SIZE) {
-			this.unsent.remove();
+			this.backlog.remove(this.unsent.remove().size());
 			this.forgotten++;
 		}
 	}

@@ -133,7 +133,8 @@ final class ClusterParts {
 		this.broadcasts = new Broadcasts(context, gossip, () -> this.members.size(), memberlist::maxBroadcastBytes);
 		this.intents = new Intents(context, this.clocks, this.members, rules, this.broadcasts, this.snapshot);
 		this.events = new UserEvents(context, this.clocks, this.broadcasts, eventDispatcher);
-		this.outgoing = new OutgoingEvents(context, this.events, this.members, persistent.subscribers()::isBacklogged);
+		this.outgoing = new OutgoingEvents(context, this.events, this.members, persistent.subscribers()::isBacklogged,
+				gossip.backlog());
 
 		PendingQueries pending = new PendingQueries(context.name());
 		Replies replies = new Replies(context, memberlist, this.members, pending, calls, this::receive);

@@ -15,6 +15,7 @@ import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.send.BroadcastQueues;
 import io.membership.gossip.internal.state.NameOwnerCheck;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.runtime.Backlog;
 import io.membership.runtime.MemoryBudget;
 
 /** The parts of a member that its {@link ProtocolLayer} may use. */
@@ -138,6 +139,11 @@ public final class LayerContext {
 	public void askForOwnName(InetSocketAddress address, Consumer<Boolean> answer) {
 		this.parts.nameOwnerCheck.ask(this.parts.context.name(), address,
 				(lives) -> answer.accept(lives == NameOwnerCheck.Answer.YES));
+	}
+
+	/** Returns the tally of the messages that wait outside of the gossip queues. */
+	public Backlog backlog() {
+		return this.parts.context.backlog();
 	}
 
 }

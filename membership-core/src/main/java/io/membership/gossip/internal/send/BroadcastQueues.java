@@ -261,7 +261,10 @@ public final class BroadcastQueues {
 
 	private void report() {
 		int userSize = userSize();
-		this.metrics.queues(this.membership.size() + userSize, bytes(), userSize);
+		// a message with direct copies is in two queues, and either may drain first
+		this.metrics.queues(
+				Math.max(this.membership.size() + userSize, this.updateCopies.size() + this.messageCopies.size()),
+				Math.max(bytes(), this.updateCopies.bytes() + this.messageCopies.bytes()), userSize);
 		this.memory.add(this.membership.memory() + sum(TransmitLimitedQueue::memory) + this.updateCopies.memory()
 				+ this.messageCopies.memory() - this.memory.used());
 		long drops = sum(TransmitLimitedQueue::dropped);

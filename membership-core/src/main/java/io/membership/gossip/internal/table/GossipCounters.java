@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 
 import io.membership.gossip.GossipDrop;
 import io.membership.gossip.MemberlistMetrics;
+import io.membership.runtime.Backlog;
 import io.membership.runtime.DropReason;
 import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.MemoryBudget;
@@ -40,6 +41,8 @@ public final class GossipCounters implements MemberlistMetrics {
 	private volatile int queueDepth;
 
 	private volatile long queueBytes;
+
+	private volatile Backlog backlog = new Backlog();
 
 	private volatile int userQueueDepth;
 
@@ -116,12 +119,12 @@ public final class GossipCounters implements MemberlistMetrics {
 
 	@Override
 	public int broadcastQueueDepth() {
-		return this.queueDepth;
+		return this.queueDepth + this.backlog.depth();
 	}
 
 	@Override
 	public long broadcastQueueBytes() {
-		return this.queueBytes;
+		return this.queueBytes + this.backlog.bytes();
 	}
 
 	@Override
@@ -218,6 +221,11 @@ public final class GossipCounters implements MemberlistMetrics {
 		this.healthScore = value;
 	}
 
+	/** Returns the backlog of the current run. */
+	public Backlog backlog() {
+		return this.backlog;
+	}
+
 	public void queues(int depth, long bytes, int userDepth) {
 		this.queueDepth = depth;
 		this.queueBytes = bytes;
@@ -228,6 +236,7 @@ public final class GossipCounters implements MemberlistMetrics {
 	public void begin(long nanoTime) {
 		this.heartbeatNanoTime = nanoTime;
 		this.lastPushPullNanoTime = nanoTime;
+		this.backlog = new Backlog();
 		this.stalled = false;
 		this.healthScore = 0;
 	}

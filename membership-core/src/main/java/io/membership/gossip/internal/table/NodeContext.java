@@ -1,6 +1,7 @@
 package io.membership.gossip.internal.table;
 
 import io.membership.gossip.MemberlistConfig;
+import io.membership.runtime.Backlog;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
 
@@ -13,11 +14,12 @@ import io.membership.runtime.NodeRuntime;
  * @param metrics its counters and gauges
  * @param refusals counts inbound traffic that it drops, and logs its senders
  * @param memory the memory budget
+ * @param backlog counts the messages that wait outside of the gossip queues
  * @param pauses schedules the timers of the protocol and measures how late they fire
  * @param runId the id of this run, see {@link io.membership.Membership#runId()}
  */
 public record NodeContext(MemberlistConfig config, NodeRuntime runtime, GossipCounters metrics, Refusals refusals,
-		MemoryBudget memory, PauseDetector pauses, long runId) {
+		MemoryBudget memory, Backlog backlog, PauseDetector pauses, long runId) {
 
 	/**
 	 * Creates the context of a member that runs on a runtime.
@@ -30,7 +32,7 @@ public record NodeContext(MemberlistConfig config, NodeRuntime runtime, GossipCo
 			MemoryBudget memory) {
 		metrics.begin(runtime.nanoTime());
 		return new NodeContext(config, runtime, metrics, new Refusals(config, runtime, metrics), memory,
-				new PauseDetector(runtime, metrics, config.probe().timeout().toNanos()),
+				metrics.backlog(), new PauseDetector(runtime, metrics, config.probe().timeout().toNanos()),
 				Math.max(1, runtime.wallClock().toEpochMilli()));
 	}
 

@@ -8,8 +8,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.membership.channel.Channels;
 import io.membership.channel.topic.Topic;
 import io.membership.cluster.Cluster;
+import io.membership.runtime.Backlog;
 import io.membership.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,6 +38,9 @@ final class Outbox {
 	private final NodeRuntime runtime;
 
 	private final FirstContact contact;
+
+	/** Counts the messages in {@link #queue}; the topic counts its own. */
+	private final Backlog backlog;
 
 	private final ReentrantLock lock = new ReentrantLock();
 
@@ -64,6 +69,7 @@ final class Outbox {
 	Outbox(Cluster cluster) {
 		this.runtime = cluster.runtime();
 		this.contact = new FirstContact(cluster);
+		this.backlog = Channels.of(cluster).topics().backlog();
 	}
 
 	/** Sets the topic, on the event loop and before any other task of this outbox. */
@@ -129,6 +135,7 @@ final class Outbox {
 
 	private void add(byte[] message) {
 		this.queue.add(message);
+		this.backlog.add(message.length);
 		this.bytes += message.length + OVERHEAD;
 		this.unsent++;
 		if (this.bytes >= MAX_BYTES && !this.contact.ended().isDone()) {
@@ -162,6 +169,7 @@ final class Outbox {
 					.log("{} remote events were not sent because this member has shut down", this.unsent);
 			}
 			this.closed = true;
+			this.queue.forEach((message) -> this.backlog.remove(message.length));
 			this.queue.clear();
 			this.room.signalAll();
 		});
@@ -187,6 +195,7 @@ final class Outbox {
 				return;
 			}
 			this.queue.remove();
+			this.backlog.remove(message.length);
 			this.isolated++;
 		}
 		this.isolated = alone ? this.isolated : 0;

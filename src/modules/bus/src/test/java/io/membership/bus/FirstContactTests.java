@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import io.membership.bus.TransactionTests.Changed;
+import io.membership.gossip.MemberlistMetrics;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.observation.MessageObserver;
@@ -59,6 +60,23 @@ class FirstContactTests implements MessageChannel.Receiver {
 		this.world.advance(Duration.ofSeconds(20));
 		assertThat(this.received).hasSize(3);
 		assertThat(this.lost).isZero();
+	}
+
+	@Test
+	void theBroadcastQueueCountsHeldMessages() {
+		MessageChannel channel = startJob();
+		MemberlistMetrics metrics = this.job.memberlist().metrics();
+		this.world.advance(Duration.ofSeconds(1));
+		int depth = metrics.broadcastQueueDepth();
+		long bytes = metrics.broadcastQueueBytes();
+		channel.send(new byte[1000]);
+		this.world.advance(Duration.ofSeconds(1));
+		assertThat(metrics.broadcastQueueDepth()).isEqualTo(depth + 1);
+		assertThat(metrics.broadcastQueueBytes()).isGreaterThanOrEqualTo(bytes + 1000);
+		this.world.heal();
+		this.world.advance(Duration.ofSeconds(20));
+		assertThat(metrics.broadcastQueueDepth()).isZero();
+		assertThat(metrics.broadcastQueueBytes()).isZero();
 	}
 
 	@Test

@@ -14,6 +14,7 @@ import io.membership.channel.topic.Topics;
 import io.membership.gossip.internal.node.ChannelSupport;
 import io.membership.gossip.internal.node.ExtensionHost;
 import io.membership.gossip.internal.node.ProtocolExtension;
+import io.membership.runtime.Backlog;
 import io.membership.runtime.NodeRuntime;
 import io.membership.wire.Message;
 import io.membership.wire.WireException;
@@ -189,6 +190,11 @@ final class OpenChannels implements ProtocolExtension.Handler, TopicNetwork {
 	@Override
 	public void stop() {
 		this.topics.stop();
+	}
+
+	@Override
+	public Backlog backlog() {
+		return this.network.node().backlog();
 	}
 
 	@Override

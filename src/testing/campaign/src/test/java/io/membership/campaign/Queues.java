@@ -3,7 +3,6 @@ package io.membership.campaign;
 import java.util.List;
 
 import io.membership.cluster.ClusterMetrics;
-import io.membership.cluster.ClusterMetrics.Gauge;
 import io.membership.gossip.MemberlistMetrics;
 import io.membership.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +28,7 @@ final class Queues implements Checker {
 		for (Life life : this.swarm.up()) {
 			MemberlistMetrics gossip = life.cluster.memberlist().metrics();
 			ClusterMetrics cluster = life.cluster.metrics();
-			long waiting = gossip.broadcastQueueDepth() + cluster.value(Gauge.INTENT_QUEUE)
-					+ cluster.value(Gauge.EVENT_QUEUE) + cluster.value(Gauge.QUERY_QUEUE) + cluster.listeners().depth()
-					+ gossip.listeners().depth();
+			long waiting = gossip.broadcastQueueDepth() + cluster.listeners().depth() + gossip.listeners().depth();
 			if (waiting > 0) {
 				return waiting + " messages and events wait at " + life;
 			}

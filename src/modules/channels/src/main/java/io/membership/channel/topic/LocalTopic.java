@@ -74,7 +74,7 @@ final class LocalTopic implements Topic {
 		this.name = name;
 		this.kind = kind;
 
-		this.queue = new SendQueue(Math.min(MAX_QUEUE_BYTES, peers.memory.limit() / 4));
+		this.queue = new SendQueue(Math.min(MAX_QUEUE_BYTES, peers.memory.limit() / 4), peers.network.backlog());
 		this.buffer = new SegmentBuffer(memory);
 		this.bufferLimit = Math.max(MIN_BUFFER_BYTES, Math.min(MAX_BUFFER_BYTES, memory.limit() / 2));
 	}

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 
+import io.membership.runtime.Backlog;
 import io.membership.wire.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -30,13 +31,16 @@ final class SendQueue {
 
 	private final long limit;
 
+	private final Backlog backlog;
+
 	private long bytes;
 
 	/** The number of bytes of the first message that are in earlier segments. */
 	private int offset;
 
-	SendQueue(long limit) {
+	SendQueue(long limit, Backlog backlog) {
 		this.limit = limit;
+		this.backlog = backlog;
 	}
 
 	/** Adds a message unless the queue is full. */
@@ -46,6 +50,7 @@ final class SendQueue {
 		}
 		Entry entry = new Entry(message, now, new ArrayList<>(1));
 		this.entries.add(entry);
+		this.backlog.add(message.length);
 		this.bytes += ENTRY_BYTES + message.length;
 		if (sent != null) {
 			entry.callbacks().add(sent);
@@ -91,6 +96,7 @@ final class SendQueue {
 		if (this.offset == entry.message().length) {
 			this.offset = 0;
 			this.entries.remove();
+			this.backlog.remove(entry.message().length);
 			this.bytes -= ENTRY_BYTES + entry.message().length;
 			callbacks.addAll(entry.callbacks());
 		}

@@ -3,6 +3,7 @@ package io.membership.channel.topic;
 import java.net.InetSocketAddress;
 
 import io.membership.Internal;
+import io.membership.runtime.Backlog;
 import io.membership.wire.Message;
 
 /**
@@ -29,5 +30,8 @@ public interface TopicNetwork {
 	 * @param name the name of the peer
 	 */
 	void introduce(String name);
+
+	/** Returns the tally of the messages that wait to be sent. Any thread. */
+	Backlog backlog();
 
 }

@@ -14,6 +14,7 @@ import io.membership.channel.topic.TopicPacket.Data;
 import io.membership.channel.topic.TopicPacket.Route;
 import io.membership.channel.topic.TopicPacket.Status;
 import io.membership.channel.topic.TopicPacket.StreamId;
+import io.membership.runtime.Backlog;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
 import io.membership.wire.Message;
@@ -218,6 +219,11 @@ public final class Topics {
 
 	private void forEachRelay(Consumer<StreamRelay> action) {
 		this.incoming.values().forEach((streams) -> streams.values().forEach((stream) -> action.accept(stream.relay)));
+	}
+
+	/** Returns the tally for messages that wait before they enter a topic. Any thread. */
+	public Backlog backlog() {
+		return this.peers.network.backlog();
 	}
 
 }

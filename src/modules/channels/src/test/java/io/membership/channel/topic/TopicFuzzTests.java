@@ -19,6 +19,7 @@ import io.membership.channel.topic.TopicPacket.Route;
 import io.membership.channel.topic.TopicPacket.Segment;
 import io.membership.channel.topic.TopicPacket.Status;
 import io.membership.channel.topic.TopicPacket.StreamId;
+import io.membership.runtime.Backlog;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
 import io.membership.runtime.TransportOptions;
@@ -270,6 +271,11 @@ class TopicFuzzTests {
 			catch (WireException ex) {
 				assertThat(ex.getMessage()).isEqualTo(SafeText.of(ex.getMessage()));
 			}
+		}
+
+		@Override
+		public Backlog backlog() {
+			return new Backlog();
 		}
 
 		@Override

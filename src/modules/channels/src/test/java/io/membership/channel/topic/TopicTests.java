@@ -17,6 +17,7 @@ import ch.qos.logback.classic.Level;
 import io.membership.channel.Channels;
 import io.membership.channel.Intruder;
 import io.membership.channel.topic.TopicMetrics.Counter;
+import io.membership.gossip.MemberlistMetrics;
 import io.membership.runtime.Transport;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -62,6 +63,20 @@ class TopicTests {
 		awaitFlush(Duration.ofSeconds(30));
 		assertEverythingArrived();
 		assertThat(get(0).count(Counter.BACK_PRESSURE_NANOS)).isGreaterThan(Duration.ofSeconds(5).toNanos());
+	}
+
+	@Test
+	void theBroadcastQueueCountsMessagesThatWaitForASlowReceiver() {
+		start(2, 1, 16 << 20);
+		MemberlistMetrics metrics = get(0).member.memberlist().metrics();
+		get(1).pace = Duration.ofMillis(5);
+		get(0).send(3000, 1000);
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(metrics.broadcastQueueDepth()).isPositive().isEqualTo(3000 - get(0).completed);
+		assertThat(metrics.broadcastQueueBytes()).isEqualTo(1000L * metrics.broadcastQueueDepth());
+		awaitFlush(Duration.ofSeconds(30));
+		assertThat(metrics.broadcastQueueDepth()).isZero();
+		assertThat(metrics.broadcastQueueBytes()).isZero();
 	}
 
 	@Test
