@@ -26,10 +26,13 @@ class BehaviourTableTests {
 	private static final Path SOURCES = Path.of("src", "test", "java", "io", "membership");
 
 	/** The modules other than the core, by the first package of a test's name. */
-	private static final Map<String, String> MODULES = Map.of("test", "../src/modules/starter-test", "leadership",
-			"../src/modules/leadership", "campaign", "../src/testing/campaign", "agent", "../src/modules/agent", "bus",
-			"../src/modules/bus", "catalog", "../src/modules/discovery", "discovery", "../src/modules/discovery",
-			"spring", "../membership-spring-boot-starter", "jobs", "../src/modules/jobs", "sample", "../sample-app");
+	private static final Map<String, String> MODULES = Map.ofEntries(Map.entry("test", "../src/modules/starter-test"),
+			Map.entry("channel", "../src/modules/channels"), Map.entry("leadership", "../src/modules/leadership"),
+			Map.entry("campaign", "../src/testing/campaign"), Map.entry("agent", "../src/modules/agent"),
+			Map.entry("bus", "../src/modules/bus"), Map.entry("catalog", "../src/modules/discovery"),
+			Map.entry("discovery", "../src/modules/discovery"),
+			Map.entry("spring", "../membership-spring-boot-starter"), Map.entry("jobs", "../src/modules/jobs"),
+			Map.entry("sample", "../sample-app"));
 
 	private static final Pattern ROW = Pattern.compile("^\\| *([A-Z]{1,2}\\d+) *\\|.*\\|(.*)\\|$");
 

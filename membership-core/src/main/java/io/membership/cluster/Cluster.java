@@ -198,7 +198,8 @@ public interface Cluster extends Membership {
 	/**
 	 * Sends a query to the cluster, including this member if it matches the filters.
 	 * @param request the query and its filters
-	 * @param listener receives acks and answers; not called if this member is not running
+	 * @param listener receives acks and answers; not called if the query is invalid or
+	 * this member is not running
 	 * @return the query; its futures fail with an {@link IllegalStateException} if this
 	 * member is not running
 	 */

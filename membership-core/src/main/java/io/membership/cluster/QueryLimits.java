@@ -9,8 +9,8 @@ import io.membership.SettingRules;
  * Raise it together with the size of packets, on all members
  * @param responseSizeLimit largest answer in bytes when encoded. An answer is a single
  * UDP packet, so large ones are lost more often. Raise it on all members
- * @param streamResponseSizeLimit largest answer in bytes that this member sends or
- * accepts on a stream, because it is too large for a packet. Only members that run this
+ * @param streamResponseSizeLimit largest answer or direct query in bytes that this member
+ * sends on a stream, because it is too large for a packet. Only members that run this
  * library do so. Raise it for larger answers, on all members; the querying member keeps
  * all answers in memory until the query ends. 0 disables such answers
  * @param timeoutMultiplier multiplier for the default query timeout, which is gossip

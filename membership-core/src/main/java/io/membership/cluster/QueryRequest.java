@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param name its name; names that begin with {@value #INTERNAL_PREFIX} are reserved for
  * Serf
  * @param payload its payload
- * @param nodes names of the members that should answer; empty for all
+ * @param nodes names of the members that should answer; empty for all. A query for
+ * exactly one member is {@linkplain #isDirect() direct}
  * @param tags tags that a member must have to answer: an RE2 expression for each name,
  * which matches anywhere in the value; a missing tag counts as empty
  * @param ack whether each matching member acknowledges immediately
@@ -109,6 +110,17 @@ public record QueryRequest(String name, byte[] payload, List<String> nodes, Map<
 	public QueryRequest withTraceParent(@Nullable String span) {
 		return new QueryRequest(this.name, this.payload, this.nodes, this.tags, this.ack, this.relayFactor,
 				this.timeout, span);
+	}
+
+	/**
+	 * Returns whether the query is for exactly one member. Such a query is not gossiped:
+	 * it is sent to that member with Serf's no-broadcast flag, repeated until it is
+	 * answered, and ends with the reply, or when the member is gone. Its payload can be
+	 * as large as {@link QueryLimits#streamResponseSizeLimit() an answer}.
+	 * @return whether {@link #nodes()} has one name
+	 */
+	public boolean isDirect() {
+		return this.nodes.size() == 1;
 	}
 
 	@Override

@@ -77,4 +77,13 @@ public interface ReceivedQuery {
 	default void refuse(String reason) {
 	}
 
+	/**
+	 * Returns whether the query was sent to this member alone.
+	 * @return whether the sender waits for this member's reply only
+	 * @see QueryRequest#isDirect()
+	 */
+	default boolean isDirect() {
+		return false;
+	}
+
 }

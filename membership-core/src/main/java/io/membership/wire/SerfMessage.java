@@ -172,6 +172,12 @@ public sealed interface SerfMessage {
 		public static final long FLAG_STREAMS = 1 << 17;
 
 		/**
+		 * Flag of this library: the query was sent once, on a stream, and its replies
+		 * must travel the same way. Serf agents ignore it.
+		 */
+		public static final long FLAG_ON_STREAM = 1 << 18;
+
+		/**
 		 * Creates a query that belongs to no trace.
 		 * @param ltime time of the query clock
 		 * @param id distinguishes queries of the same time
@@ -234,6 +240,14 @@ public sealed interface SerfMessage {
 		 */
 		public boolean takesStreams() {
 			return (this.flags & FLAG_STREAMS) != 0;
+		}
+
+		/**
+		 * Returns whether the query was sent on a stream.
+		 * @return whether it has {@link #FLAG_ON_STREAM}
+		 */
+		public boolean isOnStream() {
+			return (this.flags & FLAG_ON_STREAM) != 0;
 		}
 
 	}

@@ -86,12 +86,12 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
-	void whoIsNotAskedStillPassesTheQueryOn() {
+	void aMemberThatIsNotSelectedStillRelaysTheQuery() {
 		form(3);
 		answerWithName(node(2));
 		this.simulation.network().cut(node(0).address(), node(2).address());
 		this.simulation.network().cut(node(2).address(), node(0).address());
-		QueryResult result = ask(QueryRequest.of("load", bytes("")).toNodes(List.of("n2")).withRelayFactor(0));
+		QueryResult result = ask(QueryRequest.of("load", bytes("")).toNodes(List.of("n2", "n3")).withRelayFactor(0));
 		assertThat(queries(node(2))).containsExactly("load");
 		assertThat(result.answers()).isEmpty();
 	}
@@ -166,7 +166,7 @@ class QueryTests extends ClusterScenario {
 		Answers heard = new Answers();
 		assertThat(failure(node(0).cluster().query(QueryRequest.of("big", new byte[1024]), heard).result()))
 			.isInstanceOf(IllegalArgumentException.class)
-			.hasMessage("query exceeds limit of 1024 bytes");
+			.hasMessageStartingWith("query exceeds limit of 1024 bytes");
 		assertThat(heard.closed).isTrue();
 		run(5);
 		assertThat(queries(node(1))).isEmpty();
@@ -177,7 +177,7 @@ class QueryTests extends ClusterScenario {
 		form(2, (config) -> config.withQueries(
 				(queries) -> queries.withSizeLimit(150).withResponseSizeLimit(200).withStreamResponseSizeLimit(0)));
 		assertThat(failure(node(0).cluster().query(QueryRequest.of("big", new byte[150]), new Answers()).result()))
-			.hasMessage("query exceeds limit of 150 bytes");
+			.hasMessageStartingWith("query exceeds limit of 150 bytes");
 		AtomicReference<CompletableFuture<Void>> refused = new AtomicReference<>();
 		node(1).onQuery((query) -> refused.set(query.respond(new byte[200])));
 		ask(QueryRequest.of("q", bytes("")));

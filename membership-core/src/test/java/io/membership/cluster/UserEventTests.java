@@ -161,7 +161,7 @@ class UserEventTests extends ClusterScenario {
 		run(5);
 		assertThat(node(1).userEvents()).hasSize(1);
 		assertThat(failureOf(new byte[990]))
-			.hasMessage("encoded user event exceeds configured limit of 1000 bytes" + " after encoding");
+			.hasMessageStartingWith("encoded user event exceeds configured limit of 1000 bytes" + " after encoding");
 		assertThatExceptionOfType(ConfigException.class)
 			.isThrownBy(() -> start("x", (config) -> config.withEvents((events) -> events.withSizeLimit(9217))))
 			.withMessageContaining("user event size limit exceeds limit of 9216 bytes");

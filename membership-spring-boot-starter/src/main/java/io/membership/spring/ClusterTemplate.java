@@ -1,251 +1,378 @@
 package io.membership.spring;
 
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
+import io.membership.Membership;
+import io.membership.SafeText;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
+import io.membership.spring.event.MembershipEvent;
 import io.membership.spring.observation.MessageObserver;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 
 /**
- * Helper class for sending user events and queries to a cluster. A payload can be a byte
- * array, a string (sent as UTF-8), or any other object (sent as JSON if a Jackson mapper
- * is available). Thread-safe.
+ * The application's view of its cluster: finds the other instances, called
+ * <em>members</em>, and sends them messages. Inject this bean wherever you need it:
+ *
+ * <pre class="code">
+ * List&lt;ClusterMember&gt; workers = cluster.members(Map.of("role", "worker"));
+ * Room room = cluster.ask(workers.get(0), "room", "lobby", Room.class);
+ * </pre>
+ * <p>
+ * There are three ways to send a message:
+ * <ul>
+ * <li>{@link #publish} notifies all members and expects no answer.</li>
+ * <li>{@link #query} collects an answer from each member.</li>
+ * <li>{@link #ask} calls one member and returns its answer.</li>
+ * </ul>
+ * A payload or an answer is a byte array, a string, or any object that can be converted
+ * to JSON. A payload that is too large causes an {@link IllegalArgumentException} in the
+ * calling thread. Messages and tags require a running member that uses the default
+ * protocol; otherwise these methods throw an {@link IllegalStateException}.
+ * <p>
+ * The member list is read from memory, so it is cheap to call on every request. It is
+ * eventually consistent: members can briefly disagree after a change. To react to
+ * changes, listen for {@link MembershipEvent}.
+ * <p>
+ * This class is thread-safe. Its futures complete on a few shared threads, so do not
+ * block in their callbacks.
  *
  * @since 0.1.0
  */
 public final class ClusterTemplate implements AopInfrastructureBean {
 
-	/** Extra wait after the deadline, in case the deadline's own notification is late. */
-	private static final Duration GRACE = Duration.ofSeconds(5);
-
-	private final Cluster cluster;
+	private final LocalNode node;
 
 	private final Payloads payloads;
 
 	private final MessageObserver observer;
 
 	/**
-	 * Creates a template.
-	 * @param cluster the cluster to send to
-	 * @param payloads encodes and decodes payloads
+	 * Creates a template, for example for a member of a second cluster.
+	 * @param membership the local member
+	 * @param payloads converts payloads and answers
+	 * @param observer observes the messages; {@link MessageObserver#NONE} for none
 	 */
-	public ClusterTemplate(Cluster cluster, Payloads payloads) {
-		this(cluster, payloads, MessageObserver.NONE);
-	}
-
-	/**
-	 * Creates a template whose messages are observed.
-	 * @param cluster the cluster to send to
-	 * @param payloads encodes and decodes payloads
-	 * @param observer observes the messages
-	 */
-	public ClusterTemplate(Cluster cluster, Payloads payloads, MessageObserver observer) {
-		this.cluster = cluster;
+	public ClusterTemplate(Membership membership, Payloads payloads, MessageObserver observer) {
+		this.node = new LocalNode(membership);
 		this.payloads = payloads;
 		this.observer = observer;
 	}
 
 	/**
-	 * Sends a user event to the whole cluster, including this member. Receivers deliver
-	 * every event, without coalescing.
+	 * Returns this instance, as the other members see it.
+	 * @return the local member
+	 * @throws IllegalStateException if the application context has not started it yet
+	 */
+	public ClusterMember self() {
+		String name = this.node.membership().name();
+		return member(name).orElseThrow(() -> new IllegalStateException("Member '" + name + "' is not started yet"));
+	}
+
+	/**
+	 * Returns the members that can take work, including this one. A member that is
+	 * shutting down is not among them. One that is only {@linkplain MemberStatus#SUSPECT
+	 * suspected} is, because it usually recovers.
+	 * @return an immutable snapshot, sorted by name
+	 */
+	public List<ClusterMember> members() {
+		return members(Map.of());
+	}
+
+	/**
+	 * Returns the {@linkplain #members() members} that have all of the given tags.
+	 * @param tags the required value of each tag, such as
+	 * {@code Map.of("role", "worker")}
+	 * @return an immutable snapshot, sorted by name
+	 */
+	public List<ClusterMember> members(Map<String, String> tags) {
+		return allMembers().stream()
+			.filter((member) -> member.status() == MemberStatus.ALIVE || member.status() == MemberStatus.SUSPECT)
+			.filter((member) -> member.tags().entrySet().containsAll(tags.entrySet()))
+			.toList();
+	}
+
+	/**
+	 * Returns all known members, including those that are shutting down and those that
+	 * have recently left or failed.
+	 * @return an immutable snapshot, sorted by name
+	 */
+	public List<ClusterMember> allMembers() {
+		return this.node.membership().allMembers();
+	}
+
+	/**
+	 * Looks up a member of any status.
 	 * @param name its name
-	 * @param payload its payload, {@code null} for none
-	 * @return completes when the event leaves the send queue; fails if that queue is
-	 * full, as {@link Cluster#publish} does
-	 * @throws IllegalArgumentException if it is too large
+	 * @return the member, or empty if it is unknown
+	 */
+	public Optional<ClusterMember> member(String name) {
+		return this.node.member(name);
+	}
+
+	/**
+	 * Adds or changes tags of this member, and keeps its other tags. The other members
+	 * usually see the change within milliseconds.
+	 * @param tags the tags to set
+	 * @throws IllegalArgumentException if all tags together exceed 512 bytes
+	 */
+	public void updateTags(Map<String, String> tags) {
+		await(cluster().updateTags(tags));
+	}
+
+	/**
+	 * Removes tags of this member.
+	 * @param names the names of the tags
+	 */
+	public void removeTags(String... names) {
+		await(cluster().updateTags(Map.of(), List.of(names)));
+	}
+
+	/**
+	 * Sends an event to all members, including this one, where
+	 * {@link OnUserEvent @OnUserEvent} methods receive it. Delivery is best effort: a
+	 * member receives an event at most once, in any order, and can miss it. Never blocks.
+	 * @param name the name of the event
+	 * @param payload its payload; {@code null} for none. An event has up to 512 bytes
+	 * @return completes when the event leaves the queue, which throttles bursts; fails if
+	 * the queue is full, which is also logged
 	 */
 	public CompletableFuture<@Nullable Void> publish(String name, @Nullable Object payload) {
-		return publish(name, payload, false);
-	}
-
-	/**
-	 * Sends a user event to the whole cluster, including this member.
-	 * @param name its name
-	 * @param payload its payload, {@code null} for none
-	 * @param coalesce whether receivers may deliver only the latest event of that name
-	 * @return completes when the event leaves the send queue; fails if that queue is
-	 * full, as {@link Cluster#publish} does
-	 * @throws IllegalArgumentException if it is too large
-	 */
-	public CompletableFuture<@Nullable Void> publish(String name, @Nullable Object payload, boolean coalesce) {
 		byte[] encoded = this.payloads.encode(payload);
-		CompletableFuture<@Nullable Void> sent = this.observer.publish(name, (span) -> (span != null)
-				? this.cluster.publish(name, encoded, coalesce, span) : this.cluster.publish(name, encoded, coalesce));
-		throwIfInvalid(sent);
-		return sent;
+		Cluster cluster = cluster();
+		return throwIfRefused(this.observer.publish(name, (span) -> cluster.publish(name, encoded, false, span)));
 	}
 
 	/**
-	 * Throws the exception of an event that cannot be sent at all, as many callers ignore
-	 * the future.
-	 * @param sent the future; {@code null} if the cluster is a mock
+	 * Collects an answer from each member, including this one. Waits a few seconds at
+	 * most, depending on the size of the cluster.
+	 * @param <T> the type of the answer
+	 * @param name selects the {@link OnQuery @OnQuery} method
+	 * @param payload the method's argument; {@code null} for none
+	 * @param type the type of the answer
+	 * @return the answers by member name
+	 * @see #queryAsync
 	 */
-	private static void throwIfInvalid(@Nullable CompletableFuture<?> sent) {
-		if (sent == null || !sent.isCompletedExceptionally()) {
-			return;
-		}
-		try {
-			sent.join();
-		}
-		catch (CompletionException ex) {
-			if (ex.getCause() instanceof IllegalArgumentException invalid) {
-				throw invalid;
+	public <T> Map<String, T> query(String name, @Nullable Object payload, Class<T> type) {
+		return query(Map.of(), name, payload, type, cluster().defaultQueryTimeout());
+	}
+
+	/**
+	 * Collects an answer from each member that has the given tags.
+	 * @param <T> the type of the answer
+	 * @param tags the required value of each tag; empty for all members
+	 * @param name selects the {@link OnQuery @OnQuery} method
+	 * @param payload the method's argument; {@code null} for none
+	 * @param type the type of the answer
+	 * @param timeout how long to wait for a member that does not answer
+	 * @return the answers by member name
+	 * @see #queryAsync
+	 */
+	public <T> Map<String, T> query(Map<String, String> tags, String name, @Nullable Object payload, Class<T> type,
+			Duration timeout) {
+		return await(queryAsync(tags, name, payload, type, timeout));
+	}
+
+	/**
+	 * Collects an answer from each member that has the given tags, without blocking.
+	 * Delivery is best effort, so check which members are missing. A member whose handler
+	 * fails, or whose answer cannot be converted, is logged and omitted.
+	 * @param <T> the type of the answer
+	 * @param tags the required value of each tag; empty for all members
+	 * @param name selects the {@link OnQuery @OnQuery} method
+	 * @param payload the method's argument; {@code null} for none
+	 * @param type the type of the answer
+	 * @param timeout how long to wait for a member that does not answer
+	 * @return completes with the answers, sorted by member name, as soon as all members
+	 * have replied, or at the timeout. A query has up to 1 KB, and an answer up to 1 MiB
+	 */
+	public <T> CompletableFuture<Map<String, T>> queryAsync(Map<String, String> tags, String name,
+			@Nullable Object payload, Class<T> type, Duration timeout) {
+		Map<String, T> answers = new TreeMap<>();
+		return collect(tags, name, payload, timeout, (answer) -> answers.put(answer.from(), read(answer, type)))
+			.result()
+			.thenApply((result) -> Collections.unmodifiableMap(answers));
+	}
+
+	/**
+	 * Sends a {@linkplain #queryAsync query}, and returns the answers as they arrive.
+	 * @param <T> the type of the answer
+	 * @param tags the required value of each tag; empty for all members
+	 * @param name selects the {@link OnQuery @OnQuery} method
+	 * @param payload the method's argument; {@code null} for none
+	 * @param type the type of the answer
+	 * @param timeout how long to wait for a member that does not answer
+	 * @return member names with their answers. The stream blocks until the next answer;
+	 * close it to stop early
+	 */
+	public <T> Stream<Map.Entry<String, T>> stream(Map<String, String> tags, String name, @Nullable Object payload,
+			Class<T> type, Duration timeout) {
+		BlockingQueue<Optional<Map.Entry<String, T>>> answers = new LinkedBlockingQueue<>();
+		PendingQuery pending = collect(tags, name, payload, timeout,
+				(answer) -> answers.add(Optional.of(Map.entry(answer.from(), read(answer, type)))));
+		pending.result().whenComplete((result, failure) -> answers.add(Optional.empty()));
+		return Stream.generate(() -> interruptibly(answers::take))
+			.takeWhile(Optional::isPresent)
+			.map(Optional::orElseThrow)
+			.onClose(pending::cancel);
+	}
+
+	/**
+	 * Calls one member and waits a few seconds at most for its answer.
+	 * @param <T> the type of the answer
+	 * @param member the member to ask
+	 * @param name selects the {@link OnQuery @OnQuery} method
+	 * @param payload the method's argument; {@code null} for none
+	 * @param type the type of the answer
+	 * @return the answer, as for {@link #askAsync}
+	 * @throws QueryException as for {@link #askAsync}
+	 */
+	public <T> @Nullable T ask(ClusterMember member, String name, @Nullable Object payload, Class<T> type) {
+		return ask(member.name(), name, payload, type, cluster().defaultQueryTimeout());
+	}
+
+	/**
+	 * Calls one member and waits for its answer.
+	 * @param <T> the type of the answer
+	 * @param member the name of the member to ask
+	 * @param name selects the {@link OnQuery @OnQuery} method
+	 * @param payload the method's argument; {@code null} for none
+	 * @param type the type of the answer
+	 * @param timeout how long to wait
+	 * @return the answer, as for {@link #askAsync}
+	 * @throws QueryException as for {@link #askAsync}
+	 */
+	public <T> @Nullable T ask(String member, String name, @Nullable Object payload, Class<T> type, Duration timeout) {
+		return await(askAsync(member, name, payload, type, timeout));
+	}
+
+	/**
+	 * Calls one member, which may be this one, without blocking. The call takes one round
+	 * trip and involves no other member. Lost packets are repeated, but the handler runs
+	 * only once. The payload and the answer can each have up to 1 MiB.
+	 * @param <T> the type of the answer
+	 * @param member the name of the member to ask
+	 * @param name selects the {@link OnQuery @OnQuery} method
+	 * @param payload the method's argument; {@code null} for none
+	 * @param type the type of the answer
+	 * @param timeout how long to wait
+	 * @return completes with the answer. If the handler returns nothing, that is an empty
+	 * string or byte array, and {@code null} for any other type. Fails with an
+	 * {@link UnknownMemberException}, a {@link QueryHandlerException} or a
+	 * {@link QueryTimeoutException}
+	 */
+	public <T> CompletableFuture<@Nullable T> askAsync(String member, String name, @Nullable Object payload,
+			Class<T> type, Duration timeout) {
+		QueryRequest request = request(name, payload, timeout).toNodes(List.of(member));
+		return send(request, new QueryListener() {
+		}).result().<@Nullable T>handle((result, failure) -> {
+			if (result == null || result.answers().isEmpty()) {
+				throw noAnswer(member, request, result, failure);
 			}
-		}
-	}
-
-	/**
-	 * Sends a query to the whole cluster, including this member, and waits until every
-	 * alive member has answered or the deadline has passed. A member whose answer is too
-	 * large is logged.
-	 * @param name name of the query
-	 * @param payload its payload, {@code null} for none
-	 * @param timeout how long answers are accepted
-	 * @return the answers in the order of arrival
-	 * @throws IllegalArgumentException if the query is too large
-	 */
-	public List<QueryAnswer> query(String name, @Nullable Object payload, Duration timeout) {
-		AllAnswered all = new AllAnswered(name, aliveMembers());
-		PendingQuery pending = query(request(name, payload, timeout), all);
-		all.end(pending);
-		return await(pending, timeout).answers();
-	}
-
-	/**
-	 * Sends a query to the members that the request selects, and waits for the deadline.
-	 * @param request the query and its filters
-	 * @return all replies
-	 * @throws IllegalArgumentException if the query is too large or a filter is invalid
-	 */
-	public QueryResult query(QueryRequest request) {
-		Duration timeout = request.timeout();
-		return await(query(request, new QueryListener() {
-		}), (timeout != null) ? timeout : this.cluster.defaultQueryTimeout());
-	}
-
-	/**
-	 * Sends a query to the members that the request selects.
-	 * @param request the query and its filters
-	 * @param listener receives the replies, off the calling thread, one call at a time
-	 * @return the query, which can be canceled
-	 */
-	public PendingQuery query(QueryRequest request, QueryListener listener) {
-		return this.observer.query(request.name(),
-				(span) -> this.cluster.query((span != null) ? request.withTraceParent(span) : request, listener));
-	}
-
-	/**
-	 * Sends a query to the whole cluster, and passes the answers to a consumer as they
-	 * arrive.
-	 * @param name name of the query
-	 * @param payload its payload, {@code null} for none
-	 * @param timeout how long answers are accepted
-	 * @param answers receives each answer, off the calling thread, one at a time
-	 * @return the query, which can be canceled
-	 */
-	public PendingQuery query(String name, @Nullable Object payload, Duration timeout, Consumer<QueryAnswer> answers) {
-		return query(request(name, payload, timeout), new QueryListener() {
-
-			@Override
-			public void answered(QueryAnswer answer) {
-				answers.accept(answer);
-			}
-
+			QueryAnswer answer = result.answers().get(0);
+			return (answer.payload().length > 0 || type == String.class || type == byte[].class) ? read(answer, type)
+					: null;
 		});
 	}
 
-	/**
-	 * Sends a query to the whole cluster, and returns the answers as they arrive. The
-	 * stream blocks until the next answer, and ends at the deadline. Close it to stop
-	 * earlier.
-	 * @param name name of the query
-	 * @param payload its payload, {@code null} for none
-	 * @param timeout how long answers are accepted
-	 * @return a sequential stream
-	 */
-	public Stream<QueryAnswer> stream(String name, @Nullable Object payload, Duration timeout) {
-		return stream(request(name, payload, timeout));
+	private QueryException noAnswer(String member, QueryRequest request, @Nullable QueryResult result,
+			@Nullable Throwable failure) {
+		String subject = "Member '" + SafeText.of(member) + "' did not answer '" + request.name() + "'";
+		if (result != null && !result.refusals().isEmpty()) {
+			return new QueryHandlerException(subject + ": " + String.join(", ", result.refusals().values()));
+		}
+		ClusterMember known = member(member).orElse(null);
+		if (known == null || !known.isPresent()) {
+			return new UnknownMemberException(
+					subject + ": it " + ((known != null) ? "has " + known.status().serfName() : "is unknown"));
+		}
+		return (failure != null) ? new QueryException(subject + ": the request could not be sent", failure)
+				: new QueryTimeoutException(subject + " within " + request.timeout()
+						+ ". Check that it has an @OnQuery method of that name");
 	}
 
-	/**
-	 * Sends a query to the members that the request selects, and returns the answers as
-	 * they arrive.
-	 * @param request the query and its filters
-	 * @return a sequential stream
-	 */
-	public Stream<QueryAnswer> stream(QueryRequest request) {
-		AnswerStream answers = new AnswerStream();
-		PendingQuery pending = query(request, answers);
-		return answers.stream(pending);
+	private PendingQuery collect(Map<String, String> tags, String name, @Nullable Object payload, Duration timeout,
+			Consumer<QueryAnswer> answers) {
+		Map<String, String> expressions = new TreeMap<>(tags);
+		expressions.replaceAll((tag, value) -> "^" + value.replaceAll("\\p{Punct}", "\\\\$0") + "$");
+		AnswerCollector collector = new AnswerCollector(name, members(tags), answers);
+		PendingQuery pending = send(request(name, payload, timeout).toTags(expressions), collector);
+		collector.end(pending);
+		return pending;
 	}
 
-	/**
-	 * Decodes an answer.
-	 * @param <T> type of the result
-	 * @param answer the answer
-	 * @param type a byte array, {@link String}, or with a Jackson mapper any type
-	 * @return the object
-	 * @throws IllegalArgumentException if the answer cannot be decoded as that type
-	 */
-	public <T> T read(QueryAnswer answer, Class<T> type) {
-		return type.cast(this.payloads.decode(answer.payload(), type));
-	}
-
-	/**
-	 * Creates a query to the whole cluster.
-	 * @param name name of the query
-	 * @param payload its payload, {@code null} for none
-	 * @param timeout how long answers are accepted
-	 * @return the query, which can be limited to some members
-	 */
-	public QueryRequest request(String name, @Nullable Object payload, Duration timeout) {
+	private QueryRequest request(String name, @Nullable Object payload, Duration timeout) {
 		return QueryRequest.of(name, this.payloads.encode(payload)).withTimeout(timeout);
 	}
 
-	/** Returns the names of the alive members, including this one. */
-	private Set<String> aliveMembers() {
-		Set<String> names = new HashSet<>();
-		names.add(this.cluster.memberlist().config().name());
-		this.cluster.memberlist().members().forEach((member) -> names.add(member.name()));
-		return names;
+	private PendingQuery send(QueryRequest request, QueryListener listener) {
+		Cluster cluster = cluster();
+		PendingQuery pending = this.observer.query(request.name(),
+				(span) -> cluster.query(request.withTraceParent(span), listener));
+		throwIfRefused(pending.sent());
+		return pending;
 	}
 
-	private static QueryResult await(PendingQuery pending, Duration timeout) {
+	@SuppressWarnings("unchecked") // Class.cast rejects the wrapper of a primitive type
+	private <T> T read(QueryAnswer answer, Class<T> type) {
+		return (T) this.payloads.decode(answer.payload(), type);
+	}
+
+	private Cluster cluster() {
+		return this.node.cluster()
+			.orElseThrow(() -> new IllegalStateException(
+					"Tags and messages require Serf's protocol. Remove membership.protocol=memberlist, or use the Memberlist bean"));
+	}
+
+	/**
+	 * Callers often ignore a future, so an error that is known now must not be left in
+	 * it.
+	 */
+	private static <T extends @Nullable Object> CompletableFuture<T> throwIfRefused(CompletableFuture<T> sent) {
+		if (sent != null && sent.isCompletedExceptionally()) {
+			await(sent);
+		}
+		return sent;
+	}
+
+	private static <T extends @Nullable Object> T await(CompletableFuture<T> future) {
+		return interruptibly(future::get);
+	}
+
+	private static <T extends @Nullable Object> T interruptibly(Callable<T> wait) {
 		try {
-			return pending.result().get(timeout.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
+			return wait.call();
 		}
 		catch (InterruptedException ex) {
-			pending.cancel();
 			Thread.currentThread().interrupt();
-			throw new CancellationException("Interrupted while waiting for the answers");
+			throw new CancellationException("Interrupted while waiting for the cluster");
 		}
-		catch (ExecutionException ex) {
+		catch (Exception ex) {
 			if (ex.getCause() instanceof RuntimeException cause) {
-				throw cause;
+				// shows the caller rather than the thread that completed the future
+				throw (RuntimeException) cause.fillInStackTrace();
 			}
-			throw new IllegalStateException("The query could not be sent", ex.getCause());
-		}
-		catch (TimeoutException ex) {
-			pending.cancel();
-			throw new IllegalStateException("The query did not end at its deadline", ex);
+			throw new IllegalStateException(ex);
 		}
 	}
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.ClusterMember;
+import io.membership.Internal;
 import io.membership.MemberStatus;
 import io.membership.Membership;
 import io.membership.cluster.Cluster;
@@ -13,16 +14,14 @@ import io.membership.cluster.coordinate.Coordinate;
 import io.membership.gossip.Memberlist;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.aop.framework.AopInfrastructureBean;
-
 /**
  * The local member of the application, with either protocol. Thread-safe; only
  * {@link #start()} blocks.
  *
  * @param membership the member
- * @since 0.1.0
  */
-public record LocalNode(Membership membership) implements AopInfrastructureBean {
+@Internal
+public record LocalNode(Membership membership) {
 
 	/**
 	 * Returns the gossip layer of the member, which is present with both protocols.

@@ -9,7 +9,8 @@ import java.lang.annotation.Target;
 import org.springframework.aot.hint.annotation.Reflective;
 
 /**
- * Marks a bean method as a handler of Serf queries.
+ * Marks a bean method as a handler for {@link ClusterTemplate#query} and
+ * {@link ClusterTemplate#ask}, and for the queries of Serf agents.
  * <p>
  * The method may have two parameters in any order: a
  * {@link io.membership.spring.event.QueryEvent}, and the payload as {@code byte[]}, as
@@ -18,14 +19,15 @@ import org.springframework.aot.hint.annotation.Reflective;
  * object as JSON, a {@link java.util.concurrent.CompletionStage} of one of these, or
  * another type with at most one value that
  * {@link org.springframework.core.ReactiveAdapterRegistry} knows, such as a Mono.
- * {@code null} and {@code void} do not answer; a method without a result may answer
- * through the event. An answer that is too large is logged and not sent; the sender is
- * notified, unless it is a Serf agent.
+ * {@code null} and {@code void} do not answer a query to all members, and give an empty
+ * answer to {@code ask}. A method that takes the event may answer through it instead. An
+ * answer that is too large is logged and not sent; the sender is notified, unless it is a
+ * Serf agent.
  * <p>
  * Queries are handled concurrently, so methods must be thread-safe; they may send queries
- * themselves. Methods are called only between the refresh of the application context and
- * the start of its shutdown. Exceptions are logged. Each query name can have only one
- * handler.
+ * themselves. Methods are called from the refresh of the application context until the
+ * member has left; a graceful shutdown waits for the calls in progress. Exceptions are
+ * logged. Each query name can have only one handler.
  * <p>
  * Can also be used as a meta-annotation.
  *

@@ -1,6 +1,5 @@
 /**
- * API for applications: {@link io.membership.spring.ClusterTemplate},
- * {@link io.membership.spring.LocalNode}, and the annotations
+ * API for applications: {@link io.membership.spring.ClusterTemplate}, and the annotations
  * {@link io.membership.spring.OnUserEvent} and {@link io.membership.spring.OnQuery}.
  */
 @NullMarked

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 
 import io.membership.ClusterMember;
 import io.membership.SafeText;
-import io.membership.spring.LocalNode;
+import io.membership.spring.ClusterTemplate;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberJoinedEvent;
 import io.membership.spring.event.MemberLeftEvent;
@@ -37,10 +37,10 @@ class MembershipLog {
 
 	private static final List<String> STATUSES = List.of("alive", "suspect", "leaving", "failed", "left");
 
-	private final LocalNode node;
+	private final ClusterTemplate cluster;
 
-	MembershipLog(LocalNode node) {
-		this.node = node;
+	MembershipLog(ClusterTemplate cluster) {
+		this.cluster = cluster;
 	}
 
 	@EventListener
@@ -96,8 +96,7 @@ class MembershipLog {
 
 	/** Returns the members by status, for example {@code alive: a, b; failed: c}. */
 	private String overview() {
-		Map<String, List<String>> names = this.node.membership()
-			.allMembers()
+		Map<String, List<String>> names = this.cluster.allMembers()
 			.stream()
 			.collect(Collectors.groupingBy(MembershipLog::status,
 					Collectors.mapping((member) -> SafeText.of(member.name()), Collectors.toList())));

@@ -43,7 +43,7 @@ class KotlinApplication(val template: ClusterTemplate, val manual: Steps) {
 
 	@GetMapping("/query/{name}")
 	fun query(@PathVariable("name") name: String) =
-		template.query(name, "pear", Duration.ofSeconds(5)).map { String(it.payload()) }
+		template.query(mapOf(), name, "pear", String::class.java, Duration.ofSeconds(5)).values.toList()
 
 	@GetMapping("/publish")
 	fun publish() = listOf("300", "fail", "0").onEach { template.publish("pause", it).join() }

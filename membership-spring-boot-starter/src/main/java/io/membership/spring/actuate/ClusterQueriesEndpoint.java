@@ -7,10 +7,9 @@ import java.util.Map;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.QueryAnswer;
+import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
-import io.membership.spring.ClusterTemplate;
-import io.membership.spring.Payloads;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -34,8 +33,6 @@ public final class ClusterQueriesEndpoint implements AopInfrastructureBean {
 
 	/** Maximum time for which a request may hold a thread. */
 	private static final Duration LONGEST = Duration.ofSeconds(60);
-
-	private static final Payloads BYTES = new Payloads(null);
 
 	private final Cluster cluster;
 
@@ -88,7 +85,8 @@ public final class ClusterQueriesEndpoint implements AopInfrastructureBean {
 				.withRelayFactor((relayFactor != null) ? relayFactor : 0)
 				.withTimeout(limit);
 			return Boolean.FALSE.equals(wait) ? this.open.ask(this.cluster, request)
-					: Answered.of(new ClusterTemplate(this.cluster, BYTES).query(request));
+					: Answered.of(this.cluster.query(request, new QueryListener() {
+					}).result().join());
 		});
 	}
 

@@ -88,7 +88,7 @@ final class JdbcSeedsFactory implements SeedProviderFactory, SmartInitializingSi
 	public void afterSingletonsInstantiated() {
 		if (this.properties.seeds().jdbc().enabled()) {
 			// fails the startup if there is none
-			this.dataSource.get();
+			Objects.requireNonNull(this.dataSource.get());
 		}
 	}
 

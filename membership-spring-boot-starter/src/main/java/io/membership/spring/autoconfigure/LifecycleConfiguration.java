@@ -1,15 +1,19 @@
 package io.membership.spring.autoconfigure;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 
 import io.membership.ConfigException;
 import io.membership.SettingRules;
+import io.membership.spring.event.internal.HandlerMethodDispatcher;
 import io.membership.spring.lifecycle.LeaveCompletionLifecycle;
 import io.membership.spring.lifecycle.MemberLeave;
 import io.membership.spring.lifecycle.MembershipLeaveLifecycle;
 import io.membership.spring.lifecycle.MembershipTransportLifecycle;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -67,8 +71,11 @@ class LifecycleConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		LeaveCompletionLifecycle membershipLeaveCompletionLifecycle(MemberLeave leave) {
-			return new LeaveCompletionLifecycle(leave);
+		LeaveCompletionLifecycle membershipLeaveCompletionLifecycle(MemberLeave leave,
+				ObjectProvider<HandlerMethodDispatcher> dispatchers) {
+			List<HandlerMethodDispatcher> all = dispatchers.stream().toList();
+			return new LeaveCompletionLifecycle(leave, () -> CompletableFuture
+				.allOf(all.stream().map(HandlerMethodDispatcher::drain).toArray(CompletableFuture<?>[]::new)));
 		}
 
 	}

@@ -1,7 +1,6 @@
 package io.membership.spring.autoconfigure;
 
 import io.membership.gossip.Memberlist;
-import io.membership.spring.LocalNode;
 import io.membership.spring.event.MembershipEventPublisher;
 import io.membership.spring.event.ParentEvents;
 
@@ -23,12 +22,6 @@ class LocalNodeConfiguration {
 	@ConditionalOnMissingBean
 	ClusterRuntime membershipClusterRuntime(ClusterRuntimeFactory factory) {
 		return factory.runtime();
-	}
-
-	@Bean
-	@ConditionalOnMissingBean
-	LocalNode membershipLocalNode(ClusterRuntime runtime) {
-		return runtime.node();
 	}
 
 	@Bean

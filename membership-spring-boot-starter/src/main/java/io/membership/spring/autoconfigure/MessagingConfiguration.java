@@ -1,5 +1,7 @@
 package io.membership.spring.autoconfigure;
 
+import java.util.Objects;
+
 import io.membership.cluster.Cluster;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.JacksonPayloadCodec;
@@ -7,8 +9,6 @@ import io.membership.spring.PayloadCodec;
 import io.membership.spring.Payloads;
 import io.membership.spring.event.internal.HandlerMethodDispatcher;
 import io.membership.spring.observation.MessageObserver;
-import io.membership.spring.reactive.ReactiveClusterTemplate;
-import reactor.core.publisher.Flux;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -22,11 +22,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Configures user events and queries: a template to send them, annotated methods to
- * receive them.
+ * Configures the template, and the annotated methods that receive its messages.
  */
 @Configuration(proxyBeanMethods = false)
-@ConditionalOnSingleCandidate(Cluster.class)
+
 @ConditionalOnBean(ClusterRuntime.class)
 class MessagingConfiguration {
 
@@ -40,26 +39,15 @@ class MessagingConfiguration {
 	@ConditionalOnMissingBean
 	ClusterTemplate membershipClusterTemplate(ClusterRuntime runtime, ObjectProvider<Cluster> cluster,
 			Payloads payloads, ObjectProvider<MessageObserver> observer) {
-		return new ClusterTemplate(cluster.getIfUnique(runtime::cluster), payloads,
-				observer.getIfAvailable(() -> MessageObserver.NONE));
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnClass(Flux.class)
-	static class Reactive {
-
-		@Bean
-		@ConditionalOnMissingBean
-		ReactiveClusterTemplate membershipReactiveClusterTemplate(ClusterTemplate template) {
-			return new ReactiveClusterTemplate(template);
-		}
-
+		return new ClusterTemplate(Objects.requireNonNullElse(cluster.getIfUnique(), runtime.node().membership()),
+				payloads, observer.getIfAvailable(() -> MessageObserver.NONE));
 	}
 
 	/**
 	 * Belongs to one context: a child context has methods that its parent does not see.
 	 */
 	@Bean
+	@ConditionalOnSingleCandidate(Cluster.class)
 	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
 	HandlerMethodDispatcher membershipHandlerMethodDispatcher(ConfigurableApplicationContext context,
 			ObjectProvider<ClusterRuntime> runtime, Payloads payloads, ObjectProvider<MessageObserver> observer) {

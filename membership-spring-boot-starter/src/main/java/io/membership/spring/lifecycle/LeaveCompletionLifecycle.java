@@ -1,11 +1,12 @@
 package io.membership.spring.lifecycle;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Completes the leave that {@link MembershipLeaveLifecycle} has announced, after the web
- * servers have stopped. Until then the member receives all updates, which requests in
- * progress need to call other services.
+ * servers have stopped and the queries in progress have been answered. Until then the
+ * member receives all updates, which requests in progress need to call other services.
  */
 public final class LeaveCompletionLifecycle extends MembershipLifecycle {
 
@@ -14,12 +15,16 @@ public final class LeaveCompletionLifecycle extends MembershipLifecycle {
 
 	private final MemberLeave leave;
 
+	private final Supplier<CompletableFuture<?>> queries;
+
 	/**
 	 * Creates the lifecycle.
 	 * @param leave the leave of the local member
+	 * @param queries waits for the queries in progress
 	 */
-	public LeaveCompletionLifecycle(MemberLeave leave) {
+	public LeaveCompletionLifecycle(MemberLeave leave, Supplier<CompletableFuture<?>> queries) {
 		super(PHASE);
+		this.queries = queries;
 		this.leave = leave;
 	}
 
@@ -30,7 +35,7 @@ public final class LeaveCompletionLifecycle extends MembershipLifecycle {
 
 	@Override
 	protected CompletableFuture<?> end() {
-		return this.leave.complete();
+		return this.queries.get().thenCompose((answered) -> this.leave.complete());
 	}
 
 	@Override

@@ -11,11 +11,8 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import io.membership.cluster.Cluster;
-import io.membership.cluster.QueryAnswer;
-import io.membership.cluster.QueryRequest;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
@@ -66,7 +63,7 @@ class AnnotatedMethodTests {
 			assertThat(methods.next("json")).isEqualTo(new Deployment("shop", 2));
 			assertThat(methods.next("text and event")).asString().contains("\"what\":\"shop\"").endsWith("deploy");
 			assertThat(methods.next("any")).isEqualTo("deploy");
-			template.publish("bytes", new byte[] { 1, 2 }, true).join();
+			template.publish("bytes", new byte[] { 1, 2 }).join();
 			assertThat((byte[]) methods.next("bytes")).containsExactly(1, 2);
 			template.publish("other", null).join();
 			assertThat(methods.next("any")).isEqualTo("bytes");
@@ -95,15 +92,11 @@ class AnnotatedMethodTests {
 		with(QueryMethods.class, (template, methods) -> {
 			assertThat(answers(template, "text")).containsExactly("hello you");
 			assertThat(answers(template, "json")).containsExactly("{\"value\":0.5}");
-			assertThat(template.read(template.query("json", "you", DEADLINE).get(0), Load.class))
-				.isEqualTo(new Load(0.5));
+			assertThat(template.query(Map.of(), "json", "you", Load.class, DEADLINE)).containsValue(new Load(0.5));
 			assertThat(answers(template, "later")).containsExactly("promised");
 			assertThat(answers(template, "by-event")).containsExactly("from self");
-			List<QueryAnswer> bytes = template.query("bytes", new byte[] { 7 }, DEADLINE);
-			assertThat(bytes).singleElement().satisfies((answer) -> {
-				assertThat(answer.from()).isEqualTo("self");
-				assertThat(answer.payload()).containsExactly(7);
-			});
+			assertThat(template.query(Map.of(), "bytes", new byte[] { 7 }, byte[].class, DEADLINE).get("self"))
+				.containsExactly(7);
 		});
 	}
 
@@ -122,11 +115,12 @@ class AnnotatedMethodTests {
 	@Test
 	void anEmptyMonoDoesNotAnswerAndAFailedOneIsLogged(CapturedOutput output) {
 		with(ReactiveMethods.class, (template, methods) -> {
-			assertThat(template.query("empty", null, Duration.ofMillis(300))).isEmpty();
-			assertThat(template.query("void", null, Duration.ofMillis(300))).isEmpty();
+			assertThat(template.query(Map.of(), "empty", null, String.class, Duration.ofMillis(300))).isEmpty();
+			assertThat(template.query(Map.of(), "void", null, String.class, Duration.ofMillis(300))).isEmpty();
 			eventually(() -> assertThat(methods.subscribed).isTrue());
-			assertThat(template.query("failed", null, Duration.ofMillis(300))).isEmpty();
-			assertThat(template.query("undeclared-flux", null, Duration.ofMillis(300))).isEmpty();
+			assertThat(template.query(Map.of(), "failed", null, String.class, Duration.ofMillis(300))).isEmpty();
+			assertThat(template.query(Map.of(), "undeclared-flux", null, String.class, Duration.ofMillis(300)))
+				.isEmpty();
 			eventually(() -> assertThat(output).contains("ReactiveMethods.failed has failed for 'failed'")
 				.contains("ReactiveMethods.undeclaredFlux has failed for 'undeclared-flux'"));
 		});
@@ -142,36 +136,17 @@ class AnnotatedMethodTests {
 	@Test
 	void whatDoesNotAnswerIsWaitedForUntilTheDeadlineOnly() {
 		with(QueryMethods.class, (template, methods) -> {
-			assertThat(template.query("nothing", "you", Duration.ofMillis(300))).isEmpty();
-			assertThat(template.query("nobody", null, Duration.ofMillis(300))).isEmpty();
-			QueryRequest withAck = QueryRequest.of("text", new byte[0])
-				.withAck(true)
-				.withTimeout(Duration.ofMillis(300));
-			eventually(() -> assertThat(template.query(withAck).acks()).containsExactly("self"));
-		});
-	}
-
-	@Test
-	void answersCanBeHadWhileTheyCome() {
-		with(QueryMethods.class, (template, methods) -> {
-			BlockingQueue<String> came = new LinkedBlockingQueue<>();
-			template.query("text", "you", DEADLINE, (answer) -> came.add(template.read(answer, String.class)));
-			assertThat(poll(came)).isEqualTo("hello you");
-			try (Stream<QueryAnswer> stream = template.stream("text", "you", DEADLINE)) {
-				assertThat(stream.findFirst()).get().extracting(QueryAnswer::from).isEqualTo("self");
-			}
-			try (Stream<QueryAnswer> stream = template.stream("nobody", "you", Duration.ofMillis(300))) {
-				assertThat(stream).isEmpty();
-			}
+			assertThat(template.query(Map.of(), "nothing", "you", String.class, Duration.ofMillis(300))).isEmpty();
+			assertThat(template.query(Map.of(), "nobody", null, String.class, Duration.ofMillis(300))).isEmpty();
 		});
 	}
 
 	@Test
 	void anAnswerThatIsTooLargeOrCannotBeHadIsLogged(CapturedOutput output) {
 		with(QueryMethods.class, (template, methods) -> {
-			assertThat(template.query("large", null, Duration.ofMillis(300))).isEmpty();
-			assertThat(template.query("broken", null, Duration.ofMillis(300))).isEmpty();
-			assertThat(template.query("broken-later", null, Duration.ofMillis(300))).isEmpty();
+			assertThat(template.query(Map.of(), "large", null, String.class, Duration.ofMillis(300))).isEmpty();
+			assertThat(template.query(Map.of(), "broken", null, String.class, Duration.ofMillis(300))).isEmpty();
+			assertThat(template.query(Map.of(), "broken-later", null, String.class, Duration.ofMillis(300))).isEmpty();
 			eventually(() -> assertThat(output).contains("QueryMethods.large to the query 'large' was not sent")
 				.contains("exceeds limit of 1048576 bytes")
 				.contains("QueryMethods.broken has failed for 'broken'")
@@ -183,8 +158,8 @@ class AnnotatedMethodTests {
 	@ValueSource(strings = { "broken", "broken-later" })
 	void theSenderOfAQueryLearnsThatAMethodHasFailedAndDoesNotWait(String name, CapturedOutput output) {
 		with(QueryMethods.class, (template, methods) -> {
-			assertThat(template.query(name, null, Duration.ofMinutes(10))).isEmpty();
-			assertThat(output).contains("does not answer the query '" + name + "': its handler has failed");
+			assertThat(template.query(Map.of(), name, null, String.class, Duration.ofMinutes(10))).isEmpty();
+			assertThat(output).contains("has no answer to the query '" + name + "': its handler has failed");
 		});
 	}
 
@@ -231,7 +206,8 @@ class AnnotatedMethodTests {
 		with(QueryMethods.class, (template, methods) -> {
 			assertThatIllegalArgumentException().isThrownBy(() -> template.publish("deploy", "x".repeat(513)))
 				.withMessageContaining("512");
-			assertThatIllegalArgumentException().isThrownBy(() -> template.query("text", "x".repeat(2000), DEADLINE))
+			assertThatIllegalArgumentException()
+				.isThrownBy(() -> template.query(Map.of(), "text", "x".repeat(2000), String.class, DEADLINE))
 				.withMessageContaining("1024");
 		});
 	}
@@ -282,10 +258,7 @@ class AnnotatedMethodTests {
 	}
 
 	private static List<String> answers(ClusterTemplate template, String name) {
-		return template.query(name, "you", DEADLINE)
-			.stream()
-			.map((answer) -> template.read(answer, String.class))
-			.toList();
+		return List.copyOf(template.query(Map.of(), name, "you", String.class, DEADLINE).values());
 	}
 
 	private static <T> T poll(BlockingQueue<T> queue) {

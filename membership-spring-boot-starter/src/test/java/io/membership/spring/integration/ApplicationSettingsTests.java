@@ -9,8 +9,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -54,9 +52,7 @@ class ApplicationSettingsTests {
 			Set<String> heard = context.getBean(Heard.class).events();
 			await("all events").until(() -> heard.size() == 4);
 			assertThat(heard).containsExactly("async v7", "deployed v7", "joined one", "transactional one");
-			assertThat(template.query("size", null, Duration.ofSeconds(5))).singleElement()
-				.satisfies(
-						(answer) -> assertThat(new String(answer.payload(), StandardCharsets.UTF_8)).isEqualTo("42"));
+			assertThat(template.query("size", null, Integer.class)).containsValue(42);
 			String port = context.getEnvironment()
 				.getProperty("local.management.port", context.getEnvironment().getProperty("local.server.port"));
 			assertThat(get("http://127.0.0.1:" + port + "/actuator/prometheus")).contains("membership_members");

@@ -2,7 +2,7 @@ package io.membership.spring.integration;
 
 import java.util.Map;
 
-import io.membership.spring.LocalNode;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -40,7 +40,7 @@ class MinMembersTests {
 	}
 
 	private static int port(ConfigurableApplicationContext context) {
-		return context.getBean(LocalNode.class).memberlist().localMember().address().getPort();
+		return context.getBean(ClusterRuntime.class).node().memberlist().localMember().address().getPort();
 	}
 
 	private static ConfigurableApplicationContext run(String name, String... more) {

@@ -57,7 +57,7 @@ class ObservationTests {
 	@Test
 	void aQueryAndItsHandlerAreObserved() {
 		observed((template) -> {
-			assertThat(template.query("load", null, DEADLINE)).hasSize(1);
+			assertThat(template.query(Map.of(), "load", null, String.class, DEADLINE)).hasSize(1);
 			eventually(() -> assertThat(this.recorder.stopped).contains(
 					new Stopped("membership.message.send", Map.of("name", "load", "type", "query", "answers", "1"),
 							null),
@@ -85,7 +85,7 @@ class ObservationTests {
 		String span = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
 		this.recorder.headers = Map.of("traceparent", span, "tracestate", "other=1");
 		observed((template) -> {
-			template.query("load", null, DEADLINE);
+			template.query(Map.of(), "load", null, String.class, DEADLINE);
 			template.publish("deploy", "shop").join();
 			eventually(() -> assertThat(this.recorder.spans).containsOnly(span).hasSize(3));
 		});
@@ -95,7 +95,7 @@ class ObservationTests {
 	void withoutASpanInTheFormatOfW3cAHandlerStartsItsOwn() {
 		this.recorder.headers = Map.of("b3", "4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-1");
 		observed((template) -> {
-			template.query("load", null, DEADLINE);
+			template.query(Map.of(), "load", null, String.class, DEADLINE);
 			eventually(() -> assertThat(this.recorder.spans).containsExactly("none"));
 		});
 	}
@@ -103,8 +103,8 @@ class ObservationTests {
 	@Test
 	void anObservationEndsWithTheFailureOfAHandler() {
 		observed((template) -> {
-			assertThat(template.query("broken", null, Duration.ofMillis(300))).isEmpty();
-			assertThat(template.query("broken-later", null, Duration.ofMillis(300))).isEmpty();
+			assertThat(template.query(Map.of(), "broken", null, String.class, Duration.ofMillis(300))).isEmpty();
+			assertThat(template.query(Map.of(), "broken-later", null, String.class, Duration.ofMillis(300))).isEmpty();
 			eventually(() -> assertThat(this.recorder.stopped).extracting(Stopped::error)
 				.contains("broken", "broken later"));
 		});
@@ -114,8 +114,8 @@ class ObservationTests {
 	void anObservationEndsWithTheReasonWhyAMessageWasNotSent() {
 		observed((template) -> {
 			assertThatIllegalArgumentException().isThrownBy(() -> template.publish("large", new byte[100_000]));
-			assertThatIllegalArgumentException()
-				.isThrownBy(() -> template.query("large", new byte[100_000], Duration.ofMillis(300)));
+			assertThatIllegalArgumentException().isThrownBy(
+					() -> template.query(Map.of(), "large", new byte[100_000], String.class, Duration.ofMillis(300)));
 			eventually(() -> assertThat(this.recorder.stopped).filteredOn((each) -> each.keys.containsValue("large"))
 				.hasSize(2)
 				.extracting(Stopped::error)
@@ -128,7 +128,7 @@ class ObservationTests {
 		this.runner.withBean(ObservationRegistry.class, this.recorder::registry)
 			.withBean(MessageProcessObservationConvention.class, OwnConvention::new)
 			.run((context) -> {
-				context.getBean(ClusterTemplate.class).query("load", null, DEADLINE);
+				context.getBean(ClusterTemplate.class).query(Map.of(), "load", null, String.class, DEADLINE);
 				eventually(() -> assertThat(this.recorder.stopped).extracting(Stopped::name).contains("own.name"));
 			});
 	}
@@ -138,7 +138,7 @@ class ObservationTests {
 		this.runner.withBean(ObservationRegistry.class, this.recorder::registry)
 			.withPropertyValues("membership.metrics.cluster-name-tag=true", "membership.cluster-name=eu")
 			.run((context) -> {
-				context.getBean(ClusterTemplate.class).query("load", null, DEADLINE);
+				context.getBean(ClusterTemplate.class).query(Map.of(), "load", null, String.class, DEADLINE);
 				eventually(() -> assertThat(this.recorder.stopped).hasSize(2)
 					.allSatisfy((each) -> assertThat(each.keys).containsEntry("cluster", "eu")));
 			});
@@ -149,7 +149,8 @@ class ObservationTests {
 		this.runner.run((context) -> assertThat(context).doesNotHaveBean(MessageObserver.class));
 		this.runner.withClassLoader(new FilteredClassLoader("io.micrometer")).run((context) -> {
 			assertThat(context).doesNotHaveBean(MessageObserver.class);
-			assertThat(context.getBean(ClusterTemplate.class).query("load", null, DEADLINE)).hasSize(1);
+			assertThat(context.getBean(ClusterTemplate.class).query(Map.of(), "load", null, String.class, DEADLINE))
+				.hasSize(1);
 		});
 	}
 
@@ -165,9 +166,7 @@ class ObservationTests {
 	void theLogLinesOfHandlersNameTheMember() {
 		this.runner.run((context) -> {
 			ClusterTemplate template = context.getBean(ClusterTemplate.class);
-			assertThat(template.query("scope", null, DEADLINE))
-				.extracting((answer) -> template.read(answer, String.class))
-				.containsExactly("self");
+			assertThat(template.query(Map.of(), "scope", null, String.class, DEADLINE)).containsValue("self");
 			template.publish("scope", null).join();
 			eventually(() -> assertThat(context.getBean(Methods.class).scopes).containsOnly("event self"));
 		});

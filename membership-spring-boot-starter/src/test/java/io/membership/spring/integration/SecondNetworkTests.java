@@ -9,8 +9,8 @@ import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.runtime.TransportFactory;
 import io.membership.spring.ClusterTemplate;
-import io.membership.spring.LocalNode;
 import io.membership.spring.OnUserEvent;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +41,7 @@ class SecondNetworkTests {
 			assertThat(gateway.lan.memberlist().isRunning()).isTrue();
 			assertThat(gateway.wan.memberlist().isRunning()).isTrue();
 			assertThat(context.getBean(Cluster.class)).isSameAs(gateway.lan);
-			assertThat(context.getBean(LocalNode.class).membership()).isSameAs(gateway.lan);
+			assertThat(context.getBean(ClusterRuntime.class).node().membership()).isSameAs(gateway.lan);
 			context.close();
 			assertThat(gateway.wan.memberlist().isRunning()).isFalse();
 		});

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.QueryAnswer;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
@@ -27,7 +26,6 @@ import io.membership.spring.event.MemberUpdatedEvent;
 import io.membership.spring.event.MembershipEvent;
 import io.membership.spring.event.QueryEvent;
 import io.membership.spring.event.UserEvent;
-import io.membership.spring.reactive.ReactiveClusterTemplate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,8 +42,6 @@ import org.springframework.context.event.EventListener;
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.tuple;
 
 /** Real applications that form a cluster of Serf's on the loopback interface. */
 class SerfIntegrationTests {
@@ -127,24 +123,20 @@ class SerfIntegrationTests {
 		ConfigurableApplicationContext second = start("second", joining(first));
 		await("the members").until(() -> cluster(first).members().size() == 2 && cluster(second).members().size() == 2);
 		ClusterTemplate template = first.getBean(ClusterTemplate.class);
-		assertThat(template.query("name", null, Duration.ofSeconds(20)))
-			.extracting((answer) -> answer.from() + ":" + template.read(answer, String.class))
-			.containsExactlyInAnyOrder("first:I am first", "second:I am second");
+		assertThat(template.query(Map.of(), "name", null, String.class, Duration.ofSeconds(20)))
+			.isEqualTo(Map.of("first", "I am first", "second", "I am second"));
 		eventually(() -> assertThat(events(second, QueryEvent.class)).singleElement()
 			.satisfies((event) -> assertThat(event.getSourceMember()).isEqualTo("first")));
 	}
 
 	@Test
-	void aFluxEmitsAnswersThatAreTooLargeForAPacket() {
+	void answersThatAreTooLargeForAPacketArrive() {
 		ConfigurableApplicationContext first = start("first", Map.of());
 		ConfigurableApplicationContext second = start("second", joining(first));
 		await("the members").until(() -> cluster(first).members().size() == 2 && cluster(second).members().size() == 2);
-		ReactiveClusterTemplate template = first.getBean(ReactiveClusterTemplate.class);
-		assertThat(template.query("report", null, Duration.ofSeconds(60)).take(2).collectList().block())
-			.extracting(QueryAnswer::from, (answer) -> answer.payload().length)
-			.containsExactlyInAnyOrder(tuple("first", 100_000), tuple("second", 100_000));
-		assertThatThrownBy(() -> template.query("too large", new byte[2000], Duration.ofSeconds(60)).blockFirst())
-			.isInstanceOf(IllegalArgumentException.class);
+		assertThat(first.getBean(ClusterTemplate.class)
+			.query(Map.of(), "report", null, byte[].class, Duration.ofSeconds(60))
+			.values()).extracting((answer) -> answer.length).containsExactly(100_000, 100_000);
 	}
 
 	private static Predicate<MembershipEvent> named(String name) {

@@ -9,7 +9,7 @@ import javax.sql.DataSource;
 import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.gossip.Memberlist;
-import io.membership.spring.LocalNode;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.metrics.GossipMeters;
 import io.micrometer.core.instrument.Tags;
@@ -55,7 +55,7 @@ final class JdbcMembers implements AutoCloseable {
 	}
 
 	static Memberlist member(ApplicationContext context) {
-		return context.getBean(LocalNode.class).memberlist();
+		return context.getBean(ClusterRuntime.class).node().memberlist();
 	}
 
 	static String address(ApplicationContext context) {
@@ -64,7 +64,7 @@ final class JdbcMembers implements AutoCloseable {
 
 	static double failures(ApplicationContext context) {
 		SimpleMeterRegistry registry = new SimpleMeterRegistry();
-		new GossipMeters(context.getBean(LocalNode.class), Tags.empty()).bindTo(registry);
+		new GossipMeters(context.getBean(ClusterRuntime.class).node(), Tags.empty()).bindTo(registry);
 		return registry.get("membership.seeds.failures").functionCounter().count();
 	}
 

@@ -95,6 +95,13 @@ public final class OutgoingEvents {
 		advance();
 	}
 
+	/**
+	 * Throws an {@link IllegalArgumentException} if an event is too large. Any thread.
+	 */
+	public void check(EventContent content) {
+		this.events.checkSize(content);
+	}
+
 	/** Runs an action once all events have been sent and gossiped. */
 	public void whenSent(Runnable action) {
 		this.whenSent = action;

@@ -33,7 +33,6 @@ import io.membership.cluster.TraceParent;
 import io.membership.cluster.coordinate.Coordinate;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.events.EventContent;
-import io.membership.cluster.internal.events.UserEvents;
 import io.membership.cluster.internal.members.Coordinates;
 import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.MemberReader;
@@ -187,8 +186,8 @@ public final class DefaultCluster implements Cluster {
 	public CompletableFuture<@Nullable Void> publish(String name, byte[] payload, boolean coalesce,
 			@Nullable String traceParent) {
 		EventContent content = new EventContent(name, payload.clone(), coalesce, TraceParent.orNull(traceParent));
-		return Futures.attempt(() -> {
-			UserEvents.checkSize(this.core.config(), name, content.payload());
+		return onParts((running) -> {
+			running.outgoing().check(content);
 			return call((parts, result) -> parts.outgoing().publish(content, result));
 		});
 	}

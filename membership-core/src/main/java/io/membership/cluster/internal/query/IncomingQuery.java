@@ -107,6 +107,11 @@ public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 	}
 
 	@Override
+	public boolean isDirect() {
+		return this.message.noBroadcast();
+	}
+
+	@Override
 	public Duration remaining() {
 		return Duration.ofNanos(Math.max(0, this.received + this.timeout - this.context.now()));
 	}

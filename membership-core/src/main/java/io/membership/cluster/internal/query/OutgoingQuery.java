@@ -124,9 +124,9 @@ final class OutgoingQuery implements PendingQuery {
 		this.mailbox.put(() -> this.sent.complete(null));
 	}
 
-	/** Handles a reply with the Lamport time of this query. */
+	/** Handles a reply with the ID of this query. */
 	void received(SerfMessage.QueryResponse response) {
-		if (this.closed || response.id() != this.id) {
+		if (this.closed || response.ltime() != this.time) {
 			return;
 		}
 		String from = response.from();
@@ -142,6 +142,11 @@ final class OutgoingQuery implements PendingQuery {
 		else {
 			answered(from, WireBytes.orEmpty(response.payload()));
 		}
+	}
+
+	/** Returns whether this is a direct query that has its reply. */
+	boolean isComplete() {
+		return this.request.isDirect() && !(this.answers.isEmpty() && this.refusals.isEmpty());
 	}
 
 	private void answered(String from, byte[] payload) {

@@ -6,6 +6,7 @@ import java.util.Map;
 
 import io.membership.SafeText;
 import io.membership.wire.SerfMessage;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,7 +17,7 @@ public final class PendingQueries {
 
 	private final String self;
 
-	/** Queries by Lamport time. */
+	/** Queries by ID. Direct queries share their Lamport time. */
 	private final Map<Long, OutgoingQuery> pending = new HashMap<>();
 
 	public PendingQueries(String self) {
@@ -24,12 +25,17 @@ public final class PendingQueries {
 	}
 
 	void add(OutgoingQuery query) {
-		this.pending.put(query.time(), query);
+		this.pending.put(query.id(), query);
+	}
+
+	/** Returns a query that accepts answers. */
+	@Nullable OutgoingQuery get(long id) {
+		return this.pending.get(id);
 	}
 
 	/** Accepts no more answers for a query and completes it. */
 	void close(OutgoingQuery query) {
-		this.pending.remove(query.time(), query);
+		this.pending.remove(query.id(), query);
 		query.close();
 	}
 
@@ -40,18 +46,21 @@ public final class PendingQueries {
 
 	/** Returns whether a query is one of this member and accepts answers. */
 	boolean contains(SerfMessage.Query query) {
-		OutgoingQuery own = this.pending.get(query.ltime());
-		return own != null && own.id() == query.id() && query.sourceNode().equals(this.self);
+		OutgoingQuery own = this.pending.get(query.id());
+		return own != null && own.time() == query.ltime() && query.sourceNode().equals(this.self);
 	}
 
 	/** Handles a received answer or ack. */
 	public void receive(SerfMessage.QueryResponse response) {
-		OutgoingQuery query = this.pending.get(response.ltime());
+		OutgoingQuery query = this.pending.get(response.id());
 		if (query == null) {
 			logger.atTrace().log("Answer of {} to a query that is not pending", SafeText.of(response.from()));
 		}
 		else {
 			query.received(response);
+			if (query.isComplete()) {
+				close(query);
+			}
 		}
 	}
 

@@ -98,7 +98,9 @@ public final class QueryReceiver {
 	 * @return whether it is new and has not expired
 	 */
 	boolean accept(SerfMessage.Query query, long ageNanos) {
-		if (this.seen.offer(query.ltime(), query.id(), Boolean.TRUE) != LamportBuffer.Verdict.NEW) {
+		boolean duplicate = query.noBroadcast() ? this.replies.repeat(query)
+				: this.seen.offer(query.ltime(), query.id(), Boolean.TRUE) != LamportBuffer.Verdict.NEW;
+		if (duplicate) {
 			return false;
 		}
 		IncomingQuery incoming = new IncomingQuery(this.context, this.replies, query, ageNanos);
@@ -141,7 +143,9 @@ public final class QueryReceiver {
 			this.replies.send(query, SerfCodec.encode(new SerfMessage.QueryResponse(query.ltime(), query.id(),
 					this.context.name(), SerfMessage.QueryResponse.FLAG_ACK, null)));
 		}
-		this.eventDispatcher.queried(query.ltime());
+		if (!query.noBroadcast()) {
+			this.eventDispatcher.queried(query.ltime());
+		}
 		if (!query.name().startsWith(QueryRequest.INTERNAL_PREFIX)) {
 			this.eventDispatcher.dispatch(new ClusterEvent.Query(incoming));
 			return;

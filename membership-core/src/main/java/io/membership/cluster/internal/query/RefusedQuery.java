@@ -7,11 +7,11 @@ import io.membership.cluster.QueryResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query that was not sent because the member is not running.
+ * A query that was not sent because it is invalid or the member is not running.
  *
  * @param cause fails its futures
  */
-public record RefusedQuery(IllegalStateException cause) implements PendingQuery {
+public record RefusedQuery(RuntimeException cause) implements PendingQuery {
 
 	@Override
 	public CompletableFuture<@Nullable Void> sent() {

@@ -54,6 +54,8 @@ public final class Replies {
 
 	private final PendingQueries queries;
 
+	private final DirectQueries direct;
+
 	private final LoopCalls calls;
 
 	private final Consumer<byte[]> inbox;
@@ -64,6 +66,7 @@ public final class Replies {
 		this.memberlist = memberlist;
 		this.members = members;
 		this.queries = queries;
+		this.direct = new DirectQueries(context);
 		this.calls = calls;
 		this.inbox = inbox;
 	}
@@ -76,6 +79,13 @@ public final class Replies {
 	 */
 	CompletableFuture<@Nullable Void> send(SerfMessage.Query query, byte[] encoded) {
 		return deliver(query, encoded, (address) -> {
+			if (query.isOnStream()) {
+				// the sender does not repeat it, so a lost packet would not be repaired
+				return this.memberlist.sendReliable(address, encoded);
+			}
+			if (query.noBroadcast()) {
+				this.direct.replied(query, encoded);
+			}
 			CompletableFuture<Void> sent = send(query.sourceNode(), address, encoded);
 			relay(query, address, encoded);
 			return sent;
@@ -106,6 +116,18 @@ public final class Replies {
 				}
 			});
 		});
+	}
+
+	/**
+	 * Returns whether a direct query is a duplicate, and repeats its reply if there is
+	 * one. Event loop only.
+	 */
+	boolean repeat(SerfMessage.Query query) {
+		byte[] reply = this.direct.offer(query);
+		if (reply != null && reply.length > 0) {
+			send(query, reply);
+		}
+		return reply != null;
 	}
 
 	private CompletableFuture<@Nullable Void> deliver(SerfMessage.Query query, byte[] encoded,

@@ -78,7 +78,7 @@ public final class ExtensionHost {
 	/** Sends a message on a stream, and calls one of the callbacks. */
 	public void sendOnStream(InetSocketAddress to, Message.Extension message, Runnable sent,
 			Consumer<IOException> failed) {
-		this.parts.streams.send(to, message, node().config().transport().tcpTimeout(), sent, failed::accept);
+		this.parts.streams.send(to, message, node().config().transport().tcpTimeout(), sent, failed);
 	}
 
 	/** Sends the alive message of this member to a peer that may not know its run. */

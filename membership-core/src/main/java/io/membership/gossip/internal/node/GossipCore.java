@@ -355,7 +355,7 @@ public final class GossipCore {
 
 	private void extend(Extension slot) {
 		if (slot.added != null && slot.running != null) {
-			slot.running.extend(slot.added, this.applicationCalls);
+			slot.running.extend(slot.added.start(new ExtensionHost(slot.running, this.applicationCalls)));
 		}
 	}
 

@@ -58,7 +58,6 @@ import io.membership.gossip.internal.table.Notice;
 import io.membership.gossip.internal.table.OpenJoins;
 import io.membership.gossip.internal.table.Vetoes;
 import io.membership.runtime.LimitedExecutor;
-import io.membership.runtime.LoopCalls;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
 import io.membership.runtime.Subscribers;
@@ -105,7 +104,7 @@ public final class GossipParts {
 
 	final Streams streams;
 
-	ProtocolExtension.Handler extension = ProtocolExtension.Handler.NONE;
+	ExtensionHandler extension = ExtensionHandler.NONE;
 
 	/** The members as the application sees them; a layer replaces it before the start. */
 	Supplier<List<ClusterMember>> members;
@@ -296,9 +295,8 @@ public final class GossipParts {
 		this.delegateDispatcher.callback(callback);
 	}
 
-	/** Starts an extension, before or during this run. Any thread. */
-	void extend(ProtocolExtension added, LoopCalls calls) {
-		ProtocolExtension.Handler handler = added.start(new ExtensionHost(this, calls));
+	/** Attaches an extension, before or during this run. Any thread. */
+	void extend(ExtensionHandler handler) {
 		Runnable attach = () -> {
 			this.extension = handler;
 			this.table.all()

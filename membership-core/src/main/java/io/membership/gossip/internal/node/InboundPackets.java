@@ -36,10 +36,10 @@ final class InboundPackets {
 
 	private final DelegateDispatcher delegateDispatcher;
 
-	private final Supplier<ProtocolExtension.Handler> extension;
+	private final Supplier<ExtensionHandler> extension;
 
 	InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, PingResponder pings, AliveGate gate,
-			DelegateDispatcher delegateDispatcher, Supplier<ProtocolExtension.Handler> extension) {
+			DelegateDispatcher delegateDispatcher, Supplier<ExtensionHandler> extension) {
 		this.context = context;
 		this.codec = codec;
 		this.acks = acks;

@@ -49,7 +49,7 @@ final class InboundRequests {
 
 	private final SocketFailureDetector exits;
 
-	private final Supplier<ProtocolExtension.Handler> extension;
+	private final Supplier<ExtensionHandler> extension;
 
 	private final MemoryBudget.Share memory;
 
@@ -60,8 +60,7 @@ final class InboundRequests {
 	private final Executor codecs;
 
 	InboundRequests(NodeContext context, StreamCodec codec, PingResponder pings, PushPull pushPull,
-			DelegateDispatcher delegateDispatcher, SocketFailureDetector exits,
-			Supplier<ProtocolExtension.Handler> extension) {
+			DelegateDispatcher delegateDispatcher, SocketFailureDetector exits, Supplier<ExtensionHandler> extension) {
 		this.context = context;
 		this.codec = codec;
 		this.pings = pings;

@@ -1,12 +1,5 @@
 package io.membership.gossip.internal.node;
 
-import java.net.InetSocketAddress;
-
-import io.membership.ClusterMember;
-import io.membership.MemberStatus;
-import io.membership.wire.Message;
-import io.membership.wire.WireException;
-
 /**
  * Handles the extension messages of reliable topics and state channels, which an optional
  * module implements. A member has at most one extension, and announces that it has one,
@@ -19,52 +12,6 @@ public interface ProtocolExtension {
 	 * @param context the parts of that run that the extension may use
 	 * @return the handler for that run
 	 */
-	Handler start(ExtensionHost context);
-
-	/** The extension in one run of a member. Called on the event loop. */
-	interface Handler {
-
-		/** The handler of a member without an extension. */
-		Handler NONE = new Handler() {
-		};
-
-		/**
-		 * Called for each change of another node in the gossip layer's table.
-		 * @param state its state, with its capabilities and its run
-		 * @param address its address
-		 * @param status its status
-		 */
-		default void nodeChanged(Message.NodeState state, InetSocketAddress address, MemberStatus status) {
-		}
-
-		/**
-		 * Called for each change of a member as the application sees it.
-		 * @param member the member after the change
-		 * @param known {@code false} if it has been forgotten
-		 */
-		default void memberChanged(ClusterMember member, boolean known) {
-		}
-
-		/**
-		 * Called with each message for the extension.
-		 * @param message untrusted bytes
-		 * @throws WireException if the message is malformed
-		 */
-		default void receive(Message.Extension message) throws WireException {
-		}
-
-		/**
-		 * Called before the member leaves.
-		 * @param then must be run when the other members have all messages
-		 */
-		default void flush(Runnable then) {
-			then.run();
-		}
-
-		/** Called before the sockets are closed. */
-		default void stop() {
-		}
-
-	}
+	ExtensionHandler start(ExtensionHost context);
 
 }

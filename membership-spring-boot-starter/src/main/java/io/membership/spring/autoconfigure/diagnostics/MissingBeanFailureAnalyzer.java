@@ -4,9 +4,7 @@ import java.util.Set;
 
 import io.membership.cluster.Cluster;
 import io.membership.gossip.Memberlist;
-import io.membership.spring.ClusterTemplate;
 import io.membership.spring.autoconfigure.MembershipProperties.Protocol;
-import io.membership.spring.reactive.ReactiveClusterTemplate;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
@@ -24,8 +22,7 @@ import org.springframework.core.env.Environment;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class MissingBeanFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException> {
 
-	private static final Set<Class<?>> SERF = Set.of(Cluster.class, ClusterTemplate.class,
-			ReactiveClusterTemplate.class);
+	private static final Set<Class<?>> SERF = Set.of(Cluster.class);
 
 	private final Environment environment;
 

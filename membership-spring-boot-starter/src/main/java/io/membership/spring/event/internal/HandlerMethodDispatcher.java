@@ -1,12 +1,15 @@
 package io.membership.spring.event.internal;
 
-import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.membership.SafeText;
+import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ReceivedQuery;
@@ -29,6 +32,8 @@ import org.springframework.context.ConfigurableApplicationContext;
  * Calls the methods annotated with {@link OnUserEvent} and {@link OnQuery}. Finds and
  * checks them after all singletons have been created. User events are handled
  * sequentially and in order, and queries concurrently, so that a method can send queries.
+ * Queries are also answered while the context closes, as web requests are, because other
+ * members may not have heard of the shutdown yet.
  */
 public final class HandlerMethodDispatcher extends ContextSubscriber implements SmartInitializingSingleton {
 
@@ -41,6 +46,13 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	private final Payloads payloads;
 
 	private final MessageObserver observer;
+
+	/**
+	 * The queries that are being handled; each completes with its reply or its deadline.
+	 */
+	private final Set<CompletableFuture<?>> running = ConcurrentHashMap.newKeySet();
+
+	private volatile @Nullable Subscription userEvents;
 
 	/**
 	 * Creates the dispatcher.
@@ -65,13 +77,29 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		MessageHandlers methods = new MessageHandlers(this.context.getBeanFactory(), this.payloads);
 		HandlerScope scope = new HandlerScope(cluster);
 		if (!methods.onUserEvent().isEmpty()) {
-			add(cluster.subscribePaused((event) -> scope.run(() -> userEvent(methods, cluster, event)),
-					Set.of(ClusterEvent.User.class)));
+			this.userEvents = add(cluster.subscribePaused(
+					(event) -> scope.run(() -> userEvent(methods, cluster, event)), Set.of(ClusterEvent.User.class)));
 		}
 		if (!methods.onQuery().isEmpty()) {
 			add(cluster.subscribePaused((event) -> query(methods, scope, cluster, event),
 					Set.of(ClusterEvent.Query.class)));
 		}
+	}
+
+	@Override
+	protected void closing() {
+		Subscription subscription = this.userEvents;
+		if (subscription != null) {
+			subscription.close();
+		}
+	}
+
+	/**
+	 * Waits for the queries that are being handled.
+	 * @return completes when each has been answered or has reached its deadline
+	 */
+	public CompletableFuture<?> drain() {
+		return CompletableFuture.allOf(this.running.toArray(CompletableFuture<?>[]::new));
 	}
 
 	private void userEvent(MessageHandlers methods, Cluster cluster, ClusterEvent event) {
@@ -83,24 +111,17 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		}
 	}
 
+	/** A query name has at most one method. */
 	private void query(MessageHandlers methods, HandlerScope scope, Cluster cluster, ClusterEvent event) {
 		ReceivedQuery query = ((ClusterEvent.Query) event).query();
-		List<HandlerMethod> handlers = methods.onQuery()
-			.stream()
-			.filter((method) -> method.takes(query.name()))
-			.toList();
-		if (!handlers.isEmpty()) {
-			AtomicInteger left = new AtomicInteger(handlers.size());
-			Runnable oneFailed = () -> {
-				if (left.decrementAndGet() == 0) {
-					// the sender need not wait, and the cause is not disclosed to other
-					// members
-					query.refuse("its handler has failed");
-				}
-			};
+		methods.onQuery().stream().filter((method) -> method.takes(query.name())).findFirst().ifPresent((method) -> {
+			CompletableFuture<Boolean> done = new CompletableFuture<>();
+			this.running.add(done);
+			done.completeOnTimeout(false, query.remaining().toNanos(), TimeUnit.NANOSECONDS)
+				.thenRun(() -> this.running.remove(done));
 			onQueryThread(() -> scope
-				.run(() -> handlers.forEach((method) -> call(method, cluster, new QueryEvent(query), oneFailed))));
-		}
+				.run(() -> call(method, cluster, query).whenComplete((nothing, failure) -> done.complete(true))));
+		});
 	}
 
 	private void call(HandlerMethod method, Cluster cluster, UserEvent event) {
@@ -113,52 +134,49 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		}
 	}
 
-	private void call(HandlerMethod method, Cluster cluster, QueryEvent event, Runnable oneFailed) {
+	private CompletionStage<?> call(HandlerMethod method, Cluster cluster, ReceivedQuery query) {
+		QueryEvent event = new QueryEvent(query);
+		CompletionStage<?> result;
 		try {
-			this.observer
-				.process(method.message(ObservedMessageType.QUERY, event.getName(), event.traceParent()),
-						() -> AsyncResult.of(MessageHandlers.call(method, event, event::getPayload, this.payloads)))
-				.whenComplete((value, failure) -> {
-					if (failure != null) {
-						failed(method, cluster, event.getName(), failure);
-						oneFailed.run();
-					}
-					else {
-						respond(method, event, value);
-					}
-				});
+			result = this.observer.process(
+					method.message(ObservedMessageType.QUERY, event.getName(), event.traceParent()),
+					() -> AsyncResult.of(MessageHandlers.call(method, event, event::getPayload, this.payloads)));
 		}
 		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
-			failed(method, cluster, event.getName(), ex);
-			oneFailed.run();
+			result = CompletableFuture.failedFuture(ex);
 		}
+		return result.whenComplete((value, failure) -> {
+			if (failure != null) {
+				failed(method, cluster, query.name(), failure);
+				// the sender need not wait, and the cause is not disclosed to other
+				// members
+				query.refuse("its handler has failed");
+			}
+		}).thenCompose((value) -> respond(method, query, value));
 	}
 
-	private void respond(HandlerMethod method, QueryEvent event, @Nullable Object result) {
-		if (result == null) {
-			return;
+	private CompletableFuture<@Nullable Void> respond(HandlerMethod method, ReceivedQuery query,
+			@Nullable Object result) {
+		boolean answersLater = method.parameters().stream().anyMatch((type) -> type.toClass() == QueryEvent.class);
+		if (result == null && (answersLater || !query.isDirect())) {
+			return CompletableFuture.completedFuture(null);
 		}
-		byte[] answer;
+		CompletableFuture<@Nullable Void> sent;
 		try {
-			answer = this.payloads.encode(result);
+			sent = query.respond(this.payloads.encode(result));
 		}
 		catch (IllegalArgumentException ex) {
-			notSent(method, event, ex);
-			return;
+			query.refuse("its answer could not be encoded");
+			sent = CompletableFuture.failedFuture(ex);
 		}
-		event.respond(answer).whenComplete((sent, failure) -> {
+		return sent.whenComplete((nothing, failure) -> {
 			if (failure != null) {
-				notSent(method, event, (failure instanceof CompletionException) ? failure.getCause() : failure);
+				Throwable cause = (failure instanceof CompletionException && failure.getCause() != null)
+						? failure.getCause() : failure;
+				logger.warn("The answer of {} to the query '{}' was not sent: {}", method, SafeText.of(query.name()),
+						SafeText.of(String.valueOf(cause.getMessage())));
 			}
 		});
-	}
-
-	private static void notSent(HandlerMethod method, QueryEvent event, @Nullable Throwable failure) {
-		logger.atWarn()
-			.addKeyValue("method", method)
-			.addKeyValue("query", SafeText.of(event.getName()))
-			.log("The answer of {} to the query '{}' was not sent: {}", method, SafeText.of(event.getName()),
-					(failure != null) ? SafeText.of(String.valueOf(failure.getMessage())) : "unknown");
 	}
 
 	private static void failed(HandlerMethod method, Cluster cluster, String name, Throwable failure) {

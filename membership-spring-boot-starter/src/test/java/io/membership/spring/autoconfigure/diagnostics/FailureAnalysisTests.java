@@ -114,11 +114,12 @@ class FailureAnalysisTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', value = { "io.membership.cluster.Cluster|enabled=false|Remove membership.enabled=false",
-			"io.membership.gossip.Memberlist|enabled=false|Remove membership.enabled=false",
-			"io.membership.cluster.Cluster|enabled=no|Remove membership.enabled=no",
-			"io.membership.spring.reactive.ReactiveClusterTemplate|enabled=false|Remove membership.enabled=false",
-			"io.membership.spring.ClusterTemplate|protocol=memberlist|Set membership.protocol=serf or inject" })
+	@CsvSource(delimiter = '|',
+			value = { "io.membership.cluster.Cluster|enabled=false|Remove membership.enabled=false",
+					"io.membership.gossip.Memberlist|enabled=false|Remove membership.enabled=false",
+					"io.membership.cluster.Cluster|enabled=no|Remove membership.enabled=no",
+					"io.membership.spring.ClusterTemplate|enabled=false|Remove membership.enabled=false",
+					"io.membership.cluster.Cluster|protocol=memberlist|Set membership.protocol=serf or inject" })
 	void aBeanThatAPropertyLeavesOutIsNamedWithThatProperty(Class<?> type, String property, String action,
 			CapturedOutput output) {
 		assertThatThrownBy(() -> new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)

@@ -7,6 +7,7 @@ import io.membership.Internal;
 import io.membership.Membership;
 import io.membership.channel.topic.TopicMetrics;
 import io.membership.channel.topic.Topics;
+import io.membership.gossip.internal.node.ExtensionHandler;
 import io.membership.gossip.internal.node.ExtensionHost;
 import io.membership.gossip.internal.node.ProtocolExtension;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +94,7 @@ public final class Channels {
 	private record Extension(Channels channels) implements ProtocolExtension {
 
 		@Override
-		public Handler start(ExtensionHost context) {
+		public ExtensionHandler start(ExtensionHost context) {
 			OpenChannels started = new OpenChannels(context, this.channels.topicMetrics);
 			this.channels.running = started;
 			return started;

@@ -12,8 +12,8 @@ import io.membership.channel.topic.TopicMetrics;
 import io.membership.channel.topic.TopicNetwork;
 import io.membership.channel.topic.Topics;
 import io.membership.gossip.internal.node.ChannelSupport;
+import io.membership.gossip.internal.node.ExtensionHandler;
 import io.membership.gossip.internal.node.ExtensionHost;
-import io.membership.gossip.internal.node.ProtocolExtension;
 import io.membership.runtime.Backlog;
 import io.membership.runtime.NodeRuntime;
 import io.membership.wire.Message;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * The topics and open channels of one run of a member. Confined to the event loop, except
  * for {@link #open}.
  */
-final class OpenChannels implements ProtocolExtension.Handler, TopicNetwork {
+final class OpenChannels implements ExtensionHandler, TopicNetwork {
 
 	private static final Logger logger = LoggerFactory.getLogger(OpenChannels.class);
 

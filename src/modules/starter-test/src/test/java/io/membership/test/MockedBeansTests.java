@@ -22,7 +22,6 @@ import io.membership.jobs.Quorum;
 import io.membership.leadership.Leadership;
 import io.membership.runtime.TransportFactory;
 import io.membership.spring.ClusterTemplate;
-import io.membership.spring.LocalNode;
 import io.membership.spring.PayloadCodec;
 import io.membership.spring.Payloads;
 import io.membership.spring.actuate.ClusterEndpoint;
@@ -52,19 +51,20 @@ import static org.mockito.Mockito.verify;
 class MockedBeansTests {
 
 	/** Packages of beans that applications do not inject. */
-	private static final Set<String> INTERNAL = Set.of("io.membership.agent.autoconfigure", "io.membership.discovery",
-			"io.membership.discovery.actuate", "io.membership.discovery.registration", "io.membership.discovery.cloud",
-			"io.membership.spring.event", "io.membership.spring.event.internal", "io.membership.jobs.actuate",
-			"io.membership.jobs.event", "io.membership.jobs.guard", "io.membership.spring.lifecycle",
-			"io.membership.spring.metrics", "io.membership.spring.observation");
+	private static final Set<String> INTERNAL = Set.of("io.membership.agent.autoconfigure",
+			"io.membership.channel.autoconfigure", "io.membership.discovery", "io.membership.discovery.actuate",
+			"io.membership.discovery.registration", "io.membership.discovery.cloud", "io.membership.spring.event",
+			"io.membership.spring.event.internal", "io.membership.jobs.actuate", "io.membership.jobs.event",
+			"io.membership.jobs.guard", "io.membership.spring.lifecycle", "io.membership.spring.metrics",
+			"io.membership.spring.observation");
 
 	@Nested
 	@SpringBootTest
-	@MockitoBean(types = { Cluster.class, ClusterTemplate.class, Memberlist.class, LocalNode.class,
-			MemberlistConfig.class, ClusterConfig.class, TransportFactory.class, PayloadCodec.class, Payloads.class,
-			ServiceDiscovery.class, ServiceCatalog.class, LocalServices.class, CatalogConfig.class, AgentLog.class,
-			ClusterEndpoint.class, ClusterHealthIndicator.class, ClusterInfoContributor.class, ServiceRegistry.class,
-			Registration.class, DiscoveryClient.class, Quorum.class, Owners.class, Leadership.class })
+	@MockitoBean(types = { Cluster.class, ClusterTemplate.class, Memberlist.class, MemberlistConfig.class,
+			ClusterConfig.class, TransportFactory.class, PayloadCodec.class, Payloads.class, ServiceDiscovery.class,
+			ServiceCatalog.class, LocalServices.class, CatalogConfig.class, AgentLog.class, ClusterEndpoint.class,
+			ClusterHealthIndicator.class, ClusterInfoContributor.class, ServiceRegistry.class, Registration.class,
+			DiscoveryClient.class, Quorum.class, Owners.class, Leadership.class })
 	class AllAtOnce {
 
 		@Autowired

@@ -155,7 +155,6 @@ public final class Topics {
 	/**
 	 * Handles a packet. One from or to an unknown run is ignored: its sender retransmits
 	 * until the member tables agree.
-	 * @param address the source address
 	 * @throws WireException if it is malformed
 	 */
 	public void receive(Message.Extension packet) throws WireException {

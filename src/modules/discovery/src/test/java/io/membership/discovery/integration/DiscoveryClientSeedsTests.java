@@ -12,7 +12,7 @@ import io.membership.discovery.autoconfigure.MembershipServicesAutoConfiguration
 import io.membership.discovery.cloud.DiscoveryClientSeeds;
 import io.membership.discovery.cloud.OtherRegistries;
 import io.membership.gossip.Memberlist;
-import io.membership.spring.LocalNode;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import org.junit.jupiter.api.Test;
 
@@ -77,7 +77,7 @@ class DiscoveryClientSeedsTests {
 	}
 
 	private static Memberlist member(ApplicationContext context) {
-		return context.getBean(LocalNode.class).memberlist();
+		return context.getBean(ClusterRuntime.class).node().memberlist();
 	}
 
 	private static final class Instance extends DefaultServiceInstance implements Registration {

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.jobs.OnOwner;
 import io.membership.spring.LocalNode;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,8 +77,8 @@ class OnOwnerShutdownTests {
 
 		private final LocalNode node;
 
-		Blocking(LocalNode node) {
-			this.node = node;
+		Blocking(ClusterRuntime runtime) {
+			this.node = runtime.node();
 		}
 
 		@OnOwner("billing")

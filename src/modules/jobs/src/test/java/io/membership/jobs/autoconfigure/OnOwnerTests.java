@@ -11,8 +11,8 @@ import io.membership.jobs.OnOwner;
 import io.membership.jobs.Owners;
 import io.membership.jobs.actuate.JobsEndpointContributor.JobDescriptor;
 import io.membership.jobs.event.OwnersChangedEvent;
-import io.membership.spring.LocalNode;
 import io.membership.spring.actuate.ClusterEndpoint;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -132,7 +132,7 @@ class OnOwnerTests {
 	}
 
 	private static int port(ConfigurableApplicationContext context) {
-		return context.getBean(LocalNode.class).memberlist().localMember().address().getPort();
+		return context.getBean(ClusterRuntime.class).node().memberlist().localMember().address().getPort();
 	}
 
 	private static ConfigurableApplicationContext run(Class<?> application, String name, String... more) {

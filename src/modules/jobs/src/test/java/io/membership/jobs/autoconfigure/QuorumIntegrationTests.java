@@ -10,8 +10,8 @@ import io.membership.jobs.QuorumConfig;
 import io.membership.jobs.actuate.JobsEndpointContributor.QuorumDescriptor;
 import io.membership.jobs.event.QuorumLostEvent;
 import io.membership.jobs.event.QuorumRestoredEvent;
-import io.membership.spring.LocalNode;
 import io.membership.spring.actuate.ClusterEndpoint;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -81,7 +81,7 @@ class QuorumIntegrationTests {
 	}
 
 	private static int port(ConfigurableApplicationContext context) {
-		return context.getBean(LocalNode.class).memberlist().localMember().address().getPort();
+		return context.getBean(ClusterRuntime.class).node().memberlist().localMember().address().getPort();
 	}
 
 	private static ConfigurableApplicationContext run(String name, String... more) {

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.membership.leadership.LeaderElected;
 import io.membership.leadership.Leadership;
 import io.membership.leadership.actuate.LeadershipHealthIndicator;
-import io.membership.spring.LocalNode;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -34,8 +34,8 @@ final class Applications implements AutoCloseable {
 
 	ConfigurableApplicationContext start(String name, String... properties) {
 		List<String> seeds = new ArrayList<>();
-		this.running.forEach((other) -> seeds
-			.add("127.0.0.1:" + other.getBean(LocalNode.class).memberlist().localMember().address().getPort()));
+		this.running.forEach((other) -> seeds.add("127.0.0.1:"
+				+ other.getBean(ClusterRuntime.class).node().memberlist().localMember().address().getPort()));
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 			.web(WebApplicationType.NONE)
 			.properties("membership.node-name=" + name, "membership.bind-address=127.0.0.1", "membership.bind-port=0",

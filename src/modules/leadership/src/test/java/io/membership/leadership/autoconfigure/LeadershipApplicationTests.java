@@ -14,7 +14,7 @@ import io.membership.leadership.LeadershipEvent;
 import io.membership.leadership.voter.GossipedVoters;
 import io.membership.leadership.voter.VoterOperations;
 import io.membership.leadership.voter.VoterRunner;
-import io.membership.spring.LocalNode;
+import io.membership.spring.autoconfigure.ClusterRuntime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -166,11 +166,11 @@ class LeadershipApplicationTests {
 	}
 
 	private static String name(ConfigurableApplicationContext context) {
-		return context.getBean(LocalNode.class).memberlist().config().name();
+		return context.getBean(ClusterRuntime.class).node().memberlist().config().name();
 	}
 
 	private static int port(ConfigurableApplicationContext context) {
-		return context.getBean(LocalNode.class).memberlist().localMember().address().getPort();
+		return context.getBean(ClusterRuntime.class).node().memberlist().localMember().address().getPort();
 	}
 
 	private ConfigurableApplicationContext run(String name, String... further) {

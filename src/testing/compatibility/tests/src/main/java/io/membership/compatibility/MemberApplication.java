@@ -1,7 +1,5 @@
 package io.membership.compatibility;
 
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 
 import io.membership.spring.ClusterTemplate;
@@ -40,10 +38,7 @@ public class MemberApplication {
 
 	@GetMapping("/versions")
 	List<String> versions() {
-		return this.template.query("version", null, Duration.ofSeconds(2))
-			.stream()
-			.map((answer) -> new String(answer.payload(), StandardCharsets.UTF_8))
-			.toList();
+		return List.copyOf(this.template.query("version", null, String.class).values());
 	}
 
 	@OnQuery("version")

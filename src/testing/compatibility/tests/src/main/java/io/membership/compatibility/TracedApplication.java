@@ -1,6 +1,7 @@
 package io.membership.compatibility;
 
 import java.time.Duration;
+import java.util.Map;
 
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
@@ -43,7 +44,7 @@ public class TracedApplication {
 
 	@GetMapping("/ask")
 	int ask() {
-		return this.template.query("load", null, Duration.ofSeconds(10)).size();
+		return this.template.query(Map.of(), "load", null, String.class, Duration.ofSeconds(10)).size();
 	}
 
 	@OnQuery("load")

@@ -1,0 +1,121 @@
+package io.membership.cluster;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+import io.membership.MemberStatus;
+import io.membership.simulation.LinkConditions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Queries for exactly one member. */
+class DirectQueryTests extends ClusterScenario {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+	@Test
+	void aDirectQueryEndsAfterOneRoundTripAndInvolvesNoOtherMember() {
+		formEchoes(5);
+		Duration start = this.simulation.now();
+		assertThat(answer(ask("n1", bytes("hello")))).isEqualTo(bytes("hello"));
+		assertThat(this.simulation.now().minus(start)).isLessThan(Duration.ofMillis(3));
+		run(10);
+		assertThat(this.nodes).extracting((node) -> node.cluster().metrics().count(ClusterMetrics.Counter.QUERIES))
+			.containsExactly(0L, 1L, 0L, 0L, 0L);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0.01, 100, 2000", "0.2, 100, 300", "0.01, 5000, 300", "0.01, 1048576, 5" })
+	void everyQueryIsAnsweredAndRunsOnceDespitePacketLoss(double loss, int size, int count) {
+		formEchoes(3);
+		this.world.loss(loss);
+		byte[] payload = new byte[size];
+		new Random(1).nextBytes(payload);
+		for (int i = 0; i < count; i++) {
+			assertThat(answer(ask("n1", payload))).isEqualTo(payload);
+		}
+		run(2);
+		assertThat(queries(node(1))).hasSize(count);
+	}
+
+	@Test
+	void theSmallAnswerToALargeQuerySurvivesWhenAllPacketsAreLost() {
+		form(2);
+		answerWithName(node(1));
+		this.simulation.network().conditions(LinkConditions.GOOD.withPacketsBlocked());
+		assertThat(answer(ask("n1", new byte[5000]))).isEqualTo(bytes("n1"));
+	}
+
+	@Test
+	void manyDirectQueriesDoNotMakeTheQueriesOfAThirdMemberLookOld() {
+		formEchoes(3);
+		List<PendingQuery> concurrent = IntStream.range(0, 1500).mapToObj((i) -> ask("n1", bytes("" + i))).toList();
+		for (int i = 0; i < concurrent.size(); i++) {
+			assertThat(answer(concurrent.get(i))).isEqualTo(bytes("" + i));
+		}
+		assertThat(
+				finish(node(2).cluster().query(QueryRequest.of("all", bytes("x")), new Answers()).result()).answers())
+			.hasSize(3);
+	}
+
+	@Test
+	void aMemberCanAskItself() {
+		formEchoes(1);
+		assertThat(answer(ask("n0", new byte[5000]))).hasSize(5000);
+	}
+
+	@Test
+	void aQueryForAnUnknownMemberEndsImmediately() {
+		form(2);
+		PendingQuery query = ask("nobody", bytes(""));
+		this.world.advance(Duration.ofMillis(1));
+		assertThat(query.result()).isCompletedWithValueMatching((result) -> result.answers().isEmpty());
+	}
+
+	@Test
+	void aQueryEndsSoonAfterItsMemberHasCrashed() {
+		form(3);
+		run(30);
+		node(1).crash();
+		PendingQuery query = ask("n1", bytes(""));
+		this.world.advance(Duration.ofMillis(400));
+		assertThat(query.result()).isCompletedWithValueMatching((result) -> result.answers().isEmpty());
+	}
+
+	@Test
+	void aMemberThatHasJustLeftStillAnswers() {
+		formEchoes(3);
+		node(1).cluster().leave();
+		expect(() -> node(0).statusOf("n1") == MemberStatus.LEFT, 1);
+		assertThat(answer(ask("n1", bytes("late")))).isEqualTo(bytes("late"));
+	}
+
+	@Test
+	void aQueryAboveTheLimitHasFailedWhenTheCallReturns() {
+		form(2);
+		assertThat(ask("n1", new byte[1024 * 1024 + 1]).sent()).isCompletedExceptionally();
+	}
+
+	private void formEchoes(int count) {
+		form(count);
+		this.nodes.forEach((node) -> node.onQuery((query) -> query.respond(query.payload())));
+	}
+
+	private PendingQuery ask(String member, byte[] payload) {
+		return node(0).cluster()
+			.query(QueryRequest.of("echo", payload).toNodes(List.of(member)).withTimeout(TIMEOUT), new QueryListener() {
+			});
+	}
+
+	private byte[] answer(PendingQuery query) {
+		List<QueryAnswer> answers = finish(query.result()).answers();
+		assertThat(answers).hasSize(1);
+		return answers.get(0).payload();
+	}
+
+}

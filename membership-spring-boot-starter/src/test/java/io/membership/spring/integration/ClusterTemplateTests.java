@@ -1,0 +1,245 @@
+package io.membership.spring.integration;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+import io.membership.Addresses;
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
+import io.membership.cluster.Cluster;
+import io.membership.spring.ClusterTemplate;
+import io.membership.spring.OnQuery;
+import io.membership.spring.QueryHandlerException;
+import io.membership.spring.QueryTimeoutException;
+import io.membership.spring.UnknownMemberException;
+import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.testing.Eventually;
+import io.membership.testing.RequiresProgram;
+import io.membership.testing.SerfAgent;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+
+import static io.membership.testing.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.entry;
+
+/** The one bean that applications use, on real members. */
+class ClusterTemplateTests {
+
+	private static final Duration LIMIT = Eventually.LIMIT;
+
+	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
+
+	@AfterEach
+	void close() {
+		this.contexts.forEach(ConfigurableApplicationContext::close);
+	}
+
+	@Test
+	void membersAreThoseThatCanTakeWorkAndCanBeFilteredByTag() {
+		ClusterTemplate a = start("a", "membership.tags.role=web");
+		ClusterTemplate b = start("b", "membership.tags.role=worker");
+		start("c", "membership.tags.role=worker");
+		assertThat(a.self().name()).isEqualTo("a");
+		assertThat(a.members(Map.of("role", "worker"))).extracting(ClusterMember::name).containsExactly("b", "c");
+		b.updateTags(Map.of("version", "2"));
+		assertThat(b.self().tags()).isEqualTo(Map.of("role", "worker", "version", "2"));
+		b.removeTags("role");
+		eventually(() -> assertThat(a.member("b").orElseThrow().tags()).isEqualTo(Map.of("version", "2")));
+		this.contexts.get(2).getBean(Cluster.class).announceLeave();
+		eventually(() -> assertThat(a.members()).extracting(ClusterMember::name).containsExactly("a", "b"));
+		assertThat(a.allMembers()).hasSize(3);
+	}
+
+	@Test
+	void aQueryReturnsTheAnswersOfTheMatchingMembersByName() {
+		ClusterTemplate a = start("a", "membership.tags.version=1x0");
+		start("b", "membership.tags.version=1.0");
+		assertThat(a.query(Map.of(), "name", null, String.class, LIMIT)).containsExactly(entry("a", "a"),
+				entry("b", "b"));
+		assertThat(a.query(Map.of("version", "1.0"), "name", null, String.class, LIMIT)).containsOnlyKeys("b");
+		assertThat(a.query(Map.of("version", "3"), "name", null, String.class, Duration.ofHours(1))).isEmpty();
+		try (Stream<Map.Entry<String, String>> answers = a.stream(Map.of(), "name", null, String.class, LIMIT)) {
+			assertThat(answers).containsExactlyInAnyOrder(entry("a", "a"), entry("b", "b"));
+		}
+	}
+
+	@Test
+	void anAnswerThatCannotBeConvertedDoesNotHarmTheOthers() {
+		ClusterTemplate a = start("a");
+		start("7");
+		assertThat(a.query(Map.of(), "name", null, Integer.class, LIMIT)).containsExactly(entry("7", 7));
+	}
+
+	@Test
+	void askingOneMemberCarriesObjectsAndAMebibyteEachWay() {
+		ClusterTemplate a = start("a");
+		start("b");
+		assertThat(a.ask("b", "room", "lobby", Room.class, LIMIT)).isEqualTo(new Room("lobby", "b"));
+		assertThat(a.ask(a.self(), "room", "lobby", Room.class)).isEqualTo(new Room("lobby", "a"));
+		assertThat(a.ask("b", "nothing", null, Void.class, LIMIT)).isNull();
+		byte[] large = new byte[1024 * 1024];
+		new Random(1).nextBytes(large);
+		assertThat(a.ask("b", "echo", large, byte[].class, LIMIT)).isEqualTo(large);
+	}
+
+	@Test
+	void aFailedHandlerAnUnknownMemberAndATimeoutAreDifferentExceptions() {
+		ClusterTemplate a = start("a");
+		start("b");
+		assertThatExceptionOfType(QueryHandlerException.class)
+			.isThrownBy(() -> a.ask("b", "broken", null, String.class, LIMIT))
+			.withMessage("Member 'b' did not answer 'broken': its handler has failed");
+		assertThatExceptionOfType(UnknownMemberException.class)
+			.isThrownBy(() -> a.ask("c", "name", null, String.class, Duration.ofHours(1)))
+			.withMessage("Member 'c' did not answer 'name': it is unknown");
+		assertThatExceptionOfType(QueryTimeoutException.class)
+			.isThrownBy(() -> a.ask("b", "missing", null, String.class, Duration.ofMillis(100)))
+			.withMessageContaining("@OnQuery");
+	}
+
+	@Test
+	void aGracefulShutdownAnswersTheCallsInProgressAndThoseThatArriveDuringIt() {
+		ClusterTemplate a = start("a");
+		start("b");
+		Handlers handlers = this.contexts.get(1).getBean(Handlers.class);
+		CompletableFuture<String> slow = a.askAsync("b", "slow", null, String.class, LIMIT);
+		eventually(() -> assertThat(handlers.called).isTrue());
+		CompletableFuture<Void> closed = CompletableFuture.runAsync(this.contexts.get(1)::close,
+				(task) -> new Thread(task).start());
+		eventually(() -> assertThat(a.member("b").orElseThrow().status()).isEqualTo(MemberStatus.LEAVING));
+		assertThat(a.ask("b", "name", null, String.class, LIMIT)).isEqualTo("b");
+		assertThat(closed).isNotDone();
+		handlers.answer.complete("done");
+		assertThat(slow).succeedsWithin(LIMIT).isEqualTo("done");
+		assertThat(closed).succeedsWithin(LIMIT);
+	}
+
+	@Test
+	void argumentsThatAreTooLargeThrowInTheCallingThreadWithAdvice() {
+		ClusterTemplate a = start("a");
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> a.stream(Map.of(), "report", new byte[1200], String.class, LIMIT))
+			.withMessageContainingAll("'report'", "1024", "membership.queries.size-limit");
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> a.askAsync("a", "report", new byte[2 << 20], String.class, LIMIT))
+			.withMessageContainingAll("'report'", "1048576", "membership.queries.stream-response-size-limit");
+		assertThatIllegalArgumentException().isThrownBy(() -> a.updateTags(Map.of("big", "x".repeat(600))))
+			.withMessageContaining("512");
+		for (int size : new int[] { 500, 600 }) {
+			assertThatIllegalArgumentException().isThrownBy(() -> a.publish("deploy", new byte[size]))
+				.withMessageContainingAll("'deploy'", "512", "membership.events.size-limit");
+		}
+	}
+
+	@Test
+	void withMemberlistsProtocolItListsMembersAndExplainsWhyItSendsNothing() {
+		ClusterTemplate a = start("a", "membership.protocol=memberlist");
+		assertThat(a.members()).containsExactly(a.self());
+		assertThatIllegalStateException().isThrownBy(() -> a.publish("deploy", null))
+			.withMessageContaining("membership.protocol=memberlist");
+	}
+
+	@Test
+	@RequiresProgram("serf")
+	void aSerfAgentAnswersASmallRequest(@TempDir Path folder) {
+		try (SerfAgent agent = new SerfAgent(folder, "agent",
+				Map.of("profile", "local", "event_handlers", List.of("query:upper=tr a-z A-Z")))) {
+			agent.start();
+			ClusterTemplate a = start("a", "membership.join=" + agent.address());
+			eventually(() -> assertThat(a.members()).hasSize(2));
+			for (String word : List.of("one", "two", "three")) {
+				assertThat(a.ask("agent", "upper", word, String.class, LIMIT))
+					.isEqualToIgnoringNewLines(word.toUpperCase(Locale.ROOT));
+			}
+			assertThat(agent.log()).doesNotContain("[ERR]", "[WARN]");
+		}
+	}
+
+	/**
+	 * Starts a member, which joins the earlier ones, and waits until all know each other.
+	 */
+	private ClusterTemplate start(String name, String... properties) {
+		SpringApplicationBuilder builder = new SpringApplicationBuilder(Handlers.class).web(WebApplicationType.NONE)
+			.properties("membership.node-name=" + name, "membership.bind-port=0", "membership.bind-address=127.0.0.1",
+					"spring.main.banner-mode=off")
+			.properties(properties);
+		if (!this.contexts.isEmpty()) {
+			builder.properties("membership.join="
+					+ Addresses.format(this.contexts.get(0).getBean(ClusterTemplate.class).self().address()));
+		}
+		ConfigurableApplicationContext context = builder.run();
+		this.contexts.add(context);
+		eventually(() -> assertThat(this.contexts)
+			.allMatch((each) -> each.getBean(ClusterTemplate.class).members().size() >= this.contexts.size()));
+		return context.getBean(ClusterTemplate.class);
+	}
+
+	record Room(String name, String owner) {
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ImportAutoConfiguration({ MembershipAutoConfiguration.class, JacksonAutoConfiguration.class })
+	static class Handlers {
+
+		private final ClusterTemplate cluster;
+
+		final CompletableFuture<String> answer = new CompletableFuture<>();
+
+		volatile boolean called;
+
+		Handlers(ClusterTemplate cluster) {
+			this.cluster = cluster;
+		}
+
+		@OnQuery("name")
+		String name() {
+			return this.cluster.self().name();
+		}
+
+		@OnQuery("room")
+		Room room(String name) {
+			return new Room(name, name());
+		}
+
+		@OnQuery("echo")
+		byte[] echo(byte[] payload) {
+			return payload;
+		}
+
+		@OnQuery("nothing")
+		void nothing() {
+		}
+
+		@OnQuery("broken")
+		String broken() {
+			throw new IllegalStateException("on purpose");
+		}
+
+		@OnQuery("slow")
+		CompletableFuture<String> slow() {
+			this.called = true;
+			return this.answer;
+		}
+
+	}
+
+}
