@@ -1,7 +1,7 @@
 <configuration>
 	<appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender">
 		<encoder>
-			<pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{20} %msg %kvp%n%ex{3}</pattern>
+			<pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{20} %msg%n%ex{3}</pattern>
 		</encoder>
 	</appender>
 	<logger name="io.membership" level="${membership.test.log:-WARN}"/>

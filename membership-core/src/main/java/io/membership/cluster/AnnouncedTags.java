@@ -51,7 +51,7 @@ public record AnnouncedTags(Map<String, String> own, boolean channels, long runI
 			return sorted(Tags.decode(member.metadata()));
 		}
 		catch (WireException ex) {
-			logger.atDebug().addKeyValue("member", member).log("Tags of {} cannot be decoded", member);
+			logger.debug("Tags of {} cannot be decoded", member);
 			return Map.of();
 		}
 	}

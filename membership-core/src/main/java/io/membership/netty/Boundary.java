@@ -60,7 +60,7 @@ final class Boundary {
 			return;
 		}
 		try {
-			logger.atError().setCause(cause).log("The event loop of a cluster member has failed; the member stops");
+			logger.error("The event loop of a cluster member has failed; the member stops", cause);
 		}
 		finally {
 			this.failure.complete(cause);
@@ -90,11 +90,8 @@ final class Boundary {
 			this.unlogged++;
 			return;
 		}
-		logger.atError()
-			.setCause(thrown)
-			.addKeyValue("where", where)
-			.addKeyValue("suppressed", this.unlogged)
-			.log("Unexpected error on the event loop; the current packet, frame or task is dropped");
+		logger.error("Unexpected error on the event loop; the current packet, frame or task is dropped "
+				+ "(in {}, {} earlier errors not logged)", where, this.unlogged, thrown);
 		this.logged = true;
 		this.loggedAt = now;
 		this.unlogged = 0;

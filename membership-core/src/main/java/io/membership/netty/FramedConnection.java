@@ -191,7 +191,7 @@ final class FramedConnection extends ChannelInboundHandlerAdapter {
 			drop(refusal.reason());
 		}
 		else {
-			logger.atDebug().setCause(cause).addKeyValue("from", Addresses.format(this.from)).log("Connection failed");
+			logger.debug("Connection from {} failed", Addresses.format(this.from), cause);
 			this.channel.close();
 		}
 	}

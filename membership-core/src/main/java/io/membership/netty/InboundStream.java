@@ -220,10 +220,7 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 
 	@Override
 	public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-		logger.atDebug()
-			.addKeyValue("from", Addresses.format(this.from))
-			.addKeyValue("cause", cause)
-			.log("Inbound stream failed");
+		logger.debug("Inbound stream from {} failed: {}", Addresses.format(this.from), String.valueOf(cause));
 		endedEarly();
 	}
 

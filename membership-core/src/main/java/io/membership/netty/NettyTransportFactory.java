@@ -170,10 +170,7 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 				new LimitedExecutor(this.blocking, BLOCKING_THREADS_PER_MEMBER));
 		this.transports.add(transport);
 		transport.whenClosed(() -> this.transports.remove(transport));
-		logger.atDebug()
-			.addKeyValue("address", Addresses.format(transport.boundAddress()))
-			.addKeyValue("sockets", this.sockets)
-			.log("Transport is bound");
+		logger.debug("Transport is bound to {} ({})", Addresses.format(transport.boundAddress()), this.sockets);
 		return transport;
 	}
 
@@ -222,7 +219,7 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 			Thread.currentThread().interrupt();
 		}
 		catch (ExecutionException | TimeoutException ex) {
-			logger.atWarn().setCause(ex).log("Not all transports could be closed in time");
+			logger.warn("Not all transports could be closed in time", ex);
 		}
 	}
 

@@ -65,7 +65,7 @@ final class PacketReceiver extends ChannelInboundHandlerAdapter {
 		}
 		// For example "port unreachable", caused by an earlier packet to a peer that has
 		// gone. Other peers are not affected, so the socket stays open.
-		logger.atDebug().setCause(cause).log("Could not read a packet");
+		logger.debug("Could not read a packet", cause);
 	}
 
 }

@@ -142,14 +142,12 @@ final class PortBinder {
 		for (int bytes = this.options.udpReceiveBufferBytes(); bytes > 0; bytes /= 2) {
 			try {
 				udp.config().setOption(ChannelOption.SO_RCVBUF, bytes);
-				logger.atDebug()
-					.addKeyValue("asked", bytes)
-					.addKeyValue("got", udp.config().getOption(ChannelOption.SO_RCVBUF))
-					.log("UDP receive buffer is set");
+				logger.debug("Requested a UDP receive buffer of {} bytes and got {}", bytes,
+						udp.config().getOption(ChannelOption.SO_RCVBUF));
 				return;
 			}
 			catch (ChannelException ex) {
-				logger.atDebug().setCause(ex).addKeyValue("asked", bytes).log("UDP receive buffer is refused");
+				logger.debug("A UDP receive buffer of {} bytes was refused", bytes, ex);
 			}
 		}
 	}

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-import io.membership.Addresses;
 import io.membership.runtime.TransportDrop;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -97,12 +96,8 @@ final class StreamAcceptor extends ChannelInboundHandlerAdapter {
 	@Override
 	public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
 		this.pause = (this.pause == 0) ? FIRST_PAUSE : Math.min(2 * this.pause, LONGEST_PAUSE);
-		logger.atWarn()
-			.addKeyValue("address", Addresses.format(context.channel().localAddress()))
-			.addKeyValue("pauseMillis", TimeUnit.NANOSECONDS.toMillis(this.pause))
-			.addKeyValue("cause", cause)
-			.log("Could not accept a stream ({}); accepting again after {} ms", cause,
-					TimeUnit.NANOSECONDS.toMillis(this.pause));
+		logger.warn("Could not accept a stream ({}); accepting again after {} ms", cause,
+				TimeUnit.NANOSECONDS.toMillis(this.pause));
 		// first, because it may fail for lack of memory
 		this.timers.schedule(this.pause, () -> context.channel().config().setAutoRead(true));
 		context.channel().config().setAutoRead(false);

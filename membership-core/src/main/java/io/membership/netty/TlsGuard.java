@@ -127,7 +127,7 @@ final class TlsGuard extends ChannelInboundHandlerAdapter implements Executor {
 		if (cause == null) {
 			return;
 		}
-		logger.atDebug().setCause(cause).addKeyValue("peer", Addresses.format(this.peer)).log("TLS handshake failed");
+		logger.debug("TLS handshake with {} failed", Addresses.format(this.peer), cause);
 		// a connection without any byte is not an error: port checks do that
 		if (this.inbound && !(cause instanceof ClosedChannelException)) {
 			this.boundary.dropped(failure(cause).reason(), this.peer);

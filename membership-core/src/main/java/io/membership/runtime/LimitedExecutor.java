@@ -87,7 +87,7 @@ public final class LimitedExecutor implements Executor {
 			task.run();
 		}
 		catch (Throwable ex) {
-			logger.atError().setCause(ex).log("Unexpected error in a blocking task");
+			logger.error("Unexpected error in a blocking task", ex);
 		}
 	}
 

@@ -312,10 +312,7 @@ public final class Mailbox<E> {
 	private void dropped(int count) {
 		long total = this.metrics.dropped(count);
 		if (this.warnings.tryAcquire(this.clock.getAsLong())) {
-			logger.atWarn()
-				.addKeyValue("listener", this.name)
-				.addKeyValue("dropped", total)
-				.log("The listener {} is too slow: {} events dropped so far", this.name, total);
+			logger.warn("The listener {} is too slow: {} events dropped so far", this.name, total);
 		}
 	}
 
@@ -365,10 +362,7 @@ public final class Mailbox<E> {
 
 	private void failed(Throwable thrown) {
 		this.metrics.failed(thrown);
-		logger.atWarn()
-			.setCause(thrown)
-			.addKeyValue("listener", this.name)
-			.log("The listener {} has thrown an exception", this.name);
+		logger.warn("The listener {} has thrown an exception", this.name, thrown);
 	}
 
 }

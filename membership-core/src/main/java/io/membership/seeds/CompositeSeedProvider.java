@@ -154,14 +154,11 @@ public final class CompositeSeedProvider implements SeedProvider {
 			String name = SafeText.of(this.provider.description());
 			if (problem == null) {
 				if (this.failing) {
-					logger.atInfo().addKeyValue("provider", name).log("The seed provider '{}' answers again", name);
+					logger.info("The seed provider '{}' answers again", name);
 				}
 			}
 			else if (!this.failing) {
-				logger.atWarn()
-					.addKeyValue("provider", name)
-					.addKeyValue("error", SafeText.of(problem))
-					.log("The seed provider '{}' has failed: {}", name, SafeText.of(problem));
+				logger.warn("The seed provider '{}' has failed: {}", name, SafeText.of(problem));
 			}
 			this.failing = problem != null;
 		}

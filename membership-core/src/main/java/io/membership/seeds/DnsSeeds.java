@@ -129,10 +129,8 @@ public final class DnsSeeds implements SeedProvider {
 			throw failure;
 		}
 		if (!this.warned.getAndSet(true)) {
-			logger.atWarn()
-				.addKeyValue("name", this.name)
-				.log("DNS has no {}, so this name yields no seeds. Tried {}", description(),
-						SafeText.of(String.join(", ", names)));
+			logger.warn("DNS has no {}, so this name yields no seeds. Tried {}", description(),
+					SafeText.of(String.join(", ", names)));
 		}
 		return List.of();
 	}
@@ -194,10 +192,8 @@ public final class DnsSeeds implements SeedProvider {
 		}
 		catch (IOException ex) {
 			failure.set(ex);
-			logger.atDebug()
-				.addKeyValue("host", SafeText.of(target.host()))
-				.addKeyValue("error", SafeText.of(ex.getMessage()))
-				.log("A host of a service has no address");
+			logger.debug("The host {} of a service has no address: {}", SafeText.of(target.host()),
+					SafeText.of(ex.getMessage()));
 			return List.of();
 		}
 	}

@@ -58,7 +58,7 @@ public final class FileSeeds implements SeedProvider {
 			return seeds;
 		}
 		catch (NoSuchFileException ex) {
-			logger.atDebug().addKeyValue("file", this.file).log("The seeds file does not exist yet");
+			logger.debug("The seeds file {} does not exist yet", this.file);
 			return List.of();
 		}
 		catch (IOException ex) {

@@ -75,9 +75,6 @@ final class JndiDns implements DnsLookup {
 	/** Logs once that one address family is missing from the response. */
 	private void tell(String host, List<String> addresses, IOException failure) {
 		logger.atLevel(this.told.getAndSet(true) ? Level.DEBUG : Level.INFO)
-			.addKeyValue("host", SafeText.of(host))
-			.addKeyValue("found", addresses.size())
-			.addKeyValue("error", SafeText.of(failure.getMessage()))
 			.log("The name server has {} addresses of {}, but does not answer in full: {}", addresses.size(),
 					SafeText.of(host), SafeText.of(failure.getMessage()));
 	}

@@ -168,7 +168,7 @@ class HostileTrafficTests {
 		}
 		PatternLayout layout = new PatternLayout();
 		layout.setContext((LoggerContext) LoggerFactory.getILoggerFactory());
-		layout.setPattern("%msg %kvp");
+		layout.setPattern("%msg");
 		layout.start();
 		assertThat(appender.list).hasSizeGreaterThan(20).allSatisfy((event) -> {
 			String line = layout.doLayout(event);

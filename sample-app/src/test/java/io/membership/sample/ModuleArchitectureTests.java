@@ -15,15 +15,19 @@ import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.membership.runtime.Futures;
+import io.membership.spring.event.internal.HandlerScope;
 import io.membership.spring.lifecycle.MembershipLeaveLifecycle;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import org.slf4j.MDC;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaModifier.FINAL;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -39,6 +43,11 @@ class ModuleArchitectureTests {
 	private static final JavaClasses classes = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
 		.importPackages(PACKAGES);
+
+	private static final JavaClasses withCore = new ClassFileImporter()
+		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+		.withImportOption((location) -> !location.contains("test-support") && !location.contains("starter-test"))
+		.importPackages("io.membership");
 
 	@Test
 	void noModuleUsesTheInternalPackagesOfTheCore() {
@@ -142,9 +151,6 @@ class ModuleArchitectureTests {
 	 */
 	@Test
 	void noTimeOutLeavesAThreadBehind() {
-		JavaClasses withCore = new ClassFileImporter().withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-			.withImportOption((location) -> !location.contains("test-support") && !location.contains("starter-test"))
-			.importPackages("io.membership");
 		assertThat(withCore.contain(Futures.class)).isTrue();
 		noClasses().should()
 			.callMethod(CompletableFuture.class, "orTimeout", long.class, TimeUnit.class)
@@ -154,6 +160,21 @@ class ModuleArchitectureTests {
 			.callMethod(CompletableFuture.class, "delayedExecutor", long.class, TimeUnit.class)
 			.orShould()
 			.callMethod(CompletableFuture.class, "delayedExecutor", long.class, TimeUnit.class, Executor.class)
+			.check(withCore);
+	}
+
+	/**
+	 * Structured log formats write key-value pairs and MDC entries next to their own
+	 * fields, and lose the line if a name occurs twice.
+	 */
+	@Test
+	void logLinesCarryNoFieldsExceptThePrefixedOneOfHandlers() {
+		noClasses().should().callMethodWhere(target(name("addKeyValue"))).check(withCore);
+		noClasses().that()
+			.areNotAssignableTo(HandlerScope.class)
+			.should()
+			.dependOnClassesThat()
+			.areAssignableTo(MDC.class)
 			.check(withCore);
 	}
 

@@ -94,7 +94,7 @@ public final class KeyRequests {
 		}
 		catch (WireException ex) {
 			// the message could quote a key
-			logger.atDebug().addKeyValue("operation", operation).log("A key request cannot be decoded");
+			logger.debug("A key request ({}) cannot be decoded", operation);
 			return CompletableFuture.completedFuture(refused(""));
 		}
 		if (this.keyring.isEmpty()) {
@@ -104,16 +104,10 @@ public final class KeyRequests {
 			change(operation, key);
 		}
 		catch (IllegalArgumentException ex) {
-			logger.atInfo()
-				.addKeyValue("operation", operation)
-				.addKeyValue("key", Keyring.fingerprint(key))
-				.log("Keys are unchanged after {} of {}: {}", operation, Keyring.fingerprint(key), ex.getMessage());
+			logger.info("Keys are unchanged after {} of {}: {}", operation, Keyring.fingerprint(key), ex.getMessage());
 			return CompletableFuture.completedFuture(refused(String.valueOf(ex.getMessage())));
 		}
-		logger.atInfo()
-			.addKeyValue("operation", operation)
-			.addKeyValue("key", Keyring.fingerprint(key))
-			.log("Keys changed: {} of {}", operation, Keyring.fingerprint(key));
+		logger.info("Keys changed: {} of {}", operation, Keyring.fingerprint(key));
 		return saved().thenApply((problem) -> (problem == null) ? done() : refused(problem));
 	}
 
@@ -121,16 +115,11 @@ public final class KeyRequests {
 		handle(operation, query.payload()).thenAccept((response) -> {
 			byte[] payload = encode(response, limit, query::fits);
 			if (payload == null) {
-				logger.atDebug()
-					.addKeyValue("operation", operation)
-					.log("No answer to a key request fits into the limit");
+				logger.debug("No answer to a key request ({}) fits into the limit", operation);
 				return;
 			}
 			query.respond(payload).exceptionally((failure) -> {
-				logger.atDebug()
-					.addKeyValue("operation", operation)
-					.addKeyValue("reason", failure.getMessage())
-					.log("An answer to a key request is not sent: {}", failure.getMessage());
+				logger.debug("An answer to a key request is not sent: {}", failure.getMessage());
 				return null;
 			});
 		});
@@ -190,7 +179,7 @@ public final class KeyRequests {
 			byte[] part = SerfCodec.encode(new SerfMessage.KeyResponse(response.result(), message,
 					new ArrayList<>(response.keys().subList(0, first)), response.primaryKey()));
 			if (fits.test(part)) {
-				logger.atInfo().log("{}", SafeText.of(message));
+				logger.info("{}", SafeText.of(message));
 				return part;
 			}
 		}

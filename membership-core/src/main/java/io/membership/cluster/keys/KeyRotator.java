@@ -94,9 +94,7 @@ final class KeyRotator {
 	}
 
 	CompletableFuture<KeyRotation> run() {
-		logger.atInfo()
-			.addKeyValue("key", Keyring.fingerprint(this.key))
-			.log("Key rotation to {} begins", Keyring.fingerprint(this.key));
+		logger.info("Key rotation to {} begins", Keyring.fingerprint(this.key));
 		List<String> lost = List.copyOf(this.failed.get());
 		if (!lost.isEmpty()) {
 			stop(lost.size() + " nodes have failed and would return with the old keys only; repeat the rotation when "
@@ -122,12 +120,8 @@ final class KeyRotator {
 
 	private KeyRotation end() {
 		boolean complete = this.problem == null;
-		logger.atInfo()
-			.addKeyValue("key", Keyring.fingerprint(this.key))
-			.addKeyValue("phase", this.phase)
-			.addKeyValue("complete", complete)
-			.log("Key rotation to {} ended in phase {}: {}", Keyring.fingerprint(this.key), this.phase,
-					complete ? "complete" : this.problem);
+		logger.info("Key rotation to {} ended in phase {}: {}", Keyring.fingerprint(this.key), this.phase,
+				complete ? "complete" : this.problem);
 		return new KeyRotation(this.phase, complete, this.steps, this.problem, this.culprits);
 	}
 
@@ -225,7 +219,7 @@ final class KeyRotator {
 			}
 			catch (IllegalArgumentException ex) {
 				// a member that lists an invalid key does not stop the rotation
-				logger.atDebug().log("A member lists a value that is not a key");
+				logger.debug("A member lists a value that is not a key");
 			}
 		}
 		if (truncated && roundsLeft == 0) {

@@ -111,9 +111,7 @@ public final class KeyringFile {
 		Set<PosixFilePermission> mode = Files.getPosixFilePermissions(this.path);
 		if (!DurableFile.PRIVATE.containsAll(mode)
 				&& (mode.contains(PosixFilePermission.GROUP_READ) || mode.contains(PosixFilePermission.OTHERS_READ))) {
-			logger.atWarn()
-				.addKeyValue("path", this)
-				.log("Users other than the owner can read the keyring file {}; set its mode to 0600", this);
+			logger.warn("Users other than the owner can read the keyring file {}; set its mode to 0600", this);
 		}
 	}
 

@@ -48,11 +48,8 @@ final class KeyringSaver {
 			return null;
 		}
 		catch (IOException | RuntimeException ex) {
-			logger.atWarn()
-				.addKeyValue("path", this.file)
-				.setCause(ex)
-				.log("The keyring file {} cannot be written: after a restart this member would have its old keys. "
-						+ "Make it writable and repeat the change", this.file);
+			logger.warn("The keyring file {} cannot be written: after a restart this member would have its old keys. "
+					+ "Make it writable and repeat the change", this.file, ex);
 			// other members need not know the paths of this machine
 			return "Failed to write keyring file: " + ex.getClass().getSimpleName();
 		}

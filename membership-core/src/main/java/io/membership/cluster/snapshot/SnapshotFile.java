@@ -64,12 +64,8 @@ public final class SnapshotFile {
 		}
 		this.damaged |= reader.isTorn();
 		if (reader.skipped() > 0 || reader.isTorn()) {
-			logger.atWarn()
-				.addKeyValue("path", this)
-				.addKeyValue("skippedLines", reader.skipped())
-				.addKeyValue("torn", reader.isTorn())
-				.log("The snapshot file {} is damaged: {} of its lines cannot be read, the others are used", this,
-						reader.skipped() + (reader.isTorn() ? 1 : 0));
+			logger.warn("The snapshot file {} is damaged: {} of its lines cannot be read, the others are used", this,
+					reader.skipped() + (reader.isTorn() ? 1 : 0));
 		}
 		return reader.snapshot();
 	}

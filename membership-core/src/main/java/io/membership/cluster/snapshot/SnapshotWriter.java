@@ -252,12 +252,10 @@ public final class SnapshotWriter {
 			catch (IOException | RuntimeException | OutOfMemoryError ex) {
 				this.runtime.execute(this::failed);
 				this.countError.run();
-				logger.atWarn()
-					.addKeyValue("path", this.file)
-					.setCause(ex)
-					.log("The snapshot file {} cannot be written: {}; after a restart this member may not know any member "
-							+ "to join", this.file,
-							(ex instanceof IOException io) ? FileProblem.of(io) : ex.toString());
+				logger.warn(
+						"The snapshot file {} cannot be written: {}; after a restart this member may not know any member "
+								+ "to join",
+						this.file, (ex instanceof IOException io) ? FileProblem.of(io) : ex.toString(), ex);
 			}
 			return null;
 		}, this.runtime.blocking());
@@ -267,7 +265,7 @@ public final class SnapshotWriter {
 		this.writing = false;
 		if (this.failing) {
 			this.failing = false;
-			logger.atInfo().addKeyValue("path", this.file).log("The snapshot file {} can be written again", this.file);
+			logger.info("The snapshot file {} can be written again", this.file);
 		}
 		if (compacted) {
 			this.compactedBytes = size;

@@ -40,10 +40,8 @@ final class NodeName {
 		String host = HostName.find();
 		String name = of(environment, host, properties.bindPort());
 		if (host.isEmpty()) {
-			logger.atInfo()
-				.addKeyValue("member", name)
-				.log("This host has no unique name, so the member is called {} until it restarts. "
-						+ "Set membership.node-name to a name that stays the same", name);
+			logger.info("This host has no unique name, so the member is called {} until it restarts. "
+					+ "Set membership.node-name to a name that stays the same", name);
 		}
 		return name;
 	}

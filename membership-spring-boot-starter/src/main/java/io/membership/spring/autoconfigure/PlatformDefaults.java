@@ -47,9 +47,7 @@ final class PlatformDefaults implements EnvironmentPostProcessor, Ordered {
 		if (platform != null) {
 			MembersProperties members = properties.members();
 			LoggerFactory.getLogger(PlatformDefaults.class)
-				.atInfo()
-				.addKeyValue("platform", platform)
-				.log("Detected the platform {}: failed members are listed for {} "
+				.info("Detected the platform {}: failed members are listed for {} "
 						+ "(membership.members.reconnect-timeout) and left members for {} "
 						+ "(membership.members.tombstone-timeout)", platform, text(members.reconnectTimeout()),
 						text(members.tombstoneTimeout()));

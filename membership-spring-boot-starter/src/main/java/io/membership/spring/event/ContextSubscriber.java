@@ -80,7 +80,7 @@ public abstract class ContextSubscriber
 		}
 		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
 			node.memberlist().metrics().listeners().failed(ex);
-			logger.atWarn().setCause(ex).addKeyValue("event", event).log("A listener of {} has failed", event);
+			logger.warn("A listener of {} has failed", event, ex);
 		}
 	}
 

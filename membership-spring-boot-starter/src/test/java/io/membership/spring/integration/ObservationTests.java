@@ -238,7 +238,7 @@ class ObservationTests {
 
 		@OnQuery("scope")
 		String scope() {
-			return MDC.get("member");
+			return MDC.get("membership.member");
 		}
 
 		@OnUserEvent("scope")

@@ -115,10 +115,7 @@ public final class SerfBroadcastQueue {
 		if (this.lane.size() < depthWarning || !this.warnings.tryAcquire(now)) {
 			return false;
 		}
-		logger.atWarn()
-			.addKeyValue("queue", this.name)
-			.addKeyValue("depth", this.lane.size())
-			.log("The {} queue has {} broadcasts waiting to be gossiped", this.name, this.lane.size());
+		logger.warn("The {} queue has {} broadcasts waiting to be gossiped", this.name, this.lane.size());
 		return true;
 	}
 

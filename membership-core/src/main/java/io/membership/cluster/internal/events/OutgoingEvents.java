@@ -116,9 +116,8 @@ public final class OutgoingEvents {
 	public void met() {
 		if (this.forgotten > 0) {
 			this.context.metrics().add(ClusterMetrics.Counter.EVENTS_NOT_SENT, this.forgotten);
-			logger.atWarn()
-				.addKeyValue("events", this.forgotten)
-				.log("{} user events that this member published while it was alone are not sent to the other members, "
+			logger
+				.warn("{} user events that this member published while it was alone are not sent to the other members, "
 						+ "which receive only the latest {}", this.forgotten, this.unsent.size());
 			this.forgotten = 0;
 		}
@@ -136,7 +135,7 @@ public final class OutgoingEvents {
 		this.waiting.clear();
 		if (left > 0) {
 			this.context.metrics().add(ClusterMetrics.Counter.EVENTS_NOT_SENT, left);
-			logger.atWarn().addKeyValue("events", left).log("This member stops with {} unsent user events", left);
+			logger.warn("This member stops with {} unsent user events", left);
 		}
 	}
 
@@ -146,7 +145,7 @@ public final class OutgoingEvents {
 				+ " events wait to be sent, the limit of membership.events.queue-capacity. "
 				+ "Wait for the futures of earlier events before you publish more, or raise the limit";
 		if (this.warnings.tryAcquire(this.context.now())) {
-			logger.atWarn().addKeyValue("waiting", this.waiting.size()).log("{}", problem);
+			logger.warn("{}", problem);
 		}
 		result.fail(new IllegalStateException(problem));
 	}

@@ -209,10 +209,9 @@ public final class UserEvents {
 			this.context.metrics().add(ClusterMetrics.Counter.EVENTS_TOO_OLD, missing);
 			long total = this.context.metrics().count(ClusterMetrics.Counter.EVENTS_TOO_OLD);
 			if (this.warnings.tryAcquire(this.context.now())) {
-				logger.atWarn()
-					.addKeyValue("lost", total)
-					.log("User events did not reach this member before they were too old: {} so far. This member was cut off, or others publish faster than the cluster gossips. Raise membership.events.buffer to keep more events",
-							total);
+				logger.warn(
+						"User events did not reach this member before they were too old: {} so far. This member was cut off, or others publish faster than the cluster gossips. Raise membership.events.buffer to keep more events",
+						total);
 			}
 		}
 	}

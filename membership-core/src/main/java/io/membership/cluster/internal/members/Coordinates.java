@@ -71,10 +71,10 @@ public final class Coordinates {
 				tell();
 				return;
 			}
-			logger.atDebug().log("Coordinate of {} rejected: {}", SafeText.of(member.name()), rejected);
+			logger.debug("Coordinate of {} rejected: {}", SafeText.of(member.name()), rejected);
 		}
 		catch (WireException | IllegalArgumentException ex) {
-			logger.atDebug().log("Coordinate of {} rejected: {}", SafeText.of(member.name()), ex.getMessage());
+			logger.debug("Coordinate of {} rejected: {}", SafeText.of(member.name()), ex.getMessage());
 		}
 		this.metrics.increment(ClusterMetrics.Counter.COORDINATES_REJECTED);
 	}

@@ -241,13 +241,8 @@ public final class Members {
 			return;
 		}
 		String tags = LoggedTags.of(entry.tags());
-		logger.atInfo()
-			.addKeyValue("member", SafeText.of(entry.name()))
-			.addKeyValue("address", Addresses.format(entry.address()))
-			.addKeyValue("event", type.serfName())
-			.addKeyValue("tags", tags)
-			.log("Member {} ({}) {}, tags {}", SafeText.of(entry.name()), Addresses.format(entry.address()),
-					words(type), tags);
+		logger.info("Member {} ({}) {}, tags {}", SafeText.of(entry.name()), Addresses.format(entry.address()),
+				words(type), tags);
 	}
 
 	private static String words(MemberChange type) {

@@ -28,7 +28,7 @@ public final class Retention {
 			return this.config.members().reconnectTimeoutOverride().timeout(entry.reapedAfter(usual).toMember(), usual);
 		}
 		catch (RuntimeException ex) {
-			logger.atWarn().setCause(ex).log("The override of the reconnect timeout threw an exception");
+			logger.warn("The override of the reconnect timeout threw an exception", ex);
 			return usual;
 		}
 	}

@@ -103,10 +103,8 @@ public final class TagAnnouncer implements ChannelSupport {
 			}
 		}
 		catch (IllegalArgumentException ex) {
-			logger.atWarn()
-				.addKeyValue("reason", ex.getMessage())
-				.log("There is no room for the tag {}, so other members will not use channels with this one: {}",
-						ChannelSupport.TAG, SafeText.of(ex.getMessage()));
+			logger.warn("There is no room for the tag {}, so other members will not use channels with this one: {}",
+					ChannelSupport.TAG, SafeText.of(ex.getMessage()));
 		}
 	}
 

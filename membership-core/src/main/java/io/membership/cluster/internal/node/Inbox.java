@@ -66,9 +66,7 @@ final class Inbox {
 		}
 		catch (WireException ex) {
 			this.context.metrics().increment(ClusterMetrics.Counter.UNDECODABLE);
-			logger.atDebug()
-				.addKeyValue("reason", ex.getMessage())
-				.log("A message cannot be decoded: {}", ex.getMessage());
+			logger.debug("A message cannot be decoded: {}", ex.getMessage());
 		}
 	}
 

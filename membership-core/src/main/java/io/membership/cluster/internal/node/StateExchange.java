@@ -105,9 +105,7 @@ final class StateExchange {
 		}
 		catch (WireException ex) {
 			this.metrics.increment(ClusterMetrics.Counter.UNDECODABLE);
-			logger.atWarn()
-				.addKeyValue("reason", ex.getMessage())
-				.log("A state cannot be decoded: {}", ex.getMessage());
+			logger.warn("A state cannot be decoded: {}", ex.getMessage());
 			return;
 		}
 		adopt(this.clocks.member(), remote.ltime());

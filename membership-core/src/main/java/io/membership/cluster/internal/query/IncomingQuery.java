@@ -70,7 +70,6 @@ public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 		// logs the first, second, fourth and so on, which keeps a flood out of the log
 		long skipped = this.context.metrics().count(ClusterMetrics.Counter.QUERIES_SKIPPED);
 		logger.atLevel((Long.bitCount(skipped) == 1) ? Level.WARN : Level.DEBUG)
-			.addKeyValue("skipped", skipped)
 			.log("{} is skipped because {} ({} skipped so far)", this, reason, skipped);
 	}
 

@@ -105,18 +105,14 @@ public final class NameConflicts {
 				return;
 			}
 			this.deciding = false;
-			logger.atInfo()
-				.addKeyValue("other", Addresses.format(other.address()))
-				.log("The cluster still knows this member at {}, where no node answers to its name; this member "
-						+ "keeps the name", Addresses.format(other.address()));
+			logger.info("The cluster still knows this member at {}, where no node answers to its name; this member "
+					+ "keeps the name", Addresses.format(other.address()));
 		});
 	}
 
 	private void vote(InetSocketAddress other) {
 		this.warns = this.warnings.tryAcquire(this.context.now());
 		logger.atLevel(this.warns ? Level.WARN : Level.DEBUG)
-			.addKeyValue("member", SafeText.of(this.context.name()))
-			.addKeyValue("other", Addresses.format(other))
 			.log("The node at {} uses the name of this member, {}; asking the cluster which of the two it knows",
 					Addresses.format(other), SafeText.of(this.context.name()));
 		QueryRequest request = QueryRequest.of(QueryRequest.INTERNAL_PREFIX + QUERY,
@@ -151,14 +147,11 @@ public final class NameConflicts {
 				}
 			}
 			catch (WireException ex) {
-				logger.atDebug().log("Vote of {} cannot be decoded", SafeText.of(answer.from()));
+				logger.debug("Vote of {} cannot be decoded", SafeText.of(answer.from()));
 			}
 		}
 		boolean lost = votes > 0 && forThisMember < votes / 2 + 1;
 		logger.atLevel((lost || this.warns) ? Level.WARN : Level.DEBUG)
-			.addKeyValue("other", Addresses.format(other))
-			.addKeyValue("votes", votes)
-			.addKeyValue("forThisMember", forThisMember)
 			.log(lost
 					? "Most of the cluster knows the node at {} by the name of this member; this member steps back "
 							+ "({} of {} votes for it)"
@@ -184,7 +177,7 @@ public final class NameConflicts {
 		query.respond(SerfCodec.encode(new SerfMessage.ConflictResponse((known != null) ? toRecord(known) : null)))
 			.whenComplete((ok, failure) -> {
 				if (failure != null) {
-					logger.atDebug().log("No vote: {}", failure.getMessage());
+					logger.debug("No vote: {}", failure.getMessage());
 				}
 			});
 	}

@@ -88,10 +88,8 @@ public final class NameRetreat {
 		else if (this.lifecycle.change(LifecycleState.NAME_LOST, LifecycleState.ALIVE)) {
 			this.returnedNanos = this.context.now();
 			this.gossip.detach(false);
-			logger.atInfo()
-				.addKeyValue("other", winner)
-				.log("No node at {} answers to the name of this member any more; this member returns to the cluster",
-						Addresses.format(winner));
+			logger.info("No node at {} answers to the name of this member any more; this member returns to the cluster",
+					Addresses.format(winner));
 			this.join.accept(others());
 		}
 	}

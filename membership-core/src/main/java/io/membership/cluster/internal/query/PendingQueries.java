@@ -54,7 +54,7 @@ public final class PendingQueries {
 	public void receive(SerfMessage.QueryResponse response) {
 		OutgoingQuery query = this.pending.get(response.id());
 		if (query == null) {
-			logger.atTrace().log("Answer of {} to a query that is not pending", SafeText.of(response.from()));
+			logger.trace("Answer of {} to a query that is not pending", SafeText.of(response.from()));
 		}
 		else {
 			query.received(response);

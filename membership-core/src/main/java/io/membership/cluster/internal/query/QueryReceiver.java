@@ -155,7 +155,7 @@ public final class QueryReceiver {
 			handler.asked(incoming);
 		}
 		else {
-			logger.atDebug().log("Unknown internal query {} ignored", SafeText.of(query.name()));
+			logger.debug("Unknown internal query {} ignored", SafeText.of(query.name()));
 		}
 	}
 

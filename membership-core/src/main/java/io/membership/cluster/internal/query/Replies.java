@@ -155,11 +155,9 @@ public final class Replies {
 	 */
 	void tooLarge(SerfMessage.Query query, String reason, String property) {
 		if (this.warnings.tryAcquire(this.context.now())) {
-			logger.atWarn()
-				.addKeyValue("query", SafeText.of(query.name()))
-				.addKeyValue("reason", reason)
-				.log("The answer to the query '{}' is not sent: {}. Answer with less, or raise membership.queries.{}",
-						SafeText.of(query.name()), reason, property);
+			logger.warn(
+					"The answer to the query '{}' is not sent: {}. Answer with less, or raise membership.queries.{}",
+					SafeText.of(query.name()), reason, property);
 		}
 		refuse(query, reason);
 	}
@@ -179,7 +177,7 @@ public final class Replies {
 		this.context.metrics().increment(ClusterMetrics.Counter.REPLIES_REFUSED);
 		String why = "The answer to query '" + SafeText.of(query.name()) + "' of '" + SafeText.of(query.sourceNode())
 				+ "' is not sent: the address in the query is invalid";
-		logger.atDebug().log("{}", why);
+		logger.debug("{}", why);
 		return new IOException(why);
 	}
 
@@ -192,7 +190,7 @@ public final class Replies {
 		byte[] wrapped = SerfCodec.encode(new SerfMessage.Relay(address.getAddress().getAddress(), address.getPort(),
 				"", query.sourceNode(), encoded));
 		if (wrapped.length > this.context.config().queries().responseSizeLimit()) {
-			logger.atDebug().log("An answer of {} bytes is too large to be relayed", encoded.length);
+			logger.debug("An answer of {} bytes is too large to be relayed", encoded.length);
 			return;
 		}
 		for (Member helper : helpers(factor, query.sourceNode())) {

@@ -109,11 +109,8 @@ public final class Diagnoser {
 
 	private void warnOfNoProbe(Diagnosis diagnosis) {
 		if (!diagnosis.findings().isEmpty() && this.context.metrics().messagesReceived(MessageType.PING) == 0) {
-			logger.atWarn()
-				.addKeyValue("member", diagnosis.self().name())
-				.addKeyValue("findings", diagnosis.findings().size())
-				.log("Member {} has reached a cluster, but no other member has contacted it since.{}",
-						diagnosis.self().name(), list(diagnosis));
+			logger.warn("Member {} has reached a cluster, but no other member has contacted it since.{}",
+					diagnosis.self().name(), list(diagnosis));
 		}
 	}
 
@@ -188,12 +185,9 @@ public final class Diagnoser {
 					.anyMatch((finding) -> finding.problem().equals(Findings.ONLY_SELF.problem()))) {
 			return;
 		}
-		logger.atWarn()
-			.addKeyValue("member", diagnosis.self().name())
-			.addKeyValue("findings", diagnosis.findings().size())
-			.log("Member {} has reached no other member within {} s. It advertises the address {} ({}).{}",
-					diagnosis.self().name(), PATIENCE.toSeconds(), diagnosis.self().advertised(),
-					diagnosis.self().reason(), list(diagnosis));
+		logger.warn("Member {} has reached no other member within {} s. It advertises the address {} ({}).{}",
+				diagnosis.self().name(), PATIENCE.toSeconds(), diagnosis.self().advertised(), diagnosis.self().reason(),
+				list(diagnosis));
 	}
 
 	/** Returns whether an address is reachable only from this machine. */

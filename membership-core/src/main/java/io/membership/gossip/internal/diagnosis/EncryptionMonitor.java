@@ -60,16 +60,16 @@ public final class EncryptionMonitor {
 		long estimate = keyring.encryptions() * this.table.clusterSize();
 		if (estimate >= this.warnAt && (remind || !this.warned)) {
 			this.warned = true;
-			logger.atWarn()
-				.addKeyValue("estimatedMessages", estimate)
-				.log("The primary encryption key has been used for very many messages; rotate it");
+			logger.warn(
+					"The primary encryption key has been used for very many messages; rotate it (about {} messages)",
+					estimate);
 		}
 		if (remind && !keyring.isEmpty()
 				&& !(config.encryption().verifyIncoming() && config.encryption().verifyOutgoing())) {
-			logger.atWarn()
-				.addKeyValue("verifyIncoming", config.encryption().verifyIncoming())
-				.addKeyValue("verifyOutgoing", config.encryption().verifyOutgoing())
-				.log("Plaintext is still allowed although there is a key; end the transition to encryption");
+			logger.warn(
+					"Plaintext is still allowed although there is a key; end the transition to encryption "
+							+ "(verify-incoming: {}, verify-outgoing: {})",
+					config.encryption().verifyIncoming(), config.encryption().verifyOutgoing());
 		}
 	}
 

@@ -201,7 +201,7 @@ public final class GossipCore {
 						this.transports.bind(transportOptions(before.transport.boundAddress().getPort())));
 			}
 			catch (IOException ex) {
-				logger.atDebug().setCause(ex).log("The port of the previous run is taken, using another one");
+				logger.debug("The port of the previous run is taken, using another one", ex);
 			}
 		}
 		return new DetachableTransport(this.transports.bind(transportOptions(port)));
@@ -231,14 +231,8 @@ public final class GossipCore {
 		transport.runtime().execute(() -> begin(started, provided));
 		transport.start(started.inbound);
 		warnIfPlaintext(local);
-		logger.atInfo()
-			.addKeyValue("member", this.config.name())
-			.addKeyValue("bound", Addresses.format(transport.boundAddress()))
-			.addKeyValue("advertised", Addresses.format(local.advertised()))
-			.addKeyValue("reason", local.reason())
-			.addKeyValue("encrypted", this.config.isEncrypted())
-			.log("Cluster member {} started at {} ({})", this.config.name(), Addresses.format(local.advertised()),
-					local.reason());
+		logger.info("Cluster member {} started at {} ({})", this.config.name(), Addresses.format(local.advertised()),
+				local.reason());
 	}
 
 	/** Each run has a new budget, which is first charged with the inherited state. */
@@ -322,9 +316,7 @@ public final class GossipCore {
 				transport.runtime().execute(() -> stopping.extension.stop());
 				return transport.close();
 			}).whenComplete((ok, failure) -> {
-				logger.atInfo()
-					.addKeyValue("member", this.config.name())
-					.log("Cluster member {} stopped", this.config.name());
+				logger.info("Cluster member {} stopped", this.config.name());
 				this.layerCalls.close();
 				this.applicationCalls.close();
 				this.run.compareAndSet(current, null);
@@ -389,11 +381,8 @@ public final class GossipCore {
 
 	private void warnIfPlaintext(LocalAddress local) {
 		if (!this.config.isEncrypted() && isReachable(local)) {
-			logger.atWarn()
-				.addKeyValue("member", this.config.name())
-				.addKeyValue("address", Addresses.format(local.advertised()))
-				.log("Gossip is not encrypted: every host that reaches this port can read and forge the membership. "
-						+ "Set membership.encryption.keys, or bind to a loopback address");
+			logger.warn("Gossip is not encrypted: every host that reaches this port can read and forge the membership. "
+					+ "Set membership.encryption.keys, or bind to a loopback address");
 		}
 	}
 

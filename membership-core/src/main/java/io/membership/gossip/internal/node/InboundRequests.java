@@ -100,10 +100,7 @@ final class InboundRequests {
 			finally {
 				request.handled();
 			}
-			logger.atTrace()
-				.addKeyValue("from", Addresses.format(from))
-				.addKeyValue("type", message.type())
-				.log("Request");
+			logger.trace("Request from {}: {}", Addresses.format(from), message.type());
 		});
 	}
 

@@ -3,8 +3,6 @@ package io.membership.gossip.internal.probe;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 
-import io.membership.Addresses;
-import io.membership.SafeText;
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
 import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.Pinger;
@@ -186,13 +184,9 @@ public final class ProbeRound {
 		if (!this.target.isUdpWarningDue(this.context)) {
 			return;
 		}
-		logger.atWarn()
-			.addKeyValue("member", SafeText.of(this.target.name))
-			.addKeyValue("address", Addresses.format(this.target.address()))
-			.log((this.context.config().transport().packetProtocol() == PacketProtocol.TCP)
-					? "Member {} answers on a new connection but not on the open ones; check for firewalls that drop connections"
-					: "Member {} answers by TCP but not by UDP; check the network's rules for UDP",
-					this.target.describe());
+		logger.warn((this.context.config().transport().packetProtocol() == PacketProtocol.TCP)
+				? "Member {} answers on a new connection but not on the open ones; check for firewalls that drop connections"
+				: "Member {} answers by TCP but not by UDP; check the network's rules for UDP", this.target.describe());
 	}
 
 	private void end(ProbeOutcome outcome) {

@@ -1,6 +1,5 @@
 package io.membership.gossip.internal.probe;
 
-import io.membership.SafeText;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.state.Awareness;
 import io.membership.gossip.internal.state.StateMachine;
@@ -108,10 +107,8 @@ public final class SuspicionPolicy {
 	private void doubt(NodeRecord target) {
 		this.awareness.toWorst();
 		this.context.metrics().increment(Counter.ACCUSATION_BRAKES);
-		logger.atWarn()
-			.addKeyValue("member", SafeText.of(target.name))
-			.log("Too many members do not answer, the latest is {}; assuming a local fault and "
-					+ "suspending further suspicions", target.describe());
+		logger.warn("Too many members do not answer, the latest is {}; assuming a local fault and "
+				+ "suspending further suspicions", target.describe());
 	}
 
 }

@@ -95,7 +95,7 @@ public final class SuppliedBroadcasts {
 		catch (Exception | StackOverflowError | AssertionError | LinkageError ex) {
 			this.context.metrics().listeners().failed(ex);
 			if (this.warnings.tryAcquire(this.context.now())) {
-				logger.atWarn().setCause(ex).log("A delegate has thrown an exception instead of providing broadcasts");
+				logger.warn("A delegate has thrown an exception instead of providing broadcasts", ex);
 			}
 		}
 		return provided;
@@ -107,11 +107,9 @@ public final class SuppliedBroadcasts {
 		}
 		this.context.metrics().increment(Counter.BROADCASTS_DROPPED);
 		if (this.warnings.tryAcquire(this.context.now())) {
-			logger.atWarn()
-				.addKeyValue("bytes", message.length)
-				.addKeyValue("limit", this.limit - OVERHEAD)
-				.log("A delegate has provided a broadcast of {} bytes, but a packet has room for {}; send it reliably",
-						message.length, this.limit - OVERHEAD);
+			logger.warn(
+					"A delegate has provided a broadcast of {} bytes, but a packet has room for {}; send it reliably",
+					message.length, this.limit - OVERHEAD);
 		}
 		return false;
 	}

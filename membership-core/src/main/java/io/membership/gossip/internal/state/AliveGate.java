@@ -152,7 +152,7 @@ public final class AliveGate {
 				this.state.alive(alive);
 			}
 			else {
-				logger.atDebug().addKeyValue("member", member).addKeyValue("reason", veto).log("Member vetoed");
+				logger.debug("Member {} was vetoed: {}", member, veto);
 			}
 			release(alive.node());
 		});

@@ -7,7 +7,6 @@ import java.util.function.Consumer;
 
 import io.membership.Addresses;
 import io.membership.MemberStatus;
-import io.membership.SafeText;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.StateRepair;
@@ -177,9 +176,6 @@ public final class NameClaims {
 				dispute.conflictWarnings = new RateLimit(WARN_INTERVAL);
 			}
 			logger.atLevel(dispute.conflictWarnings.tryAcquire(now) ? Level.WARN : Level.DEBUG)
-				.addKeyValue("member", SafeText.of(node.name))
-				.addKeyValue("address", Addresses.format(node.address()))
-				.addKeyValue("other", Addresses.format(address))
 				.log("Another node at {} claims the name of member {}; the known member is kept. Give each member a "
 						+ "unique membership.node-name", Addresses.format(address), node.describe());
 			this.delegateDispatcher.reportConflict(node, alive, address);

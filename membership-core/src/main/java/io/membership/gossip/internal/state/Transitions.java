@@ -4,7 +4,6 @@ import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.Arrays;
 
-import io.membership.Addresses;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.SafeText;
@@ -96,16 +95,13 @@ public final class Transitions {
 			publish(node, before, MemberChange.JOINED);
 			this.lost.returned(node.name);
 			if (logger.isEnabledForLevel(this.delegateDispatcher.changeLevel())) {
-				logger.atLevel(this.delegateDispatcher.changeLevel())
-					.addKeyValue("member", SafeText.of(node.name))
-					.addKeyValue("address", Addresses.format(node.address()))
-					.log("Member {} has joined", node.describe());
+				logger.atLevel(this.delegateDispatcher.changeLevel()).log("Member {} has joined", node.describe());
 			}
 			if (!this.local.canSendTo(address)) {
-				logger.atWarn()
-					.addKeyValue("member", SafeText.of(node.name))
-					.log("Member {} has an IPv6 address, but this member is bound to IPv4 and cannot send to it. Remove "
-							+ "membership.bind-address to use both", node.describe());
+				logger.warn(
+						"Member {} has an IPv6 address, but this member is bound to IPv4 and cannot send to it. Remove "
+								+ "membership.bind-address to use both",
+						node.describe());
 			}
 			return;
 		}
@@ -142,10 +138,8 @@ public final class Transitions {
 		change(node, MemberStatus.SUSPECT, suspect.incarnation());
 		this.suspicions.start(node, suspect.from());
 		publish(node, MemberStatus.ALIVE, MemberChange.SUSPECTED);
-		logger.atDebug()
-			.addKeyValue("member", SafeText.of(node.name))
-			.addKeyValue("from", SafeText.of(suspect.from()))
-			.log("Member {} is suspected to have failed", node.describe());
+		logger.debug("Member {} is suspected to have failed, according to {}", node.describe(),
+				SafeText.of(suspect.from()));
 	}
 
 	/** Marks a node as failed, or as left if it says so itself, and reports that. */
@@ -163,10 +157,6 @@ public final class Transitions {
 		this.table.trimGone();
 		this.claims.gone(node);
 		logger.atLevel(this.delegateDispatcher.changeLevel())
-			.addKeyValue("member", SafeText.of(node.name))
-			.addKeyValue("address", Addresses.format(node.address()))
-			.addKeyValue("from", SafeText.of(dead.from()))
-			.addKeyValue("confirmed", node.state().exited())
 			.log(left ? "Member {} has left" : "Member {} has failed", node.describe());
 	}
 

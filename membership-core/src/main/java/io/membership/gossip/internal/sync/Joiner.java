@@ -242,11 +242,8 @@ public final class Joiner {
 		String text = Addresses.format(address);
 		this.lost.forget(name);
 		this.context.metrics().increment(GossipDrop.ADDRESS_REUSED);
-		logger.atInfo()
-			.addKeyValue("member", SafeText.of(name))
-			.addKeyValue("address", text)
-			.log("Another node now has the address {} of member {}; it is joined only if the seeds lead to it", text,
-					SafeText.of(name));
+		logger.info("Another node now has the address {} of member {}; it is joined only if the seeds lead to it", text,
+				SafeText.of(name));
 		run.failed(address, "member " + SafeText.of(name) + " is no longer at this address", true);
 	}
 
@@ -254,7 +251,7 @@ public final class Joiner {
 		String text = Addresses.format(address);
 		String error = RefusalAdvice.explain(cause, text, this.context.config());
 		remember(address, error);
-		logger.atDebug().addKeyValue("address", text).setCause(cause).log("Join failed");
+		logger.debug("Join failed at {}", text, cause);
 		run.failed(address, error, false);
 	}
 

@@ -112,15 +112,12 @@ public final class LocalState {
 			if (state.length <= MAX_USER_STATE) {
 				return state;
 			}
-			logger.atWarn()
-				.addKeyValue("bytes", state.length)
-				.addKeyValue("limit", MAX_USER_STATE)
-				.log("The application's state has {} bytes, which is more than the {} of a push/pull; {} is sent",
-						state.length, MAX_USER_STATE, fallback());
+			logger.warn("The application's state has {} bytes, which is more than the {} of a push/pull; {} is sent",
+					state.length, MAX_USER_STATE, fallback());
 		}
 		catch (Exception | VirtualMachineError | AssertionError | LinkageError ex) {
 			this.context.metrics().listeners().failed(ex);
-			logger.atWarn().setCause(ex).log("A delegate has thrown an exception; {} is sent", fallback());
+			logger.warn("A delegate has thrown an exception; {} is sent", fallback(), ex);
 		}
 		return null;
 	}

@@ -278,10 +278,7 @@ public final class PushPull {
 			this.context.refusals().told(refusal.reason(), peer, String.valueOf(cause.getMessage()));
 		}
 		else {
-			logger.atWarn()
-				.addKeyValue("peer", peer)
-				.addKeyValue("reason", cause.getMessage())
-				.log("The state of {} was not merged: {}", peer, cause.getMessage());
+			logger.warn("The state of {} was not merged: {}", peer, cause.getMessage());
 		}
 	}
 
@@ -307,10 +304,7 @@ public final class PushPull {
 
 			@Override
 			public void failed(IOException cause) {
-				logger.atDebug()
-					.addKeyValue("address", Addresses.format(address))
-					.addKeyValue("reason", cause.getMessage())
-					.log("Push/pull failed");
+				logger.debug("Push/pull failed with {}: {}", Addresses.format(address), cause.getMessage());
 			}
 
 		});

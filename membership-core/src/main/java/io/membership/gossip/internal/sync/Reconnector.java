@@ -187,11 +187,10 @@ public final class Reconnector {
 		this.joiner.begin(1, (address) -> true, (attempt) -> {
 			this.snapshot.clear();
 			if (attempt.through() != null) {
-				logger.atInfo()
-					.log("Joined the cluster of the snapshot through {}", Addresses.format(attempt.through()));
+				logger.info("Joined the cluster of the snapshot through {}", Addresses.format(attempt.through()));
 			}
 			else if (!this.joins.isClosed()) {
-				logger.atWarn().log("None of the members of the snapshot can be reached");
+				logger.warn("None of the members of the snapshot can be reached");
 			}
 		}).addMembers(this.snapshot).seal();
 	}
@@ -221,25 +220,19 @@ public final class Reconnector {
 		JoinResult result = attempt.result();
 		InetSocketAddress through = attempt.through();
 		if (through != null) {
-			logger.atInfo()
-				.addKeyValue("reached", result.reached())
-				.addKeyValue("failed", result.failures().size())
-				.log("{} through {} ({} of {} seeds reached)", this.joiner.describeJoin(through),
-						Addresses.format(through), result.reached(), result.reached() + result.failures().size());
+			logger.info("{} through {} ({} of {} seeds reached)", this.joiner.describeJoin(through),
+					Addresses.format(through), result.reached(), result.reached() + result.failures().size());
 		}
 		else if (onlySelf && !this.toldAlone) {
 			this.toldAlone = true;
-			logger.atInfo()
-				.log(this.joined ? "The seeds lead only to this member, so it is the first of its cluster"
-						: "The seeds lead to no other member so far, trying again in the background");
+			logger.info(this.joined ? "The seeds lead only to this member, so it is the first of its cluster"
+					: "The seeds lead to no other member so far, trying again in the background");
 		}
 		else if (!onlySelf && !this.warned) {
 			this.warned = true;
 			boolean again = this.context.config().seeds().retry().enabled();
 			// others may still be starting; the diagnosis follows if they are not
-			logger.atLevel(again ? Level.INFO : Level.WARN)
-				.addKeyValue("failed", result.failures().size())
-				.log("No seed was reached yet: {}", attempt.reasons());
+			logger.atLevel(again ? Level.INFO : Level.WARN).log("No seed was reached yet: {}", attempt.reasons());
 		}
 	}
 
@@ -360,9 +353,7 @@ public final class Reconnector {
 				this.context.metrics().increment(Counter.REJOIN_ATTEMPTS);
 			}
 			if (attempt.news()) {
-				logger.atInfo()
-					.addKeyValue("reached", attempt.result().reached())
-					.log("Reached lost parts of the cluster again");
+				logger.info("Reached lost parts of the cluster again");
 			}
 			done.accept(attempt);
 		});

@@ -16,10 +16,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.membership.Addresses;
 import io.membership.SafeText;
 import io.membership.gossip.JoinAddress;
@@ -27,6 +23,9 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.SeedProvider;
 import io.membership.runtime.Futures;
 import io.membership.runtime.LimitedExecutor;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Resolves seeds to socket addresses for joins, for the diagnosis and for the choice of
@@ -100,7 +99,7 @@ public final class SeedResolver {
 			return new Lookup(seed, address.resolve(this.resolver), null);
 		}
 		catch (UnknownHostException | RuntimeException ex) {
-			logger.atDebug().setCause(ex).log("A seed cannot be resolved");
+			logger.debug("A seed cannot be resolved", ex);
 			return new Lookup(seed, List.of(), "the host name is unknown");
 		}
 	}

@@ -167,7 +167,7 @@ public final class SeedSource {
 		catch (Throwable ex) {
 			said.clear();
 			problem = String.valueOf(ex);
-			logger.atDebug().setCause(ex).log("The seed provider has failed");
+			logger.debug("The seed provider has failed", ex);
 		}
 		return new Said(said, problem);
 	}
@@ -184,7 +184,7 @@ public final class SeedSource {
 		else if (this.warned) {
 			this.warned = false;
 			this.warnings.reset();
-			logger.atInfo().addKeyValue("seeds", said.size()).log("The seed provider answers again");
+			logger.info("The seed provider answers again");
 		}
 		if (this.waiting == null) {
 			this.late = said;
@@ -220,13 +220,11 @@ public final class SeedSource {
 
 	private void warn(String problem) {
 		if (!this.warnings.tryAcquire(this.context.now())) {
-			logger.atDebug().addKeyValue("error", SafeText.of(problem)).log("The seed provider still fails");
+			logger.debug("The seed provider still fails: {}", SafeText.of(problem));
 			return;
 		}
 		this.warned = true;
-		logger.atWarn()
-			.addKeyValue("error", SafeText.of(problem))
-			.log("The seed provider has failed, continuing with the other seeds: {}", SafeText.of(problem));
+		logger.warn("The seed provider has failed, continuing with the other seeds: {}", SafeText.of(problem));
 	}
 
 }

@@ -67,10 +67,8 @@ final class AddressPicker {
 		}
 		InetAddress address = Addresses.literal(text.strip());
 		if (address == null || !isFit(address, ipv4Only) || !this.network.isOwn(address)) {
-			logger.atWarn()
-				.addKeyValue("POD_IP", SafeText.of(text))
-				.log("The environment variable POD_IP is '{}', which is not a usable address of this machine; "
-						+ "ignoring it", SafeText.of(text));
+			logger.warn("The environment variable POD_IP is '{}', which is not a usable address of this machine; "
+					+ "ignoring it", SafeText.of(text));
 			return null;
 		}
 		return choice(address, "POD_IP");
@@ -124,11 +122,9 @@ final class AddressPicker {
 			.filter((address) -> address.isLoopbackAddress() && (!ipv4Only || address instanceof Inet4Address))
 			.min(Comparator.comparingInt(AddressPicker::rank))
 			.orElseGet(InetAddress::getLoopbackAddress);
-		logger.atWarn()
-			.addKeyValue("address", loopback.getHostAddress())
-			.log("This machine has no {}address but loopback: members on other machines cannot reach this one{}",
-					ipv4Only ? "IPv4 " : "",
-					ipv4Only ? ". Remove membership.bind-address, or set it to an address that the others reach" : "");
+		logger.warn("This machine has no {}address but loopback: members on other machines cannot reach this one{}",
+				ipv4Only ? "IPv4 " : "",
+				ipv4Only ? ". Remove membership.bind-address, or set it to an address that the others reach" : "");
 		return choice(loopback, "no other address");
 	}
 

@@ -189,7 +189,7 @@ public final class DelegateDispatcher {
 		}
 		catch (Exception | StackOverflowError | AssertionError | LinkageError ex) {
 			this.context.metrics().listeners().failed(ex);
-			logger.atError().setCause(ex).log("The protocol on top of gossip has failed");
+			logger.error("The protocol on top of gossip has failed", ex);
 		}
 	}
 

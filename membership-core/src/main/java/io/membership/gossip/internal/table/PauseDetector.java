@@ -152,7 +152,6 @@ public final class PauseDetector {
 		this.metrics.stall(length);
 		this.metrics.stalled(true);
 		logger.atLevel((length >= LONG_NANOS) ? Level.INFO : Level.DEBUG)
-			.addKeyValue("durationMs", length / 1_000_000)
 			.log("This member was stalled for {} ms; responses missed during the pause do not cause suspicions",
 					length / 1_000_000);
 	}

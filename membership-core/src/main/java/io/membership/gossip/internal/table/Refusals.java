@@ -78,13 +78,10 @@ public final class Refusals {
 		}
 		Advice advice = RefusalAdvice.of(reason, peer, this.config);
 		if (advice != null) {
-			logger.atWarn()
-				.addKeyValue("peer", peer)
-				.addKeyValue("reason", reason)
-				.log("{}{}", advice, details.isEmpty() ? "" : " (" + details + ")");
+			logger.warn("{}{}", advice, details.isEmpty() ? "" : " (" + details + ")");
 		}
 		else {
-			logger.atDebug().addKeyValue("peer", peer).addKeyValue("reason", reason).log("Dropped traffic of {}", peer);
+			logger.debug("Dropped traffic of {}: {}", peer, reason);
 		}
 	}
 

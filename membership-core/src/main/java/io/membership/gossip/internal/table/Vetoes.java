@@ -44,7 +44,7 @@ public final class Vetoes {
 		}
 		catch (Exception | StackOverflowError | AssertionError | LinkageError ex) {
 			this.context.metrics().listeners().failed(ex);
-			logger.atWarn().setCause(ex).log("A delegate has thrown an exception, which counts as a veto");
+			logger.warn("A delegate has thrown an exception, which counts as a veto", ex);
 			return "the delegate failed: " + ex.getClass().getName();
 		}
 	}

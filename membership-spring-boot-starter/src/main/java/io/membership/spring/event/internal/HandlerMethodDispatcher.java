@@ -181,11 +181,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 
 	private static void failed(HandlerMethod method, Cluster cluster, String name, Throwable failure) {
 		cluster.metrics().listeners().failed(failure);
-		logger.atWarn()
-			.setCause(failure)
-			.addKeyValue("method", method)
-			.addKeyValue("name", SafeText.of(name))
-			.log("{} has failed for '{}'", method, SafeText.of(name));
+		logger.warn("{} has failed for '{}'", method, SafeText.of(name), failure);
 	}
 
 }

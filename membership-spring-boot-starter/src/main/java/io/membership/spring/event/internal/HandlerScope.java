@@ -13,7 +13,7 @@ import org.slf4j.MDC;
 public record HandlerScope(Cluster cluster) {
 
 	/** Key of the member's name in the logging context. */
-	static final String MEMBER = "member";
+	static final String MEMBER = "membership.member";
 
 	/** Runs a handler with the entry set. */
 	public void run(Runnable handler) {

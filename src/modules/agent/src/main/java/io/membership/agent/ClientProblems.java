@@ -44,8 +44,6 @@ final class ClientProblems {
 		boolean warn = limit.tryAcquire(System.nanoTime());
 		long suppressed = warn ? limit.takeSuppressed() : 0;
 		logger.atLevel(warn ? Level.WARN : Level.DEBUG)
-			.addKeyValue("client", Addresses.format(client))
-			.addKeyValue("suppressed", suppressed)
 			.log("RPC client {} {}{}{}", Addresses.format(client), problem,
 					details.isEmpty() ? "" : ": " + SafeText.of(details),
 					(suppressed > 0) ? " (" + suppressed + " more times since the last warning)" : "");

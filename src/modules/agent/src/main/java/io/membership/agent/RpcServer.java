@@ -96,9 +96,7 @@ public final class RpcServer implements AutoCloseable {
 	static RpcServer start(RpcServerConfig config, RpcTarget target, AgentLog log, RpcApplication application)
 			throws IOException {
 		RpcServer server = new RpcServer(new RpcContext(target, log, application, config));
-		logger.atInfo()
-			.addKeyValue("address", Addresses.format(server.address))
-			.log("RPC server is listening on {}", Addresses.format(server.address));
+		logger.info("RPC server is listening on {}", Addresses.format(server.address));
 		return server;
 	}
 

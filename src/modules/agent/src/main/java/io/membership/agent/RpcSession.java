@@ -69,9 +69,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 
 	@Override
 	public void channelActive(ChannelHandlerContext handler) {
-		logger.atDebug()
-			.addKeyValue("client", Addresses.format(this.channel.remoteAddress()))
-			.log("Client has connected");
+		logger.debug("RPC client {} has connected", Addresses.format(this.channel.remoteAddress()));
 		this.authenticationTimer = after(this.limits.authenticationTimeout(),
 				"has not authenticated in time and is disconnected");
 	}
@@ -149,10 +147,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 		}
 		else {
 			if (command.isChange()) {
-				logger.atInfo()
-					.addKeyValue("client", Addresses.format(this.channel.remoteAddress()))
-					.addKeyValue("command", command)
-					.log("RPC client {} runs {}", Addresses.format(this.channel.remoteAddress()), command);
+				logger.info("RPC client {} runs {}", Addresses.format(this.channel.remoteAddress()), command);
 			}
 			answer(seq, execute(command, seq, body));
 		}
@@ -293,15 +288,12 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 		this.requestTimer = cancel(this.requestTimer);
 		this.stallTimer = cancel(this.stallTimer);
 		this.commands.close();
-		logger.atDebug().addKeyValue("client", Addresses.format(this.channel.remoteAddress())).log("Client has gone");
+		logger.debug("RPC client {} has disconnected", Addresses.format(this.channel.remoteAddress()));
 	}
 
 	@Override
 	public void exceptionCaught(ChannelHandlerContext handler, Throwable cause) {
-		logger.atDebug()
-			.addKeyValue("client", Addresses.format(this.channel.remoteAddress()))
-			.setCause(cause)
-			.log("Connection failed");
+		logger.debug("Connection from {} failed", Addresses.format(this.channel.remoteAddress()), cause);
 		this.channel.close();
 	}
 
@@ -309,7 +301,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 	private void refuse(Exception cause) {
 		if (!(cause instanceof WireException)) {
 			this.problems.log(this.channel.remoteAddress(), "has caused an unexpected exception", cause.toString());
-			logger.atDebug().setCause(cause).log("The unexpected exception");
+			logger.debug("The unexpected exception", cause);
 		}
 		disconnect("has sent a request that cannot be evaluated and is disconnected",
 				String.valueOf(cause.getMessage()));
@@ -325,7 +317,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 			this.problems.log(this.channel.remoteAddress(), problem, details);
 		}
 		else {
-			logger.atDebug().log("RPC client {} {}", Addresses.format(this.channel.remoteAddress()), problem);
+			logger.debug("RPC client {} {}", Addresses.format(this.channel.remoteAddress()), problem);
 		}
 		this.channel.close();
 	}

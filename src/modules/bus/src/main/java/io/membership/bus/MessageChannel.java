@@ -133,10 +133,8 @@ public final class MessageChannel {
 		int discarded = this.mailbox.depth();
 		this.mailbox.close();
 		if (discarded > 0) {
-			logger.atWarn()
-				.addKeyValue("count", discarded)
-				.log("Discarded {} received remote events that were still waiting for listeners at shutdown",
-						discarded);
+			logger.warn("Discarded {} received remote events that were still waiting for listeners at shutdown",
+					discarded);
 		}
 		return sent;
 	}

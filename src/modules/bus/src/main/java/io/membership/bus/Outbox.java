@@ -164,9 +164,7 @@ final class Outbox {
 	void abandon() {
 		locked(() -> {
 			if (this.unsent > 0) {
-				logger.atWarn()
-					.addKeyValue("count", this.unsent)
-					.log("{} remote events were not sent because this member has shut down", this.unsent);
+				logger.warn("{} remote events were not sent because this member has shut down", this.unsent);
 			}
 			this.closed = true;
 			this.queue.forEach((message) -> this.backlog.remove(message.length));
@@ -202,9 +200,8 @@ final class Outbox {
 		this.draining = false;
 		if (this.closed) {
 			if (this.isolated > 0) {
-				logger.atWarn()
-					.addKeyValue("count", this.isolated)
-					.log("Shutting down with {} remote events and cache evictions that were published while no other "
+				logger
+					.warn("Shutting down with {} remote events and cache evictions that were published while no other "
 							+ "member was reachable. Other members may miss them", this.isolated);
 			}
 			open.flush(() -> this.runtime.blocking().execute(() -> this.done.complete(null)));

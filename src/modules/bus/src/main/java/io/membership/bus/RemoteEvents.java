@@ -113,10 +113,8 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	@Override
 	protected void endFailed(Throwable failure) {
-		logger.atWarn()
-			.addKeyValue("limit", FLUSH_TIMEOUT)
-			.log("Not all members have acknowledged the last remote events within {}; some may miss them",
-					FLUSH_TIMEOUT);
+		logger.warn("Not all members have acknowledged the last remote events within {}; some may miss them",
+				FLUSH_TIMEOUT);
 	}
 
 	@Override
@@ -214,12 +212,10 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 					});
 		}
 		else if (this.ignored.size() < MAX_IGNORED && this.ignored.add(name)) {
-			logger.atInfo()
-				.addKeyValue("member", SafeText.of(member))
-				.addKeyValue("type", SafeText.of(name))
-				.log("Ignoring remote events of type {} from {}: the type is not in "
-						+ "membership.remote-events.packages or is not annotated with @RemoteEvent", SafeText.of(name),
-						SafeText.of(member));
+			logger.info(
+					"Ignoring remote events of type {} from {}: the type is not in "
+							+ "membership.remote-events.packages or is not annotated with @RemoteEvent",
+					SafeText.of(name), SafeText.of(member));
 		}
 	}
 
@@ -241,9 +237,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 			}
 			MessageChannel open = RemoteEvents.this.channel;
 			if (open == null) {
-				logger.atWarn()
-					.addKeyValue("type", this.type)
-					.log("Remote event of type {} was not sent because this member is not running", this.type);
+				logger.warn("Remote event of type {} was not sent because this member is not running", this.type);
 				return;
 			}
 			try {
@@ -261,19 +255,14 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 				send();
 			}
 			catch (IllegalStateException ex) {
-				logger.atWarn()
-					.setCause(ex)
-					.addKeyValue("type", this.type)
-					.log("Remote event of type {} could not be sent", this.type);
+				logger.warn("Remote event of type {} could not be sent", this.type, ex);
 			}
 		}
 
 		@Override
 		public void inDoubt() {
-			logger.atWarn()
-				.addKeyValue("type", this.type)
-				.log("Remote event of type {} was not sent because the outcome of its transaction is unknown. "
-						+ "The other members report it as lost", this.type);
+			logger.warn("Remote event of type {} was not sent because the outcome of its transaction is unknown. "
+					+ "The other members report it as lost", this.type);
 			MessageChannel open = RemoteEvents.this.channel;
 			if (open != null) {
 				open.skip();
@@ -301,10 +290,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 		@Override
 		public void lost(String member, long count) {
-			logger.atWarn()
-				.addKeyValue("member", SafeText.of(member))
-				.addKeyValue("count", count)
-				.log("Lost {} remote events from '{}'", count, SafeText.of(member));
+			logger.warn("Lost {} remote events from '{}'", count, SafeText.of(member));
 			RemoteEvents.this.context.publishEvent(new RemoteEventsLostEvent(RemoteEvents.this, member, count));
 		}
 

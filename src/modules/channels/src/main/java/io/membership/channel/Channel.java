@@ -114,10 +114,8 @@ final class Channel implements StateChannel, Topic.Listener {
 		}
 		this.metrics.increment(Counter.DEFERRED);
 		if (this.warnings.tryAcquire(this.runtime.nanoTime())) {
-			logger.atWarn()
-				.addKeyValue("channel", name())
-				.log("A change of channel {} was not broadcast because {}; the other members will fetch it over TCP",
-						name(), fits ? "the send queue is full" : "it exceeds 1 MiB");
+			logger.warn("A change of channel {} was not broadcast because {}; the other members will fetch it over TCP",
+					name(), fits ? "the send queue is full" : "it exceeds 1 MiB");
 		}
 		if (!this.resyncPending) {
 			this.resyncPending = true;

@@ -400,10 +400,8 @@ final class ChannelExchange {
 		if (encoded.length > limit) {
 			metrics.increment(Counter.REFUSED);
 			if (this.warnings.tryAcquire(this.runtime.nanoTime())) {
-				logger.atWarn()
-					.addKeyValue("channel", this.channel.name())
-					.log("Missed changes of channel {} cannot be repaired: {} bytes are over the limit of {}",
-							this.channel.name(), encoded.length, limit);
+				logger.warn("Missed changes of channel {} cannot be repaired: {} bytes are over the limit of {}",
+						this.channel.name(), encoded.length, limit);
 			}
 			return;
 		}

@@ -176,9 +176,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 		}
 		catch (WireException ex) {
 			this.open.values().forEach((channel) -> channel.metrics().increment(ChannelMetrics.Counter.REFUSED));
-			logger.atDebug()
-				.addKeyValue("reason", ex.getMessage())
-				.log("A channel message cannot be decoded: {}", ex.getMessage());
+			logger.debug("A channel message cannot be decoded: {}", ex.getMessage());
 		}
 	}
 

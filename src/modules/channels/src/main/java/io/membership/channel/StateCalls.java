@@ -145,10 +145,7 @@ final class StateCalls {
 		}
 		catch (RuntimeException ex) {
 			this.metrics.increment(Counter.STATE_ERRORS);
-			logger.atWarn()
-				.addKeyValue("channel", this.channel)
-				.setCause(ex)
-				.log("The state of channel {} threw an exception", this.channel);
+			logger.warn("The state of channel {} threw an exception", this.channel, ex);
 		}
 	}
 

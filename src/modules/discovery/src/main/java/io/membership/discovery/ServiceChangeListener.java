@@ -95,11 +95,7 @@ public final class ServiceChangeListener
 							method.call((type) -> isService(type) ? event.getCatalog().service(name) : event)));
 		}
 		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
-			logger.atWarn()
-				.setCause(ex)
-				.addKeyValue("method", method)
-				.addKeyValue("service", SafeText.of(name))
-				.log("{} has failed for a change of '{}'", method, SafeText.of(name));
+			logger.warn("{} has failed for a change of '{}'", method, SafeText.of(name), ex);
 		}
 	}
 

@@ -283,9 +283,7 @@ final class Poller {
 		catch (IllegalStateException | ConfigException ex) {
 			if (!this.refused && this.membership.isActive()) {
 				this.refused = true;
-				logger.atWarn()
-					.addKeyValue("reason", ex.getMessage())
-					.log("This member runs no jobs, because it cannot announce them: {}", ex.getMessage());
+				logger.warn("This member runs no jobs, because it cannot announce them: {}", ex.getMessage());
 			}
 		}
 	}
@@ -302,10 +300,7 @@ final class Poller {
 		}
 		else if (status.state() == QuorumState.FORMING && now - this.begin >= REPORT_NANOS) {
 			this.warned = true;
-			logger.atWarn()
-				.addKeyValue("answering", status.answering())
-				.addKeyValue("required", status.required())
-				.log("This member has had no quorum since startup: {}", describe(status));
+			logger.warn("This member has had no quorum since startup: {}", describe(status));
 		}
 	}
 
@@ -316,7 +311,7 @@ final class Poller {
 	/** A member that leaves, and one that has just started, have nothing to report. */
 	private void log(QuorumState before, QuorumStatus status) {
 		if (before == QuorumState.LOST) {
-			logger.atInfo().addKeyValue("answering", status.answering()).log("This member has a quorum again");
+			logger.info("This member has a quorum again");
 		}
 		else if (status.state() == QuorumState.LOST && this.membership.isActive()) {
 			String reason = describe(status);
@@ -324,10 +319,7 @@ final class Poller {
 				reason = this.quorum.wasPaused() ? "it was paused for so long that others may have declared it failed"
 						: "its probes get no responses";
 			}
-			logger.atWarn()
-				.addKeyValue("answering", status.answering())
-				.addKeyValue("required", status.required())
-				.log("This member has lost its quorum: {}", reason);
+			logger.warn("This member has lost its quorum: {}", reason);
 		}
 	}
 

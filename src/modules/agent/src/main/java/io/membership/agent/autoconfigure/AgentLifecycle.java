@@ -121,9 +121,7 @@ public final class AgentLifecycle extends MembershipLifecycle {
 
 		@Override
 		public void left() {
-			logger.atWarn()
-				.addKeyValue("member", AgentLifecycle.this.cluster.config().memberlist().name())
-				.log("The member has left the cluster on request of a client of the RPC server");
+			logger.warn("The member has left the cluster on request of a client of the RPC server");
 			AgentLifecycle.this.afterLeave.run();
 		}
 

@@ -39,11 +39,8 @@ final class Answer {
 	}
 
 	private static void notAnswered(ReceivedQuery query, String script, String reason) {
-		logger.atWarn()
-			.addKeyValue("query", SafeText.of(query.name()))
-			.addKeyValue("script", script)
-			.addKeyValue("reason", SafeText.of(reason))
-			.log("The output of an event handler could not be sent as an answer: {}", SafeText.of(reason));
+		logger.warn("The output of an event handler could not be sent as an answer: {} (query {}, handler {})",
+				SafeText.of(reason), SafeText.of(query.name()), script);
 	}
 
 }

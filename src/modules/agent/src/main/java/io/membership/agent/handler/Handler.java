@@ -132,7 +132,7 @@ final class Handler {
 			this.threads.execute(() -> take(turn));
 		}
 		catch (RejectedExecutionException ex) {
-			logger.atTrace().log("Event handlers are closed");
+			logger.trace("Event handlers are closed");
 		}
 	}
 
@@ -153,10 +153,7 @@ final class Handler {
 	}
 
 	private void run(Invocation invocation) throws InterruptedException {
-		logger.atDebug()
-			.addKeyValue("event", SafeText.of(invocation.label()))
-			.addKeyValue("script", this.spec.script())
-			.log("Running the event handler {} for {}", this.spec.script(), SafeText.of(invocation.label()));
+		logger.debug("Running the event handler {} for {}", this.spec.script(), SafeText.of(invocation.label()));
 		ProgramRun started;
 		try {
 			started = ProgramRun.start(this.command, this.environment.with(invocation.environment()));
@@ -214,14 +211,10 @@ final class Handler {
 	private void log(List<String> lines) {
 		int skipped = Math.max(0, lines.size() - MAX_LINES);
 		if (skipped > 0) {
-			logger.atDebug()
-				.addKeyValue("script", this.spec.script())
-				.log("Event handler wrote {} lines before these", skipped);
+			logger.debug("Event handler wrote {} lines before these", skipped);
 		}
 		for (String line : lines.subList(skipped, lines.size())) {
-			logger.atDebug()
-				.addKeyValue("script", this.spec.script())
-				.log("Event handler wrote: {}", SafeText.of(line));
+			logger.debug("Event handler wrote: {} ({})", SafeText.of(line), this.spec.script());
 		}
 	}
 

@@ -14,11 +14,7 @@ final class LogLimiter {
 
 	void log(Logger logger, String message, String script, String reason) {
 		boolean warn = this.warnings.tryAcquire(System.nanoTime());
-		logger.atLevel(warn ? Level.WARN : Level.DEBUG)
-			.addKeyValue("script", script)
-			.addKeyValue("reason", SafeText.of(reason))
-			.addKeyValue("suppressed", warn ? this.warnings.takeSuppressed() : 0)
-			.log("{}: {}: {}", message, script, SafeText.of(reason));
+		logger.atLevel(warn ? Level.WARN : Level.DEBUG).log("{}: {}: {}", message, script, SafeText.of(reason));
 	}
 
 }

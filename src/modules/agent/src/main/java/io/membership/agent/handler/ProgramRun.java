@@ -83,7 +83,7 @@ final class ProgramRun {
 		}
 		catch (IOException ex) {
 			// as after a kill: its pipes are closed
-			logger.atDebug().setCause(ex).log("Reading the output of an event handler failed");
+			logger.debug("Reading the output of an event handler failed", ex);
 			kill();
 		}
 		catch (InterruptedException ex) {
@@ -120,7 +120,7 @@ final class ProgramRun {
 		}
 		catch (IOException ex) {
 			// a program may ignore its input
-			logger.atTrace().setCause(ex).log("An event handler did not read its input");
+			logger.trace("An event handler did not read its input", ex);
 		}
 	}
 

@@ -140,7 +140,7 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 			this.thread.scheduleWithFixedDelay(() -> look(found, told), 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (RejectedExecutionException ex) {
-			logger.atDebug().log("Discovery is closed");
+			logger.debug("Discovery is closed");
 		}
 	}
 
@@ -175,7 +175,7 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 		this.thread.shutdown();
 		try {
 			if (!this.thread.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-				logger.atDebug().log("Withdrawing the multicast DNS announcement takes long, not waiting for it");
+				logger.debug("Withdrawing the multicast DNS announcement takes long, not waiting for it");
 			}
 		}
 		catch (InterruptedException ex) {
@@ -216,10 +216,7 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 		try {
 			this.announcement = MdnsAnnouncement.start(this.cluster, who.name(), who.advertised(),
 					(this.interfaceName != null) ? named(this.interfaceName) : null);
-			logger.atInfo()
-				.addKeyValue("service", this.service)
-				.addKeyValue("address", Addresses.format(who.advertised()))
-				.log("Announcing this member by multicast DNS as {}", this.service);
+			logger.info("Announcing this member by multicast DNS as {}", this.service);
 		}
 		catch (Exception | LinkageError ex) {
 			warn("This member could not be announced by multicast DNS", ex);
@@ -234,7 +231,7 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 				current.close();
 			}
 			catch (IOException ex) {
-				logger.atDebug().setCause(ex).log("The multicast DNS announcement could not be withdrawn");
+				logger.debug("The multicast DNS announcement could not be withdrawn", ex);
 			}
 			this.announcement = null;
 		}
@@ -245,15 +242,13 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 			this.thread.execute(task);
 		}
 		catch (RejectedExecutionException ex) {
-			logger.atTrace().log("Discovery is closed");
+			logger.trace("Discovery is closed");
 		}
 	}
 
 	/** On the thread. */
 	private void warn(String message, Throwable cause) {
 		logger.atLevel(this.warned ? Level.DEBUG : Level.WARN)
-			.addKeyValue("service", this.service)
-			.addKeyValue("error", SafeText.of(String.valueOf(cause.getMessage())))
 			.log("{}: {}", message, SafeText.of(String.valueOf(cause.getMessage())));
 		this.warned = true;
 	}

@@ -100,11 +100,8 @@ final class MdnsLookup {
 					sent = true;
 				}
 				catch (IOException ex) {
-					logger.atDebug()
-						.addKeyValue("interface", each.getName())
-						.addKeyValue("group", group)
-						.addKeyValue("error", ex.getMessage())
-						.log("A multicast question could not be sent");
+					logger.debug("A multicast question could not be sent on {} to {}: {}", each.getName(), group,
+							ex.getMessage());
 					failure = ex;
 				}
 			}

@@ -46,11 +46,11 @@ public final class MembershipDisabledRemoteEventsAutoConfiguration {
 				.getClass();
 			if (type.isAnnotationPresent(RemoteEvent.class) && !(event instanceof ReceivedRemoteEvent)
 					&& this.logged.add(type)) {
-				logger.atWarn()
-					.addKeyValue("type", type.getName())
-					.log("Remote events of type {} reach only the listeners of this application. To send them to other "
-							+ "members, set membership.remote-events.enabled=true, which requires "
-							+ "membership.enabled=true and membership.protocol=serf", type.getName());
+				logger.warn(
+						"Remote events of type {} reach only the listeners of this application. To send them to other "
+								+ "members, set membership.remote-events.enabled=true, which requires "
+								+ "membership.enabled=true and membership.protocol=serf",
+						type.getName());
 			}
 		}
 

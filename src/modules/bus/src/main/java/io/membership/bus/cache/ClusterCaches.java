@@ -206,7 +206,6 @@ public final class ClusterCaches implements ApplicationListener<ApplicationEvent
 		String problem = SafeText.of(String.valueOf(cause.getMessage()));
 		boolean first = this.warnings.size() < MAX_WARNINGS && this.warnings.add(cache + " " + problem);
 		logger.atLevel(first ? Level.WARN : Level.DEBUG)
-			.addKeyValue("cache", cache)
 			.log("Clearing the whole cache '{}' on {} instead of evicting one key: {}", cache, where, problem);
 	}
 

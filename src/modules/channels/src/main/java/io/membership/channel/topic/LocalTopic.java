@@ -91,10 +91,9 @@ final class LocalTopic implements Topic {
 		}
 		this.peers.metrics.add(TopicMetrics.Counter.REFUSED, 1);
 		if (this.warnings.tryAcquire(this.peers.now())) {
-			logger.atWarn()
-				.addKeyValue("topic", this.name)
-				.log("Refusing messages on topic {}: {} bytes are waiting for slower members. Wait for earlier messages to complete before sending more",
-						this.name, this.queue.limit());
+			logger.warn(
+					"Refusing messages on topic {}: {} bytes are waiting for slower members. Wait for earlier messages to complete before sending more",
+					this.name, this.queue.limit());
 		}
 		return false;
 	}
@@ -134,12 +133,9 @@ final class LocalTopic implements Topic {
 		if (this.kind != Kind.STATE) {
 			this.peers.metrics.add(TopicMetrics.Counter.LOST, count);
 			if (this.lossWarnings.tryAcquire(this.peers.now())) {
-				logger.atWarn()
-					.addKeyValue("topic", this.name)
-					.addKeyValue("member", SafeText.of(sender))
-					.addKeyValue("count", count)
-					.log("Lost {} messages from member '{}' on topic {}: this member was unreachable or too slow, or the sender crashed",
-							count, SafeText.of(sender), this.name);
+				logger.warn(
+						"Lost {} messages from member '{}' on topic {}: this member was unreachable or too slow, or the sender crashed",
+						count, SafeText.of(sender), this.name);
 			}
 		}
 		this.listener.lost(sender, count);
@@ -153,11 +149,9 @@ final class LocalTopic implements Topic {
 		long count = this.queue.size() + this.buffer.end().messages() - this.buffer.positionOf(stable).messages();
 		if (count > 0) {
 			this.peers.metrics.add(TopicMetrics.Counter.ABANDONED, count);
-			logger.atWarn()
-				.addKeyValue("topic", this.name)
-				.addKeyValue("count", count)
-				.log("Stopping before all members have acknowledged {} messages on topic {}. Leave the cluster before shutting down",
-						count, this.name);
+			logger.warn(
+					"Stopping before all members have acknowledged {} messages on topic {}. Leave the cluster before shutting down",
+					count, this.name);
 		}
 	}
 

@@ -89,7 +89,8 @@ class OnServiceChangeTests {
 
 		@OnServiceChange("shop")
 		void changed(CatalogService service, ServiceEvent event) {
-			this.calls.add(event.getServiceName() + " has " + service.instances().size() + " on " + MDC.get("member"));
+			this.calls.add(event.getServiceName() + " has " + service.instances().size() + " on "
+					+ MDC.get("membership.member"));
 		}
 
 	}

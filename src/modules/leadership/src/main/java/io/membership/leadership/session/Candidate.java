@@ -161,7 +161,7 @@ final class Candidate {
 
 	private void lead(Term current) {
 		long token = current.lock().token();
-		logger.atInfo().addKeyValue("token", token).log("This member leads '{}'", this.role);
+		logger.info("This member leads '{}' with fencing token {}", this.role, token);
 		CompletableFuture<Boolean> started = new CompletableFuture<>();
 		Future<?> starting = submit(this.work, current, () -> {
 			this.listener.start(this.role);
@@ -200,7 +200,6 @@ final class Candidate {
 			logger.warn("Calls for '{}' have not returned within {}, so they are interrupted", this.role, timeout);
 		}
 		logger.atLevel(lost ? Level.WARN : Level.INFO)
-			.addKeyValue("token", current.lock().token())
 			.log(lost ? "This member does not lead '{}' any more, because its lease is over"
 					: "This member gives up '{}'", this.role);
 	}

@@ -246,10 +246,7 @@ public final class BackendSync implements SyncTarget {
 	private void warn(String what, Throwable failure) {
 		Throwable reason = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
 				: failure;
-		logger.atWarn()
-			.addKeyValue("catalog", this.name)
-			.addKeyValue("reason", reason.toString())
-			.log("Could not sync {} to catalog '{}', retrying later: {}", what, this.name, reason.toString());
+		logger.warn("Could not sync {} to catalog '{}', retrying later: {}", what, this.name, reason.toString());
 	}
 
 	/** Calls the backend with a timeout. */

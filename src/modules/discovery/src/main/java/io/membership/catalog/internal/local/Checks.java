@@ -112,10 +112,8 @@ public final class Checks {
 				reap(service, nanos, since, now);
 				return;
 			}
-			logger.atWarn()
-				.addKeyValue("service", SafeText.of(service.id()))
-				.log("Deregistered service '{}': a check was critical for {}", SafeText.of(service.id()),
-						service.rules().deregisterAfter());
+			logger.warn("Deregistered service '{}': a check was critical for {}", SafeText.of(service.id()),
+					service.rules().deregisterAfter());
 			this.services.deregister(service.id());
 		});
 	}

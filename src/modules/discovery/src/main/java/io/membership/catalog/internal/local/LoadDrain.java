@@ -144,10 +144,8 @@ public final class LoadDrain implements ImposedChecks {
 		this.strain = Math.max(0, Math.min(after, this.strain + (unhealthy ? counted : -counted)));
 		if (!this.overloaded && this.strain == after) {
 			this.overloaded = true;
-			logger.atWarn()
-				.addKeyValue("healthScore", this.healthScore.getAsInt())
-				.log("This member is overloaded: traffic is shifted to other instances of its services until it "
-						+ "recovers");
+			logger.warn("This member is overloaded: traffic is shifted to other instances of its services until it "
+					+ "recovers");
 		}
 		else if (this.overloaded && this.strain == 0) {
 			this.overloaded = false;

@@ -58,10 +58,9 @@ public final class MaintenanceFile {
 						found.put(scope, parse(properties.getProperty(scope)));
 					}
 					catch (IllegalArgumentException | ArrayIndexOutOfBoundsException ex) {
-						logger.atWarn()
-							.addKeyValue("path", this)
-							.log("A service may be back in rotation too early: entry '{}' of the maintenance file {} is damaged",
-									SafeText.of(scope), this);
+						logger.warn(
+								"A service may be back in rotation too early: entry '{}' of the maintenance file {} is damaged",
+								SafeText.of(scope), this);
 					}
 				}
 			}
@@ -84,10 +83,8 @@ public final class MaintenanceFile {
 	}
 
 	private void unusable(String reason) {
-		logger.atWarn()
-			.addKeyValue("path", this)
-			.log("Services may be back in rotation too early: the maintenance file {} cannot be read, because {}", this,
-					reason);
+		logger.warn("Services may be back in rotation too early: the maintenance file {} cannot be read, because {}",
+				this, reason);
 	}
 
 	/** Replaces the file. */

@@ -55,10 +55,8 @@ final class CatalogOverflow {
 	void report(String problem) {
 		this.counters.accept(Counter.UPDATES_OVER_LIMIT);
 		if (this.warnings.tryAcquire(this.runtime.nanoTime())) {
-			logger.atWarn()
-				.addKeyValue("reason", problem)
-				.log("Services are missing in this member's catalog: {}. Publish fewer services, or raise that "
-						+ "limit on all members", problem);
+			logger.warn("Services are missing in this member's catalog: {}. Publish fewer services, or raise that "
+					+ "limit on all members", problem);
 		}
 	}
 

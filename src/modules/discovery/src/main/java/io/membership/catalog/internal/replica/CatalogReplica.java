@@ -169,9 +169,7 @@ public final class CatalogReplica implements ReplicatedState {
 			return;
 		}
 		this.counters.accept(Counter.UPDATES_MALFORMED);
-		logger.atDebug()
-			.addKeyValue("reason", problem.getMessage())
-			.log("Rejected a catalog update: {}", problem.getMessage());
+		logger.debug("Rejected a catalog update: {}", problem.getMessage());
 	}
 
 	private void merge(OwnerUpdate update, boolean single) {
@@ -244,9 +242,7 @@ public final class CatalogReplica implements ReplicatedState {
 			return;
 		}
 		this.counters.accept(Counter.OWN_SUPERSEDED);
-		logger.atInfo()
-			.addKeyValue("member", SafeText.of(this.self))
-			.log("Other members hold services from an earlier run of this member; publishing the current ones");
+		logger.info("Other members hold services from an earlier run of this member; publishing the current ones");
 		this.own.supersede(update.epoch());
 		broadcast(this.own.whole());
 	}
