@@ -167,7 +167,7 @@ class QueryTests extends ClusterScenario {
 		assertThat(failure(node(0).cluster().query(QueryRequest.of("big", new byte[1024]), heard).result()))
 			.isInstanceOf(IllegalArgumentException.class)
 			.hasMessageStartingWith("query exceeds limit of 1024 bytes");
-		assertThat(heard.closed).isTrue();
+		assertThat(heard.closed).isFalse();
 		run(5);
 		assertThat(queries(node(1))).isEmpty();
 	}

@@ -104,7 +104,7 @@ public final class StateMerger {
 
 	private void apply(Message.PushPull remote, Source source, boolean join, PushPull.Outcome outcome) {
 		List<Message.NodeState> different = remote.nodes().stream().filter(this::differs).toList();
-		PushPull.Merged merged = compare(remote.nodes(), different, source);
+		PushPull.Merged merged = compare(remote.nodes(), different);
 		boolean first = join && source.alone() && this.table.othersCount() == 0;
 		if (join && source.alone() && !first) {
 			gossipAllBut(remote.nodes());
@@ -122,7 +122,7 @@ public final class StateMerger {
 		outcome.succeeded(merged);
 	}
 
-	private PushPull.Merged compare(List<Message.NodeState> nodes, List<Message.NodeState> different, Source source) {
+	private PushPull.Merged compare(List<Message.NodeState> nodes, List<Message.NodeState> different) {
 		boolean disagreement = false;
 		boolean news = false;
 		for (Message.NodeState node : different) {

@@ -1,10 +1,11 @@
 package io.membership.spring.event.internal;
 
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -50,7 +51,8 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	/**
 	 * The queries that are being handled; each completes with its reply or its deadline.
 	 */
-	private final Set<CompletableFuture<?>> running = ConcurrentHashMap.newKeySet();
+	private final Set<CompletableFuture<?>> running = Collections
+		.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
 
 	private volatile @Nullable Subscription userEvents;
 
