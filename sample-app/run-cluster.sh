@@ -134,8 +134,8 @@ If a port is in use, choose others: HTTP_PORT=18081 GOSSIP_PORT=17946 bash sampl
 explain() {
   # memberlist's protocol has neither queries nor user events
   local queries="
-  ask all for their load curl -H 'Content-Type: application/json' -d '{\"name\": \"load\"}' http://127.0.0.1:$http_port/actuator/clusterqueries
-  say hello to all       curl -H 'Content-Type: application/json' -d '{\"name\": \"hello\"}' http://127.0.0.1:$http_port/actuator/clusterevents"
+  ask all for their load curl -H 'Content-Type: application/json' -d '{\"name\": \"load\"}' http://127.0.0.1:$http_port/actuator/cluster/queries
+  say hello to all       curl -H 'Content-Type: application/json' -d '{\"name\": \"hello\"}' http://127.0.0.1:$http_port/actuator/cluster/events"
   if [[ " ${options[*]:-} " == *" --membership.protocol=memberlist "* ]]; then queries=''; fi
   say "
 Three members of one cluster run here, each in its own process:"

@@ -83,7 +83,7 @@ tests:
               description: >-
                 A member crashed or is unreachable. It is remembered for
                 membership.members.reconnect-timeout; `serf force-leave -prune NAME` or
-                DELETE /actuator/clustermembers/{name}?prune=true removes it from all members immediately.
+                DELETE /actuator/cluster/{name} removes it from all members immediately.
 
   - name: A job without an owner is reported after two minutes
     interval: 15s

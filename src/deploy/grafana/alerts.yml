@@ -15,7 +15,7 @@ groups:
           description: >-
             A member crashed or is unreachable. It is remembered for
             membership.members.reconnect-timeout; `serf force-leave -prune NAME` or
-            DELETE /actuator/clustermembers/{name}?prune=true removes it from all members immediately.
+            DELETE /actuator/cluster/{name} removes it from all members immediately.
 
       - alert: MembershipViewsDiffer
         expr: >-

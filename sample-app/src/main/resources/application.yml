@@ -17,7 +17,7 @@ management:
   endpoints:
     web:
       exposure:
-        include: health,info,prometheus,metrics,cluster,clusterconsole,clusterdiagnosis,clusterevents,clusterkeys,clustermembers,clusterqueries,clusterservices
+        include: health,info,prometheus,metrics,cluster,clusterconsole,clusterdiagnosis,clusterkeys,clusterservices
   # Everything that the console can do. There is no login, so even on this machine a website can reach these operations through your
   # browser (DNS rebinding). Require authentication before you join a real cluster: see src/docs/guides/security.md.
   endpoint:
@@ -25,13 +25,7 @@ management:
       access: read-only
     cluster:
       access: unrestricted
-    clusterevents:
-      access: unrestricted
     clusterkeys:
-      access: unrestricted
-    clustermembers:
-      access: unrestricted
-    clusterqueries:
       access: unrestricted
     clusterservices:
       access: unrestricted

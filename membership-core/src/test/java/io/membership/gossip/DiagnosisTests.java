@@ -247,12 +247,22 @@ class DiagnosisTests {
 		SimulatedMember a = this.cluster.start("a");
 		ScriptedPeer.joined(this.cluster, "deaf", a).acks = false;
 		ScriptedPeer.joined(this.cluster, "a", a);
-		a.pause(Duration.ofSeconds(2));
-		this.cluster.advance(Duration.ofSeconds(6));
+		a.pause(Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofSeconds(9));
 		assertThat(problems(a)).hasSize(3)
 			.contains("Another node at 10.0.0.3:7946 claims the name of member a (10.0.0.1:7946).",
 					"10.0.0.2:7946 answers by TCP, but not by UDP.")
-			.anyMatch((problem) -> problem.startsWith("This member was stalled for 1"));
+			.anyMatch((problem) -> problem.startsWith("This member was stalled for 4"));
+	}
+
+	@Test
+	void aPauseThatPeersTolerateIsNoFinding() {
+		SimulatedMember a = this.cluster.start("a");
+		ScriptedPeer.joined(this.cluster, "b", a);
+		a.pause(Duration.ofMillis(1300));
+		this.cluster.advance(Duration.ofSeconds(6));
+		assertThat(diagnose(a).condition().stalls()).isOne();
+		assertThat(problems(a)).isEmpty();
 	}
 
 	private List<String> problems(SimulatedMember member) {

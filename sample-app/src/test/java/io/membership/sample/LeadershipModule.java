@@ -28,10 +28,14 @@ final class LeadershipModule {
 		return CLASSES.resolve("META-INF/spring-configuration-metadata.json");
 	}
 
+	/** Returns a loader of the module's classes and those of the sample. */
+	static URLClassLoader classLoader() throws IOException {
+		return new URLClassLoader(new URL[] { CLASSES.toUri().toURL() }, LeadershipModule.class.getClassLoader());
+	}
+
 	@SuppressWarnings("unchecked")
 	static List<MeterDefinition> meters() throws IOException {
-		try (URLClassLoader loader = new URLClassLoader(new URL[] { CLASSES.toUri().toURL() },
-				LeadershipModule.class.getClassLoader())) {
+		try (URLClassLoader loader = classLoader()) {
 			Class<?> type = ClassUtils.resolveClassName("io.membership.leadership.actuate.LeadershipMeterDefinitions",
 					loader);
 			return (List<MeterDefinition>) Objects.requireNonNull(ReflectionTestUtils.getField(type, "ALL"));

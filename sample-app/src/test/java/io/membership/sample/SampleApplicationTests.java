@@ -47,7 +47,7 @@ class SampleApplicationTests {
 
 	@Test
 	void showsTheClusterToOperators() throws Exception {
-		assertThat(get("/actuator/cluster").body()).contains("\"total\":1");
+		assertThat(get("/actuator/cluster").body()).contains("\"alive\":1");
 		assertThat(get("/actuator/health").body()).contains("\"clusterState\":\"OK\"");
 		assertThat(get("/actuator/prometheus").body()).contains("membership_members{status=\"alive\"} 1.0");
 		assertThat(get("/actuator/metrics/membership.members").statusCode()).isEqualTo(200);

@@ -6,13 +6,11 @@ import java.util.Map;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import io.membership.Addresses;
 import io.membership.ClusterMember;
-import io.membership.cluster.Cluster;
+import io.membership.MemberStatus;
 import io.membership.cluster.ClusterMetrics;
-import io.membership.cluster.ClusterMetrics.Gauge;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistMetrics;
-import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.spring.LocalNode;
 import org.jspecify.annotations.Nullable;
 
@@ -21,19 +19,17 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 /**
  * The cluster as the local member knows it.
  *
+ * @param name the cluster name; absent if none is configured
  * @param self the local member
- * @param members the members by name, including failed and left ones that have not been
- * reaped; only those of the requested statuses
- * @param total number of members in this answer
- * @param counts number of known members by status, regardless of the requested statuses
- * @param broadcastQueue broadcasts waiting to be gossiped
- * @param serf details of Serf's protocol; absent with memberlist's
+ * @param counts the numbers of listed members by status
+ * @param broadcastQueue the broadcasts that the local member has not finished sending
+ * @param members the members that match the request, sorted by name, including failed and
+ * left ones that have not been reaped
  * @param sections what the {@link ClusterEndpointContributor contributors} have added
  * @since 0.1.0
  */
-public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int total, Counts counts,
-		BroadcastQueue broadcastQueue, @Nullable Serf serf,
-		Map<String, Object> sections) implements OperationResponseBody {
+public record ClusterDescriptor(@Nullable String name, Self self, Counts counts, BroadcastQueue broadcastQueue,
+		List<MemberDescriptor> members, Map<String, Object> sections) implements OperationResponseBody {
 
 	/**
 	 * Returns the contributed sections, which are top-level fields in JSON.
@@ -46,105 +42,73 @@ public record ClusterDescriptor(Self self, List<MemberDescriptor> members, int t
 	}
 
 	static ClusterDescriptor of(LocalNode node, List<MemberDescriptor> members, Map<String, Object> sections) {
-		LocalNode.Counts counts = node.counts();
-		return new ClusterDescriptor(Self.of(node.memberlist()), members, members.size(), Counts.of(counts),
-				BroadcastQueue.of(node.memberlist().metrics()), node.cluster().map(Serf::of).orElse(null), sections);
+		String name = node.memberlist().config().label();
+		return new ClusterDescriptor(name.isEmpty() ? null : name, Self.of(node), Counts.of(members),
+				BroadcastQueue.of(node), members, sections);
 	}
 
 	/**
 	 * The local member.
 	 *
 	 * @param name its name
-	 * @param address address and port that it advertises
-	 * @param status its own status: alive, or left once it has announced that
-	 * @param incarnation its incarnation
+	 * @param address the address and port that it advertises
+	 * @param status its status as in the member list, or {@code stopped} if it is not
+	 * running
 	 * @param healthScore its local health score; 0 is healthy
 	 */
-	public record Self(String name, String address, String status, long incarnation, int healthScore) {
+	public record Self(String name, String address, String status, int healthScore) {
 
-		static Self of(Memberlist memberlist) {
-			Member self = memberlist.localMember();
-			return new Self(self.name(), Addresses.format(self.address()), ClusterMember.of(self).status().serfName(),
-					self.incarnation(), memberlist.healthScore());
+		static Self of(LocalNode node) {
+			Memberlist memberlist = node.memberlist();
+			Member local = memberlist.localMember();
+			MemberStatus status = node.member(local.name()).map(ClusterMember::status).orElse(local.status());
+			return new Self(local.name(), Addresses.format(local.address()),
+					memberlist.isRunning() ? MemberDescriptor.text(status) : "stopped", memberlist.healthScore());
 		}
 
 	}
 
 	/**
-	 * Members by status.
+	 * The numbers of members by status. Each member is counted once.
 	 *
-	 * @param alive members that are alive as far as is known, suspected ones included
-	 * @param suspect members that did not answer a probe and have not refuted yet
-	 * @param failed members that did not refute in time
-	 * @param left members that have left
-	 * @param leaving members that have announced their leave and are still present; none
-	 * with memberlist's protocol
+	 * @param alive members that respond to probes
+	 * @param suspect members that missed a probe and have not refuted the suspicion yet
+	 * @param leaving members that are shutting down; none with memberlist's protocol
+	 * @param failed members that crashed or are unreachable
+	 * @param left members that left or were removed
 	 */
-	public record Counts(int alive, int suspect, int failed, int left, int leaving) {
+	public record Counts(int alive, int suspect, int leaving, int failed, int left) {
 
-		static Counts of(LocalNode.Counts counts) {
-			return new Counts(counts.alive(), counts.suspect(), counts.failed(), counts.left(), counts.leaving());
+		static Counts of(List<MemberDescriptor> members) {
+			return new Counts(count(members, MemberStatus.ALIVE), count(members, MemberStatus.SUSPECT),
+					count(members, MemberStatus.LEAVING), count(members, MemberStatus.FAILED),
+					count(members, MemberStatus.LEFT));
+		}
+
+		private static int count(List<MemberDescriptor> members, MemberStatus status) {
+			String text = MemberDescriptor.text(status);
+			return (int) members.stream().filter((member) -> member.status().equals(text)).count();
 		}
 
 	}
 
 	/**
-	 * Details of Serf's protocol.
+	 * The broadcasts that the local member has accepted and not finished sending.
 	 *
-	 * @param state lifecycle state of the local member, in lower case
-	 * @param lamportTimes the Lamport clocks
-	 * @param queues Serf's broadcasts waiting to be gossiped
-	 */
-	public record Serf(String state, LamportTimes lamportTimes, Queues queues) {
-
-		static Serf of(Cluster cluster) {
-			ClusterMetrics metrics = cluster.metrics();
-			return new Serf(cluster.state().text(),
-					new LamportTimes(metrics.value(Gauge.MEMBER_TIME), metrics.value(Gauge.EVENT_TIME),
-							metrics.value(Gauge.QUERY_TIME)),
-					new Queues(metrics.value(Gauge.INTENT_QUEUE), metrics.value(Gauge.EVENT_QUEUE),
-							metrics.value(Gauge.QUERY_QUEUE)));
-		}
-
-	}
-
-	/**
-	 * The Lamport clocks.
-	 *
-	 * @param member time of the membership
-	 * @param event time of the user events
-	 * @param query time of the queries
-	 */
-	public record LamportTimes(long member, long event, long query) {
-
-	}
-
-	/**
-	 * Serf's broadcasts waiting to be gossiped.
-	 *
-	 * @param intents intents to join or leave
-	 * @param events user events
-	 * @param queries queries
-	 */
-	public record Queues(long intents, long events, long queries) {
-
-	}
-
-	/**
-	 * Broadcasts waiting to be gossiped.
-	 *
-	 * @param depth number of broadcasts, membership and user ones together
+	 * @param depth their number, see {@link MemberlistMetrics#broadcastQueueDepth()}
 	 * @param bytes their size
-	 * @param userDepth number of user broadcasts
-	 * @param transmits number of transmissions so far, each copy counted
-	 * @param dropped number of user broadcasts dropped so far because the queue was full
+	 * @param dropped number of user events and other application broadcasts that were
+	 * dropped or refused since startup because a queue was full
 	 */
-	public record BroadcastQueue(int depth, long bytes, int userDepth, long transmits, long dropped) {
+	public record BroadcastQueue(int depth, long bytes, long dropped) {
 
-		static BroadcastQueue of(MemberlistMetrics metrics) {
+		static BroadcastQueue of(LocalNode node) {
+			MemberlistMetrics metrics = node.memberlist().metrics();
+			long refused = node.cluster()
+				.map((cluster) -> cluster.metrics().count(ClusterMetrics.Counter.EVENTS_NOT_SENT))
+				.orElse(0L);
 			return new BroadcastQueue(metrics.broadcastQueueDepth(), metrics.broadcastQueueBytes(),
-					metrics.userBroadcastQueueDepth(), metrics.count(Counter.TRANSMITS),
-					metrics.count(Counter.BROADCASTS_DROPPED));
+					metrics.count(MemberlistMetrics.Counter.BROADCASTS_DROPPED) + refused);
 		}
 
 	}

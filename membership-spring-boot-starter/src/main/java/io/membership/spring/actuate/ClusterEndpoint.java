@@ -3,18 +3,18 @@ package io.membership.spring.actuate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.spring.LocalNode;
-import io.membership.spring.actuate.ClusterEndpoint.ForgetDescriptor.Outcome;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.actuate.endpoint.Access;
-import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -22,21 +22,20 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.Selector.Match;
 
 /**
- * Endpoint that exposes the local member's view of the cluster and removes failed and
- * left members from that view. Read-only unless
- * {@code management.endpoint.cluster.access} says otherwise; not exposed over HTTP unless
- * {@code
- * management.endpoints.web.exposure.include} includes it. Never reveals a key.
+ * Endpoint that shows the local member's view of the cluster. Over HTTP, it also joins
+ * members and sends user events and queries. These operations and the removal of members
+ * require {@code management.endpoint.cluster.access=unrestricted}. The read operations
+ * never reveal a key or the payload of a message.
  *
  * @since 0.1.0
  */
 @Endpoint(id = "cluster", defaultAccess = Access.READ_ONLY)
 public final class ClusterEndpoint implements AopInfrastructureBean {
 
-	private static final String SUSPECT = "suspect";
-
-	private static final List<String> STATUSES = List.of(MemberStatus.ALIVE.serfName(), SUSPECT,
-			MemberStatus.LEAVING.serfName(), MemberStatus.LEFT.serfName(), MemberStatus.FAILED.serfName());
+	private static final List<String> STATUSES = Stream
+		.of(MemberStatus.ALIVE, MemberStatus.SUSPECT, MemberStatus.LEAVING, MemberStatus.LEFT, MemberStatus.FAILED)
+		.map(MemberDescriptor::text)
+		.toList();
 
 	private final LocalNode node;
 
@@ -54,6 +53,10 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 		this.node = node;
 		this.sanitizer = sanitizer;
 		this.contributors = List.copyOf(contributors);
+	}
+
+	LocalNode node() {
+		return this.node;
 	}
 
 	/**
@@ -74,73 +77,74 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 		Set<String> statuses = StatusFilter.parse(status, STATUSES);
 		Map<String, Object> sections = new LinkedHashMap<>();
 		this.contributors.forEach((contributor) -> contributor.contribute(sections));
-		return ClusterDescriptor.of(this.node,
-				this.node.membership()
-					.allMembers()
-					.stream()
-					.filter((member) -> statuses.contains(member.status().serfName())
-							|| (member.suspect() && statuses.contains(SUSPECT)))
-					.filter((member) -> TagFilter.matches(tags, member.tags()))
-					.map((member) -> MemberDescriptor.of(this.node, member, this.sanitizer))
-					.map((member) -> Boolean.TRUE.equals(coordinates) ? member.withCoordinate(this.node) : member)
-					.toList(),
-				sections);
+		List<MemberDescriptor> members = this.node.membership()
+			.allMembers()
+			.stream()
+			.filter((member) -> statuses.contains(MemberDescriptor.text(member.status())))
+			.filter((member) -> TagFilter.matches(tags, member.tags()))
+			.map((member) -> MemberDescriptor.of(this.node, member, this.sanitizer,
+					Boolean.TRUE.equals(coordinates) ? coordinate(member) : null, null))
+			.toList();
+		return ClusterDescriptor.of(this.node, members, sections);
+	}
+
+	private @Nullable List<Double> coordinate(ClusterMember member) {
+		return this.node.cluster()
+			.flatMap((cluster) -> cluster.coordinate(member.name()))
+			.map((known) -> DoubleStream.of(known.vector()).boxed().toList())
+			.orElse(null);
 	}
 
 	/**
-	 * Returns a member.
+	 * Returns a member with its protocol details.
 	 * @param name its name, in parts if it contains slashes
 	 * @return the member, or {@code null} if it is not known
 	 */
 	@ReadOperation
 	public @Nullable MemberDescriptor member(@Selector(match = Match.ALL_REMAINING) String... name) {
 		return this.node.member(String.join("/", name))
-			.map((member) -> MemberDescriptor.of(this.node, member, this.sanitizer))
+			.map((member) -> MemberDescriptor.of(this.node, member, this.sanitizer, null,
+					MemberDescriptor.Protocol.of(this.node, member)))
 			.orElse(null);
 	}
 
 	/**
-	 * Removes a failed or left member immediately, on the local member only.
+	 * Removes a failed or left member. With Serf's protocol, all members remove it and
+	 * stop trying to reconnect to it; with memberlist's, only the local member does.
+	 * @param prune {@code false} to keep it listed as left until it is reaped, as
+	 * {@code serf force-leave} does; only with Serf's protocol
 	 * @param name its name, in parts if it contains slashes
 	 * @return the outcome
 	 */
 	@DeleteOperation
-	public ForgetDescriptor forget(@Selector(match = Match.ALL_REMAINING) String... name) {
-		Optional<ClusterMember> member = this.node.member(String.join("/", name));
-		if (member.isEmpty()) {
-			return new ForgetDescriptor(Outcome.UNKNOWN, "There is no member with this name.");
+	public Removal remove(@Nullable Boolean prune, @Selector(match = Match.ALL_REMAINING) String... name) {
+		ClusterMember member = this.node.member(String.join("/", name)).orElse(null);
+		if (member == null) {
+			return Removal.UNKNOWN;
 		}
-		if (!member.get().status().isPresent() && Waiting.of(this.node.membership().forget(member.get().name()),
-				"The member could not be forgotten")) {
-			return new ForgetDescriptor(Outcome.FORGOTTEN, "The member was forgotten.");
+		if (member.status().isPresent() || member.name().equals(this.node.memberlist().config().name())) {
+			return Removal.REFUSED;
 		}
-		// looked up again, because it may have returned or been removed in the meantime
-		return this.node.member(member.get().name())
-			.map((now) -> new ForgetDescriptor(Outcome.REFUSED,
-					"The member is " + now.status().serfName()
-							+ "; only a failed or left one other than this member itself can be forgotten."))
-			.orElseGet(() -> new ForgetDescriptor(Outcome.UNKNOWN, "There is no member with this name any more."));
+		CompletableFuture<Removal> removal = this.node.cluster()
+			.map((cluster) -> cluster.forceLeave(member.name(), !Boolean.FALSE.equals(prune))
+				.thenApply((gossiped) -> Removal.REMOVED))
+			.orElseGet(() -> this.node.membership()
+				.forget(member.name())
+				.thenApply((forgotten) -> forgotten ? Removal.REMOVED : Removal.REFUSED));
+		return Waiting.of(removal, "The member could not be removed");
 	}
 
-	/**
-	 * Outcome of a request to forget a member.
-	 *
-	 * @param outcome the outcome
-	 * @param reason a description of the outcome
-	 */
-	public record ForgetDescriptor(Outcome outcome, String reason) implements OperationResponseBody {
+	/** The outcome of a request to remove a member. */
+	public enum Removal {
 
-		/** Outcome of a request to forget a member. */
-		public enum Outcome {
+		/** The member was removed. */
+		REMOVED,
 
-			/** The member was forgotten. */
-			FORGOTTEN,
-			/** There is no member with this name. */
-			UNKNOWN,
-			/** The member is present; only failed and left ones can be forgotten. */
-			REFUSED
+		/** There is no member with this name. */
+		UNKNOWN,
 
-		}
+		/** The member has not failed or left, or it is the local member. */
+		REFUSED
 
 	}
 

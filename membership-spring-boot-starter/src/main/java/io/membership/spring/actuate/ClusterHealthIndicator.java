@@ -94,7 +94,7 @@ public final class ClusterHealthIndicator extends AbstractHealthIndicator implem
 					(left && !dead) ? ClusterCondition.LEFT
 							: condition(dead || metrics.stalled(), metrics.healthScore(), counts, memberlist.config()))
 			.withDetail("healthScore", metrics.healthScore())
-			.withDetail("alive", counts.alive())
+			.withDetail("alive", counts.unsuspected())
 			.withDetail("suspect", counts.suspect())
 			.withDetail("failed", counts.failed())
 			.withDetail("lastStallMs", Duration.ofNanos(metrics.lastStallNanos()).toMillis())

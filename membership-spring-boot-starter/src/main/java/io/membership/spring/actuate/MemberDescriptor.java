@@ -2,11 +2,13 @@ package io.membership.spring.actuate;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.stream.DoubleStream;
 
 import io.membership.Addresses;
 import io.membership.ClusterMember;
+import io.membership.MemberStatus;
+import io.membership.cluster.ClusterMetrics;
 import io.membership.gossip.Member;
 import io.membership.spring.LocalNode;
 import org.jspecify.annotations.Nullable;
@@ -15,74 +17,85 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
  * A member as the endpoint shows it. Name, metadata and tags are untrusted text.
- * Attributes that exist only with the other protocol are absent.
+ * Attributes that do not apply are absent.
  *
  * @param name its name
  * @param address address and port, with IPv6 addresses in brackets
- * @param status alive, leaving, left or failed
- * @param suspect whether it did not answer a probe and has not refuted yet; a suspected
- * member still counts as alive
- * @param failureConfirmed whether its process is known to have exited, if it has failed;
- * otherwise it was only silent
+ * @param status alive, suspect, leaving, failed or left
  * @param since when its status last changed, by the local member's clock
- * @param incarnation its incarnation, as long as gossip remembers it
- * @param protocol version of the gossip protocol that it speaks
- * @param metadata the metadata that it advertises, as text or in Base64; with
- * memberlist's protocol
- * @param metadataEncoding {@code text}, or {@code base64} for metadata that is not UTF-8
  * @param tags its tags, with values that look like secrets hidden; with Serf's protocol
- * @param lamportTime Lamport time of the latest change of its status
- * @param serfProtocol version of Serf's protocol that it speaks
+ * @param metadata its metadata, as text or in Base64; with memberlist's protocol
+ * @param metadataEncoding {@code text}, or {@code base64} for metadata that is not UTF-8
+ * @param failureConfirmed whether its process is known to have exited, if it has failed
  * @param reapAt when it will be reaped, if it has failed or left
- * @param rttMillis estimate of the round-trip time from the local member, in
- * milliseconds, if it is another present member and the network coordinates of both are
- * known
+ * @param rttMillis the estimated round-trip time from the local member in milliseconds
  * @param coordinate its network coordinate, if requested: distances between members are
  * round-trip times in seconds
+ * @param protocol protocol details, only if this member alone was requested
  * @since 0.1.0
  */
-public record MemberDescriptor(String name, String address, String status, boolean suspect,
-		@Nullable Boolean failureConfirmed, Instant since, @Nullable Long incarnation, int protocol,
-		@Nullable String metadata, @Nullable String metadataEncoding, @Nullable Map<String, String> tags,
-		@Nullable Long lamportTime, @Nullable Integer serfProtocol, @Nullable Instant reapAt,
-		@Nullable Double rttMillis, @Nullable List<Double> coordinate) implements OperationResponseBody {
+public record MemberDescriptor(String name, String address, String status, Instant since,
+		@Nullable Map<String, String> tags, @Nullable String metadata, @Nullable String metadataEncoding,
+		@Nullable Boolean failureConfirmed, @Nullable Instant reapAt, @Nullable Double rttMillis,
+		@Nullable List<Double> coordinate, @Nullable Protocol protocol) implements OperationResponseBody {
 
 	private static final double NANOS_PER_MILLI = 1e6;
 
-	/**
-	 * Creates the description of a member.
-	 * @param node the local member
-	 * @param member the member to describe
-	 * @param sanitizer hides values of tags
-	 */
-	static MemberDescriptor of(LocalNode node, ClusterMember member, TagSanitizer sanitizer) {
-		Member gossip = node.memberlist().member(member.name()).orElse(null);
-		Long incarnation = (gossip != null) ? gossip.incarnation() : null;
-		Boolean confirmed = member.hasFailed() ? member.failureConfirmed() : null;
-		int protocol = member.versions().protocolCurrent();
-		if (node.cluster().isEmpty()) {
-			PayloadText metadata = (gossip != null) ? PayloadText.of(gossip.metadata()) : null;
-			return new MemberDescriptor(member.name(), Addresses.format(member.address()), member.status().serfName(),
-					member.suspect(), confirmed, member.since(), incarnation, protocol,
-					(metadata != null) ? metadata.text() : null, (metadata != null) ? metadata.encoding() : null, null,
-					null, null, null, null, null);
-		}
-		return new MemberDescriptor(member.name(), Addresses.format(member.address()), member.status().serfName(),
-				member.suspect(), confirmed, member.since(), incarnation, protocol, null, null,
-				sanitizer.sanitize(member.tags()), member.statusTime(), member.versions().delegateCurrent(),
-				member.reapAt(),
-				node.roundTrip(member.name()).map((time) -> time.toNanos() / NANOS_PER_MILLI).orElse(null), null);
+	static MemberDescriptor of(LocalNode node, ClusterMember member, TagSanitizer sanitizer,
+			@Nullable List<Double> coordinate, @Nullable Protocol protocol) {
+		boolean serf = node.cluster().isPresent();
+		PayloadText metadata = serf ? null
+				: node.memberlist().member(member.name()).map(Member::metadata).map(PayloadText::of).orElse(null);
+		return new MemberDescriptor(member.name(), Addresses.format(member.address()), text(member.status()),
+				member.since(), serf ? sanitizer.sanitize(member.tags()) : null,
+				(metadata != null) ? metadata.text() : null, (metadata != null) ? metadata.encoding() : null,
+				(member.status() == MemberStatus.FAILED) ? member.failureConfirmed() : null, member.reapAt(),
+				node.roundTrip(member.name()).map((time) -> time.toNanos() / NANOS_PER_MILLI).orElse(null), coordinate,
+				protocol);
 	}
 
-	/** Adds the coordinate, if it is known. */
-	MemberDescriptor withCoordinate(LocalNode node) {
-		List<Double> vector = node.cluster()
-			.flatMap((cluster) -> cluster.coordinate(this.name))
-			.map((known) -> DoubleStream.of(known.vector()).boxed().toList())
-			.orElse(null);
-		return new MemberDescriptor(this.name, this.address, this.status, this.suspect, this.failureConfirmed,
-				this.since, this.incarnation, this.protocol, this.metadata, this.metadataEncoding, this.tags,
-				this.lamportTime, this.serfProtocol, this.reapAt, this.rttMillis, vector);
+	static String text(MemberStatus status) {
+		return status.name().toLowerCase(Locale.ROOT);
+	}
+
+	/**
+	 * Protocol details of a member.
+	 *
+	 * @param gossipVersion the version of the gossip protocol that it speaks
+	 * @param serfVersion the version of Serf's protocol that it speaks
+	 * @param incarnation its incarnation, as long as gossip remembers it
+	 * @param statusTime the Lamport time of the latest change of its status
+	 * @param clocks its Lamport clocks, if it is the local member
+	 */
+	public record Protocol(int gossipVersion, @Nullable Integer serfVersion, @Nullable Long incarnation,
+			@Nullable Long statusTime, @Nullable Clocks clocks) {
+
+		static Protocol of(LocalNode node, ClusterMember member) {
+			int gossipVersion = member.versions().protocolCurrent();
+			Long incarnation = node.memberlist().member(member.name()).map(Member::incarnation).orElse(null);
+			return node.cluster()
+				.map((cluster) -> new Protocol(gossipVersion, member.versions().delegateCurrent(), incarnation,
+						member.statusTime(),
+						member.name().equals(cluster.name()) ? Clocks.of(cluster.metrics()) : null))
+				.orElseGet(() -> new Protocol(gossipVersion, null, incarnation, null, null));
+		}
+
+	}
+
+	/**
+	 * The Lamport clocks of the local member.
+	 *
+	 * @param member the clock of joins and leaves
+	 * @param event the clock of user events
+	 * @param query the clock of queries
+	 */
+	public record Clocks(long member, long event, long query) {
+
+		static Clocks of(ClusterMetrics metrics) {
+			return new Clocks(metrics.value(ClusterMetrics.Gauge.MEMBER_TIME),
+					metrics.value(ClusterMetrics.Gauge.EVENT_TIME), metrics.value(ClusterMetrics.Gauge.QUERY_TIME));
+		}
+
 	}
 
 }

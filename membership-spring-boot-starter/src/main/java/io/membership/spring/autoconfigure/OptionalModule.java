@@ -19,9 +19,6 @@ import org.springframework.boot.context.properties.bind.handler.IgnoreErrorsBind
  */
 record OptionalModule(String artifact, List<String> features, List<String> endpoints) {
 
-	/** An endpoint of the starter whose only read operation comes with the console. */
-	private static final String EVENTS = "clusterevents";
-
 	static final List<OptionalModule> ALL = List.of(
 			// Serf's RPC, event handlers and mDNS
 			new OptionalModule("membership-agent",
@@ -29,7 +26,7 @@ record OptionalModule(String artifact, List<String> features, List<String> endpo
 			// remote events, cache eviction and refresh
 			new OptionalModule("membership-bus", List.of("remote-events"), List.of("clusterrefresh")),
 			// web console
-			new OptionalModule("membership-console", List.of(), List.of("clusterconsole", EVENTS)),
+			new OptionalModule("membership-console", List.of(), List.of("clusterconsole")),
 			// service discovery
 			new OptionalModule("membership-discovery", List.of("services", "seeds.discovery-client"),
 					List.of("clusterservices")),
@@ -55,12 +52,6 @@ record OptionalModule(String artifact, List<String> features, List<String> endpo
 			.bind(prefix, Bindable.mapOf(String.class, String.class), new IgnoreErrorsBindHandler())
 			.orElse(Map.of());
 		String access = settings.getOrDefault("access", "").replace('_', '-');
-		if (id.equals(EVENTS)) {
-			if (access.equalsIgnoreCase("read-only")) {
-				throw missing(prefix + ".access", "reading the event history");
-			}
-			return;
-		}
 		if (access.equalsIgnoreCase("none") || Setting.isFalse(settings.getOrDefault("enabled", ""))) {
 			return;
 		}

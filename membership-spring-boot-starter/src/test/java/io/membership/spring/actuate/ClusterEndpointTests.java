@@ -13,8 +13,7 @@ import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistFixture;
 import io.membership.spring.LocalNode;
-import io.membership.spring.actuate.ClusterEndpoint.ForgetDescriptor;
-import io.membership.spring.actuate.ClusterEndpoint.ForgetDescriptor.Outcome;
+import io.membership.spring.actuate.ClusterEndpoint.Removal;
 import io.membership.spring.event.MemberFailedEvent;
 import org.junit.jupiter.api.Test;
 
@@ -43,32 +42,32 @@ class ClusterEndpointTests {
 		MemberlistFixture.queues(this.memberlist, 5, 700, 3);
 		MemberlistFixture.countEverything(this.memberlist);
 		ClusterDescriptor cluster = this.endpoint.cluster(null, null, null);
-		assertThat(cluster.self()).isEqualTo(new ClusterDescriptor.Self("self", "10.0.0.1:7946", "alive", 7, 2));
+		assertThat(cluster.self()).isEqualTo(new ClusterDescriptor.Self("self", "10.0.0.1:7946", "alive", 2));
 		assertThat(cluster.members()).extracting(MemberDescriptor::name).containsExactly("a", "b", "c", "d", "self");
-		assertThat(cluster.total()).isEqualTo(5);
-		assertThat(cluster.counts()).isEqualTo(new ClusterDescriptor.Counts(2, 1, 2, 1, 0));
-		assertThat(cluster.broadcastQueue()).isEqualTo(new ClusterDescriptor.BroadcastQueue(5, 700, 3, 1, 1));
+		assertThat(cluster.counts()).isEqualTo(new ClusterDescriptor.Counts(1, 1, 0, 2, 1));
+		assertThat(cluster.broadcastQueue()).isEqualTo(new ClusterDescriptor.BroadcastQueue(5, 700, 1));
 	}
 
 	@Test
-	void theTotalIsThatOfTheListAndTheCountsAreThoseOfAll() {
+	void theCountsAreThoseOfTheListedMembers() {
 		ClusterDescriptor cluster = this.endpoint.cluster(List.of("failed", " LEFT "), null, null);
 		assertThat(cluster.members()).extracting(MemberDescriptor::name).containsExactly("b", "c", "d");
-		assertThat(cluster.total()).isEqualTo(3);
-		assertThat(cluster.counts().alive()).isEqualTo(2);
+		assertThat(cluster.counts()).isEqualTo(new ClusterDescriptor.Counts(0, 0, 0, 2, 1));
 	}
 
 	@Test
-	void aSuspectedMemberIsListedAmongTheLivingAndTheSuspectedOnes() {
-		for (String status : List.of("alive", "suspect")) {
-			assertThat(this.endpoint.cluster(List.of(status), null, null).members())
-				.filteredOn((member) -> member.name().equals("a"))
-				.singleElement()
-				.satisfies((member) -> {
-					assertThat(member.status()).isEqualTo("alive");
-					assertThat(member.suspect()).isTrue();
-				});
-		}
+	void aSuspectedMemberHasTheStatusSuspect() {
+		assertThat(this.endpoint.cluster(List.of("suspect"), null, null).members()).extracting(MemberDescriptor::name)
+			.containsExactly("a");
+		assertThat(this.endpoint.cluster(List.of("alive"), null, null).members()).extracting(MemberDescriptor::name)
+			.containsExactly("self");
+		assertThat(this.endpoint.member("a").status()).isEqualTo("suspect");
+	}
+
+	@Test
+	void aMemberThatIsNotRunningShowsItselfAsStopped() {
+		given(this.memberlist.isRunning()).willReturn(false);
+		assertThat(this.endpoint.cluster(null, null, null).self().status()).isEqualTo("stopped");
 	}
 
 	@Test
@@ -87,8 +86,9 @@ class ClusterEndpointTests {
 
 	@Test
 	void aMemberIsShownWithAllThatIsKnownOfIt() {
-		assertThat(this.endpoint.member("b")).isEqualTo(new MemberDescriptor("b", "10.0.0.1:7946", "failed", false,
-				false, MemberlistFixture.SINCE, 7L, 2, "", "text", null, null, null, null, null, null));
+		assertThat(this.endpoint.member("b"))
+			.isEqualTo(new MemberDescriptor("b", "10.0.0.1:7946", "failed", MemberlistFixture.SINCE, null, "", "text",
+					false, null, null, null, new MemberDescriptor.Protocol(2, null, 7L, null, null)));
 	}
 
 	@Test
@@ -131,34 +131,32 @@ class ClusterEndpointTests {
 
 	@Test
 	void aFailedMemberIsForgotten() {
-		assertThat(this.endpoint.forget("b").outcome()).isEqualTo(Outcome.FORGOTTEN);
+		assertThat(this.endpoint.remove(null, "b")).isEqualTo(Removal.REMOVED);
 		verify(this.memberlist).forget("b");
 	}
 
 	@Test
 	void anUnknownMemberCannotBeForgotten() {
-		assertThat(this.endpoint.forget("nobody").outcome()).isEqualTo(Outcome.UNKNOWN);
+		assertThat(this.endpoint.remove(null, "nobody")).isEqualTo(Removal.UNKNOWN);
 		verify(this.memberlist, never()).forget(anyString());
 	}
 
 	@Test
-	void aPresentMemberIsNotForgottenAndTheReasonIsGiven() {
-		ForgetDescriptor result = this.endpoint.forget("a");
-		assertThat(result.outcome()).isEqualTo(Outcome.REFUSED);
-		assertThat(result.reason()).contains("alive").contains("only a failed or left one");
+	void aPresentMemberIsNotForgotten() {
+		assertThat(this.endpoint.remove(null, "a")).isEqualTo(Removal.REFUSED);
 		verify(this.memberlist, never()).forget(anyString());
 	}
 
 	@Test
 	void aMemberThatTheCoreKeepsIsRefused() {
 		given(this.memberlist.forget("b")).willReturn(CompletableFuture.completedFuture(false));
-		assertThat(this.endpoint.forget("b").outcome()).isEqualTo(Outcome.REFUSED);
+		assertThat(this.endpoint.remove(null, "b")).isEqualTo(Removal.REFUSED);
 	}
 
 	@Test
 	void aFailureToForgetIsAnError() {
 		given(this.memberlist.forget("b")).willReturn(CompletableFuture.failedFuture(new IOException("broken")));
-		assertThatIllegalStateException().isThrownBy(() -> this.endpoint.forget("b"))
+		assertThatIllegalStateException().isThrownBy(() -> this.endpoint.remove(null, "b"))
 			.withRootCauseInstanceOf(IOException.class);
 	}
 

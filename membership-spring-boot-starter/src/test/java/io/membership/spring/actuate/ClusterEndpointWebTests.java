@@ -82,15 +82,13 @@ class ClusterEndpointWebTests {
 		assertThat(JsonPath.<String>read(body, "$.self.name")).isEqualTo("self");
 		assertThat(JsonPath.<String>read(body, "$.self.address")).isEqualTo("10.0.0.1:7946");
 		assertThat(JsonPath.<String>read(body, "$.self.status")).isEqualTo("alive");
-		assertThat(JsonPath.<Integer>read(body, "$.self.incarnation")).isEqualTo(7);
 		assertThat(JsonPath.<Integer>read(body, "$.self.healthScore")).isZero();
 		assertThat(JsonPath.<List<?>>read(body, "$.members")).hasSize(6);
 		assertThat(JsonPath.<Map<String, ?>>read(body, "$.members[0]").keySet()).containsExactlyInAnyOrder("name",
-				"address", "status", "suspect", "metadata", "metadataEncoding", "incarnation", "protocol", "since");
+				"address", "status", "metadata", "metadataEncoding", "since");
 		assertThat(JsonPath.<String>read(body, "$.members[0].since")).isEqualTo("2026-01-02T03:04:05Z");
-		assertThat(JsonPath.<Integer>read(body, "$.total")).isEqualTo(6);
 		assertThat(JsonPath.<Map<String, Integer>>read(body, "$.counts"))
-			.isEqualTo(Map.of("alive", 3, "suspect", 1, "failed", 2, "left", 1, "leaving", 0));
+			.isEqualTo(Map.of("alive", 2, "suspect", 1, "failed", 2, "left", 1, "leaving", 0));
 		assertThat(JsonPath.<Integer>read(body, "$.broadcastQueue.depth")).isZero();
 		assertThat(body).doesNotContain(KEY);
 	}
@@ -152,7 +150,7 @@ class ClusterEndpointWebTests {
 		start(WRITABLE);
 		HttpResponse<String> response = delete("binary");
 		assertThat(response.statusCode()).isEqualTo(409);
-		assertThat(JsonPath.<String>read(response.body(), "$.reason")).contains("The member is alive");
+		assertThat(JsonPath.<String>read(response.body(), "$.error")).contains("failed or left");
 		verify(this.memberlist, never()).forget(anyString());
 	}
 
@@ -161,6 +159,16 @@ class ClusterEndpointWebTests {
 		start(WRITABLE);
 		assertThat(delete("nobody").statusCode()).isEqualTo(404);
 		assertThat(delete("").statusCode()).isEqualTo(404);
+	}
+
+	@Test
+	void anEventRequiresSerfsProtocol() throws Exception {
+		start(WRITABLE);
+		HttpResponse<String> response = send(HttpRequest.newBuilder(uri("/actuator/cluster/events"))
+			.header("Content-Type", "application/json")
+			.POST(HttpRequest.BodyPublishers.ofString("{\"name\": \"deploy\"}")));
+		assertThat(response.statusCode()).isEqualTo(400);
+		assertThat(response.body()).contains("membership.protocol=serf");
 	}
 
 	@Test

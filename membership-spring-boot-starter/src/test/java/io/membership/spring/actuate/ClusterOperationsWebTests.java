@@ -44,9 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 		"membership.encryption.keys=" + ClusterOperationsWebTests.KEY, "management.endpoints.web.exposure.include=*",
 		"management.endpoint.env.show-values=always", "management.endpoint.configprops.show-values=always",
 		"management.endpoint.health.show-details=always", "management.endpoint.cluster.access=unrestricted",
-		"management.endpoint.clusterevents.access=unrestricted",
-		"management.endpoint.clusterqueries.access=unrestricted", "management.endpoint.clusterkeys.access=unrestricted",
-		"management.endpoint.clustermembers.access=unrestricted" })
+		"management.endpoint.clusterkeys.access=unrestricted", "membership.cluster-name=shop" })
 class ClusterOperationsWebTests {
 
 	static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";
@@ -75,15 +73,14 @@ class ClusterOperationsWebTests {
 	}
 
 	@Test
-	void theClusterIsShownInSerfsTerms() throws Exception {
+	void protocolDetailsAppearOnlyInTheViewOfOneMember() throws Exception {
 		String body = get("/actuator/cluster").body();
 		Map<String, ?> member = JsonPath.read(body, "$.members[0]");
-		assertThat(member.keySet()).containsExactlyInAnyOrder("name", "address", "status", "incarnation", "protocol",
-				"since", "tags", "suspect", "lamportTime", "serfProtocol");
+		assertThat(member.keySet()).containsExactlyInAnyOrder("name", "address", "status", "since", "tags");
 		assertThat(member.get("tags")).isEqualTo(Map.of("role", "web", "db-password", "******"));
-		assertThat(JsonPath.<String>read(body, "$.serf.state")).isEqualTo("alive");
-		assertThat(JsonPath.<Map<String, ?>>read(body, "$.serf.lamportTimes")).containsOnlyKeys("member", "event",
-				"query");
+		assertThat(JsonPath.<String>read(body, "$.name")).isEqualTo("shop");
+		assertThat(JsonPath.<Map<String, ?>>read(get("/actuator/cluster/self").body(), "$.protocol"))
+			.containsOnlyKeys("gossipVersion", "serfVersion", "incarnation", "statusTime", "clocks");
 		assertThat(JsonPath.<Integer>read(body, "$.counts.leaving")).isZero();
 		assertThat(body).doesNotContain(SECRET).doesNotContain(KEY);
 		assertThat(get("/actuator/cluster/self").body()).contains("\"role\":\"web\"").doesNotContain(SECRET);
@@ -121,8 +118,8 @@ class ClusterOperationsWebTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '`',
-			value = { "clusterevents|{}", "clusterevents|[\"deploy\"]", "clusterevents|name=deploy",
-					"clusterqueries|{\"name\": \"a\", \"timeout\": \"soon\"}", "clustermembers|{}",
+			value = { "cluster/events|{}", "cluster/events|[\"deploy\"]", "cluster/events|name=deploy",
+					"cluster/queries|{\"name\": \"a\", \"timeout\": \"soon\"}", "cluster|{}",
 					"clusterkeys/install|{}" })
 	void aMissingOrInvalidFieldIsABadRequest(String path, String request) throws Exception {
 		assertThat(post("/actuator/" + path, request).statusCode()).isEqualTo(400);
@@ -131,12 +128,13 @@ class ClusterOperationsWebTests {
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "a/b", "a//b", "/", "a\\b", "a%2Fb", "a;b=c", "a b", "..", ".", "a?b#c&d=e", "\u00fc\u202e" })
-	void aMemberIsFoundAndForgottenWhateverItsNameIs(String name) throws Exception {
+	void aMemberIsFoundAndRemovedWhateverItsNameIs(String name) throws Exception {
 		String query = "?name=" + URLEncoder.encode(name, StandardCharsets.UTF_8);
 		assertThat(get("/actuator/cluster" + query).statusCode()).isEqualTo(404);
 		try (NettyTransportFactory transports = new NettyTransportFactory();
 				Cluster other = Cluster.create(
 						ClusterConfig.of(MemberlistConfig.local(name)
+							.withLabel("shop")
 							.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress())
 								.withBindPort(0))
 							.withEncryption((encryption) -> encryption.withKeyring(Keyring.ofBase64(List.of(KEY))))),
@@ -150,11 +148,8 @@ class ClusterOperationsWebTests {
 			result(other.leave(), "the leave");
 		}
 		await("the leave").until(() -> !this.cluster.member(name).orElseThrow().status().isPresent());
-		assertThat(delete("/actuator/clustermembers" + query + "&prune=true").statusCode()).isEqualTo(204);
-		await("the end of the member").until(() -> {
-			delete("/actuator/cluster" + query);
-			return this.cluster.member(name).isEmpty();
-		});
+		assertThat(delete("/actuator/cluster" + query).statusCode()).isEqualTo(204);
+		await("the end of the member").until(() -> this.cluster.member(name).isEmpty());
 	}
 
 	@Test
@@ -163,21 +158,26 @@ class ClusterOperationsWebTests {
 	}
 
 	@Test
+	void anUnknownKindOfMessageIsNotFound() throws Exception {
+		assertThat(post("/actuator/cluster/letters", "{\"name\": \"a\"}").statusCode()).isEqualTo(404);
+	}
+
+	@Test
 	void anEventIsPublished() throws Exception {
-		HttpResponse<String> response = post("/actuator/clusterevents",
+		HttpResponse<String> response = post("/actuator/cluster/events",
 				"{\"name\": \"deploy\", \"payload\": \"v2\", \"coalesce\": true}");
 		assertThat(response.statusCode()).isEqualTo(200);
 		assertThat(JsonPath.<Integer>read(response.body(), "$.bytes")).isEqualTo(2);
-		response = post("/actuator/clusterevents", "{\"name\": \"deploy\", \"payload\": \"" + "x".repeat(600) + "\"}");
+		response = post("/actuator/cluster/events", "{\"name\": \"deploy\", \"payload\": \"" + "x".repeat(600) + "\"}");
 		assertThat(response.statusCode()).isEqualTo(400);
 		assertThat(JsonPath.<String>read(response.body(), "$.error")).contains("512");
-		assertThat(post("/actuator/clusterevents", "{\"payload\": \"v2\"}").statusCode()).isEqualTo(400);
+		assertThat(post("/actuator/cluster/events", "{\"payload\": \"v2\"}").statusCode()).isEqualTo(400);
 	}
 
 	@Test
 	void aQueryIsAskedAndAnswered() throws Exception {
 		eventually(() -> {
-			String body = post("/actuator/clusterqueries", "{\"name\": \"load\", \"payload\": \"cpu\", \"ack\": true, "
+			String body = post("/actuator/cluster/queries", "{\"name\": \"load\", \"payload\": \"cpu\", \"ack\": true, "
 					+ "\"nodes\": \"nobody,self\", \"tags\": \"role=^w\", \"timeout\": \"300ms\"}")
 				.body();
 			assertThat(JsonPath.<List<String>>read(body, "$.acks")).containsExactly("self");
@@ -193,21 +193,9 @@ class ClusterOperationsWebTests {
 			value = { "{\"name\": \"_serf_ping\"}|Serf's own", "{\"name\": \"a\", \"timeout\": \"2m\"}|at most 60s",
 					"{\"name\": \"a\", \"tags\": \"role\"}|is not a tag" })
 	void aQueryThatMakesNoSenseIsABadRequest(String request, String error) throws Exception {
-		HttpResponse<String> response = post("/actuator/clusterqueries", request);
+		HttpResponse<String> response = post("/actuator/cluster/queries", request);
 		assertThat(response.statusCode()).isEqualTo(400);
 		assertThat(JsonPath.<String>read(response.body(), "$.error")).contains(error);
-	}
-
-	@Test
-	void theAnswersToAQueryCanBeReadAsTheyArrive() throws Exception {
-		String asked = post("/actuator/clusterqueries",
-				"{\"name\": \"load\", \"payload\": \"cpu\", \"timeout\": \"2s\", \"wait\": false}")
-			.body();
-		String path = "/actuator/clusterqueries/" + JsonPath.<Integer>read(asked, "$.id");
-		eventually(() -> assertThat(JsonPath.<List<String>>read(get(path).body(), "$.answers[*].payload"))
-			.containsExactly("load of cpu"));
-		eventually(() -> assertThat(JsonPath.<Boolean>read(get(path).body(), "$.open")).isFalse());
-		assertThat(get("/actuator/clusterqueries/99").statusCode()).isEqualTo(404);
 	}
 
 	@Test
@@ -236,13 +224,13 @@ class ClusterOperationsWebTests {
 
 	@Test
 	void membersAreJoinedAndRemoved() throws Exception {
-		HttpResponse<String> response = post("/actuator/clustermembers", "{\"addresses\": \"127.0.0.1:1\"}");
+		HttpResponse<String> response = post("/actuator/cluster", "{\"addresses\": \"127.0.0.1:1\"}");
 		assertThat(response.statusCode()).isEqualTo(200);
 		assertThat(JsonPath.<Integer>read(response.body(), "$.reached")).isZero();
 		assertThat(JsonPath.<Map<String, ?>>read(response.body(), "$.failures")).hasSize(1);
-		assertThat(post("/actuator/clustermembers", "{\"addresses\": \"\"}").statusCode()).isEqualTo(400);
-		assertThat(delete("/actuator/clustermembers/nobody?prune=true").statusCode()).isEqualTo(404);
-		assertThat(delete("/actuator/clustermembers/self").statusCode()).isEqualTo(409);
+		assertThat(post("/actuator/cluster", "{\"addresses\": \"\"}").statusCode()).isEqualTo(400);
+		assertThat(delete("/actuator/cluster/nobody?prune=true").statusCode()).isEqualTo(404);
+		assertThat(delete("/actuator/cluster/self").statusCode()).isEqualTo(409);
 	}
 
 	@Test

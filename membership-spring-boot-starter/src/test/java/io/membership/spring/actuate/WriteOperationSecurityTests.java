@@ -35,8 +35,8 @@ class WriteOperationSecurityTests {
 	/**
 	 * A request for each endpoint that can change something, with its status if allowed.
 	 */
-	private static final Map<String, Integer> WRITES = Map.of("POST clusterevents", 200, "POST clusterqueries", 200,
-			"POST clusterkeys/install", 400, "POST clustermembers", 200, "DELETE cluster/self", 409);
+	private static final Map<String, Integer> WRITES = Map.of("POST cluster/events", 200, "POST cluster/queries", 200,
+			"POST clusterkeys/install", 400, "POST cluster", 200, "DELETE cluster/self", 409);
 
 	private static final String BODY = """
 			{"name": "deploy", "timeout": "100ms", "addresses": "127.0.0.1:1"}""";
@@ -55,7 +55,7 @@ class WriteOperationSecurityTests {
 
 	@Test
 	void springSecurityLetsOnlyAnOperatorWrite() throws Exception {
-		List<String> access = Stream.of("cluster", "clusterevents", "clusterqueries", "clusterkeys", "clustermembers")
+		List<String> access = Stream.of("cluster", "clusterkeys")
 			.map((id) -> "management.endpoint." + id + ".access=unrestricted")
 			.toList();
 		try (ConfigurableApplicationContext context = start(SecuredApplication.class, access)) {

@@ -7,11 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.actuate.ClusterDescriptor;
-import io.membership.spring.actuate.ClusterEndpoint.ForgetDescriptor;
-import io.membership.spring.actuate.ClusterEventsEndpoint;
+import io.membership.spring.actuate.ClusterEndpointWebExtension;
 import io.membership.spring.actuate.ClusterKeysEndpoint;
-import io.membership.spring.actuate.ClusterMembersEndpoint;
-import io.membership.spring.actuate.ClusterQueriesEndpoint;
 import io.membership.spring.actuate.ErrorDescriptor;
 import io.membership.spring.actuate.MemberDescriptor;
 import io.membership.spring.autoconfigure.properties.EncryptionProperties;
@@ -58,10 +55,8 @@ class AotProcessingTests {
 	void aheadOfTimeProcessingSeesWhatNeedsReflection() {
 		AnnotationConfigServletWebServerApplicationContext context = new AnnotationConfigServletWebServerApplicationContext();
 		TestPropertyValues
-			.of("management.endpoints.web.exposure.include=*", "management.endpoint.clusterevents.access=UNRESTRICTED",
-					"management.endpoint.clusterqueries.access=UNRESTRICTED",
-					"management.endpoint.clusterkeys.access=UNRESTRICTED",
-					"management.endpoint.clustermembers.access=UNRESTRICTED")
+			.of("management.endpoints.web.exposure.include=*", "management.endpoint.clusterkeys.access=UNRESTRICTED",
+					"management.endpoint.cluster.access=UNRESTRICTED")
 			.applyTo(context);
 		context.register(Application.class);
 		InMemoryGeneratedFiles files = new InMemoryGeneratedFiles();
@@ -75,15 +70,15 @@ class AotProcessingTests {
 				SuspicionProperties.class, PushPullProperties.class, TransportProperties.class,
 				VersionsProperties.class, LeaveProperties.class, MetricsProperties.class, ClusterDescriptor.class,
 				ClusterDescriptor.Self.class, ClusterDescriptor.Counts.class, ClusterDescriptor.BroadcastQueue.class,
-				MemberDescriptor.class, ForgetDescriptor.class, ErrorDescriptor.class }) {
+				MemberDescriptor.class, ErrorDescriptor.class }) {
 			assertThat(RuntimeHintsPredicates.reflection().onType(type)).as(type.getName()).accepts(hints);
 		}
 		for (Class<?> type : new Class<?>[] { MembersProperties.class, EventsProperties.class,
 				EventsProperties.Coalesce.class, QueriesProperties.class, SnapshotProperties.class, Deployment.class,
-				Load.class, Stock.class, ClusterDescriptor.Serf.class, ClusterDescriptor.LamportTimes.class,
+				Load.class, Stock.class, MemberDescriptor.Protocol.class, MemberDescriptor.Clocks.class,
 				ClusterKeysEndpoint.Keys.class, ClusterKeysEndpoint.Rotation.class, ClusterKeysEndpoint.Key.class,
-				ClusterQueriesEndpoint.Answered.class, ClusterQueriesEndpoint.Answer.class,
-				ClusterEventsEndpoint.PublishedEvent.class, ClusterMembersEndpoint.Joined.class }) {
+				ClusterEndpointWebExtension.Answered.class, ClusterEndpointWebExtension.Answer.class,
+				ClusterEndpointWebExtension.Published.class, ClusterEndpointWebExtension.Joined.class }) {
 			assertThat(RuntimeHintsPredicates.reflection().onType(type)).as(type.getName()).accepts(hints);
 		}
 		assertThat(RuntimeHintsPredicates.reflection().onMethodInvocation(method("deploy", Deployment.class)))

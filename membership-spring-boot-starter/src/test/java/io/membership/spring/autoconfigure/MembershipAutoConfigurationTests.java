@@ -25,18 +25,15 @@ import io.membership.runtime.TransportFactory;
 import io.membership.spring.LocalNode;
 import io.membership.spring.actuate.ClusterEndpoint;
 import io.membership.spring.actuate.ClusterEndpointWebExtension;
-import io.membership.spring.actuate.ClusterEventsEndpoint;
 import io.membership.spring.actuate.ClusterHealthIndicator;
 import io.membership.spring.actuate.ClusterInfoContributor;
 import io.membership.spring.actuate.ClusterKeysEndpoint;
-import io.membership.spring.actuate.ClusterMembersEndpoint;
-import io.membership.spring.actuate.ClusterQueriesEndpoint;
 import io.membership.spring.actuate.TagSanitizer;
 import io.membership.spring.autoconfigure.actuate.MembershipEndpointAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipHealthContributorAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipInfoContributorAutoConfiguration;
+import io.membership.spring.autoconfigure.actuate.MembershipKeysEndpointAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipMetricsAutoConfiguration;
-import io.membership.spring.autoconfigure.actuate.MembershipOperationsEndpointAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipSanitizingAutoConfiguration;
 import io.membership.spring.event.MembershipEventPublisher;
 import io.membership.spring.lifecycle.MembershipLeaveLifecycle;
@@ -74,7 +71,7 @@ class MembershipAutoConfigurationTests {
 	private static final AutoConfigurations ALL = AutoConfigurations.of(MembershipAutoConfiguration.class,
 			MembershipEndpointAutoConfiguration.class, MembershipHealthContributorAutoConfiguration.class,
 			MembershipInfoContributorAutoConfiguration.class, MembershipMetricsAutoConfiguration.class,
-			MembershipOperationsEndpointAutoConfiguration.class, MembershipSanitizingAutoConfiguration.class);
+			MembershipKeysEndpointAutoConfiguration.class, MembershipSanitizingAutoConfiguration.class);
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner().withConfiguration(ALL)
 		.withPropertyValues("membership.bind-address=127.0.0.1", "membership.bind-port=0", "membership.profile=local");
@@ -305,17 +302,11 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void anEndpointThatDoesSomethingIsThereOnlyWhereItIsAllowed() {
+	void theKeysEndpointRequiresSerfsProtocol() {
 		WebApplicationContextRunner web = new WebApplicationContextRunner().withConfiguration(ALL)
 			.withPropertyValues("membership.bind-address=127.0.0.1", "membership.bind-port=0",
 					"management.endpoints.web.exposure.include=*");
-		web.run((context) -> assertThat(context).hasSingleBean(ClusterKeysEndpoint.class)
-			.doesNotHaveBean(ClusterEventsEndpoint.class)
-			.doesNotHaveBean(ClusterQueriesEndpoint.class)
-			.doesNotHaveBean(ClusterMembersEndpoint.class));
-		web.withPropertyValues("management.endpoint.clusterevents.access=UNRESTRICTED")
-			.run((context) -> assertThat(context).hasSingleBean(ClusterEventsEndpoint.class)
-				.doesNotHaveBean(ClusterQueriesEndpoint.class));
+		web.run((context) -> assertThat(context).hasSingleBean(ClusterKeysEndpoint.class));
 		web.withPropertyValues("membership.protocol=memberlist")
 			.run((context) -> assertThat(context).hasSingleBean(ClusterEndpoint.class)
 				.doesNotHaveBean(ClusterKeysEndpoint.class));

@@ -43,7 +43,6 @@ class PropertyCheckTests {
 					management.endpoints.jmx.exposure.include=clusterrefresh | management.endpoints.jmx.exposure.include | bus
 					management.endpoints.web.exposure.include=health,clusterconsole | management.endpoints.web.exposure.include | console
 					MANAGEMENT_ENDPOINT_CLUSTERCONSOLE_ACCESS=read-only | management.endpoint.clusterconsole.access | console
-					management.endpoint.clusterevents.access=READ_ONLY | management.endpoint.clusterevents.access | console
 					membership.services.registration.name=orders | services.registration.name | discovery
 					membership.seeds.discovery-client=orders | seeds.discovery-client | discovery
 					management.endpoints.web.exposure.include=clusterservices | management.endpoints.web.exposure.include | discovery
@@ -60,7 +59,6 @@ class PropertyCheckTests {
 	@ValueSource(strings = { "membership.rpc.enabled=false membership.rpc.address=127.0.0.1:7373",
 			"MEMBERSHIP_REMOTE_EVENTS_ENABLED=false", "MEMBERSHIP_RPC_ENABLED=0", "membership.rpc.enabled=off",
 			"membership.seeds.mdns=", "membership.tags.rpc=yes", "management.endpoints.web.exposure.include=*",
-			"management.endpoint.clusterevents.access=unrestricted",
 			"management.endpoints.web.exposure.include=clusterconsole management.endpoint.clusterconsole.access=none" })
 	void aFeatureThatIsNotUsedRequiresNoModule(String properties) {
 		assertThatNoException().isThrownBy(() -> check(properties));

@@ -34,7 +34,7 @@ final class SampleProcess extends ApplicationProcess {
 
 	/** Returns the payloads of the user events that this member has received. */
 	List<String> messages() {
-		return http().get("actuator/clusterevents")
+		return http().get("actuator/clusterconsole/events")
 			.path("events")
 			.valueStream()
 			.filter((event) -> "event".equals(event.path("kind").asString()))
@@ -43,7 +43,7 @@ final class SampleProcess extends ApplicationProcess {
 	}
 
 	int say(String message) {
-		return http().send("POST", "actuator/clusterevents", Map.of("name", "announcement", "payload", message))
+		return http().send("POST", "actuator/cluster/events", Map.of("name", "announcement", "payload", message))
 			.statusCode();
 	}
 

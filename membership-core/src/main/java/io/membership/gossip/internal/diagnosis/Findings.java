@@ -16,6 +16,7 @@ import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.SafeText;
 import io.membership.gossip.Diagnosis;
+import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.sync.Joiner;
 import io.membership.gossip.internal.table.Advice;
 import io.membership.gossip.internal.table.CertificateAdvice;
@@ -275,9 +276,12 @@ public final class Findings {
 		return this.table.presentAddresses().contains(rival);
 	}
 
+	/** Reports a pause that was long enough for peers to declare this member failed. */
 	void ofPauses() {
+		MemberlistConfig config = this.context.config();
+		long tolerated = config.probe().interval().toNanos() * config.suspicion().multiplier();
 		PauseDetector.Pause pause = this.context.pauses().lastLong();
-		if (pause != null) {
+		if (pause != null && pause.nanos() >= tolerated) {
 			addRecent(Rank.CONDITION,
 					new Advice("This member was stalled for " + Duration.ofNanos(pause.nanos()).toMillis() + " ms.",
 							"Look for long garbage collections, CPU limits, and suspended machines."),

@@ -231,8 +231,9 @@ public final class GossipCore {
 		transport.runtime().execute(() -> begin(started, provided));
 		transport.start(started.inbound);
 		warnIfPlaintext(local);
-		logger.info("Cluster member {} started at {} ({})", this.config.name(), Addresses.format(local.advertised()),
-				local.reason());
+		logger.info("Cluster member {} started at {} ({}) in {}", this.config.name(),
+				Addresses.format(local.advertised()), local.reason(),
+				this.config.label().isEmpty() ? "an unnamed cluster" : "cluster '" + this.config.label() + "'");
 	}
 
 	/** Each run has a new budget, which is first charged with the inherited state. */

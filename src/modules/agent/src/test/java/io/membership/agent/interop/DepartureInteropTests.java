@@ -101,9 +101,9 @@ class DepartureInteropTests {
 		agent.kill();
 		this.cluster.awaitStatus(this.cluster.patient(), agent, "failed");
 		assertThat(this.cluster.red().actuator().get("cluster/pruned-agent").get("reapAt").asString()).isNotEmpty();
-		this.cluster.red().actuator().delete("clustermembers/pruned-agent");
+		this.cluster.red().actuator().delete("cluster/pruned-agent?prune=false");
 		this.cluster.awaitStatus(this.cluster.patient(), agent, "left");
-		this.cluster.red().actuator().delete("clustermembers/pruned-agent?prune=true");
+		this.cluster.red().actuator().delete("cluster/pruned-agent");
 		eventually(() -> assertThat(this.cluster.red().statusOf("pruned-agent")).isNull());
 		this.cluster.prune(this.cluster.one(), agent);
 	}

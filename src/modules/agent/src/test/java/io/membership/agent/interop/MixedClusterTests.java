@@ -93,7 +93,7 @@ class MixedClusterTests {
 		this.cluster.two().serf().run("event", "-coalesce=false", "from-agent", "v1");
 		this.cluster.red().serf().run("event", "-coalesce=false", "from-app", "v2");
 		this.cluster.blue().serf().run("event", "from-app-coalesced", "v3");
-		this.cluster.blue().actuator().post("clusterevents", Map.of("name", "from-actuator", "payload", "v4"));
+		this.cluster.blue().actuator().post("cluster/events", Map.of("name", "from-actuator", "payload", "v4"));
 		eventually(() -> {
 			for (MemberProcess node : this.cluster.all()) {
 				assertThat(node.receivedEvents()).as("at %s", node)
@@ -124,11 +124,11 @@ class MixedClusterTests {
 	void theActuatorAsksNodesAndTags() {
 		eventually(() -> {
 			JsonApi actuator = this.cluster.blue().actuator();
-			JsonNode all = actuator.post("clusterqueries",
+			JsonNode all = actuator.post("cluster/queries",
 					Map.of("name", "load", "payload", "cpu", "ack", true, "timeout", "1500ms"));
 			assertThat(all.get("acks").valueStream().map(JsonNode::asString)).containsExactlyInAnyOrder(names());
 			assertThat(answers(all)).containsOnlyKeys(names()).containsEntry("two", "load of two for cpu");
-			JsonNode some = actuator.post("clusterqueries", Map.of("name", "load", "payload", "cpu", "nodes",
+			JsonNode some = actuator.post("cluster/queries", Map.of("name", "load", "payload", "cpu", "nodes",
 					"one,two,red", "tags", "dc=^west$", "timeout", "1500ms"));
 			assertThat(answers(some)).containsOnlyKeys("two", "red");
 			assertThat(some.get("acks")).isEmpty();

@@ -1,7 +1,10 @@
 package io.membership.console.autoconfigure;
 
+import java.util.Optional;
+
 import io.membership.console.actuate.ClusterConsoleEndpoint;
 import io.membership.console.actuate.ClusterConsoleEndpointWebExtension;
+import io.membership.console.history.HistoryLifecycle;
 import io.membership.console.overview.Overviews;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
@@ -41,8 +44,9 @@ public final class MembershipConsoleEndpointAutoConfiguration {
 
 	@Bean
 	ClusterConsoleEndpointWebExtension membershipClusterConsoleEndpointWebExtension(Overviews overviews,
-			ObjectProvider<PathMappedEndpoints> endpoints) {
-		return new ClusterConsoleEndpointWebExtension(overviews, endpoints::getObject);
+			Optional<HistoryLifecycle> history, ObjectProvider<PathMappedEndpoints> endpoints) {
+		return new ClusterConsoleEndpointWebExtension(overviews, history.map(HistoryLifecycle::history).orElse(null),
+				endpoints::getObject);
 	}
 
 	@Bean

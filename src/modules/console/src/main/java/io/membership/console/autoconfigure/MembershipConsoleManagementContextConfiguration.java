@@ -8,7 +8,6 @@ import io.membership.console.web.ConsoleWebFilter;
 import io.membership.console.web.EndpointPath;
 import io.membership.console.web.EventStreamFilter;
 import io.membership.console.web.EventStreamWebFilter;
-import io.membership.spring.actuate.ClusterEventsEndpoint;
 import jakarta.servlet.Filter;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -17,6 +16,7 @@ import org.springframework.boot.actuate.autoconfigure.endpoint.condition.Conditi
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
@@ -34,8 +34,6 @@ public class MembershipConsoleManagementContextConfiguration {
 
 	private static final String CONSOLE = "clusterconsole";
 
-	private static final String EVENTS = "clusterevents";
-
 	/** The filters of a servlet container. */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnWebApplication(type = Type.SERVLET)
@@ -50,10 +48,10 @@ public class MembershipConsoleManagementContextConfiguration {
 
 		@Bean
 		@ConditionalOnClass(JsonMapper.class)
-		@ConditionalOnAvailableEndpoint(endpoint = ClusterEventsEndpoint.class, exposure = EndpointExposure.WEB)
+		@ConditionalOnBean(HistoryLifecycle.class)
 		EventStreamFilter membershipEventStreamFilter(ObjectProvider<PathMappedEndpoints> endpoints,
 				ObjectProvider<HistoryLifecycle> lifecycle) {
-			return new EventStreamFilter(new EndpointPath(EVENTS, endpoints::getObject),
+			return new EventStreamFilter(new EndpointPath(CONSOLE, endpoints::getObject),
 					() -> lifecycle.getObject().history());
 		}
 
@@ -73,10 +71,10 @@ public class MembershipConsoleManagementContextConfiguration {
 
 		@Bean
 		@ConditionalOnClass(JsonMapper.class)
-		@ConditionalOnAvailableEndpoint(endpoint = ClusterEventsEndpoint.class, exposure = EndpointExposure.WEB)
+		@ConditionalOnBean(HistoryLifecycle.class)
 		EventStreamWebFilter membershipEventStreamWebFilter(ObjectProvider<PathMappedEndpoints> endpoints,
 				ObjectProvider<HistoryLifecycle> lifecycle) {
-			return new EventStreamWebFilter(new EndpointPath(EVENTS, endpoints::getObject),
+			return new EventStreamWebFilter(new EndpointPath(CONSOLE, endpoints::getObject),
 					() -> lifecycle.getObject().history());
 		}
 

@@ -1,42 +1,38 @@
 package io.membership.console.autoconfigure;
 
-import io.membership.console.actuate.ClusterEventsEndpointWebExtension;
+import io.membership.cluster.Cluster;
+import io.membership.console.actuate.ClusterConsoleEndpoint;
 import io.membership.console.history.CoordinationRecorder;
 import io.membership.console.history.HistoryLifecycle;
 import io.membership.jobs.event.CoordinationApplicationEvent;
-import io.membership.spring.actuate.ClusterEventsEndpoint;
+import io.membership.spring.actuate.ClusterEndpointWebExtension;
 import io.membership.spring.autoconfigure.ClusterRuntime;
-import io.membership.spring.autoconfigure.actuate.MembershipOperationsEndpointAutoConfiguration;
+import io.membership.spring.autoconfigure.actuate.MembershipEndpointAutoConfiguration;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Auto-configuration for the event history of the {@code clusterevents} endpoint.
+ * Auto-configuration for the event history of the console, which requires Serf's protocol
+ * and the {@code cluster} endpoint.
  *
  * @since 0.1.0
  */
-@AutoConfiguration(after = MembershipOperationsEndpointAutoConfiguration.class)
+@AutoConfiguration(
+		after = { MembershipEndpointAutoConfiguration.class, MembershipConsoleEndpointAutoConfiguration.class })
 @ConditionalOnClass({ WebEndpoint.class, ConditionalOnAvailableEndpoint.class })
-@ConditionalOnBean(ClusterEventsEndpoint.class)
+@ConditionalOnBean({ Cluster.class, ClusterEndpointWebExtension.class, ClusterConsoleEndpoint.class })
 public final class MembershipHistoryAutoConfiguration {
 
 	@Bean
 	HistoryLifecycle membershipHistoryLifecycle(ApplicationContext context, ClusterRuntime runtime) {
 		return new HistoryLifecycle(context, runtime.node());
-	}
-
-	@Bean
-	@ConditionalOnMissingBean
-	ClusterEventsEndpointWebExtension membershipClusterEventsEndpointWebExtension(HistoryLifecycle lifecycle) {
-		return new ClusterEventsEndpointWebExtension(lifecycle.history());
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -1,4 +1,4 @@
-/** Recent events of the cluster, for the {@code clusterevents} endpoint. */
+/** Recent events of the cluster, for the console. */
 @NullMarked
 package io.membership.console.history;
 

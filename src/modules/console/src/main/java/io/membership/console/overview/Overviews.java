@@ -57,8 +57,8 @@ public final class Overviews
 	 */
 	public Overview get() {
 		count();
-		return new Overview(this.node.memberlist().config().label(), Instant.now().getEpochSecond(),
-				this.counts.samples(), (this.check != null) ? this.check.read() : null);
+		return new Overview(Instant.now().getEpochSecond(), this.counts.samples(),
+				(this.check != null) ? this.check.read() : null);
 	}
 
 	private synchronized void count() {
@@ -85,13 +85,12 @@ public final class Overviews
 	/**
 	 * The parts of the overview that no other endpoint provides.
 	 *
-	 * @param name the cluster name; empty if none is configured
 	 * @param now the member's clock, in seconds since the epoch
 	 * @param counts the numbers of members during the last hour
 	 * @param agreement the latest comparison of the member lists; {@code null} until one
 	 * has ended, and with memberlist's protocol
 	 */
-	public record Overview(String name, long now, List<MemberCounts.Sample> counts,
+	public record Overview(long now, List<MemberCounts.Sample> counts,
 			@Nullable Agreement agreement) implements OperationResponseBody {
 	}
 

@@ -37,7 +37,7 @@ public final class EventStreamFilter implements Filter, AopInfrastructureBean {
 
 	/**
 	 * Creates the filter.
-	 * @param path path of the {@code clusterevents} endpoint
+	 * @param path path of the console
 	 * @param history supplies the history
 	 */
 	public EventStreamFilter(EndpointPath path, Supplier<ClusterHistory> history) {
@@ -49,7 +49,7 @@ public final class EventStreamFilter implements Filter, AopInfrastructureBean {
 	public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
 			throws IOException, ServletException {
 		String rest = ServletRequests.rest(request, this.path);
-		if (rest == null || !rest.isEmpty() || !(request instanceof HttpServletRequest http)
+		if (!EventStreams.PATH.equals(rest) || !(request instanceof HttpServletRequest http)
 				|| !ServletRequests.accepts(http, EventStreams.TYPE)) {
 			chain.doFilter(request, response);
 			return;

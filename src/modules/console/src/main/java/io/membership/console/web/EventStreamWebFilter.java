@@ -27,7 +27,7 @@ public final class EventStreamWebFilter implements WebFilter, AopInfrastructureB
 
 	/**
 	 * Creates the filter.
-	 * @param path path of the {@code clusterevents} endpoint
+	 * @param path path of the console
 	 * @param history supplies the history
 	 */
 	public EventStreamWebFilter(EndpointPath path, Supplier<ClusterHistory> history) {
@@ -39,7 +39,7 @@ public final class EventStreamWebFilter implements WebFilter, AopInfrastructureB
 	public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
 		ServerHttpRequest request = exchange.getRequest();
 		String rest = ExchangeRequests.rest(request, this.path);
-		if (rest == null || !rest.isEmpty() || !ExchangeRequests.accepts(request, EventStreams.TYPE)) {
+		if (!EventStreams.PATH.equals(rest) || !ExchangeRequests.accepts(request, EventStreams.TYPE)) {
 			return chain.filter(exchange);
 		}
 

@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 /** Server-sent event details shared by the servlet and WebFlux filters. */
 final class EventStreams {
 
+	/** The path of the stream below that of the console. */
+	static final String PATH = "/events";
+
 	static final String TYPE = "text/event-stream";
 
 	/** {@code X-Accel-Buffering} disables response buffering in nginx. */

@@ -25,7 +25,12 @@ export function can(endpoint, method = 'GET') {
   return settings.endpoints[endpoint]?.methods.includes(method) ?? false;
 }
 
-export function address(endpoint, path = '', parameters = {}) {
+/** Returns whether the application records an event history. */
+export function hasHistory() {
+  return speaksSerf() && can('cluster');
+}
+
+function address(endpoint, path = '', parameters = {}) {
   const query = new URLSearchParams(parameters);
   return `${base}${settings.endpoints[endpoint].path}${path}${query.size ? `?${query}` : ''}`;
 }
@@ -37,6 +42,11 @@ export function get(endpoint, path, parameters, options) {
 /** Loads the parts of the overview that the console's own endpoint provides. */
 export function overview() {
   return request(`${here}/overview`, {});
+}
+
+/** Opens the stream of the event history. */
+export function history() {
+  return new EventSource(`${here}/events`);
 }
 
 export function post(endpoint, path, body, limit) {
@@ -81,9 +91,6 @@ async function request(url, options, limit = LIMIT_MILLIS) {
 function explain(response, answer) {
   if (answer?.error && answer.status === undefined) {
     return answer.error;
-  }
-  if (answer?.reason) {
-    return answer.reason;
   }
   if (response.ok || response.status === 401) {
     return 'The application wants you to log in. Reload this page.';

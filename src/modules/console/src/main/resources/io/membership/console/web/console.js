@@ -48,7 +48,7 @@ function showViews() {
 
 /** Lists the properties that expose the endpoints a view requires. */
 function explain(missing) {
-  const lines = missing.map((endpoint) => `management.endpoint.${endpoint}.access=${endpoint === 'clusterqueries' ? 'unrestricted' : 'read-only'}`);
+  const lines = missing.map((endpoint) => `management.endpoint.${endpoint}.access=read-only`);
   return el('div', {class: 'card locked'},
     el('p', {}, `This view needs the endpoint ${missing.join(' and ')}. Add ${missing.join(',')} to management.endpoints.web.exposure.include, and allow access:`),
     el('pre', {tabindex: '0'}, lines.join('\n')));

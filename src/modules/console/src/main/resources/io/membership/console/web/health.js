@@ -14,7 +14,7 @@ export function viewsThat(state) {
 /** Returns the URL of another member's console, if it has reported one and is still present. */
 export function consoleOf(member) {
   const url = store.consoles.get(member.name);
-  return !member.isSelf && ['alive', 'leaving'].includes(member.status) && /^https?:\/\//.test(url ?? '') ? url : null;
+  return !member.isSelf && ['alive', 'suspect', 'leaving'].includes(member.status) && /^https?:\/\//.test(url ?? '') ? url : null;
 }
 
 /** Returns whether messages were lost in the last minutes. The counters are totals, which never recover. */
@@ -34,8 +34,8 @@ function warnings() {
   const ownerless = quorum?.state === 'present' ? jobs.filter((job) => !job.owner).length : 0;
   const voter = store.leadership?.voter;
   return [
-    named(store.members.filter(({state}) => state === 'failed'), 'has failed', 'have failed'),
-    named(store.members.filter(({state}) => state === 'suspect'), 'is suspected', 'are suspected'),
+    named(store.members.filter(({status}) => status === 'failed'), 'has failed', 'have failed'),
+    named(store.members.filter(({status}) => status === 'suspect'), 'is suspected', 'are suspected'),
     named(viewsThat('differs'), 'has a different member list', 'have a different member list'),
     named(viewsThat('silent'), 'does not answer queries', 'do not answer queries'),
     ownerless && `${count(ownerless, 'job has', 'jobs have')} no owner.`,
@@ -53,10 +53,10 @@ export function health() {
   if (!store.cluster) {
     return {level: 'info', title: 'Checking', reasons: []};
   }
-  const {quorum, self, serf} = store.cluster;
+  const {quorum, self} = store.cluster;
   const reasons = warnings();
   const reachable = quorum && `This member reaches ${count(quorum.answering, 'member')} and needs ${quorum.required}.`;
-  if (self.status !== 'alive' || (serf && serf.state !== 'alive')) {
+  if (self.status !== 'alive') {
     return {level: 'critical', title: 'Not in the cluster', reasons: ['This member is leaving, has left or has stopped. Its view may be out of date.']};
   }
   if (quorum?.state === 'lost') {

@@ -1,4 +1,4 @@
-import {can, get, post} from './api.js';
+import {can, get, hasHistory, post} from './api.js';
 import {badge, confirmed, el, list, memberLink, notice} from './dom.js';
 import {store} from './store.js';
 import {eventItems} from './timeline.js';
@@ -27,7 +27,7 @@ export function show(root) {
     el('section', {class: 'card table', 'aria-label': 'Keys'}, el('header', {class: 'head'}, parts.summary,
       el('button', {type: 'button', click: ask}, 'Ask again')), parts.table, parts.problems),
     parts.rotation,
-    can('clusterevents') && el('section', {class: 'card', 'aria-label': 'Changes of keys'}, parts.events)));
+    hasHistory() && el('section', {class: 'card', 'aria-label': 'Changes of keys'}, parts.events)));
   ask();
   update();
 }

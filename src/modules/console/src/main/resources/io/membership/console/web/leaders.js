@@ -41,7 +41,7 @@ export async function update() {
 function draw({voter, sessions, roles}) {
   parts.state.textContent = describe(voter, sessions.length);
   const voters = voter?.voters ?? [];
-  const statuses = voters.map((id) => store.members.find(({name}) => name === memberOf(id))?.state ?? 'unknown');
+  const statuses = voters.map((id) => store.members.find(({name}) => name === memberOf(id))?.status ?? 'unknown');
   parts.voters.hidden = voters.length === 0;
   list(parts.voters, voters.length ? [{key: 'voters', version: JSON.stringify([voter.leading, voter.leader, voters, statuses]),
     render: () => el('section', {class: 'card table', 'aria-label': 'Voters'}, rows('Voters', ['Voter', 'Status'], voters.map((id, i) => voterRow(id, statuses[i], voter))))}] : []);

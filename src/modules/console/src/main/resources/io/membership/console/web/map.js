@@ -52,10 +52,10 @@ function draw() {
     const angle = 2 * Math.PI * (index + 0.5) / others.length - Math.PI / 2;
     const radius = typeof member.rttMillis === 'number' ? Math.max(18, distance(member.rttMillis)) : edgeRadius + 18;
     const [x, y] = [radius * Math.cos(angle), radius * Math.sin(angle)];
-    return svg('g', {class: `dot ${member.state}`, transform: `translate(${x.toFixed(1)} ${y.toFixed(1)})`,
+    return svg('g', {class: `dot ${member.status}`, transform: `translate(${x.toFixed(1)} ${y.toFixed(1)})`,
       click: () => { location.hash = `members/${encodeURIComponent(member.name)}`; }},
-      svg('title', {}, `${member.name}: ${member.state}, ${milliseconds(member.rttMillis) || 'round trip unknown'}`),
-      member.state === 'failed' ? svg('rect', {x: -5, y: -5, width: 10, height: 10, transform: 'rotate(45)'}) : svg('circle', {r: labelled ? 6 : 4.5}),
+      svg('title', {}, `${member.name}: ${member.status}, ${milliseconds(member.rttMillis) || 'round trip unknown'}`),
+      member.status === 'failed' ? svg('rect', {x: -5, y: -5, width: 10, height: 10, transform: 'rotate(45)'}) : svg('circle', {r: labelled ? 6 : 4.5}),
       labelled && svg('text', {x: x < -1 ? -11 : 11, y: 4, 'text-anchor': x < -1 ? 'end' : 'start'}, shortened(member.name)));
   });
   parts.picture.replaceChildren(svg('svg', {viewBox: `${-width / 2} ${-edgeRadius - MARGIN} ${width} ${2 * (edgeRadius + MARGIN)}`, role: 'img',
@@ -63,7 +63,7 @@ function draw() {
     rings.map((step) => svg('g', {class: 'ring'}, svg('circle', {r: distance(step)}), svg('text', {y: -distance(step) - 5, 'text-anchor': 'middle'}, milliseconds(step)))),
     dots, svg('g', {class: 'dot self'}, svg('circle', {r: 8}), svg('text', {y: 24, 'text-anchor': 'middle'}, shortened(self?.name ?? '')))));
   parts.legend.replaceChildren('The distance from the center is the estimated round trip from this member. Members beside each other are near each other in the network. ',
-    ...['alive', 'suspect', 'failed'].filter((state) => others.some((member) => member.state === state)).flatMap((state) => [badge(state), ' ']));
+    ...['alive', 'suspect', 'failed'].filter((state) => others.some((member) => member.status === state)).flatMap((state) => [badge(state), ' ']));
 }
 
 /** Sorts members by their direction as seen from this one, in the two dimensions in which they differ most. */

@@ -1,4 +1,4 @@
-import {can, get, remove, speaksSerf} from './api.js';
+import {can, get, hasHistory, remove, speaksSerf} from './api.js';
 import {badge, confirmed, consoleLink, dateTime, duration, el, list, memberLink, milliseconds, notice} from './dom.js';
 import {consoleOf} from './health.js';
 import {condition} from './services.js';
@@ -10,10 +10,10 @@ export const needs = ['cluster'];
 
 const ASK_MILLIS = 4000;
 const STATES = ['alive', 'suspect', 'leaving', 'failed', 'left'];
-const WORST_FIRST = ['failed', 'suspect', 'leaving', 'alive', 'left'];
+export const WORST_FIRST = ['failed', 'suspect', 'leaving', 'alive', 'left'];
 const COLUMNS = [
   {id: 'name', label: 'Name', by: (member) => member.name},
-  {id: 'state', label: 'Status', by: (member) => WORST_FIRST.indexOf(member.state)},
+  {id: 'state', label: 'Status', by: (member) => WORST_FIRST.indexOf(member.status)},
   {id: 'since', label: 'Changed', by: (member) => -Date.parse(member.since)},
   {id: 'rtt', label: 'Round trip', by: (member) => member.rttMillis ?? -1, serf: true},
   {id: 'address', label: 'Address', by: (member) => member.address},
@@ -25,6 +25,7 @@ const chosen = {text: '', state: 'all', column: 'state', up: true};
 let parts = null;
 let shown = null;
 let services = [];
+let protocol = null;
 let asked = 0;
 
 export function show(root, name) {
@@ -49,17 +50,24 @@ export function show(root, name) {
         el('thead', {}, el('tr', {}, parts.heads, speaksSerf() && el('th', {scope: 'col', class: 'link'}, el('span', {class: 'hidden'}, 'Console')))), parts.body), parts.empty),
       parts.detail));
   asked = 0;
+  protocol = null;
   update();
   if (shown) {
     parts.detail.focus({preventScroll: true});
   }
 }
 
-async function loadServices() {
-  if (shown && can('clusterservices') && Date.now() - asked > ASK_MILLIS) {
+async function loadDetail() {
+  if (shown && Date.now() - asked > ASK_MILLIS) {
     asked = Date.now();
-    services = (await get('clusterservices', '/catalog').catch(() => ({services: []}))).services;
-    update();
+    const name = shown;
+    const [member, catalog] = await Promise.all([get('cluster', '', {name}).catch(() => null),
+      can('clusterservices') && get('clusterservices', '/catalog').catch(() => null)]);
+    if (name === shown) {
+      protocol = member?.protocol;
+      services = catalog?.services ?? [];
+      update();
+    }
   }
 }
 
@@ -71,6 +79,10 @@ function sortBy(column, always = false) {
 
 function tags(member) {
   return Object.entries(member.tags ?? {}).map(([name, value]) => `${name}=${value}`).join('  ');
+}
+
+export function tagPairs(member) {
+  return Object.entries(member.tags ?? {}).map(([name, value]) => el('span', {class: 'pair'}, el('span', {class: 'key'}, `${name}=`), value));
 }
 
 function matches(member) {
@@ -87,7 +99,7 @@ export function update() {
     head.setAttribute('aria-sort', sorted ? (chosen.up ? 'ascending' : 'descending') : 'none');
   });
   const column = COLUMNS.find(({id}) => id === chosen.column);
-  const members = found.filter((member) => chosen.state === 'all' || member.state === chosen.state)
+  const members = found.filter((member) => chosen.state === 'all' || member.status === chosen.state)
     .map((member) => ({member, by: column.by(member)}))
     .sort((one, other) => (chosen.up ? 1 : -1) * (typeof one.by === 'number' ? one.by - other.by : natural.compare(one.by, other.by))
       || natural.compare(one.member.name, other.member.name))
@@ -98,11 +110,11 @@ export function update() {
   const known = new Set(store.members.flatMap((member) => Object.entries(member.tags ?? {}).map(([name, value]) => `${name}=${value}`)));
   list(parts.known, [...known].sort().slice(0, 50).map((tag) => ({key: tag, version: '', render: () => el('option', {value: tag})})));
   showDetail();
-  loadServices();
+  loadDetail();
 }
 
 function showCounts(found) {
-  const count = (state) => found.filter((member) => state === 'all' || member.state === state).length;
+  const count = (state) => found.filter((member) => state === 'all' || member.status === state).length;
   const states = ['all', ...STATES.filter((state) => state === 'alive' || state === chosen.state || count(state) > 0)];
   list(parts.counts, states.map((state) => ({key: state, version: `${count(state)} ${chosen.state === state}`,
     render: () => el('button', {type: 'button', class: `chip ${state}`, 'aria-pressed': String(chosen.state === state), click: () => {
@@ -116,15 +128,14 @@ function row(member) {
   const url = consoleOf(member);
   const left = member.reapAt ? `forgotten in ${duration(Date.parse(member.reapAt) - Date.now(), Math.round)}` : '';
   const open = member.name === shown;
-  return {key: member.name, version: JSON.stringify([member.state, since, left, member.rttMillis?.toFixed(1), member.address, member.tags, open, url]),
+  return {key: member.name, version: JSON.stringify([member.status, since, left, member.rttMillis?.toFixed(1), member.address, member.tags, open, url]),
     render: () => el('tr', {class: open ? 'open' : ''},
       el('th', {scope: 'row', class: 'name'}, memberLink(member.name), member.isSelf && el('span', {class: 'tag'}, 'this member')),
-      el('td', {class: 'state'}, badge(member.state)),
+      el('td', {class: 'state'}, badge(member.status)),
       el('td', {class: 'since'}, since, left && el('span', {class: 'note'}, left)),
       speaksSerf() && el('td', {class: 'rtt'}, milliseconds(member.rttMillis)),
       el('td', {class: 'address'}, member.address),
-      speaksSerf() && el('td', {class: 'tags'}, Object.entries(member.tags ?? {}).map(([name, value]) =>
-        el('span', {class: 'pair'}, el('span', {class: 'key'}, `${name}=`), value))),
+      speaksSerf() && el('td', {class: 'tags'}, tagPairs(member)),
       speaksSerf() && el('td', {class: 'link'}, url && consoleLink(url, member.name)))};
 }
 
@@ -139,13 +150,13 @@ function showDetail() {
   const own = services.flatMap((service) => service.instances.filter((instance) => instance.member === shown)
     .map((instance) => ({...instance, name: service.name})));
   list(parts.detail, [
-    {key: 'head', version: shown + member?.state, render: () => el('header', {}, el('h2', {class: 'name'}, shown),
-      member && badge(member.state), el('a', {href: '#members', class: 'close', 'aria-label': 'Close'}, '\u00d7'))},
-    {key: 'facts', version: JSON.stringify([member, member && consoleOf(member)]), render: () => facts(member)},
+    {key: 'head', version: shown + member?.status, render: () => el('header', {}, el('h2', {class: 'name'}, shown),
+      member && badge(member.status), el('a', {href: '#members', class: 'close', 'aria-label': 'Close'}, '\u00d7'))},
+    {key: 'facts', version: JSON.stringify([member, protocol, member && consoleOf(member)]), render: () => facts(member)},
     {key: 'services', version: JSON.stringify(own), render: () => el('section', {hidden: own.length === 0}, el('h3', {}, 'Services'),
       el('ul', {class: 'plain'}, own.map((service) => el('li', {}, el('span', {class: 'name'}, service.name), ' ', condition(service), ' ',
         el('span', {class: 'address'}, `${service.address}:${service.port}`)))))},
-    {key: 'events', version: JSON.stringify(events), render: () => el('section', {hidden: !can('clusterevents')}, el('h3', {}, 'Recent events'),
+    {key: 'events', version: JSON.stringify(events), render: () => el('section', {hidden: !hasHistory()}, el('h3', {}, 'Recent events'),
       events.length ? el('ol', {class: 'events'}, eventItems(events, false).map(({render}) => render()))
         : el('p', {class: 'quiet'}, 'No events recorded for this member.'))},
     {key: 'actions', version: `${member?.status}`, render: () => actions(member)},
@@ -157,10 +168,10 @@ function facts(member) {
     return el('p', {class: 'quiet'}, store.cluster ? 'This member no longer exists.' : '');
   }
   const self = member.isSelf ? store.cluster.self : null;
-  const rows = [['Address', member.address], [`${member.state} since`, dateTime(member.since)],
+  const rows = [['Address', member.address], [`${member.status} since`, dateTime(member.since)],
     ['Round trip', milliseconds(member.rttMillis)], ['Health score', self && `${self.healthScore}${self.healthScore ? '' : ' (healthy)'}`],
-    ['Forgotten at', member.reapAt && dateTime(member.reapAt)], ['Incarnation', member.incarnation],
-    ['Lamport time', member.lamportTime], ['Protocol', member.serfProtocol ? `gossip ${member.protocol}, Serf ${member.serfProtocol}` : `gossip ${member.protocol}`],
+    ['Forgotten at', member.reapAt && dateTime(member.reapAt)], ['Incarnation', protocol?.incarnation],
+    ['Lamport time', protocol?.statusTime], ['Protocol', protocol && `gossip ${protocol.gossipVersion}${protocol.serfVersion ? `, Serf ${protocol.serfVersion}` : ''}`],
     ['Metadata', member.metadata], ['Console', consoleOf(member) && consoleLink(consoleOf(member), member.name)]];
   return el('dl', {}, rows.filter(([, value]) => value !== undefined && value !== null && value !== '')
     .map(([label, value]) => el('div', {}, el('dt', {}, label), el('dd', {}, value))),
@@ -168,35 +179,20 @@ function facts(member) {
 }
 
 function actions(member) {
-  const gone = member && !['alive', 'leaving'].includes(member.status);
-  const buttons = gone ? [
-    can('clustermembers', 'DELETE') && member.status === 'failed' && el('button', {type: 'button', class: 'danger', click: () => forceLeave(member.name)},
-      'Remove from the cluster'),
-    can('cluster', 'DELETE') && el('button', {type: 'button', click: () => forget(member.name)}, 'Forget here'),
-  ].filter(Boolean) : [];
-  return el('div', {class: 'buttons', hidden: buttons.length === 0}, buttons);
+  const removable = ['failed', 'left'].includes(member?.status) && !member.isSelf && can('cluster', 'DELETE');
+  return el('div', {class: 'buttons', hidden: !removable},
+    removable && el('button', {type: 'button', class: 'danger', click: () => removeMember(member.name)}, speaksSerf() ? 'Remove from the cluster' : 'Remove from this list'));
 }
 
-async function forceLeave(name) {
-  const text = `All members will treat ${name} as having left, and stop trying to reach it. If it still runs, it can join again.`;
+async function removeMember(name) {
+  const text = `${speaksSerf() ? 'All members' : 'This member'} will remove ${name} and stop trying to reach it. If it still runs, it can join again.`;
   if (await confirmed({title: 'Remove this member?', text, action: 'Remove', danger: true})) {
-    await change(() => remove('clustermembers', '', {name}), `${name} was removed.`);
+    try {
+      await remove('cluster', '', {name});
+      notice(`${name} was removed.`);
+    } catch (error) {
+      notice(error.message, true);
+    }
+    refreshSoon();
   }
-}
-
-async function forget(name) {
-  const text = `This member will forget ${name} immediately. Other members keep it until their timeout expires.`;
-  if (await confirmed({title: 'Forget this member?', text, action: 'Forget'})) {
-    await change(() => remove('cluster', '', {name}), `${name} was forgotten.`);
-  }
-}
-
-async function change(operation, done) {
-  try {
-    await operation();
-    notice(done);
-  } catch (error) {
-    notice(error.message, true);
-  }
-  refreshSoon();
 }

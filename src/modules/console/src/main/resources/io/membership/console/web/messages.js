@@ -1,13 +1,14 @@
-import {can, get, post} from './api.js';
+import {can, post} from './api.js';
 import {confirmed, el, list, memberLink, notice} from './dom.js';
 import {store} from './store.js';
 import {eventItems} from './timeline.js';
 
 export const title = 'Queries';
-export const needs = [];
+export const needs = ['cluster'];
 export const serf = true;
 
-const POLL_MILLIS = 250;
+/** Longer than the longest query. */
+const QUERY_MILLIS = 70000;
 const SHOWN = 30;
 
 const written = {query: {name: '', payload: '', tags: '', timeout: '5'}, event: {name: '', payload: ''}};
@@ -18,16 +19,16 @@ export function show(root) {
   parts = {answers: el('ul', {class: 'answers'}), progress: el('p', {class: 'quiet', role: 'status'}), events: el('ol', {class: 'events'}),
     none: el('p', {class: 'empty'}, 'No events yet.')};
   root.append(el('div', {class: 'pair-of-cards'},
-    el('section', {class: 'card form'}, el('h3', {}, 'Send a query'), can('clusterqueries', 'POST') ? queryForm() : closed('clusterqueries'),
+    el('section', {class: 'card form'}, el('h3', {}, 'Send a query'), can('cluster', 'POST') ? queryForm() : closed(),
       parts.progress, parts.answers),
-    el('section', {class: 'card form'}, el('h3', {}, 'Publish an event'), can('clusterevents', 'POST') ? eventForm() : closed('clusterevents'),
-      can('clusterevents') && [parts.events, parts.none])));
+    el('section', {class: 'card form'}, el('h3', {}, 'Publish an event'), can('cluster', 'POST') ? eventForm() : closed(),
+      parts.events, parts.none)));
   showAnswers();
   update();
 }
 
-function closed(endpoint) {
-  return el('p', {class: 'quiet'}, `Not permitted here. management.endpoint.${endpoint}.access=unrestricted allows it.`);
+function closed() {
+  return el('p', {class: 'quiet'}, 'Not permitted here. management.endpoint.cluster.access=unrestricted allows it.');
 }
 
 function field(form, name, label, attributes = {}) {
@@ -42,7 +43,7 @@ function queryForm() {
     const {name, payload, tags, timeout} = written.query;
     const receivers = tags.trim() ? `All members with ${tags.trim()}` : 'All members';
     if (await confirmed({title: `Ask \u201c${name}\u201d?`, text: `${receivers} receive this query, and may act on it.`, action: 'Ask'})) {
-      ask({name, payload, timeout: `${timeout}s`, ack: true, wait: false, ...(tags.trim() ? {tags: tags.trim()} : {})});
+      ask({name, payload, timeout: `${timeout}s`, ack: true, ...(tags.trim() ? {tags: tags.trim()} : {})});
     }
   }}, field('query', 'name', 'Name', {required: true, placeholder: 'load'}), field('query', 'payload', 'Payload'),
   field('query', 'tags', 'Only members with', {placeholder: 'role=web'}),
@@ -55,7 +56,7 @@ function eventForm() {
     const {name, payload} = written.event;
     if (await confirmed({title: `Publish \u201c${name}\u201d?`, text: 'All members receive this event, and may act on it.', action: 'Publish'})) {
       try {
-        await post('clusterevents', '', {name, payload});
+        await post('cluster', '/events', {name, payload});
         notice(`${name} was published.`);
       } catch (error) {
         notice(error.message, true);
@@ -65,22 +66,16 @@ function eventForm() {
   el('div', {class: 'buttons'}, el('button', {class: 'primary'}, 'Publish\u2026')));
 }
 
-/** Shows the answers as they arrive. */
 async function ask(query) {
-  const own = {name: query.name, expected: store.members.filter((member) => member.status === 'alive').length, open: true, acks: [], answers: [], refusals: {}};
+  const own = {name: query.name, open: true, acks: [], answers: [], refusals: {}};
   question = own;
   showAnswers();
   try {
-    Object.assign(own, await post('clusterqueries', '', query));
-    while (own.open && question === own) {
-      await new Promise((resolve) => setTimeout(resolve, POLL_MILLIS));
-      Object.assign(own, await get('clusterqueries', `/${own.id}`));
-      showAnswers();
-    }
+    Object.assign(own, await post('cluster', '/queries', query, QUERY_MILLIS));
   } catch (error) {
-    own.open = false;
     own.problem = error.message;
   }
+  own.open = false;
   showAnswers();
 }
 
@@ -89,8 +84,8 @@ function showAnswers() {
     return;
   }
   const {name, open, acks, answers, refusals, problem} = question;
-  parts.progress.textContent = problem ?? `${name}: ${answers.length} answered, ${acks.length} received it${open ? ' \u2026' : '.'}`;
-  const silent = open ? [] : acks.filter((from) => !refusals[from] && !answers.some((answer) => answer.from === from));
+  parts.progress.textContent = problem ?? (open ? `${name}: waiting for answers\u2026` : `${name}: ${answers.length} answered, ${acks.length} received it.`);
+  const silent = acks.filter((from) => !refusals[from] && !answers.some((answer) => answer.from === from));
   list(parts.answers, [
     ...answers.map((answer) => ({key: `a${answer.from}`, version: answer.payload, render: () => el('li', {}, memberLink(answer.from),
       el('span', {class: 'text'}, answer.payload || '(empty)'))})),

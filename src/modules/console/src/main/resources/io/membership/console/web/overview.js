@@ -3,7 +3,8 @@ import {chart} from './chart.js';
 import {finding} from './diagnosis.js';
 import {badge, consoleLink, count, el, list, memberLink} from './dom.js';
 import {consoleOf, health, losesMessages, viewsThat} from './health.js';
-import {losses, store} from './store.js';
+import {tagPairs, WORST_FIRST} from './members.js';
+import {store} from './store.js';
 import {eventItems, isMessage} from './timeline.js';
 
 export const title = 'Overview';
@@ -27,22 +28,25 @@ function item(render, ...values) {
 }
 
 export function update() {
-  list(parts.verdict, [item(verdict, health(), store.overview?.name, store.cluster?.self.name)]);
+  list(parts.verdict, [item(verdict, health(), store.cluster?.name, store.cluster?.self.name)]);
   const known = Boolean(store.cluster);
-  list(parts.tiles, known ? [members(), store.cluster.quorum && quorum(), speaksSerf() && agreement(), broadcasts()].filter(Boolean)
+  list(parts.tiles, known ? [members(), store.cluster.quorum && quorum(), speaksSerf() && store.members.length > 1 && agreement(), broadcasts()].filter(Boolean)
     .map((values) => ({...item(tile, values), key: values.label})) : []);
   const deviating = [...viewsThat('differs'), ...viewsThat('silent')];
   const found = store.diagnosis?.findings ?? [];
+  const events = recent();
+  const jobs = store.cluster?.jobs ?? [];
+  const roles = store.leadership?.roles ?? [];
   list(parts.panels, known ? [
-    found.length > 0 && item(findings, store.diagnosis),
+    found.length > 0 && item(findings, found),
     deviating.length > 0 && item(deviations, deviating, store.overview.agreement.members),
-    item(trend),
-    speaksSerf() && can('clusterevents') && item(changes, recent()),
-    store.cluster.jobs && item(owners, store.cluster.jobs, store.leadership?.roles ?? []),
-    found.length === 0 && item(findings, store.diagnosis && {findings: [], error: store.diagnosis.error}),
+    item(memberList, store.members.map(({name, status, address, tags, isSelf}) => ({name, status, address, tags, isSelf}))),
+    store.overview?.counts?.length > 1 && item(trend),
+    events.length > 0 && item(changes, events),
+    jobs.length + roles.length > 0 && item(owners, jobs, roles),
   ].filter(Boolean) : []);
   const plot = parts.panels.querySelector('.plot');
-  plot?.replaceChildren(store.overview?.counts ? chart(store.overview.counts, store.overview.now, plot.clientWidth) : el('p', {class: 'empty'}, 'No data yet.'));
+  plot?.replaceChildren(chart(store.overview.counts, store.overview.now, plot.clientWidth));
 }
 
 function verdict({level, title: state, reasons}, name, self) {
@@ -57,7 +61,7 @@ function tile({label, level, value, unit, note, href}) {
 }
 
 function members() {
-  const number = (state) => store.members.filter((member) => member.state === state).length;
+  const number = (state) => store.members.filter((member) => member.status === state).length;
   const others = ['failed', 'suspect', 'leaving', 'left'].filter(number).map((state) => `${number(state)} ${state}`);
   return {label: 'Members', level: number('failed') || number('suspect') ? 'warning' : 'plain', value: number('alive'),
     unit: `of ${store.members.length - number('left')} alive`, note: others.join(', ') || 'None failed or suspected', href: '#members'};
@@ -75,7 +79,7 @@ function agreement() {
     return {label, level: 'plain', value: store.overview?.error ? 'Unknown' : 'Checking', note: store.overview?.error ?? 'Comparing the member lists'};
   }
   const [agree, differ, silent, pending, unsupported] = ['agrees', 'differs', 'silent', 'pending', 'unsupported'].map((state) => viewsThat(state).length);
-  const failed = store.members.filter(({state}) => state === 'failed').length;
+  const failed = store.members.filter(({status}) => status === 'failed').length;
   const notes = [differ && count(differ, 'differs', 'differ'), silent && `${silent} not answering`, pending && `${pending} catching up`,
     unsupported && `${count(unsupported, 'Serf agent')} not compared`, failed && `${failed} failed (not asked)`].filter(Boolean);
   return {label, level: differ || silent ? 'warning' : 'plain', value: agree, unit: `of ${agree + differ + silent + pending} agree`,
@@ -83,12 +87,11 @@ function agreement() {
 }
 
 function broadcasts() {
-  const {broadcastQueue, serf} = store.cluster;
-  const lost = losses(store.cluster);
-  // the queues of Serf's layer are separate from that of the gossip layer
-  const queued = Object.values(serf?.queues ?? {}).reduce((sum, depth) => sum + depth, broadcastQueue.depth);
-  return {label: 'Broadcasts', level: losesMessages() ? 'warning' : 'plain', value: queued, unit: 'queued',
-    note: lost ? `${lost} lost or dropped since startup` : 'None lost since startup'};
+  const {depth, bytes, dropped} = store.cluster.broadcastQueue;
+  const size = bytes < 10000 ? `${bytes} bytes` : `${Math.round(bytes / 1000).toLocaleString('en')} kB`;
+  const notes = [depth > 0 && size, dropped > 0 && `${dropped.toLocaleString('en')} dropped since startup`].filter(Boolean);
+  return {label: 'Broadcast queue', level: losesMessages() ? 'warning' : 'plain', value: depth.toLocaleString('en'), unit: 'queued',
+    note: notes.join(', ') || 'Nothing waits to be sent'};
 }
 
 function panel(name, extra, content, wide = false) {
@@ -102,11 +105,16 @@ function rows(name, columns, all) {
   return [table(all.slice(0, ROWS)), all.length > ROWS && el('details', {}, el('summary', {}, `${all.length - ROWS} more`), table(all.slice(ROWS)))];
 }
 
-function findings(diagnosis) {
-  const found = diagnosis?.findings ?? [];
-  const none = !can('clusterdiagnosis') ? 'Expose the clusterdiagnosis endpoint to see findings.' : diagnosis ? diagnosis.error ?? 'No findings about seeds or settings.' : 'Checking the seeds.';
-  return panel('Findings', el('a', {href: '#diagnosis'}, 'Diagnosis'), found.length ? found.map((it) => el('div', {class: 'found'}, finding(it)))
-    : el('p', {class: 'empty'}, none), found.length > 0);
+function findings(found) {
+  return panel('Findings', el('a', {href: '#diagnosis'}, 'Diagnosis'), found.map((it) => el('div', {class: 'found'}, finding(it))), true);
+}
+
+function memberList(all) {
+  const sorted = [...all].sort((one, other) => WORST_FIRST.indexOf(one.status) - WORST_FIRST.indexOf(other.status)
+    || one.name.localeCompare(other.name, 'en', {numeric: true}));
+  return panel('Members', el('a', {href: '#members'}, 'Details'), rows('Members', ['Name', 'Status', 'Address', ...(speaksSerf() ? ['Tags'] : [])],
+    sorted.map((member) => [el('span', {}, memberLink(member.name), member.isSelf && el('span', {class: 'tag'}, 'this member')), badge(member.status),
+      el('span', {class: 'address'}, member.address), ...(speaksSerf() ? [el('span', {class: 'tags'}, tagPairs(member))] : [])])), true);
 }
 
 function deviations(views, expected) {
@@ -134,15 +142,13 @@ function recent() {
 }
 
 function changes(events) {
-  return panel('Recent changes', el('a', {href: '#timeline'}, 'Timeline'),
-    events.length ? el('ol', {class: 'events'}, eventItems(events).map(({render}) => render())) : el('p', {class: 'empty'}, 'No changes recorded.'));
+  return panel('Recent changes', el('a', {href: '#timeline'}, 'Timeline'), el('ol', {class: 'events'}, eventItems(events).map(({render}) => render())));
 }
 
 function owners(jobs, roles) {
   const all = [...jobs.map(({key, owner}) => [key, 'job', owner]), ...roles.map(({name, member}) => [name, 'leader', member])]
     .sort((one, other) => Boolean(one[2]) - Boolean(other[2]));
   const name = 'Jobs and leaders';
-  return panel(name, can('clusterleadership') && el('a', {href: '#leaders'}, 'Leaders'), all.length
-    ? rows(name, ['Name', 'Kind', 'Owner'], all.map(([key, kind, owner]) => [key, kind, owner ? memberLink(owner) : kind === 'job' ? badge('warning', 'no owner') : badge('info', 'free soon')]))
-    : el('p', {class: 'empty'}, 'This member has no jobs or leader roles.'));
+  return panel(name, can('clusterleadership') && el('a', {href: '#leaders'}, 'Leaders'),
+    rows(name, ['Name', 'Kind', 'Owner'], all.map(([key, kind, owner]) => [key, kind, owner ? memberLink(owner) : kind === 'job' ? badge('warning', 'no owner') : badge('info', 'free soon')])));
 }

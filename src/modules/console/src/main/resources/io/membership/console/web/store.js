@@ -1,6 +1,6 @@
 // Client-side cluster state. Server-sent events trigger a reload; without them, the page polls every two seconds.
 
-import {address, can, get, overview} from './api.js';
+import {can, get, hasHistory, history, overview} from './api.js';
 
 /** Events of each kind, as on the server, so that frequent ones cannot evict rare ones. */
 const KEPT = 1000;
@@ -13,11 +13,6 @@ const DIAGNOSIS_MILLIS = 15000;
 /** The diagnosis is undefined until it has been loaded, and null if its endpoint is closed. */
 export const store = {cluster: null, members: [], events: [], live: false, problem: null, overview: null, consoles: new Map(), leadership: null,
   diagnosis: undefined, lossAt: 0, kinds: new Map()};
-
-/** Returns the number of broadcasts that this member has dropped from a full queue. */
-export function losses({broadcastQueue}) {
-  return broadcastQueue.dropped;
-}
 
 const listeners = new Set();
 let timer = null;
@@ -80,12 +75,11 @@ async function refresh() {
   soon = false;
   try {
     const answer = await get('cluster');
-    if (store.cluster && losses(answer) > losses(store.cluster)) {
+    if (store.cluster && answer.broadcastQueue.dropped > store.cluster.broadcastQueue.dropped) {
       store.lossAt = Date.now();
     }
     store.cluster = answer;
-    store.members = answer.members.map((member) => ({...member, state: member.suspect ? 'suspect' : member.status,
-      isSelf: member.name === answer.self.name}));
+    store.members = answer.members.map((member) => ({...member, isSelf: member.name === answer.self.name}));
     store.problem = null;
   } catch (error) {
     store.problem = error.message;
@@ -97,10 +91,10 @@ async function refresh() {
 }
 
 function listen() {
-  if (!can('clusterevents')) {
+  if (!hasHistory()) {
     return;
   }
-  const source = new EventSource(address('clusterevents'));
+  const source = history();
   source.addEventListener('open', () => {
     store.live = true;
     changed();

@@ -2,7 +2,7 @@ import {clock, el, list, memberLink} from './dom.js';
 import {store} from './store.js';
 
 export const title = 'Timeline';
-export const needs = ['clusterevents'];
+export const needs = ['cluster'];
 export const serf = true;
 
 const SHOWN = 200;

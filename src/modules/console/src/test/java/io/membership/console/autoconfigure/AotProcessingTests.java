@@ -25,8 +25,7 @@ class AotProcessingTests {
 	void theFilesAndTheHistoryHaveHints() {
 		AnnotationConfigServletWebServerApplicationContext context = new AnnotationConfigServletWebServerApplicationContext();
 		TestPropertyValues
-			.of("management.endpoints.web.exposure.include=*", "management.endpoint.clusterevents.access=READ_ONLY",
-					"management.endpoint.clusterconsole.access=READ_ONLY")
+			.of("management.endpoints.web.exposure.include=*", "management.endpoint.clusterconsole.access=READ_ONLY")
 			.applyTo(context);
 		context.register(Application.class);
 		RuntimeHints hints = new RuntimeHints();

@@ -153,7 +153,7 @@ class ConsolePageTests {
 			page.press("Enter");
 			eventually(() -> assertThat(this.stub.changes).singleElement()
 				.asString()
-				.startsWith("DELETE clustermembers name=shop-3"));
+				.startsWith("DELETE cluster name=shop-3"));
 		}
 	}
 
@@ -167,7 +167,8 @@ class ConsolePageTests {
 			page.press("Enter");
 			page.await("document.querySelector('#dialog').open");
 			page.press("Enter");
-			eventually(() -> assertThat(this.stub.changes).singleElement().asString().startsWith("POST clusterevents"));
+			eventually(
+					() -> assertThat(this.stub.changes).singleElement().asString().startsWith("POST cluster/events"));
 			open(page, "members/shop-3");
 			tabTo(page, "Remove from the cluster");
 			page.press("Enter");

@@ -70,6 +70,8 @@ final class ConsoleStub implements AutoCloseable {
 
 	volatile boolean jobsModule = true;
 
+	volatile BroadcastQueue queue = new BroadcastQueue(0, 0, 0);
+
 	/** The results of comparing the member lists, for the members that do not agree. */
 	final Map<String, String> deviations = new ConcurrentHashMap<>();
 
@@ -85,8 +87,8 @@ final class ConsoleStub implements AutoCloseable {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		for (String name : List.of("cluster", "clusterdiagnosis", "clusterevents", "clusterkeys", "clusterleadership",
-				"clustermembers", "clusterqueries", "clusterservices")) {
+		for (String name : List.of("cluster", "clusterdiagnosis", "clusterkeys", "clusterleadership",
+				"clusterservices")) {
 			this.endpoints.put(name, new EndpointDescriptor(name, List.of("DELETE", "GET", "POST")));
 		}
 		this.server.setExecutor(this.threads);
@@ -109,7 +111,8 @@ final class ConsoleStub implements AutoCloseable {
 		for (MemberDescriptor member : all) {
 			if (!before.contains(member)) {
 				this.history.add(
-						member.suspect() ? "suspected" : member.status().equals("failed") ? "failed" : "joined",
+						member.status().equals("suspect") ? "suspected"
+								: member.status().equals("failed") ? "failed" : "joined",
 						member.name(), null, member.address());
 			}
 		}
@@ -121,13 +124,13 @@ final class ConsoleStub implements AutoCloseable {
 				: "10.20." + number / 250 + "." + (number % 250 + 1) + ":7946";
 		double angle = number * 2.4;
 		double distance = 0.0004 + (number % 9) * 0.0011;
-		return new MemberDescriptor(name, address, status, suspect && !failed, failed ? false : null,
-				Instant.now().minusSeconds(47L * number * number), (long) number, 2, null, null,
+		return new MemberDescriptor(name, address, (suspect && !failed) ? "suspect" : status,
+				Instant.now().minusSeconds(47L * number * number),
 				new TreeMap<>(Map.of("role", (number % 3 == 0) ? "stock" : "shop", "zone",
 						"eu-central-1" + "abc".charAt(number % 3), "version", "2026.11." + number % 4)),
-				(long) number, 5, failed ? Instant.now().plus(Duration.ofHours(23)) : null,
+				null, null, failed ? false : null, failed ? Instant.now().plus(Duration.ofHours(23)) : null,
 				(name.equals(SELF) || failed) ? null : distance * 1000,
-				List.of(distance * Math.cos(angle), distance * Math.sin(angle), 0.0));
+				List.of(distance * Math.cos(angle), distance * Math.sin(angle), 0.0), null);
 	}
 
 	String address() {
@@ -150,10 +153,10 @@ final class ConsoleStub implements AutoCloseable {
 		else if (path.equals("clusterconsole/")) {
 			send(exchange, this.files.page(null));
 		}
-		else if (path.startsWith("clusterconsole/") && !path.endsWith("/overview")) {
+		else if (path.startsWith("clusterconsole/") && path.contains(".")) {
 			send(exchange, this.files.find(path.substring("clusterconsole/".length())));
 		}
-		else if (path.equals("clusterevents")) {
+		else if (path.equals("clusterconsole/events")) {
 			stream(exchange);
 		}
 		else {
@@ -166,8 +169,8 @@ final class ConsoleStub implements AutoCloseable {
 		List<MemberDescriptor> all = this.members;
 		return switch (path) {
 			case "clusterconsole" -> new ConsoleDescriptor("clusterconsole", true, this.endpoints);
-			case "cluster" -> new ClusterDescriptor(new Self(SELF, "10.20.0.2:7946", "alive", 1, 0), all, all.size(),
-					new Counts(all.size(), 0, 0, 0, 0), new BroadcastQueue(0, 0, 0, 0, 0), null,
+			case "cluster" -> new ClusterDescriptor("shop-production", new Self(SELF, "10.20.0.2:7946", "alive", 0),
+					new Counts(all.size(), 0, 0, 0, 0), this.queue, all,
 					this.jobsModule ? Map.of("quorum", quorum(all), "jobs", jobs(all)) : Map.of());
 			case "clusterconsole/overview" -> overview(all);
 			case "clusterkeys" -> this.encrypted
@@ -203,7 +206,7 @@ final class ConsoleStub implements AutoCloseable {
 	}
 
 	private static QuorumDescriptor quorum(List<MemberDescriptor> all) {
-		int answering = (int) all.stream().filter((it) -> it.status().equals("alive") && !it.suspect()).count();
+		int answering = (int) all.stream().filter((it) -> it.status().equals("alive")).count();
 		int required = all.size() / 2 + 1;
 		return new QuorumDescriptor((answering >= required) ? "present" : "lost", answering, required);
 	}
@@ -214,14 +217,14 @@ final class ConsoleStub implements AutoCloseable {
 	}
 
 	private Overview overview(List<MemberDescriptor> all) {
-		List<Agreement.View> views = all.stream().filter((it) -> it.status().equals("alive")).map((member) -> {
+		List<Agreement.View> views = all.stream().filter((it) -> !it.status().equals("failed")).map((member) -> {
 			String state = this.deviations.getOrDefault(member.name(), "agrees");
 			return List.of("silent", "unsupported").contains(state)
 					? new Agreement.View(member.name(), state, null, null, null)
 					: new Agreement.View(member.name(), state, "5f3a9c01b81e77d2", all.size() - 1, this.console);
 		}).toList();
 		long now = Instant.now().getEpochSecond();
-		return new Overview("shop-production", now,
+		return new Overview(now,
 				List.of(new Sample(now - 1700, all.size() / 2, 0), new Sample(now - 1400, all.size(), 0),
 						new Sample(now - 300, views.size(), all.size() - views.size())),
 				new Agreement(Instant.now(), views.size(), views));
@@ -246,7 +249,7 @@ final class ConsoleStub implements AutoCloseable {
 			.map((member) -> Map.of("member", member.name(), "id", name, "address", "10.20.0.7", "port", 8080, "tags",
 					List.of("v2"), "metadata",
 					(member.name().equals(SELF) && !this.reason.isEmpty()) ? Map.of("_reason", this.reason) : Map.of(),
-					"status", member.status().equals("alive") ? "passing" : "critical", "stale", false))
+					"status", member.status().equals("failed") ? "critical" : "passing", "stale", false))
 			.toList());
 	}
 

@@ -22,7 +22,6 @@ import io.membership.console.history.HistoryLifecycle;
 import io.membership.spring.actuate.ClusterEndpoint;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipEndpointAutoConfiguration;
-import io.membership.spring.autoconfigure.actuate.MembershipOperationsEndpointAutoConfiguration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,15 +46,13 @@ class ConsoleWebTests {
 
 	private static final String OPEN = "--management.endpoint.clusterconsole.access=read-only";
 
-	private static final String EVENTS = "--management.endpoint.clusterevents.access=unrestricted";
-
 	@Test
 	void nothingIsServedUnlessItIsSwitchedOn() throws Exception {
 		try (ConfigurableApplicationContext application = start()) {
 			URI root = root(application, "local.server.port", "/actuator/");
 			assertThat(get(root.resolve("clusterconsole"), "text/html").statusCode()).isEqualTo(404);
 			assertThat(get(root.resolve("clusterconsole/"), "text/html").statusCode()).isEqualTo(404);
-			assertThat(get(root.resolve("clusterevents"), "text/event-stream").statusCode()).isEqualTo(404);
+			assertThat(get(root.resolve("clusterconsole/events"), "text/event-stream").statusCode()).isEqualTo(404);
 		}
 	}
 
@@ -68,7 +65,7 @@ class ConsoleWebTests {
 	void thePageIsServedWhereverTheEndpointsAre(String pathAndProperties) throws Exception {
 		List<String> words = List.of(pathAndProperties.split(" "));
 		String[] properties = words.subList(1, words.size()).toArray(String[]::new);
-		try (ConfigurableApplicationContext application = start(with(properties, OPEN, EVENTS))) {
+		try (ConfigurableApplicationContext application = start(with(properties, OPEN))) {
 			String port = application.getEnvironment().containsProperty("local.management.port")
 					? "local.management.port" : "local.server.port";
 			URI console = root(application, port, words.get(0));
@@ -85,12 +82,11 @@ class ConsoleWebTests {
 			assertThat(get(page.resolve("console.js"), "*/*").statusCode()).isEqualTo(200);
 			String settings = get(console, "application/json").body();
 			assertThat(console.getPath()).endsWith("/" + JsonPath.<String>read(settings, "$.path"));
-			assertThat(JsonPath.<List<String>>read(settings, "$.endpoints.clusterevents.methods"))
-				.containsExactly("GET", "POST");
+			assertThat(JsonPath.<List<String>>read(settings, "$.endpoints.cluster.methods")).containsExactly("GET");
 			eventually(() -> assertThat(
 					JsonPath.<List<String>>read(get(page.resolve("overview"), "application/json").body(), "$..console"))
 				.containsExactly(page.toString()));
-			try (BufferedReader stream = stream(console.resolve("clusterevents"), "0")) {
+			try (BufferedReader stream = stream(page.resolve("events"), "0")) {
 				assertThat(stream.readLine()).startsWith("retry: ");
 			}
 		}
@@ -98,9 +94,9 @@ class ConsoleWebTests {
 
 	@Test
 	void theJobsModuleAddsItsSectionsAndEvents() throws Exception {
-		try (ConfigurableApplicationContext application = start(OPEN, EVENTS)) {
+		try (ConfigurableApplicationContext application = start(OPEN)) {
 			URI root = root(application, "local.server.port", "/actuator/");
-			eventually(() -> assertThat(get(root.resolve("clusterevents"), "application/json").body())
+			eventually(() -> assertThat(get(root.resolve("clusterconsole/events"), "application/json").body())
 				.contains("1 reachable, 1 required"));
 			String cluster = get(root.resolve("cluster"), "application/json").body();
 			assertThat(JsonPath.<String>read(cluster, "$.quorum.state")).isEqualTo("present");
@@ -111,12 +107,12 @@ class ConsoleWebTests {
 	@Test
 	void theConsoleWorksWithoutTheJobsModule() {
 		new WebApplicationContextRunner().withClassLoader(new FilteredClassLoader("io.membership.jobs"))
-			.withConfiguration(AutoConfigurations.of(MembershipAutoConfiguration.class,
-					MembershipEndpointAutoConfiguration.class, MembershipOperationsEndpointAutoConfiguration.class,
-					MembershipHistoryAutoConfiguration.class, MembershipConsoleEndpointAutoConfiguration.class))
+			.withConfiguration(
+					AutoConfigurations.of(MembershipAutoConfiguration.class, MembershipEndpointAutoConfiguration.class,
+							MembershipHistoryAutoConfiguration.class, MembershipConsoleEndpointAutoConfiguration.class))
 			.withPropertyValues("management.endpoint.clusterconsole.access=READ_ONLY",
-					"management.endpoint.clusterevents.access=UNRESTRICTED", "membership.bind-address=127.0.0.1",
-					"membership.bind-port=0", "management.endpoints.web.exposure.include=*")
+					"membership.bind-address=127.0.0.1", "membership.bind-port=0",
+					"management.endpoints.web.exposure.include=*")
 			.run((context) -> {
 				assertThat(context).hasSingleBean(HistoryLifecycle.class)
 					.hasSingleBean(ClusterConsoleEndpoint.class)
@@ -137,7 +133,7 @@ class ConsoleWebTests {
 				.build();
 			assertThat(HTTP.send(again, HttpResponse.BodyHandlers.ofString()).statusCode()).isEqualTo(304);
 			for (String other : List.of("index.html", "ConsoleFiles.class", "none.js", "..%2Fx.js", "a/b.js",
-					"overview")) {
+					"overview", "events")) {
 				assertThat(get(URI.create(page + other), "*/*").statusCode()).as(other).isGreaterThanOrEqualTo(400);
 			}
 		}
@@ -145,8 +141,8 @@ class ConsoleWebTests {
 
 	@Test
 	void aStreamContinuesAfterTheLastEventThatTheReaderKnows() throws Exception {
-		try (ConfigurableApplicationContext application = start(EVENTS)) {
-			URI events = root(application, "local.server.port", "/actuator/clusterevents");
+		try (ConfigurableApplicationContext application = start(OPEN)) {
+			URI events = root(application, "local.server.port", "/actuator/clusterconsole/events");
 			Cluster cluster = application.getBean(Cluster.class);
 			cluster.publish("first", new byte[0], false).join();
 			String id;
@@ -169,12 +165,11 @@ class ConsoleWebTests {
 
 	@Test
 	void readOnlyAccessShowsTheHistoryAndSendsNothing() throws Exception {
-		try (ConfigurableApplicationContext application = start(
-				"--management.endpoint.clusterevents.access=read-only")) {
-			URI events = root(application, "local.server.port", "/actuator/clusterevents");
+		try (ConfigurableApplicationContext application = start(OPEN)) {
+			URI events = root(application, "local.server.port", "/actuator/clusterconsole/events");
 			assertThat(get(events, "application/json").body()).contains("\"events\":[");
 
-			HttpRequest send = HttpRequest.newBuilder(events)
+			HttpRequest send = HttpRequest.newBuilder(events.resolve("../cluster/events"))
 				.header("Content-Type", "application/json")
 				.POST(HttpRequest.BodyPublishers.ofString("{\"name\": \"deploy\"}"))
 				.build();
@@ -184,9 +179,10 @@ class ConsoleWebTests {
 
 	@Test
 	void anOpenStreamDoesNotDelayTheEndOfTheApplication() throws Exception {
-		ConfigurableApplicationContext application = start(EVENTS, "--server.shutdown=graceful",
+		ConfigurableApplicationContext application = start(OPEN, "--server.shutdown=graceful",
 				"--spring.lifecycle.timeout-per-shutdown-phase=5m");
-		try (BufferedReader stream = stream(root(application, "local.server.port", "/actuator/clusterevents"), "0")) {
+		try (BufferedReader stream = stream(root(application, "local.server.port", "/actuator/clusterconsole/events"),
+				"0")) {
 			assertThat(stream.readLine()).startsWith("retry: ");
 			application.close();
 			assertThat(stream.lines()).allMatch((line) -> line.isEmpty() || line.matches("(id|data|retry)?:.*"));

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 import io.membership.console.history.ClusterHistory;
+import io.membership.spring.actuate.ClusterDescriptor.BroadcastQueue;
 import io.membership.testing.Browser;
 import io.membership.testing.BrowserTab;
 import io.membership.testing.RequiresProgram;
@@ -49,7 +50,7 @@ class OverviewPageTests {
 		try (BrowserTab page = open("")) {
 			page.await("document.querySelector('.verdict.passing') !== null");
 			awaitText(page, "main", "shop-production", "5 of 5 alive", "5 reachable, 3 required", "3 of 4 agree",
-					"1 catching up, 1 Serf agent not compared", "0 queued", "None lost", "sendRemindersjobshop-2",
+					"1 catching up, 1 Serf agent not compared", "0 queued", "Nothing waits", "sendRemindersjobshop-2",
 					"reportsleadershop-1", "30 min ago");
 			screenshot(page, "healthy.png");
 			show(5, 2);
@@ -62,15 +63,16 @@ class OverviewPageTests {
 	}
 
 	@Test
-	void withoutTheJobsModuleTheQuorumAndTheJobsAreHidden() {
+	void cardsThatHaveNothingToSayAreHidden() {
 		show(5, 5);
 		this.stub.jobsModule = false;
+		this.stub.endpoints.remove("clusterleadership");
 		this.stub.findings = false;
 		try (BrowserTab page = open("")) {
 			awaitText(page, ".verdict.passing", "No member has failed.");
 			awaitText(page, "main", "5 of 5 alive");
-			assertThat(page.evaluate("/quorum|jobs/i.test(document.querySelector('main').textContent)").asBoolean())
-				.isFalse();
+			assertThat(page.evaluate("/quorum|jobs|findings/i.test(document.querySelector('main').textContent)")
+				.asBoolean()).isFalse();
 		}
 	}
 
@@ -83,8 +85,29 @@ class OverviewPageTests {
 			awaitText(page, ".verdict.warning", "shop-2 has a different member list", "shop-4 does not answer");
 			awaitText(page, ".found", "The seed 10.20.0.9:7946 does not answer", "Last observed");
 			page.await("document.querySelector('.wide a.console')?.href === '" + this.stub.console + "'");
-			page.evaluate("document.querySelector('.wide td').click()");
+			page.evaluate("document.querySelector('[aria-label^=\"Members that\"] td').click()");
 			awaitText(page, ".detail h2", "shop-2");
+		}
+	}
+
+	@Test
+	void theMembersAreListedWithFailedOnesFirst() {
+		show(3, 2);
+		try (BrowserTab page = open("")) {
+			awaitText(page, "[aria-label=Members] tbody tr", "shop-3", "failed", "10.20.0.4:7946", "role=stock");
+			awaitText(page, "[aria-label=Members]", "shop-1this member", "shop-2");
+		}
+	}
+
+	@Test
+	void aFullBroadcastQueueIsShownAndDegradesTheState() {
+		show(3, 3);
+		try (BrowserTab page = open("")) {
+			page.await("document.querySelector('.verdict.passing') !== null");
+			this.stub.queue = new BroadcastQueue(11_133, 450_000, 20);
+			this.stub.history.add("event", null, "flood", null);
+			awaitText(page, ".tile.warning", "11,133 queued", "450 kB, 20 dropped");
+			awaitText(page, ".verdict.warning", "Messages were lost");
 		}
 	}
 

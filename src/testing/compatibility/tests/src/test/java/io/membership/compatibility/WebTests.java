@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class WebTests {
 
-	private static final Map<String, Object> OPEN = Map.of("management.endpoint.clusterevents.access", "unrestricted",
+	private static final Map<String, Object> OPEN = Map.of("management.endpoint.cluster.access", "unrestricted",
 			"spring.security.user.name", "ann", "spring.security.user.password", "secret", "spring.security.user.roles",
 			"OPERATOR", "management.endpoint.clusterconsole.access", "read-only");
 
@@ -39,7 +39,7 @@ class WebTests {
 		try (Applications applications = new Applications()) {
 			ApplicationProcess application = applications.start("webflux", MemberApplication.class, OPEN);
 			assertThat(application.actuator().get("cluster").get("counts").get("alive").asInt()).isEqualTo(1);
-			assertThat(application.actuator().send("POST", "clusterevents", EVENT).statusCode()).isLessThan(300);
+			assertThat(application.actuator().send("POST", "cluster/events", EVENT).statusCode()).isLessThan(300);
 			assertThat(application.actuator().send("GET", "cluster?status=odd", null).statusCode()).isEqualTo(400);
 			assertThat(application.http().get("versions").toString()).contains("4.1.");
 			eventually(() -> assertThat(application.actuator().get("clusterservices/catalog/app-0").toString())
@@ -72,7 +72,7 @@ class WebTests {
 			assertThat(page.headers().firstValue("Content-Security-Policy").orElse("")).contains("script-src 'self'");
 			assertThat(send(request(application, "clusterconsole/console.js")).statusCode()).isEqualTo(200);
 			assertThat(publish(application).statusCode()).isEqualTo(200);
-			HttpRequest stream = request(application, "clusterevents").header("Accept", "text/event-stream").build();
+			HttpRequest stream = request(application, "clusterconsole/events").header("Accept", "text/event-stream").build();
 			try (Stream<String> lines = HTTP.send(stream, HttpResponse.BodyHandlers.ofLines()).body()) {
 				assertThat(lines.anyMatch((line) -> line.contains("\"name\":\"deploy\""))).isTrue();
 			}
@@ -88,7 +88,7 @@ class WebTests {
 			Matcher token = Pattern.compile("name=\"_csrf\" content=\"([^\"]+)\"").matcher(page.body());
 			assertThat(token.find()).isTrue();
 			String session = page.headers().firstValue("Set-Cookie").orElseThrow().split(";")[0];
-			HttpRequest.Builder event = request(application, "clusterevents").header("Cookie", session)
+			HttpRequest.Builder event = request(application, "cluster/events").header("Cookie", session)
 				.header("Authorization", OPERATOR)
 				.header("Content-Type", "application/json")
 				.POST(HttpRequest.BodyPublishers.ofString(Json.write(EVENT)));
@@ -106,14 +106,13 @@ class WebTests {
 	}
 
 	private static int publishAsOperator(ApplicationProcess application) throws Exception {
-		
-		return send(request(application, "clusterevents").header("Authorization", OPERATOR)
+		return send(request(application, "cluster/events").header("Authorization", OPERATOR)
 			.header("Content-Type", "application/json")
 			.POST(HttpRequest.BodyPublishers.ofString(Json.write(EVENT)))).statusCode();
 	}
 
 	private static HttpResponse<String> publish(ApplicationProcess application) {
-		return application.actuator().send("POST", "clusterevents", EVENT);
+		return application.actuator().send("POST", "cluster/events", EVENT);
 	}
 
 }

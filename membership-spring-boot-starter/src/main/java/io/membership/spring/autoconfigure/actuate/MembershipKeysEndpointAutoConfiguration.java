@@ -1,10 +1,7 @@
 package io.membership.spring.autoconfigure.actuate;
 
 import io.membership.cluster.Cluster;
-import io.membership.spring.actuate.ClusterEventsEndpoint;
 import io.membership.spring.actuate.ClusterKeysEndpoint;
-import io.membership.spring.actuate.ClusterMembersEndpoint;
-import io.membership.spring.actuate.ClusterQueriesEndpoint;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 
@@ -18,9 +15,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.context.annotation.Bean;
 
 /**
- * Auto-configuration of the endpoints that change a cluster of Serf's protocol: {@code
- * clusterevents}, {@code clusterqueries}, {@code clusterkeys} and {@code clustermembers}.
- * They are separate endpoints, so access can be granted individually.
+ * Auto-configuration of the {@code clusterkeys} endpoint.
  *
  * @since 0.1.0
  */
@@ -28,34 +23,13 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnClass({ WebEndpoint.class, ConditionalOnAvailableEndpoint.class })
 @ConditionalOnSingleCandidate(Cluster.class)
 @ConditionalOnBean(ClusterRuntime.class)
-public final class MembershipOperationsEndpointAutoConfiguration {
-
-	@Bean
-	@ConditionalOnMissingBean
-	@ConditionalOnAvailableEndpoint
-	ClusterEventsEndpoint membershipClusterEventsEndpoint(ClusterRuntime runtime) {
-		return new ClusterEventsEndpoint(runtime.cluster());
-	}
-
-	@Bean
-	@ConditionalOnMissingBean
-	@ConditionalOnAvailableEndpoint
-	ClusterQueriesEndpoint membershipClusterQueriesEndpoint(ClusterRuntime runtime) {
-		return new ClusterQueriesEndpoint(runtime.cluster());
-	}
+public final class MembershipKeysEndpointAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnAvailableEndpoint
 	ClusterKeysEndpoint membershipClusterKeysEndpoint(ClusterRuntime runtime) {
 		return new ClusterKeysEndpoint(runtime.cluster());
-	}
-
-	@Bean
-	@ConditionalOnMissingBean
-	@ConditionalOnAvailableEndpoint
-	ClusterMembersEndpoint membershipClusterMembersEndpoint(ClusterRuntime runtime) {
-		return new ClusterMembersEndpoint(runtime.cluster());
 	}
 
 }
