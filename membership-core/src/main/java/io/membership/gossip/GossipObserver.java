@@ -16,12 +16,4 @@ public interface GossipObserver {
 	default void probeRoundTrip(Duration duration) {
 	}
 
-	/**
-	 * Called when a push/pull exchange that this member started has ended.
-	 * @param duration how long it took
-	 * @param success whether it succeeded
-	 */
-	default void pushPull(Duration duration, boolean success) {
-	}
-
 }

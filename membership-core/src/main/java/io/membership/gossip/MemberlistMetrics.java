@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import io.membership.Internal;
 import io.membership.runtime.DropReason;
 import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.TransportDrop;
@@ -121,6 +122,14 @@ public interface MemberlistMetrics {
 	 * @return how many packets, messages or streams
 	 */
 	long drops(DropReason reason);
+
+	/**
+	 * Registers an action that runs when traffic is dropped for a reason that has not
+	 * occurred before. It runs on the event loop or a transport thread, and must not block.
+	 * @param action the action
+	 */
+	@Internal
+	void onNewDropReason(Runnable action);
 
 	/**
 	 * Returns the reasons of all layers, each name once.

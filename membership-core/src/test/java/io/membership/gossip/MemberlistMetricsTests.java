@@ -2,9 +2,7 @@ package io.membership.gossip;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.MemberlistMetrics.Direction;
@@ -80,7 +78,6 @@ class MemberlistMetricsTests {
 	@Test
 	void anObserverReceivesAllTimesEvenIfItThrows() {
 		List<Duration> roundTrips = new ArrayList<>();
-		Map<Boolean, Duration> exchanges = new HashMap<>();
 		this.cluster.simulation().network().latency(Duration.ofMillis(5), Duration.ofMillis(5));
 		SimulatedMember b = this.cluster.startMemberlist("b", this.cluster.simulation().nextAddress(),
 				(config) -> config, Delegates.none().withObserver(new GossipObserver() {
@@ -91,16 +88,10 @@ class MemberlistMetricsTests {
 						throw new IllegalStateException("broken observer");
 					}
 
-					@Override
-					public void pushPull(Duration duration, boolean success) {
-						exchanges.put(success, duration);
-					}
-
 				}));
 		b.memberlist().join(List.of("10.0.0.1:7946", "10.0.0.9:7946"));
 		this.cluster.advance(Duration.ofSeconds(3));
 		assertThat(roundTrips).hasSize(3).containsOnly(Duration.ofMillis(10));
-		assertThat(exchanges.values()).hasSize(2).allSatisfy((time) -> assertThat(time.toMillis()).isBetween(5L, 50L));
 		assertThat(b.memberlist().metrics().count(Counter.PUSH_PULLS_FAILED)).isOne();
 	}
 

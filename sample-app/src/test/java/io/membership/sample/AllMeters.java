@@ -1,24 +1,35 @@
 package io.membership.sample;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 import io.membership.bus.cache.CacheMeters;
 import io.membership.channel.autoconfigure.TopicMeters;
 import io.membership.discovery.actuate.ServiceMeters;
 import io.membership.jobs.actuate.JobMeters;
-import io.membership.spring.metrics.ClusterMeter;
+import io.membership.spring.metrics.ClusterMeters;
 import io.membership.spring.metrics.MeterDefinition;
 
-/** The meters of the starter and of the optional modules that the sample includes. */
+/** The meters of the starter and of the optional modules . */
 public final class AllMeters {
 
 	private AllMeters() {
 	}
 
 	public static List<MeterDefinition> list() {
-		List<List<MeterDefinition>> byModule = List.of(List.of(ClusterMeter.values()), TopicMeters.DEFINITIONS,
-				ServiceMeters.DEFINITIONS, JobMeters.DEFINITIONS, CacheMeters.DEFINITIONS);
-		return byModule.stream().flatMap(List::stream).toList();
+		return byModule().values().stream().flatMap(List::stream).toList();
+	}
+
+	static Map<String, List<MeterDefinition>> byModule() {
+		Map<String, List<MeterDefinition>> meters = new LinkedHashMap<>();
+		meters.put("Starter", ClusterMeters.DEFINITIONS);
+		meters.put("Channels", TopicMeters.DEFINITIONS);
+		meters.put("Service discovery", ServiceMeters.DEFINITIONS);
+		meters.put("Jobs", JobMeters.DEFINITIONS);
+		meters.put("Cache eviction", CacheMeters.DEFINITIONS);
+		meters.put("Leadership", LeadershipModule.meters());
+		return meters;
 	}
 
 }

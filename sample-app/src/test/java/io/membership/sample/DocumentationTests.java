@@ -109,25 +109,24 @@ class DocumentationTests {
 
 	@Test
 	void theTableOfMetersIsThatOfTheDefinitions() throws IOException {
-		StringBuilder text = new StringBuilder(GENERATED).append("# Meters\n\n")
-			.append("Every combination of tag values exists from the start. "
-					+ "`membership.quorum` and `membership.job.*` require membership-jobs. `membership.cache.clears` requires remote events. `membership.leadership.*` requires membership-leadership, and its `voter` meters exist only on voters. No member's name is ever a tag.\n\nA timer has `_count`, `_sum` "
-					+ "and `_max` in Prometheus, `membership.probe.round.trip` also `_bucket`. Meters with the protocol "
-					+ "`serf` do not exist with `membership.protocol=memberlist`.\n\n")
-			.append("| meter | in Prometheus | protocol | type | unit | tags | description |\n")
-			.append("| --- | --- | --- | --- | --- | --- | --- |\n");
-		for (MeterDefinition meter : AllMeters.list()) {
-			text.append(row(meter));
-		}
-		LeadershipModule.meters().forEach((meter) -> text.append(row(meter).replace("| any |", "| `serf` |")));
+		StringBuilder text = new StringBuilder(GENERATED).append("""
+				# Meters
+
+				If `membership.cluster-name` is set, every meter has it as the tag `membership.cluster` (`membership_cluster` in Prometheus). \
+				The names of other members are never tags. [Monitoring](../guides/monitoring.md) covers the dashboards and alerts.
+				""");
+		AllMeters.byModule().forEach((module, meters) -> {
+			text.append("\n## ").append(module).append("\n\n");
+			text.append("| Meter | In Prometheus | Type | Tags | Description |\n| --- | --- | --- | --- | --- |\n");
+			meters.forEach((meter) -> text.append(row(meter)));
+		});
 		check("meters.md", text.toString());
 	}
 
 	private static String row(MeterDefinition meter) {
-		return "| `%s` | `%s` | %s | %s | %s | %s | %s |\n".formatted(meter.meterName(),
+		return "| `%s` | `%s` | %s | %s | %s |\n".formatted(meter.name(),
 				meter.prometheusName() + ((meter.type() == Meter.Type.TIMER) ? "_*" : ""),
-				meter.isSerfOnly() ? "`serf`" : "any", meter.type().name().toLowerCase(Locale.ROOT),
-				(meter.unit() != null) ? meter.unit() : "",
+				 meter.type().name().toLowerCase(Locale.ROOT),
 				meter.tags().stream().map(DocumentationTests::tag).collect(Collectors.joining("; ")),
 				cell(meter.description()));
 	}
@@ -193,8 +192,7 @@ class DocumentationTests {
 	}
 
 	private static String tag(MeterTag tag) {
-		return "`%s`: %s".formatted(tag.key(),
-				tag.values().isEmpty() ? "names of the application's choice" : String.join(", ", tag.values()));
+		return "`" + tag.key() + "`" + (tag.values().isEmpty() ? "" : ": " + String.join(", ", tag.values()));
 	}
 
 	private static String cell(String text) {

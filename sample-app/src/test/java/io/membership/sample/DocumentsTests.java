@@ -156,8 +156,7 @@ class DocumentsTests {
 		Set<String> known = properties();
 		// a map of groups in Boot's metadata
 		known.add("management.endpoint.health.group.readiness.include");
-		AllMeters.list().stream().map(MeterDefinition::meterName).forEach(known::add);
-		LeadershipModule.meters().stream().map(MeterDefinition::meterName).forEach(known::add);
+		AllMeters.list().stream().map(MeterDefinition::name).forEach(known::add);
 		ConfigurationMetadata.properties().forEach((property) -> known.add(property.name()));
 		known.add(ApplicationService.MANAGEMENT_PORT);
 		known.add(ApplicationService.MANAGEMENT_PATH);

@@ -1,6 +1,7 @@
 package io.membership.sample;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -34,11 +35,14 @@ final class LeadershipModule {
 	}
 
 	@SuppressWarnings("unchecked")
-	static List<MeterDefinition> meters() throws IOException {
+	static List<MeterDefinition> meters() {
 		try (URLClassLoader loader = classLoader()) {
 			Class<?> type = ClassUtils.resolveClassName("io.membership.leadership.actuate.LeadershipMeterDefinitions",
 					loader);
 			return (List<MeterDefinition>) Objects.requireNonNull(ReflectionTestUtils.getField(type, "ALL"));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
 		}
 	}
 

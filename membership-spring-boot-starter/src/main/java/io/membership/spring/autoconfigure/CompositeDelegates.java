@@ -150,11 +150,6 @@ final class CompositeDelegates {
 			tell(this.all, (observer) -> observer.probeRoundTrip(duration));
 		}
 
-		@Override
-		public void pushPull(Duration duration, boolean success) {
-			tell(this.all, (observer) -> observer.pushPull(duration, success));
-		}
-
 	}
 
 }

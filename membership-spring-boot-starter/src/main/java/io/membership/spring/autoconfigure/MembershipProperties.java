@@ -10,7 +10,6 @@ import io.membership.spring.autoconfigure.properties.GossipProperties;
 import io.membership.spring.autoconfigure.properties.LeaveProperties;
 import io.membership.spring.autoconfigure.properties.LimitsProperties;
 import io.membership.spring.autoconfigure.properties.MembersProperties;
-import io.membership.spring.autoconfigure.properties.MetricsProperties;
 import io.membership.spring.autoconfigure.properties.ProbeProperties;
 import io.membership.spring.autoconfigure.properties.PropertyGroups;
 import io.membership.spring.autoconfigure.properties.PushPullProperties;
@@ -98,7 +97,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param versions Protocol versions that the member speaks. Change them only for a
  * cluster with old members.
  * @param snapshot Snapshot file for rejoining after a restart.
- * @param metrics Meters of the member.
  * @since 0.1.0
  */
 @ConfigurationProperties("membership")
@@ -118,9 +116,7 @@ public record MembershipProperties(@DefaultValue("true") boolean enabled, @Defau
 		@NestedConfigurationProperty MembersProperties members, @NestedConfigurationProperty LimitsProperties limits,
 		@NestedConfigurationProperty EventsProperties events, @NestedConfigurationProperty QueriesProperties queries,
 		@NestedConfigurationProperty LeaveProperties leave, @NestedConfigurationProperty VersionsProperties versions,
-		@NestedConfigurationProperty SnapshotProperties snapshot,
-
-		@NestedConfigurationProperty MetricsProperties metrics) {
+		@NestedConfigurationProperty SnapshotProperties snapshot) {
 
 	/** Gives the groups of which no property is set their defaults. */
 	public MembershipProperties {
@@ -140,7 +136,6 @@ public record MembershipProperties(@DefaultValue("true") boolean enabled, @Defau
 		leave = PropertyGroups.orDefaults(leave, LeaveProperties.class);
 		versions = PropertyGroups.orDefaults(versions, VersionsProperties.class);
 		snapshot = PropertyGroups.orDefaults(snapshot, SnapshotProperties.class);
-		metrics = PropertyGroups.orDefaults(metrics, MetricsProperties.class);
 	}
 
 	/** A protocol. */

@@ -4,16 +4,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-import io.membership.runtime.DropReason;
-import io.membership.wire.MessageType;
-
 /**
- * A tag of a meter with all its possible values. The values are fixed: text from the
- * network, such as the name of a member, never becomes a value, so that an attacker
+ * A tag of a meter with all its possible values. Text from the network, such as the name of a peer, never becomes a value, so that an attacker
  * cannot multiply meters.
  *
  * @param key key of the tag
- * @param values all its values
+ * @param values all its values; empty if the application chooses them, or if they appear on first use
  */
 public record MeterTag(String key, List<String> values) {
 
@@ -24,11 +20,6 @@ public record MeterTag(String key, List<String> values) {
 	 */
 	public MeterTag {
 		values = List.copyOf(values);
-	}
-
-	static MeterTag ofMessages() {
-		return new MeterTag("type",
-				Arrays.stream(MessageType.values()).filter(MessageType::isMessage).map(MeterTag::valueOf).toList());
 	}
 
 	/**
@@ -51,26 +42,13 @@ public record MeterTag(String key, List<String> values) {
 		return new MeterTag(key, Arrays.stream(values.getEnumConstants()).map(MeterTag::valueOf).toList());
 	}
 
-	static MeterTag of(String key, List<DropReason> values) {
-		return new MeterTag(key, values.stream().map((reason) -> valueOf(reason.name())).toList());
-	}
-
 	/**
 	 * Returns the tag value of an enum constant.
 	 * @param constant the constant
 	 * @return its name in lower case
 	 */
 	public static String valueOf(Enum<?> constant) {
-		return valueOf(constant.name());
-	}
-
-	/**
-	 * Returns the tag value of an enum constant.
-	 * @param constant the name of the constant
-	 * @return the name in lower case
-	 */
-	static String valueOf(String constant) {
-		return constant.toLowerCase(Locale.ROOT);
+		return constant.name().toLowerCase(Locale.ROOT);
 	}
 
 }

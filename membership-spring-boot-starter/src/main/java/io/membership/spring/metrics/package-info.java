@@ -1,6 +1,5 @@
 /**
- * Meters of a cluster member. {@link io.membership.spring.metrics.ClusterMeter} lists all
- * of them.
+ * Meters of a cluster member. {@link io.membership.spring.metrics.ClusterMeters} defines and binds them.
  */
 @Internal
 @NullMarked

@@ -60,9 +60,9 @@ public enum MembershipObservation implements ObservationDocumentation {
 	public enum LowCardinalityKey implements KeyName {
 
 		/**
-		 * Name of the cluster, as the meters have it; missing if they have no such tag.
+		 * Name of the cluster, as the meters have it; missing if it has no name.
 		 */
-		CLUSTER("cluster") {
+		CLUSTER("membership.cluster") {
 
 			@Override
 			public boolean isRequired() {

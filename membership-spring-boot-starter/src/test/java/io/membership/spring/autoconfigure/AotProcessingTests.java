@@ -16,7 +16,6 @@ import io.membership.spring.autoconfigure.properties.EventsProperties;
 import io.membership.spring.autoconfigure.properties.GossipProperties;
 import io.membership.spring.autoconfigure.properties.LeaveProperties;
 import io.membership.spring.autoconfigure.properties.MembersProperties;
-import io.membership.spring.autoconfigure.properties.MetricsProperties;
 import io.membership.spring.autoconfigure.properties.ProbeProperties;
 import io.membership.spring.autoconfigure.properties.PushPullProperties;
 import io.membership.spring.autoconfigure.properties.QueriesProperties;
@@ -68,7 +67,7 @@ class AotProcessingTests {
 		for (Class<?> type : new Class<?>[] { MembershipProperties.class, SeedsProperties.class,
 				SeedsProperties.Retry.class, EncryptionProperties.class, GossipProperties.class, ProbeProperties.class,
 				SuspicionProperties.class, PushPullProperties.class, TransportProperties.class,
-				VersionsProperties.class, LeaveProperties.class, MetricsProperties.class, ClusterDescriptor.class,
+				VersionsProperties.class, LeaveProperties.class,  ClusterDescriptor.class,
 				ClusterDescriptor.Self.class, ClusterDescriptor.Counts.class, ClusterDescriptor.BroadcastQueue.class,
 				MemberDescriptor.class, ErrorDescriptor.class }) {
 			assertThat(RuntimeHintsPredicates.reflection().onType(type)).as(type.getName()).accepts(hints);

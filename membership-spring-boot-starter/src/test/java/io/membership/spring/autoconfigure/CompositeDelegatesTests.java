@@ -122,16 +122,10 @@ class CompositeDelegatesTests {
 				CompositeDelegatesTests.this.told.add("probe");
 			}
 
-			@Override
-			public void pushPull(Duration duration, boolean success) {
-				CompositeDelegatesTests.this.told.add("push/pull " + success);
-			}
-
 		};
 		GossipObserver both = CompositeDelegates.observer(Stream.of(observer, observer));
 		both.probeRoundTrip(Duration.ZERO);
-		both.pushPull(Duration.ZERO, true);
-		assertThat(this.told).containsExactly("probe", "probe", "push/pull true", "push/pull true");
+		assertThat(this.told).containsExactly("probe", "probe");
 	}
 
 	@Test

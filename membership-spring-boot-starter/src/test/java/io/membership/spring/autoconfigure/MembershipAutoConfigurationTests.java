@@ -39,8 +39,7 @@ import io.membership.spring.event.MembershipEventPublisher;
 import io.membership.spring.lifecycle.MembershipLeaveLifecycle;
 import io.membership.spring.lifecycle.MembershipTransportLifecycle;
 import io.membership.spring.metrics.ClusterMeters;
-import io.membership.spring.metrics.ClusterTimers;
-import io.membership.spring.metrics.GossipMeters;
+import io.membership.spring.metrics.RoundTripTimer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
@@ -178,7 +177,7 @@ class MembershipAutoConfigurationTests {
 					.doesNotHaveBean(MembershipTransportLifecycle.class)
 					.hasSingleBean(SanitizingFunction.class);
 				assertBacksOff(context, ClusterEndpoint.class, ClusterHealthIndicator.class,
-						ClusterInfoContributor.class, GossipMeters.class, ClusterTimers.class);
+						ClusterInfoContributor.class, ClusterMeters.class, RoundTripTimer.class);
 			});
 	}
 
@@ -244,7 +243,7 @@ class MembershipAutoConfigurationTests {
 				assertThat(context).hasNotFailed()
 					.doesNotHaveBean(MembershipTransportLifecycle.class)
 					.doesNotHaveBean(MembershipLeaveLifecycle.class);
-				assertBacksOff(context, ClusterEndpoint.class, ClusterHealthIndicator.class, GossipMeters.class);
+				assertBacksOff(context, ClusterEndpoint.class, ClusterHealthIndicator.class, ClusterMeters.class);
 			});
 	}
 
@@ -364,44 +363,31 @@ class MembershipAutoConfigurationTests {
 
 	@Test
 	void metersNeedARegistry() {
-		this.runner.run((context) -> assertBacksOff(context, GossipMeters.class, ClusterTimers.class));
+		this.runner.run((context) -> assertBacksOff(context, ClusterMeters.class, RoundTripTimer.class));
 		this.runner.withBean(SimpleMeterRegistry.class)
-			.run((context) -> assertThat(context).hasSingleBean(GossipMeters.class)
-				.hasSingleBean(ClusterTimers.class)
-				.hasSingleBean(ClusterMeters.class)
+			.run((context) -> assertThat(context).hasSingleBean(ClusterMeters.class)
+				.hasSingleBean(RoundTripTimer.class)
 				.hasSingleBean(GossipObserver.class));
 		this.memberlistRunner.withBean(SimpleMeterRegistry.class)
-			.run((context) -> assertThat(context).hasSingleBean(GossipMeters.class)
-				.doesNotHaveBean(ClusterMeters.class));
+			.run((context) -> assertThat(context).hasSingleBean(ClusterMeters.class));
 	}
 
 	@Test
 	void metersOfTheApplicationsOwnReplaceOurs() {
-		ClusterTimers timers = new ClusterTimers(io.micrometer.core.instrument.Tags.empty());
+		RoundTripTimer timers = new RoundTripTimer(io.micrometer.core.instrument.Tags.empty());
 		this.runner.withBean(SimpleMeterRegistry.class)
-			.withBean("own", ClusterTimers.class, () -> timers)
-			.run((context) -> assertThat(context.getBean(ClusterTimers.class)).isSameAs(timers));
+			.withBean("own", RoundTripTimer.class, () -> timers)
+			.run((context) -> assertThat(context.getBean(RoundTripTimer.class)).isSameAs(timers));
 	}
 
 	@Test
-	void theClusterTagCanBeDisabled() {
-		this.runner.withBean(SimpleMeterRegistry.class)
-			.withPropertyValues("membership.cluster-name=orders", "membership.metrics.cluster-name-tag=false")
-			.run((context) -> {
-				MeterRegistry registry = context.getBean(MeterRegistry.class);
-				context.getBean(GossipMeters.class).bindTo(registry);
-				assertThat(registry.get("membership.health.score").gauge().getId().getTags()).isEmpty();
-			});
-	}
-
-	@Test
-	void theClusterNameIsATagByDefault() {
+	void theClusterNameIsATag() {
 		this.runner.withBean(SimpleMeterRegistry.class)
 			.withPropertyValues("membership.cluster-name=orders")
 			.run((context) -> {
 				MeterRegistry registry = context.getBean(MeterRegistry.class);
-				context.getBean(GossipMeters.class).bindTo(registry);
-				assertThat(registry.get("membership.health.score").tag("cluster", "orders").gauges()).hasSize(1);
+				context.getBean(ClusterMeters.class).bindTo(registry);
+				assertThat(registry.get("membership.health.score").tag("membership.cluster", "orders").gauges()).hasSize(1);
 			});
 	}
 

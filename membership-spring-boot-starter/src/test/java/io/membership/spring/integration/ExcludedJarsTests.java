@@ -36,13 +36,13 @@ class ExcludedJarsTests {
 	@Tag("slow")
 	void everythingIsThereByDefault() throws Exception {
 		assertThat(beansWithout("nothing")).contains("ClusterEndpoint", "ClusterHealthIndicator",
-				"ClusterInfoContributor", "GossipMeters", "ClusterTimers");
+				"ClusterInfoContributor", "ClusterMeters", "RoundTripTimer");
 	}
 
 	@Test
 	@Tag("slow")
 	void withoutActuatorHealthAndMetersAreThere() throws Exception {
-		assertThat(beansWithout(ACTUATOR)).contains("DefaultMemberlist", "ClusterHealthIndicator", "GossipMeters")
+		assertThat(beansWithout(ACTUATOR)).contains("DefaultMemberlist", "ClusterHealthIndicator", "ClusterMeters")
 			.doesNotContain("ClusterEndpoint", "ClusterEndpointWebExtension", "ClusterInfoContributor");
 	}
 
@@ -50,14 +50,14 @@ class ExcludedJarsTests {
 	@Tag("slow")
 	void withoutActuatorsAutoConfigurationHealthAndMetersAreThere() throws Exception {
 		assertThat(beansWithout("spring-boot-actuator-autoconfigure.*"))
-			.contains("DefaultMemberlist", "ClusterHealthIndicator", "GossipMeters")
+			.contains("DefaultMemberlist", "ClusterHealthIndicator", "ClusterMeters")
 			.doesNotContain("ClusterEndpoint", "ClusterInfoContributor");
 	}
 
 	@Test
 	@Tag("slow")
 	void withoutHealthTheEndpointAndMetersAreThere() throws Exception {
-		assertThat(beansWithout(HEALTH)).contains("DefaultMemberlist", "ClusterEndpoint", "GossipMeters")
+		assertThat(beansWithout(HEALTH)).contains("DefaultMemberlist", "ClusterEndpoint", "ClusterMeters")
 			.doesNotContain("ClusterHealthIndicator");
 	}
 
@@ -65,7 +65,7 @@ class ExcludedJarsTests {
 	@Tag("slow")
 	void withoutMicrometerTheEndpointAndHealthAreThere() throws Exception {
 		assertThat(beansWithout(MICROMETER)).contains("DefaultMemberlist", "ClusterEndpoint", "ClusterHealthIndicator")
-			.doesNotContain("GossipMeters", "ClusterTimers");
+			.doesNotContain("ClusterMeters", "RoundTripTimer");
 	}
 
 	@Test

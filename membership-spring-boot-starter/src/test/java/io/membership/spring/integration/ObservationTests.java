@@ -136,11 +136,11 @@ class ObservationTests {
 	@Test
 	void theKeyForTheClusterIsThatOfTheMeters() {
 		this.runner.withBean(ObservationRegistry.class, this.recorder::registry)
-			.withPropertyValues("membership.metrics.cluster-name-tag=true", "membership.cluster-name=eu")
+			.withPropertyValues( "membership.cluster-name=eu")
 			.run((context) -> {
 				context.getBean(ClusterTemplate.class).query(Map.of(), "load", null, String.class, DEADLINE);
 				eventually(() -> assertThat(this.recorder.stopped).hasSize(2)
-					.allSatisfy((each) -> assertThat(each.keys).containsEntry("cluster", "eu")));
+					.allSatisfy((each) -> assertThat(each.keys).containsEntry("membership.cluster", "eu")));
 			});
 	}
 

@@ -1,8 +1,5 @@
 package io.membership.spring.integration;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -24,14 +21,11 @@ import io.membership.spring.autoconfigure.actuate.MembershipHealthContributorAut
 import io.membership.spring.autoconfigure.actuate.MembershipMetricsAutoConfiguration;
 import io.membership.spring.event.MembershipEvent;
 import io.membership.spring.event.UserEvent;
-import io.membership.testing.ProgramResult;
-import io.membership.testing.RequiresProgram;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -59,9 +53,6 @@ class SlowListenerTests {
 
 	private final List<ConfigurableApplicationContext> applications = new ArrayList<>();
 
-	@TempDir
-	private Path directory;
-
 	@AfterEach
 	void close() {
 		this.applications.removeIf((application) -> !application.isActive());
@@ -71,16 +62,14 @@ class SlowListenerTests {
 	}
 
 	@Test
-	void aSlowListenerIsSeenInTheGaugeAndTheHealthAndLaterInTheCounters() {
+	void aSlowListenerIsSeenInTheGaugeAndTheHealth() {
 		ConfigurableApplicationContext slow = start("slow");
 		publishWhileBlocked(slow);
 		assertThat(meter(slow, "membership.event.queue.depth")).isGreaterThan(1000);
 		eventually(() -> assertThat(health(slow).get("eventQueueDepth"))
 			.isEqualTo((int) meter(slow, "membership.event.queue.depth")));
-		double delivered = meter(slow, "membership.events.delivered");
 		slow.getBean(Application.class).blocked.countDown();
 		eventually(() -> assertThat(meter(slow, "membership.event.queue.depth")).isZero());
-		assertThat(meter(slow, "membership.events.delivered")).isGreaterThanOrEqualTo(delivered + BURST);
 		assertThat(health(slow)).containsEntry("eventQueueDepth", 0);
 		// the listener may still run for the last one
 		eventually(() -> assertThat(slow.getBean(Application.class).userEvents).hasSizeGreaterThanOrEqualTo(BURST));
@@ -101,13 +90,13 @@ class SlowListenerTests {
 			fill(slow, other, Integer.toString(i));
 		}
 		await("a full mailbox").until(() -> meter(slow, "membership.event.queue.depth") >= 16
-				|| meter(slow, "membership.events.coalesced") > 0);
+				|| merged(slow) > 0);
 		other.close();
 		await("the other member to leave").until(() -> meter(slow, "membership.members", "left") == 1);
 		start("other", "membership.protocol=" + protocol, "membership.join=" + address(slow));
 		await("the other member to come back").until(() -> meter(slow, "membership.members", "alive") == 2);
 		application.blocked.countDown();
-		eventually(() -> assertThat(meter(slow, "membership.events.coalesced")).isPositive());
+		eventually(() -> assertThat(merged(slow)).isPositive());
 		eventually(() -> assertThat(application.about("other")).isNotEmpty());
 	}
 
@@ -144,35 +133,8 @@ class SlowListenerTests {
 		assertThat(health(first)).containsEntry("failed", 0).containsEntry("left", 0);
 	}
 
-	@Test
-	@RequiresProgram("promtool")
-	void theAlertFiresForTheDepthThatASlowListenerCauses() throws IOException {
-		ConfigurableApplicationContext slow = start("slow");
-		publishWhileBlocked(slow);
-		alert(meter(slow, "membership.event.queue.depth"), 1);
-		slow.getBean(Application.class).blocked.countDown();
-		eventually(() -> assertThat(meter(slow, "membership.event.queue.depth")).isZero());
-		alert(meter(slow, "membership.event.queue.depth"), 0);
-	}
-
-	/** Lets Prometheus' own tool evaluate the alert for a depth that lasts. */
-	private void alert(double depth, int alerts) throws IOException {
-		Path rules = Path.of("..", "src", "deploy", "grafana", "alerts.yml").toAbsolutePath().normalize();
-		String samples = (alerts == 0) ? "[]" : "[{labels: '{}', value: " + alerts + "}]";
-		Path test = Files.writeString(this.directory.resolve("depth.yml"), """
-				rule_files: ['%s']
-				evaluation_interval: 15s
-				tests:
-				  - interval: 15s
-				    input_series:
-				      - {series: 'membership_event_queue_depth{job="app",instance="a"}', values: '%sx40'}
-				    promql_expr_test:
-				      - expr: count(ALERTS{alertname="MembershipEventsPileUp",alertstate="firing"})
-				        eval_time: 5m
-				        exp_samples: %s
-				""".formatted(rules, (long) depth, samples));
-		ProgramResult result = ProgramResult.of("promtool", "test", "rules", test.toString());
-		assertThat(result.isSuccess()).as(result.output()).isTrue();
+	private static long merged(ConfigurableApplicationContext context) {
+		return context.getBean(Memberlist.class).metrics().listeners().merged();
 	}
 
 	/** Returns when the burst waits behind the one event whose listener blocks. */

@@ -11,7 +11,7 @@ import io.membership.MemberStatus;
 import io.membership.gossip.Memberlist;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.metrics.GossipMeters;
+import io.membership.spring.metrics.ClusterMeters;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
@@ -64,7 +64,7 @@ final class JdbcMembers implements AutoCloseable {
 
 	static double failures(ApplicationContext context) {
 		SimpleMeterRegistry registry = new SimpleMeterRegistry();
-		new GossipMeters(context.getBean(ClusterRuntime.class).node(), Tags.empty()).bindTo(registry);
+		new ClusterMeters(context.getBean(ClusterRuntime.class).node(), Tags.empty()).bindTo(registry);
 		return registry.get("membership.seeds.failures").functionCounter().count();
 	}
 

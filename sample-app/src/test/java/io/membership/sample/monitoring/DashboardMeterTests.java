@@ -146,7 +146,7 @@ class DashboardMeterTests {
 			return Stream.of(meter.prometheusName());
 		}
 		Stream<String> suffixes = Stream.of("_count", "_sum", "_max");
-		return (meter.equals(ClusterMeter.PROBE_ROUND_TRIP) ? Stream.concat(suffixes, Stream.of("_bucket")) : suffixes)
+		return (true ? Stream.concat(suffixes, Stream.of("_bucket")) : suffixes)
 			.map(meter.prometheusName()::concat);
 	}
 

@@ -231,7 +231,7 @@ public final class GossipParts {
 		// full state synchronization
 		LocalState localState = new LocalState(this.context, this.table, this.claims, delegates.user(), layered);
 		this.pushPull = new PushPull(this.context, this.table, this.streams, localState, new StateMerger(this.context,
-				this.table, this.gate, aliveValidator, this.queues, this.delegateDispatcher), this.delegateDispatcher);
+				this.table, this.gate, aliveValidator, this.queues, this.delegateDispatcher));
 		this.joiner = new Joiner(this.context, local, this.table, resolver, this.pushPull, this.lost, joins,
 				this.self::introduce);
 		this.leaving = new LeaveAnnouncement(this.context, joins, this.self, this.table);

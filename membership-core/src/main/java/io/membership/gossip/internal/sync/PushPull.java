@@ -12,7 +12,6 @@ import io.membership.gossip.GossipDrop;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.table.AddressRules;
-import io.membership.gossip.internal.table.DelegateDispatcher;
 import io.membership.gossip.internal.table.Formulas;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;
@@ -87,8 +86,6 @@ public final class PushPull {
 
 	private final StateMerger merger;
 
-	private final DelegateDispatcher delegateDispatcher;
-
 	private int inbound;
 
 	private long urgentAt;
@@ -97,15 +94,13 @@ public final class PushPull {
 
 	private final RateLimit questions = new RateLimit(Duration.ofSeconds(1));
 
-	public PushPull(NodeContext context, MemberTable table, Streams streams, LocalState localState, StateMerger merger,
-			DelegateDispatcher delegateDispatcher) {
+	public PushPull(NodeContext context, MemberTable table, Streams streams, LocalState localState, StateMerger merger) {
 		this.context = context;
 		this.table = table;
 		this.streams = streams;
 		this.localState = localState;
 		this.merger = merger;
 
-		this.delegateDispatcher = delegateDispatcher;
 	}
 
 	public void start() {
@@ -162,7 +157,6 @@ public final class PushPull {
 
 	/** Exchanges the state with a node. */
 	public void exchange(InetSocketAddress with, boolean join, Outcome outcome) {
-		long start = this.context.now();
 		this.localState.collect(join, (state) -> this.streams.exchange(with, state,
 				this.context.config().transport().tcpTimeout(), new Streams.ReplyHandler() {
 
@@ -180,7 +174,7 @@ public final class PushPull {
 						else if (reply instanceof Message.PushPull remote) {
 							PushPull.this.merger.merge(remote,
 									new StateMerger.Source(with, true, state.nodes().size() == 1), join,
-									measured(start, outcome), () -> {
+									counted(outcome), () -> {
 									});
 						}
 						else {
@@ -190,7 +184,7 @@ public final class PushPull {
 
 					@Override
 					public void failed(IOException cause) {
-						measured(start, outcome).failed(cause);
+						counted(outcome).failed(cause);
 					}
 
 				}));
@@ -310,23 +304,21 @@ public final class PushPull {
 		});
 	}
 
-	private Outcome measured(long start, Outcome outcome) {
+	private Outcome counted( Outcome outcome) {
 		return new Outcome() {
 
 			@Override
 			public void succeeded(Merged merged) {
 				PushPull.this.context.metrics().increment(Counter.PUSH_PULLS);
 				PushPull.this.context.metrics().pushPullSucceeded(PushPull.this.context.now());
-				PushPull.this.delegateDispatcher.reportPushPull(Duration.ofNanos(PushPull.this.context.now() - start),
-						true);
+
 				outcome.succeeded(merged);
 			}
 
 			@Override
 			public void failed(IOException cause) {
 				PushPull.this.context.metrics().increment(Counter.PUSH_PULLS_FAILED);
-				PushPull.this.delegateDispatcher.reportPushPull(Duration.ofNanos(PushPull.this.context.now() - start),
-						false);
+
 				outcome.failed(cause);
 			}
 

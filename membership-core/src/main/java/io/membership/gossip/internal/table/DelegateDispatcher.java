@@ -157,11 +157,6 @@ public final class DelegateDispatcher {
 		}
 	}
 
-	/** Reports the end of an exchange that this member started. */
-	public void reportPushPull(Duration duration, boolean success) {
-		this.measurements.pushPull(duration, success);
-	}
-
 	/** Calls the application through its mailbox, or the upper layer immediately. */
 	private void call(Runnable work, int bytes) {
 		this.outlet.accept(new Notice.Call(work, bytes));

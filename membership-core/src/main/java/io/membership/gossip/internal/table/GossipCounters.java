@@ -1,7 +1,9 @@
 package io.membership.gossip.internal.table;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
@@ -33,6 +35,8 @@ public final class GossipCounters implements MemberlistMetrics {
 	private final AtomicLongArray streams = new AtomicLongArray(2);
 
 	private final AtomicLongArray streamBytes = new AtomicLongArray(2);
+
+	private final List<Runnable> newDropReasonActions = new CopyOnWriteArrayList<>();
 
 	private final MailboxMetrics listeners;
 
@@ -85,6 +89,11 @@ public final class GossipCounters implements MemberlistMetrics {
 		AtomicLong count = this.drops.get(reason.name());
 		long counted = (count != null) ? count.get() : 0;
 		return (reason == GossipDrop.APPLICATION_QUEUE_FULL) ? counted + this.listeners.dropped() : counted;
+	}
+
+	@Override
+	public void onNewDropReason(Runnable action) {
+		this.newDropReasonActions.add(action);
 	}
 
 	@Override
@@ -200,7 +209,9 @@ public final class GossipCounters implements MemberlistMetrics {
 
 	public void increment(DropReason reason) {
 		// also from transport threads
-		this.drops.computeIfAbsent(reason.name(), (name) -> new AtomicLong()).incrementAndGet();
+		if (this.drops.computeIfAbsent(reason.name(), (name) -> new AtomicLong()).incrementAndGet() == 1) {
+			this.newDropReasonActions.forEach(Runnable::run);
+		}
 	}
 
 	public void messageReceived(MessageType type) {

@@ -36,14 +36,6 @@ final class Measurements {
 		}
 	}
 
-	/** Reports the end of a push/pull exchange that this member started. */
-	void pushPull(Duration duration, boolean success) {
-		GossipObserver listening = this.observer;
-		if (listening != null) {
-			this.mailbox.put(() -> listening.pushPull(duration, success));
-		}
-	}
-
 	private static void run(NodeContext context, Runnable call) {
 		try {
 			call.run();

@@ -7,11 +7,14 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;
 
-/** Determines the {@code cluster} tag of meters and observations. */
+/**
+ * Determines the {@code membership.cluster} tag of meters and observations. The prefix
+ * avoids the label {@code cluster}, which many Prometheus setups add to their targets.
+ */
 @Internal
 public final class ClusterNameTag {
 
-	private static final String KEY = "cluster";
+	private static final String KEY = "membership.cluster";
 
 	private ClusterNameTag() {
 	}
@@ -29,7 +32,7 @@ public final class ClusterNameTag {
 	/** Returns the value of the tag, or {@code null} if the meters have no such tag. */
 	static @Nullable String value(MembershipProperties properties) {
 		String name = properties.clusterName();
-		return (properties.metrics().clusterNameTag() && StringUtils.hasText(name)) ? name.strip() : null;
+		return StringUtils.hasText(name) ? name.strip() : null;
 	}
 
 }

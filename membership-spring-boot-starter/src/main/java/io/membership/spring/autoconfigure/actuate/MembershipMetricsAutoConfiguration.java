@@ -1,12 +1,10 @@
 package io.membership.spring.autoconfigure.actuate;
 
-import io.membership.cluster.Cluster;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.MembershipProperties;
 import io.membership.spring.metrics.ClusterMeters;
-import io.membership.spring.metrics.ClusterTimers;
-import io.membership.spring.metrics.GossipMeters;
+import io.membership.spring.metrics.RoundTripTimer;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -31,22 +29,15 @@ public final class MembershipMetricsAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	GossipMeters membershipGossipMeters(ClusterRuntime runtime, MembershipProperties properties) {
-		return new GossipMeters(runtime.node(), ClusterNameTag.of(properties));
-	}
-
-	@Bean
-	@ConditionalOnMissingBean
-	@ConditionalOnSingleCandidate(Cluster.class)
 	ClusterMeters membershipClusterMeters(ClusterRuntime runtime, MembershipProperties properties) {
-		return new ClusterMeters(runtime.cluster(), ClusterNameTag.of(properties));
+		return new ClusterMeters(runtime.node(), ClusterNameTag.of(properties));
 	}
 
 	/** Must not depend on the runtime, which is created with this observer. */
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterTimers membershipClusterTimers(MembershipProperties properties) {
-		return new ClusterTimers(ClusterNameTag.of(properties));
+	RoundTripTimer membershipRoundTripTimer(MembershipProperties properties) {
+		return new RoundTripTimer(ClusterNameTag.of(properties));
 	}
 
 }

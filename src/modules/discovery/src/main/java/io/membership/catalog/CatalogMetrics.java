@@ -8,7 +8,6 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 
-import io.membership.Internal;
 import io.membership.channel.ChannelMetrics;
 import org.jspecify.annotations.Nullable;
 
@@ -36,10 +35,7 @@ public final class CatalogMetrics {
 		 */
 		OWN_SUPERSEDED,
 		/** Checks run. */
-		CHECKS_RUN,
-
-		/** Instances whose name, host or port cannot be part of a URI. */
-		UNUSABLE
+		CHECKS_RUN
 
 	}
 
@@ -63,24 +59,6 @@ public final class CatalogMetrics {
 
 	}
 
-	/**
-	 * Receives each completed sync, for example to record its duration. Called off the
-	 * event loop.
-	 */
-	@FunctionalInterface
-	public interface SyncListener {
-
-		/**
-		 * Called when a sync has ended.
-		 * @param backend name of the catalog
-		 * @param kind kind of the sync
-		 * @param outcome its outcome
-		 * @param duration its duration
-		 */
-		void synced(String backend, SyncKind kind, SyncOutcome outcome, Duration duration);
-
-	}
-
 	private final AtomicLongArray counters = new AtomicLongArray(Counter.values().length);
 
 	private final AtomicLongArray syncs = new AtomicLongArray(SyncKind.values().length * SyncOutcome.values().length);
@@ -99,9 +77,6 @@ public final class CatalogMetrics {
 	private volatile IntSupplier omitted = () -> 0;
 
 	private volatile @Nullable ChannelMetrics channel;
-
-	private volatile SyncListener syncListener = (backend, kind, outcome, duration) -> {
-	};
 
 	CatalogMetrics() {
 	}
@@ -126,7 +101,7 @@ public final class CatalogMetrics {
 	}
 
 	/**
-	 * Returns the time since the last successful full syncof the least recently
+	 * Returns the time since the last successful full sync of the least recently
 	 * synchronized catalog.
 	 * @return the age; {@code null} if a catalog was never synced
 	 */
@@ -190,14 +165,6 @@ public final class CatalogMetrics {
 		return this.channel;
 	}
 
-	/**
-	 * Sets the listener for finished syncs.
-	 * @param listener the listener, which replaces any previous one
-	 */
-	public void syncListener(SyncListener listener) {
-		this.syncListener = listener;
-	}
-
 	void attach(LongSupplier nanoTime, LongSupplier outOfSyncCount, ToIntFunction<HealthStatus> instanceCount,
 			IntSupplier omittedCount, ChannelMetrics channelMetrics) {
 		this.omitted = omittedCount;
@@ -211,23 +178,15 @@ public final class CatalogMetrics {
 		this.backends = count;
 	}
 
-	/** Counts an instance that a client cannot use, see {@link Counter#UNUSABLE}. */
-	@Internal
-	public void unusable() {
-		increment(Counter.UNUSABLE);
-	}
-
 	void increment(Counter counter) {
 		this.counters.incrementAndGet(counter.ordinal());
 	}
 
-	/** Returns the listener, to be called off the event loop. */
-	SyncListener synced(String backend, SyncKind kind, SyncOutcome outcome, long now) {
+	void synced(String backend, SyncKind kind, SyncOutcome outcome, long now) {
 		this.syncs.incrementAndGet(index(kind, outcome));
 		if (kind == SyncKind.FULL && outcome == SyncOutcome.SUCCESS) {
 			this.lastFullSyncs.put(backend, now);
 		}
-		return this.syncListener;
 	}
 
 	private static int index(SyncKind kind, SyncOutcome outcome) {

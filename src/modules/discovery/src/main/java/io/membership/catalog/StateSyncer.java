@@ -1,6 +1,5 @@
 package io.membership.catalog;
 
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
@@ -230,13 +229,9 @@ public final class StateSyncer {
 
 	/** Runs and counts a sync. The result is whether it has succeeded. */
 	private CompletableFuture<Boolean> run(SyncKind kind, Supplier<CompletableFuture<@Nullable Void>> sync) {
-		long start = this.runtime.nanoTime();
 		return CompletableFuture.completedFuture(sync).thenCompose(Supplier::get).handleAsync((ok, failure) -> {
 			SyncOutcome outcome = (failure == null) ? SyncOutcome.SUCCESS : SyncOutcome.FAILURE;
-			long now = this.runtime.nanoTime();
-			CatalogMetrics.SyncListener listener = this.metrics.synced(this.backend, kind, outcome, now);
-			this.runtime.blocking()
-				.execute(() -> listener.synced(this.backend, kind, outcome, Duration.ofNanos(now - start)));
+			this.metrics.synced(this.backend, kind, outcome, this.runtime.nanoTime());
 			return failure == null;
 		}, this.runtime::execute);
 	}

@@ -6,7 +6,6 @@ import io.membership.Internal;
 import io.membership.spring.metrics.MeterDefinition;
 import io.membership.spring.metrics.MeterRegistrar;
 import io.membership.spring.metrics.MeterTag;
-import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -17,7 +16,7 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 @Internal
 public final class CacheMeters implements MeterBinder, AopInfrastructureBean {
 
-	private static final MeterDefinition CLEARS = MeterDefinition.of("membership.cache.clears", Meter.Type.COUNTER,
+	private static final MeterDefinition CLEARS = MeterDefinition.counter("membership.cache.clears",
 			null,
 			"Times that this member cleared its listed caches because it may have missed an eviction, "
 					+ "or sent or received an eviction that clears a cache because its key is not supported.",

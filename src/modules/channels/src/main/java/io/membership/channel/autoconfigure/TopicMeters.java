@@ -9,7 +9,6 @@ import io.membership.channel.topic.TopicMetrics.Counter;
 import io.membership.spring.metrics.MeterDefinition;
 import io.membership.spring.metrics.MeterRegistrar;
 import io.membership.spring.metrics.MeterTag;
-import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -20,17 +19,14 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 @Internal
 public final class TopicMeters implements MeterBinder, AopInfrastructureBean {
 
-	private static final MeterDefinition RETRANSMITS = MeterDefinition.of("membership.topic.retransmits",
-			Meter.Type.COUNTER, null, "Packets of reliable topics that this member retransmitted.");
+	private static final MeterDefinition RETRANSMITS = MeterDefinition.counter("membership.topic.retransmits", null, "Packets of reliable topics that this member retransmitted.");
 
-	private static final MeterDefinition UNDELIVERED = MeterDefinition.of("membership.topic.undelivered",
-			Meter.Type.COUNTER, null,
+	private static final MeterDefinition UNDELIVERED = MeterDefinition.counter("membership.topic.undelivered", null,
 			"Messages of reliable topics, such as remote events, that were lost on their way to this member, refused because "
 					+ "its send queue was full, or abandoned because it stopped before all members had acknowledged them.",
 			MeterTag.of("reason", "lost", "refused", "abandoned"));
 
-	private static final MeterDefinition BACK_PRESSURE = MeterDefinition.of("membership.topic.back.pressure",
-			Meter.Type.COUNTER, "seconds",
+	private static final MeterDefinition BACK_PRESSURE = MeterDefinition.counter("membership.topic.back.pressure", "seconds",
 			"Time during which this member's messages waited for slow receivers, summed over all topics.");
 
 	/** The definitions, from which the reference documentation is generated. */

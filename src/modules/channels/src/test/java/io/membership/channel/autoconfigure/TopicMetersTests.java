@@ -6,7 +6,10 @@ import io.membership.channel.Channels;
 import io.membership.channel.topic.Topic;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.spring.metrics.MeterDefinition;
+import io.membership.testing.WatchedSeries;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,7 +49,16 @@ class TopicMetersTests {
 	}
 
 	@Test
-	void packetLossCausesRetransmissionsButNoLostMessages() {
+	void eachSeriesFollowsItsCondition() {
+		WatchedSeries series = watch();
+		series.assertRise(this::packetLossCausesRetransmissionsButNoLostMessages, "topic.retransmits");
+		this.cluster.heal();
+		series.assertRise(this::aPausedReceiverCausesBackPressureThenRefusalsAndLosses, "topic.back.pressure", "topic.undelivered:refused", "topic.undelivered:lost");
+		series.assertRise(this::aSenderThatStopsEarlyCountsItsUnacknowledgedMessages, "topic.undelivered:abandoned");
+		series.assertAllMoved();
+	}
+
+	private void packetLossCausesRetransmissionsButNoLostMessages() {
 		this.cluster.loss(0.2);
 		send(50, 1000);
 		this.cluster.advance(Duration.ofSeconds(5));
@@ -54,8 +66,7 @@ class TopicMetersTests {
 		assertThat(value(this.receiver, "undelivered", "reason", "lost")).isZero();
 	}
 
-	@Test
-	void aPausedReceiverCausesBackPressureThenRefusalsAndLosses() {
+	private void aPausedReceiverCausesBackPressureThenRefusalsAndLosses() {
 		this.receiver.pause(Duration.ofSeconds(3));
 		send(100, 100_000);
 		this.cluster.advance(Duration.ofSeconds(10));
@@ -64,8 +75,7 @@ class TopicMetersTests {
 		assertThat(value(this.receiver, "undelivered", "reason", "lost")).isPositive();
 	}
 
-	@Test
-	void aSenderThatStopsEarlyCountsItsUnacknowledgedMessages() {
+	private void aSenderThatStopsEarlyCountsItsUnacknowledgedMessages() {
 		this.cluster.partition(this.receiver);
 		send(7, 10);
 		this.cluster.advance(Duration.ofMillis(10));
@@ -82,9 +92,24 @@ class TopicMetersTests {
 	}
 
 	private static double value(SimulatedMember member, String name, String... tags) {
+		return value(member, "membership.topic." + name, Tags.of(tags));
+	}
+
+	private static double value(SimulatedMember member, String name, Tags tags) {
 		MeterRegistry registry = new SimpleMeterRegistry();
 		new TopicMeters(Channels.of(member.memberlist()).metrics(), Tags.empty()).bindTo(registry);
-		return registry.get("membership.topic." + name).tags(tags).functionCounter().count();
+		return registry.get(name).tags(tags).functionCounter().count();
+	}
+
+	/** Watches the sum of the sender's and the receiver's series. */
+	private WatchedSeries watch() {
+		WatchedSeries series = new WatchedSeries((what, condition) -> this.cluster.await(what, condition, Duration.ofMinutes(5)));
+		for (MeterDefinition meter : TopicMeters.DEFINITIONS) {
+			for (Tags tags : meter.series()) {
+				series.add(meter.name(), tags.stream().map(Tag::getValue), () -> value(this.sender, meter.name(), tags) + value(this.receiver, meter.name(), tags));
+			}
+		}
+		return series;
 	}
 
 }

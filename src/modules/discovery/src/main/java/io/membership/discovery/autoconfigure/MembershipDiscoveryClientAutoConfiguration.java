@@ -73,8 +73,8 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnBean(CatalogRuntime.class)
-	UnusableInstances membershipUnusableInstances(CatalogRuntime catalog) {
-		return new UnusableInstances(catalog.discovery().metrics());
+	UnusableInstances membershipUnusableInstances() {
+		return new UnusableInstances();
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -4,7 +4,6 @@ import java.time.Duration;
 
 import io.membership.SafeText;
 import io.membership.catalog.CatalogInstance;
-import io.membership.catalog.CatalogMetrics;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.discovery.ServiceEvent;
 import io.membership.discovery.ServiceRegisteredEvent;
@@ -18,24 +17,14 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Logs and counts the instances that the discovery client hides from Spring Cloud,
+ * Logs the instances that the discovery client hides from Spring Cloud,
  * because their name, host or port cannot be part of a URI.
  */
 public final class UnusableInstances implements ApplicationListener<ServiceEvent>, AopInfrastructureBean {
 
 	private static final Logger logger = LoggerFactory.getLogger(UnusableInstances.class);
 
-	private final CatalogMetrics metrics;
-
 	private final RateLimit warnings = new RateLimit(Duration.ofSeconds(30));
-
-	/**
-	 * Creates the listener.
-	 * @param metrics counts the instances
-	 */
-	public UnusableInstances(CatalogMetrics metrics) {
-		this.metrics = metrics;
-	}
 
 	@Override
 	public void onApplicationEvent(ServiceEvent event) {
@@ -56,7 +45,6 @@ public final class UnusableInstances implements ApplicationListener<ServiceEvent
 	}
 
 	private synchronized void report(CatalogInstance instance, String part) {
-		this.metrics.unusable();
 		if (this.warnings.tryAcquire(System.nanoTime())) {
 			ServiceDefinition service = instance.service();
 			logger.warn(

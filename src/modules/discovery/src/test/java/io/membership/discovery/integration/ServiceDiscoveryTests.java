@@ -255,7 +255,7 @@ class ServiceDiscoveryTests {
 	}
 
 	private double syncFailures(int port) throws IOException, InterruptedException {
-		String path = "/actuator/metrics/membership.services.sync?tag=outcome:failure";
+		String path = "/actuator/metrics/membership.services.sync.failures";
 		HttpResponse<String> response = get(port, path);
 		return (response.statusCode() == 200)
 				? JsonPath.<List<Double>>read(response.body(), "$.measurements[?(@.statistic=='COUNT')].value").get(0)

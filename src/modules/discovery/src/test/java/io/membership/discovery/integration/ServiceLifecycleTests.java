@@ -15,7 +15,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.membership.MemberStatus;
 import io.membership.catalog.CatalogInstance;
-import io.membership.catalog.CatalogMetrics;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
@@ -196,12 +195,13 @@ class ServiceLifecycleTests {
 			.forEach((name) -> services.add(ServiceDefinition.of(name, 1)));
 		services.forEach((service) -> context.getBean(LocalServices.class).register(ServiceRegistration.of(service)));
 
-		CatalogMetrics metrics = context.getBean(ServiceDiscovery.class).metrics();
-		eventually(() -> assertThat(metrics.count(CatalogMetrics.Counter.UNUSABLE)).isEqualTo(services.size()));
+		ServiceCatalog catalog = context.getBean(ServiceDiscovery.class).catalog();
+		eventually(() -> assertThat(catalog.services()).containsAll(services.stream().map(ServiceDefinition::name).toList()));
+		eventually(() -> assertThat(catalog.instances("stock")).hasSize(3));
+		eventually(() -> assertThat(output).contains("An instance is hidden from Spring Cloud"));
 		assertThat(context.getBean(DiscoveryClient.class).getServices()).containsExactly("stock");
 		eventually(() -> assertThat(context.getBean(DiscoveryClient.class).getInstances("stock")).hasSize(1));
-		assertThat(output).contains("An instance is hidden from Spring Cloud")
-			.contains("Spring Cloud cannot call this application, because its name 'Order Service'");
+		assertThat(output).contains("Spring Cloud cannot call this application, because its name 'Order Service'");
 	}
 
 	private static SpringApplicationBuilder withWeb() {

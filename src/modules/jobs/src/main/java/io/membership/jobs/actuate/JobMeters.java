@@ -8,7 +8,6 @@ import io.membership.jobs.guard.GuardedJob;
 import io.membership.spring.metrics.MeterDefinition;
 import io.membership.spring.metrics.MeterRegistrar;
 import io.membership.spring.metrics.MeterTag;
-import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -18,15 +17,18 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 /** Binds the meters of the quorum, and of each job and role that has guarded methods. */
 public final class JobMeters implements MeterBinder, AopInfrastructureBean {
 
-	private static final MeterDefinition QUORUM = MeterDefinition.of("membership.quorum", Meter.Type.GAUGE, null,
+	/** Has a prefix because Prometheus reserves {@code job}, and setups add {@code name}. */
+	private static final String JOB = "membership.job";
+
+	private static final MeterDefinition QUORUM = MeterDefinition.gauge("membership.quorum", null,
 			"1 if this member has a quorum, 0 if it has lost it or has had none since its start.");
 
-	private static final MeterDefinition OWNER = MeterDefinition.of("membership.job.owner", Meter.Type.GAUGE, null,
-			"1 if this member owns the job or holds the role, otherwise 0.", new MeterTag("name", List.of()));
+	private static final MeterDefinition OWNER = MeterDefinition.gauge("membership.job.owner", null,
+			"1 if this member owns the job or holds the role, otherwise 0.", MeterTag.of(JOB));
 
-	private static final MeterDefinition RUNS = MeterDefinition.of("membership.job.runs", Meter.Type.COUNTER, "runs",
+	private static final MeterDefinition RUNS = MeterDefinition.counter("membership.job.runs", null,
 			"Runs of the job's methods: started on time, started late, skipped by all members, or interrupted.",
-			new MeterTag("name", List.of()), MeterTag.of("outcome", GuardedJob.Outcome.class));
+			MeterTag.of(JOB), MeterTag.of("outcome", GuardedJob.Outcome.class));
 
 	/** The reference documentation is generated from this list. */
 	public static final List<MeterDefinition> DEFINITIONS = List.of(QUORUM, OWNER, RUNS);
@@ -55,7 +57,7 @@ public final class JobMeters implements MeterBinder, AopInfrastructureBean {
 				(source) -> source.isPresent() ? 1 : 0);
 		this.guards.forEach((guard) -> guard.observe((job) -> {
 
-			bind(new MeterRegistrar(registry, this.commonTags.and("name", job.lease().name())), job);
+			bind(new MeterRegistrar(registry, this.commonTags.and(JOB, job.lease().name())), job);
 		}));
 	}
 

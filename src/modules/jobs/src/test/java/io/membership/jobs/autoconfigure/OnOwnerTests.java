@@ -44,8 +44,8 @@ class OnOwnerTests {
 			Work alone = one.getBean(Work.class);
 			await("the work of a member alone").until(() -> alone.runs() > 0);
 			MeterRegistry meters = one.getBean(MeterRegistry.class);
-			assertThat(meters.get("membership.job.owner").tag("name", "billing").gauge().value()).isOne();
-			assertThat(meters.get("membership.job.runs").tag("name", "billing").functionCounters())
+			assertThat(meters.get("membership.job.owner").tag("membership.job", "billing").gauge().value()).isOne();
+			assertThat(meters.get("membership.job.runs").tag("membership.job", "billing").functionCounters())
 				.anyMatch((runs) -> runs.count() > 0);
 			try (ConfigurableApplicationContext two = run(Application.class, "two",
 					"--membership.join=127.0.0.1:" + port(one), "--membership.wait-for-join=1m")) {

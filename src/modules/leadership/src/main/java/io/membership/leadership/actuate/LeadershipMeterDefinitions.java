@@ -23,7 +23,7 @@ final class LeadershipMeterDefinitions {
 			"Number of the latest election, which rises with each one. Frequent elections indicate a fault.");
 
 	static final MeterDefinition EXPECTED = define("voter.expected", Type.GAUGE,
-			"Number of voters that the group should have.");
+			"Number of voters that the group should have, as the threshold for alerts. Like all voter meters, it exists only on voters.");
 
 	/** The reference documentation is generated from this list. */
 	static final List<MeterDefinition> ALL = List.of(ROLES, LOST, RUNNING, LEADING, TERM, EXPECTED);
@@ -32,7 +32,7 @@ final class LeadershipMeterDefinitions {
 	}
 
 	private static MeterDefinition define(String name, Type type, String description) {
-		return MeterDefinition.of(LeadershipMeters.PREFIX + name, type, null, description);
+		return new MeterDefinition(LeadershipMeters.PREFIX + name, type, null, description, List.of());
 	}
 
 }

@@ -1,0 +1,120 @@
+package io.membership.jobs.autoconfigure;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+
+import io.membership.gossip.Memberlist;
+import io.membership.jobs.OnOwner;
+import io.membership.jobs.actuate.JobMeters;
+import io.membership.spring.metrics.MeterDefinition;
+import io.membership.testing.WatchedSeries;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
+import io.micrometer.core.instrument.Tags;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+
+import static io.membership.testing.Eventually.await;
+
+/** Causes the condition behind each meter with two applications. */
+class JobMetersTests {
+
+	private final List<ConfigurableApplicationContext> applications = new ArrayList<>();
+
+	@AfterEach
+	void close() {
+		this.applications.forEach(ConfigurableApplicationContext::close);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void eachSeriesFollowsItsCondition(CapturedOutput output) {
+		ConfigurableApplicationContext self = start("self", Work.class);
+		Work work = self.getBean(Work.class);
+		WatchedSeries series = watch(self.getBean(MeterRegistry.class));
+		await("a missed trigger").until(() -> output.toString().contains("has no owner"));
+
+		int port = self.getBean(Memberlist.class).localMember().address().getPort();
+		series.assertRise(() -> start("peer", Application.class, "membership.join=127.0.0.1:" + port), "quorum", "job.owner", "job.runs:late", "job.runs:skipped", "job.runs:started");
+
+		CountDownLatch entered = new CountDownLatch(1);
+		CompletableFuture<?> call = CompletableFuture.runAsync(() -> work.block(entered), new SimpleAsyncTaskExecutor());
+		await("the call").until(() -> entered.getCount() == 0);
+		series.assertRise(() -> series.assertFall(this.applications.get(1)::close, "quorum", "job.owner"), "job.runs:interrupted");
+		await("the end of the call").until(call::isDone);
+
+		series.assertAllMoved();
+	}
+
+	private ConfigurableApplicationContext start(String name, Class<?> source, String... properties) {
+		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class, source).web(WebApplicationType.NONE)
+			.properties("membership.node-name=" + name, "membership.bind-address=127.0.0.1", "membership.bind-port=0", "membership.profile=local", "membership.quorum.size=2", "membership.quorum.grace=0s", "spring.main.banner-mode=off")
+			.properties(properties)
+			.run();
+		this.applications.add(context);
+		return context;
+	}
+
+	private static WatchedSeries watch(MeterRegistry registry) {
+		WatchedSeries series = new WatchedSeries((what, condition) -> await(what).until(condition::getAsBoolean));
+		for (MeterDefinition meter : JobMeters.DEFINITIONS) {
+			for (Tags tags : meter.series()) {
+				series.add(meter.name(), tags.stream().map(Tag::getValue),
+						() -> registry.get(meter.name()).tags(tags).meter().measure().iterator().next().getValue());
+			}
+		}
+		return series;
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	@EnableScheduling
+	static class Application {
+
+	}
+
+	static class Work {
+
+		@OnOwner("billing")
+		@Scheduled(fixedRateString = "1d")
+		void daily() {
+		}
+
+		@OnOwner(value = "billing", skipIfMissed = true)
+		@Scheduled(fixedRateString = "1d")
+		void onTimeOnly() {
+		}
+
+		@OnOwner("billing")
+		@Scheduled(fixedRate = 100)
+		void frequent() {
+		}
+
+		@OnOwner("billing")
+		void block(CountDownLatch entered) {
+			entered.countDown();
+			try {
+				new CountDownLatch(1).await();
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+			}
+		}
+
+	}
+
+}
