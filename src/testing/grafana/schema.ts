@@ -30,7 +30,4 @@ export interface Panels {
   timeseries: Panel<timeseries.Options, timeseries.FieldConfig>;
 }
 
-export type Settings = Stored<Omit<grafana.Dashboard, 'annotations' | 'templating'> & {
-  annotations: {list: (grafana.AnnotationQuery & Query)[]};
-  templating: {list: (grafana.VariableModel & {definition: string})[]};
-}>;
+export type Settings = Stored<grafana.Dashboard>;

@@ -101,7 +101,7 @@ class ClusterMetersTests {
 		Network network = this.cluster.simulation().network();
 		return switch (id) {
 			case "members:alive", "member.events:joined", "memory.usage" -> () -> this.cluster.start("new").join(self);
-			case "members:leaving" -> () -> this.peer.cluster().leave();
+			case "members:leaving" -> () -> this.peer.cluster().announceLeave();
 			case "members:left", "member.events:left", "member.events:reaped" -> this.peer::stop;
 			case "members:failed", "member.events:failed" -> this.peer::crash;
 			case "members:suspect", "member.events:suspected", "probes:failed" -> () -> this.cluster.partition(this.peer);
@@ -234,6 +234,7 @@ class ClusterMetersTests {
 	void fiveRestartsBetweenTwoScrapesAreCounted(boolean serf) {
 		SimulatedCluster pair = (serf ? SimulatedCluster.of(2) : SimulatedCluster.of(2).memberlist()).start();
 		bind(serf ? pair.member(1).cluster() : pair.member(1).memberlist());
+		pair.advance(Duration.ofSeconds(10));
 		for (int i = 0; i < 5; i++) {
 			pair.member(2).crash();
 			pair.advance(Duration.ofSeconds(1));
@@ -248,7 +249,7 @@ class ClusterMetersTests {
 	@Test
 	void aHealthyMemberHasAtMost60Series() {
 		bindAll();
-		assertThat(series("membership_")).hasSizeLessThanOrEqualTo(1);
+		assertThat(series("membership_").size()).isLessThanOrEqualTo(1);
 	}
 
 	@Test
@@ -262,7 +263,7 @@ class ClusterMetersTests {
 
 		});
 		bindAll();
-		assertThat(series("membership_")).hasSizeLessThanOrEqualTo(2);
+		assertThat(series("membership_").size()).isLessThanOrEqualTo(2);
 	}
 
 	@Test

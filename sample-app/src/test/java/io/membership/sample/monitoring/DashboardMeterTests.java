@@ -11,22 +11,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.membership.sample.AllMeters;
-import io.membership.spring.metrics.ClusterMeter;
+import io.membership.spring.metrics.ClusterMeters;
 import io.membership.spring.metrics.MeterDefinition;
 import io.membership.spring.metrics.MeterTag;
 import io.membership.testing.PrometheusQuery;
 import io.micrometer.core.instrument.Meter;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The dashboard and the alert rules against the list of all meters. */
+/** The dashboards and the alert rules against the list of all meters. */
 class DashboardMeterTests {
 
-	private static final Pattern SERIES = Pattern.compile("(membership_[a-z_]+)(?:\\{([^}]*)})?");
+	private static final Pattern SERIES = Pattern.compile("\\b(?!membership_(?:cluster|member|job)\\b)(membership_[a-z_]+)(?:\\{([^}]*)})?");
 
-	private static final Pattern MATCHER = Pattern.compile("([a-z]+)(?:=|!=|=~|!~)\"([^\"]*)\"");
+	private static final Pattern MATCHER = Pattern.compile("([a-z_]+)(?:=|!=|=~|!~)\"([^\"]*)\"");
 
 	private static final Map<String, MeterDefinition> METERS = AllMeters.list()
 		.stream()
@@ -48,10 +49,10 @@ class DashboardMeterTests {
 				Map<String, List<String>> tags = METERS.get(series.group(1))
 					.tags()
 					.stream()
-					.collect(Collectors.toMap(MeterTag::key, MeterTag::values));
+					.collect(Collectors.toMap((tag) -> tag.key().replace('.', '_'), MeterTag::values));
 				Matcher matcher = MATCHER.matcher((series.group(2) != null) ? series.group(2) : "");
 				while (matcher.find()) {
-					if (!Set.of("job", "cluster", "instance").contains(matcher.group(1))) {
+					if (!Set.of("job", "instance", "cluster", "membership_cluster").contains(matcher.group(1))) {
 						assertThat(tags).as(query.toString()).containsKey(matcher.group(1));
 						// the application chooses the values of a tag that lists none
 						assertThat(tags.get(matcher.group(1))).as(query.toString())
@@ -65,61 +66,47 @@ class DashboardMeterTests {
 	}
 
 	@Test
-	void everyMeterIsOnTheDashboard() throws IOException {
-		Set<MeterDefinition> shown = PrometheusQuery.ofDashboard()
-			.stream()
-			.filter((query) -> !query.isOfLeadership())
+	void everyMeterIsUsedByADashboardOrAnAlert() throws IOException {
+		Set<String> used = Stream.concat(PrometheusQuery.ofDashboards().stream(), PrometheusQuery.ofAlertRules().stream())
 			.flatMap((query) -> seriesIn(query).stream())
-			.map(METERS::get)
+			.map((series) -> METERS.get(series).name())
 			.collect(Collectors.toSet());
-		assertThat(shown).containsExactlyInAnyOrderElementsOf(AllMeters.list());
+		// the endpoint shows it beside the depth, which the dashboard plots
+		used.add("membership.broadcast.queue.bytes");
+		assertThat(AllMeters.list()).extracting(MeterDefinition::name).containsExactlyInAnyOrderElementsOf(used);
 	}
 
 	@Test
-	void everyPanelUsesTheDataSourceJobAndMemberThatAreChosen() throws IOException {
-		JsonNode dashboard = PrometheusQuery.dashboard();
-		assertThat(dashboard.path("templating").path("list").valueStream().map((it) -> it.path("name").asString()))
-			.containsExactly("datasource", "cluster", "job", "instance");
+	void noTagHasTheNameOfACommonTargetLabel() {
+		assertThat(AllMeters.list()).flatExtracting(MeterDefinition::tags)
+			.extracting(MeterTag::key)
+			.doesNotContain("app", "application", "cluster", "container", "endpoint", "env", "instance", "job", "member", "name", "namespace", "node", "pod", "region", "service", "zone");
+	}
+
+	@Test
+	void theMainDashboardHasAtMost20PanelsAndNeedsNoOptionalModule() {
+		JsonNode panels = JsonMapper.shared().readTree(PrometheusQuery.FOLDER.resolve("dashboard.json")).path("panels");
+		assertThat(panels).hasSizeBetween(1, 20);
+		assertThat(seriesIn(new PrometheusQuery("all", panels.findValuesAsString("expr").toString()))).extracting(METERS::get).isSubsetOf(ClusterMeters.DEFINITIONS);
+	}
+
+	@Test
+	void everyPanelUsesTheSelectedDataSourceAndCluster() throws IOException {
+		for (JsonNode dashboard : PrometheusQuery.dashboards()) {
+			assertThat(dashboard.at("/templating/list").valueStream().map((it) -> it.path("name").asString())).containsExactly("datasource", "cluster", "member");
+		}
 		for (JsonNode panel : PrometheusQuery.panels()) {
-			for (JsonNode target : panel.path("targets")) {
-				assertThat(target.path("datasource").path("uid").asString()).isEqualTo("${datasource}");
-				assertThat(target.path("expr").asString())
-					.contains(panel.path("description").asString("").contains("whole cluster") ? "cluster=~\"$cluster\""
-							: "job=~\"$job\", cluster=~\"$cluster\", instance=~\"$instance\"");
-			}
+			assertThat(panel.at("/datasource/uid").asString()).isEqualTo("${datasource}");
+			assertThat(panel.findValuesAsString("expr")).isNotEmpty().allMatch((expression) -> expression.contains("membership_cluster=~\"$cluster\""));
 		}
 	}
 
 	@Test
-	void panelsHaveTheirOwnNumberAndPlace() throws IOException {
-		List<JsonNode> panels = PrometheusQuery.panels();
-		assertThat(panels).extracting((panel) -> panel.path("id").asInt()).doesNotHaveDuplicates();
-		for (JsonNode row : panels) {
-			assertThat(row.path("panels").valueStream()).extracting(
-					(panel) -> panel.path("gridPos").path("x").asInt() + "," + panel.path("gridPos").path("y").asInt())
-				.doesNotHaveDuplicates();
+	void panelsHaveUniqueIdsAndPositions() throws IOException {
+		for (JsonNode dashboard : PrometheusQuery.dashboards()) {
+			assertThat(dashboard.path("panels")).extracting((panel) -> panel.path("id").asInt()).doesNotHaveDuplicates();
+			assertThat(dashboard.path("panels")).extracting((panel) -> panel.at("/gridPos/x") + "," + panel.at("/gridPos/y")).doesNotHaveDuplicates();
 		}
-	}
-
-	@Test
-	void onlyTheOverviewIsOpenAndItHasAtMostADozenPanels() throws IOException {
-		assertThat(PrometheusQuery.panels()).filteredOn((panel) -> "row".equals(panel.path("type").asString()))
-			.extracting((row) -> row.path("collapsed").asBoolean())
-			.startsWith(false)
-			.filteredOn((collapsed) -> !collapsed)
-			.hasSize(1);
-		assertThat(PrometheusQuery.dashboard().path("panels").valueStream())
-			.filteredOn((panel) -> !"row".equals(panel.path("type").asString()))
-			.hasSizeBetween(1, 12);
-	}
-
-	@Test
-	void wholeNumbersAreShownAsSuch() throws IOException {
-		assertThat(PrometheusQuery.panels())
-			.filteredOn((panel) -> panel.path("targets").toString().contains("offset $__interval"))
-			.isNotEmpty()
-			.allSatisfy((panel) -> assertThat(panel.path("fieldConfig").path("defaults").path("decimals").asInt(-1))
-				.isZero());
 	}
 
 	@Test
@@ -128,9 +115,9 @@ class DashboardMeterTests {
 	}
 
 	private static List<PrometheusQuery> queries() throws IOException {
-		return Stream.of(PrometheusQuery.ofDashboard(), PrometheusQuery.ofAlertRules(), PrometheusQuery.ofAlertTests())
+		return Stream.of(PrometheusQuery.ofDashboards(), PrometheusQuery.ofAlertRules(), PrometheusQuery.ofAlertTests())
 			.flatMap(List::stream)
-			.filter((query) -> !query.isOfLeadership() && !query.expression().contains("ALERTS{"))
+			.filter((query) ->  !query.expression().contains("ALERTS{"))
 			.toList();
 	}
 
@@ -142,12 +129,7 @@ class DashboardMeterTests {
 	}
 
 	private static Stream<String> series(MeterDefinition meter) {
-		if (meter.type() != Meter.Type.TIMER) {
-			return Stream.of(meter.prometheusName());
-		}
-		Stream<String> suffixes = Stream.of("_count", "_sum", "_max");
-		return (true ? Stream.concat(suffixes, Stream.of("_bucket")) : suffixes)
-			.map(meter.prometheusName()::concat);
+		return (meter.type() != Meter.Type.TIMER) ? Stream.of(meter.prometheusName()) : Stream.of("_count", "_sum", "_max", "_bucket").map(meter.prometheusName()::concat);
 	}
 
 }

@@ -1,5 +1,9 @@
 package io.membership.sample.monitoring;
 
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +58,8 @@ class DashboardTests {
 		for (SampleProcess member : this.members) {
 			eventually(() -> assertThat(member.messages()).containsExactly("hello"));
 		}
+		sendGarbage(seed);
+		awaitValues(1, "membership_drops_total > 0");
 		this.members.get(2).kill();
 		awaitValues(2, "membership_members{status=\"failed\"} == 1");
 		awaitValues(2, "membership_job_owner == 1");
@@ -69,7 +75,7 @@ class DashboardTests {
 
 	@Test
 	void everyPanelShowsData() throws Exception {
-		List<PrometheusQuery> queries = withData(PrometheusQuery.ofDashboard());
+		List<PrometheusQuery> queries = withData(PrometheusQuery.ofDashboards());
 		assertThat(queries).hasSizeGreaterThan(30);
 		for (PrometheusQuery query : queries) {
 			eventually(() -> assertThat(this.prometheus.values(query.expression())).as(query.toString()).isNotEmpty());
@@ -93,8 +99,11 @@ class DashboardTests {
 		eventually(() -> assertThat(this.prometheus.alerts()).contains("MembershipMemberFailed"));
 		awaitPanel("Alive", 2.0);
 		awaitPanel("Failed", 1.0);
-		awaitPanel("Quorum", 1.0);
-		awaitPanel("Job owners and leaders", 1.0, 1.0);
+		awaitPanel("Members without a quorum", 0.0);
+		awaitPanel("Job owners", 1.0, 1.0);
+		awaitPanel("Members", 2.0, 2.0);
+		awaitValues(2, "membership_member_events_total{event=\"failed\"} == 1");
+		awaitValues(2, "membership_info{membership_cluster=\"shop\", membership_member=~\"node-[12]\"}");
 	}
 
 	@Test
@@ -102,8 +111,7 @@ class DashboardTests {
 		for (String expected : List.of("membership_services_instances{status=\"passing\"} == 2",
 				"membership_services_instances{status=\"critical\"} == 1", "membership_services_out_of_sync == 0",
 				"membership_services_full_sync_age_seconds < 120",
-				"membership_services_sync_seconds_count{kind=\"full\", outcome=\"success\"} >= 1",
-				"membership_services_replication_bytes_total{direction=\"in\"} > 0")) {
+				"membership_services_sync_failures_total == 0")) {
 			awaitValues(2, expected);
 		}
 	}
@@ -117,6 +125,13 @@ class DashboardTests {
 		return queries.stream().filter((query) -> !hasNoData(query)).toList();
 	}
 
+	private static void sendGarbage(SampleProcess member) throws IOException {
+		URI address = URI.create("udp://" + member.address());
+		try (DatagramSocket socket = new DatagramSocket()) {
+			socket.send(new DatagramPacket(new byte[] { 99 }, 1, new InetSocketAddress(address.getHost(), address.getPort())));
+		}
+	}
+
 	private SampleProcess member(Path logs, String name, Map<String, Object> properties) {
 		Map<String, Object> all = new HashMap<>(properties);
 		all.put("membership.cluster-name", "shop");
@@ -128,7 +143,7 @@ class DashboardTests {
 	}
 
 	private void awaitPanel(String title, Double... values) throws Exception {
-		PrometheusQuery query = PrometheusQuery.ofDashboard()
+		PrometheusQuery query = PrometheusQuery.ofDashboards()
 			.stream()
 			.filter((candidate) -> candidate.where().equals("panel '" + title + "'"))
 			.findFirst()

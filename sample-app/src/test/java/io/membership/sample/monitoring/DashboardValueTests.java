@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntToDoubleFunction;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 import io.membership.sample.AllMeters;
 import io.membership.spring.metrics.MeterDefinition;
@@ -22,6 +22,7 @@ import io.membership.testing.PrometheusQuery;
 import io.membership.testing.PrometheusServer;
 import io.membership.testing.RequiresProgram;
 import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.Tags;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -36,9 +37,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 /**
- * The values of the dashboard in a real Prometheus that holds ten minutes of synthetic
- * data. Two clusters behave identically: {@code fast} is one application that is scraped
- * every 15 seconds, and {@code slow} is two applications that are scraped every minute.
+ * The values of the dashboards in a real Prometheus that holds ten minutes of synthetic
+ * data. Two clusters behave identically: {@code fast} is one application that is scraped every 15 seconds, and {@code slow} is two applications that are scraped every minute. All targets have the label {@code cluster="prod-eu"}.
  */
 @RequiresProgram("prometheus")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -62,7 +62,13 @@ class DashboardValueTests {
 		List.of(new Member("fast", "orders", "a", 15, 3), new Member("fast", "orders", "b", 15, 11),
 				new Member("slow", "orders", "a", 60, 7), new Member("slow", "billing", "b", 60, 41))
 			.forEach(this::scrape);
-		add(new Member("", "legacy", "c", 60, 20), "membership_members", ",status=\"alive\"", (time) -> 7);
+		Member unnamed = new Member("", "legacy", "c", 60, 20);
+		add(unnamed, "membership_members", ",status=\"alive\"", (time) -> 7);
+		add(unnamed, "membership_info", ",membership_member=\"node-c\"", (time) -> 1);
+		Member renamed = new Member("renamed", "orders", "d", 60, 20);
+		add(renamed, "membership_health_score", "", (time) -> 1);
+		add(renamed, "membership_info", ",membership_member=\"before\"", (time) -> 1);
+		add(renamed, "membership_info", ",membership_member=\"after\"", (time) -> 1);
 		Path file = Files.writeString(folder.resolve("samples.txt"), this.samples + "# EOF\n");
 		ProgramResult result = ProgramResult.of(new ProcessBuilder("promtool", "tsdb", "create-blocks-from",
 				"openmetrics", file.toString(), folder.resolve("data").toString())
@@ -114,35 +120,32 @@ class DashboardValueTests {
 	@ValueSource(strings = { "fast", "slow" })
 	void theOverviewCountsEachMemberOnce(String cluster) throws IOException {
 		assertThat(values(target("Alive"), cluster, END)).containsOnly(entry(cluster, 2.0));
-		assertThat(values(target("Suspected"), cluster, END)).containsOnly(entry(cluster, 0.0));
+		assertThat(values(target("Suspect"), cluster, END)).containsOnly(entry(cluster, 0.0));
 		assertThat(values(target("Failed"), cluster, END)).containsOnly(entry(cluster, 1.0));
-		assertThat(values(target("Alive counts differ by"), cluster, END)).containsOnly(entry(cluster, 0.0));
-		assertThat(values(target("Quorum"), cluster, END)).containsOnly(entry(cluster, 0.0));
-		assertThat(values(target("Job owners and leaders"), cluster, END))
-			.containsOnly(entry(cluster + " a billing", 1.0), entry(cluster + " orphan", 0.0));
+		assertThat(values(target("Views differ by"), cluster, END)).containsOnly(entry(cluster, 0.0));
+		assertThat(values(target("Members without a quorum"), cluster, END)).containsOnly(entry(cluster, 1.0));
+		assertThat(values(target("Jobs without an owner"), cluster, END)).containsOnly(entry(cluster, 1.0));
+		assertThat(values(target("Job owners"), cluster, END)).containsOnly(entry(cluster + " billing node-a", 1.0));
+		assertThat(values(target("Member events"), cluster, END)).containsEntry("failed " + cluster, 300.0);
 	}
 
 	@Test
 	void aClusterWithoutANameIsShownSeparately() throws IOException {
 		assertThat(values(target("Alive"), ".*", END)).containsOnly(entry("fast", 2.0), entry("slow", 2.0),
-				entry("unnamed", 7.0));
+				entry("", 7.0));
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "fast", "slow" })
 	void ratesAndCountsAreSummedOverTheMembers(String cluster) throws IOException {
-		assertThat(values(target("Traffic"), cluster, END)).containsEntry(cluster + " in", 2.0);
-		assertThat(values(target("Suspicions"), cluster, END)).containsEntry(cluster + " started", 120.0);
+		assertThat(values(target("Traffic"), cluster, END)).containsEntry("in " + cluster, 2.0);
+		assertThat(values(target("Undelivered messages"), cluster, END)).containsEntry(cluster + " lost", 600.0);
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "fast", "slow" })
-	void everyLostBroadcastIsCountedOnceEvenAcrossARestart(String cluster) throws IOException {
-		double total = 0;
-		for (int time = 120; time <= END; time += 60) {
-			total += values(target("Broadcast losses"), cluster, time).getOrDefault(cluster + " lost", 0.0);
-		}
-		assertThat(total).isEqualTo(2 * (3 + 2));
+	@Test
+	void aMemberThatRestartsUnderANewNameBreaksNoQuery() throws IOException {
+		Map<String, Double> scores = values(target("Health score"), "renamed", END);
+		assertThat(scores).hasSize(1).containsValue(1.0);
 	}
 
 	@Test
@@ -152,8 +155,9 @@ class DashboardValueTests {
 				START + END);
 		assertThat(result.exitCode()).as(result::output).isZero();
 		JsonNode members = JsonMapper.shared().readTree(result.output()).findValue("Members");
-		assertThat(members.propertyNames()).startsWith("Member", "Cluster", "Application", "Alive");
-		assertThat(members.path("Alive").valueStream().map(JsonNode::asInt)).containsExactlyInAnyOrder(2, 2, 2, 2, 7);
+		assertThat(members.propertyNames()).startsWith("Member", "Cluster", "Application", "Instance", "Sees alive");
+		assertThat(members.path("Member").valueStream().map(JsonNode::asString)).contains("node-a", "node-b", "node-c");
+		assertThat(members.path("Sees alive").valueStream().filter(JsonNode::isNumber).map(JsonNode::asInt)).containsExactlyInAnyOrder(2, 2, 2, 2, 7);
 	}
 
 	@Test
@@ -175,7 +179,7 @@ class DashboardValueTests {
 		boolean first = member.instance().equals("a");
 		for (MeterDefinition meter : AllMeters.list()) {
 			String name = meter.prometheusName();
-			for (String tags : combinations(meter.tags())) {
+			for (String tags : labels(meter, member)) {
 				if (meter.type() == Meter.Type.TIMER) {
 					add(member, name + "_count", tags, (time) -> 1000 + time);
 					add(member, name + "_max", tags, (time) -> 1);
@@ -186,34 +190,30 @@ class DashboardValueTests {
 				add(member, name, tags, switch (name) {
 					case "membership_members" -> (time) -> tags.contains("alive") ? 2 : tags.contains("failed") ? 1 : 0;
 					case "membership_quorum", "membership_job_owner" -> (time) -> first ? 1 : 0;
-					// three losses, then a restart, then two more
-					case "membership_topic_undelivered_total" -> (time) -> (time < 150) ? 10 : (time < 330) ? 13 : 2;
 					default -> (time) -> (meter.type() == Meter.Type.COUNTER) ? 1000 + time : 1;
 				});
 			}
 		}
-		add(member, "membership_job_owner", ",name=\"orphan\"", (time) -> 0);
-		add(member, "membership_leadership_lost_total", "", (time) -> time);
-		Stream.of("roles", "voter_leading", "voter_running", "voter_expected", "voter_term")
-			.forEach((name) -> add(member, "membership_leadership_" + name, "", (time) -> 1));
-		add(member, "ALERTS", ",alertname=\"MembershipNoQuorum\",severity=\"critical\",alertstate=\"firing\"",
+		add(member, "membership_job_owner", ",membership_job=\"orphan\"", (time) -> 0);
+		add(member, "ALERTS", ",alertname=\"MembershipAlone\",severity=\"critical\",alertstate=\"firing\"",
 				(time) -> 1);
 	}
 
-	private static List<String> combinations(List<MeterTag> tags) {
-		List<String> combinations = List.of("");
-		for (MeterTag tag : tags) {
-			List<String> values = tag.values().isEmpty() ? List.of("billing") : tag.values();
-			combinations = combinations.stream()
-				.flatMap((start) -> values.stream().map((value) -> "%s,%s=\"%s\"".formatted(start, tag.key(), value)))
-				.toList();
+	private static List<String> labels(MeterDefinition meter, Member member) {
+		Tags open = Tags.empty();
+		for (MeterTag tag : meter.tags()) {
+			if (tag.values().isEmpty()) {
+				open = open.and(tag.key(), meter.name().endsWith(".info") ? "node-" + member.instance() : "billing");
+			}
 		}
-		return combinations;
+		return meter.series().stream().map(open::and)
+			.map((tags) -> tags.stream().map((tag) -> ",%s=\"%s\"".formatted(tag.getKey().replace('.', '_'), tag.getValue())).collect(Collectors.joining()))
+			.toList();
 	}
 
 	private void add(Member member, String name, String tags, IntToDoubleFunction value) {
-		String series = "%s{job=\"%s\",instance=\"%s\"%s%s} ".formatted(name, member.job(), member.instance(),
-				member.cluster().isEmpty() ? "" : ",cluster=\"" + member.cluster() + "\"", tags);
+		String series = "%s{cluster=\"prod-eu\",job=\"%s\",instance=\"%s\"%s%s} ".formatted(name, member.job(), member.instance(),
+				member.cluster().isEmpty() ? "" : ",membership_cluster=\"" + member.cluster() + "\"", tags);
 		for (int time = member.firstScrape(); time <= END; time += member.interval()) {
 			this.samples.append(series).append(value.applyAsDouble(time)).append(' ').append(START + time).append('\n');
 		}
@@ -254,9 +254,7 @@ class DashboardValueTests {
 		String expression = target.path("expr")
 			.asString()
 			.replace("$cluster", cluster)
-			.replace("$job", ".*")
-			.replace("$instance", ".*")
-			.replace("$__interval", step + "s")
+			.replace("$member", ".*")
 			.replace("$__rate_interval", (4 * step) + "s");
 		return new JsonApi(this.prometheus.address())
 			.get("api/v1/query?time=" + (START + time) + "&query="

@@ -37,11 +37,11 @@ public record PrometheusQuery(String where, String expression) {
 	}
 
 	/**
-	 * Returns the expressions of the dashboard.
+	 * Returns the expressions of all dashboards.
 	 * @return one for each target of a panel
-	 * @throws IOException if the dashboard cannot be read
+	 * @throws IOException if a dashboard cannot be read
 	 */
-	public static List<PrometheusQuery> ofDashboard() throws IOException {
+	public static List<PrometheusQuery> ofDashboards() throws IOException {
 		List<PrometheusQuery> queries = new ArrayList<>();
 		for (JsonNode panel : panels()) {
 			for (JsonNode target : panel.path("targets")) {
@@ -53,32 +53,30 @@ public record PrometheusQuery(String where, String expression) {
 	}
 
 	/**
-	 * Returns the dashboard.
-	 * @return its JSON
-	 * @throws IOException if it cannot be read
+	 * Returns all dashboards.
+	 * @return their JSON
+	 * @throws IOException if a dashboard cannot be read
 	 */
-	public static JsonNode dashboard() throws IOException {
-		return JsonMapper.shared().readTree(FOLDER.resolve("dashboard.json"));
+	public static List<JsonNode> dashboards() throws IOException {
+		try (Stream<Path> files = Files.list(FOLDER)) {
+			return files.filter((file) -> file.toString().endsWith(".json")).sorted().map(JsonMapper.shared()::readTree).toList();
+		}
 	}
 
 	/**
-	 * Returns all panels, also those inside a collapsed row, and the rows themselves.
+	 * Returns the panels of all dashboards.
 	 * @return their JSON
-	 * @throws IOException if the dashboard cannot be read
+	 * @throws IOException if a dashboard cannot be read
 	 */
 	public static List<JsonNode> panels() throws IOException {
-		return dashboard().path("panels")
-			.valueStream()
-			.flatMap((panel) -> Stream.concat(Stream.of(panel), panel.path("panels").valueStream()))
-			.toList();
+		return dashboards().stream().flatMap((dashboard) -> dashboard.path("panels").valueStream()).toList();
 	}
 
 	/** As Grafana fills the variables in when everything is selected. */
 	private static String filled(String expression) {
-		return expression.replace("$job", ".*")
+		return expression
 			.replace("$cluster", ".*")
-			.replace("$instance", ".*")
-			.replace("$__interval", "2s")
+			.replace("$member", ".*")
 			.replace("$__rate_interval", "30s");
 	}
 

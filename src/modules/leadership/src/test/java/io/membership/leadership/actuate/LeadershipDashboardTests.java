@@ -26,7 +26,7 @@ import org.springframework.context.annotation.Configuration;
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The dashboard's row of leaders and the alert rules, with data of a real voter. */
+/** The leadership dashboard and the alert rules, with data of a real voter. */
 @RequiresProgram("prometheus")
 class LeadershipDashboardTests {
 
@@ -37,7 +37,7 @@ class LeadershipDashboardTests {
 
 	@Test
 	void everyPanelAndRuleHasDataAndEveryMeterIsShown() throws Exception {
-		List<PrometheusQuery> panels = PrometheusQuery.ofDashboard()
+		List<PrometheusQuery> panels = PrometheusQuery.ofDashboards()
 			.stream()
 			.filter(PrometheusQuery::isOfLeadership)
 			.toList();
