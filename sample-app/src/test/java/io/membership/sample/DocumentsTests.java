@@ -18,8 +18,10 @@ import java.util.stream.Stream;
 
 import io.membership.discovery.registration.ApplicationService;
 import io.membership.spring.metrics.MeterDefinition;
+import io.membership.spring.metrics.MeterTag;
 import io.membership.spring.observation.DefaultMessageProcessObservationConvention;
 import io.membership.spring.observation.DefaultMessageSendObservationConvention;
+import io.membership.spring.observation.MembershipObservation;
 import io.membership.testing.DocumentExamples;
 import io.membership.testing.DocumentExamples.Example;
 import org.junit.jupiter.api.Test;
@@ -157,6 +159,8 @@ class DocumentsTests {
 		// a map of groups in Boot's metadata
 		known.add("management.endpoint.health.group.readiness.include");
 		AllMeters.list().stream().map(MeterDefinition::name).forEach(known::add);
+		AllMeters.list().stream().flatMap((meter) -> meter.tags().stream()).map(MeterTag::key).forEach(known::add);
+		known.add(MembershipObservation.LowCardinalityKey.CLUSTER.asString());
 		ConfigurationMetadata.properties().forEach((property) -> known.add(property.name()));
 		known.add(ApplicationService.MANAGEMENT_PORT);
 		known.add(ApplicationService.MANAGEMENT_PATH);

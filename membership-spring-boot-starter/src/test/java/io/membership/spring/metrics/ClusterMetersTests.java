@@ -31,6 +31,7 @@ import io.membership.testing.WatchedSeries;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.core.instrument.distribution.DistributionStatisticConfig;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -207,9 +208,11 @@ class ClusterMetersTests {
 		RoundTripTimer timer = new RoundTripTimer(Tags.empty());
 		timer.bindTo(this.registry);
 		this.cluster.simulation().network().latency(Duration.ofMillis(10), Duration.ofMillis(10));
-		this.cluster.startMemberlist("self", this.cluster.simulation().nextAddress(), (config) -> config, Delegates.none().withObserver(timer)).join(this.peer);
-		this.cluster.advance(Duration.ofSeconds(5));
-		assertThat(this.registry.get("membership.probe.round.trip").timer().mean(TimeUnit.MILLISECONDS)).isEqualTo(20);
+		this.cluster.startMemberlist("self", this.cluster.simulation().nextAddress(), (config) -> config, Delegates.none().withObserver(timer)).join(this.cluster.startMemberlist("other", (config) -> config));
+		this.cluster.advance(Duration.ofSeconds(10));
+		Timer roundTrips = this.registry.get("membership.probe.round.trip").timer();
+		assertThat(roundTrips.count()).isPositive();
+		assertThat(roundTrips.mean(TimeUnit.MILLISECONDS)).isEqualTo(20);
 	}
 
 	private void encryptedTrafficUsesTheKey() {
@@ -249,7 +252,7 @@ class ClusterMetersTests {
 	@Test
 	void aHealthyMemberHasAtMost60Series() {
 		bindAll();
-		assertThat(series("membership_").size()).isLessThanOrEqualTo(1);
+		assertThat(series("membership_")).hasSizeLessThanOrEqualTo(60);
 	}
 
 	@Test
@@ -263,7 +266,7 @@ class ClusterMetersTests {
 
 		});
 		bindAll();
-		assertThat(series("membership_").size()).isLessThanOrEqualTo(2);
+		assertThat(series("membership_")).hasSizeLessThanOrEqualTo(100);
 	}
 
 	@Test

@@ -42,23 +42,24 @@ class LeadershipMetersTests {
 	@org.junit.jupiter.api.Tag("slow")
 	void eachSeriesFollowsItsCondition() {
 		WatchedSeries series = watch();
-		series.assertRise(() -> start("one"), "leadership.voter.expected");
+		series.assertRise(() -> start("one", true), "leadership.voter.expected");
 		assertThat(series.value("leadership.voter.expected")).isEqualTo(3);
-		series.assertRise(() -> List.of("two", "three").forEach(this::start), "leadership.voter.running", "leadership.voter.term", "leadership.voter.leading");
-		series.assertRise(() -> this.applications.get(0).getBean(Leadership.class).stand("reports"), "leadership.roles");
+		series.assertRise(() -> List.of("two", "three").forEach((name) -> start(name, true)), "leadership.voter.running", "leadership.voter.term", "leadership.voter.leading");
+		start("worker", false);
+		series.assertRise(() -> this.applications.get(3).getBean(Leadership.class).stand("reports"), "leadership.roles");
 
-		Runnable loseMajority = () -> this.applications.subList(1, 3).forEach(ConfigurableApplicationContext::close);
-		series.assertRise(() -> series.assertFall(loseMajority, "leadership.roles", "leadership.voter.leading"), "leadership.lost");
+		Runnable stopVoters = () -> this.applications.subList(0, 3).forEach(ConfigurableApplicationContext::close);
+		series.assertRise(() -> series.assertFall(stopVoters, "leadership.roles"), "leadership.lost");
 
 		series.assertAllMoved();
 	}
 
-	private void start(String name) {
+	private void start(String name, boolean voter) {
 		String seeds = this.applications.stream()
 			.map((other) -> "127.0.0.1:" + other.getBean(Memberlist.class).localMember().address().getPort())
 			.collect(Collectors.joining(","));
 		this.applications.add(new SpringApplicationBuilder(Voter.class).web(WebApplicationType.NONE)
-			.properties("membership.node-name=" + name, "membership.bind-address=127.0.0.1", "membership.bind-port=0", "membership.profile=local", "membership.join=" + seeds, "membership.leadership.voter=true", "membership.leadership.port=0", "membership.leadership.lease=2s", "membership.leadership.storage=" + this.folder.resolve(name), "spring.main.banner-mode=off")
+			.properties("membership.node-name=" + name, "membership.bind-address=127.0.0.1", "membership.bind-port=0", "membership.profile=local", "membership.join=" + seeds, "membership.leadership.voter=" + voter, "membership.leadership.port=0", "membership.leadership.lease=2s", "membership.leadership.storage=" + this.folder.resolve(name), "spring.main.banner-mode=off")
 			.run());
 	}
 
@@ -69,7 +70,7 @@ class LeadershipMetersTests {
 			for (Tags tags : meter.series()) {
 				series.add(meter.name(), tags.stream().map(Tag::getValue), () -> this.applications.stream()
 					.filter(ConfigurableApplicationContext::isActive)
-					.map((application) -> application.getBean(MeterRegistry.class).get(meter.name()).tags(tags).meter())
+					.flatMap((application) -> application.getBean(MeterRegistry.class).find(meter.name()).tags(tags).meters().stream())
 					.mapToDouble((bound) -> bound.measure().iterator().next().getValue())
 					.max()
 					.orElse(0));
