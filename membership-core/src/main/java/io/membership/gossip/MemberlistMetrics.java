@@ -125,7 +125,8 @@ public interface MemberlistMetrics {
 
 	/**
 	 * Registers an action that runs when traffic is dropped for a reason that has not
-	 * occurred before. It runs on the event loop or a transport thread, and must not block.
+	 * occurred before. It runs on the event loop or a transport thread, and must not
+	 * block.
 	 * @param action the action
 	 */
 	@Internal

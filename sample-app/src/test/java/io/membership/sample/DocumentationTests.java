@@ -109,12 +109,13 @@ class DocumentationTests {
 
 	@Test
 	void theTableOfMetersIsThatOfTheDefinitions() throws IOException {
-		StringBuilder text = new StringBuilder(GENERATED).append("""
-				# Meters
+		StringBuilder text = new StringBuilder(GENERATED)
+			.append("""
+					# Meters
 
-				If `membership.cluster-name` is set, every meter has it as the tag `membership.cluster` (`membership_cluster` in Prometheus). \
-				The names of other members are never tags. [Monitoring](../guides/monitoring.md) covers the dashboards and alerts.
-				""");
+					If `membership.cluster-name` is set, every meter has it as the tag `membership.cluster` (`membership_cluster` in Prometheus). \
+					The names of other members are never tags. [Monitoring](../guides/monitoring.md) covers the dashboards and alerts.
+					""");
 		AllMeters.byModule().forEach((module, meters) -> {
 			text.append("\n## ").append(module).append("\n\n");
 			text.append("| Meter | In Prometheus | Type | Tags | Description |\n| --- | --- | --- | --- | --- |\n");
@@ -126,7 +127,7 @@ class DocumentationTests {
 	private static String row(MeterDefinition meter) {
 		return "| `%s` | `%s` | %s | %s | %s |\n".formatted(meter.name(),
 				meter.prometheusName() + ((meter.type() == Meter.Type.TIMER) ? "_*" : ""),
-				 meter.type().name().toLowerCase(Locale.ROOT),
+				meter.type().name().toLowerCase(Locale.ROOT),
 				meter.tags().stream().map(DocumentationTests::tag).collect(Collectors.joining("; ")),
 				cell(meter.description()));
 	}

@@ -38,79 +38,89 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 
 	private static final MeterDefinition INFO = MeterDefinition.gauge("membership.info", null,
-"Always 1. The tag holds this member's name, so that dashboards can show it.", MeterTag.of("membership.member"));
+			"Always 1. The tag holds this member's name, so that dashboards can show it.",
+			MeterTag.of("membership.member"));
 
 	private static final MeterDefinition MEMBERS = MeterDefinition.gauge("membership.members", null,
-"Known members, including this one, by status. Failed and left members count until they are reaped.", MeterTag.of("status", "alive", "suspect", "leaving", "left", "failed"));
+			"Known members, including this one, by status. Failed and left members count until they are reaped.",
+			MeterTag.of("status", "alive", "suspect", "leaving", "left", "failed"));
 
 	private static final MeterDefinition MEMBER_EVENTS = MeterDefinition.counter("membership.member.events", null,
-"Changes of other members that this member has observed. Each member counts the same change once.", MeterTag.of("event", MemberChange.class));
+			"Changes of other members that this member has observed. Each member counts the same change once.",
+			MeterTag.of("event", MemberChange.class));
 
 	private static final MeterDefinition QUEUE_DEPTH = MeterDefinition.gauge("membership.broadcast.queue.depth", null,
-"Messages that were accepted for broadcast and are not sent out yet.");
+			"Messages that were accepted for broadcast and are not sent out yet.");
 
-	private static final MeterDefinition QUEUE_BYTES = MeterDefinition.gauge("membership.broadcast.queue.bytes", "bytes",
-"Size of the messages in the broadcast queue.");
+	private static final MeterDefinition QUEUE_BYTES = MeterDefinition.gauge("membership.broadcast.queue.bytes",
+			"bytes", "Size of the messages in the broadcast queue.");
 
 	private static final MeterDefinition MESSAGES_DROPPED = MeterDefinition.counter("membership.messages.dropped", null,
-"Application messages that were dropped because the broadcast queue or a listener's queue was full,"
-			+ " user events that did not arrive before they were too old, and queries that were not run in time.", MeterTag.of("reason", "broadcast_queue_full", "application_queue_full", "too_old", "query_skipped"));
+			"Application messages that were dropped because the broadcast queue or a listener's queue was full,"
+					+ " user events that did not arrive before they were too old, and queries that were not run in time.",
+			MeterTag.of("reason", "broadcast_queue_full", "application_queue_full", "too_old", "query_skipped"));
 
 	private static final MeterDefinition EVENT_QUEUE_DEPTH = MeterDefinition.gauge("membership.event.queue.depth", null,
-"Events that wait for the application's listeners. An event that waits for two listeners counts "
-			+ "twice.");
+			"Events that wait for the application's listeners. An event that waits for two listeners counts "
+					+ "twice.");
 
 	private static final MeterDefinition LISTENER_ERRORS = MeterDefinition.counter("membership.listener.errors", null,
-"Exceptions thrown by the application's listeners, handler methods and delegates.");
+			"Exceptions thrown by the application's listeners, handler methods and delegates.");
 
 	private static final MeterDefinition HEALTH_SCORE = MeterDefinition.gauge("membership.health.score", null,
-"Lifeguard's local health score: 0 is healthy, and a higher value means that this member may be "
-			+ "slow.");
+			"Lifeguard's local health score: 0 is healthy, and a higher value means that this member may be "
+					+ "slow.");
 
 	private static final MeterDefinition PROBES = MeterDefinition.counter("membership.probes", null,
-"Probes by outcome: answered directly, answered late or through another member, answered over TCP "
-			+ "only (UDP is blocked), or not answered.", MeterTag.of("outcome", "direct", "indirect", "tcp", "failed"));
+			"Probes by outcome: answered directly, answered late or through another member, answered over TCP "
+					+ "only (UDP is blocked), or not answered.",
+			MeterTag.of("outcome", "direct", "indirect", "tcp", "failed"));
 
 	private static final MeterDefinition REFUTATIONS = MeterDefinition.counter("membership.refutations", null,
-"Suspicions about this member that it refuted.");
+			"Suspicions about this member that it refuted.");
 
 	private static final MeterDefinition STALLS = MeterDefinition.counter("membership.stalls", null,
-"Pauses of the event loop, typically caused by garbage collection or CPU throttling.");
+			"Pauses of the event loop, typically caused by garbage collection or CPU throttling.");
 
 	private static final MeterDefinition HEARTBEAT_AGE = MeterDefinition.gauge("membership.heartbeat.age", "seconds",
-"Time since the event loop last ran its heartbeat.");
+			"Time since the event loop last ran its heartbeat.");
 
 	private static final MeterDefinition TRAFFIC = MeterDefinition.counter("membership.traffic", "bytes",
-"Bytes received and sent over UDP and TCP, without network headers.", MeterTag.of("direction", Direction.class));
+			"Bytes received and sent over UDP and TCP, without network headers.",
+			MeterTag.of("direction", Direction.class));
 
 	private static final MeterDefinition DROPS = MeterDefinition.counter("membership.drops", null,
-"Inbound packets, messages and streams that were rejected. Each reason, such as decryption_failed "
-			+ "or label_mismatch, appears when it first occurs.", MeterTag.of("reason"));
+			"Inbound packets, messages and streams that were rejected. Each reason, such as decryption_failed "
+					+ "or label_mismatch, appears when it first occurs.",
+			MeterTag.of("reason"));
 
 	private static final MeterDefinition PUSH_PULL_AGE = MeterDefinition.gauge("membership.push.pull.age", "seconds",
-"Time since the last successful state exchange over TCP, or since startup if there was none.");
+			"Time since the last successful state exchange over TCP, or since startup if there was none.");
 
 	private static final MeterDefinition SEED_FAILURES = MeterDefinition.counter("membership.seeds.failures", null,
-"Failed attempts of seed providers to look up seeds or to announce this member.");
+			"Failed attempts of seed providers to look up seeds or to announce this member.");
 
 	private static final MeterDefinition NAME_CONFLICTS = MeterDefinition.counter("membership.name.conflicts", null,
-"Claims of a known member's name by another address.");
+			"Claims of a known member's name by another address.");
 
 	private static final MeterDefinition MEMORY_USAGE = MeterDefinition.gauge("membership.memory.usage", "ratio",
-"Share of membership.limits.memory that is in use. The member rejects data that exceeds the limit.");
+			"Share of membership.limits.memory that is in use. The member rejects data that exceeds the limit.");
 
 	private static final MeterDefinition KEY_USAGE = MeterDefinition.gauge("membership.encryption.key.usage", "ratio",
-"Estimated share of the primary key's usage limit that the cluster has consumed since this member "
-			+ "started. Rotate the key well before 1.");
+			"Estimated share of the primary key's usage limit that the cluster has consumed since this member "
+					+ "started. Rotate the key well before 1.");
 
-	private static final MeterDefinition CERTIFICATE_EXPIRY = MeterDefinition.gauge("membership.certificate.expiry", "seconds",
-"Time until this member's certificate chain expires. Only with TLS.");
+	private static final MeterDefinition CERTIFICATE_EXPIRY = MeterDefinition.gauge("membership.certificate.expiry",
+			"seconds", "Time until this member's certificate chain expires. Only with TLS.");
 
 	private static final MeterDefinition SNAPSHOT_ERRORS = MeterDefinition.counter("membership.snapshot.errors", null,
-"Failed attempts to write the snapshot. Only with Serf's protocol.");
+			"Failed attempts to write the snapshot. Only with Serf's protocol.");
 
 	/** The meters of the starter. */
-	public static final List<MeterDefinition> DEFINITIONS = List.of(INFO, MEMBERS, MEMBER_EVENTS, QUEUE_DEPTH, QUEUE_BYTES, MESSAGES_DROPPED, EVENT_QUEUE_DEPTH, LISTENER_ERRORS, HEALTH_SCORE, PROBES, RoundTripTimer.ROUND_TRIP, REFUTATIONS, STALLS, HEARTBEAT_AGE, TRAFFIC, DROPS, PUSH_PULL_AGE, SEED_FAILURES, NAME_CONFLICTS, MEMORY_USAGE, KEY_USAGE, CERTIFICATE_EXPIRY, SNAPSHOT_ERRORS);
+	public static final List<MeterDefinition> DEFINITIONS = List.of(INFO, MEMBERS, MEMBER_EVENTS, QUEUE_DEPTH,
+			QUEUE_BYTES, MESSAGES_DROPPED, EVENT_QUEUE_DEPTH, LISTENER_ERRORS, HEALTH_SCORE, PROBES,
+			RoundTripTimer.ROUND_TRIP, REFUTATIONS, STALLS, HEARTBEAT_AGE, TRAFFIC, DROPS, PUSH_PULL_AGE, SEED_FAILURES,
+			NAME_CONFLICTS, MEMORY_USAGE, KEY_USAGE, CERTIFICATE_EXPIRY, SNAPSHOT_ERRORS);
 
 	/** Encryptions that random nonces allow for one key (NIST SP 800-38D). */
 	private static final double MAX_ENCRYPTIONS = 0x1p32;
@@ -174,7 +184,8 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 		showName(info);
 		this.node.membership().subscribeToMembers((change, member) -> {
 			if (member.name().equals(this.memberlist.name())) {
-				// the name can change at each start, such as after a checkpoint is restored
+				// the name can change at each start, such as after a checkpoint is
+				// restored
 				showName(info);
 			}
 			else {
@@ -205,7 +216,8 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 	private void bindFailureDetection(MeterRegistrar meters) {
 		gauge(meters, HEALTH_SCORE, Memberlist::healthScore);
 		for (ProbeOutcome outcome : EnumSet.complementOf(EnumSet.of(ProbeOutcome.VOID))) {
-			counter(meters, PROBES, Tags.of("outcome", MeterTag.valueOf(outcome)), (metrics) -> metrics.probes(outcome));
+			counter(meters, PROBES, Tags.of("outcome", MeterTag.valueOf(outcome)),
+					(metrics) -> metrics.probes(outcome));
 		}
 		counter(meters, REFUTATIONS, Tags.empty(), (metrics) -> metrics.count(Counter.REFUTATIONS));
 		counter(meters, STALLS, Tags.empty(), (metrics) -> metrics.count(Counter.STALLS));
@@ -232,7 +244,8 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 						(metrics) -> metrics.drops(reason));
 			}
 		});
-		// registering runs the application's meter filters, so it must leave the event loop
+		// registering runs the application's meter filters, so it must leave the event
+		// loop
 		this.memberlist.metrics().onNewDropReason(() -> ForkJoinPool.commonPool().execute(register));
 		register.run();
 	}

@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A tag of a meter with all its possible values. Text from the network, such as the name of a peer, never becomes a value, so that an attacker
- * cannot multiply meters.
+ * A tag of a meter with all its possible values. Text from the network, such as the name
+ * of a peer, never becomes a value, so that an attacker cannot multiply meters.
  *
  * @param key key of the tag
- * @param values all its values; empty if the application chooses them, or if they appear on first use
+ * @param values all its values; empty if the application chooses them, or if they appear
+ * on first use
  */
 public record MeterTag(String key, List<String> values) {
 

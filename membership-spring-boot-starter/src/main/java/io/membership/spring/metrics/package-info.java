@@ -1,5 +1,6 @@
 /**
- * Meters of a cluster member. {@link io.membership.spring.metrics.ClusterMeters} defines and binds them.
+ * Meters of a cluster member. {@link io.membership.spring.metrics.ClusterMeters} defines
+ * and binds them.
  */
 @Internal
 @NullMarked

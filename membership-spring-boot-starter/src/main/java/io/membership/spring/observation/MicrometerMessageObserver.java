@@ -35,7 +35,8 @@ public final class MicrometerMessageObserver implements MessageObserver, AopInfr
 	 * @param registry receives the observations
 	 * @param send names what the application sends; {@code null} for the default
 	 * @param process names the calls of handlers; {@code null} for the default
-	 * @param clusterTag value of the key {@code membership.cluster}; {@code null} for none
+	 * @param clusterTag value of the key {@code membership.cluster}; {@code null} for
+	 * none
 	 */
 	public MicrometerMessageObserver(ObservationRegistry registry, @Nullable MessageSendObservationConvention send,
 			@Nullable MessageProcessObservationConvention process, @Nullable String clusterTag) {

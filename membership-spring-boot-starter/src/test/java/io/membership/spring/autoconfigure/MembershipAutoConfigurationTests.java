@@ -387,7 +387,8 @@ class MembershipAutoConfigurationTests {
 			.run((context) -> {
 				MeterRegistry registry = context.getBean(MeterRegistry.class);
 				context.getBean(ClusterMeters.class).bindTo(registry);
-				assertThat(registry.get("membership.health.score").tag("membership.cluster", "orders").gauges()).hasSize(1);
+				assertThat(registry.get("membership.health.score").tag("membership.cluster", "orders").gauges())
+					.hasSize(1);
 			});
 	}
 

@@ -136,7 +136,7 @@ class ObservationTests {
 	@Test
 	void theKeyForTheClusterIsThatOfTheMeters() {
 		this.runner.withBean(ObservationRegistry.class, this.recorder::registry)
-			.withPropertyValues( "membership.cluster-name=eu")
+			.withPropertyValues("membership.cluster-name=eu")
 			.run((context) -> {
 				context.getBean(ClusterTemplate.class).query(Map.of(), "load", null, String.class, DEADLINE);
 				eventually(() -> assertThat(this.recorder.stopped).hasSize(2)

@@ -89,8 +89,7 @@ class SlowListenerTests {
 		for (int i = 0; i < 20; i++) {
 			fill(slow, other, Integer.toString(i));
 		}
-		await("a full mailbox").until(() -> meter(slow, "membership.event.queue.depth") >= 16
-				|| merged(slow) > 0);
+		await("a full mailbox").until(() -> meter(slow, "membership.event.queue.depth") >= 16 || merged(slow) > 0);
 		other.close();
 		await("the other member to leave").until(() -> meter(slow, "membership.members", "left") == 1);
 		start("other", "membership.protocol=" + protocol, "membership.join=" + address(slow));

@@ -88,12 +88,16 @@ class ClusterMetersTests {
 
 	private ClusterConfig settings(String id, ClusterConfig config) {
 		return switch (id) {
-			case "member.events:reaped" -> config.withMembers((members) -> members.withTombstoneTimeout(Duration.ofSeconds(1)));
-			case "messages.dropped:application_queue_full" -> config.withEvents((events) -> events.withQueueCapacity(16));
-			case "snapshot.errors" -> config.withSnapshot((snapshot) -> snapshot.withPath(this.folder.resolve("missing/snapshot")));
-			case "seeds.failures" -> config.withMemberlist((gossip) -> gossip.withSeeds((seeds) -> seeds.withProvider(new JoinDiscovery(List.of(() -> {
-				throw new IOException("DNS is down");
-			}), List.of()))));
+			case "member.events:reaped" ->
+				config.withMembers((members) -> members.withTombstoneTimeout(Duration.ofSeconds(1)));
+			case "messages.dropped:application_queue_full" ->
+				config.withEvents((events) -> events.withQueueCapacity(16));
+			case "snapshot.errors" ->
+				config.withSnapshot((snapshot) -> snapshot.withPath(this.folder.resolve("missing/snapshot")));
+			case "seeds.failures" -> config.withMemberlist(
+					(gossip) -> gossip.withSeeds((seeds) -> seeds.withProvider(new JoinDiscovery(List.of(() -> {
+						throw new IOException("DNS is down");
+					}), List.of()))));
 			default -> config;
 		};
 	}
@@ -105,14 +109,16 @@ class ClusterMetersTests {
 			case "members:leaving" -> () -> this.peer.cluster().announceLeave();
 			case "members:left", "member.events:left", "member.events:reaped" -> this.peer::stop;
 			case "members:failed", "member.events:failed" -> this.peer::crash;
-			case "members:suspect", "member.events:suspected", "probes:failed" -> () -> this.cluster.partition(this.peer);
+			case "members:suspect", "member.events:suspected", "probes:failed" ->
+				() -> this.cluster.partition(this.peer);
 			case "member.events:recovered" -> () -> pauseUntilSuspected(this.peer, self);
 			case "member.events:updated" -> () -> this.peer.setTags(Map.of("version", "2"));
 			case "refutations", "stalls" -> () -> pauseUntilSuspected(self, this.peer);
 			case "heartbeat.age" -> () -> stall(self);
 			case "health.score" -> () -> this.cluster.partition(self);
 			case "probes:direct", "traffic:in", "traffic:out" -> () -> this.cluster.advance(Duration.ofSeconds(2));
-			case "probes:indirect" -> () -> network.link(this.peer.address(), self.address(), LinkConditions.GOOD.withPacketsBlocked());
+			case "probes:indirect" ->
+				() -> network.link(this.peer.address(), self.address(), LinkConditions.GOOD.withPacketsBlocked());
 			case "probes:tcp" -> () -> network.inbound(self.address(), LinkConditions.GOOD.withPacketsBlocked());
 			case "push.pull.age" -> () -> blockTcp(self);
 			case "name.conflicts" -> () -> this.cluster.start(this.peer.name()).join(self);
@@ -195,7 +201,8 @@ class ClusterMetersTests {
 	private void aReasonAppearsOnFirstUse() {
 		bind(this.peer.cluster());
 		assertThat(series("membership_drops")).isEmpty();
-		SimulatedMember foreign = this.cluster.start("foreign", (config) -> config.withMemberlist((gossip) -> gossip.withLabel("billing")));
+		SimulatedMember foreign = this.cluster.start("foreign",
+				(config) -> config.withMemberlist((gossip) -> gossip.withLabel("billing")));
 		for (int attempt = 1; attempt <= 2; attempt++) {
 			foreign.join(this.peer);
 			this.cluster.advance(Duration.ofMillis(100));
@@ -208,7 +215,10 @@ class ClusterMetersTests {
 		RoundTripTimer timer = new RoundTripTimer(Tags.empty());
 		timer.bindTo(this.registry);
 		this.cluster.simulation().network().latency(Duration.ofMillis(10), Duration.ofMillis(10));
-		this.cluster.startMemberlist("self", this.cluster.simulation().nextAddress(), (config) -> config, Delegates.none().withObserver(timer)).join(this.cluster.startMemberlist("other", (config) -> config));
+		this.cluster
+			.startMemberlist("self", this.cluster.simulation().nextAddress(), (config) -> config,
+					Delegates.none().withObserver(timer))
+			.join(this.cluster.startMemberlist("other", (config) -> config));
 		this.cluster.advance(Duration.ofSeconds(10));
 		Timer roundTrips = this.registry.get("membership.probe.round.trip").timer();
 		assertThat(roundTrips.count()).isPositive();
@@ -216,7 +226,8 @@ class ClusterMetersTests {
 	}
 
 	private void encryptedTrafficUsesTheKey() {
-		UnaryOperator<ClusterConfig> encrypted = (config) -> config.withMemberlist((gossip) -> gossip.withEncryption((encryption) -> encryption.withKeyring(Keyring.of(List.of(new byte[32])))));
+		UnaryOperator<ClusterConfig> encrypted = (config) -> config.withMemberlist((gossip) -> gossip
+			.withEncryption((encryption) -> encryption.withKeyring(Keyring.of(List.of(new byte[32])))));
 		SimulatedMember self = this.cluster.start("self", encrypted);
 		watch(self).assertRise(() -> self.join(this.cluster.start("other", encrypted)), "encryption.key.usage");
 	}
@@ -226,8 +237,13 @@ class ClusterMetersTests {
 		Instant expiry = Instant.parse("2030-01-01T00:00:00Z");
 		TlsEngines tls = mock();
 		given(tls.expiry()).willReturn(Optional.of(expiry));
-		given(tls.clock()).willReturn(Clock.fixed(expiry.minusSeconds(60), ZoneOffset.UTC), Clock.fixed(expiry.plusSeconds(1), ZoneOffset.UTC));
-		bind(Cluster.create(this.peer.cluster().config().withMemberlist((gossip) -> gossip.withTransport((transport) -> transport.withTls(tls))), this.cluster.simulation().transportFactory()));
+		given(tls.clock()).willReturn(Clock.fixed(expiry.minusSeconds(60), ZoneOffset.UTC),
+				Clock.fixed(expiry.plusSeconds(1), ZoneOffset.UTC));
+		bind(Cluster.create(
+				this.peer.cluster()
+					.config()
+					.withMemberlist((gossip) -> gossip.withTransport((transport) -> transport.withTls(tls))),
+				this.cluster.simulation().transportFactory()));
 		assertThat(value("certificate.expiry")).isEqualTo(60);
 		assertThat(value("certificate.expiry")).isEqualTo(-1);
 	}
@@ -275,7 +291,8 @@ class ClusterMetersTests {
 		List<MeterDefinition> expected = ClusterMeters.DEFINITIONS.stream()
 			.filter((meter) -> !List.of("membership.drops", "membership.certificate.expiry").contains(meter.name()))
 			.toList();
-		assertThat(this.registry.getMeters()).hasSize(expected.stream().mapToInt((meter) -> meter.series().size()).sum());
+		assertThat(this.registry.getMeters())
+			.hasSize(expected.stream().mapToInt((meter) -> meter.series().size()).sum());
 		assertThat(expected).allSatisfy((meter) -> assertThat(series(meter.prometheusName())).isNotEmpty());
 	}
 
@@ -299,11 +316,18 @@ class ClusterMetersTests {
 
 	private WatchedSeries watch(SimulatedMember member) {
 		bind(member.cluster());
-		WatchedSeries watched = new WatchedSeries((what, condition) -> this.cluster.await(what, condition, Duration.ofMinutes(5)));
+		WatchedSeries watched = new WatchedSeries(
+				(what, condition) -> this.cluster.await(what, condition, Duration.ofMinutes(5)));
 		for (MeterDefinition meter : ClusterMeters.DEFINITIONS) {
 			for (Tags tags : meter.series()) {
 				watched.add(meter.name(), tags.stream().map(Tag::getValue),
-						() -> this.registry.get(meter.name()).tags(tags).meter().measure().iterator().next().getValue());
+						() -> this.registry.get(meter.name())
+							.tags(tags)
+							.meter()
+							.measure()
+							.iterator()
+							.next()
+							.getValue());
 			}
 		}
 		return watched;

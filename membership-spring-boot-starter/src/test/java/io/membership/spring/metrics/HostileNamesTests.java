@@ -76,7 +76,8 @@ class HostileNamesTests {
 		assertThat(cluster.memberlist().allMembers()).as("the names that arrived").hasSizeGreaterThan(1000);
 		assertThat(cluster.metrics().value(ClusterMetrics.Gauge.EVENT_TIME)).as("the time of the last event")
 			.isGreaterThan(1000);
-		assertThat(ids(registry)).filteredOn((id) -> !id.getName().equals("membership.drops")).containsExactlyInAnyOrderElementsOf(ids);
+		assertThat(ids(registry)).filteredOn((id) -> !id.getName().equals("membership.drops"))
+			.containsExactlyInAnyOrderElementsOf(ids);
 	}
 
 	private static Set<Meter.Id> ids(MeterRegistry registry) {

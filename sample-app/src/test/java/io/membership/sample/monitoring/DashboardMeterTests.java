@@ -25,7 +25,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The dashboards and the alert rules against the list of all meters. */
 class DashboardMeterTests {
 
-	private static final Pattern SERIES = Pattern.compile("\\b(?!membership_(?:cluster|member|job)\\b)(membership_[a-z_]+)(?:\\{([^}]*)})?");
+	private static final Pattern SERIES = Pattern
+		.compile("\\b(?!membership_(?:cluster|member|job)\\b)(membership_[a-z_]+)(?:\\{([^}]*)})?");
 
 	private static final Pattern MATCHER = Pattern.compile("([a-z_]+)(?:=|!=|=~|!~)\"([^\"]*)\"");
 
@@ -67,7 +68,8 @@ class DashboardMeterTests {
 
 	@Test
 	void everyMeterIsUsedByADashboardOrAnAlert() throws IOException {
-		Set<String> used = Stream.concat(PrometheusQuery.ofDashboards().stream(), PrometheusQuery.ofAlertRules().stream())
+		Set<String> used = Stream
+			.concat(PrometheusQuery.ofDashboards().stream(), PrometheusQuery.ofAlertRules().stream())
 			.flatMap((query) -> seriesIn(query).stream())
 			.map((series) -> METERS.get(series).name())
 			.collect(Collectors.toSet());
@@ -80,32 +82,40 @@ class DashboardMeterTests {
 	void noTagHasTheNameOfACommonTargetLabel() {
 		assertThat(AllMeters.list()).flatExtracting(MeterDefinition::tags)
 			.extracting(MeterTag::key)
-			.doesNotContain("app", "application", "cluster", "container", "endpoint", "env", "instance", "job", "member", "name", "namespace", "node", "pod", "region", "service", "zone");
+			.doesNotContain("app", "application", "cluster", "container", "endpoint", "env", "instance", "job",
+					"member", "name", "namespace", "node", "pod", "region", "service", "zone");
 	}
 
 	@Test
 	void theMainDashboardHasAtMost20PanelsAndNeedsNoOptionalModule() {
 		JsonNode panels = JsonMapper.shared().readTree(PrometheusQuery.FOLDER.resolve("dashboard.json")).path("panels");
 		assertThat(panels).hasSizeBetween(1, 20);
-		assertThat(seriesIn(new PrometheusQuery("all", panels.findValuesAsString("expr").toString()))).extracting(METERS::get).isSubsetOf(ClusterMeters.DEFINITIONS);
+		assertThat(seriesIn(new PrometheusQuery("all", panels.findValuesAsString("expr").toString())))
+			.extracting(METERS::get)
+			.isSubsetOf(ClusterMeters.DEFINITIONS);
 	}
 
 	@Test
 	void everyPanelUsesTheSelectedDataSourceAndCluster() throws IOException {
 		for (JsonNode dashboard : PrometheusQuery.dashboards()) {
-			assertThat(dashboard.at("/templating/list").valueStream().map((it) -> it.path("name").asString())).containsExactly("datasource", "cluster", "member");
+			assertThat(dashboard.at("/templating/list").valueStream().map((it) -> it.path("name").asString()))
+				.containsExactly("datasource", "cluster", "member");
 		}
 		for (JsonNode panel : PrometheusQuery.panels()) {
 			assertThat(panel.at("/datasource/uid").asString()).isEqualTo("${datasource}");
-			assertThat(panel.findValuesAsString("expr")).isNotEmpty().allMatch((expression) -> expression.contains("membership_cluster=~\"$cluster\""));
+			assertThat(panel.findValuesAsString("expr")).isNotEmpty()
+				.allMatch((expression) -> expression.contains("membership_cluster=~\"$cluster\""));
 		}
 	}
 
 	@Test
 	void panelsHaveUniqueIdsAndPositions() throws IOException {
 		for (JsonNode dashboard : PrometheusQuery.dashboards()) {
-			assertThat(dashboard.path("panels")).extracting((panel) -> panel.path("id").asInt()).doesNotHaveDuplicates();
-			assertThat(dashboard.path("panels")).extracting((panel) -> panel.at("/gridPos/x") + "," + panel.at("/gridPos/y")).doesNotHaveDuplicates();
+			assertThat(dashboard.path("panels")).extracting((panel) -> panel.path("id").asInt())
+				.doesNotHaveDuplicates();
+			assertThat(dashboard.path("panels"))
+				.extracting((panel) -> panel.at("/gridPos/x") + "," + panel.at("/gridPos/y"))
+				.doesNotHaveDuplicates();
 		}
 	}
 
@@ -117,7 +127,7 @@ class DashboardMeterTests {
 	private static List<PrometheusQuery> queries() throws IOException {
 		return Stream.of(PrometheusQuery.ofDashboards(), PrometheusQuery.ofAlertRules(), PrometheusQuery.ofAlertTests())
 			.flatMap(List::stream)
-			.filter((query) ->  !query.expression().contains("ALERTS{"))
+			.filter((query) -> !query.expression().contains("ALERTS{"))
 			.toList();
 	}
 
@@ -129,7 +139,8 @@ class DashboardMeterTests {
 	}
 
 	private static Stream<String> series(MeterDefinition meter) {
-		return (meter.type() != Meter.Type.TIMER) ? Stream.of(meter.prometheusName()) : Stream.of("_count", "_sum", "_max", "_bucket").map(meter.prometheusName()::concat);
+		return (meter.type() != Meter.Type.TIMER) ? Stream.of(meter.prometheusName())
+				: Stream.of("_count", "_sum", "_max", "_bucket").map(meter.prometheusName()::concat);
 	}
 
 }

@@ -110,8 +110,7 @@ class DashboardTests {
 	void theServiceOfTheMemberThatFailedIsCriticalAndTheOthersAreInSync() throws Exception {
 		for (String expected : List.of("membership_services_instances{status=\"passing\"} == 2",
 				"membership_services_instances{status=\"critical\"} == 1", "membership_services_out_of_sync == 0",
-				"membership_services_full_sync_age_seconds < 120",
-				"membership_services_sync_failures_total == 0")) {
+				"membership_services_full_sync_age_seconds < 120", "membership_services_sync_failures_total == 0")) {
 			awaitValues(2, expected);
 		}
 	}
@@ -128,7 +127,8 @@ class DashboardTests {
 	private static void sendGarbage(SampleProcess member) throws IOException {
 		URI address = URI.create("udp://" + member.address());
 		try (DatagramSocket socket = new DatagramSocket()) {
-			socket.send(new DatagramPacket(new byte[] { 99 }, 1, new InetSocketAddress(address.getHost(), address.getPort())));
+			socket.send(new DatagramPacket(new byte[] { 99 }, 1,
+					new InetSocketAddress(address.getHost(), address.getPort())));
 		}
 	}
 

@@ -38,7 +38,9 @@ import static org.assertj.core.api.Assertions.entry;
 
 /**
  * The values of the dashboards in a real Prometheus that holds ten minutes of synthetic
- * data. Two clusters behave identically: {@code fast} is one application that is scraped every 15 seconds, and {@code slow} is two applications that are scraped every minute. All targets have the label {@code cluster="prod-eu"}.
+ * data. Two clusters behave identically: {@code fast} is one application that is scraped
+ * every 15 seconds, and {@code slow} is two applications that are scraped every minute.
+ * All targets have the label {@code cluster="prod-eu"}.
  */
 @RequiresProgram("prometheus")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -157,7 +159,8 @@ class DashboardValueTests {
 		JsonNode members = JsonMapper.shared().readTree(result.output()).findValue("Members");
 		assertThat(members.propertyNames()).startsWith("Member", "Cluster", "Application", "Instance", "Sees alive");
 		assertThat(members.path("Member").valueStream().map(JsonNode::asString)).contains("node-a", "node-b", "node-c");
-		assertThat(members.path("Sees alive").valueStream().filter(JsonNode::isNumber).map(JsonNode::asInt)).containsExactlyInAnyOrder(2, 2, 2, 2, 7);
+		assertThat(members.path("Sees alive").valueStream().filter(JsonNode::isNumber).map(JsonNode::asInt))
+			.containsExactlyInAnyOrder(2, 2, 2, 2, 7);
 	}
 
 	@Test
@@ -206,14 +209,19 @@ class DashboardValueTests {
 				open = open.and(tag.key(), meter.name().endsWith(".info") ? "node-" + member.instance() : "billing");
 			}
 		}
-		return meter.series().stream().map(open::and)
-			.map((tags) -> tags.stream().map((tag) -> ",%s=\"%s\"".formatted(tag.getKey().replace('.', '_'), tag.getValue())).collect(Collectors.joining()))
+		return meter.series()
+			.stream()
+			.map(open::and)
+			.map((tags) -> tags.stream()
+				.map((tag) -> ",%s=\"%s\"".formatted(tag.getKey().replace('.', '_'), tag.getValue()))
+				.collect(Collectors.joining()))
 			.toList();
 	}
 
 	private void add(Member member, String name, String tags, IntToDoubleFunction value) {
-		String series = "%s{cluster=\"prod-eu\",job=\"%s\",instance=\"%s\"%s%s} ".formatted(name, member.job(), member.instance(),
-				member.cluster().isEmpty() ? "" : ",membership_cluster=\"" + member.cluster() + "\"", tags);
+		String series = "%s{cluster=\"prod-eu\",job=\"%s\",instance=\"%s\"%s%s} ".formatted(name, member.job(),
+				member.instance(), member.cluster().isEmpty() ? "" : ",membership_cluster=\"" + member.cluster() + "\"",
+				tags);
 		for (int time = member.firstScrape(); time <= END; time += member.interval()) {
 			this.samples.append(series).append(value.applyAsDouble(time)).append(' ').append(START + time).append('\n');
 		}

@@ -58,7 +58,7 @@ public final class PushPull {
 
 	/**
 	 * The state of the other side, compared with the state of this one.
-	 * 
+	 *
 	 * @param disagreement whether one side considers nodes present that the other
 	 * considers gone
 	 * @param news whether the other side considers nodes present that this one did not
@@ -94,7 +94,8 @@ public final class PushPull {
 
 	private final RateLimit questions = new RateLimit(Duration.ofSeconds(1));
 
-	public PushPull(NodeContext context, MemberTable table, Streams streams, LocalState localState, StateMerger merger) {
+	public PushPull(NodeContext context, MemberTable table, Streams streams, LocalState localState,
+			StateMerger merger) {
 		this.context = context;
 		this.table = table;
 		this.streams = streams;
@@ -304,7 +305,7 @@ public final class PushPull {
 		});
 	}
 
-	private Outcome counted( Outcome outcome) {
+	private Outcome counted(Outcome outcome) {
 		return new Outcome() {
 
 			@Override

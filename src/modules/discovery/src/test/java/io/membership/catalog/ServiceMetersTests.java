@@ -24,7 +24,8 @@ class ServiceMetersTests {
 
 	private final ExternalCatalog external = new ExternalCatalog();
 
-	private final CatalogCluster cluster = new CatalogCluster(1, CatalogConfig.DEFAULT.withBackends(List.of(this.external)));
+	private final CatalogCluster cluster = new CatalogCluster(1,
+			CatalogConfig.DEFAULT.withBackends(List.of(this.external)));
 
 	private final MeterRegistry registry = new SimpleMeterRegistry();
 
@@ -37,8 +38,10 @@ class ServiceMetersTests {
 		WatchedSeries series = watch(self);
 
 		series.assertRise(() -> peer.register("stock", 80), "services.instances:passing");
-		series.assertRise(() -> peer.services.local().setHealth("stock", HealthStatus.WARNING), "services.instances:warning");
-		series.assertRise(() -> peer.services.local().setHealth("stock", HealthStatus.CRITICAL), "services.instances:critical");
+		series.assertRise(() -> peer.services.local().setHealth("stock", HealthStatus.WARNING),
+				"services.instances:warning");
+		series.assertRise(() -> peer.services.local().setHealth("stock", HealthStatus.CRITICAL),
+				"services.instances:critical");
 
 		series.assertRise(() -> {
 			this.external.reachable = false;
@@ -57,11 +60,18 @@ class ServiceMetersTests {
 
 	private WatchedSeries watch(Node node) {
 		new ServiceMeters(node.services.metrics(), Tags.empty()).bindTo(this.registry);
-		WatchedSeries series = new WatchedSeries((what, condition) -> this.cluster.world.await(what, condition, Duration.ofMinutes(5)));
+		WatchedSeries series = new WatchedSeries(
+				(what, condition) -> this.cluster.world.await(what, condition, Duration.ofMinutes(5)));
 		for (MeterDefinition meter : ServiceMeters.DEFINITIONS) {
 			for (Tags tags : meter.series()) {
 				series.add(meter.name(), tags.stream().map(Tag::getValue),
-						() -> this.registry.get(meter.name()).tags(tags).meter().measure().iterator().next().getValue());
+						() -> this.registry.get(meter.name())
+							.tags(tags)
+							.meter()
+							.measure()
+							.iterator()
+							.next()
+							.getValue());
 			}
 		}
 		return series;
@@ -92,7 +102,8 @@ class ServiceMetersTests {
 		}
 
 		private CompletableFuture<Void> call() {
-			return this.reachable ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(new IOException("Connection refused"));
+			return this.reachable ? CompletableFuture.completedFuture(null)
+					: CompletableFuture.failedFuture(new IOException("Connection refused"));
 		}
 
 	}

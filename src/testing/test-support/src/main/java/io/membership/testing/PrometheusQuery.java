@@ -59,7 +59,10 @@ public record PrometheusQuery(String where, String expression) {
 	 */
 	public static List<JsonNode> dashboards() throws IOException {
 		try (Stream<Path> files = Files.list(FOLDER)) {
-			return files.filter((file) -> file.toString().endsWith(".json")).sorted().map(JsonMapper.shared()::readTree).toList();
+			return files.filter((file) -> file.toString().endsWith(".json"))
+				.sorted()
+				.map(JsonMapper.shared()::readTree)
+				.toList();
 		}
 	}
 
@@ -74,10 +77,7 @@ public record PrometheusQuery(String where, String expression) {
 
 	/** As Grafana fills the variables in when everything is selected. */
 	private static String filled(String expression) {
-		return expression
-			.replace("$cluster", ".*")
-			.replace("$member", ".*")
-			.replace("$__rate_interval", "30s");
+		return expression.replace("$cluster", ".*").replace("$member", ".*").replace("$__rate_interval", "30s");
 	}
 
 	/**

@@ -34,8 +34,8 @@ public final class WatchedSeries {
 	}
 
 	/**
-	 * Adds a series. Its ID is the meter's name without {@code membership.}, followed by a
-	 * colon and the value of each tag.
+	 * Adds a series. Its ID is the meter's name without {@code membership.}, followed by
+	 * a colon and the value of each tag.
 	 * @param meter the name of the meter
 	 * @param tagValues the values of its tags
 	 * @param value reads the series

@@ -16,8 +16,7 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 @Internal
 public final class CacheMeters implements MeterBinder, AopInfrastructureBean {
 
-	private static final MeterDefinition CLEARS = MeterDefinition.counter("membership.cache.clears",
-			null,
+	private static final MeterDefinition CLEARS = MeterDefinition.counter("membership.cache.clears", null,
 			"Times that this member cleared its listed caches because it may have missed an eviction, "
 					+ "or sent or received an eviction that clears a cache because its key is not supported.",
 			MeterTag.of("reason", ClearReason.class));

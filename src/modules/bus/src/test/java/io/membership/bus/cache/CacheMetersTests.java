@@ -51,11 +51,18 @@ class CacheMetersTests {
 
 	private WatchedSeries watch(Shops.Shop shop) {
 		new CacheMeters(shop.caches(), Tags.empty()).bindTo(this.registry);
-		WatchedSeries series = new WatchedSeries((what, condition) -> this.world.await(what, condition, Duration.ofMinutes(5)));
+		WatchedSeries series = new WatchedSeries(
+				(what, condition) -> this.world.await(what, condition, Duration.ofMinutes(5)));
 		for (MeterDefinition meter : CacheMeters.DEFINITIONS) {
 			for (Tags tags : meter.series()) {
 				series.add(meter.name(), tags.stream().map(Tag::getValue),
-						() -> this.registry.get(meter.name()).tags(tags).meter().measure().iterator().next().getValue());
+						() -> this.registry.get(meter.name())
+							.tags(tags)
+							.meter()
+							.measure()
+							.iterator()
+							.next()
+							.getValue());
 			}
 		}
 		return series;

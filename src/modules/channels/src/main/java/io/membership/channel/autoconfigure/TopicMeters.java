@@ -19,15 +19,16 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 @Internal
 public final class TopicMeters implements MeterBinder, AopInfrastructureBean {
 
-	private static final MeterDefinition RETRANSMITS = MeterDefinition.counter("membership.topic.retransmits", null, "Packets of reliable topics that this member retransmitted.");
+	private static final MeterDefinition RETRANSMITS = MeterDefinition.counter("membership.topic.retransmits", null,
+			"Packets of reliable topics that this member retransmitted.");
 
 	private static final MeterDefinition UNDELIVERED = MeterDefinition.counter("membership.topic.undelivered", null,
 			"Messages of reliable topics, such as remote events, that were lost on their way to this member, refused because "
 					+ "its send queue was full, or abandoned because it stopped before all members had acknowledged them.",
 			MeterTag.of("reason", "lost", "refused", "abandoned"));
 
-	private static final MeterDefinition BACK_PRESSURE = MeterDefinition.counter("membership.topic.back.pressure", "seconds",
-			"Time during which this member's messages waited for slow receivers, summed over all topics.");
+	private static final MeterDefinition BACK_PRESSURE = MeterDefinition.counter("membership.topic.back.pressure",
+			"seconds", "Time during which this member's messages waited for slow receivers, summed over all topics.");
 
 	/** The definitions, from which the reference documentation is generated. */
 	public static final List<MeterDefinition> DEFINITIONS = List.of(RETRANSMITS, UNDELIVERED, BACK_PRESSURE);

@@ -53,7 +53,8 @@ class TopicMetersTests {
 		WatchedSeries series = watch();
 		series.assertRise(this::packetLossCausesRetransmissionsButNoLostMessages, "topic.retransmits");
 		this.cluster.heal();
-		series.assertRise(this::aPausedReceiverCausesBackPressureThenRefusalsAndLosses, "topic.back.pressure", "topic.undelivered:refused", "topic.undelivered:lost");
+		series.assertRise(this::aPausedReceiverCausesBackPressureThenRefusalsAndLosses, "topic.back.pressure",
+				"topic.undelivered:refused", "topic.undelivered:lost");
 		series.assertRise(this::aSenderThatStopsEarlyCountsItsUnacknowledgedMessages, "topic.undelivered:abandoned");
 		series.assertAllMoved();
 	}
@@ -103,10 +104,12 @@ class TopicMetersTests {
 
 	/** Watches the sum of the sender's and the receiver's series. */
 	private WatchedSeries watch() {
-		WatchedSeries series = new WatchedSeries((what, condition) -> this.cluster.await(what, condition, Duration.ofMinutes(5)));
+		WatchedSeries series = new WatchedSeries(
+				(what, condition) -> this.cluster.await(what, condition, Duration.ofMinutes(5)));
 		for (MeterDefinition meter : TopicMeters.DEFINITIONS) {
 			for (Tags tags : meter.series()) {
-				series.add(meter.name(), tags.stream().map(Tag::getValue), () -> value(this.sender, meter.name(), tags) + value(this.receiver, meter.name(), tags));
+				series.add(meter.name(), tags.stream().map(Tag::getValue),
+						() -> value(this.sender, meter.name(), tags) + value(this.receiver, meter.name(), tags));
 			}
 		}
 		return series;

@@ -18,29 +18,32 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.aop.framework.AopInfrastructureBean;
 
 /**
- * Binds the meters of service discovery. They read existing counters when a registry asks.
+ * Binds the meters of service discovery. They read existing counters when a registry
+ * asks.
  */
 @Internal
 public final class ServiceMeters implements MeterBinder, AopInfrastructureBean {
 
-	private static final MeterDefinition INSTANCES = MeterDefinition.gauge("membership.services.instances", null, "Service instances of all members in this member's catalog, by health.",
+	private static final MeterDefinition INSTANCES = MeterDefinition.gauge("membership.services.instances", null,
+			"Service instances of all members in this member's catalog, by health.",
 			MeterTag.of("status", HealthStatus.class));
 
-	private static final MeterDefinition SYNC_FAILURES = MeterDefinition.counter("membership.services.sync.failures", null,
-			"Syncs of this member's services that failed because a catalog was unreachable or rejected a call.");
+	private static final MeterDefinition SYNC_FAILURES = MeterDefinition.counter("membership.services.sync.failures",
+			null, "Syncs of this member's services that failed because a catalog was unreachable or rejected a call.");
 
-	private static final MeterDefinition FULL_SYNC_AGE = MeterDefinition.gauge("membership.services.full.sync.age", "seconds",
-			"Time since a full sync of this member's services last succeeded; no value before the first.");
+	private static final MeterDefinition FULL_SYNC_AGE = MeterDefinition.gauge("membership.services.full.sync.age",
+			"seconds", "Time since a full sync of this member's services last succeeded; no value before the first.");
 
 	private static final MeterDefinition OUT_OF_SYNC = MeterDefinition.gauge("membership.services.out.of.sync", null,
 			"Services of this member whose current state a catalog does not hold yet, or that it still holds after "
 					+ "they were deregistered.");
 
-	private static final MeterDefinition OMITTED = MeterDefinition.gauge("membership.services.omitted",
-			null, "Instances that are missing from this member's catalog because it is full.");
+	private static final MeterDefinition OMITTED = MeterDefinition.gauge("membership.services.omitted", null,
+			"Instances that are missing from this member's catalog because it is full.");
 
 	/** The meters that this class binds. */
-	public static final List<MeterDefinition> DEFINITIONS = List.of(INSTANCES, SYNC_FAILURES, FULL_SYNC_AGE, OUT_OF_SYNC, OMITTED);
+	public static final List<MeterDefinition> DEFINITIONS = List.of(INSTANCES, SYNC_FAILURES, FULL_SYNC_AGE,
+			OUT_OF_SYNC, OMITTED);
 
 	private static final double NANOS_PER_SECOND = 1e9;
 
@@ -68,7 +71,9 @@ public final class ServiceMeters implements MeterBinder, AopInfrastructureBean {
 		registry.gauge(FULL_SYNC_AGE, Tags.empty(), this.metrics, ServiceMeters::fullSyncAge);
 		registry.gauge(OUT_OF_SYNC, Tags.empty(), this.metrics, CatalogMetrics::outOfSync);
 		registry.gauge(OMITTED, Tags.empty(), this.metrics, CatalogMetrics::omitted);
-		registry.counter(SYNC_FAILURES, Tags.empty(), this.metrics, (now) -> now.syncs(SyncKind.FULL, SyncOutcome.FAILURE) + now.syncs(SyncKind.PARTIAL, SyncOutcome.FAILURE));
+		registry.counter(SYNC_FAILURES, Tags.empty(), this.metrics,
+				(now) -> now.syncs(SyncKind.FULL, SyncOutcome.FAILURE)
+						+ now.syncs(SyncKind.PARTIAL, SyncOutcome.FAILURE));
 	}
 
 	private static double fullSyncAge(CatalogMetrics metrics) {

@@ -17,8 +17,8 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Logs the instances that the discovery client hides from Spring Cloud,
- * because their name, host or port cannot be part of a URI.
+ * Logs the instances that the discovery client hides from Spring Cloud, because their
+ * name, host or port cannot be part of a URI.
  */
 public final class UnusableInstances implements ApplicationListener<ServiceEvent>, AopInfrastructureBean {
 

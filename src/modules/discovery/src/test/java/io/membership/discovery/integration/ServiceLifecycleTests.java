@@ -196,7 +196,8 @@ class ServiceLifecycleTests {
 		services.forEach((service) -> context.getBean(LocalServices.class).register(ServiceRegistration.of(service)));
 
 		ServiceCatalog catalog = context.getBean(ServiceDiscovery.class).catalog();
-		eventually(() -> assertThat(catalog.services()).containsAll(services.stream().map(ServiceDefinition::name).toList()));
+		eventually(() -> assertThat(catalog.services())
+			.containsAll(services.stream().map(ServiceDefinition::name).toList()));
 		eventually(() -> assertThat(catalog.instances("stock")).hasSize(3));
 		eventually(() -> assertThat(output).contains("An instance is hidden from Spring Cloud"));
 		assertThat(context.getBean(DiscoveryClient.class).getServices()).containsExactly("stock");

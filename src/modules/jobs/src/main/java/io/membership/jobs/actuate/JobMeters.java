@@ -17,7 +17,9 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 /** Binds the meters of the quorum, and of each job and role that has guarded methods. */
 public final class JobMeters implements MeterBinder, AopInfrastructureBean {
 
-	/** Has a prefix because Prometheus reserves {@code job}, and setups add {@code name}. */
+	/**
+	 * Has a prefix because Prometheus reserves {@code job}, and setups add {@code name}.
+	 */
 	private static final String JOB = "membership.job";
 
 	private static final MeterDefinition QUORUM = MeterDefinition.gauge("membership.quorum", null,

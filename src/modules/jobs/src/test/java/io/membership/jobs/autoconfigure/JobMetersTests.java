@@ -49,20 +49,26 @@ class JobMetersTests {
 		await("a missed trigger").until(() -> output.toString().contains("has no owner"));
 
 		int port = self.getBean(Memberlist.class).localMember().address().getPort();
-		series.assertRise(() -> start("peer", Application.class, "membership.join=127.0.0.1:" + port), "quorum", "job.owner", "job.runs:late", "job.runs:skipped", "job.runs:started");
+		series.assertRise(() -> start("peer", Application.class, "membership.join=127.0.0.1:" + port), "quorum",
+				"job.owner", "job.runs:late", "job.runs:skipped", "job.runs:started");
 
 		CountDownLatch entered = new CountDownLatch(1);
-		CompletableFuture<?> call = CompletableFuture.runAsync(() -> work.block(entered), new SimpleAsyncTaskExecutor());
+		CompletableFuture<?> call = CompletableFuture.runAsync(() -> work.block(entered),
+				new SimpleAsyncTaskExecutor());
 		await("the call").until(() -> entered.getCount() == 0);
-		series.assertRise(() -> series.assertFall(this.applications.get(1)::close, "quorum", "job.owner"), "job.runs:interrupted");
+		series.assertRise(() -> series.assertFall(this.applications.get(1)::close, "quorum", "job.owner"),
+				"job.runs:interrupted");
 		await("the end of the call").until(call::isDone);
 
 		series.assertAllMoved();
 	}
 
 	private ConfigurableApplicationContext start(String name, Class<?> source, String... properties) {
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class, source).web(WebApplicationType.NONE)
-			.properties("membership.node-name=" + name, "membership.bind-address=127.0.0.1", "membership.bind-port=0", "membership.profile=local", "membership.quorum.size=2", "membership.quorum.grace=0s", "spring.main.banner-mode=off")
+		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class, source)
+			.web(WebApplicationType.NONE)
+			.properties("membership.node-name=" + name, "membership.bind-address=127.0.0.1", "membership.bind-port=0",
+					"membership.profile=local", "membership.quorum.size=2", "membership.quorum.grace=0s",
+					"spring.main.banner-mode=off")
 			.properties(properties)
 			.run();
 		this.applications.add(context);

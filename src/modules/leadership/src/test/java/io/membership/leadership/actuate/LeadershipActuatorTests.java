@@ -84,8 +84,10 @@ class LeadershipActuatorTests {
 		assertThat(health.getStatus()).isEqualTo(Status.UP);
 		assertThat(health.getDetails()).hasToString("{roles={reports=true}}");
 		SimpleMeterRegistry registry = new SimpleMeterRegistry();
-		new LeadershipMeters(this.candidacies, Optional.empty(), Tags.of("membership.cluster", "shop")).bindTo(registry);
-		assertThat(registry.get("membership.leadership.roles").tag("membership.cluster", "shop").gauge().value()).isOne();
+		new LeadershipMeters(this.candidacies, Optional.empty(), Tags.of("membership.cluster", "shop"))
+			.bindTo(registry);
+		assertThat(registry.get("membership.leadership.roles").tag("membership.cluster", "shop").gauge().value())
+			.isOne();
 		assertThat(registry.get("membership.leadership.lost").functionCounter().count()).isZero();
 	}
 

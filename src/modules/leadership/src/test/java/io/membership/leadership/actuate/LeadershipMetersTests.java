@@ -44,9 +44,11 @@ class LeadershipMetersTests {
 		WatchedSeries series = watch();
 		series.assertRise(() -> start("one", true), "leadership.voter.expected");
 		assertThat(series.value("leadership.voter.expected")).isEqualTo(3);
-		series.assertRise(() -> List.of("two", "three").forEach((name) -> start(name, true)), "leadership.voter.running", "leadership.voter.term", "leadership.voter.leading");
+		series.assertRise(() -> List.of("two", "three").forEach((name) -> start(name, true)),
+				"leadership.voter.running", "leadership.voter.term", "leadership.voter.leading");
 		start("worker", false);
-		series.assertRise(() -> this.applications.get(3).getBean(Leadership.class).stand("reports"), "leadership.roles");
+		series.assertRise(() -> this.applications.get(3).getBean(Leadership.class).stand("reports"),
+				"leadership.roles");
 
 		Runnable stopVoters = () -> this.applications.subList(0, 3).forEach(ConfigurableApplicationContext::close);
 		series.assertRise(() -> series.assertFall(stopVoters, "leadership.roles"), "leadership.lost");
@@ -59,7 +61,10 @@ class LeadershipMetersTests {
 			.map((other) -> "127.0.0.1:" + other.getBean(Memberlist.class).localMember().address().getPort())
 			.collect(Collectors.joining(","));
 		this.applications.add(new SpringApplicationBuilder(Voter.class).web(WebApplicationType.NONE)
-			.properties("membership.node-name=" + name, "membership.bind-address=127.0.0.1", "membership.bind-port=0", "membership.profile=local", "membership.join=" + seeds, "membership.leadership.voter=" + voter, "membership.leadership.port=0", "membership.leadership.lease=2s", "membership.leadership.storage=" + this.folder.resolve(name), "spring.main.banner-mode=off")
+			.properties("membership.node-name=" + name, "membership.bind-address=127.0.0.1", "membership.bind-port=0",
+					"membership.profile=local", "membership.join=" + seeds, "membership.leadership.voter=" + voter,
+					"membership.leadership.port=0", "membership.leadership.lease=2s",
+					"membership.leadership.storage=" + this.folder.resolve(name), "spring.main.banner-mode=off")
 			.run());
 	}
 
@@ -68,12 +73,17 @@ class LeadershipMetersTests {
 		WatchedSeries series = new WatchedSeries((what, condition) -> await(what).until(condition::getAsBoolean));
 		for (MeterDefinition meter : LeadershipMeterDefinitions.ALL) {
 			for (Tags tags : meter.series()) {
-				series.add(meter.name(), tags.stream().map(Tag::getValue), () -> this.applications.stream()
-					.filter(ConfigurableApplicationContext::isActive)
-					.flatMap((application) -> application.getBean(MeterRegistry.class).find(meter.name()).tags(tags).meters().stream())
-					.mapToDouble((bound) -> bound.measure().iterator().next().getValue())
-					.max()
-					.orElse(0));
+				series.add(meter.name(), tags.stream().map(Tag::getValue),
+						() -> this.applications.stream()
+							.filter(ConfigurableApplicationContext::isActive)
+							.flatMap((application) -> application.getBean(MeterRegistry.class)
+								.find(meter.name())
+								.tags(tags)
+								.meters()
+								.stream())
+							.mapToDouble((bound) -> bound.measure().iterator().next().getValue())
+							.max()
+							.orElse(0));
 			}
 		}
 		return series;
