@@ -13,7 +13,11 @@ import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.runtime.PacketProtocol;
+import io.membership.runtime.RateLimit;
 import io.membership.wire.Message;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The second phase of a probe, used when the direct ping is not answered in time (SWIM,
@@ -21,6 +25,8 @@ import io.membership.wire.Message;
  * the event loop.
  */
 public final class IndirectPinger {
+
+	private static final Logger logger = LoggerFactory.getLogger(IndirectPinger.class);
 
 	/** First protocol version that sends nacks. */
 	private static final int NACK_SINCE = 4;
@@ -34,6 +40,9 @@ public final class IndirectPinger {
 	private final PacketSender sender;
 
 	private final Streams streams;
+
+	/** Shared by all peers, because one blocked port affects the probes of every peer. */
+	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(10));
 
 	public IndirectPinger(NodeContext context, MemberTable table, Pinger pinger, PacketSender sender, Streams streams) {
 		this.context = context;
@@ -104,6 +113,15 @@ public final class IndirectPinger {
 	/** Called if only the second phase got an answer, so the direct path may be stuck. */
 	void reconnect(NodeRecord target) {
 		this.streams.reconnect(target.address());
+	}
+
+	/** Called if only the ping by TCP got an answer. */
+	void warnOfMissingPackets(NodeRecord target) {
+		if (this.warnings.tryAcquire(this.context.now())) {
+			logger.warn((this.context.config().transport().packetProtocol() == PacketProtocol.TCP)
+					? "Member {} answers on a new connection but not on the open ones; check for firewalls that drop connections"
+					: "Member {} answers by TCP but not by UDP; check the network's rules for UDP", target.describe());
+		}
 	}
 
 }

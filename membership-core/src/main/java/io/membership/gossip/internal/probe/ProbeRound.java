@@ -10,10 +10,7 @@ import io.membership.gossip.internal.state.Awareness;
 import io.membership.gossip.internal.table.DelegateDispatcher;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.runtime.PacketProtocol;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One probe of one member: a direct ping, then indirect pings and a TCP ping if no ack
@@ -26,8 +23,6 @@ import org.slf4j.LoggerFactory;
  * probe then ends after one interval, regardless of local health.
  */
 public final class ProbeRound {
-
-	private static final Logger logger = LoggerFactory.getLogger(ProbeRound.class);
 
 	/**
 	 * Maximum number of consecutive void probes of one member. Without a limit, a member
@@ -157,7 +152,7 @@ public final class ProbeRound {
 		if (this.answeredByStream) {
 			this.target.confirmed = true;
 			this.indirectPinger.reconnect(this.target);
-			warnOfMissingPackets();
+			this.indirectPinger.warnOfMissingPackets(this.target);
 			end(ProbeOutcome.TCP);
 			return;
 		}
@@ -178,15 +173,6 @@ public final class ProbeRound {
 			this.suspicionPolicy.unanswered(this.target, this.incarnation,
 					(this.expectedNacks > 0) ? Math.max(0, this.expectedNacks - this.receivedNacks) : 1);
 		}
-	}
-
-	private void warnOfMissingPackets() {
-		if (!this.target.isUdpWarningDue(this.context)) {
-			return;
-		}
-		logger.warn((this.context.config().transport().packetProtocol() == PacketProtocol.TCP)
-				? "Member {} answers on a new connection but not on the open ones; check for firewalls that drop connections"
-				: "Member {} answers by TCP but not by UDP; check the network's rules for UDP", this.target.describe());
 	}
 
 	private void end(ProbeOutcome outcome) {

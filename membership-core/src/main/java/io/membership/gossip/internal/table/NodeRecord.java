@@ -1,7 +1,6 @@
 package io.membership.gossip.internal.table;
 
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 
@@ -20,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  * about it. Confined to the event loop.
  */
 public final class NodeRecord {
-
-	private static final Duration UDP_WARN_INTERVAL = Duration.ofMinutes(1);
 
 	public final String name;
 
@@ -45,8 +42,8 @@ public final class NodeRecord {
 
 	private @Nullable NameDispute dispute;
 
-	/** Exists once the node was corrected, or UDP to it has not worked. */
-	private @Nullable Limits limits;
+	/** Exists once the node was corrected. */
+	private @Nullable RateLimit corrections;
 
 	/** Whether a user has forgotten this node; readers do not see it any more. */
 	public boolean hidden;
@@ -129,20 +126,10 @@ public final class NodeRecord {
 	 * Returns whether a state repair is due, which is at most once per probe interval.
 	 */
 	public boolean isCorrectionDue(NodeContext context) {
-		return limits(context).corrections().tryAcquire(context.now());
-	}
-
-	/** Returns whether to warn that UDP to this node does not work. */
-	public boolean isUdpWarningDue(NodeContext context) {
-		return limits(context).udpWarnings().tryAcquire(context.now());
-	}
-
-	private Limits limits(NodeContext context) {
-		if (this.limits == null) {
-			this.limits = new Limits(new RateLimit(context.config().probe().interval()),
-					new RateLimit(UDP_WARN_INTERVAL));
+		if (this.corrections == null) {
+			this.corrections = new RateLimit(context.config().probe().interval());
 		}
-		return this.limits;
+		return this.corrections.tryAcquire(context.now());
 	}
 
 	/** Returns the running suspicion of the node, if there is one. */
@@ -214,9 +201,6 @@ public final class NodeRecord {
 	/** Returns name and address, safe to log. */
 	public String describe() {
 		return SafeText.of(this.name) + " (" + Addresses.format(address()) + ")";
-	}
-
-	private record Limits(RateLimit corrections, RateLimit udpWarnings) {
 	}
 
 }

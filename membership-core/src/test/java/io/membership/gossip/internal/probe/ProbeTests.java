@@ -10,6 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.UnaryOperator;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
@@ -25,6 +28,7 @@ import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -180,6 +184,23 @@ class ProbeTests {
 		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.TCP)).isPositive();
 		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.FAILED)).isZero();
 		assertThat(this.a.memberlist().healthScore()).isZero();
+	}
+
+	@Test
+	void blockedUdpIsLoggedEveryTenMinutesRegardlessOfTheNumberOfPeers() {
+		Logger logger = (Logger) LoggerFactory.getLogger("io.membership.gossip.internal.probe");
+		ListAppender<ILoggingEvent> log = new ListAppender<>();
+		log.start();
+		logger.addAppender(log);
+		try {
+			helpers(3);
+			this.helpers.forEach((helper) -> helper.acks = false);
+			this.cluster.advance(Duration.ofMinutes(15));
+		}
+		finally {
+			logger.detachAppender(log);
+		}
+		assertThat(log.list).filteredOn((event) -> event.getMessage().contains("not by UDP")).hasSize(2);
 	}
 
 	// S5
