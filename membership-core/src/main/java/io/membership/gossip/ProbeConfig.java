@@ -91,7 +91,8 @@ public record ProbeConfig(Duration interval, Duration timeout, int indirectCheck
 		if (this.timeout.compareTo(this.interval) >= 0) {
 			throw new ConfigException("probe.timeout",
 					this.timeout + " is not shorter than probe.interval " + this.interval + ".",
-					"Shorten the timeout or lengthen the interval, so that indirect probes have time to answer.");
+					"Shorten the timeout or lengthen the interval, so that indirect probes have time to answer. "
+							+ "A number without a unit is in milliseconds.");
 		}
 		SettingRules.between("probe.indirect-checks", this.indirectChecks, 0, 100);
 		SettingRules.between("probe.awareness-max-multiplier", this.awarenessMaxMultiplier, 1, 1000);

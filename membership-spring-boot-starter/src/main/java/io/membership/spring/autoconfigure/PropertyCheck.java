@@ -77,6 +77,10 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 			}
 		}
 		refuseOtherProtocol(settings);
+		if (is("tags", settings, (setting) -> setting.elements().size() == 1 && !setting.value().isEmpty())) {
+			throw new ConfigException("tags", "it is a map, not a single value.",
+					"Set one property for each tag, such as membership.tags.role=web.");
+		}
 		List<String> warnings = new ArrayList<>();
 		for (Setting setting : settings) {
 			if (namesAreComplete && names.find(setting) == null
@@ -132,6 +136,10 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 		}
 		if (isPlaceholder(setting)) {
 			return;
+		}
+		List<String> rest = setting.after(nearest);
+		if (rest != null && PropertyNames.isIndex(rest)) {
+			throw new ConfigException(nearest, "it is a list.", "Set a single value.");
 		}
 		String suggestion = "The nearest valid name is membership." + nearest + ".";
 		if (isSecurity(String.join("", setting.elements()))

@@ -13,17 +13,21 @@ public final class MembershipStartException extends RuntimeException {
 
 	private final int port;
 
+	private final boolean usedByThisJvm;
+
 	/**
 	 * Creates the exception.
 	 * @param config the member's settings
+	 * @param usedByThisJvm whether another member of this JVM has the port
 	 * @param cause the error of the operating system
 	 */
-	public MembershipStartException(MemberlistConfig config, IOException cause) {
+	public MembershipStartException(MemberlistConfig config, boolean usedByThisJvm, IOException cause) {
 		super("The cluster member cannot bind UDP and TCP to "
 				+ Addresses.format(new InetSocketAddress(config.network().bindAddress(), config.network().bindPort()))
 				+ ": " + cause.getMessage(), cause);
 		this.address = config.network().bindAddress().getHostAddress();
 		this.port = config.network().bindPort();
+		this.usedByThisJvm = usedByThisJvm;
 	}
 
 	/**
@@ -40,6 +44,14 @@ public final class MembershipStartException extends RuntimeException {
 	 */
 	public int port() {
 		return this.port;
+	}
+
+	/**
+	 * Returns whether the member of another application context in this JVM has the port.
+	 * @return {@code true} if it does
+	 */
+	public boolean isUsedByThisJvm() {
+		return this.usedByThisJvm;
 	}
 
 }

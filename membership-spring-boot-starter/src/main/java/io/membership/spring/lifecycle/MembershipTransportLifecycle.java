@@ -3,7 +3,9 @@ package io.membership.spring.lifecycle;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 
 import io.membership.ConfigException;
@@ -30,6 +32,9 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(10);
 
 	private static final Logger logger = LoggerFactory.getLogger(MembershipTransportLifecycle.class);
+
+	/** The configured ports of the running members of this JVM. */
+	private static final Set<Integer> portsInUse = ConcurrentHashMap.newKeySet();
 
 	private final LocalNode node;
 
@@ -76,9 +81,10 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		MemberlistConfig config = this.node.memberlist().config();
 		try {
 			this.node.start();
+			portsInUse.add(port());
 		}
 		catch (IOException ex) {
-			throw new MembershipStartException(config, ex);
+			throw new MembershipStartException(config, port() != 0 && portsInUse.contains(port()), ex);
 		}
 		catch (ConfigException ex) {
 			throw withPropertyName(ex);
@@ -92,6 +98,10 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		}
 	}
 
+	private int port() {
+		return this.node.memberlist().config().network().bindPort();
+	}
+
 	private static ConfigException withPropertyName(ConfigException ex) {
 		return ex.setting().equals("transport.tls") ? new ConfigException("ssl.bundle", ex.problem(), ex.action()) : ex;
 
@@ -100,6 +110,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	/** Completes when the ports are free again, or after a limit. */
 	@Override
 	protected CompletableFuture<?> end() {
+		portsInUse.remove(port());
 		if (this.node.memberlist().config().seeds().provider() instanceof JoinDiscovery discovery) {
 			discovery.close();
 		}

@@ -25,6 +25,12 @@ final class MembershipStartFailureAnalyzer extends AbstractFailureAnalyzer<Membe
 			return "Set membership.bind-address to an address of this machine. If other members reach it by a different "
 					+ "address, set that one as membership.advertise-address.";
 		}
+		if (cause.isUsedByThisJvm()) {
+			return "Another application context in this JVM uses port " + cause.port()
+					+ ". In tests, add io.membership:membership-spring-boot-starter-test, which gives each context "
+					+ "a free port and keeps it from joining real clusters. Otherwise, set membership.bind-port to "
+					+ "another port; 0 picks a free one.";
+		}
 		if (cause.port() >= FIRST_UNPRIVILEGED_PORT && cause.getCause() instanceof BindException) {
 			return "Stop the process that uses port " + cause.port()
 					+ ", or set membership.bind-port to another port; 0 picks a free one.";

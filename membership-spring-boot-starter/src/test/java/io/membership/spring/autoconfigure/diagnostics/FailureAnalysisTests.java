@@ -29,6 +29,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.GenericApplicationContext;
@@ -42,6 +43,9 @@ class FailureAnalysisTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"', value = {
+			"probe.interval=2|is not shorter than probe.interval|A number without a unit is in milliseconds",
+			"bind-address[0]=127.0.0.1|The property membership.bind-address is invalid: it is a list|Set a single value",
+			"tags=role=web|The property membership.tags is invalid: it is a map|membership.tags.role=web",
 			"probe.timeout=2s|The property membership.probe.timeout is invalid|Shorten",
 			"bind-address=nowhere.invalid|'nowhere.invalid' is neither an IP address|Use an address without a port",
 			"encryption.keys=c2VjcmV0|The property membership.encryption.keys is invalid: key 1 of 1 has 6 bytes|openssl",
@@ -169,6 +173,19 @@ class FailureAnalysisTests {
 				.contains("membership.bind-port");
 			assertThat(udp.isBound()).isTrue();
 		}
+	}
+
+	@Test
+	void aPortThatAnotherContextOfThisJvmUsesPointsToTheTestStarter(CapturedOutput output) {
+		String port = "--membership.bind-port=" + Ports.reserve();
+		try (ConfigurableApplicationContext first = new SpringApplicationBuilder(Application.class)
+			.web(WebApplicationType.NONE)
+			.run("--membership.bind-address=127.0.0.1", port)) {
+			assertThatThrownBy(() -> run(port));
+			assertThat(first.isRunning()).isTrue();
+		}
+		assertThat(output).contains("Another application context in this JVM", "membership-spring-boot-starter-test")
+			.doesNotContain("Stop the process");
 	}
 
 	@Test
