@@ -239,6 +239,13 @@ public interface MemberlistMetrics {
 	boolean stalled();
 
 	/**
+	 * Returns whether this machine no longer has the address that the member advertises.
+	 * It is checked every few seconds, unless the advertise address was configured.
+	 * @return {@code true} until the address returns or the member is restarted
+	 */
+	boolean addressLost();
+
+	/**
 	 * Returns the time of the event loop's latest heartbeat.
 	 * @return {@link System#nanoTime()} of that moment
 	 */

@@ -90,6 +90,10 @@ public final class MemberlistFixture {
 		return memberlist(MemberlistConfig.lan("self"), members);
 	}
 
+	public static void loseAddress(Memberlist memberlist) {
+		((GossipCounters) memberlist.metrics()).addressLost(true);
+	}
+
 	public static void heartbeat(Memberlist memberlist, long nanoTime) {
 		((GossipCounters) memberlist.metrics()).heartbeat(nanoTime);
 	}

@@ -21,9 +21,9 @@ import org.springframework.boot.health.contributor.Status;
  * Reports the health of the local member's event loop, not that of the cluster. Failed or
  * unreachable members are reported but do not change the status: restarting an
  * application, or taking it out of service, because of them would make a network fault
- * worse. The status is down only if the member is not running, its event loop is dead, or
- * another node has its name, until that node is gone. It is out of service after a leave
- * requested by an operator or the application.
+ * worse. The status is down only if the member is not running, its event loop is dead,
+ * the machine has lost its address, or another node has its name, until that node is
+ * gone. It is out of service after a leave requested by an operator or the application.
  * <p>
  * Not included in the liveness or readiness group by default. Reads counters and takes no
  * lock.
@@ -89,10 +89,11 @@ public final class ClusterHealthIndicator extends AbstractHealthIndicator implem
 		LocalNode.Counts counts = node.counts();
 		boolean dead = heartbeatAge > deadAfterNanos(memberlist.config());
 		boolean left = !memberlist.localMember().status().isPresent();
-		builder.status(status(dead, left))
+		builder.status(status(dead || metrics.addressLost(), left))
 			.withDetail("clusterState",
 					(left && !dead) ? ClusterCondition.LEFT
 							: condition(dead || metrics.stalled(), metrics.healthScore(), counts, memberlist.config()))
+			.withDetail("addressLost", metrics.addressLost())
 			.withDetail("healthScore", metrics.healthScore())
 			.withDetail("alive", counts.unsuspected())
 			.withDetail("suspect", counts.suspect())
@@ -106,8 +107,8 @@ public final class ClusterHealthIndicator extends AbstractHealthIndicator implem
 			.withDetail("encrypted", memberlist.isEncrypted());
 	}
 
-	private static Status status(boolean dead, boolean left) {
-		if (dead) {
+	private static Status status(boolean down, boolean left) {
+		if (down) {
 			return Status.DOWN;
 		}
 		return left ? Status.OUT_OF_SERVICE : Status.UP;

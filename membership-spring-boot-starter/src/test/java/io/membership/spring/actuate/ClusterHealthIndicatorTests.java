@@ -54,6 +54,14 @@ class ClusterHealthIndicatorTests {
 	}
 
 	@Test
+	void aMemberWhoseAddressIsGoneIsDown() {
+		Memberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self, this.other);
+		MemberlistFixture.loseAddress(memberlist);
+		assertThat(health(memberlist).getStatus()).isEqualTo(Status.DOWN);
+		assertThat(health(memberlist).getDetails()).containsEntry("addressLost", true);
+	}
+
+	@Test
 	void aMemberAmongLivingOnesIsOk() {
 		Memberlist memberlist = memberlist(
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withAddresses(List.of("seed"))), this.self,

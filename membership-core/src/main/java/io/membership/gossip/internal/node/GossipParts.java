@@ -10,6 +10,7 @@ import io.membership.MemberStatus;
 import io.membership.gossip.BroadcastDelegate;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.diagnosis.AddressMonitor;
 import io.membership.gossip.internal.diagnosis.Diagnoser;
 import io.membership.gossip.internal.diagnosis.EncryptionMonitor;
 import io.membership.gossip.internal.diagnosis.SeedCheck;
@@ -280,6 +281,7 @@ public final class GossipParts {
 		this.pushPull.start();
 		this.reconnector.start();
 		this.diagnoser.start();
+		new AddressMonitor(this.context, this.local).start();
 		this.encryptionMonitor.start();
 	}
 

@@ -62,6 +62,8 @@ public final class GossipCounters implements MemberlistMetrics {
 
 	private volatile boolean stalled;
 
+	private volatile boolean addressLost;
+
 	private volatile MemoryBudget memory = new MemoryBudget(0);
 
 	public GossipCounters(long nanoTime, MailboxMetrics listeners) {
@@ -167,6 +169,11 @@ public final class GossipCounters implements MemberlistMetrics {
 	}
 
 	@Override
+	public boolean addressLost() {
+		return this.addressLost;
+	}
+
+	@Override
 	public long heartbeatNanoTime() {
 		return this.heartbeatNanoTime;
 	}
@@ -249,6 +256,7 @@ public final class GossipCounters implements MemberlistMetrics {
 		this.lastPushPullNanoTime = nanoTime;
 		this.backlog = new Backlog();
 		this.stalled = false;
+		this.addressLost = false;
 		this.healthScore = 0;
 	}
 
@@ -267,6 +275,10 @@ public final class GossipCounters implements MemberlistMetrics {
 
 	public void stalled(boolean value) {
 		this.stalled = value;
+	}
+
+	public void addressLost(boolean value) {
+		this.addressLost = value;
 	}
 
 	public void pushPullSucceeded(long nanoTime) {

@@ -1,0 +1,87 @@
+package io.membership.gossip;
+
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.function.UnaryOperator;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.membership.runtime.Transport;
+import io.membership.simulation.cluster.SimulatedCluster;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The machine changes its network while a member is running. */
+class LostAddressTests {
+
+	private final SimulatedCluster cluster = Memberlists.cluster(1);
+
+	private final FakeNetwork network = new FakeNetwork().link("wlan0", 2, "10.0.0.1");
+
+	private final Logger logger = (Logger) LoggerFactory.getLogger("io.membership.gossip.internal.diagnosis");
+
+	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
+	@BeforeEach
+	void record() {
+		this.log.start();
+		this.logger.addAppender(this.log);
+	}
+
+	@AfterEach
+	void stop() {
+		this.logger.detachAppender(this.log);
+	}
+
+	@Test
+	void aLostAddressIsReportedOnceAndKeptUntilItReturns() throws IOException {
+		Memberlist member = start((network) -> network);
+		this.cluster.advance(Duration.ofMinutes(1));
+		assertThat(member.metrics().addressLost()).isFalse();
+		moveTo("192.168.1.7");
+		assertThat(member.metrics().addressLost()).isTrue();
+		assertThat(member.localMember().address().getAddress()).isEqualTo(FakeNetwork.ip("10.0.0.1"));
+		assertThat(this.log.list).singleElement()
+			.extracting(ILoggingEvent::getFormattedMessage)
+			.asString()
+			.contains("no longer has the address 10.0.0.1", "Restart");
+		moveTo("10.0.0.1");
+		assertThat(member.metrics().addressLost()).isFalse();
+	}
+
+	@Test
+	void aConfiguredAdvertiseAddressDoesNotHaveToBeLocal() throws IOException {
+		Memberlist member = start((network) -> network.withAdvertiseAddress(FakeNetwork.ip("203.0.113.9")));
+		this.cluster.advance(Duration.ofMinutes(1));
+		assertThat(member.metrics().addressLost()).isFalse();
+		assertThat(this.log.list).isEmpty();
+	}
+
+	private void moveTo(String address) {
+		this.network.links().clear();
+		this.network.link("wlan0", 2, address);
+		this.cluster.advance(Duration.ofMinutes(1));
+	}
+
+	private Memberlist start(UnaryOperator<NetworkConfig> more) throws IOException {
+		MemberlistConfig config = MemberlistConfig.lan("a")
+			.withNetwork((network) -> more.apply(network.withBindAddress(FakeNetwork.ip("10.0.0.1"))));
+		Memberlist member = Memberlist.create(config, Delegates.none(),
+				(options) -> onTheFakeNetwork(this.cluster.simulation().transportFactory().bind(options)));
+		member.start();
+		return member;
+	}
+
+	private Transport onTheFakeNetwork(Transport transport) {
+		return (Transport) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { Transport.class },
+				(proxy, method, arguments) -> method.getName().equals("hostNetwork") ? this.network
+						: method.invoke(transport, arguments));
+	}
+
+}
