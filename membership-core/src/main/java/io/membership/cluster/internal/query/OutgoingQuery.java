@@ -144,9 +144,13 @@ final class OutgoingQuery implements PendingQuery {
 		}
 	}
 
-	/** Returns whether this is a direct query that has its reply. */
+	/**
+	 * Returns whether this is a direct query that has its reply, and its ack if it asked
+	 * for one.
+	 */
 	boolean isComplete() {
-		return this.request.isDirect() && !(this.answers.isEmpty() && this.refusals.isEmpty());
+		boolean replied = !this.answers.isEmpty() || !this.refusals.isEmpty();
+		return this.request.isDirect() && replied && !(this.request.ack() && this.acks.isEmpty());
 	}
 
 	private void answered(String from, byte[] payload) {

@@ -1,11 +1,11 @@
 package io.membership.spring.event.internal;
 
-import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -51,8 +51,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	/**
 	 * The queries that are being handled; each completes with its reply or its deadline.
 	 */
-	private final Set<CompletableFuture<?>> running = Collections
-		.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
+	private final Map<ReceivedQuery, CompletableFuture<?>> running = new ConcurrentHashMap<>();
 
 	private volatile @Nullable Subscription userEvents;
 
@@ -101,7 +100,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	 * @return completes when each has been answered or has reached its deadline
 	 */
 	public CompletableFuture<?> drain() {
-		return CompletableFuture.allOf(this.running.toArray(CompletableFuture<?>[]::new));
+		return CompletableFuture.allOf(this.running.values().toArray(CompletableFuture<?>[]::new));
 	}
 
 	private void userEvent(MessageHandlers methods, Cluster cluster, ClusterEvent event) {
@@ -118,9 +117,9 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		ReceivedQuery query = ((ClusterEvent.Query) event).query();
 		methods.onQuery().stream().filter((method) -> method.takes(query.name())).findFirst().ifPresent((method) -> {
 			CompletableFuture<Boolean> done = new CompletableFuture<>();
-			this.running.add(done);
+			this.running.put(query, done);
 			done.completeOnTimeout(false, query.remaining().toNanos(), TimeUnit.NANOSECONDS)
-				.thenRun(() -> this.running.remove(done));
+				.thenRun(() -> this.running.remove(query));
 			onQueryThread(() -> scope
 				.run(() -> call(method, cluster, query).whenComplete((nothing, failure) -> done.complete(true))));
 		});

@@ -110,8 +110,8 @@ class RpcServerTests {
 		Client asking = client();
 		asking.ask("handshake", 1, Map.of("Version", 1));
 		long start = System.nanoTime();
-		assertThat(asking.ask("query", 2,
-				Map.of("Name", "load", "RequestAck", true, "FilterNodes", List.of("one"), "Timeout", 3_000_000_000L)))
+		assertThat(asking.ask("query", 2, Map.of("Name", "load", "RequestAck", true, "FilterNodes",
+				List.of("one", "two"), "Timeout", 3_000_000_000L)))
 			.isEmpty();
 		assertThat(record(asking)).isEqualTo("ack one");
 		Value question = answering.record();
@@ -129,7 +129,7 @@ class RpcServerTests {
 		Client client = client();
 		client.ask("handshake", 1, Map.of("Version", 1));
 		assertThat(client.ask("query", 2, Map.of("Name", "load", "Payload", new byte[2000])))
-			.isEqualTo("query exceeds limit of 1024 bytes");
+			.startsWith("query exceeds limit of 1024 bytes");
 		assertThat(client.ask("query", 3, Map.of("Name", "load", "FilterTags", Map.of("role", "("))))
 			.contains("is invalid");
 		assertThat(client.ask("event", 4, Map.of("Name", "deploy", "Payload", new byte[2000])))

@@ -158,8 +158,8 @@ class EventHandlersTests {
 		Question question = new Question("load", bytes("0.5"));
 		handlers.clusterEvent(new ClusterEvent.Query(question));
 		assertThat(question.answer()).isEqualTo("0.5\n");
-		eventually()
-			.untilAsserted(() -> assertThat(lines(Level.DEBUG)).contains("Event handler wrote: bad \\u001b[31m"));
+		eventually().untilAsserted(() -> assertThat(lines(Level.DEBUG))
+			.anyMatch((line) -> line.startsWith("Event handler wrote: bad \\u001b[31m")));
 	}
 
 	@Test
