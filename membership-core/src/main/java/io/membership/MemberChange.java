@@ -9,7 +9,10 @@ public enum MemberChange {
 
 	/** Became a member, for the first time or again. */
 	JOINED("member-join"),
-	/** Changed its tags or metadata, its address or its protocol versions. */
+	/**
+	 * Changed its tags or metadata, its address or its protocol versions, or announced or
+	 * withdrew its leave.
+	 */
 	UPDATED("member-update"),
 	/** Missed a probe, and has time to refute the suspicion. */
 	SUSPECTED("member-suspect"),
@@ -17,7 +20,7 @@ public enum MemberChange {
 	RECOVERED("member-recover"),
 	/** Left gracefully, or was removed by an operator. */
 	LEFT("member-leave"),
-	/** Was suspected and did not refute in time. */
+	/** Exited, restarted, or was suspected and did not refute in time. */
 	FAILED("member-failed"),
 	/** Was forgotten after it had failed or left. Only with Serf's protocol. */
 	REAPED("member-reap");
@@ -49,7 +52,7 @@ public enum MemberChange {
 
 	/**
 	 * Returns the net effect of a series of changes of one member that begins with this
-	 * one. A listener receives it instead of the series if its mailbox is full .
+	 * one. A listener receives it instead of the series if its mailbox is full.
 	 * @param last the last change of the series
 	 * @return the single change that replaces the series
 	 */

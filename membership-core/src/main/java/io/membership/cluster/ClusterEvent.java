@@ -16,13 +16,25 @@ public sealed interface ClusterEvent {
 
 	/**
 	 * One or more members changed. The event has several members only if events are
-	 * coalesced; a {@linkplain MemberChange#isSuspicion() suspicion} is never coalesced
-	 * or delayed.
+	 * coalesced.
 	 *
 	 * @param type the kind of change
 	 * @param members the members that changed, in their state after the change
+	 * @param statusOnly whether only the status of a present member changed: a suspicion
+	 * began or ended or, in an update, a leave was announced or withdrawn. Serf has no
+	 * such events. They are never delayed
 	 */
-	record MembersChanged(MemberChange type, List<ClusterMember> members) implements ClusterEvent {
+	record MembersChanged(MemberChange type, List<ClusterMember> members, boolean statusOnly) implements ClusterEvent {
+
+		/**
+		 * Creates an event that concerns only the status if its type is a suspicion.
+		 * @param type the kind of change
+		 * @param members the members that changed
+		 */
+		public MembersChanged(MemberChange type, List<ClusterMember> members) {
+			this(type, members, type.isSuspicion());
+		}
+
 	}
 
 	/**

@@ -55,7 +55,8 @@ class ClusterTests extends ClusterScenario {
 		for (SimulatedMember node : List.of(this.nodes.get(0), this.nodes.get(1), this.nodes.get(3))) {
 			assertThat(node.view("n2").orElseThrow().status()).isEqualTo(MemberStatus.LEFT);
 			assertThat(node.view("n2").orElseThrow().reapAt()).isNotNull();
-			assertThat(node.changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.LEFT);
+			assertThat(node.changesOf("n2")).filteredOn((change) -> change != MemberChange.UPDATED)
+				.containsExactly(MemberChange.JOINED, MemberChange.LEFT);
 		}
 	}
 

@@ -94,8 +94,9 @@ class LeaveTests extends ClusterScenario {
 		expect(() -> ends.size() == leaving.size(), 10);
 		assertThat(ends).allSatisfy((end) -> assertThat(end).isLessThan(Duration.ofMillis(200)));
 		run(60);
-		leaving.forEach((gone) -> assertThat(node(0).changesOf(gone.name())).containsExactly(MemberChange.JOINED,
-				MemberChange.LEFT));
+		leaving.forEach((gone) -> assertThat(node(0).changesOf(gone.name()))
+			.filteredOn((change) -> change != MemberChange.UPDATED)
+			.containsExactly(MemberChange.JOINED, MemberChange.LEFT));
 	}
 
 	/** A start that fails soon after the member's, at any moment of its join. */

@@ -195,8 +195,8 @@ class MemberLifecycleTests extends ClusterScenario {
 		finish(node(2).cluster().leave());
 		node(2).cluster().shutdown();
 		expect(() -> node(0).cluster().member("n2").isEmpty() && node(1).cluster().member("n2").isEmpty(), 30);
-		assertThat(node(0).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.LEFT,
-				MemberChange.REAPED);
+		assertThat(node(0).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.UPDATED,
+				MemberChange.LEFT, MemberChange.REAPED);
 	}
 
 	@Test
@@ -206,7 +206,9 @@ class MemberLifecycleTests extends ClusterScenario {
 		run(60);
 		assertThat(this.nodes).allSatisfy((node) -> {
 			assertThat(node.statusOf("n2")).isEqualTo(MemberStatus.ALIVE);
-			assertThat(node.changesOf("n2")).containsExactly(MemberChange.JOINED);
+			// the forced leave and its refutation are updates
+			assertThat(node.changesOf("n2")).filteredOn((change) -> change != MemberChange.UPDATED)
+				.containsExactly(MemberChange.JOINED);
 		});
 	}
 
@@ -269,8 +271,8 @@ class MemberLifecycleTests extends ClusterScenario {
 			leave(guest);
 			expect(() -> node(1).statusOf("guest") == MemberStatus.LEFT, 30);
 		}
-		assertThat(node(0).changesOf("guest")).hasSize(6);
-		assertThat(node(1).changesOf("guest")).hasSize(6);
+		assertThat(node(0).changesOf("guest")).filteredOn((change) -> change != MemberChange.UPDATED).hasSize(6);
+		assertThat(node(1).changesOf("guest")).filteredOn((change) -> change != MemberChange.UPDATED).hasSize(6);
 	}
 
 	@Test
@@ -282,8 +284,8 @@ class MemberLifecycleTests extends ClusterScenario {
 		assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.LEFT);
 		run(2 * 60);
 		assertThat(node(0).cluster().member("n2")).isEmpty();
-		assertThat(node(0).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.LEFT,
-				MemberChange.REAPED);
+		assertThat(node(0).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.UPDATED,
+				MemberChange.LEFT, MemberChange.REAPED);
 	}
 
 	@Test

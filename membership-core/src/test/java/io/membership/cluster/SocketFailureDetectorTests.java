@@ -55,14 +55,14 @@ class SocketFailureDetectorTests extends ClusterScenario {
 	}
 
 	@Test
-	void aProcessThatIsBackAtOnceHasNotFailed() {
+	void aProcessThatIsBackImmediatelyFailsAndJoinsOnce() {
 		form(5);
 		run(10);
 		node(1).crash();
 		finish(node(1).start().join(node(0)));
 		run(30);
-		assertThat(List.of(node(0), node(2), node(3), node(4)))
-			.allSatisfy((node) -> assertThat(node.changesOf("n1")).doesNotContain(MemberChange.FAILED));
+		assertThat(List.of(node(0), node(2), node(3), node(4))).allSatisfy((node) -> assertThat(node.changesOf("n1"))
+			.containsExactly(MemberChange.JOINED, MemberChange.FAILED, MemberChange.JOINED));
 	}
 
 	@Test

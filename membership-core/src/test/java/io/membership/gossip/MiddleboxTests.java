@@ -139,7 +139,7 @@ class MiddleboxTests {
 	}
 
 	@Test
-	void anImmediateRestartIsNoFailure() {
+	void anImmediateRestartIsOneFailureAndOneJoin() {
 		this.cluster.advance(Duration.ofSeconds(5));
 
 		this.victim.crash();
@@ -148,7 +148,8 @@ class MiddleboxTests {
 			.join(this.others.get(0));
 		this.cluster.advance(Duration.ofSeconds(30));
 
-		assertNeverAccused(this.victim);
+		assertThat(this.others).allSatisfy((other) -> assertThat(other.memberEvents(this.victim.name()))
+			.containsExactly(MemberChange.JOINED, MemberChange.FAILED, MemberChange.JOINED));
 	}
 
 	private void assertNeverAccused(SimulatedMember member) {

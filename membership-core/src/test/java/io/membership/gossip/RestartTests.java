@@ -136,7 +136,7 @@ class RestartTests {
 	}
 
 	@Test
-	void aRestartSoQuickThatNobodyNoticedIsNoFailure() {
+	void aRestartSoQuickThatNobodyNoticedIsAFailureAndAJoin() {
 		List<SimulatedMember> members = this.cluster.form(8);
 		raiseIncarnation(members, "m5", 50);
 		members.get(5).crash();
@@ -148,8 +148,10 @@ class RestartTests {
 					.stream()
 					.allMatch((member) -> member.memberlist().member("m5").orElseThrow().metadata().length == 1),
 				Duration.ofSeconds(10));
+		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(this.cluster.running().stream().filter((member) -> member != again))
-			.allSatisfy((member) -> assertThat(member.memberEvents("m5")).doesNotContain(MemberChange.FAILED));
+			.allSatisfy((member) -> assertThat(member.memberEvents("m5")).containsOnlyOnce(MemberChange.FAILED)
+				.endsWith(MemberChange.FAILED, MemberChange.JOINED));
 	}
 
 	/** Only the members that have restarted, too, know the new metadata. */

@@ -85,7 +85,7 @@ class RestartRecipeTests {
 		context.getBeanFactory()
 			.registerSingleton("platform",
 					Proxy.newProxyInstance(loader, new Class<?>[] { loader.loadClass("Restarts$Platform") },
-							(proxy, method, arguments) -> method.getName().equals("restart")
+							(proxy, method, arguments) -> (method.getDeclaringClass() != Object.class)
 									? this.restarted.add(arguments[0]) : method.invoke(this, arguments)));
 		context.register(Application.class, loader.loadClass("Restarts"));
 		context.refresh();

@@ -123,7 +123,7 @@ public final class ClusterSnapshot {
 		if (event instanceof ClusterEvent.User user) {
 			to.userEvent(user.time());
 		}
-		else if (event instanceof ClusterEvent.MembersChanged change && !change.type().isSuspicion()) {
+		else if (event instanceof ClusterEvent.MembersChanged change && !change.statusOnly()) {
 			for (ClusterMember member : change.members()) {
 				if (member.status().isPresent() && change.type() != MemberChange.REAPED) {
 					to.memberAlive(member.name(), member.address());

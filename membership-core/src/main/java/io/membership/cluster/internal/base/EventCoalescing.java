@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 
 import io.membership.ClusterMember;
+import io.membership.MemberChange;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.EventsConfig;
 import io.membership.runtime.NodeRuntime;
@@ -56,8 +57,9 @@ public final class EventCoalescing {
 	public EventCoalescing(NodeRuntime runtime, EventsConfig.Coalescing settings, Consumer<ClusterEvent> next) {
 		this.runtime = runtime;
 		this.next = next;
-		MemberEventCoalescer<Seen> forMembers = settings.memberPeriod().isZero() ? null : new MemberEventCoalescer<>(
-				settings.memberPeriod().toNanos(), settings.memberQuiescentPeriod().toNanos());
+		MemberEventCoalescer<Seen> forMembers = settings.memberPeriod().isZero() ? null
+				: new MemberEventCoalescer<>(settings.memberPeriod().toNanos(),
+						settings.memberQuiescentPeriod().toNanos(), (seen) -> seen.member().status());
 		UserEventCoalescer<ClusterEvent.User> forUsers = settings.userPeriod().isZero() ? null
 				: new UserEventCoalescer<>(settings.userPeriod().toNanos(), settings.userQuiescentPeriod().toNanos());
 		this.members = forMembers;
@@ -73,8 +75,11 @@ public final class EventCoalescing {
 	 * @param event the event
 	 */
 	void put(ClusterEvent event) {
-		if (!this.closed && this.members != null && event instanceof ClusterEvent.MembersChanged change
-				&& !change.type().isSuspicion()) {
+		if (!this.closed && this.members != null && event instanceof ClusterEvent.MembersChanged change) {
+			if (change.statusOnly()) {
+				passImmediately(change, this.members);
+				return;
+			}
 			long now = this.runtime.nanoTime();
 			for (ClusterMember member : change.members()) {
 				this.members.add(change.type(), member.name(), new Seen(member), now);
@@ -90,6 +95,19 @@ public final class EventCoalescing {
 		}
 	}
 
+	/**
+	 * Passes a change of status, which must not overtake earlier events of its member.
+	 */
+	private void passImmediately(ClusterEvent.MembersChanged change, MemberEventCoalescer<Seen> coalescer) {
+		for (ClusterMember member : change.members()) {
+			if (coalescer.isWaiting(member.name())) {
+				this.memberWindow.end();
+			}
+			coalescer.delivered(member.name(), new Seen(member));
+		}
+		this.next.accept(change);
+	}
+
 	/** Delivers all buffered events. */
 	public void close() {
 		this.closed = true;
@@ -99,7 +117,10 @@ public final class EventCoalescing {
 
 	private void pass(MemberEventCoalescer.Group<Seen> group) {
 		List<ClusterMember> changed = group.members().stream().map(Seen::member).toList();
-		this.next.accept(new ClusterEvent.MembersChanged(group.type(), changed));
+		// the member may have been leaving rather than suspected
+		boolean statusOnly = group.type() == MemberChange.RECOVERED;
+		this.next.accept(
+				new ClusterEvent.MembersChanged(statusOnly ? MemberChange.UPDATED : group.type(), changed, statusOnly));
 	}
 
 	/** Schedules the flush of a coalescer, with one timer at most. */

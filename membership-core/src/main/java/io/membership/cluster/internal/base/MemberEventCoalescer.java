@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 
 import io.membership.MemberChange;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +18,10 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A flush delivers, for each member, the shortest legal sequence of events from its last
  * delivered state to its current one. A member that flaps produces no event, or an update
- * if it came back different. One that joined and failed within the window produces both
- * events, as does one that left and was reaped. The groups come in the order join,
- * update, leave, failed, reap, which keeps the order of each member's events.
+ * if it came back different, or a recovery if only its status differs. One that joined
+ * and failed within the window produces both events, as does one that left and was
+ * reaped. The groups come in the order join, update, leave, failed, reap, which keeps the
+ * order of each member's events.
  * <p>
  * Serf's coalescer keeps only the last event of a member, so that a reap hides the leave
  * before it; it repeats an update at every later flush, and orders the groups at random.
@@ -79,6 +81,8 @@ final class MemberEventCoalescer<M> {
 
 	private final CoalesceWindow window;
 
+	private final Function<M, ?> status;
+
 	private final Map<String, Pending<M>> pending = new LinkedHashMap<>();
 
 	/** The state known to the application; only JOIN, LEAVE and FAILED occur. */
@@ -88,8 +92,10 @@ final class MemberEventCoalescer<M> {
 	 * Creates a coalescer.
 	 * @param periodNanos longest delay of an event
 	 * @param quiescentNanos length of a pause that ends the window earlier
+	 * @param status returns the status of a member
 	 */
-	MemberEventCoalescer(long periodNanos, long quiescentNanos) {
+	MemberEventCoalescer(long periodNanos, long quiescentNanos, Function<M, ?> status) {
+		this.status = status;
 		this.window = new CoalesceWindow(periodNanos, quiescentNanos);
 	}
 
@@ -108,6 +114,16 @@ final class MemberEventCoalescer<M> {
 		changes.add(type, member);
 		this.pending.put(name, changes);
 		this.window.event(now);
+	}
+
+	/** Returns whether events of a member are pending. */
+	boolean isWaiting(String name) {
+		return this.pending.containsKey(name);
+	}
+
+	/** Records the state of a present member that was delivered without coalescing. */
+	void delivered(String name, M member) {
+		this.told.replace(name, new Told<>(MemberChange.JOINED, member));
 	}
 
 	/**
@@ -160,6 +176,9 @@ final class MemberEventCoalescer<M> {
 		if (net == MemberChange.JOINED || changes.updated || before == null
 				|| !Objects.equals(before.member(), changes.member)) {
 			add(groups, net, changes.member);
+		}
+		else if (!this.status.apply(before.member()).equals(this.status.apply(changes.member))) {
+			add(groups, MemberChange.RECOVERED, changes.member);
 		}
 		this.told.put(name, new Told<>(MemberChange.JOINED, changes.member));
 	}

@@ -17,15 +17,18 @@ public final class MemberChanges {
 
 	private final ClusterView view;
 
+	private final MemberReader reader;
+
 	private final BiConsumer<ClusterMember, Boolean> extension;
 
 	private final @Nullable Coordinates coordinates;
 
 	private final EventDispatcher eventDispatcher;
 
-	public MemberChanges(ClusterView view, BiConsumer<ClusterMember, Boolean> extension,
+	public MemberChanges(ClusterView view, MemberReader reader, BiConsumer<ClusterMember, Boolean> extension,
 			@Nullable Coordinates coordinates, EventDispatcher eventDispatcher) {
 		this.view = view;
+		this.reader = reader;
 		this.extension = extension;
 		this.coordinates = coordinates;
 		this.eventDispatcher = eventDispatcher;
@@ -41,6 +44,12 @@ public final class MemberChanges {
 	void changed(MemberEntry member, MemberChange type) {
 		show(member);
 		this.eventDispatcher.dispatch(new ClusterEvent.MembersChanged(type, List.of(member.toMember())));
+	}
+
+	/** Notifies the listeners that a member has announced or withdrawn its leave. */
+	void intentChanged(String name) {
+		ClusterMember member = this.reader.named(name).orElseThrow();
+		this.eventDispatcher.dispatch(new ClusterEvent.MembersChanged(MemberChange.UPDATED, List.of(member), true));
 	}
 
 	/** Notifies the listeners that gossip suspects a member, or no longer does. */

@@ -231,9 +231,18 @@ public final class Members {
 		log(entry, type);
 	}
 
-	/** Stores a changed entry, and publishes it without an event. */
+	/**
+	 * Stores a changed entry. That causes an event only if the member has announced or
+	 * withdrawn its leave.
+	 */
 	void show(MemberEntry entry) {
+		MemberEntry before = this.entries.get(entry.name());
 		this.changes.show(this.retention.withReapTime(entry));
+		if (before != null && before.state() != entry.state()) {
+			this.changes.intentChanged(entry.name());
+			logger.info("Member {} ({}) {}", SafeText.of(entry.name()), Addresses.format(entry.address()),
+					(entry.state() == MemberStatus.LEAVING) ? "is leaving" : "is no longer leaving");
+		}
 	}
 
 	private static void log(MemberEntry entry, MemberChange type) {

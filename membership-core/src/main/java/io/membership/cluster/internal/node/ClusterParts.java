@@ -122,7 +122,8 @@ final class ClusterParts {
 		this.tags = new TagAnnouncer(context, memberlist, persistent.view(), persistent.tags());
 		this.coordinates = config.coordinates() ? new Coordinates(context.name(), context.runtime().random(),
 				memberlist::setAckPayload, context.metrics()) : null;
-		MemberChanges changes = new MemberChanges(persistent.view(), gossip
+		MemberReader reader = new MemberReader(persistent.view(), memberlist);
+		MemberChanges changes = new MemberChanges(persistent.view(), reader, gossip
 			.exposeMembers(() -> persistent.view().all().stream().map(MemberEntry::toMember).toList(), this.tags),
 				this.coordinates, eventDispatcher);
 		IntentBuffer early = new IntentBuffer(context.memory().share(MemoryBudget.Use.INTENTS));
@@ -147,7 +148,6 @@ final class ClusterParts {
 		this.conflicts = new NameConflicts(context, lifecycle, memberlist, this.members, this.queries, eventDispatcher,
 				gossip, retreat::begin);
 		this.queryReceiver.handle(NameConflicts.QUERY, this.conflicts::asked);
-		MemberReader reader = new MemberReader(persistent.view(), memberlist);
 		this.queryReceiver.handle("ping", (query) -> {
 			// for an ordinary ping, the ack is the answer
 			if (Arrays.equals(query.payload(), ViewReport.REQUEST.payload())) {

@@ -44,7 +44,8 @@ final class EventRule implements Mailbox.Rule<ClusterEvent> {
 		}
 		List<ClusterEvent> parts = new ArrayList<>();
 		change.members()
-			.forEach((member) -> parts.add(new ClusterEvent.MembersChanged(change.type(), List.of(member))));
+			.forEach((member) -> parts
+				.add(new ClusterEvent.MembersChanged(change.type(), List.of(member), change.statusOnly())));
 		return parts;
 	}
 

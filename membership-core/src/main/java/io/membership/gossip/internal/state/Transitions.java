@@ -68,10 +68,15 @@ public final class Transitions {
 
 	/**
 	 * Marks a node as alive and applies the contents of its message. Reports that it
-	 * joined, recovered or changed.
+	 * joined, recovered or changed, or that it failed and joined if it has restarted.
 	 */
 	void alive(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
+		if (hasRestarted(node, alive)) {
+			// not gossiped: every member draws this conclusion from the same message
+			gone(node, new Message.Dead(node.incarnation(), node.name, this.context.name(), node.latestRun));
+		}
 		MemberStatus before = node.status();
+		node.latestRun = before.isPresent() ? Math.max(node.latestRun, alive.run()) : alive.run();
 		if (node.suspicion() != null) {
 			this.suspicions.end(node);
 			this.context.metrics().increment(SuspicionOutcome.REFUTED);
@@ -116,6 +121,15 @@ public final class Transitions {
 		}
 	}
 
+	/**
+	 * Only a later run is a restart. A message of an earlier run can still arrive with a
+	 * higher incarnation, until the node has refuted it.
+	 */
+	private boolean hasRestarted(NodeRecord node, Message.Alive alive) {
+		return node.status().isPresent() && !this.context.isSelf(node.name) && node.latestRun != 0
+				&& alive.run() > node.latestRun;
+	}
+
 	private Message.NodeState stateOf(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
 		byte[] vsn = alive.vsn();
 		if (vsn == null || vsn.length < VersionRules.VECTOR_BYTES) {
@@ -127,6 +141,11 @@ public final class Transitions {
 
 	/** Records the extensions of a present node whose first message lacked them. */
 	void extend(NodeRecord node, Message.Alive alive) {
+		if (hasRestarted(node, alive)) {
+			alive(node, alive, node.address());
+			return;
+		}
+		node.latestRun = Math.max(node.latestRun, alive.run());
 		Message.NodeState known = node.state();
 		change(node, new Message.NodeState(known.name(), known.addr(), known.port(), known.meta(), known.incarnation(),
 				known.state(), known.vsn(), alive.extensions(), alive.run()));

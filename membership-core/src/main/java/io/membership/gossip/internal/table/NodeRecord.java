@@ -26,6 +26,12 @@ public final class NodeRecord {
 
 	public long statusChangedNanos;
 
+	/**
+	 * The latest run announced since the node joined, or 0. The run in its state is 0
+	 * again after each message that a Go peer has relayed.
+	 */
+	public long latestRun;
+
 	/** Whether the table counts it as a present member that does not run this library. */
 	boolean foreign;
 

@@ -81,6 +81,25 @@ class EventCoalescingTests {
 	}
 
 	@Test
+	void aSuspicionDoesNotOvertakeTheJoinOfItsMember() {
+		member(MemberChange.JOINED, "a", 1);
+		member(MemberChange.SUSPECTED, "a", 1);
+		run(10);
+		assertThat(this.passed).containsExactly("JOINED a", "SUSPECTED a");
+	}
+
+	@Test
+	void aSuspectThatFailsAndReturnsInOneWindowIsReportedAsAliveAgain() {
+		member(MemberChange.JOINED, "a", 1);
+		run(2);
+		member(MemberChange.SUSPECTED, "a", 1);
+		member(MemberChange.FAILED, "a", 1);
+		member(MemberChange.JOINED, "a", 2);
+		run(10);
+		assertThat(this.passed).containsExactly("JOINED a", "SUSPECTED a", "UPDATED a");
+	}
+
+	@Test
 	void whoLeftAndWasForgottenInOneWindowHasDoneBoth() {
 		member(MemberChange.JOINED, "a", 1);
 		run(2);

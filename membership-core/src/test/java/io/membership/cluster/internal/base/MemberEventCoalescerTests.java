@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.cluster.internal.base.MemberEventCoalescer.Group;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +18,8 @@ class MemberEventCoalescerTests {
 
 	private static final long SECOND = 1_000_000_000L;
 
-	private final MemberEventCoalescer<String> coalescer = new MemberEventCoalescer<>(3 * SECOND, SECOND);
+	private final MemberEventCoalescer<String> coalescer = new MemberEventCoalescer<>(3 * SECOND, SECOND,
+			(member) -> MemberStatus.ALIVE);
 
 	@Test
 	void eventsOfOneTypeAreDeliveredTogether() {

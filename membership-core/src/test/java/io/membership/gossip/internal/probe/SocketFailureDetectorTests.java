@@ -73,8 +73,8 @@ class SocketFailureDetectorTests {
 		members.get(3).crash();
 		members.get(3).start().join(members.get(0));
 		this.cluster.advance(Duration.ofSeconds(10));
-		assertThat(members.subList(0, 3))
-			.allSatisfy((member) -> assertThat(member.memberEvents("m3")).doesNotContain(MemberChange.FAILED));
+		assertThat(members.subList(0, 3)).allSatisfy((member) -> assertThat(member.memberEvents("m3"))
+			.containsExactly(MemberChange.JOINED, MemberChange.FAILED, MemberChange.JOINED));
 	}
 
 	@Test

@@ -132,6 +132,51 @@ class AliveTests {
 		assertThat(this.a.memberlist().member("b").orElseThrow().versions().delegateMax()).isEqualTo(7);
 	}
 
+	@Test
+	void aNewRunOfAPresentNodeIsAConfirmedFailureAndAJoin() {
+		this.b.tell(this.a, aliveInRun(1, 100), aliveInRun(2, 100), aliveInRun(3, 200));
+		assertThat(this.a.memberEvents("b")).containsExactly(MemberChange.JOINED, MemberChange.FAILED,
+				MemberChange.JOINED);
+		assertThat(this.a.memberEvents()).filteredOn((event) -> event.type() == MemberChange.FAILED)
+			.allMatch((event) -> event.member().failureConfirmed());
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
+		drain();
+		assertThat(this.witness.heard(Message.Dead.class)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 2, 3 })
+	void aNewRunIsNoticedAfterARelayHasDroppedTheRun(long incarnation) {
+		this.b.tell(this.a, aliveInRun(1, 100), this.b.alive(2), aliveInRun(incarnation, 200));
+		assertThat(this.a.memberEvents("b")).containsExactly(MemberChange.JOINED, MemberChange.FAILED,
+				MemberChange.JOINED);
+	}
+
+	@Test
+	void aRunThatARelayDropsForAWhileIsNoRestart() {
+		this.b.tell(this.a, this.b.alive(1), aliveInRun(1, 100), this.b.alive(2), aliveInRun(2, 100), this.b.alive(3),
+				aliveInRun(4, 100));
+		assertThat(this.a.memberEvents("b")).containsExactly(MemberChange.JOINED);
+	}
+
+	@Test
+	void aRestartThatWasReportedIsNotReportedAgainWhenItsRunBecomesKnown() {
+		this.b.tell(this.a, aliveInRun(1, 100), this.b.dead("b", 1), this.b.alive(2), aliveInRun(2, 200));
+		assertThat(this.a.memberEvents("b")).containsExactly(MemberChange.JOINED, MemberChange.LEFT,
+				MemberChange.JOINED);
+	}
+
+	@Test
+	void aLateMessageOfAnEarlierRunIsNoRestartAndNeitherIsItsRefutation() {
+		this.b.tell(this.a, aliveInRun(1, 200), aliveInRun(5, 100), aliveInRun(6, 200));
+		assertThat(this.a.memberEvents("b")).containsExactly(MemberChange.JOINED);
+	}
+
+	private Message.Alive aliveInRun(long incarnation, long run) {
+		return new Message.Alive(incarnation, "b", this.b.address.getAddress().getAddress(), this.b.address.getPort(),
+				null, this.b.vsn, 0, run);
+	}
+
 	// S26
 	@Test
 	void anAliveMessageAboutMyselfWithAnotherPayloadIsOutbid() {

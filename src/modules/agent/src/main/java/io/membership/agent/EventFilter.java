@@ -69,7 +69,7 @@ public final class EventFilter {
 	 */
 	public boolean matches(ClusterEvent event) {
 		if (event instanceof ClusterEvent.MembersChanged membership) {
-			return matches(membership.type());
+			return !membership.statusOnly() && matches(membership.type());
 		}
 		if (event instanceof ClusterEvent.User user) {
 			return matchesUser(user.name());

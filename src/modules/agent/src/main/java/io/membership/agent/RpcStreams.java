@@ -86,7 +86,7 @@ final class RpcStreams {
 	}
 
 	private @Nullable IpcWriter record(ClusterEvent event, EventFilter filter) {
-		if (event instanceof ClusterEvent.MembersChanged change && filter.matches(change.type())) {
+		if (event instanceof ClusterEvent.MembersChanged change && filter.matches(change)) {
 			IpcWriter record = new IpcWriter().map(2).key("Event").text(change.type().serfName()).key("Members");
 			return MemberWriter.write(record, change.members());
 		}

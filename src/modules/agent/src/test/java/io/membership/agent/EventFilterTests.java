@@ -2,8 +2,12 @@ package io.membership.agent;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
+import io.membership.ClusterMember;
 import io.membership.MemberChange;
+import io.membership.MemberStatus;
+import io.membership.cluster.ClusterEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -84,6 +88,14 @@ class EventFilterTests {
 		assertThat(EventFilter.parse("user:deploy,member-join,query,user:deploy").terms())
 			.containsExactly("user:deploy", "member-join:", "query:");
 		assertThat(EventFilter.ALL.terms()).containsExactly("*:");
+	}
+
+	@Test
+	void anAnnouncedLeaveRunsNoHandlerBecauseSerfHasNoSuchEvent() {
+		List<ClusterMember> leaving = List.of(ClusterMember.of("a", Map.of()).withStatus(MemberStatus.LEAVING));
+		assertThat(EventFilter.ALL.matches(new ClusterEvent.MembersChanged(MemberChange.UPDATED, leaving, true)))
+			.isFalse();
+		assertThat(EventFilter.ALL.matches(new ClusterEvent.MembersChanged(MemberChange.UPDATED, leaving))).isTrue();
 	}
 
 }

@@ -217,6 +217,15 @@ class RpcCommandTests {
 	}
 
 	@Test
+	void aStreamShowsNoUpdateForAnAnnouncedLeaveBecauseSerfHasNone() {
+		this.session.send("stream", 2, Map.of("Type", "*"));
+		this.target.happens(new ClusterEvent.MembersChanged(MemberChange.UPDATED, this.target.members, true));
+		this.target.happens(new ClusterEvent.MembersChanged(MemberChange.LEFT, this.target.members));
+		assertThat(this.session.bodies(2)).extracting((record) -> Ipc.text(record, "Event"))
+			.containsExactly("member-leave");
+	}
+
+	@Test
 	void aStreamThatIsStoppedShowsNothingMoreAndItsNumberIsFree() {
 		this.session.send("stream", 2, Map.of("Type", "user"));
 		this.session.send("stream", 2, Map.of("Type", "user"));

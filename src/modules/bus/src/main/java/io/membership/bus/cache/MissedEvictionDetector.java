@@ -2,7 +2,6 @@ package io.membership.bus.cache;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +14,6 @@ import io.membership.MemberChange;
 import io.membership.SafeText;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
-import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistMetrics;
 import io.membership.runtime.NodeRuntime;
 import io.membership.spring.lifecycle.MembershipLifecycle;
@@ -156,9 +154,6 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 
 		private final Subscription members = this.cluster.subscribeToMembers(MissedEvictionDetector.this::changed);
 
-		/** The run IDs of the members at the last check. */
-		private Map<String, Long> runs = runs();
-
 		private long refutations = refutations();
 
 		/** By the wall clock, because the monotonic one stops in a suspended machine. */
@@ -177,10 +172,9 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 			try {
 				announceScope();
 				checkThisMember();
-				checkRestarts();
 			}
 			catch (RuntimeException ex) {
-				logger.warn("Could not notify a restarted member of earlier cache evictions", ex);
+				logger.warn("Could not check whether cache evictions were missed", ex);
 			}
 			finally {
 				schedule();
@@ -198,26 +192,6 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 			}
 			this.checked = now;
 			this.refutations = refuted;
-		}
-
-		/** A member that restarts before its failure is detected causes no event. */
-		private void checkRestarts() {
-			Map<String, Long> before = this.runs;
-			this.runs = runs();
-			this.runs.forEach((name, run) -> {
-				if (!run.equals(before.getOrDefault(name, run)) && MissedEvictionDetector.this.sharing.contains(name)) {
-					clear(name, "has restarted");
-					this.caches.reportEarlierEvictions(name);
-				}
-			});
-		}
-
-		private Map<String, Long> runs() {
-			Map<String, Long> current = new HashMap<>();
-			for (Member member : this.cluster.memberlist().members()) {
-				current.put(member.name(), member.state().run());
-			}
-			return current;
 		}
 
 		private long refutations() {

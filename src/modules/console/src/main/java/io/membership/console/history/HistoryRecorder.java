@@ -6,7 +6,7 @@ import java.time.Duration;
 import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.Keyring;
-import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
@@ -64,7 +64,7 @@ final class HistoryRecorder {
 
 	private void record(ClusterEvent event) {
 		if (event instanceof ClusterEvent.MembersChanged change) {
-			change.members().forEach((member) -> add(kind(change.type()), member));
+			change.members().forEach((member) -> add(kind(change, member), member));
 		}
 		else if (event instanceof ClusterEvent.User user) {
 			this.history.add("event", null, user.name(), text(user.payload()));
@@ -82,10 +82,10 @@ final class HistoryRecorder {
 		this.history.add(kind, member.name(), null, Addresses.format(member.address()));
 	}
 
-	private static String kind(MemberChange type) {
-		return switch (type) {
+	private static String kind(ClusterEvent.MembersChanged change, ClusterMember member) {
+		return switch (change.type()) {
 			case JOINED -> "joined";
-			case UPDATED -> "updated";
+			case UPDATED -> (change.statusOnly() && member.status() == MemberStatus.LEAVING) ? "leaving" : "updated";
 			case SUSPECTED -> "suspected";
 			case RECOVERED -> "recovered";
 			case LEFT -> "left";

@@ -10,7 +10,8 @@ const SHOWN = 200;
 /** Each kind of event: its icon, its group, and its description. */
 const KINDS = {
   joined: ['alive', 'members', 'joined'],
-  updated: ['info', 'members', 'changed its tags or address'],
+  updated: ['info', 'members', 'changed its tags, address or status'],
+  leaving: ['info', 'members', 'began to shut down'],
   left: ['left', 'members', 'left'],
   failed: ['failed', 'members', 'failed'],
   forgotten: ['left', 'members', 'was forgotten'],

@@ -25,8 +25,9 @@ final class Descriptions {
 
 	private static String of(ClusterEvent event) {
 		if (event instanceof ClusterEvent.MembersChanged change) {
-			return of(change.type(),
-					change.members().stream().map(ClusterMember::name).collect(Collectors.joining(", ")));
+			String names = change.members().stream().map(ClusterMember::name).collect(Collectors.joining(", "));
+			return (change.statusOnly() && change.type() == MemberChange.UPDATED)
+					? "sees " + names + " as " + change.members().get(0).status().serfName() : of(change.type(), names);
 		}
 		if (event instanceof ClusterEvent.User user) {
 			return "receives the event '" + user.name() + "' " + new String(user.payload(), StandardCharsets.UTF_8);

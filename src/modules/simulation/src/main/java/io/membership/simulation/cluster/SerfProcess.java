@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import io.membership.ClusterMember;
-import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
@@ -34,9 +33,9 @@ final class SerfProcess implements MemberProcess {
 	}
 
 	private void track(ClusterEvent event) {
-		if (event instanceof ClusterEvent.MembersChanged change && !change.type().isSuspicion()) {
+		if (event instanceof ClusterEvent.MembersChanged change) {
 			for (ClusterMember member : change.members()) {
-				if (change.type() == MemberChange.JOINED || change.type() == MemberChange.UPDATED) {
+				if (member.status().isAliveOrSuspect()) {
 					this.reportedAlive.add(member.name());
 				}
 				else {

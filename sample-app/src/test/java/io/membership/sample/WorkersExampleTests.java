@@ -1,0 +1,115 @@
+package io.membership.sample;
+
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import io.membership.Addresses;
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
+import io.membership.cluster.Cluster;
+import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.event.MembershipEvent;
+import io.membership.testing.DocumentExamples;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.event.EventListener;
+import org.springframework.test.util.ReflectionTestUtils;
+
+import static io.membership.testing.Eventually.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Runs the example {@code Workers} of the guide to member events in a cluster. */
+class WorkersExampleTests {
+
+	private final List<AnnotationConfigApplicationContext> members = new ArrayList<>();
+
+	@AfterEach
+	void stop() {
+		this.members.forEach(AnnotationConfigApplicationContext::close);
+	}
+
+	@Test
+	void theListFollowsTagsShutdownsCrashesAndRestarts(@TempDir Path classes) throws Exception {
+		DocumentExamples.compile(DocumentExamples.all()
+			.stream()
+			.filter((example) -> example.getName().endsWith("/Workers.java"))
+			.toList(), classes);
+		try (URLClassLoader loader = new URLClassLoader(new URL[] { classes.toUri().toURL() },
+				getClass().getClassLoader())) {
+			Class<?> example = loader.loadClass("Workers");
+			Cluster observer = start("observer", "web", "", example);
+			Object workers = this.members.get(0).getBean(example);
+			List<String> events = this.members.get(0).getBean(Application.class).events;
+			String seed = Addresses.format(observer.memberlist().localMember().address());
+			Cluster a = start("a", "worker", seed, example);
+			Cluster b = start("b", "web", seed, example);
+			awaitNames(workers, "a");
+
+			b.updateTags(Map.of("role", "worker")).join();
+			awaitNames(workers, "a", "b");
+			a.updateTags(Map.of("role", "web")).join();
+			awaitNames(workers, "b");
+			a.updateTags(Map.of("role", "worker")).join();
+			awaitNames(workers, "a", "b");
+
+			// a graceful shutdown that is still waiting for its requests
+			a.announceLeave().join();
+			awaitNames(workers, "b");
+			assertThat(observer.member("a").orElseThrow().status()).isEqualTo(MemberStatus.LEAVING);
+
+			events.clear();
+			b.shutdown().join();
+			b.start();
+			b.join(List.of(seed), false).join();
+			await("the restart").until(() -> events.contains("MemberJoinedEvent b"));
+			assertThat(events).containsSubsequence("MemberFailedEvent b", "MemberJoinedEvent b");
+			awaitNames(workers, "b");
+
+			b.shutdown().join();
+			awaitNames(workers);
+		}
+	}
+
+	private static void awaitNames(Object workers, String... expected) {
+		await("the workers " + List.of(expected)).until(() -> {
+			List<ClusterMember> list = ReflectionTestUtils.invokeMethod(workers, "list");
+			return list.stream().map(ClusterMember::name).sorted().toList().equals(List.of(expected));
+		});
+	}
+
+	private Cluster start(String name, String role, String seed, Class<?> example) {
+		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
+		this.members.add(context);
+		TestPropertyValues
+			.of("membership.node-name=" + name, "membership.join=" + seed, "membership.bind-address=127.0.0.1",
+					"membership.bind-port=0", "membership.profile=local", "membership.probe.exit-watch=false",
+					"membership.tags.role=" + role)
+			.applyTo(context);
+		context.register(Application.class, example);
+		context.refresh();
+		return context.getBean(Cluster.class);
+	}
+
+	@ImportAutoConfiguration(MembershipAutoConfiguration.class)
+	static class Application {
+
+		private final List<String> events = new CopyOnWriteArrayList<>();
+
+		@EventListener
+		void record(MembershipEvent event) {
+			this.events.add(event.getClass().getSimpleName() + " " + event.getMember().name());
+		}
+
+	}
+
+}
