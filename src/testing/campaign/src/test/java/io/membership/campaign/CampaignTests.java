@@ -71,6 +71,7 @@ class CampaignTests {
 		campaign.play(campaign.known());
 		campaign.play(LongStream.rangeClosed(1, FEW_SEEDS).boxed().toList());
 		campaign.playVariants(Fault.targeted(1));
+		campaign.playVariants(List.of(Variant.of(1, Fault.SLOW_LEAVE), Variant.of(1, Fault.UNSEEN_RESTART)));
 
 		assertThat(campaign.failures()).isEmpty();
 	}

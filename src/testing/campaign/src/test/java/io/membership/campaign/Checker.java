@@ -19,6 +19,10 @@ interface Checker {
 	default void told(Life at, ClusterEvent event) {
 	}
 
+	/** A moment has passed, with or without faults. */
+	default void look() {
+	}
+
 	/** A member starts, with a new process. */
 	default void started(Life life) {
 	}

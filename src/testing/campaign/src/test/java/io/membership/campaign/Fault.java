@@ -77,6 +77,9 @@ enum Fault {
 	CLOCK_DRIFT(Processes::clockDrift, true),
 	/** A process dies and is started again. */
 	CRASH(Processes::crash),
+	/** A host vanishes without closing its connections, and is back within seconds. */
+	UNSEEN_RESTART(Processes::unseenRestart),
+
 	/** Many processes die at once. */
 	MASS_RESTART(Processes::massRestart),
 	/** A process dies and returns at another address. */
@@ -89,6 +92,9 @@ enum Fault {
 	TAKEN_ADDRESS(Operations::takenAddress),
 	/** A member leaves and returns. */
 	LEAVE(Operations::leave),
+
+	/** A member announces its leave long before it leaves, and returns. */
+	SLOW_LEAVE(Operations::slowLeave),
 	/** A member that has crashed, or is cut off, is forced to leave, and returns. */
 	FORCED_LEAVE(Operations::forcedLeave),
 	/** The same, and the others forget it at once. */

@@ -126,6 +126,21 @@ final class Node {
 		leaver.cluster.leave().whenComplete((ok, failure) -> leaver.cluster.shutdown());
 	}
 
+	/**
+	 * Begins a graceful shutdown.
+	 * @return completes it, unless the process has ended by then
+	 */
+	Runnable announceLeave() {
+		Life leaver = life();
+		this.leaving = true;
+		leaver.cluster.announceLeave();
+		return () -> {
+			if (this.life == leaver) {
+				leave();
+			}
+		};
+	}
+
 	void tag(String key, String value) {
 		this.tags.put(key, value);
 		life().cluster.replaceTags(this.tags);

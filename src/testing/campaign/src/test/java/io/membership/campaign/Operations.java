@@ -68,6 +68,12 @@ final class Operations {
 		hit.undo(hit.victim::start);
 	}
 
+	static void slowLeave(Hit hit) {
+		hit.disturb();
+		hit.later(hit.length.multipliedBy(hit.random.nextInt(5, 11)).dividedBy(10), hit.victim.announceLeave());
+		hit.undo(hit.victim::start);
+	}
+
 	static void forcedLeave(Hit hit) {
 		forceLeave(hit, false);
 	}

@@ -56,6 +56,16 @@ final class Processes {
 		hit.undo(hit.victim::start);
 	}
 
+	static void unseenRestart(Hit hit) {
+		InetSocketAddress address = hit.victim.address();
+		hit.network().silent(address, true);
+		hit.disturb();
+		hit.victim.crash();
+		hit.later(hit.millis(100, 4000), hit.victim::start);
+		hit.undo(() -> hit.network().silent(address, false));
+		hit.undo(hit.victim::start);
+	}
+
 	static void massRestart(Hit hit) {
 		double share = hit.random.nextDouble();
 		for (Life life : hit.swarm.up()) {

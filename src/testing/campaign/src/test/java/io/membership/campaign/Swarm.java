@@ -255,6 +255,7 @@ final class Swarm {
 	}
 
 	private void check() {
+		this.checkers.forEach(Checker::look);
 		if (this.broken != null && this.judged) {
 			throw new AssertionError(this.broken);
 		}

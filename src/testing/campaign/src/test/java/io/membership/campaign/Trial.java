@@ -20,8 +20,8 @@ final class Trial {
 		this.checkers = List.of(new Presence(this.swarm), new Tags(this.swarm), new Catalogs(this.swarm),
 				new SharedWords(this.swarm), new Balance(this.swarm), new BestEffort(this.swarm),
 				new EventRepair(this.swarm), new LastWord(this.swarm, Way.EVENT),
-				new LastWord(this.swarm, Way.REMOTE_EVENT), new Verdicts(this.swarm), this.swarm.secrets,
-				new Queries(this.swarm), new Memory(this.swarm));
+				new LastWord(this.swarm, Way.REMOTE_EVENT), new Verdicts(this.swarm), new EventLists(this.swarm),
+				this.swarm.secrets, new Queries(this.swarm), new Memory(this.swarm));
 		this.checkers.forEach(this.swarm::add);
 		this.swarm.add(this.swarm.ledger);
 		this.swarm.add(new FalseFailures(this.swarm, report));

@@ -1,0 +1,170 @@
+package io.membership.campaign;
+
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import io.membership.ClusterMember;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
+import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.EventsConfig;
+import io.membership.gossip.Member;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A listener that only follows the events has the same list as its member, with status,
+ * tags and address, whenever no event is waiting for it. It also sees a join for each
+ * restart that its member learns of.
+ */
+final class EventLists implements Checker {
+
+	/** How long coalescing may hold an event back, with room for a drifting clock. */
+	private static final long HELD_BACK = 2 * EventsConfig.Coalescing.AGENT.memberPeriod().toNanos();
+
+	private final Swarm swarm;
+
+	private final Map<Life, Listener> listeners = new HashMap<>();
+
+	EventLists(Swarm swarm) {
+		this.swarm = swarm;
+	}
+
+	@Override
+	public void told(Life at, ClusterEvent event) {
+		if (event instanceof ClusterEvent.MembersChanged change) {
+			Listener listener = this.listeners.computeIfAbsent(at, Listener::new);
+			change.members().forEach((member) -> listener.changed(change.type(), member));
+		}
+	}
+
+	@Override
+	public void look() {
+		for (Life life : this.swarm.up()) {
+			Listener listener = this.listeners.get(life);
+			if (listener != null && life.cluster.metrics().listeners().depth() == 0) {
+				listener.compare();
+			}
+		}
+	}
+
+	@Override
+	public @Nullable String missing() {
+		return this.swarm.up()
+			.stream()
+			.map((life) -> this.listeners.computeIfAbsent(life, Listener::new))
+			.flatMap((listener) -> listener.differences().stream())
+			.findFirst()
+			.orElse(null);
+	}
+
+	@Override
+	public String toString() {
+		return "Events tell the whole story";
+	}
+
+	/** What the events have to keep up to date. */
+	private record Listed(MemberStatus status, Map<String, String> tags, InetSocketAddress address) {
+
+		Listed(ClusterMember member) {
+			this(member.status(), member.tags(), member.address());
+		}
+
+	}
+
+	/** The listener of one process. */
+	private final class Listener {
+
+		private final Swarm swarm = EventLists.this.swarm;
+
+		private final Life life;
+
+		private final Map<String, Listed> list = new HashMap<>();
+
+		/** The latest run of each member that gossip has known since its last join. */
+		private final Map<String, Long> runs = new HashMap<>();
+
+		/** The differences that coalescing may explain, and when each was first seen. */
+		private final Map<String, Long> pending = new HashMap<>();
+
+		/**
+		 * The member list at the last comparison, if it was equal and nothing came since.
+		 */
+		private @Nullable List<ClusterMember> agreed;
+
+		Listener(Life life) {
+			this.life = life;
+		}
+
+		void changed(MemberChange type, ClusterMember member) {
+			this.agreed = null;
+			this.pending.keySet().removeIf((difference) -> difference.startsWith(about(member.name())));
+			this.list.compute(member.name(), (name, before) -> member.isPresent() ? new Listed(member) : null);
+			if (type == MemberChange.JOINED) {
+				this.runs.remove(member.name());
+			}
+		}
+
+		@SuppressWarnings("ReferenceEquality")
+		void compare() {
+			List<ClusterMember> members = this.life.cluster.members();
+			if (members == this.agreed) {
+				return;
+			}
+			List<String> differences = differences();
+			this.agreed = differences.isEmpty() ? members : null;
+			if (this.swarm.scenario.settings().coalescing()) {
+				compareWithDelay(differences);
+				return;
+			}
+			differences.forEach(this.swarm::broken);
+			// a full mailbox merges a failure and a join
+			if (this.life.cluster.metrics().listeners().merged() == 0) {
+				this.life.cluster.memberlist().members().forEach(this::compareRun);
+			}
+		}
+
+		private void compareWithDelay(List<String> differences) {
+			long now = this.swarm.now();
+			this.pending.keySet().retainAll(differences);
+			for (String difference : differences) {
+				long since = this.pending.computeIfAbsent(difference, (added) -> now);
+				// the timers of a paused process do not run
+				if (now - since > HELD_BACK && !this.swarm.disturbances.since(this.life.node.name, now - HELD_BACK)) {
+					this.swarm.broken(difference);
+				}
+			}
+		}
+
+		private void compareRun(Member member) {
+			long run = member.state().run();
+			if (member.status().isPresent() && run != 0
+					&& run > this.runs.computeIfAbsent(member.name(), (name) -> run)) {
+				this.swarm.broken(about(member.name()) + "has missed a restart");
+			}
+		}
+
+		List<String> differences() {
+			Map<String, Listed> actual = new TreeMap<>();
+			this.life.cluster.members()
+				.stream()
+				.filter(ClusterMember::isPresent)
+				.forEach((member) -> actual.put(member.name(), new Listed(member)));
+			return Stream.concat(actual.keySet().stream(), this.list.keySet().stream())
+				.distinct()
+				.filter((name) -> !Objects.equals(actual.get(name), this.list.get(name)))
+				.map((name) -> about(name) + "has " + this.list.get(name) + " instead of " + actual.get(name))
+				.toList();
+		}
+
+		private String about(String name) {
+			return "the listener of " + this.life + ", for " + name + ", ";
+		}
+
+	}
+
+}
