@@ -67,9 +67,9 @@ class AotProcessingTests {
 		for (Class<?> type : new Class<?>[] { MembershipProperties.class, SeedsProperties.class,
 				SeedsProperties.Retry.class, EncryptionProperties.class, GossipProperties.class, ProbeProperties.class,
 				SuspicionProperties.class, PushPullProperties.class, TransportProperties.class,
-				VersionsProperties.class, LeaveProperties.class, ClusterDescriptor.class,
-				ClusterDescriptor.Self.class, ClusterDescriptor.Counts.class, ClusterDescriptor.BroadcastQueue.class,
-				MemberDescriptor.class, ErrorDescriptor.class }) {
+				VersionsProperties.class, LeaveProperties.class, ClusterDescriptor.class, ClusterDescriptor.Self.class,
+				ClusterDescriptor.Counts.class, ClusterDescriptor.BroadcastQueue.class, MemberDescriptor.class,
+				ErrorDescriptor.class }) {
 			assertThat(RuntimeHintsPredicates.reflection().onType(type)).as(type.getName()).accepts(hints);
 		}
 		for (Class<?> type : new Class<?>[] { MembersProperties.class, EventsProperties.class,

@@ -111,7 +111,7 @@ class RpcServerTests {
 		asking.ask("handshake", 1, Map.of("Version", 1));
 		long start = System.nanoTime();
 		assertThat(asking.ask("query", 2, Map.of("Name", "load", "RequestAck", true, "FilterNodes",
-				List.of("one", "two"), "Timeout", 3_000_000_000L)))
+				List.of("one", "absent"), "Timeout", 3_000_000_000L)))
 			.isEmpty();
 		assertThat(record(asking)).isEqualTo("ack one");
 		Value question = answering.record();
@@ -133,7 +133,7 @@ class RpcServerTests {
 		assertThat(client.ask("query", 3, Map.of("Name", "load", "FilterTags", Map.of("role", "("))))
 			.contains("is invalid");
 		assertThat(client.ask("event", 4, Map.of("Name", "deploy", "Payload", new byte[2000])))
-			.isEqualTo("user event exceeds configured limit of 512 bytes before encoding");
+			.startsWith("user event exceeds configured limit of 512 bytes before encoding");
 	}
 
 	@Test

@@ -19,11 +19,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Messages under load, with a memory limit of 64 MB, in virtual time. */
 class MessageLoadTests {
 
-	private final SimulatedCluster world = SimulatedCluster.of(3)
+	private final SimulatedCluster world = SimulatedApplications.withChannels(SimulatedCluster.of(3)
 		.seed(2)
 		.settings((config) -> config
 			.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(64L << 20))))
-		.start();
+		.start());
 
 	private final List<Node> nodes = this.world.members().stream().map(Node::new).toList();
 

@@ -21,7 +21,7 @@ class RemoteEventVectorTests implements MessageChannel.Receiver {
 	@Test
 	void aRemoteEventMatchesItsGoldenVector() {
 		byte[] vector = GoldenVectors.bytes("remote-events", "price-changed");
-		SimulatedCluster cluster = SimulatedCluster.of(2).start();
+		SimulatedCluster cluster = SimulatedApplications.withChannels(SimulatedCluster.of(2).start());
 		List<Object> received = new ArrayList<>();
 		try (GenericApplicationContext context = new GenericApplicationContext()) {
 			RemoteEvents events = new RemoteEvents(context, cluster.members().get(0).cluster(), MessageObserver.NONE,

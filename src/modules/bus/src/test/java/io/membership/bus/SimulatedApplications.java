@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.membership.channel.Channels;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.observation.MessageObserver;
@@ -13,12 +14,21 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 /** Application contexts that exchange remote events in virtual time. */
 final class SimulatedApplications implements AutoCloseable {
 
-	final SimulatedCluster world = SimulatedCluster.of(2).start();
+	final SimulatedCluster world = withChannels(SimulatedCluster.of(2).start());
 
 	/** The payloads and loss reports that the applications have received. */
 	private final List<Object> received = new ArrayList<>();
 
 	private final List<AnnotationConfigApplicationContext> contexts = new ArrayList<>();
+
+	/**
+	 * Lets all members know each other's channels, as they do from their join in Spring.
+	 */
+	static SimulatedCluster withChannels(SimulatedCluster cluster) {
+		cluster.members().forEach((member) -> Channels.of(member.cluster()));
+		cluster.advance(Duration.ofSeconds(1));
+		return cluster;
+	}
 
 	/** Starts an application on one of the two members. */
 	AnnotationConfigApplicationContext start(int index, MessageObserver observer, Class<?>... components) {

@@ -185,8 +185,9 @@ class EventHandlersTests {
 		handlers.clusterEvent(new ClusterEvent.Query(tooLong));
 		handlers.clusterEvent(new ClusterEvent.Query(endless));
 		String start = "The output of an event handler could not be sent as an answer: ";
-		eventually().untilAsserted(() -> assertThat(lines(Level.WARN))
-			.containsExactlyInAnyOrder(start + "1100 bytes are too many", start + "its output has 100000 bytes"));
+		eventually().untilAsserted(() -> assertThat(lines(Level.WARN)).containsExactlyInAnyOrder(
+				start + "1100 bytes are too many (query long, handler head -c 1100 /dev/zero)",
+				start + "its output has 100000 bytes (query endless, handler head -c 100000 /dev/zero)"));
 		assertThat(tooLong.given).isNotDone();
 		assertThat(endless.given).isNotDone();
 	}
@@ -282,12 +283,12 @@ class EventHandlersTests {
 		EventHandlers handlers = handlers(SHELL, "user:hello=echo hello; printf '\\033[31mred\\n'",
 				"user:much=seq 1 1000");
 		handlers.clusterEvent(user(1, "hello", bytes("")));
-		eventually().untilAsserted(() -> assertThat(lines(Level.DEBUG)).contains("Event handler wrote: hello",
-				"Event handler wrote: \\u001b[31mred"));
+		eventually().untilAsserted(() -> assertThat(String.join("\n", lines(Level.DEBUG)))
+			.contains("Event handler wrote: hello (", "Event handler wrote: \\u001b[31mred ("));
 		handlers.clusterEvent(user(2, "much", bytes("")));
-		eventually().untilAsserted(() -> assertThat(lines(Level.DEBUG)).contains("Event handler wrote: 1000",
-				"Event handler wrote 900 lines before these"));
-		assertThat(lines(Level.DEBUG)).doesNotContain("Event handler wrote: 900");
+		eventually().untilAsserted(() -> assertThat(String.join("\n", lines(Level.DEBUG)))
+			.contains("Event handler wrote: 1000 (", "Event handler wrote 900 lines before these"));
+		assertThat(lines(Level.DEBUG)).noneMatch((line) -> line.startsWith("Event handler wrote: 900 "));
 	}
 
 	@Test
