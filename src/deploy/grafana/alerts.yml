@@ -11,7 +11,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $value }} member(s) of {{ or $labels.membership_cluster `the cluster` }} failed"
-          description: "Find the member in /actuator/cluster?status=failed and restart it. If it is gone for good, remove it with `serf force-leave -prune NAME` or the actuator."
+          description: "Find the member in /actuator/cluster?status=failed and restart it. If it is gone for good, remove it with DELETE /actuator/cluster/{name}."
 
       # At least four of each. increase() extrapolates, so the threshold is not a whole number.
       - alert: MembershipCrashLoop

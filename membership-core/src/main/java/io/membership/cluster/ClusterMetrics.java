@@ -17,20 +17,10 @@ public interface ClusterMetrics {
 		USER_EVENTS,
 		/** Queries received for the first time. */
 		QUERIES,
-		/** Acks received for queries of this member. */
-		QUERY_ACKS,
-		/** Answers received for queries of this member. */
-		QUERY_RESPONSES,
-		/** Acks received more than once. */
-		QUERY_DUPLICATE_ACKS,
 		/** Answers received more than once. */
 		QUERY_DUPLICATE_RESPONSES,
 		/** New intents to join or to leave. */
 		INTENTS,
-		/** Members that failed and came back within the flap timeout. */
-		FLAPS,
-		/** Coordinates of other members that were rejected. */
-		COORDINATES_REJECTED,
 		/** Messages with a Lamport time that is implausibly far ahead. */
 		CLOCK_JUMPS_REFUSED,
 		/** User events that gossip did not deliver before they were too old. */

@@ -18,8 +18,6 @@ import io.membership.SettingRules;
  * @param recentIntentTimeout how long the member remembers announced joins and leaves of
  * members that it does not know yet, because gossip can arrive in any order. The default
  * suits nearly every cluster; a longer time only takes memory
- * @param flapTimeout time within which a member that failed and returns is counted as
- * flapping. Affects the meter membership.flaps only
  * @param nameConflictResolution whether the member asks the cluster which node is the
  * real one when another node uses its name. The member that loses the vote withdraws
  * until the other node is gone. Set it to false if it should only report the conflict
@@ -27,11 +25,11 @@ import io.membership.SettingRules;
  * @since 0.1.0
  */
 public record MembersConfig(Duration reapInterval, Duration reconnectTimeout, Duration tombstoneTimeout,
-		Duration recentIntentTimeout, Duration flapTimeout, boolean nameConflictResolution,
+		Duration recentIntentTimeout, boolean nameConflictResolution,
 		ReconnectTimeoutOverride reconnectTimeoutOverride) {
 
 	static final MembersConfig DEFAULT = new MembersConfig(Duration.ofSeconds(15), Duration.ofHours(24),
-			Duration.ofHours(24), Duration.ofMinutes(5), Duration.ofSeconds(60), true, ReconnectTimeoutOverride.NONE);
+			Duration.ofHours(24), Duration.ofMinutes(5), true, ReconnectTimeoutOverride.NONE);
 
 	/** Returns a copy with another {@link #reapInterval()}. */
 	public MembersConfig withReapInterval(Duration value) {
@@ -53,11 +51,6 @@ public record MembersConfig(Duration reapInterval, Duration reconnectTimeout, Du
 		return Records.with(this, "recentIntentTimeout", value);
 	}
 
-	/** Returns a copy with another {@link #flapTimeout()}. */
-	public MembersConfig withFlapTimeout(Duration value) {
-		return Records.with(this, "flapTimeout", value);
-	}
-
 	/** Returns a copy with another {@link #nameConflictResolution()}. */
 	public MembersConfig withNameConflictResolution(boolean value) {
 		return Records.with(this, "nameConflictResolution", value);
@@ -74,7 +67,6 @@ public record MembersConfig(Duration reapInterval, Duration reconnectTimeout, Du
 		SettingRules.positive("members.reconnect-timeout", this.reconnectTimeout);
 		SettingRules.positive("members.tombstone-timeout", this.tombstoneTimeout);
 		SettingRules.positive("MembersConfig.recentIntentTimeout", this.recentIntentTimeout);
-		SettingRules.notNegative("MembersConfig.flapTimeout", this.flapTimeout);
 	}
 
 }

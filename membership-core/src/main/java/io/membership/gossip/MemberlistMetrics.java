@@ -202,12 +202,6 @@ public interface MemberlistMetrics {
 	long broadcastQueueBytes();
 
 	/**
-	 * Returns the number of queued user broadcasts.
-	 * @return the queue depth
-	 */
-	int userBroadcastQueueDepth();
-
-	/**
 	 * Returns the metrics of the mailboxes of the application's listeners and delegates.
 	 * Underneath Serf's layer, these are the metrics of that layer.
 	 * @return the live metrics

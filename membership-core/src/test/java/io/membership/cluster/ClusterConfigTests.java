@@ -53,7 +53,6 @@ class ClusterConfigTests {
 				members("members.tombstone-timeout", (members) -> members.withTombstoneTimeout(NEGATIVE)),
 				members("MembersConfig.recentIntentTimeout",
 						(members) -> members.withRecentIntentTimeout(Duration.ZERO)),
-				members("MembersConfig.flapTimeout", (members) -> members.withFlapTimeout(NEGATIVE)),
 				queries("queries.size-limit", (queries) -> queries.withSizeLimit(0)),
 				queries("queries.stream-response-size-limit",
 						(queries) -> queries.withStreamResponseSizeLimit(20_000_000)),

@@ -233,7 +233,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void aMemberThatFailsAndIsBackAtOnceFlaps() {
+	void aMemberThatFailsAndRestartsImmediatelyIsAliveAgain() {
 		form(3);
 		InetSocketAddress address = node(2).address();
 		this.simulation.node(address).crash();
@@ -241,7 +241,6 @@ class MemberLifecycleTests extends ClusterScenario {
 		SimulatedMember back = startAt("n2", address, (config) -> config);
 		finish(back.join(node(0)));
 		expect(() -> node(0).statusOf("n2") == MemberStatus.ALIVE, 30);
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.FLAPS)).isEqualTo(1);
 	}
 
 	@Test

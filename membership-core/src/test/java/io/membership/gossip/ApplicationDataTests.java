@@ -67,7 +67,7 @@ class ApplicationDataTests {
 		}
 		assertThat(heard).hasSize(5 * 4);
 		assertThat(this.finished).containsExactlyInAnyOrder("m0", "m1", "m2", "m3", "m4");
-		assertThat(a.memberlist().metrics().userBroadcastQueueDepth()).isZero();
+		assertThat(a.memberlist().metrics().broadcastQueueDepth()).isZero();
 	}
 
 	@Test

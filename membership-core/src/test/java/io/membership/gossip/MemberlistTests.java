@@ -31,7 +31,6 @@ class MemberlistTests {
 		a.memberlist().broadcast(Broadcast.unique(new byte[200]));
 		this.cluster.advance(Duration.ofMillis(1));
 		MemberlistMetrics metrics = a.memberlist().metrics();
-		assertThat(metrics.userBroadcastQueueDepth()).isEqualTo(2);
 		assertThat(metrics.broadcastQueueDepth()).as("with the announcement of itself").isEqualTo(3);
 		assertThat(metrics.broadcastQueueBytes()).isGreaterThan(300);
 		a.faults().stickBlocking(Duration.ofSeconds(10));

@@ -108,8 +108,8 @@ public final class MemberlistFixture {
 		given(memberlist.healthScore()).willReturn(score);
 	}
 
-	public static void queues(Memberlist memberlist, int depth, long bytes, int userDepth) {
-		((GossipCounters) memberlist.metrics()).queues(depth, bytes, userDepth);
+	public static void queues(Memberlist memberlist, int depth, long bytes) {
+		((GossipCounters) memberlist.metrics()).queues(depth, bytes);
 	}
 
 	/** Counts everything that can be counted once. */

@@ -39,7 +39,7 @@ class ClusterEndpointTests {
 	@Test
 	void itShowsTheLocalMemberAllMembersByNameAndTheQueue() {
 		MemberlistFixture.healthScore(this.memberlist, 2);
-		MemberlistFixture.queues(this.memberlist, 5, 700, 3);
+		MemberlistFixture.queues(this.memberlist, 5, 700);
 		MemberlistFixture.countEverything(this.memberlist);
 		ClusterDescriptor cluster = this.endpoint.cluster(null, null, null);
 		assertThat(cluster.self()).isEqualTo(new ClusterDescriptor.Self("self", "10.0.0.1:7946", "alive", 2));

@@ -66,7 +66,7 @@ class ClusterHealthIndicatorTests {
 		Memberlist memberlist = memberlist(
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withAddresses(List.of("seed"))), this.self,
 				this.other);
-		MemberlistFixture.queues(memberlist, 4, 100, 1);
+		MemberlistFixture.queues(memberlist, 4, 100);
 		this.now.addAndGet(Duration.ofMillis(1500).toNanos());
 		Health health = health(memberlist);
 		assertThat(health.getStatus()).isEqualTo(Status.UP);

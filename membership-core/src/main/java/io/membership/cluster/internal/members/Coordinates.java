@@ -76,7 +76,6 @@ public final class Coordinates {
 		catch (WireException | IllegalArgumentException ex) {
 			logger.debug("Coordinate of {} rejected: {}", SafeText.of(member.name()), ex.getMessage());
 		}
-		this.metrics.increment(ClusterMetrics.Counter.COORDINATES_REJECTED);
 	}
 
 	private void tell() {

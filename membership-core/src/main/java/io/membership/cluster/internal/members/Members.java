@@ -12,7 +12,6 @@ import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.SafeText;
 import io.membership.cluster.AnnouncedTags;
-import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.gossip.Member;
 import io.membership.runtime.MemoryBudget;
@@ -99,11 +98,6 @@ public final class Members {
 			entry = withEarlyIntent(entry);
 		}
 		else {
-			boolean flapped = before.hasFailed() && this.context.now()
-					- before.status().goneNanos() < this.context.config().members().flapTimeout().toNanos();
-			if (flapped) {
-				this.context.metrics().increment(ClusterMetrics.Counter.FLAPS);
-			}
 			this.former.remove(member.name());
 		}
 		changed(entry, MemberChange.JOINED);

@@ -131,8 +131,7 @@ final class OutgoingQuery implements PendingQuery {
 		}
 		String from = response.from();
 		if (response.ack()) {
-			if (isNews(this.acks, from, ClusterMetrics.Counter.QUERY_ACKS,
-					ClusterMetrics.Counter.QUERY_DUPLICATE_ACKS)) {
+			if (addFirst(this.acks, from)) {
 				this.mailbox.put(() -> this.listener.acknowledged(from));
 			}
 		}
@@ -158,8 +157,10 @@ final class OutgoingQuery implements PendingQuery {
 		if (large && !this.answered.contains(from) && !reserve(from, payload.length)) {
 			return;
 		}
-		if (isNews(this.answered, from, ClusterMetrics.Counter.QUERY_RESPONSES,
-				ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES)) {
+		if (this.answered.contains(from)) {
+			this.metrics.increment(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES);
+		}
+		else if (addFirst(this.answered, from)) {
 			QueryAnswer answer = new QueryAnswer(from, payload);
 			this.answers.add(answer);
 			this.refusals.remove(from);
@@ -195,13 +196,8 @@ final class OutgoingQuery implements PendingQuery {
 		}
 	}
 
-	private boolean isNews(Set<String> known, String from, ClusterMetrics.Counter first,
-			ClusterMetrics.Counter repeated) {
-		if (known.contains(from)) {
-			this.metrics.increment(repeated);
-			return false;
-		}
-		this.metrics.increment(first);
+	/** Adds a member to a bounded set, and returns whether it is new there. */
+	private boolean addFirst(Set<String> known, String from) {
 		return known.size() < this.limit && known.add(from);
 	}
 

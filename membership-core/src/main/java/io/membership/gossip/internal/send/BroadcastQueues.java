@@ -260,11 +260,10 @@ public final class BroadcastQueues {
 	}
 
 	private void report() {
-		int userSize = userSize();
 		// a message with direct copies is in two queues, and either may drain first
 		this.metrics.queues(
-				Math.max(this.membership.size() + userSize, this.updateCopies.size() + this.messageCopies.size()),
-				Math.max(bytes(), this.updateCopies.bytes() + this.messageCopies.bytes()), userSize);
+				Math.max(this.membership.size() + userSize(), this.updateCopies.size() + this.messageCopies.size()),
+				Math.max(bytes(), this.updateCopies.bytes() + this.messageCopies.bytes()));
 		this.memory.add(this.membership.memory() + sum(TransmitLimitedQueue::memory) + this.updateCopies.memory()
 				+ this.messageCopies.memory() - this.memory.used());
 		long drops = sum(TransmitLimitedQueue::dropped);

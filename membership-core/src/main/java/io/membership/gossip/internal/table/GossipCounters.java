@@ -48,8 +48,6 @@ public final class GossipCounters implements MemberlistMetrics {
 
 	private volatile Backlog backlog = new Backlog();
 
-	private volatile int userQueueDepth;
-
 	private volatile long maxStallNanos;
 
 	private volatile long lastStallNanos;
@@ -136,11 +134,6 @@ public final class GossipCounters implements MemberlistMetrics {
 	@Override
 	public long broadcastQueueBytes() {
 		return this.queueBytes + this.backlog.bytes();
-	}
-
-	@Override
-	public int userBroadcastQueueDepth() {
-		return this.userQueueDepth;
 	}
 
 	@Override
@@ -244,10 +237,9 @@ public final class GossipCounters implements MemberlistMetrics {
 		return this.backlog;
 	}
 
-	public void queues(int depth, long bytes, int userDepth) {
+	public void queues(int depth, long bytes) {
 		this.queueDepth = depth;
 		this.queueBytes = bytes;
-		this.userQueueDepth = userDepth;
 	}
 
 	/** Called on every start of the member; counters are not reset. */

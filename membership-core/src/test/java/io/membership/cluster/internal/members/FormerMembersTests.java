@@ -4,12 +4,11 @@ import java.time.Duration;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.ClusterScenario;
 import io.membership.runtime.MemoryBudget;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,14 +39,13 @@ class FormerMembersTests extends ClusterScenario {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "10, 1", "70, 0" })
-	void aFailedMemberIsReconnectedAndAQuickReturnCountsAsAFlap(int seconds, int flaps) {
+	@ValueSource(ints = { 10, 70 })
+	void aFailedMemberIsReconnected(int seconds) {
 		form(2, (config) -> config, (config) -> config);
 		crashSecond();
 		run(seconds);
 		node(1).start();
 		expect(() -> node(0).statusOf("n1") == MemberStatus.ALIVE, 35);
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.FLAPS)).isEqualTo(flaps);
 		assertThat(node(0).cluster().memory().share(MemoryBudget.Use.FORMER_MEMBERS).used()).isZero();
 	}
 

@@ -7,7 +7,6 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
-import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.ClusterScenario;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryRequest;
@@ -173,7 +172,6 @@ class LargeAnswerTests extends ClusterScenario {
 		node(0).onQuery((query) -> sent.set(query.respond(new byte[size])));
 		assertThat(ask().answers()).hasSize(1);
 		assertThat(sent.get()).isCompleted();
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.QUERY_RESPONSES)).isOne();
 	}
 
 	@Test
