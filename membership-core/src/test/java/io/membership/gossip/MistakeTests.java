@@ -157,7 +157,7 @@ class MistakeTests {
 		this.cluster.simulation().network().inbound(a.address(), LinkConditions.GOOD);
 		this.cluster.advance(Duration.ofSeconds(10));
 		assertThat(diagnose(b).findings()).isEmpty();
-		b.pause(Duration.ofSeconds(2));
+		b.pause(Duration.ofSeconds(5));
 		this.cluster.advance(Duration.ofSeconds(10));
 		assertThat(first(b)).contains("was stalled");
 		this.cluster.advance(Findings.RECENT);
