@@ -59,6 +59,19 @@ class PlaintextWarningTests {
 	}
 
 	@Test
+	void theStartupMessageNamesTheCluster() throws IOException {
+		this.logger.setLevel(Level.INFO);
+		try {
+			warnings(InetAddress.getLoopbackAddress(), (config) -> config.withLabel("shop"));
+		}
+		finally {
+			this.logger.setLevel(null);
+		}
+		assertThat(this.log.list).map(ILoggingEvent::getFormattedMessage)
+			.anyMatch((line) -> line.matches("Cluster member a started at .* in cluster 'shop'"));
+	}
+
+	@Test
 	void simulatedMembersAreNotWarnedOf() {
 		Memberlists.cluster(1).form(3);
 		assertThat(this.log.list).noneMatch((event) -> event.getLevel() == Level.WARN);

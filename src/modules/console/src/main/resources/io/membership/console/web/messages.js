@@ -11,7 +11,7 @@ export const serf = true;
 const QUERY_MILLIS = 70000;
 const SHOWN = 30;
 
-const written = {query: {name: '', payload: '', tags: '', timeout: '5'}, event: {name: '', payload: ''}};
+const written = {query: {name: '', payload: '', tags: '', timeout: '2'}, event: {name: '', payload: ''}};
 let parts = null;
 let question = null;
 

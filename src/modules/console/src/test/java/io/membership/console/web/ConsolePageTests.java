@@ -158,6 +158,22 @@ class ConsolePageTests {
 	}
 
 	@Test
+	void theAnswersToAQueryAreShown() {
+		this.stub.showMembers(2);
+		try (BrowserTab page = browser.open(this.stub.address() + "#messages", 1280, 900, "light")) {
+			page.await("document.querySelector('[placeholder=load]') !== null");
+			page.evaluate("const name = document.querySelector('[placeholder=load]'); name.focus();"
+					+ " name.value = 'load'; name.dispatchEvent(new Event('input'))");
+			page.press("Enter");
+			page.await("document.querySelector('#dialog').open");
+			page.press("Enter");
+			page.await("document.querySelector('main').textContent.includes('1 answered, 2 received it')");
+			assertThat(page.evaluate("document.querySelector('.answers').textContent").asString())
+				.isEqualTo("shop-10.4shop-2received it and did not answer");
+		}
+	}
+
+	@Test
 	void theEnterKeyConfirmsAnOperationUnlessItIsDangerous() {
 		this.stub.showMembers(3);
 		try (BrowserTab page = browser.open(this.stub.address() + "#messages", 1280, 900, "light")) {

@@ -33,6 +33,8 @@ import io.membership.spring.actuate.ClusterDescriptor;
 import io.membership.spring.actuate.ClusterDescriptor.BroadcastQueue;
 import io.membership.spring.actuate.ClusterDescriptor.Counts;
 import io.membership.spring.actuate.ClusterDescriptor.Self;
+import io.membership.spring.actuate.ClusterEndpointWebExtension.Answer;
+import io.membership.spring.actuate.ClusterEndpointWebExtension.Answered;
 import io.membership.spring.actuate.ClusterKeysEndpoint.Key;
 import io.membership.spring.actuate.ClusterKeysEndpoint.Keys;
 import io.membership.spring.actuate.MemberDescriptor;
@@ -148,7 +150,8 @@ final class ConsoleStub implements AutoCloseable {
 		if (!exchange.getRequestMethod().equals("GET")) {
 			this.changes.add(exchange.getRequestMethod() + " " + path + " " + exchange.getRequestURI().getQuery() + " "
 					+ new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-			send(exchange, ConsoleFile.of("application/json", "no-store", "{}".getBytes(StandardCharsets.UTF_8)));
+			send(exchange, ConsoleFile.of("application/json", "no-store",
+					JsonMapper.shared().writeValueAsBytes(answer(path))));
 		}
 		else if (path.equals("clusterconsole/")) {
 			send(exchange, this.files.page(null));
@@ -200,6 +203,8 @@ final class ConsoleStub implements AutoCloseable {
 					"condition": {"clock": "2026-12-01T10:00:00Z", "healthScore": 0, "stalls": 0},
 					"fingerprints": {"keys": ["5f3a9c01"], "clusterName": null}}
 					""");
+			case "cluster/queries" ->
+				new Answered(List.of(SELF, "shop-2"), List.of(new Answer(SELF, "0.4", "text")), Map.of());
 			case "clusterleadership" -> leadership(all);
 			default -> Map.of();
 		};
