@@ -154,7 +154,7 @@ final class MixedReturnScenario implements AutoCloseable {
 	}
 
 	private void received(ClusterEvent event) {
-		if (event instanceof ClusterEvent.MembersChanged change && !change.type().isSuspicion()) {
+		if (event instanceof ClusterEvent.MembersChanged change && !change.statusOnly()) {
 			change.members()
 				.stream()
 				.filter((member) -> member.name().equals(GUEST))
