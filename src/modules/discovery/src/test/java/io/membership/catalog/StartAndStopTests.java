@@ -91,6 +91,7 @@ class StartAndStopTests {
 		form(3);
 		Node leaving = this.cluster.node(2);
 		this.cluster.world.await(leaving.cluster.announceLeave());
+		this.cluster.world.advance(Duration.ofMillis(10));
 		assertThat(this.cluster.node(0).passing("stock")).containsExactly("n0", "n1");
 
 		Node late = this.cluster.start("late");
@@ -152,6 +153,7 @@ class StartAndStopTests {
 	private void form(int members) {
 		this.cluster.form(members);
 		this.cluster.nodes.forEach((node) -> node.register("stock", 8080));
+		this.cluster.expect(() -> this.cluster.node(0).passing("stock").size() == members, 30);
 		this.cluster.expect(this.cluster::agreed, 30);
 	}
 
