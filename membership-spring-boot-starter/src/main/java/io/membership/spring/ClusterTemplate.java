@@ -349,7 +349,7 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	 * it.
 	 */
 	private static <T extends @Nullable Object> CompletableFuture<T> throwIfRefused(CompletableFuture<T> sent) {
-		if (sent != null && sent.isCompletedExceptionally()) {
+		if (sent.isCompletedExceptionally()) {
 			await(sent);
 		}
 		return sent;

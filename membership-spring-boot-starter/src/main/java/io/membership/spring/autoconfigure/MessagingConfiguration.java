@@ -1,7 +1,5 @@
 package io.membership.spring.autoconfigure;
 
-import java.util.Objects;
-
 import io.membership.cluster.Cluster;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.JacksonPayloadCodec;
@@ -37,10 +35,10 @@ class MessagingConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterTemplate membershipClusterTemplate(ClusterRuntime runtime, ObjectProvider<Cluster> cluster,
-			Payloads payloads, ObjectProvider<MessageObserver> observer) {
-		return new ClusterTemplate(Objects.requireNonNullElse(cluster.getIfUnique(), runtime.node().membership()),
-				payloads, observer.getIfAvailable(() -> MessageObserver.NONE));
+	ClusterTemplate membershipClusterTemplate(ClusterRuntime runtime, Payloads payloads,
+			ObjectProvider<MessageObserver> observer) {
+		return new ClusterTemplate(runtime.node().membership(), payloads,
+				observer.getIfAvailable(() -> MessageObserver.NONE));
 	}
 
 	/**

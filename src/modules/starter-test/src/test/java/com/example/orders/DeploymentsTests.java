@@ -1,30 +1,37 @@
 package com.example.orders;
 
-import java.nio.charset.StandardCharsets;
-
-import io.membership.cluster.Cluster;
 import io.membership.spring.ClusterTemplate;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.annotation.Import;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 
 import static org.mockito.Mockito.verify;
 
 @SpringBootTest
+@Import(DeploymentsTests.Deployments.class)
 class DeploymentsTests {
 
 	@MockitoBean
-	private Cluster cluster;
+	private ClusterTemplate cluster;
 
 	@Autowired
-	private ClusterTemplate template;
+	private Deployments deployments;
 
 	@Test
 	void aDeploymentIsAnnounced() {
-		this.template.publish("deploy", "1.2");
-		verify(this.cluster).publish("deploy", "1.2".getBytes(StandardCharsets.UTF_8), false);
+		this.deployments.complete("1.2");
+		verify(this.cluster).publish("deploy", "1.2");
+	}
+
+	record Deployments(ClusterTemplate cluster) {
+
+		void complete(String version) {
+			this.cluster.publish("deploy", version);
+		}
+
 	}
 
 }

@@ -1,7 +1,6 @@
 package io.membership.test;
 
 import java.lang.reflect.Modifier;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -45,7 +44,6 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mockingDetails;
-import static org.mockito.Mockito.verify;
 
 /** A test can replace what the application injects, and the starter runs as always. */
 class MockedBeansTests {
@@ -116,9 +114,8 @@ class MockedBeansTests {
 		private Memberlist memberlist;
 
 		@Test
-		void receivesWhatTheApplicationSends() {
-			this.template.publish("deploy", "now");
-			verify(this.cluster).publish("deploy", "now".getBytes(StandardCharsets.UTF_8), false);
+		void isNotBehindTheTemplate() {
+			assertThat(this.template.members()).hasSize(1);
 		}
 
 		@Test
