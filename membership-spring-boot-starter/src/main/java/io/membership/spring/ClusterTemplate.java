@@ -29,6 +29,8 @@ import io.membership.spring.observation.MessageObserver;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.util.Assert;
 
 /**
  * The application's view of its cluster: finds the other instances, called
@@ -160,7 +162,12 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	public CompletableFuture<@Nullable Void> publish(String name, @Nullable Object payload) {
 		byte[] encoded = this.payloads.encode(payload);
 		Cluster cluster = cluster();
-		return throwIfRefused(this.observer.publish(name, (span) -> cluster.publish(name, encoded, false, span)));
+		CompletableFuture<@Nullable Void> sent = this.observer.publish(name, (span) -> cluster.publish(name, encoded, false, span));
+// whether a full queue is known by now depends on timing, so that error stays in the future
+if (sent.handle((nothing, failure) -> failure != null && NestedExceptionUtils.getMostSpecificCause(failure) instanceof IllegalArgumentException).getNow(false)) {
+await(sent);
+}
+return sent;
 	}
 
 	/**
@@ -329,7 +336,10 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 		Cluster cluster = cluster();
 		PendingQuery pending = this.observer.query(request.name(),
 				(span) -> cluster.query(request.withTraceParent(span), listener));
-		throwIfRefused(pending.sent());
+		// callers often ignore a future, so an error that is known now must not be left in it
+if (pending.sent().isCompletedExceptionally()) {
+await(pending.sent());
+}
 		return pending;
 	}
 
@@ -339,20 +349,10 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	}
 
 	private Cluster cluster() {
+Assert.state(this.node.memberlist().isRunning(), "The member is not running. Send messages after the application context has started");
 		return this.node.cluster()
 			.orElseThrow(() -> new IllegalStateException(
 					"Tags and messages require Serf's protocol. Remove membership.protocol=memberlist, or use the Memberlist bean"));
-	}
-
-	/**
-	 * Callers often ignore a future, so an error that is known now must not be left in
-	 * it.
-	 */
-	private static <T extends @Nullable Object> CompletableFuture<T> throwIfRefused(CompletableFuture<T> sent) {
-		if (sent.isCompletedExceptionally()) {
-			await(sent);
-		}
-		return sent;
 	}
 
 	private static <T extends @Nullable Object> T await(CompletableFuture<T> future) {
