@@ -58,7 +58,7 @@ class GossipTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0, 21000", "100000, 100000", "400000, 400000" })
+	@CsvSource({ "0, 18000", "100000, 100000", "400000, 400000" })
 	void aDeepQueueDrainsAtTheBandwidthAndThenTheMemberIsCalm(long bandwidth, long bytesPerSecond) {
 		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withGossip((gossip) -> gossip.withBandwidth(bandwidth))

@@ -162,12 +162,17 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	public CompletableFuture<@Nullable Void> publish(String name, @Nullable Object payload) {
 		byte[] encoded = this.payloads.encode(payload);
 		Cluster cluster = cluster();
-		CompletableFuture<@Nullable Void> sent = this.observer.publish(name, (span) -> cluster.publish(name, encoded, false, span));
-// whether a full queue is known by now depends on timing, so that error stays in the future
-if (sent.handle((nothing, failure) -> failure != null && NestedExceptionUtils.getMostSpecificCause(failure) instanceof IllegalArgumentException).getNow(false)) {
-await(sent);
-}
-return sent;
+		CompletableFuture<@Nullable Void> sent = this.observer.publish(name,
+				(span) -> cluster.publish(name, encoded, false, span));
+		// whether a full queue is known by now depends on timing, so that error stays in
+		// the future
+		if (sent
+			.handle((nothing, failure) -> failure != null
+					&& NestedExceptionUtils.getMostSpecificCause(failure) instanceof IllegalArgumentException)
+			.getNow(false)) {
+			await(sent);
+		}
+		return sent;
 	}
 
 	/**
@@ -336,10 +341,11 @@ return sent;
 		Cluster cluster = cluster();
 		PendingQuery pending = this.observer.query(request.name(),
 				(span) -> cluster.query(request.withTraceParent(span), listener));
-		// callers often ignore a future, so an error that is known now must not be left in it
-if (pending.sent().isCompletedExceptionally()) {
-await(pending.sent());
-}
+		// callers often ignore a future, so an error that is known now must not be left
+		// in it
+		if (pending.sent().isCompletedExceptionally()) {
+			await(pending.sent());
+		}
 		return pending;
 	}
 
@@ -349,7 +355,8 @@ await(pending.sent());
 	}
 
 	private Cluster cluster() {
-Assert.state(this.node.memberlist().isRunning(), "The member is not running. Send messages after the application context has started");
+		Assert.state(this.node.memberlist().isRunning(),
+				"The member is not running. Send messages after the application context has started");
 		return this.node.cluster()
 			.orElseThrow(() -> new IllegalStateException(
 					"Tags and messages require Serf's protocol. Remove membership.protocol=memberlist, or use the Memberlist bean"));

@@ -2,6 +2,7 @@ package io.membership.spring.actuate;
 
 import java.util.List;
 
+import io.membership.Internal;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.Memberlist;
 import io.membership.spring.LocalNode;
@@ -28,6 +29,7 @@ public final class ClusterDiagnosisEndpoint implements AopInfrastructureBean {
 	 * Creates the endpoint.
 	 * @param node the local member
 	 */
+	@Internal
 	public ClusterDiagnosisEndpoint(LocalNode node) {
 		this.node = node;
 	}

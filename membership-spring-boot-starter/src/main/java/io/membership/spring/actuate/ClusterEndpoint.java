@@ -9,6 +9,7 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 import io.membership.ClusterMember;
+import io.membership.Internal;
 import io.membership.MemberStatus;
 import io.membership.spring.LocalNode;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,7 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 	 * @param sanitizer hides values of tags
 	 * @param contributors add sections to the response
 	 */
+	@Internal
 	public ClusterEndpoint(LocalNode node, TagSanitizer sanitizer, List<ClusterEndpointContributor> contributors) {
 		this.node = node;
 		this.sanitizer = sanitizer;

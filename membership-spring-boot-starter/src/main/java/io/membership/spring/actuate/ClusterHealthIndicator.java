@@ -3,6 +3,7 @@ package io.membership.spring.actuate;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
+import io.membership.Internal;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterMetrics.Counter;
@@ -46,6 +47,7 @@ public final class ClusterHealthIndicator extends AbstractHealthIndicator implem
 	 * Creates the indicator.
 	 * @param node the local member
 	 */
+	@Internal
 	public ClusterHealthIndicator(LocalNode node) {
 		this(node, System::nanoTime);
 	}

@@ -3,6 +3,7 @@ package io.membership.spring.actuate;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
+import io.membership.Internal;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.spring.LocalNode;
@@ -24,6 +25,7 @@ public final class ClusterInfoContributor implements InfoContributor, AopInfrast
 	 * Creates the contributor.
 	 * @param node the local member
 	 */
+	@Internal
 	public ClusterInfoContributor(LocalNode node) {
 		this.node = node;
 	}

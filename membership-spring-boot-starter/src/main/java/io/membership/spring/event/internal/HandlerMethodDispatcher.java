@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.membership.SafeText;
@@ -14,6 +13,7 @@ import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ReceivedQuery;
+import io.membership.runtime.Futures;
 import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.Payloads;
@@ -49,7 +49,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	private final MessageObserver observer;
 
 	/**
-	 * The queries that are being handled; each completes with its reply or its deadline.
+	 * The queries that are being handled; each completes with its reply.
 	 */
 	private final Map<ReceivedQuery, CompletableFuture<?>> running = new ConcurrentHashMap<>();
 
@@ -100,7 +100,10 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	 * @return completes when each has been answered or has reached its deadline
 	 */
 	public CompletableFuture<?> drain() {
-		return CompletableFuture.allOf(this.running.values().toArray(CompletableFuture<?>[]::new));
+		return CompletableFuture.allOf(this.running.entrySet()
+			.stream()
+			.map((each) -> Futures.within(each.getValue(), each.getKey().remaining()).exceptionally((late) -> null))
+			.toArray(CompletableFuture<?>[]::new));
 	}
 
 	private void userEvent(MessageHandlers methods, Cluster cluster, ClusterEvent event) {
@@ -117,9 +120,10 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		ReceivedQuery query = ((ClusterEvent.Query) event).query();
 		methods.onQuery().stream().filter((method) -> method.takes(query.name())).findFirst().ifPresent((method) -> {
 			CompletableFuture<Boolean> done = new CompletableFuture<>();
+			// the result of an asynchronous method may never complete
+			this.running.keySet().removeIf((earlier) -> earlier.remaining().isZero());
 			this.running.put(query, done);
-			done.completeOnTimeout(false, query.remaining().toNanos(), TimeUnit.NANOSECONDS)
-				.thenRun(() -> this.running.remove(query));
+			done.thenRun(() -> this.running.remove(query));
 			onQueryThread(() -> scope
 				.run(() -> call(method, cluster, query).whenComplete((nothing, failure) -> done.complete(true))));
 		});

@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
 import org.springframework.boot.cache.metrics.CacheMetricsRegistrar;
 import org.springframework.cache.Cache;
@@ -18,7 +19,7 @@ import org.springframework.cache.Cache;
  * by the class of a cache, which the decorator hides.
  */
 @Internal
-public final class ListedCacheMeterBinderProvider implements CacheMeterBinderProvider<Cache> {
+public final class ListedCacheMeterBinderProvider implements CacheMeterBinderProvider<Cache>, AopInfrastructureBean {
 
 	private final Supplier<List<CacheMeterBinderProvider<?>>> providers;
 

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
+import io.membership.Internal;
 import io.membership.spring.LocalNode;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -41,6 +42,7 @@ public final class ClusterConsoleEndpoint implements AopInfrastructureBean {
 	 * @param node the local member
 	 * @param endpoints supplies all endpoints, after they have been created
 	 */
+	@Internal
 	public ClusterConsoleEndpoint(LocalNode node, Supplier<WebEndpointsSupplier> endpoints) {
 		this.node = node;
 		this.endpoints = endpoints;

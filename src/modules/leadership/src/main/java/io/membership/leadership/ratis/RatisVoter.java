@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 import io.membership.leadership.consensus.ConsensusVoter;
+import io.membership.runtime.Futures;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -95,7 +95,8 @@ final class RatisVoter implements ConsensusVoter {
 	/** Ratis reports a removal only after it has stopped the group, which takes time. */
 	@Override
 	public boolean wasRemoved() {
-		return this.removed.copy().completeOnTimeout(false, REMOVAL_REPORT_SECONDS, TimeUnit.SECONDS).join();
+		Futures.await(this.removed, Duration.ofSeconds(REMOVAL_REPORT_SECONDS));
+		return this.removed.getNow(false);
 	}
 
 	private static void check(RaftClientReply reply) throws IOException {
