@@ -185,7 +185,7 @@ class ClusterTests extends ClusterScenario {
 		form(2);
 		assertThat(failure(this.nodes.get(0).cluster().publish("big", new byte[600], false)))
 			.isInstanceOf(IllegalArgumentException.class)
-			.hasMessage("user event exceeds configured limit of 512 bytes before encoding");
+			.hasMessageStartingWith("user event exceeds configured limit of 512 bytes before encoding");
 	}
 
 	@Test

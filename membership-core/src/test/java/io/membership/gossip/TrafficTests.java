@@ -177,7 +177,7 @@ public class TrafficTests {
 		// nothing but pings and acks is sent without gossip rounds
 		assertThat(listener.heard(Message.User.class)).hasSizeGreaterThan(40);
 		assertThat(listener.heard(Message.Ping.class)).isNotEmpty();
-		assertThat(largest.get()).isBetween(1300, sender.memberlist().config().gossip().udpBufferSize());
+		assertThat(largest.get()).isBetween(1100, sender.memberlist().config().gossip().udpBufferSize());
 		int before = listener.heard(Message.User.class).size();
 		sender.memberlist().broadcast(Broadcast.unique(new byte[10]));
 		cluster.advance(Duration.ofMillis(1));

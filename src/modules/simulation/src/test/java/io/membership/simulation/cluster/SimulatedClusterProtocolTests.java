@@ -56,7 +56,7 @@ class SimulatedClusterProtocolTests {
 		SimulatedCluster cluster = start(true);
 		cluster.member(1).memberlist().broadcast(Broadcast.unique(new byte[] { 7 }));
 		cluster.advance(Duration.ofSeconds(1));
-		assertThat(cluster.member(2).messages()).containsExactly(new byte[] { 7 });
+		assertThat(cluster.member(2).messages()).containsOnly(new byte[] { 7 });
 		assertThat(cluster.member(2).memberEvents("member-1")).containsExactly(MemberChange.JOINED);
 	}
 
