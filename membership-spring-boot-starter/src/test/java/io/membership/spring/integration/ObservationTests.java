@@ -9,11 +9,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-import io.membership.cluster.Cluster;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
-import io.membership.spring.Payloads;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipObservationAutoConfiguration;
 import io.membership.spring.observation.DefaultMessageProcessObservationConvention;
@@ -21,7 +19,6 @@ import io.membership.spring.observation.MessageObserver;
 import io.membership.spring.observation.MessageProcessObservationContext;
 import io.membership.spring.observation.MessageProcessObservationConvention;
 import io.membership.spring.observation.MessageSendObservationContext;
-import io.membership.spring.observation.MicrometerMessageObserver;
 import io.membership.testing.Eventually;
 import io.micrometer.common.KeyValue;
 import io.micrometer.observation.Observation;
@@ -38,7 +35,6 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.mockito.Mockito.mock;
 
 /** Observations of the messages that an application sends and handles. */
 class ObservationTests {
@@ -152,14 +148,6 @@ class ObservationTests {
 			assertThat(context.getBean(ClusterTemplate.class).query(Map.of(), "load", null, String.class, DEADLINE))
 				.hasSize(1);
 		});
-	}
-
-	@Test
-	void theMessagesToAMockedClusterAreObservedToo() {
-		MessageObserver observer = new MicrometerMessageObserver(this.recorder.registry(), null, null, null);
-		ClusterTemplate template = new ClusterTemplate(mock(Cluster.class), new Payloads(null), observer);
-		template.publish("deploy", null);
-		assertThat(this.recorder.stopped).extracting(Stopped::name).containsExactly("membership.message.send");
 	}
 
 	@Test

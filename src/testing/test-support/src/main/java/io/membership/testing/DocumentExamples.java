@@ -28,7 +28,7 @@ public final class DocumentExamples {
 	private static final Pattern CLASS = Pattern.compile("(?m)^(?:public )?class (\\w+)");
 
 	private static final Pattern OPTIONAL_MODULE = Pattern
-		.compile("import io\\.membership\\.(agent|bus|catalog|console|discovery|jobs)\\.");
+		.compile("import io\\.membership\\.(agent|bus|channel|catalog|console|discovery|jobs)\\.");
 
 	private DocumentExamples() {
 	}
