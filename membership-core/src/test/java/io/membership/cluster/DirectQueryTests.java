@@ -64,6 +64,19 @@ class DirectQueryTests extends ClusterScenario {
 	}
 
 	@Test
+	void concurrentLargeQueriesWaitInsteadOfExceedingTheConnectionLimitOfTheMember() {
+		formEchoes(2);
+		List<PendingQuery> concurrent = IntStream.range(0, 300).mapToObj((i) -> ask("n1", new byte[2000 + i])).toList();
+		concurrent.get(100).cancel();
+		for (int i = 0; i < concurrent.size(); i++) {
+			if (i != 100) {
+				assertThat(answer(concurrent.get(i))).hasSize(2000 + i);
+			}
+		}
+		assertThat(queries(node(1))).hasSize(299);
+	}
+
+	@Test
 	void aMemberCanAskItself() {
 		formEchoes(1);
 		assertThat(answer(ask("n0", new byte[5000]))).hasSize(5000);

@@ -320,7 +320,7 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 		}
 		return (failure != null) ? new QueryException(subject + ": the request could not be sent", failure)
 				: new QueryTimeoutException(subject + " within " + request.timeout()
-						+ ". Check that it has an @OnQuery method of that name");
+						+ ". Its @OnQuery method is slow or missing, or the network is congested");
 	}
 
 	private PendingQuery collect(Map<String, String> tags, String name, @Nullable Object payload, Duration timeout,

@@ -64,7 +64,7 @@ public final class MemberlistFixture {
 		given(runtime.wallClock()).willReturn(Instant.EPOCH);
 		given(memberlist.runtime()).willReturn(runtime);
 		given(memberlist.config()).willReturn(config);
-given(memberlist.name()).willReturn(config.name());
+		given(memberlist.name()).willReturn(config.name());
 		given(memberlist.keyring()).willReturn(config.encryption().keyring());
 		given(memberlist.isEncrypted()).willReturn(config.isEncrypted());
 		given(memberlist.metrics()).willReturn(metrics);

@@ -75,6 +75,9 @@ final class OutgoingQuery implements PendingQuery {
 
 	private boolean closed;
 
+	private Runnable onClosed = () -> {
+	};
+
 	private long time;
 
 	private long id;
@@ -116,6 +119,11 @@ final class OutgoingQuery implements PendingQuery {
 		this.time = lamportTime;
 		this.id = number;
 		this.limit = 2 * members + SLACK;
+	}
+
+	/** Sets the action that runs on the event loop when the query ends. */
+	void whenClosed(Runnable action) {
+		this.onClosed = action;
 	}
 
 	/** Called when the send queue has accepted the query. */
@@ -205,6 +213,7 @@ final class OutgoingQuery implements PendingQuery {
 	void refuse(Throwable why) {
 		if (!this.closed) {
 			this.closed = true;
+			this.onClosed.run();
 			this.mailbox.put(this.listener::closed);
 			this.calls.release(this.sent);
 			this.calls.release(this.result);
@@ -219,6 +228,7 @@ final class OutgoingQuery implements PendingQuery {
 	void close() {
 		if (!this.closed) {
 			this.closed = true;
+			this.onClosed.run();
 			this.memory.add(-this.reserved);
 			QueryResult all = new QueryResult(List.copyOf(this.acks), this.answers, this.refusals);
 			this.mailbox.put(this.listener::closed);

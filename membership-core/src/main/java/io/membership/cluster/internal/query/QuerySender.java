@@ -2,8 +2,11 @@ package io.membership.cluster.internal.query;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 
@@ -59,6 +62,11 @@ public final class QuerySender {
 	private final LoopCalls calls;
 
 	private final Executor listeners;
+
+	/**
+	 * The open queries that need a stream, by member. Only the first few have been sent.
+	 */
+	private final Map<String, List<Runnable>> onStreams = new HashMap<>();
 
 	public QuerySender(ClusterContext context, Clocks clocks, Memberlist memberlist, Members members,
 			Broadcasts broadcasts, PendingQueries pending, QueryReceiver receiver, LoopCalls calls,
@@ -173,15 +181,41 @@ public final class QuerySender {
 		else {
 			Duration delay = this.context.config().memberlist().gossip().interval().dividedBy(REPEAT_DIVISOR);
 			if (message.isOnStream()) {
-				sendOnStream(query, encoded);
+				queueForStream(query, encoded);
 			}
 			repeat(id, message.isOnStream() ? null : encoded, delay);
 		}
 	}
 
+	/**
+	 * A member refuses connections beyond its limit for one address, and the sender
+	 * cannot notice that. So queries use a third of it, and answers to that member
+	 * another third.
+	 */
+	private void queueForStream(OutgoingQuery query, byte[] encoded) {
+		int limit = Math.max(1, this.context.config().memberlist().transport().maxInboundStreamsPerAddress() / 3);
+		String member = query.request().nodes().get(0);
+		List<Runnable> open = this.onStreams.computeIfAbsent(member, (name) -> new ArrayList<>());
+		Runnable send = () -> sendOnStream(query, encoded);
+		open.add(send);
+		query.whenClosed(() -> {
+			int index = open.indexOf(send);
+			open.remove(index);
+			if (open.isEmpty()) {
+				this.onStreams.remove(member);
+			}
+			else if (index < limit && open.size() >= limit) {
+				this.context.runtime().execute(open.get(limit - 1));
+			}
+		});
+		if (open.size() <= limit) {
+			send.run();
+		}
+	}
+
 	private void sendOnStream(OutgoingQuery query, byte[] encoded) {
 		Member target = target(query);
-		if (target != null) {
+		if (target != null && this.pending.get(query.id()) != null) {
 			this.memberlist.sendReliable(target, encoded).whenComplete((sent, failure) -> {
 				if (failure != null) {
 					query.refuse(failure);

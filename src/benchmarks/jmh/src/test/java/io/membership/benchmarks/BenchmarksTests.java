@@ -76,7 +76,7 @@ class BenchmarksTests {
 		Files.write(file, this.printed.toByteArray());
 		this.printed.reset();
 		GrowthPlot.print(List.of(file.toString()), this.out);
-		assertThat(this.printed.toString(StandardCharsets.UTF_8)).contains("Event: packets per delivery", "</svg>");
+		assertThat(this.printed.toString(StandardCharsets.UTF_8)).contains("Update: packets per delivery", "</svg>");
 	}
 
 	@Test

@@ -234,7 +234,11 @@ public final class TestCluster implements SmartLifecycle {
 		}
 		boolean gone = latest instanceof MemberFailedEvent || latest instanceof MemberLeftEvent
 				|| latest instanceof MemberReapedEvent;
-		return gone != member.isPresent();
+		// after a quick restart, the events about the previous run may be the latest ones
+		TestMember actual = member(member.name());
+		boolean stale = member.isPresent() && actual.isRunning()
+				&& latest.getMember().since().toEpochMilli() < actual.cluster().runId();
+		return gone != member.isPresent() && !stale;
 	}
 
 	private Stream<TestMember> running() {

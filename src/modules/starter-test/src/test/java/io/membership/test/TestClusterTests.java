@@ -71,7 +71,6 @@ class TestClusterTests {
 	@Order(1)
 	void aTestMayLeaveAMemberDown() {
 		this.cluster.member("member-1").crash();
-		this.cluster.awaitAgreement();
 	}
 
 	@Test
@@ -79,7 +78,9 @@ class TestClusterTests {
 	void theNextTestBeginsWithAllMembersAndAnEmptyRecord() {
 		assertThat(this.cluster.members()).allMatch(TestMember::isRunning);
 		assertThat(this.application.members()).hasSize(3).allMatch((member) -> member.isPresent());
-		assertThat(this.events.all()).isEmpty();
+		this.cluster.member("member-1").sendEvent("first", "");
+		assertThat(this.events).containsUserEvent("first");
+		assertThat(this.events.texts()).containsExactly("event first");
 	}
 
 	@Test

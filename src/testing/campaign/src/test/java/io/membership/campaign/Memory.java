@@ -13,12 +13,12 @@ final class Memory implements Checker {
 	/** Memory of all that a member has to remember of the others, so that it is tight. */
 	static final long BUDGET = 4 << 20;
 
-/**
- * The minimum send buffers of two topics with one more segment each, and one largest
- * message with the overhead of its segments: a buffer completes a message that it has
- * begun, and retains it for a failed member.
- */
-private static final long SEND_BUFFERS = 2 * (128 + 2) * 1024 + Topic.MAX_MESSAGE_BYTES * 5L / 4;
+	/**
+	 * The minimum send buffers of two topics with one more segment each, and one largest
+	 * message with the overhead of its segments: a buffer completes a message that it has
+	 * begun, and retains it for a failed member.
+	 */
+	private static final long SEND_BUFFERS = 2 * (128 + 2) * 1024 + Topic.MAX_MESSAGE_BYTES * 5L / 4;
 
 	private final Swarm swarm;
 

@@ -47,6 +47,7 @@ public final class Topics {
 	/** The incoming streams of each run, least recently used first. */
 	private final Map<Long, Map<StreamId, ReceiveStream>> incoming = new LinkedHashMap<>();
 
+	/** Creates the topics of one run of a member. */
 	public Topics(String name, long run, NodeRuntime runtime, TopicNetwork network, MemoryBudget memory,
 			TopicMetrics metrics) {
 		this.run = run;

@@ -19,8 +19,7 @@ export function consoleOf(member) {
 
 /** Returns whether messages were lost in the last minutes. The counters are totals, which never recover. */
 export function losesMessages() {
-  return Date.now() - store.lossAt < RECENT_MILLIS
-    || store.events.some((event) => event.kind === 'messages-lost' && Date.now() - Date.parse(event.time) < RECENT_MILLIS);
+  return Date.now() - store.lossAt < RECENT_MILLIS;
 }
 
 function named(members, one, many) {

@@ -12,7 +12,7 @@ export const needs = ['cluster'];
 
 const ROWS = 8;
 const CHANGES = 6;
-const REPETITIVE = ['stalled', 'updated', 'messages-lost', 'suspected', 'recovered'];
+const REPETITIVE = ['stalled', 'updated', 'suspected', 'recovered'];
 
 let parts = null;
 

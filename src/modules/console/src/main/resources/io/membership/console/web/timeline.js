@@ -21,7 +21,6 @@ const KINDS = {
   query: ['info', 'messages', 'was asked'],
   key: ['info', 'cluster', 'uses another key'],
   stalled: ['suspect', 'cluster', 'was stalled'],
-  'messages-lost': ['failed', 'messages', 'sent messages that did not arrive'],
   conflict: ['failed', 'cluster', 'is a name that two nodes use'],
   quorum: ['alive', 'cluster', 'The quorum is present'],
   'quorum-lost': ['failed', 'cluster', 'The quorum is lost'],

@@ -116,7 +116,8 @@ class AgreementCheckTests {
 	}
 
 	private QueryResult tamper(QueryResult result) {
-		return new QueryResult(this.acks ? result.acks() : List.of(),
+		// the answers can end the query before all acks have arrived
+		return new QueryResult(this.acks ? result.answers().stream().map(QueryAnswer::from).toList() : List.of(),
 				result.answers()
 					.stream()
 					.map((answer) -> (this.answerOfOther != null && answer.from().equals(this.other.name()))

@@ -72,7 +72,8 @@ class WebTests {
 			assertThat(page.headers().firstValue("Content-Security-Policy").orElse("")).contains("script-src 'self'");
 			assertThat(send(request(application, "clusterconsole/console.js")).statusCode()).isEqualTo(200);
 			assertThat(publish(application).statusCode()).isEqualTo(200);
-			HttpRequest stream = request(application, "clusterconsole/events").header("Accept", "text/event-stream").build();
+			HttpRequest stream = request(application, "clusterconsole/events").header("Accept", "text/event-stream")
+				.build();
 			try (Stream<String> lines = HTTP.send(stream, HttpResponse.BodyHandlers.ofLines()).body()) {
 				assertThat(lines.anyMatch((line) -> line.contains("\"name\":\"deploy\""))).isTrue();
 			}
