@@ -5,6 +5,7 @@
 		</encoder>
 	</appender>
 	<logger name="io.membership" level="${membership.test.log:-WARN}"/>
+	<logger name="io.membership.discovery" level="INFO"/>
 	<root level="WARN">
 		<appender-ref ref="CONSOLE"/>
 	</root>

@@ -13,6 +13,7 @@ import io.membership.SafeText;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.EventsConfig;
+import io.membership.cluster.MessageTooLargeException;
 import io.membership.cluster.TraceParent;
 import io.membership.cluster.internal.base.Broadcasts;
 import io.membership.cluster.internal.base.Clocks;
@@ -131,29 +132,31 @@ public final class UserEvents {
 		byte[] encoded = encoded(event);
 		int limit = this.context.config().events().sizeLimit();
 		if (encoded.length > limit) {
-			throw new IllegalArgumentException("encoded user event exceeds configured limit of " + limit
-					+ " bytes after encoding" + advice(event.name(), encoded.length));
+			throw new MessageTooLargeException(
+					"encoded user event exceeds configured limit of " + limit + " bytes after encoding",
+					advice(event.name(), encoded.length));
 		}
 		this.broadcasts.events().requireRoom(encoded, this.context.config().memberlist().gossip().udpBufferSize());
 		return encoded;
 	}
 
 	/**
-	 * Rejects an event that is too large, so that the caller is notified immediately. The
-	 * messages begin with Serf's, which the {@code serf} tool prints. Any thread.
+	 * Rejects an event that is too large, so that the caller is notified immediately. Any
+	 * thread.
 	 */
 	public void checkSize(EventContent content) {
 		int limit = this.context.config().events().sizeLimit();
 		int size = content.name().getBytes(StandardCharsets.UTF_8).length + content.payload().length;
 		if (size > limit) {
-			throw new IllegalArgumentException("user event exceeds configured limit of " + limit
-					+ " bytes before encoding" + advice(content.name(), size));
+			throw new MessageTooLargeException(
+					"user event exceeds configured limit of " + limit + " bytes before encoding",
+					advice(content.name(), size));
 		}
 		encode(next(content));
 	}
 
 	private static String advice(String name, int size) {
-		return ": '" + SafeText.of(name) + "' has " + size
+		return "'" + SafeText.of(name) + "' has " + size
 				+ " bytes. Send less, use a remote event, or raise membership.events.size-limit";
 	}
 

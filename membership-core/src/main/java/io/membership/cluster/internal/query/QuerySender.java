@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 
 import io.membership.SafeText;
+import io.membership.cluster.MessageTooLargeException;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryLimits;
 import io.membership.cluster.QueryListener;
@@ -130,7 +131,7 @@ public final class QuerySender {
 			return true;
 		}
 		if (encoded.length > limits.sizeLimit()) {
-			throw new IllegalArgumentException("query exceeds limit of " + limits.sizeLimit() + " bytes: '"
+			throw new MessageTooLargeException("query exceeds limit of " + limits.sizeLimit() + " bytes", "'"
 					+ SafeText.of(request.name()) + "' has " + encoded.length
 					+ " bytes when encoded. Send less, ask one member at a time, or raise membership.queries.size-limit");
 		}

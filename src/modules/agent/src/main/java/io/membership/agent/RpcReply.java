@@ -4,6 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
+import io.membership.cluster.MessageTooLargeException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +59,8 @@ record RpcReply(String error, byte @Nullable [] body, boolean close, @Nullable R
 	static String message(Throwable failure) {
 		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
 				: failure;
-		String message = cause.getMessage();
+		String message = (cause instanceof MessageTooLargeException tooLarge) ? tooLarge.serfMessage()
+				: cause.getMessage();
 		return (message != null && !message.isEmpty()) ? message : cause.getClass().getSimpleName();
 	}
 

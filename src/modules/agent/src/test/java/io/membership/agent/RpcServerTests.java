@@ -129,11 +129,11 @@ class RpcServerTests {
 		Client client = client();
 		client.ask("handshake", 1, Map.of("Version", 1));
 		assertThat(client.ask("query", 2, Map.of("Name", "load", "Payload", new byte[2000])))
-			.startsWith("query exceeds limit of 1024 bytes");
+			.isEqualTo("query exceeds limit of 1024 bytes");
 		assertThat(client.ask("query", 3, Map.of("Name", "load", "FilterTags", Map.of("role", "("))))
 			.contains("is invalid");
 		assertThat(client.ask("event", 4, Map.of("Name", "deploy", "Payload", new byte[2000])))
-			.startsWith("user event exceeds configured limit of 512 bytes before encoding");
+			.isEqualTo("user event exceeds configured limit of 512 bytes before encoding");
 	}
 
 	@Test
