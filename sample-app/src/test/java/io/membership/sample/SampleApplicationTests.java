@@ -72,7 +72,7 @@ class SampleApplicationTests {
 		try (Browser browser = new Browser(folder)) {
 			browser.start();
 			try (BrowserTab page = browser.open(uri("/").toString(), 1200, 900, "light")) {
-				page.await("document.querySelector('.tiles')?.textContent.includes('1 of 1 agree')");
+				page.await("document.querySelector('.tiles')?.textContent.includes('1 of 1 alive')");
 				page.evaluate("location.hash = 'members'");
 				page.await("document.querySelectorAll('.members tbody tr').length === 1");
 				assertThat(page.evaluate("document.querySelector('.members tbody a').textContent").asString())
