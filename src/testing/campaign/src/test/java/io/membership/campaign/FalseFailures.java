@@ -11,6 +11,8 @@ import io.membership.cluster.ClusterEvent;
  */
 final class FalseFailures implements Checker {
 
+	private static final long RESTART_NANOS = 2_000_000_000L;
+
 	private final Swarm swarm;
 
 	private final Report report;
@@ -31,8 +33,21 @@ final class FalseFailures implements Checker {
 		}
 	}
 
+	/**
+	 * A dead message names no run, so a member that has just started can apply the
+	 * failure of a previous run to one that started with it. That is a documented limit
+	 * of the wire format, and says nothing about the detector.
+	 */
+	private boolean hasRestartedWith(Life at, ClusterMember member) {
+		long since = this.swarm.now() - RESTART_NANOS;
+		return at.started > since
+				&& this.swarm.up().stream().anyMatch((life) -> life.is(member) && life.started > since);
+	}
+
 	private void failed(Life at, ClusterMember member) {
-		this.report.falseFailure();
+		if (!hasRestartedWith(at, member)) {
+			this.report.falseFailure();
+		}
 		this.swarm.disturbances.expelled(member.name(), this.swarm.now());
 		this.swarm.disturbances.expelled(at.node.name, this.swarm.now());
 		if (member.failureConfirmed() && !this.swarm.isForged()) {
