@@ -66,6 +66,12 @@ final class ReceiveStream {
 	private Position end;
 
 	/**
+	 * The message at which a relay has started this stream, until the sender reports
+	 * which message it meant to be the first; otherwise 0.
+	 */
+	private long relayedStart;
+
+	/**
 	 * The member that gets the acknowledgments, and the forwarder and stamp of its latest
 	 * packet.
 	 */
@@ -93,6 +99,7 @@ final class ReceiveStream {
 		this.reassembler = new Reassembler(peers.memory.share(MemoryBudget.Use.TOPIC_REASSEMBLY));
 		// starting before the floor makes the first delivery count the evicted messages
 		this.position = new Position(-1, first.range().start());
+		this.relayedStart = first.range().start();
 		this.floor = first.range().first();
 		this.end = this.floor;
 		this.alarm = new Alarm(peers.runtime, this::advance);
@@ -112,6 +119,10 @@ final class ReceiveStream {
 		this.heard = now;
 		Range range = data.range();
 		this.end = later(this.end, range.end());
+		if (from == this.sender) {
+			lost(this.relayedStart - range.start());
+			this.relayedStart = 0;
+		}
 		// a live sender may still have what a relay lacks
 		if (from == this.sender || this.sender.status != MemberStatus.ALIVE) {
 			this.floor = later(this.floor, range.first());
@@ -119,7 +130,8 @@ final class ReceiveStream {
 		boolean gap = segment != null && segment.number() > this.position.segment() + this.held.size()
 				&& this.position.segment() >= 0;
 		if (segment != null && content != null) {
-			hold(segment.number(), new Held(segment.payload(), content));
+			long created = now - Math.min(segment.ageMillis(), Integer.MAX_VALUE) * 1_000_000;
+			hold(segment.number(), new Held(segment.payload(), content, created));
 			acknowledgeBy(now + TopicPacket.ACK_DELAY_NANOS);
 		}
 		if (data.reply() || gap) {
@@ -212,7 +224,7 @@ final class ReceiveStream {
 		this.held.remove(this.position.segment());
 		this.memory.add(-segment.bytes());
 		int begun = segment.content().begun();
-		this.relay.retain(this.position, segment.payload(), begun);
+		this.relay.retain(this.position, segment.payload(), segment.created(), begun);
 		this.position = new Position(this.position.segment() + 1, this.position.messages() + begun);
 		lost(this.reassembler.add(segment.content(), this.messages::add));
 	}
@@ -300,7 +312,7 @@ final class ReceiveStream {
 		return (other.segment() > one.segment()) ? other : one;
 	}
 
-	private record Held(byte[] payload, Reassembler.Content content) {
+	private record Held(byte[] payload, Reassembler.Content content, long created) {
 
 		int bytes() {
 			return SegmentBuffer.ENTRY_BYTES + 2 * this.payload.length + 24 * this.content.begun();

@@ -256,7 +256,8 @@ final class SendWindow {
 
 	private void send(long number, boolean reply, long via) {
 		SegmentBuffer.Entry entry = this.stream.buffer.get(number);
-		send(new Segment(number, entry.payload()), reply, via);
+		long ageMillis = Math.max(0, this.peers.now() - entry.created()) / 1_000_000;
+		send(new Segment(number, ageMillis, entry.payload()), reply, via);
 		this.stamps.put(number, this.latestStamp);
 	}
 

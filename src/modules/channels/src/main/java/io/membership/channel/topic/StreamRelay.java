@@ -79,12 +79,12 @@ final class StreamRelay {
 	}
 
 	/** Retains a delivered segment. If memory is short, it replaces the oldest ones. */
-	void retain(Position position, byte[] payload, int messages) {
+	void retain(Position position, byte[] payload, long created, int messages) {
 		if (!position.equals(this.retained.end())) {
 			stop();
 			this.retained.reset(position);
 		}
-		this.retained.add(payload, this.peers.now(), messages);
+		this.retained.add(payload, created, messages);
 		while (this.memory.used() > this.memory.limit() && !this.retained.isEmpty()) {
 			this.retained.removeBefore(this.retained.first().segment() + 1);
 		}

@@ -43,7 +43,7 @@ sealed interface TopicPacket {
 		}
 		long stamp = number(in);
 		Range range = new Range(number(in), position(in), number(in), position(in));
-		Segment segment = in.isAtEnd() ? null : new Segment(number(in), in.rest());
+		Segment segment = in.isAtEnd() ? null : new Segment(number(in), number(in), in.rest());
 		return new Data(route, stream, reply, stamp, range, segment);
 	}
 
@@ -118,9 +118,10 @@ sealed interface TopicPacket {
 	 * A segment on the wire.
 	 *
 	 * @param number its number in the stream
+	 * @param ageMillis the time since its oldest message was queued
 	 * @param payload messages and fragments, as {@link SendQueue} writes them
 	 */
-	record Segment(long number, byte[] payload) {
+	record Segment(long number, long ageMillis, byte[] payload) {
 	}
 
 	/**
@@ -146,7 +147,7 @@ sealed interface TopicPacket {
 				.number(this.range.end().segment())
 				.number(this.range.end().messages());
 			if (this.segment != null) {
-				out.number(this.segment.number()).raw(this.segment.payload());
+				out.number(this.segment.number()).number(this.segment.ageMillis()).raw(this.segment.payload());
 			}
 			return new Message.Extension(Message.Extension.Kind.SEGMENT, out.toByteArray());
 		}

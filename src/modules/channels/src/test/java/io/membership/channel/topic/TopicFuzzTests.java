@@ -120,8 +120,8 @@ class TopicFuzzTests {
 				.encode();
 		}
 		Range range = new Range(number(draw), position(draw), number(draw), position(draw));
-		return new Data(route, stream, draw.bool(), number(draw), range,
-				draw.orNull(() -> new Segment(draw.bool() ? range.first().segment() : number(draw), payload(draw))))
+		return new Data(route, stream, draw.bool(), number(draw), range, draw.orNull(
+				() -> new Segment(draw.bool() ? range.first().segment() : number(draw), number(draw), payload(draw))))
 			.encode();
 	}
 
@@ -193,7 +193,7 @@ class TopicFuzzTests {
 			long sender = this.nodes.get(0).id;
 			Node receiver = this.nodes.get(1);
 			Data data = new Data(new Route(sender, receiver.id, 0), new StreamId(sender, topic, nonce), false, 1,
-					new Range(0, Position.START, 1, new Position(1, 0)), new Segment(0, payload));
+					new Range(0, Position.START, 1, new Position(1, 0)), new Segment(0, 0, payload));
 			this.runtime.execute(() -> receiver.receive(data.encode()));
 			this.simulation.runFor(Duration.ZERO);
 		}

@@ -42,7 +42,7 @@ class TopicPacketVectorTests {
 		Range range = new Range(2, new Position(3, 5), 4, new Position(9, 200));
 		return Stream.of(
 				arguments("segment",
-						new Data(new Route(A, B, 0), stream, true, 1_000_000, range, new Segment(8, PAYLOAD))),
+						new Data(new Route(A, B, 0), stream, true, 1_000_000, range, new Segment(8, 12, PAYLOAD))),
 				arguments("heartbeat",
 						new Data(new Route(C, B, 0), new StreamId(A, "_members", 7), false, 1_000_000, range, null)),
 				arguments("status",
