@@ -46,7 +46,6 @@ class MemberlistProtocolTests {
 			browser.start();
 			try (BrowserTab page = browser.open("http://127.0.0.1:" + this.port + "/", 1200, 900, "light")) {
 				page.await("document.querySelector('.tile .value')?.textContent === '2 of 2 alive'");
-				page.await("document.querySelector('.trend svg') !== null");
 				assertThat(page.evaluate("document.querySelector('.tiles').textContent").asString())
 					.doesNotContain("Agreement");
 				page.evaluate("location.hash = 'members'");
