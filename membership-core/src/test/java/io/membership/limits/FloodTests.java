@@ -31,8 +31,8 @@ import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A stranger floods a member that has a heap of 64 MiB.
- * {@code -Dmembership.flood.seconds} sets how long each flood lasts.
+ * A stranger floods a member that has a heap of 64 MiB. The member must survive and keep
+ * its real peers. {@code -Dmembership.flood.seconds} sets how long each flood lasts.
  */
 @Tag("slow")
 class FloodTests {
