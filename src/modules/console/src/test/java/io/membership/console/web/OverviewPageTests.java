@@ -52,6 +52,7 @@ class OverviewPageTests {
 			awaitText(page, "main", "shop-production", "5 of 5 alive", "5 reachable, 3 required", "3 of 4 agree",
 					"1 catching up, 1 Serf agent not compared", "0 queued", "Nothing waits", "sendRemindersjobshop-2",
 					"reportsleadershop-1", "30 min ago");
+			page.await("document.querySelector('.plot svg') !== null");
 			screenshot(page, "healthy.png");
 			show(5, 2);
 			awaitText(page, ".verdict.critical", "Quorum lost", "reaches 2 members and needs 3");
