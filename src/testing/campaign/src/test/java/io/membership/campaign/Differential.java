@@ -38,6 +38,9 @@ final class Differential {
 			List<String> worse = defaults.worseThan(plain);
 			if (take == 0) {
 				worse.forEach((measure) -> exceptions.put(measure, 0));
+				if (canOverflowAListener(Scenario.of(variant))) {
+					exceptions.remove("lose more");
+				}
 			}
 			exceptions.replaceAll((measure, count) -> worse.contains(measure) ? count : count + 1);
 			exceptions.values().removeIf((count) -> count > EXCEPTIONS);
@@ -48,6 +51,16 @@ final class Differential {
 		}
 		return variant + ": the defaults " + String.join(" and ", exceptions.keySet()) + "\n" + Scenario.of(variant)
 				+ takes;
+	}
+
+	/**
+	 * A blocked listener loses the events that do not fit into its queue, so it loses
+	 * more if they arrive sooner.
+	 */
+	private static boolean canOverflowAListener(Scenario scenario) {
+		return scenario.settings().queueCapacity() <= 512 && scenario.episodes()
+			.stream()
+			.anyMatch((episode) -> episode.load() != null && episode.faults().contains(Fault.STUCK_THREADS));
 	}
 
 }
