@@ -65,9 +65,13 @@ final class PacketSender implements PacketOutput {
 	public void unreachable(InetSocketAddress peer) {
 	}
 
-	/** The transport closes the socket. */
+	/**
+	 * Sends what is left, such as a leave, because closing drops the task that would do
+	 * so. The transport closes the socket.
+	 */
 	@Override
 	public void close() {
+		flush();
 	}
 
 	private @Nullable IOException refusal(InetSocketAddress to) {

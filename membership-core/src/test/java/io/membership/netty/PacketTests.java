@@ -57,6 +57,18 @@ class PacketTests extends AllSockets {
 	}
 
 	@Test
+	void aPacketThatIsSentJustBeforeTheTransportClosesArrives() throws IOException {
+		TestNode a = new TestNode(this.factory).start();
+		TestNode b = new TestNode(this.factory).start();
+		a.onLoop(() -> {
+			a.transport.sendPacket(b.address(), new byte[] { 7 }, null);
+			a.transport.close();
+		});
+		await("the packet").until(() -> b.packets.size() == 1);
+		assertThat(b.packets.get(0).bytes()).containsExactly(7);
+	}
+
+	@Test
 	void anEmptyPacketIsDeliveredAndDoesNotHideTheNext() throws IOException {
 		TestNode node = new TestNode(this.factory);
 		try (DatagramSocket socket = new DatagramSocket()) {
