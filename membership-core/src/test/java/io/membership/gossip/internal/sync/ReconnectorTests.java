@@ -263,13 +263,13 @@ class ReconnectorTests {
 	}
 
 	@Test
-	void aSeedThatStaysAwayIsTriedAtTheUsualIntervalAgain() {
+	void aSeedThatStaysAwayIsStillTriedEveryFiveSeconds() {
 		SimulatedCluster seeded = clusterWithoutItsSeed(1);
 		seeded.advance(Duration.ofMinutes(11));
 		MemberlistMetrics metrics = seeded.members().get(1).memberlist().metrics();
 		long before = metrics.count(Counter.REJOIN_ATTEMPTS);
 		seeded.advance(Duration.ofMinutes(30));
-		assertThat(metrics.count(Counter.REJOIN_ATTEMPTS) - before).isBetween(20L, 40L);
+		assertThat(metrics.count(Counter.REJOIN_ATTEMPTS) - before).isBetween(300L, 420L);
 	}
 
 	private static SimulatedCluster clusterWithoutItsSeed(long seed) {
