@@ -82,7 +82,8 @@ final class ReturnScenario {
 		cluster.advance(Duration.ofSeconds(90));
 		for (SimulatedMember other : others) {
 			assertThat(other.statusOf(NAME)).as("%s\n%s", other, cluster.timeline()).isEqualTo(MemberStatus.ALIVE);
-			assertThat(told(other)).as("%s\n%s", other, cluster.timeline()).matches("(UPDATED )*((FAILED )?(LEFT )?JOINED )?");
+			assertThat(told(other)).as("%s\n%s", other, cluster.timeline())
+				.matches("(UPDATED )*((FAILED )?(LEFT )?JOINED )?");
 			other.clearEvents();
 		}
 		present.crash();
