@@ -9,7 +9,6 @@ import java.util.function.UnaryOperator;
 import io.membership.ConfigException;
 import io.membership.Internal;
 import io.membership.Keyring;
-import io.membership.Records;
 import io.membership.SettingRules;
 import io.membership.cluster.keys.KeyringFile;
 import io.membership.gossip.MemberlistConfig;
@@ -81,57 +80,75 @@ public record ClusterConfig(MemberlistConfig memberlist, Map<String, String> tag
 
 	/** Returns a copy with the {@link #memberlist()} changed. */
 	public ClusterConfig withMemberlist(UnaryOperator<MemberlistConfig> change) {
-		return Records.with(this, "memberlist", change.apply(this.memberlist));
+		return new ClusterConfig(change.apply(this.memberlist), this.tags, this.protocolVersion, this.members,
+				this.events, this.queries, this.broadcasts, this.leave, this.snapshot, this.keyringFile,
+				this.coordinates);
 	}
 
 	/** Returns a copy with another {@link #tags()}. */
 	public ClusterConfig withTags(Map<String, String> value) {
-		return Records.with(this, "tags", value);
+		return new ClusterConfig(this.memberlist, value, this.protocolVersion, this.members, this.events, this.queries,
+				this.broadcasts, this.leave, this.snapshot, this.keyringFile, this.coordinates);
 	}
 
 	/** Returns a copy with another {@link #protocolVersion()}. */
 	public ClusterConfig withProtocolVersion(int value) {
-		return Records.with(this, "protocolVersion", value);
+		return new ClusterConfig(this.memberlist, this.tags, value, this.members, this.events, this.queries,
+				this.broadcasts, this.leave, this.snapshot, this.keyringFile, this.coordinates);
 	}
 
 	/** Returns a copy with the {@link #members()} changed. */
 	public ClusterConfig withMembers(UnaryOperator<MembersConfig> change) {
-		return Records.with(this, "members", change.apply(this.members));
+		return new ClusterConfig(this.memberlist, this.tags, this.protocolVersion, change.apply(this.members),
+				this.events, this.queries, this.broadcasts, this.leave, this.snapshot, this.keyringFile,
+				this.coordinates);
 	}
 
 	/** Returns a copy with the {@link #events()} changed. */
 	public ClusterConfig withEvents(UnaryOperator<EventsConfig> change) {
-		return Records.with(this, "events", change.apply(this.events));
+		return new ClusterConfig(this.memberlist, this.tags, this.protocolVersion, this.members,
+				change.apply(this.events), this.queries, this.broadcasts, this.leave, this.snapshot, this.keyringFile,
+				this.coordinates);
 	}
 
 	/** Returns a copy with the {@link #queries()} changed. */
 	public ClusterConfig withQueries(UnaryOperator<QueryLimits> change) {
-		return Records.with(this, "queries", change.apply(this.queries));
+		return new ClusterConfig(this.memberlist, this.tags, this.protocolVersion, this.members, this.events,
+				change.apply(this.queries), this.broadcasts, this.leave, this.snapshot, this.keyringFile,
+				this.coordinates);
 	}
 
 	/** Returns a copy with the {@link #broadcasts()} changed. */
 	public ClusterConfig withBroadcasts(UnaryOperator<BroadcastLimits> change) {
-		return Records.with(this, "broadcasts", change.apply(this.broadcasts));
+		return new ClusterConfig(this.memberlist, this.tags, this.protocolVersion, this.members, this.events,
+				this.queries, change.apply(this.broadcasts), this.leave, this.snapshot, this.keyringFile,
+				this.coordinates);
 	}
 
 	/** Returns a copy with the {@link #leave()} changed. */
 	public ClusterConfig withLeave(UnaryOperator<LeaveConfig> change) {
-		return Records.with(this, "leave", change.apply(this.leave));
+		return new ClusterConfig(this.memberlist, this.tags, this.protocolVersion, this.members, this.events,
+				this.queries, this.broadcasts, change.apply(this.leave), this.snapshot, this.keyringFile,
+				this.coordinates);
 	}
 
 	/** Returns a copy with the {@link #snapshot()} changed. */
 	public ClusterConfig withSnapshot(UnaryOperator<SnapshotConfig> change) {
-		return Records.with(this, "snapshot", change.apply(this.snapshot));
+		return new ClusterConfig(this.memberlist, this.tags, this.protocolVersion, this.members, this.events,
+				this.queries, this.broadcasts, this.leave, change.apply(this.snapshot), this.keyringFile,
+				this.coordinates);
 	}
 
 	/** Returns a copy with another {@link #keyringFile()}. */
 	public ClusterConfig withKeyringFile(@Nullable Path value) {
-		return Records.with(this, "keyringFile", value);
+		return new ClusterConfig(this.memberlist, this.tags, this.protocolVersion, this.members, this.events,
+				this.queries, this.broadcasts, this.leave, this.snapshot, value, this.coordinates);
 	}
 
 	/** Returns a copy with another {@link #coordinates()}. */
 	public ClusterConfig withCoordinates(boolean value) {
-		return Records.with(this, "coordinates", value);
+		return new ClusterConfig(this.memberlist, this.tags, this.protocolVersion, this.members, this.events,
+				this.queries, this.broadcasts, this.leave, this.snapshot, this.keyringFile, value);
 	}
 
 	/**

@@ -2,7 +2,6 @@ package io.membership.cluster;
 
 import java.time.Duration;
 
-import io.membership.Records;
 import io.membership.SettingRules;
 
 /**
@@ -33,32 +32,38 @@ public record MembersConfig(Duration reapInterval, Duration reconnectTimeout, Du
 
 	/** Returns a copy with another {@link #reapInterval()}. */
 	public MembersConfig withReapInterval(Duration value) {
-		return Records.with(this, "reapInterval", value);
+		return new MembersConfig(value, this.reconnectTimeout, this.tombstoneTimeout, this.recentIntentTimeout,
+				this.nameConflictResolution, this.reconnectTimeoutOverride);
 	}
 
 	/** Returns a copy with another {@link #reconnectTimeout()}. */
 	public MembersConfig withReconnectTimeout(Duration value) {
-		return Records.with(this, "reconnectTimeout", value);
+		return new MembersConfig(this.reapInterval, value, this.tombstoneTimeout, this.recentIntentTimeout,
+				this.nameConflictResolution, this.reconnectTimeoutOverride);
 	}
 
 	/** Returns a copy with another {@link #tombstoneTimeout()}. */
 	public MembersConfig withTombstoneTimeout(Duration value) {
-		return Records.with(this, "tombstoneTimeout", value);
+		return new MembersConfig(this.reapInterval, this.reconnectTimeout, value, this.recentIntentTimeout,
+				this.nameConflictResolution, this.reconnectTimeoutOverride);
 	}
 
 	/** Returns a copy with another {@link #recentIntentTimeout()}. */
 	public MembersConfig withRecentIntentTimeout(Duration value) {
-		return Records.with(this, "recentIntentTimeout", value);
+		return new MembersConfig(this.reapInterval, this.reconnectTimeout, this.tombstoneTimeout, value,
+				this.nameConflictResolution, this.reconnectTimeoutOverride);
 	}
 
 	/** Returns a copy with another {@link #nameConflictResolution()}. */
 	public MembersConfig withNameConflictResolution(boolean value) {
-		return Records.with(this, "nameConflictResolution", value);
+		return new MembersConfig(this.reapInterval, this.reconnectTimeout, this.tombstoneTimeout,
+				this.recentIntentTimeout, value, this.reconnectTimeoutOverride);
 	}
 
 	/** Returns a copy with another {@link #reconnectTimeoutOverride()}. */
 	public MembersConfig withReconnectTimeoutOverride(ReconnectTimeoutOverride value) {
-		return Records.with(this, "reconnectTimeoutOverride", value);
+		return new MembersConfig(this.reapInterval, this.reconnectTimeout, this.tombstoneTimeout,
+				this.recentIntentTimeout, this.nameConflictResolution, value);
 	}
 
 	/** Checks the settings. */

@@ -3,7 +3,6 @@ package io.membership.gossip;
 import java.time.Duration;
 
 import io.membership.ConfigException;
-import io.membership.Records;
 import io.membership.SettingRules;
 
 /**
@@ -55,52 +54,62 @@ public record GossipConfig(Duration interval, int nodes, Duration toTheDeadTime,
 
 	/** Returns a copy with another {@link #interval()}. */
 	public GossipConfig withInterval(Duration value) {
-		return Records.with(this, "interval", value);
+		return new GossipConfig(value, this.nodes, this.toTheDeadTime, this.retransmitMultiplier, this.immediate,
+				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.direct, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #nodes()}. */
 	public GossipConfig withNodes(int value) {
-		return Records.with(this, "nodes", value);
+		return new GossipConfig(this.interval, value, this.toTheDeadTime, this.retransmitMultiplier, this.immediate,
+				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.direct, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #toTheDeadTime()}. */
 	public GossipConfig withToTheDeadTime(Duration value) {
-		return Records.with(this, "toTheDeadTime", value);
+		return new GossipConfig(this.interval, this.nodes, value, this.retransmitMultiplier, this.immediate,
+				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.direct, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #retransmitMultiplier()}. */
 	public GossipConfig withRetransmitMultiplier(int value) {
-		return Records.with(this, "retransmitMultiplier", value);
+		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, value, this.immediate,
+				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.direct, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #immediate()}. */
 	public GossipConfig withImmediate(boolean value) {
-		return Records.with(this, "immediate", value);
+		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, this.retransmitMultiplier, value,
+				this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.direct, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #udpBufferSize()}. */
 	public GossipConfig withUdpBufferSize(int value) {
-		return Records.with(this, "udpBufferSize", value);
+		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, this.retransmitMultiplier,
+				this.immediate, value, this.userBroadcastShare, this.maxBroadcasts, this.direct, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #userBroadcastShare()}. */
 	public GossipConfig withUserBroadcastShare(int value) {
-		return Records.with(this, "userBroadcastShare", value);
+		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, this.retransmitMultiplier,
+				this.immediate, this.udpBufferSize, value, this.maxBroadcasts, this.direct, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #maxBroadcasts()}. */
 	public GossipConfig withMaxBroadcasts(int value) {
-		return Records.with(this, "maxBroadcasts", value);
+		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, this.retransmitMultiplier,
+				this.immediate, this.udpBufferSize, this.userBroadcastShare, value, this.direct, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #direct()}. */
 	public GossipConfig withDirect(boolean value) {
-		return Records.with(this, "direct", value);
+		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, this.retransmitMultiplier,
+				this.immediate, this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, value, this.bandwidth);
 	}
 
 	/** Returns a copy with another {@link #bandwidth()}. */
 	public GossipConfig withBandwidth(long value) {
-		return Records.with(this, "bandwidth", value);
+		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, this.retransmitMultiplier,
+				this.immediate, this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.direct, value);
 	}
 
 	/** Checks the settings. */

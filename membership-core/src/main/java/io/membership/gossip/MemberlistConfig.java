@@ -6,7 +6,6 @@ import java.util.function.UnaryOperator;
 
 import io.membership.ConfigException;
 import io.membership.Internal;
-import io.membership.Records;
 import io.membership.SafeText;
 import io.membership.SettingRules;
 
@@ -124,77 +123,107 @@ public record MemberlistConfig(String name, String label, byte[] metadata, int e
 
 	/** Returns a copy with another {@link #name()}. */
 	public MemberlistConfig withName(String value) {
-		return Records.with(this, "name", value);
+		return new MemberlistConfig(value, this.label, this.metadata, this.eventQueueCapacity, this.network, this.seeds,
+				this.encryption, this.gossip, this.probe, this.suspicion, this.pushPull, this.transport, this.members,
+				this.versions, this.limits);
 	}
 
 	/** Returns a copy with another {@link #label()}. */
 	public MemberlistConfig withLabel(String value) {
-		return Records.with(this, "label", value);
+		return new MemberlistConfig(this.name, value, this.metadata, this.eventQueueCapacity, this.network, this.seeds,
+				this.encryption, this.gossip, this.probe, this.suspicion, this.pushPull, this.transport, this.members,
+				this.versions, this.limits);
 	}
 
 	/** Returns a copy with another {@link #metadata()}. */
 	public MemberlistConfig withMetadata(byte[] value) {
-		return Records.with(this, "metadata", value);
+		return new MemberlistConfig(this.name, this.label, value, this.eventQueueCapacity, this.network, this.seeds,
+				this.encryption, this.gossip, this.probe, this.suspicion, this.pushPull, this.transport, this.members,
+				this.versions, this.limits);
 	}
 
 	/** Returns a copy with another {@link #eventQueueCapacity()}. */
 	public MemberlistConfig withEventQueueCapacity(int value) {
-		return Records.with(this, "eventQueueCapacity", value);
+		return new MemberlistConfig(this.name, this.label, this.metadata, value, this.network, this.seeds,
+				this.encryption, this.gossip, this.probe, this.suspicion, this.pushPull, this.transport, this.members,
+				this.versions, this.limits);
 	}
 
 	/** Returns a copy with the {@link #network()} changed. */
 	public MemberlistConfig withNetwork(UnaryOperator<NetworkConfig> change) {
-		return Records.with(this, "network", change.apply(this.network));
+		return new MemberlistConfig(this.name, this.label, this.metadata, this.eventQueueCapacity,
+				change.apply(this.network), this.seeds, this.encryption, this.gossip, this.probe, this.suspicion,
+				this.pushPull, this.transport, this.members, this.versions, this.limits);
 	}
 
 	/** Returns a copy with the {@link #seeds()} changed. */
 	public MemberlistConfig withSeeds(UnaryOperator<SeedsConfig> change) {
-		return Records.with(this, "seeds", change.apply(this.seeds));
+		return new MemberlistConfig(this.name, this.label, this.metadata, this.eventQueueCapacity, this.network,
+				change.apply(this.seeds), this.encryption, this.gossip, this.probe, this.suspicion, this.pushPull,
+				this.transport, this.members, this.versions, this.limits);
 	}
 
 	/** Returns a copy with the {@link #encryption()} changed. */
 	public MemberlistConfig withEncryption(UnaryOperator<EncryptionConfig> change) {
-		return Records.with(this, "encryption", change.apply(this.encryption));
+		return new MemberlistConfig(this.name, this.label, this.metadata, this.eventQueueCapacity, this.network,
+				this.seeds, change.apply(this.encryption), this.gossip, this.probe, this.suspicion, this.pushPull,
+				this.transport, this.members, this.versions, this.limits);
 	}
 
 	/** Returns a copy with the {@link #gossip()} changed. */
 	public MemberlistConfig withGossip(UnaryOperator<GossipConfig> change) {
-		return Records.with(this, "gossip", change.apply(this.gossip));
+		return new MemberlistConfig(this.name, this.label, this.metadata, this.eventQueueCapacity, this.network,
+				this.seeds, this.encryption, change.apply(this.gossip), this.probe, this.suspicion, this.pushPull,
+				this.transport, this.members, this.versions, this.limits);
 	}
 
 	/** Returns a copy with the {@link #probe()} changed. */
 	public MemberlistConfig withProbe(UnaryOperator<ProbeConfig> change) {
-		return Records.with(this, "probe", change.apply(this.probe));
+		return new MemberlistConfig(this.name, this.label, this.metadata, this.eventQueueCapacity, this.network,
+				this.seeds, this.encryption, this.gossip, change.apply(this.probe), this.suspicion, this.pushPull,
+				this.transport, this.members, this.versions, this.limits);
 	}
 
 	/** Returns a copy with the {@link #suspicion()} changed. */
 	public MemberlistConfig withSuspicion(UnaryOperator<SuspicionConfig> change) {
-		return Records.with(this, "suspicion", change.apply(this.suspicion));
+		return new MemberlistConfig(this.name, this.label, this.metadata, this.eventQueueCapacity, this.network,
+				this.seeds, this.encryption, this.gossip, this.probe, change.apply(this.suspicion), this.pushPull,
+				this.transport, this.members, this.versions, this.limits);
 	}
 
 	/** Returns a copy with the {@link #pushPull()} changed. */
 	public MemberlistConfig withPushPull(UnaryOperator<PushPullConfig> change) {
-		return Records.with(this, "pushPull", change.apply(this.pushPull));
+		return new MemberlistConfig(this.name, this.label, this.metadata, this.eventQueueCapacity, this.network,
+				this.seeds, this.encryption, this.gossip, this.probe, this.suspicion, change.apply(this.pushPull),
+				this.transport, this.members, this.versions, this.limits);
 	}
 
 	/** Returns a copy with the {@link #transport()} changed. */
 	public MemberlistConfig withTransport(UnaryOperator<TransportConfig> change) {
-		return Records.with(this, "transport", change.apply(this.transport));
+		return new MemberlistConfig(this.name, this.label, this.metadata, this.eventQueueCapacity, this.network,
+				this.seeds, this.encryption, this.gossip, this.probe, this.suspicion, this.pushPull,
+				change.apply(this.transport), this.members, this.versions, this.limits);
 	}
 
 	/** Returns a copy with the {@link #members()} changed. */
 	public MemberlistConfig withMembers(UnaryOperator<MemberTableConfig> change) {
-		return Records.with(this, "members", change.apply(this.members));
+		return new MemberlistConfig(this.name, this.label, this.metadata, this.eventQueueCapacity, this.network,
+				this.seeds, this.encryption, this.gossip, this.probe, this.suspicion, this.pushPull, this.transport,
+				change.apply(this.members), this.versions, this.limits);
 	}
 
 	/** Returns a copy with the {@link #versions()} changed. */
 	public MemberlistConfig withVersions(UnaryOperator<VersionsConfig> change) {
-		return Records.with(this, "versions", change.apply(this.versions));
+		return new MemberlistConfig(this.name, this.label, this.metadata, this.eventQueueCapacity, this.network,
+				this.seeds, this.encryption, this.gossip, this.probe, this.suspicion, this.pushPull, this.transport,
+				this.members, change.apply(this.versions), this.limits);
 	}
 
 	/** Returns a copy with the {@link #limits()} changed. */
 	public MemberlistConfig withLimits(UnaryOperator<LimitsConfig> change) {
-		return Records.with(this, "limits", change.apply(this.limits));
+		return new MemberlistConfig(this.name, this.label, this.metadata, this.eventQueueCapacity, this.network,
+				this.seeds, this.encryption, this.gossip, this.probe, this.suspicion, this.pushPull, this.transport,
+				this.members, this.versions, change.apply(this.limits));
 	}
 
 	/**

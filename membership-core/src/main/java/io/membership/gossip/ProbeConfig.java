@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Set;
 
 import io.membership.ConfigException;
-import io.membership.Records;
 import io.membership.SettingRules;
 
 /**
@@ -47,37 +46,44 @@ public record ProbeConfig(Duration interval, Duration timeout, int indirectCheck
 
 	/** Returns a copy with another {@link #interval()}. */
 	public ProbeConfig withInterval(Duration value) {
-		return Records.with(this, "interval", value);
+		return new ProbeConfig(value, this.timeout, this.indirectChecks, this.tcpFallback, this.tcpFallbackDisabledFor,
+				this.awarenessMaxMultiplier, this.exitWatch);
 	}
 
 	/** Returns a copy with another {@link #timeout()}. */
 	public ProbeConfig withTimeout(Duration value) {
-		return Records.with(this, "timeout", value);
+		return new ProbeConfig(this.interval, value, this.indirectChecks, this.tcpFallback, this.tcpFallbackDisabledFor,
+				this.awarenessMaxMultiplier, this.exitWatch);
 	}
 
 	/** Returns a copy with another {@link #indirectChecks()}. */
 	public ProbeConfig withIndirectChecks(int value) {
-		return Records.with(this, "indirectChecks", value);
+		return new ProbeConfig(this.interval, this.timeout, value, this.tcpFallback, this.tcpFallbackDisabledFor,
+				this.awarenessMaxMultiplier, this.exitWatch);
 	}
 
 	/** Returns a copy with another {@link #tcpFallback()}. */
 	public ProbeConfig withTcpFallback(boolean value) {
-		return Records.with(this, "tcpFallback", value);
+		return new ProbeConfig(this.interval, this.timeout, this.indirectChecks, value, this.tcpFallbackDisabledFor,
+				this.awarenessMaxMultiplier, this.exitWatch);
 	}
 
 	/** Returns a copy with another {@link #tcpFallbackDisabledFor()}. */
 	public ProbeConfig withTcpFallbackDisabledFor(Set<String> value) {
-		return Records.with(this, "tcpFallbackDisabledFor", value);
+		return new ProbeConfig(this.interval, this.timeout, this.indirectChecks, this.tcpFallback, value,
+				this.awarenessMaxMultiplier, this.exitWatch);
 	}
 
 	/** Returns a copy with another {@link #awarenessMaxMultiplier()}. */
 	public ProbeConfig withAwarenessMaxMultiplier(int value) {
-		return Records.with(this, "awarenessMaxMultiplier", value);
+		return new ProbeConfig(this.interval, this.timeout, this.indirectChecks, this.tcpFallback,
+				this.tcpFallbackDisabledFor, value, this.exitWatch);
 	}
 
 	/** Returns a copy with another {@link #exitWatch()}. */
 	public ProbeConfig withExitWatch(boolean value) {
-		return Records.with(this, "exitWatch", value);
+		return new ProbeConfig(this.interval, this.timeout, this.indirectChecks, this.tcpFallback,
+				this.tcpFallbackDisabledFor, this.awarenessMaxMultiplier, value);
 	}
 
 	/** Checks the settings. */

@@ -6,7 +6,6 @@ import java.util.List;
 
 import io.membership.ConfigException;
 import io.membership.Internal;
-import io.membership.Records;
 import io.membership.SettingRules;
 import io.membership.runtime.PacketProtocol;
 import io.membership.runtime.TlsEngines;
@@ -56,47 +55,59 @@ public record TransportConfig(Duration tcpTimeout, boolean compression, List<Cid
 
 	/** Returns a copy with another {@link #tcpTimeout()}. */
 	public TransportConfig withTcpTimeout(Duration value) {
-		return Records.with(this, "tcpTimeout", value);
+		return new TransportConfig(value, this.compression, this.cidrsAllowed, this.skipInboundLabelCheck,
+				this.maxInboundStreams, this.maxInboundStreamsPerAddress, this.inboundByteBudget, this.tls,
+				this.packets);
 	}
 
 	/** Returns a copy with another {@link #compression()}. */
 	public TransportConfig withCompression(boolean value) {
-		return Records.with(this, "compression", value);
+		return new TransportConfig(this.tcpTimeout, value, this.cidrsAllowed, this.skipInboundLabelCheck,
+				this.maxInboundStreams, this.maxInboundStreamsPerAddress, this.inboundByteBudget, this.tls,
+				this.packets);
 	}
 
 	/** Returns a copy with another {@link #cidrsAllowed()}. */
 	public TransportConfig withCidrsAllowed(List<CidrBlock> value) {
-		return Records.with(this, "cidrsAllowed", value);
+		return new TransportConfig(this.tcpTimeout, this.compression, value, this.skipInboundLabelCheck,
+				this.maxInboundStreams, this.maxInboundStreamsPerAddress, this.inboundByteBudget, this.tls,
+				this.packets);
 	}
 
 	/** Returns a copy with another {@link #skipInboundLabelCheck()}. */
 	public TransportConfig withSkipInboundLabelCheck(boolean value) {
-		return Records.with(this, "skipInboundLabelCheck", value);
+		return new TransportConfig(this.tcpTimeout, this.compression, this.cidrsAllowed, value, this.maxInboundStreams,
+				this.maxInboundStreamsPerAddress, this.inboundByteBudget, this.tls, this.packets);
 	}
 
 	/** Returns a copy with another {@link #maxInboundStreams()}. */
 	public TransportConfig withMaxInboundStreams(int value) {
-		return Records.with(this, "maxInboundStreams", value);
+		return new TransportConfig(this.tcpTimeout, this.compression, this.cidrsAllowed, this.skipInboundLabelCheck,
+				value, this.maxInboundStreamsPerAddress, this.inboundByteBudget, this.tls, this.packets);
 	}
 
 	/** Returns a copy with another {@link #maxInboundStreamsPerAddress()}. */
 	public TransportConfig withMaxInboundStreamsPerAddress(int value) {
-		return Records.with(this, "maxInboundStreamsPerAddress", value);
+		return new TransportConfig(this.tcpTimeout, this.compression, this.cidrsAllowed, this.skipInboundLabelCheck,
+				this.maxInboundStreams, value, this.inboundByteBudget, this.tls, this.packets);
 	}
 
 	/** Returns a copy with another {@link #inboundByteBudget()}. */
 	public TransportConfig withInboundByteBudget(long value) {
-		return Records.with(this, "inboundByteBudget", value);
+		return new TransportConfig(this.tcpTimeout, this.compression, this.cidrsAllowed, this.skipInboundLabelCheck,
+				this.maxInboundStreams, this.maxInboundStreamsPerAddress, value, this.tls, this.packets);
 	}
 
 	/** Returns a copy with another {@link #tls()}. */
 	public TransportConfig withTls(@Nullable TlsEngines value) {
-		return Records.with(this, "tls", value);
+		return new TransportConfig(this.tcpTimeout, this.compression, this.cidrsAllowed, this.skipInboundLabelCheck,
+				this.maxInboundStreams, this.maxInboundStreamsPerAddress, this.inboundByteBudget, value, this.packets);
 	}
 
 	/** Returns a copy with other {@link #packets()}. */
 	public TransportConfig withPackets(@Nullable PacketProtocol value) {
-		return Records.with(this, "packets", value);
+		return new TransportConfig(this.tcpTimeout, this.compression, this.cidrsAllowed, this.skipInboundLabelCheck,
+				this.maxInboundStreams, this.maxInboundStreamsPerAddress, this.inboundByteBudget, this.tls, value);
 	}
 
 	/** Returns whether {@link #cidrsAllowed()} lets a member have an address. */
