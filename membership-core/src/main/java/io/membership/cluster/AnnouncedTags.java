@@ -1,9 +1,7 @@
 package io.membership.cluster;
 
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
 
 import io.membership.Internal;
 import io.membership.gossip.Member;
@@ -66,7 +64,10 @@ public record AnnouncedTags(Map<String, String> own, boolean channels, long runI
 
 	/** Returns an immutable copy, sorted by name. */
 	public static Map<String, String> sorted(Map<String, String> tags) {
-		return tags.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(tags)));
+		if (tags instanceof SortedTags) {
+			return tags;
+		}
+		return tags.isEmpty() ? Map.of() : new SortedTags(tags);
 	}
 
 	private static long run(String tag) {

@@ -4,7 +4,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
@@ -15,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 class ClusterMemberTests {
 
@@ -32,7 +35,17 @@ class ClusterMemberTests {
 		ClusterMember member = new ClusterMember("a", ADDRESS, source, MemberStatus.ALIVE, false, LATER, 0, VERSIONS,
 				null, false, 0, false);
 		source.clear();
-		assertThat(member.tags()).isUnmodifiable().hasToString("{=b, role=web, zone=a}");
+		assertThat(member.tags()).hasToString("{=b, role=web, zone=a}")
+			.isEqualTo(Map.of("zone", "a", "role", "web", "", "b"))
+			.hasSameHashCodeAs(Map.of("zone", "a", "role", "web", "", "b"));
+		assertThat(member.tags().get("role")).isEqualTo("web");
+		assertThat(member.tags().get("web")).isNull();
+		List<Consumer<Map<String, String>>> changes = List.of((tags) -> tags.put("new", "tag"), Map::clear,
+				(tags) -> tags.remove("role"), (tags) -> tags.replace("role", "db"),
+				(tags) -> tags.replaceAll((name, value) -> ""), (tags) -> tags.keySet().remove("role"),
+				(tags) -> tags.values().remove("web"), (tags) -> tags.entrySet().iterator().next().setValue(""));
+		assertThat(changes).allSatisfy((change) -> assertThatExceptionOfType(UnsupportedOperationException.class)
+			.isThrownBy(() -> change.accept(member.tags())));
 	}
 
 	@ParameterizedTest

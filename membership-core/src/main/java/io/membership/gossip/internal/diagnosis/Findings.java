@@ -185,7 +185,7 @@ public final class Findings {
 		InetSocketAddress listedAt = (view != null) ? view.presentAt() : null;
 		boolean unlisted = view != null && listedAt == null;
 		Diagnosis.Attempt join = this.joiner.lastAttempt(target.address);
-		boolean joined = (join != null) ? join.error() == null : this.table.knowsSocket(target.address);
+		boolean joined = (join != null) ? join.error() == null : this.table.knowsAnySocket(List.of(target.address));
 		if (view != null && view.incompatibility() != null) {
 			add(Rank.CAUSE, address + " speaks another version of the protocol: " + view.incompatibility() + ".",
 					"Compare membership.protocol and membership.versions of both members.");

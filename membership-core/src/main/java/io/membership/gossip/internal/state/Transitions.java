@@ -20,6 +20,7 @@ import io.membership.gossip.internal.table.VersionRules;
 import io.membership.wire.Message;
 import io.membership.wire.StatusCodes;
 import io.membership.wire.WireBytes;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +48,9 @@ public final class Transitions {
 
 	/** Changes in the same millisecond, such as those of one state, share this time. */
 	private Instant latestTime = Instant.EPOCH;
+
+	/** Nearly all nodes announce the same versions, and share this array. */
+	private byte @Nullable [] latestVsn;
 
 	public Transitions(NodeContext context, LocalAddress local, MemberTable table, Suspicions suspicions,
 			NameClaims claims, LostMembers lost, DelegateDispatcher delegateDispatcher) {
@@ -135,8 +139,12 @@ public final class Transitions {
 		if (vsn == null || vsn.length < VersionRules.VECTOR_BYTES) {
 			vsn = node.state().vsn();
 		}
+		if (!Arrays.equals(vsn, this.latestVsn)) {
+			this.latestVsn = vsn;
+		}
 		return new Message.NodeState(node.name, address.getAddress().getAddress(), address.getPort(), alive.meta(),
-				alive.incarnation(), StatusCodes.memberlist(MemberStatus.ALIVE), vsn, alive.extensions(), alive.run());
+				alive.incarnation(), StatusCodes.memberlist(MemberStatus.ALIVE), this.latestVsn, alive.extensions(),
+				alive.run());
 	}
 
 	/** Records the extensions of a present node whose first message lacked them. */

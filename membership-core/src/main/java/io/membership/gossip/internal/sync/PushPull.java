@@ -3,6 +3,7 @@ package io.membership.gossip.internal.sync;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -253,15 +254,18 @@ public final class PushPull {
 	 * reassigned.
 	 */
 	private boolean refuseIfForeign(Message.PushPull remote, String peer) {
-		boolean foreign = false;
+		List<InetSocketAddress> addresses = new ArrayList<>();
 		for (Message.NodeState node : remote.nodes()) {
 			InetSocketAddress address = AddressRules.ofWire(node.addr(), node.port());
 			NodeRecord known = this.table.get(node.name());
 			if (known != null && known.isAt(address)) {
 				return false;
 			}
-			foreign |= address != null && this.table.knowsSocket(address);
+			if (address != null) {
+				addresses.add(address);
+			}
 		}
+		boolean foreign = this.table.knowsAnySocket(addresses);
 		if (foreign) {
 			this.context.refusals().dropped(GossipDrop.ADDRESS_REUSED, peer);
 		}

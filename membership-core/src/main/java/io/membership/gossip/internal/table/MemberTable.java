@@ -14,14 +14,14 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.gossip.Member;
 import io.membership.runtime.MemoryBudget;
 import io.membership.wire.Message;
@@ -37,6 +37,10 @@ public final class MemberTable {
 	/** Number of failed and left members that are retained regardless of cluster size. */
 	private static final int MIN_GONE_KEPT = 256;
 
+	private static final Comparator<InetSocketAddress> ADDRESS_ORDER = Comparator
+		.comparing((InetSocketAddress address) -> address.getAddress().getAddress(), Arrays::compare)
+		.thenComparingInt(InetSocketAddress::getPort);
+
 	private final NodeContext context;
 
 	private final MemberView view;
@@ -46,14 +50,6 @@ public final class MemberTable {
 	private final Map<String, NodeRecord> byName = new LinkedHashMap<>();
 
 	private final List<NodeRecord> order = new ArrayList<>();
-
-	/**
-	 * The number of nodes at each address. Sorted, because peers can choose addresses
-	 * whose hashes collide.
-	 */
-	private final NavigableMap<InetSocketAddress, Integer> addresses = new TreeMap<>(
-			Comparator.comparing((InetSocketAddress address) -> address.getAddress().getAddress(), Arrays::compare)
-				.thenComparingInt(InetSocketAddress::getPort));
 
 	/**
 	 * Failed and left nodes, the longest gone first; may hold some that have returned.
@@ -69,6 +65,9 @@ public final class MemberTable {
 	private int present;
 
 	private int foreign;
+
+	/** Nearly all nodes have the same versions, and share this instance. */
+	private ProtocolVersions latestVersions = ProtocolVersions.UNKNOWN;
 
 	/**
 	 * Creates an empty table.
@@ -150,8 +149,12 @@ public final class MemberTable {
 		return this.byName.values();
 	}
 
-	public boolean knowsSocket(InetSocketAddress address) {
-		return !address.isUnresolved() && this.addresses.containsKey(address);
+	/** Returns whether any node, present or not, has one of the addresses. */
+	public boolean knowsAnySocket(Collection<InetSocketAddress> addresses) {
+		// sorted, because peers can choose addresses whose hashes collide
+		Set<InetSocketAddress> wanted = new TreeSet<>(ADDRESS_ORDER);
+		addresses.stream().filter((address) -> !address.isUnresolved()).forEach(wanted::add);
+		return !wanted.isEmpty() && this.order.stream().map(NodeRecord::address).anyMatch(wanted::contains);
 	}
 
 	/**
@@ -164,7 +167,6 @@ public final class MemberTable {
 		this.order.add(node);
 		node.index = this.order.size() - 1;
 		swap(node.index, this.context.runtime().random().nextInt(this.order.size()));
-		this.addresses.merge(node.address(), 1, Integer::sum);
 	}
 
 	/** Inherits the nodes from the previous run. */
@@ -184,7 +186,6 @@ public final class MemberTable {
 		int last = this.order.size() - 1;
 		swap(node.index, last);
 		this.order.remove(last);
-		removeAddress(node.address());
 		if (node.status().isPresent()) {
 			this.present--;
 			changed(node, MemberStatus.FAILED);
@@ -204,10 +205,6 @@ public final class MemberTable {
 		forgotten(node);
 	}
 
-	private void removeAddress(InetSocketAddress address) {
-		this.addresses.computeIfPresent(address, (key, nodes) -> (nodes > 1) ? nodes - 1 : null);
-	}
-
 	private void forgotten(NodeRecord node) {
 		this.view.remove(node.name);
 		this.onForgotten.accept(node.member());
@@ -218,14 +215,13 @@ public final class MemberTable {
 	 * @param wallClock the current time, used only if the status changes
 	 */
 	public void change(NodeRecord node, Message.NodeState state, Instant wallClock) {
-		InetSocketAddress from = node.state().hasAddressOf(state) ? null : node.address();
-		int cost = costOf(node);
-		node.change(state, this.context.now(), wallClock);
-		charge(costOf(node) - cost);
-		if (from != null) {
-			removeAddress(from);
-			this.addresses.merge(node.address(), 1, Integer::sum);
+		ProtocolVersions versions = VersionRules.versions(state.vsn());
+		if (!versions.equals(this.latestVersions)) {
+			this.latestVersions = versions;
 		}
+		int cost = costOf(node);
+		node.change(state, this.latestVersions, this.context.now(), wallClock);
+		charge(costOf(node) - cost);
 	}
 
 	/**

@@ -113,14 +113,14 @@ public final class NodeRecord {
 	 * @param now the monotonic time, used only if the status changes
 	 * @param wallClock the same time by the wall clock
 	 */
-	void change(Message.NodeState state, long now, Instant wallClock) {
+	void change(Message.NodeState state, ProtocolVersions versions, long now, Instant wallClock) {
 		Instant since = this.member.since();
 		if (state.state() != state().state()) {
 			this.hidden = false;
 			this.statusChangedNanos = now;
 			since = wallClock;
 		}
-		this.member = new Member(state, VersionRules.versions(state.vsn()), since);
+		this.member = new Member(state, versions, since);
 	}
 
 	/** Replaces only the incarnation. */

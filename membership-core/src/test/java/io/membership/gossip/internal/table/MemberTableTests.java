@@ -194,9 +194,9 @@ class MemberTableTests {
 		move(node("n1"), shared);
 		move(node("n2"), shared);
 		move(node("n1"), next);
-		assertThat(this.table.knowsSocket(shared)).isTrue();
+		assertThat(this.table.knowsAnySocket(List.of(shared))).isTrue();
 		this.table.remove(node("n2"));
-		assertThat(this.table.knowsSocket(shared)).isFalse();
+		assertThat(this.table.knowsAnySocket(List.of(shared))).isFalse();
 		assertThat(this.table.presentAddresses()).contains(next).doesNotContain(shared);
 		assertThat(this.table.clusterSize()).isEqualTo(2);
 	}
@@ -264,7 +264,7 @@ class MemberTableTests {
 
 	private void change(NodeRecord node, MemberStatus status, long when) {
 		MemberStatus before = node.status();
-		node.change(node.state().with(StatusCodes.memberlist(status), 1), when, Instant.EPOCH);
+		node.change(node.state().with(StatusCodes.memberlist(status), 1), node.versions(), when, Instant.EPOCH);
 		this.table.publish(node, before);
 	}
 
@@ -288,12 +288,12 @@ class MemberTableTests {
 		this.table.add(first);
 		this.table.add(second);
 		this.table.remove(first);
-		assertThat(this.table.knowsSocket(address)).isTrue();
-		assertThat(this.table.knowsSocket(new InetSocketAddress(host, 80))).isFalse();
-		assertThat(this.table.knowsSocket(InetSocketAddress.createUnresolved(host, port))).isFalse();
-		assertThat(this.table.knowsSocket(new InetSocketAddress(otherHost, port))).isFalse();
+		assertThat(this.table.knowsAnySocket(List.of(address))).isTrue();
+		assertThat(this.table.knowsAnySocket(List.of(new InetSocketAddress(host, 80)))).isFalse();
+		assertThat(this.table.knowsAnySocket(List.of(InetSocketAddress.createUnresolved(host, port)))).isFalse();
+		assertThat(this.table.knowsAnySocket(List.of(new InetSocketAddress(otherHost, port)))).isFalse();
 		this.table.remove(second);
-		assertThat(this.table.knowsSocket(address)).isFalse();
+		assertThat(this.table.knowsAnySocket(List.of(address))).isFalse();
 	}
 
 	private List<String> names() {
