@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
@@ -102,7 +103,7 @@ class MemoryBudgetTests {
 		for (int i = from; i < to; i++) {
 			String name = "m" + i + "x".repeat(nameBytes - 5);
 			peer.send(address, new Message.Alive(1, name, new byte[] { 10, 9, (byte) (i >> 8), (byte) i }, 7946,
-					metadata(tags), SERF));
+					metadata(tags, i), SERF));
 			this.cluster.advance(Duration.ofMillis(5));
 		}
 	}
@@ -228,7 +229,7 @@ class MemoryBudgetTests {
 		InetSocketAddress address = member.memberlist().localMember().address();
 		for (int i = from; i < to; i++) {
 			String name = "job-" + i;
-			churn.send(address, ScriptedPeer.alive(name, 1, churn.address, metadata(2), SERF),
+			churn.send(address, ScriptedPeer.alive(name, 1, churn.address, metadata(2, i), SERF),
 					new Message.Dead(1, name, name));
 			churn.heard.clear();
 			if (i % 50 == 0) {
@@ -252,10 +253,11 @@ class MemoryBudgetTests {
 		return member;
 	}
 
-	private static byte[] metadata(int tags) {
+	/** The values differ from member to member, so that none can be shared. */
+	private static byte[] metadata(int tags, int member) {
 		Map<String, String> values = new HashMap<>();
 		for (int i = 0; i < tags; i++) {
-			values.put("tag-" + i, "v".repeat(34));
+			values.put("tag-" + i, String.format(Locale.ROOT, "%017d%017d", member, i));
 		}
 		return Tags.encode(values, 5);
 	}

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 import io.membership.MemberStatus;
+import io.membership.cluster.AnnouncedTags;
 import io.membership.gossip.Member;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,7 @@ public final class ClusterView {
 	 */
 	public void started(Member self, Map<String, String> tags) {
 		this.members.compute(self.name(), (name, before) -> (before != null && before.isPresent()) ? before
-				: MemberEntry.alive(self, tags, (before != null) ? before.statusTime() : 0));
+				: MemberEntry.alive(self, AnnouncedTags.of(tags), (before != null) ? before.statusTime() : 0));
 		this.version.incrementAndGet();
 	}
 

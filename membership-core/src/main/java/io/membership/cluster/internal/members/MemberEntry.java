@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
 public record MemberEntry(Member member, AnnouncedTags announced, Status status, long statusTime) {
 
 	/** Returns the entry of a member that has joined. */
-	static MemberEntry alive(Member member, Map<String, String> tags, long statusTime) {
-		return new MemberEntry(member, AnnouncedTags.of(tags), Status.ALIVE, statusTime);
+	static MemberEntry alive(Member member, AnnouncedTags tags, long statusTime) {
+		return new MemberEntry(member, tags, Status.ALIVE, statusTime);
 	}
 
 	public MemberStatus state() {
 		return this.status.state();
 	}
 
-	MemberEntry withMember(Member updated, Map<String, String> tags) {
-		return new MemberEntry(updated, AnnouncedTags.of(tags), this.status, this.statusTime);
+	MemberEntry withMember(Member updated, AnnouncedTags tags) {
+		return new MemberEntry(updated, tags, this.status, this.statusTime);
 	}
 
 	MemberEntry withState(MemberStatus state) {

@@ -1,5 +1,6 @@
 package io.membership.cluster.internal.members;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -14,6 +15,7 @@ import io.membership.SafeText;
 import io.membership.cluster.AnnouncedTags;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.gossip.Member;
+import io.membership.gossip.internal.table.RecentMap;
 import io.membership.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,6 +45,9 @@ public final class Members {
 	private final IntentBuffer intents;
 
 	private final FormerMembers former;
+
+	/** Recently decoded tags by their metadata, which many members have in common. */
+	private final Map<ByteBuffer, AnnouncedTags> recentTags = new RecentMap<>(16);
 
 	public Members(ClusterContext context, ClusterView entries, Retention retention, MemberChanges changes,
 			LeaveTimeout leavings, IntentBuffer intents) {
@@ -92,8 +97,7 @@ public final class Members {
 	/** Applies a join reported by gossip. */
 	public void joined(Member member) {
 		MemberEntry before = this.entries.get(member.name());
-		MemberEntry entry = MemberEntry.alive(member, AnnouncedTags.decode(member),
-				(before != null) ? before.statusTime() : 0);
+		MemberEntry entry = MemberEntry.alive(member, tagsOf(member), (before != null) ? before.statusTime() : 0);
 		if (before == null) {
 			entry = withEarlyIntent(entry);
 		}
@@ -101,6 +105,11 @@ public final class Members {
 			this.former.remove(member.name());
 		}
 		changed(entry, MemberChange.JOINED);
+	}
+
+	private AnnouncedTags tagsOf(Member member) {
+		return this.recentTags.computeIfAbsent(ByteBuffer.wrap(member.metadata()),
+				(metadata) -> AnnouncedTags.of(AnnouncedTags.decode(member)));
 	}
 
 	private MemberEntry withEarlyIntent(MemberEntry entry) {
@@ -160,7 +169,7 @@ public final class Members {
 		if (before == null) {
 			return;
 		}
-		MemberEntry entry = before.withMember(member, AnnouncedTags.decode(member));
+		MemberEntry entry = before.withMember(member, tagsOf(member));
 		if (onlyChannelsDiffer(before, entry)) {
 			show(entry);
 		}

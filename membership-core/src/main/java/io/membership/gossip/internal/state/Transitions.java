@@ -1,8 +1,10 @@
 package io.membership.gossip.internal.state;
 
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Map;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
@@ -16,6 +18,7 @@ import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NameDispute;
 import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.gossip.internal.table.RecentMap;
 import io.membership.gossip.internal.table.VersionRules;
 import io.membership.wire.Message;
 import io.membership.wire.StatusCodes;
@@ -49,8 +52,8 @@ public final class Transitions {
 	/** Changes in the same millisecond, such as those of one state, share this time. */
 	private Instant latestTime = Instant.EPOCH;
 
-	/** Nearly all nodes announce the same versions, and share this array. */
-	private byte @Nullable [] latestVsn;
+	/** Recently announced metadata and versions, which many nodes have in common. */
+	private final Map<ByteBuffer, byte[]> recentBytes = new RecentMap<>(16);
 
 	public Transitions(NodeContext context, LocalAddress local, MemberTable table, Suspicions suspicions,
 			NameClaims claims, LostMembers lost, DelegateDispatcher delegateDispatcher) {
@@ -139,12 +142,13 @@ public final class Transitions {
 		if (vsn == null || vsn.length < VersionRules.VECTOR_BYTES) {
 			vsn = node.state().vsn();
 		}
-		if (!Arrays.equals(vsn, this.latestVsn)) {
-			this.latestVsn = vsn;
-		}
-		return new Message.NodeState(node.name, address.getAddress().getAddress(), address.getPort(), alive.meta(),
-				alive.incarnation(), StatusCodes.memberlist(MemberStatus.ALIVE), this.latestVsn, alive.extensions(),
-				alive.run());
+		return new Message.NodeState(node.name, address.getAddress().getAddress(), address.getPort(),
+				shared(alive.meta()), alive.incarnation(), StatusCodes.memberlist(MemberStatus.ALIVE), shared(vsn),
+				alive.extensions(), alive.run());
+	}
+
+	private byte @Nullable [] shared(byte @Nullable [] bytes) {
+		return (bytes != null) ? this.recentBytes.computeIfAbsent(ByteBuffer.wrap(bytes), ByteBuffer::array) : null;
 	}
 
 	/** Records the extensions of a present node whose first message lacked them. */

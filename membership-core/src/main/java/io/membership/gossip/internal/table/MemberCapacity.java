@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 public final class MemberCapacity {
 
 	/**
-	 * Memory for a member in all layers, without its name and metadata. Measured by
-	 * {@code MemoryBudgetTests}.
+	 * Upper bound for the memory of a member in all layers, without its name and
+	 * metadata. Checked by {@code MemoryBudgetTests}.
 	 */
 	private static final int MEMBER_BYTES = 1100;
 
-	/** How often the layers together hold a byte of the name or of the metadata. */
-	private static final int COPIES = 5;
+	/** Memory for each byte of the name or of the metadata, including decoded tags. */
+	private static final int TEXT_FACTOR = 5;
 
 	private final NodeContext context;
 
@@ -47,7 +47,7 @@ public final class MemberCapacity {
 
 	/** Estimates the memory that a node takes. */
 	static int costOf(String name, byte @Nullable [] metadata) {
-		return MEMBER_BYTES + COPIES * (name.length() + ((metadata != null) ? metadata.length : 0));
+		return MEMBER_BYTES + TEXT_FACTOR * (name.length() + ((metadata != null) ? metadata.length : 0));
 	}
 
 	/**
