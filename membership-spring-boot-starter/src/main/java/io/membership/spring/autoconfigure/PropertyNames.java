@@ -37,7 +37,8 @@ final class PropertyNames {
 	PropertyNames(ClassLoader classes) {
 		try {
 			for (Resource resource : new PathMatchingResourcePatternResolver(classes).getResources(METADATA)) {
-				ITEM.matcher(resource.getContentAsString(StandardCharsets.UTF_8))
+				// mostly Spring Boot's own metadata, which a Reader would copy five times
+				ITEM.matcher(new String(resource.getContentAsByteArray(), StandardCharsets.UTF_8))
 					.results()
 					.forEach((item) -> add(item.group(1), item.group(2)));
 			}
