@@ -6,7 +6,8 @@ import io.membership.SettingRules;
  * Limits and timeouts of queries.
  *
  * @param sizeLimit largest query in bytes when encoded. It must fit into one packet.
- * Raise it together with the size of packets, on all members
+ * Raise it together with the size of packets, on all members. A query for one member is
+ * exempt
  * @param responseSizeLimit largest answer in bytes when encoded. An answer is a single
  * UDP packet, so large ones are lost more often. Raise it on all members
  * @param streamResponseSizeLimit largest answer or direct query in bytes that this member

@@ -1,6 +1,8 @@
 package io.membership.cluster;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -30,7 +32,7 @@ class DirectQueryTests extends ClusterScenario {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0.01, 100, 2000", "0.2, 100, 300", "0.01, 5000, 300", "0.01, 1048576, 5" })
+	@CsvSource({ "0.01, 100, 2000", "0.2, 100, 300", "0.2, 1024, 300", "0.01, 5000, 300", "0.01, 1048576, 5" })
 	void everyQueryIsAnsweredAndRunsOnceDespitePacketLoss(double loss, int size, int count) {
 		formEchoes(3);
 		this.world.loss(loss);
@@ -41,6 +43,27 @@ class DirectQueryTests extends ClusterScenario {
 		}
 		run(2);
 		assertThat(queries(node(1))).hasSize(count);
+	}
+
+	@Test
+	void aQueryAndAnAnswerThatFitIntoAPacketNeedNoStream() {
+		formEchoes(2);
+		this.simulation.network().conditions(LinkConditions.GOOD.withStreamsBlocked());
+		assertThat(answer(ask("n1", new byte[1024]))).hasSize(1024);
+	}
+
+	@Test
+	void noPacketExceedsTheConfiguredSize() {
+		formEchoes(2);
+		List<Integer> sizes = new ArrayList<>();
+		this.simulation.network().observe((from, to, packet, outcome) -> sizes.add(packet.length));
+		Random random = new Random(1);
+		for (int size = 1000; size < 1250; size++) {
+			byte[] payload = new byte[size];
+			random.nextBytes(payload);
+			assertThat(answer(ask("n1", payload))).isEqualTo(payload);
+		}
+		assertThat(Collections.max(sizes)).isBetween(1150, 1200);
 	}
 
 	@Test

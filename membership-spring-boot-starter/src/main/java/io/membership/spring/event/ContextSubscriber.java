@@ -138,6 +138,7 @@ public abstract class ContextSubscriber
 		this.phase = Phase.CLOSED;
 		this.subscriptions.forEach(Subscription::close);
 		this.subscriptions.clear();
+		this.queryThreads.close();
 	}
 
 }

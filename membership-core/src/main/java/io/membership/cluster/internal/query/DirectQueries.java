@@ -1,10 +1,9 @@
 package io.membership.cluster.internal.query;
 
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
-import io.membership.cluster.internal.base.ClusterContext;
-import io.membership.gossip.internal.table.RecentMap;
-import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.StableHash;
 import io.membership.wire.SerfMessage;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +23,15 @@ final class DirectQueries {
 
 	private static final byte[] NO_REPLY = new byte[0];
 
-	private final Map<Long, byte[]> replies;
+	/** The oldest query comes first. */
+	private final Map<Long, byte[]> replies = new LinkedHashMap<>();
 
-	DirectQueries(ClusterContext context) {
-		long entries = context.memory().share(MemoryBudget.Use.QUERIES).limit()
-				/ (ENTRY_BYTES + context.config().queries().responseSizeLimit());
-		this.replies = new RecentMap<>((int) Math.max(1, Math.min(MAX_ENTRIES, entries)));
+	private final long maxBytes;
+
+	private long replyBytes;
+
+	DirectQueries(long maxBytes) {
+		this.maxBytes = maxBytes;
 	}
 
 	/**
@@ -38,11 +40,26 @@ final class DirectQueries {
 	 * is one
 	 */
 	byte @Nullable [] offer(SerfMessage.Query query) {
-		return this.replies.putIfAbsent(key(query), NO_REPLY);
+		byte[] reply = this.replies.putIfAbsent(key(query), NO_REPLY);
+		trim();
+		return reply;
 	}
 
 	void replied(SerfMessage.Query query, byte[] reply) {
-		this.replies.replace(key(query), reply);
+		byte[] previous = this.replies.replace(key(query), reply);
+		if (previous != null) {
+			this.replyBytes += reply.length - previous.length;
+			trim();
+		}
+	}
+
+	private void trim() {
+		Iterator<byte[]> oldest = this.replies.values().iterator();
+		while (this.replies.size() > 1 && (this.replies.size() > MAX_ENTRIES
+				|| this.replyBytes + (long) ENTRY_BYTES * this.replies.size() > this.maxBytes)) {
+			this.replyBytes -= oldest.next().length;
+			oldest.remove();
+		}
 	}
 
 	private static long key(SerfMessage.Query query) {

@@ -142,8 +142,8 @@ public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 		if (remaining().isZero()) {
 			return CompletableFuture.failedFuture(new IllegalStateException(REFUSED + "response is past the deadline"));
 		}
-		CompletableFuture<@Nullable Void> sent = packet ? this.replies.send(this.message, encoded)
-				: this.replies.sendReliable(this.message, encoded);
+		CompletableFuture<@Nullable Void> sent = (packet || this.replies.isRepeatable(this.message, encoded))
+				? this.replies.send(this.message, encoded) : this.replies.sendReliable(this.message, encoded);
 		return sent.whenComplete((ok, failure) -> {
 			if (failure != null) {
 				this.answered.set(false);

@@ -121,7 +121,10 @@ public final class QuerySender {
 		SerfMessage.Query message = message(request, ID_BOUND - 1, filters, flags(request), timeout).withoutTrace();
 		byte[] encoded = SerfCodec.encode(message);
 
-		if (request.isDirect() && !fits(encoded)) {
+		if (fits(message, encoded)) {
+			return false;
+		}
+		if (request.isDirect()) {
 			int size = WireBytes.orEmpty(message.payload()).length;
 			if (size > limits.streamResponseSizeLimit()) {
 				throw new IllegalArgumentException("The query '" + SafeText.of(request.name()) + "' has " + size
@@ -139,8 +142,10 @@ public final class QuerySender {
 		return false;
 	}
 
-	private boolean fits(byte[] encoded) {
-		return encoded.length <= this.context.config().queries().sizeLimit() && this.broadcasts.queries().fits(encoded);
+	/** The size limit protects gossip, so a direct query can fill its packet. */
+	private boolean fits(SerfMessage.Query message, byte[] encoded) {
+		return (message.noBroadcast() || encoded.length <= this.context.config().queries().sizeLimit())
+				&& this.broadcasts.queries().fits(encoded);
 	}
 
 	private long newId() {
@@ -165,7 +170,8 @@ public final class QuerySender {
 
 	private void send(OutgoingQuery query, SerfMessage.Query message) {
 		byte[] traced = SerfCodec.encode(message);
-		byte[] encoded = (message.isOnStream() || fits(traced)) ? traced : SerfCodec.encode(message.withoutTrace());
+		byte[] encoded = (message.isOnStream() || fits(message, traced)) ? traced
+				: SerfCodec.encode(message.withoutTrace());
 		long id = message.id();
 		query.sending(message.ltime(), id, this.members.presentCount());
 		this.pending.add(query);

@@ -66,7 +66,7 @@ public final class Replies {
 		this.memberlist = memberlist;
 		this.members = members;
 		this.queries = queries;
-		this.direct = new DirectQueries(context);
+		this.direct = new DirectQueries(context.memory().share(MemoryBudget.Use.QUERIES).limit());
 		this.calls = calls;
 		this.inbox = inbox;
 	}
@@ -116,6 +116,14 @@ public final class Replies {
 				}
 			});
 		});
+	}
+
+	/**
+	 * Returns whether an answer fits into a packet that is repeated if it is lost, which
+	 * is much cheaper than a stream. Any thread.
+	 */
+	boolean isRepeatable(SerfMessage.Query query, byte[] encoded) {
+		return query.noBroadcast() && !query.isOnStream() && encoded.length <= this.memberlist.maxBroadcastBytes();
 	}
 
 	/**

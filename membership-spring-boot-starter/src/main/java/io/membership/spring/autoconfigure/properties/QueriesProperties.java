@@ -7,7 +7,8 @@ import org.springframework.util.unit.DataSize;
  * Limits and timeouts of queries.
  *
  * @param sizeLimit Size of the largest query when encoded. It must fit into one packet.
- * Raise it together with gossip.udp-buffer-size, on all members.
+ * Raise it together with gossip.udp-buffer-size, on all members. A query for one member
+ * is exempt.
  * @param responseSizeLimit Size of the largest answer when encoded. An answer is a single
  * UDP packet, so large ones are lost more often. Raise it on all members.
  * @param streamResponseSizeLimit Size of the largest answer that this member sends or
