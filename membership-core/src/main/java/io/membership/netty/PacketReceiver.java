@@ -16,11 +16,16 @@ final class PacketReceiver extends ChannelInboundHandlerAdapter {
 
 	private static final Logger logger = LoggerFactory.getLogger(PacketReceiver.class);
 
+	/** Listeners wake up after this many packets, even if more are waiting. */
+	private static final int RELEASE_AT = 32;
+
 	private final Boundary boundary;
 
 	private final HandOver blocking;
 
 	private @Nullable TransportHandler handler;
+
+	private int held;
 
 	PacketReceiver(Boundary boundary, HandOver blocking) {
 		this.boundary = boundary;
@@ -54,6 +59,18 @@ final class PacketReceiver extends ChannelInboundHandlerAdapter {
 		catch (Throwable ex) {
 			this.boundary.caught(Boundary.Part.PACKET, ex);
 		}
+		if (++this.held == RELEASE_AT) {
+			release();
+		}
+	}
+
+	@Override
+	public void channelReadComplete(ChannelHandlerContext context) {
+		release();
+	}
+
+	private void release() {
+		this.held = 0;
 		this.blocking.release();
 	}
 

@@ -209,10 +209,12 @@ final class Outbox {
 	}
 
 	private void release(int size) {
+		boolean wasFull = this.bytes >= MAX_BYTES;
 		this.bytes -= size;
 		this.unsent--;
-		if (this.bytes < MAX_BYTES) {
-			this.room.signalAll();
+		if (wasFull && this.bytes < MAX_BYTES) {
+			// after the other messages of this turn, so that a publisher wakes up once
+			this.runtime.execute(() -> locked(this.room::signalAll));
 		}
 	}
 

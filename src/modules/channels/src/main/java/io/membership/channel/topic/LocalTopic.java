@@ -200,7 +200,7 @@ final class LocalTopic implements Topic {
 		long demand = this.queue.isEmpty() ? end : sending.demand();
 		int room = this.peers.network.maxMessageBytes() - TopicPacket.HEADER_BYTES - this.name.length();
 		while (!this.queue.isEmpty() && this.buffer.end().segment() < demand && makeRoom(sending, end)) {
-			this.queue.moveSegment(this.buffer, room, callbacks);
+			this.queue.moveSegment(this.buffer, room, this.buffer.bytes() >= this.bufferLimit, callbacks);
 		}
 		if (this.buffer.end().segment() > end) {
 			sending.appended();

@@ -72,15 +72,15 @@ final class Peer {
 
 	/**
 	 * Returns the time after which a segment that a later one has overtaken counts as
-	 * lost.
+	 * lost. The lower bound tolerates reordering on a fast network.
 	 */
 	long lossDelay() {
-		return this.roundTrip + 4 * this.variation;
+		return this.roundTrip + Math.max(4 * this.variation, MILLISECOND);
 	}
 
 	/** Returns the time to wait for an acknowledgment (RFC 9002, section 6.2.1). */
 	long probeTimeout() {
-		return this.roundTrip + Math.max(4 * this.variation, MILLISECOND) + TopicPacket.ACK_DELAY_NANOS;
+		return lossDelay() + TopicPacket.ACK_DELAY_NANOS;
 	}
 
 	/**

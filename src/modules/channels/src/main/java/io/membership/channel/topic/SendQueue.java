@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds the messages that wait for room in the send buffer, and cuts them into segments.
  * Small messages share a segment, and only a message that is larger than a segment is
- * fragmented. Confined to the event loop.
+ * fragmented. Such a message begins in the space that earlier ones have left. Confined to
+ * the event loop.
  * <p>
  * A segment starts with the continuation of a fragmented message, which may be empty,
  * preceded by its length. Each message that begins in the segment follows, preceded by
@@ -66,9 +67,10 @@ final class SendQueue {
 	/**
 	 * Moves one segment to a buffer.
 	 * @param room the maximum size of the segment
+	 * @param full whether the buffer only takes the rest of a begun message
 	 * @param callbacks collects the callbacks of the messages that have left the queue
 	 */
-	void moveSegment(SegmentBuffer buffer, int room, List<Runnable> callbacks) {
+	void moveSegment(SegmentBuffer buffer, int room, boolean full, List<Runnable> callbacks) {
 		ByteWriter out = new ByteWriter();
 		Entry first = this.entries.getFirst();
 		int continued = (this.offset > 0) ? Math.min(first.message().length - this.offset, room - LENGTH_BYTES) : 0;
@@ -77,10 +79,11 @@ final class SendQueue {
 			write(out, continued, callbacks);
 		}
 		int begun = 0;
-		while (!isEmpty() && this.offset == 0) {
+		while (!full && !isEmpty() && this.offset == 0) {
 			int length = this.entries.getFirst().message().length;
 			int free = room - out.size() - LENGTH_BYTES;
-			if (length > free && out.size() > 1) {
+			boolean fitsNextSegment = length < room - LENGTH_BYTES;
+			if (length > free && (fitsNextSegment || free <= 0)) {
 				break;
 			}
 			write(out.number(length), Math.min(length, free), callbacks);

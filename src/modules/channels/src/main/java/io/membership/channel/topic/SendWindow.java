@@ -174,6 +174,7 @@ final class SendWindow {
 			for (; this.next < until; this.next++) {
 				boolean reply = (this.next + 1) % interval == 0 && this.next - this.acknowledged >= interval - 1;
 				send(this.next, reply || this.stream.isAwaited(), this.peer.via(now));
+				this.peers.metrics.add(TopicMetrics.Counter.SEGMENTS, 1);
 				packets++;
 			}
 		}

@@ -14,6 +14,9 @@ public final class TopicMetrics {
 		/** Messages of other members that this member has missed permanently. */
 		LOST,
 
+		/** Segments that this member has sent, without retransmissions. */
+		SEGMENTS,
+
 		/** Packets that this member has retransmitted. */
 		RETRANSMITS,
 

@@ -66,6 +66,35 @@ class TopicTests {
 	}
 
 	@Test
+	void messagesThatAreSlightlyLargerThanASegmentShareSegments() {
+		start(2, 1, 0);
+		get(0).send(1000, 1100);
+		awaitFlush(Duration.ofSeconds(5));
+		assertEverythingArrived();
+		assertThat(get(0).count(Counter.SEGMENTS)).isBetween(1000L, 1100L);
+	}
+
+	@Test
+	void reorderedPacketsAreRarelyRetransmitted() {
+		start(3, 1, 0);
+		get(0).send(3000, 1000);
+		awaitFlush(Duration.ofSeconds(5));
+		assertThat(get(0).count(Counter.RETRANSMITS)).isLessThan(get(0).count(Counter.SEGMENTS) / 100);
+	}
+
+	@Test
+	void aSlowListenerSlowsDownTheSenderOfFragmentedMessages() {
+		start(3, 1, 16 << 20);
+		get(2).pace = Duration.ofMillis(100);
+		get(0).send(150, 20_000);
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(get(0).completed).isBetween(25, 100);
+		assertThat(get(0).member.memberlist().metrics().memoryUsed()).isLessThan(1 << 20);
+		awaitFlush(Duration.ofSeconds(30));
+		assertEverythingArrived();
+	}
+
+	@Test
 	void theBroadcastQueueCountsMessagesThatWaitForASlowReceiver() {
 		start(2, 1, 16 << 20);
 		MemberlistMetrics metrics = get(0).member.memberlist().metrics();
@@ -172,7 +201,7 @@ class TopicTests {
 
 	@Test
 	void aCutLinkIsBypassedThroughAThirdMember() {
-		start(5, 1, 0);
+		start(5, 2, 0);
 		this.cluster.simulation().network().cut(get(0).member.address(), get(1).member.address());
 		this.cluster.simulation().network().cut(get(2).member.address(), get(0).member.address());
 		for (int i = 0; i < 20; i++) {
