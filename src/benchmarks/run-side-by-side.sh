@@ -6,8 +6,9 @@
 #
 # SIZES     ascending. A library for the JVM that forms no cluster in any round is left out of the larger sizes
 # PEERS     go (HashiCorp memberlist), hazelcast, hazelcast-reliable, jgroups, pekko, scalecube, gossip (ours without
-#           Serf's layer), bare (sockets without a protocol); or all
-# OURS      what the peers are compared with: ours (user events), gossip, or remote-events (needs EXTRA=-processes)
+#           Serf's layer), bare (sockets without a protocol), topic (see OURS); or all
+# OURS      what the peers are compared with: ours (user events), gossip, remote-events, or topic (their transport,
+#           with byte arrays and without Spring). The last two need EXTRA=-processes
 # LOSS      percentage of packets to drop, TCP and UDP alike, in a new network namespace; needs unshare, ip and nft
 # EXTRA     further options for all programs, such as "-quick" or "-fails 1"
 # LIMIT     seconds after which a program is stopped (900)
@@ -52,9 +53,9 @@ for peer in ${OURS:-ours} $peers; do
       mkdir -p "$work"
       (cd "$here/go-peer" && GO111MODULE=off GOPATH=$gopath GOCACHE=$work/go-cache go build -o "$go_peer" .)
       ;;
-    remote-events | hazelcast | hazelcast-reliable | jgroups | pekko | scalecube)
+    remote-events | topic | hazelcast | hazelcast-reliable | jgroups | pekko | scalecube)
       if stale "$jvm_peers/class-path" "$here/jvm-peers/src" "$here/jvm-peers/pom.xml" "$here/jmh/src/main" \
-        "$here/../../membership-core/src/main" "$here/../modules/bus/src/main"; then
+        "$here/../../membership-core/src/main" "$here/../modules/channels/src/main" "$here/../modules/bus/src/main"; then
         build "the programs of JVM peers" -Ppeers -pl src/benchmarks/jvm-peers
       fi
       ;;

@@ -12,7 +12,7 @@
 
 	<artifactId>membership-benchmarks-jvm-peers</artifactId>
 	<name>Membership Benchmarks: JVM Peers</name>
-	<description>Runs the cluster benchmark on other cluster libraries, and on remote events; built with the profile peers only, never deployed</description>
+	<description>Runs the cluster benchmark on other cluster libraries, on remote events and on calls to one member; built with the profile peers only, never deployed</description>
 
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
@@ -52,7 +52,7 @@
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
-			<artifactId>spring-boot-starter-jackson</artifactId>
+			<artifactId>spring-boot-starter-webmvc</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>com.hazelcast</groupId>

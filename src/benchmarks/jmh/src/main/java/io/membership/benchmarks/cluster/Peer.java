@@ -8,6 +8,12 @@ import java.util.Map;
  */
 public interface Peer {
 
+	/** The {@linkplain #counts() count} of first transmissions of segments. */
+	String SEGMENTS = "segments";
+
+	/** The {@linkplain #counts() count} of retransmitted segments. */
+	String RETRANSMITS = "retransmits";
+
 	/**
 	 * Returns the library's name and version for the records.
 	 * @return the name

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
@@ -38,6 +39,12 @@ final class Processes implements Peer {
 	@Override
 	public Traffic traffic() {
 		throw new UnsupportedOperationException("The traffic of other processes is not counted");
+	}
+
+	/** Returns the counts of the first member. */
+	@Override
+	public Map<String, Long> counts() {
+		return this.library.counts();
 	}
 
 	private static final class Child extends BenchmarkMember {

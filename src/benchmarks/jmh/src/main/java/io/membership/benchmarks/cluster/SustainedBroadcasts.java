@@ -1,6 +1,7 @@
 package io.membership.benchmarks.cluster;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.benchmarks.Percentiles;
@@ -74,10 +75,21 @@ final class SustainedBroadcasts {
 		}
 		record("", this.options.run, "sustained_per_s", sustained, "msg/s");
 		for (int run = 1; run <= OVERLOAD_STEPS; run++) {
+			Map<String, Long> before = this.peer.counts();
 			Delays delays = step(2 * rate, Duration.ofSeconds(this.options.stepSeconds));
 			record("", run, "overload_per_s", delays.throughput(), "msg/s");
 			record("", run, "overload_lost", (double) delays.missing(), "count");
+			if (before.containsKey(Peer.SEGMENTS)) {
+				double segments = since(before, Peer.SEGMENTS);
+				record("", run, "overload_retransmitted", 100 * since(before, Peer.RETRANSMITS) / segments, "%");
+				record("", run, "overload_segments_per_delivery", segments / delays.count() / (this.options.n - 1),
+						"pkt");
+			}
 		}
+	}
+
+	private double since(Map<String, Long> before, String count) {
+		return this.peer.counts().getOrDefault(count, 0L) - before.getOrDefault(count, 0L);
 	}
 
 	/** Records a step, and returns whether the cluster kept up. */

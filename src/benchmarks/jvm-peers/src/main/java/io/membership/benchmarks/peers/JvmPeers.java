@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 public final class JvmPeers {
 
 	private static final Map<String, Supplier<Peer>> PEERS = Map.of("hazelcast", () -> new HazelcastPeer(false),
-			"hazelcast-reliable", () -> new HazelcastPeer(true), "remote-events", RemoteEventsPeer::new, "jgroups",
-			JGroupsPeer::new, "pekko", PekkoPeer::new, "scalecube", ScaleCubePeer::new);
+			"hazelcast-reliable", () -> new HazelcastPeer(true), "remote-events", RemoteEventsPeer::new, "topic",
+			TopicPeer::new, "jgroups", JGroupsPeer::new, "pekko", PekkoPeer::new, "scalecube", ScaleCubePeer::new);
 
 	private JvmPeers() {
 	}

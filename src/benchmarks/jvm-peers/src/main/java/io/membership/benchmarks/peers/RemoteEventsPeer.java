@@ -6,14 +6,14 @@ import java.util.Objects;
 
 import io.membership.benchmarks.Measurement;
 import io.membership.benchmarks.cluster.BenchmarkMember;
-import io.membership.benchmarks.cluster.Peer;
 import io.membership.benchmarks.cluster.Reports;
-import io.membership.benchmarks.cluster.Traffic;
 import io.membership.bus.RemoteEvent;
+import io.membership.cluster.Cluster;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberJoinedEvent;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -23,14 +23,9 @@ import org.springframework.context.support.GenericApplicationContext;
 /**
  * Spring Boot applications with the starter's defaults; a broadcast is a
  * {@link RemoteEvent}, from {@code publishEvent} through JSON to an
- * {@link EventListener}. Requires {@code -processes}.
+ * {@link EventListener}.
  */
-final class RemoteEventsPeer implements Peer {
-
-	RemoteEventsPeer() {
-		// another peer brings native epoll, which the starter does not include
-		System.setProperty("io.netty.transport.noNative", "true");
-	}
+final class RemoteEventsPeer extends ChannelsPeer {
 
 	@Override
 	public String name() {
@@ -42,11 +37,6 @@ final class RemoteEventsPeer implements Peer {
 		return new Application(cluster, index);
 	}
 
-	@Override
-	public Traffic traffic() {
-		throw new UnsupportedOperationException("remote-events requires the option -processes");
-	}
-
 	@RemoteEvent
 	record Payload(long id, int sender, String text) {
 	}
@@ -56,7 +46,7 @@ final class RemoteEventsPeer implements Peer {
 
 	}
 
-	static final class Application extends TcpMember {
+	final class Application extends TcpMember {
 
 		private volatile @Nullable ConfigurableApplicationContext context;
 
@@ -66,7 +56,8 @@ final class RemoteEventsPeer implements Peer {
 
 		@Override
 		void connect() {
-			this.context = new SpringApplicationBuilder(Configuration.class)
+			ConfigurableApplicationContext started = new SpringApplicationBuilder(Configuration.class)
+				.web(WebApplicationType.NONE)
 				.initializers(
 						(GenericApplicationContext created) -> created.registerBean(Application.class, () -> this))
 				.run("--spring.main.banner-mode=off", "--logging.level.root=warn",
@@ -74,6 +65,8 @@ final class RemoteEventsPeer implements Peer {
 						"--membership.bind-port=" + port(), "--membership.join=" + TcpPeer.address(TcpPeer.port(0)),
 						"--membership.remote-events.enabled=true",
 						"--membership.remote-events.packages=" + Payload.class.getPackageName());
+			count(started.getBean(Cluster.class));
+			this.context = started;
 		}
 
 		@EventListener

@@ -1,0 +1,101 @@
+package io.membership.benchmarks.peers;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Objects;
+
+import io.membership.benchmarks.Measurement;
+import io.membership.benchmarks.cluster.BenchmarkMember;
+import io.membership.benchmarks.cluster.Reports;
+import io.membership.bus.MessageChannel;
+import io.membership.cluster.Cluster;
+import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.ClusterEvent;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.netty.NettyTransportFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The transport of remote events without Spring and JSON: like the other libraries, it
+ * takes byte arrays from an application thread and passes them to a listener on another.
+ */
+final class TopicPeer extends ChannelsPeer {
+
+	@Override
+	public String name() {
+		return Measurement.IMPL + "-topic";
+	}
+
+	@Override
+	public BenchmarkMember member(Reports cluster, int index) {
+		return new Member(cluster, index);
+	}
+
+	private final class Member extends TcpMember implements MessageChannel.Receiver {
+
+		private final Cluster member;
+
+		private volatile @Nullable MessageChannel channel;
+
+		private Member(Reports cluster, int index) {
+			super(cluster, index);
+			MemberlistConfig config = MemberlistConfig.lan(address())
+				.withNetwork(
+						(network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(port()));
+			this.member = Cluster.create(ClusterConfig.of(config), NettyTransportFactory.shared());
+		}
+
+		@Override
+		void connect() throws IOException {
+			count(this.member);
+			this.member.subscribe(this::happened);
+			this.member.start();
+			MessageChannel opened = MessageChannel.open("benchmark", this.member, this);
+			opened.resume();
+			this.channel = opened;
+			if (port() != TcpPeer.port(0)) {
+				this.member.join(List.of(TcpPeer.address(TcpPeer.port(0))), true).join();
+			}
+		}
+
+		private void happened(ClusterEvent event) {
+			if (event instanceof ClusterEvent.MembersChanged change) {
+				switch (change.type()) {
+					case JOINED -> change.members().forEach((joined) -> joined());
+					case LEFT, FAILED -> change.members().forEach((gone) -> gone(gone.name()));
+					default -> {
+						// does not change the number of members
+					}
+				}
+			}
+		}
+
+		@Override
+		public void received(String sender, byte[] content) {
+			arrived(content);
+		}
+
+		@Override
+		public void lost(String sender, long count) {
+			// the scenario counts the broadcasts that do not arrive
+		}
+
+		@Override
+		void disconnect() {
+			this.member.leave().join();
+		}
+
+		@Override
+		protected void shutdown() {
+			this.member.memberlist().shutdown();
+		}
+
+		@Override
+		protected void broadcast(long id, byte[] message) {
+			Objects.requireNonNull(this.channel).send(message);
+		}
+
+	}
+
+}
