@@ -3,7 +3,6 @@ package io.membership.benchmarks;
 import java.util.Arrays;
 
 import io.membership.benchmarks.cluster.ClusterBenchmark;
-import io.membership.benchmarks.growth.DeliveryBenchmark;
 import io.membership.benchmarks.growth.GrowthBenchmark;
 import io.membership.benchmarks.growth.GrowthPlot;
 import io.membership.benchmarks.micro.MicroBenchmarks;
@@ -11,8 +10,8 @@ import io.membership.benchmarks.startup.StartupBenchmark;
 
 /**
  * The main program, with the commands {@code micro}, {@code cluster}, {@code startup},
- * {@code growth}, {@code delivery}, {@code plot} and {@code compare}. Records go to
- * standard output, messages to standard error.
+ * {@code growth}, {@code plot} and {@code compare}. Records go to standard output,
+ * messages to standard error.
  */
 public final class Benchmarks {
 
@@ -21,8 +20,7 @@ public final class Benchmarks {
 			  micro [JMH options]    single operations; -h lists JMH's options
 			  cluster [options]      a cluster on loopback; -h lists the options
 			  startup PLAIN MEMBER   an application without and with the starter, in turns
-			  growth N...            simulated clusters of these sizes, in virtual time
-			  delivery [RUNS [N]]    simulated crashes, packet loss, catalog changes and joins, in virtual time
+			  growth VARIANT N...    simulated clusters of these sizes: starter, plain-gossip or discovery-and-jobs
 			  plot FILE...           a picture (SVG) of the records of growth
 			  compare FILE...        a table of the records in the files, with ratios of medians
 			""";
@@ -46,7 +44,6 @@ public final class Benchmarks {
 			case "cluster" -> ClusterBenchmark.run(options, System.out);
 			case "startup" -> StartupBenchmark.run(options, System.out);
 			case "growth" -> GrowthBenchmark.run(options, System.out);
-			case "delivery" -> DeliveryBenchmark.run(options, System.out);
 			case "plot" -> GrowthPlot.print(Arrays.asList(options), System.out);
 			case "compare" -> Comparison.print(Arrays.asList(options), System.out);
 			default -> {

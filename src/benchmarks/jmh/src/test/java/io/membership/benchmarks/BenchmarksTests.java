@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.benchmarks.cluster.ClusterBenchmark;
-import io.membership.benchmarks.growth.DeliveryBenchmark;
 import io.membership.benchmarks.growth.GrowthBenchmark;
 import io.membership.benchmarks.growth.GrowthPlot;
 import io.membership.benchmarks.micro.MicroBenchmarks;
@@ -69,21 +68,14 @@ class BenchmarksTests {
 
 	@Test
 	void aSimulatedClusterIsMeasuredAndDrawn(@TempDir Path folder) throws Exception {
-		GrowthBenchmark.run(new String[] { "4" }, this.out);
+		GrowthBenchmark.run(new String[] { "discovery-and-jobs", "12" }, this.out);
 		assertThat(records()).extracting(Measurement::metric)
-			.contains("join_ms", "idle_packets", "idle_stream_bytes", "update_packets", "update_ms", "crash_ms");
+			.contains("converged_s", "modules_converged_s", "packets", "kb", "heap", "highest_burst");
 		Path file = folder.resolve("records.jsonl");
 		Files.write(file, this.printed.toByteArray());
 		this.printed.reset();
 		GrowthPlot.print(List.of(file.toString()), this.out);
-		assertThat(this.printed.toString(StandardCharsets.UTF_8)).contains("Update: packets per delivery", "</svg>");
-	}
-
-	@Test
-	void theSimulatedScenariosRunInASmallCluster() {
-		DeliveryBenchmark.run(new String[] { "2", "4" }, this.out);
-		assertThat(records()).extracting(Measurement::metric)
-			.contains("runs_with_some_members", "late_changes", "agreed_p50_ms", "all_p99_ms", "idle_packets");
+		assertThat(this.printed.toString(StandardCharsets.UTF_8)).contains("Idle: packets a second", "</svg>");
 	}
 
 	@Test

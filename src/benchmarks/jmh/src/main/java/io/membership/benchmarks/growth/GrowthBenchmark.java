@@ -7,42 +7,46 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
+import java.util.Random;
 import java.util.function.Predicate;
 
-import com.sun.management.OperatingSystemMXBean;
-import io.membership.MemberStatus;
+import io.membership.Addresses;
 import io.membership.benchmarks.Measurement;
-import io.membership.gossip.Delegates;
-import io.membership.gossip.JoinResult;
+import io.membership.benchmarks.Percentiles;
+import io.membership.simulation.Simulation;
 import io.membership.simulation.Traffic;
-import io.membership.simulation.cluster.SimulatedCluster;
-import io.membership.simulation.cluster.SimulatedMember;
 
 /**
- * Measures clusters of growing size in the simulator, with the profile {@code lan} and a
- * quiet local network. The members speak the protocol of memberlist. Packets, bytes and
- * virtual times do not depend on the machine.
+ * Runs a simulated cluster with 1% packet loss through joins, a rolling replacement, the
+ * loss of a third of its hosts, and a partition that heals. Packets, bytes and virtual
+ * times depend only on the seed, not on the machine.
  */
 public final class GrowthBenchmark {
 
-	private static final Duration IDLE = Duration.ofMinutes(5);
+	private static final long SEED = Long.getLong("growth.seed", 1);
 
-	private static final int JOINS_AT_A_TIME = 50;
+	private static final double LOSS = 0.01;
 
-	/** CPU time is free here. A real seed of a large cluster is slower than this. */
-	private static final Duration BETWEEN_JOINS = Duration.ofMillis(500);
+	private static final int SEEDS = 3;
 
-	private static final Duration LIMIT = Duration.ofMinutes(2);
+	private static final int EVENTS = 5;
 
-	private static final Duration SETTLED = Duration.ofSeconds(30);
+	private static final Duration BETWEEN_STARTS = Duration.ofMillis(50);
 
-	private static final Duration STEP = Duration.ofMillis(1);
+	/** Time after each phase for its gossip to end. Its traffic counts for the phase. */
+	private static final Duration SETTLE = Duration.ofSeconds(15);
 
-	private static final String MESSAGE = "64 bytes of text, which is as much as other benchmarks here send";
+	private static final Duration IDLE = Duration.ofSeconds(30);
 
-	private static final OperatingSystemMXBean OS = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+	private static final Duration LIMIT = Duration.ofMinutes(10);
+
+	private static final Duration POLL = Duration.ofMillis(100);
+
+	private final Variant variant;
 
 	private final int size;
 
@@ -50,118 +54,218 @@ public final class GrowthBenchmark {
 
 	private final double heapBefore = liveHeap();
 
-	private final SimulatedCluster cluster = SimulatedCluster.of(0).memberlist().start();
+	private final Simulation simulation = new Simulation(SEED);
 
-	private final List<SimulatedMember> members = new ArrayList<>();
+	private final Random random = new Random(SEED);
 
-	private GrowthBenchmark(int size, PrintStream out) {
+	private final Bursts bursts = new Bursts(this.simulation);
+
+	/** All instances by their number, including those that have stopped. */
+	private final List<Instance> instances = new ArrayList<>();
+
+	private final BitSet running = new BitSet();
+
+	/** One side of the partition, until the cluster has converged after it. */
+	private final BitSet side = new BitSet();
+
+	private final BitSet falseFailures = new BitSet();
+
+	private final BitSet leavesAsFailures = new BitSet();
+
+	private String phase = "";
+
+	private GrowthBenchmark(Variant variant, int size, PrintStream out) {
+		this.variant = variant;
 		this.size = size;
 		this.out = out;
+		this.simulation.network().loss(LOSS);
+		this.simulation.network().observe(this.bursts);
 	}
 
 	/**
 	 * Measures a cluster of each size.
-	 * @param sizes the numbers of members
+	 * @param args the variant, and the numbers of members
 	 * @param out receives the records
 	 */
-	public static void run(String[] sizes, PrintStream out) {
+	public static void run(String[] args, PrintStream out) {
+		Variant variant = Variant.of(args[0]);
 		// loads the classes, which would count as memory of the first members
-		new GrowthBenchmark(3, new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8))
+		new GrowthBenchmark(variant, 10,
+				new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8))
 			.measure();
-		for (String size : sizes) {
-			new GrowthBenchmark(Integer.parseInt(size), out).measure();
-		}
+		Arrays.stream(args)
+			.skip(1)
+			.forEach((size) -> new GrowthBenchmark(variant, Integer.parseInt(size), out).measure());
 	}
 
 	private void measure() {
-		join();
-		settle();
+		measure("join", this::join);
 		idle();
-		update();
-		record("heap_per_known_member", (liveHeap() - this.heapBefore) / this.size / this.size, "bytes");
-		crash();
+		events();
+		measure("replace a tenth", this::replace);
+		measure("lose a third", this::loseHosts);
+		measure("partition", this::partition);
+		measure("heal", this.simulation.network()::heal);
+	}
+
+	private void measure(String name, Runnable change) {
+		this.phase = name;
+		Traffic before = traffic();
+		this.bursts.takeHighest();
+		change.run();
+		Duration start = this.simulation.now();
+		await(POLL, (instance) -> instance.view.equals(reachableFrom(instance)));
+		record("converged_s", secondsSince(start), "s");
+		if (this.variant == Variant.DISCOVERY_AND_JOBS) {
+			awaitModules();
+			record("modules_converged_s", secondsSince(start), "s");
+		}
+		this.simulation.runFor(SETTLE);
+		recordTraffic(before, 1, "per member");
+		record("highest_burst", this.bursts.takeHighest(), "packets in 100 ms");
+		record("false_failures", this.falseFailures.cardinality(), "members");
+		record("leaves_as_failures", this.leavesAsFailures.cardinality(), "members");
+		this.falseFailures.clear();
+		this.leavesAsFailures.clear();
 	}
 
 	private void join() {
-		// Recorded events would count as memory of the members.
-		Delegates unrecorded = Delegates.none().withEvents((event) -> {
-		});
 		for (int i = 0; i < this.size; i++) {
-			this.members.add(this.cluster.startMemberlist("member-" + i, this.cluster.simulation().nextAddress(),
-					(config) -> config, unrecorded));
+			this.simulation.runFor(BETWEEN_STARTS);
+			start();
 		}
-		Duration start = this.cluster.now();
-		for (int from = 1; from < this.size; from += JOINS_AT_A_TIME) {
-			this.cluster.advance(BETWEEN_JOINS);
-			start = this.cluster.now();
-			List<CompletableFuture<JoinResult>> joins = new ArrayList<>();
-			for (SimulatedMember member : this.members.subList(from, Math.min(this.size, from + JOINS_AT_A_TIME))) {
-				joins.add(member.join(this.members.get(0)));
-			}
-			waitUntil(joins, CompletableFuture::isDone);
-		}
-		waitUntil(this.members, (member) -> member.memberlist().count(MemberStatus.ALIVE) == this.size);
-		record("join_ms", millisSince(start), "ms");
 	}
 
-	private void settle() {
-		this.cluster.advance(SETTLED);
+	private void start() {
+		List<String> seeds = this.instances.stream()
+			.limit(SEEDS)
+			.map((seed) -> Addresses.format(seed.address))
+			.toList();
+		this.running.set(this.instances.size());
+		this.instances.add(new Instance(this.simulation, this.variant, this.instances.size(), seeds, this::failed));
+	}
+
+	private void failed(Instance observer, int number) {
+		if (this.instances.get(number).hasLeft) {
+			this.leavesAsFailures.set(number);
+		}
+		else if (this.running.get(number) && this.side.get(number) == this.side.get(observer.number)) {
+			this.falseFailures.set(number);
+		}
 	}
 
 	private void idle() {
+		this.phase = "idle";
 		Traffic before = traffic();
-		long cpu = OS.getProcessCpuTime();
-		this.cluster.advance(IDLE);
-		Traffic sent = traffic().since(before);
-		double memberSeconds = (double) this.size * IDLE.toSeconds();
-		record("idle_packets", sent.packetsSent() / memberSeconds, "per member and s");
-		record("idle_packet_bytes", sent.packetBytesSent() / memberSeconds, "per member and s");
-		record("idle_stream_bytes", sent.frameBytesSent() / memberSeconds, "per member and s");
-		record("idle_cpu_us", (OS.getProcessCpuTime() - cpu) / 1e3 / memberSeconds, "per member and s");
+		this.simulation.runFor(IDLE);
+		recordTraffic(before, IDLE.toSeconds(), "per member and s");
+		record("heap", (liveHeap() - this.heapBefore) / this.size / 1000, "KB per member");
 	}
 
-	private void update() {
-		Traffic before = traffic();
-		this.cluster.advance(SETTLED);
-		long idle = traffic().since(before).packetsSent();
-		before = traffic();
-		Duration start = this.cluster.now();
-		SimulatedMember sender = this.members.get(1);
-		byte[] metadata = MESSAGE.getBytes(StandardCharsets.UTF_8);
-		sender.memberlist().updateMetadata(metadata);
-		waitUntil(this.members, (member) -> Arrays
-			.equals(member.memberlist().member(sender.name()).orElseThrow().metadata(), metadata));
-		record("update_ms", millisSince(start), "ms");
-		this.cluster.advance(SETTLED.minus(this.cluster.now().minus(start)));
-		record("update_packets", (traffic().since(before).packetsSent() - idle) / (this.size - 1.0), "per delivery");
+	private void events() {
+		this.phase = "user event";
+		double[] millis = new double[EVENTS];
+		for (int i = 0; i < EVENTS; i++) {
+			int sent = i + 1;
+			Duration start = this.simulation.now();
+			choose(1).get(0).publish();
+			await(Duration.ofMillis(1), (instance) -> instance.userEvents == sent);
+			millis[i] = 1000 * secondsSince(start);
+			this.simulation.runFor(Duration.ofSeconds(2));
+		}
+		record("at_all_ms", Percentiles.of(millis).at(0.5), "ms");
 	}
 
-	private void crash() {
-		SimulatedMember victim = this.members.remove(this.size - 1);
-		Duration start = this.cluster.now();
-		victim.crash();
-		waitUntil(this.members, (member) -> member.memberlist().count(MemberStatus.FAILED) == 1);
-		record("crash_ms", millisSince(start), "ms");
-	}
-
-	private <T> void waitUntil(List<T> all, Predicate<T> condition) {
-		Duration end = this.cluster.now().plus(LIMIT);
-		List<T> waiting = new ArrayList<>(all);
-		while (!waiting.isEmpty()) {
-			if (this.cluster.now().compareTo(end) > 0) {
-				throw new IllegalStateException(waiting.size() + " of " + this.size + " members are late");
-			}
-			this.cluster.advance(STEP);
-			waiting.removeIf(condition);
+	/** The new instances have new names and addresses, as in Kubernetes. */
+	private void replace() {
+		for (Instance old : choose(this.size / 10)) {
+			this.simulation.runFor(BETWEEN_STARTS);
+			this.running.clear(old.number);
+			old.stop();
+			start();
 		}
 	}
 
-	private Traffic traffic() {
-		return this.cluster.simulation().network().traffic();
+	private void loseHosts() {
+		for (Instance lost : choose(this.size / 3)) {
+			this.running.clear(lost.number);
+			this.simulation.network().silent(lost.address, true);
+			this.simulation.node(lost.address).crash();
+		}
 	}
 
-	private double millisSince(Duration start) {
-		return this.cluster.now().minus(start).toNanos() / 1e6;
+	/** Splits the cluster in halves, and the seeds are all in one. */
+	private void partition() {
+		List<Instance> half = choose(this.running.cardinality() / 2);
+		half.forEach((instance) -> this.side.set(instance.number));
+		this.simulation.network().partition(List.of(half.stream().map((instance) -> instance.address).toList()));
+	}
+
+	private BitSet reachableFrom(Instance instance) {
+		BitSet reachable = (BitSet) this.running.clone();
+		if (this.phase.equals("partition") && this.side.get(instance.number)) {
+			reachable.and(this.side);
+		}
+		else if (this.phase.equals("partition")) {
+			reachable.andNot(this.side);
+		}
+		return reachable;
+	}
+
+	private void awaitModules() {
+		await(Duration.ofSeconds(1), (instance) -> instance.hasCatalogOf(reachableFrom(instance)));
+		await(Duration.ofSeconds(1), (instance) -> {
+			Optional<String> owner = instance.jobOwner();
+			return owner.isPresent()
+					&& owner.equals(this.instances.get(reachableFrom(instance).nextSetBit(0)).jobOwner());
+		});
+	}
+
+	/** Waits until the condition holds on all running instances at the same time. */
+	private void await(Duration step, Predicate<Instance> condition) {
+		Duration end = this.simulation.now().plus(LIMIT);
+		List<Instance> all = runningInstances();
+		for (int next = 0, agreeing = 0; agreeing < all.size();) {
+			if (condition.test(all.get(next))) {
+				next = (next + 1) % all.size();
+				agreeing++;
+			}
+			else if (this.simulation.now().compareTo(end) < 0) {
+				this.simulation.runFor(step);
+				agreeing = 0;
+			}
+			else {
+				throw new IllegalStateException("'" + this.phase + "' has not converged on "
+						+ all.stream().filter(condition.negate()).count() + " of " + all.size() + " members");
+			}
+		}
+	}
+
+	/** Chooses running instances at random, except for the seeds. */
+	private List<Instance> choose(int count) {
+		List<Instance> candidates = new ArrayList<>(runningInstances());
+		candidates.subList(0, SEEDS).clear();
+		Collections.shuffle(candidates, this.random);
+		return candidates.subList(0, count);
+	}
+
+	private List<Instance> runningInstances() {
+		return this.running.stream().mapToObj(this.instances::get).toList();
+	}
+
+	private Traffic traffic() {
+		return this.simulation.network().traffic();
+	}
+
+	private void recordTraffic(Traffic before, double seconds, String unit) {
+		Traffic sent = traffic().since(before);
+		double divisor = this.running.cardinality() * seconds;
+		record("packets", sent.packetsSent() / divisor, unit);
+		record("kb", (sent.packetBytesSent() + sent.frameBytesSent()) / divisor / 1000, unit);
+	}
+
+	private double secondsSince(Duration start) {
+		return this.simulation.now().minus(start).toNanos() / 1e9;
 	}
 
 	private static double liveHeap() {
@@ -171,7 +275,8 @@ public final class GrowthBenchmark {
 
 	private void record(String metric, double value, String unit) {
 		this.out.println(
-				new Measurement(Measurement.IMPL, "growth", "", "lan", this.size, 1, metric, value, unit).toLine());
+				new Measurement(this.variant.label(), "growth", this.phase, "lan", this.size, 1, metric, value, unit)
+					.toLine());
 	}
 
 }
