@@ -29,9 +29,10 @@ eureka.server.use-read-only-response-cache: false
 ---
 spring.config.activate.on-profile: consul
 spring.cloud.consul.discovery.prefer-ip-address: true
+# By default, Spring Cloud Consul also returns the instances whose checks fail.
+spring.cloud.consul.discovery.query-passing: true
 ---
 spring.config.activate.on-profile: consul & fast
-spring.cloud.consul.discovery.query-passing: true
 spring.cloud.consul.discovery.health-check-interval: 1s
 spring.cloud.consul.discovery.health-check-timeout: 1s
 spring.cloud.loadbalancer.cache.enabled: false

@@ -14,7 +14,7 @@ enum Registry {
 
 	EUREKA_FAST("Eureka, fast", "eureka", true, 60),
 
-	CONSUL("Consul, defaults", "consul", false, 90),
+	CONSUL("Consul, query-passing", "consul", false, 90),
 
 	CONSUL_FAST("Consul, fast", "consul", true, 60);
 
