@@ -36,9 +36,9 @@ import io.membership.SettingRules;
  * member drops the most often transmitted ones. Raise it for bursts; each queued
  * broadcast takes memory
  * @param direct whether this member sends each member one unacknowledged copy of its own
- * joins, leaves, verdicts, tag changes, user events and queries, in addition to gossiping
- * them. They then arrive within one network delay. Set it to false for the traffic of
- * memberlist
+ * joins, leaves, detected process exits, tag changes, user events and queries, in
+ * addition to gossiping them. They then arrive within one network delay. Clusters of more
+ * than 512 members use only gossip. Set it to false for the traffic of memberlist
  * @param bandwidth bytes per second up to which gossip rounds speed up while more
  * broadcasts are queued than one round carries. Raise it to clear bursts sooner; all
  * members then receive more packets during a burst. 0 keeps the interval, as memberlist

@@ -1,12 +1,19 @@
 package io.membership.cluster;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
+import io.membership.gossip.MemberlistMetrics;
+import io.membership.runtime.Transport;
+import io.membership.runtime.TransportOptions;
+import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.wire.Message;
+import io.membership.wire.MessageCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,15 +68,78 @@ class DisseminationTests extends ClusterScenario {
 	}
 
 	@Test
-	void aFailureReachesAllMembersInOneHop() {
-		form(20);
+	void aJoinCostsOneDirectCopyForEachMember() {
+		form(50);
+		SimulatedMember late = start("late", (config) -> config);
+		finish(late.join(node(0)));
+		this.world.advance(Duration.ofMillis(50));
+		assertThat(packetsOf(late)).isBetween(50L, 70L);
+	}
+
+	@Test
+	void aLostHostIsGossipedWithoutDirectCopies() {
+		form(50);
 		SimulatedMember victim = this.nodes.remove(7);
 		this.world.partition(victim);
-		while (this.nodes.stream().noneMatch((node) -> node.statusOf("n7") == MemberStatus.FAILED)) {
+		long[] before;
+		do {
+			before = this.nodes.stream().mapToLong(this::packetsOf).toArray();
 			this.world.advance(ONE_HOP);
 		}
+		while (this.nodes.stream().noneMatch((node) -> node.statusOf("n7") == MemberStatus.FAILED));
+		this.world.advance(Duration.ofMillis(400));
+		for (int i = 0; i < before.length; i++) {
+			assertThat(node(i).statusOf("n7")).isEqualTo(MemberStatus.FAILED);
+			assertThat(packetsOf(node(i)) - before[i]).isLessThan(25);
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "512, true", "513, false" })
+	void aLargeClusterGetsNoDirectCopies(int size, boolean copies) throws IOException {
+		form(1);
+		Transport stranger = this.simulation.transportFactory()
+			.bind(TransportOptions.of(this.simulation.nextAddress(), Duration.ofSeconds(1)));
+		for (int i = 1; i < size; i++) {
+			byte[] alive = MessageCodec.encode(new Message.Alive(1, "other-" + i,
+					new byte[] { 10, 9, (byte) (i >> 8), (byte) i }, 7946, null, new byte[] { 1, 5, 2, 2, 5, 4 }));
+			stranger.runtime().execute(() -> stranger.sendPacket(node(0).address(), alive, null));
+			this.world.advance(Duration.ofNanos(100_000));
+		}
 		this.world.advance(ONE_HOP);
-		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.statusOf("n7")).isEqualTo(MemberStatus.FAILED));
+		assertThat(node(0).alive()).hasSize(size);
+		long before = packetsOf(node(0));
+		node(0).cluster().publish("hello", bytes(""), false);
+		this.world.advance(Duration.ofMillis(150));
+		assertThat(packetsOf(node(0)) - before >= size - 1).isEqualTo(copies);
+	}
+
+	@Test
+	void aMergeAfterAPartitionNotifiesALimitedNumberOfMembersAtOnce() {
+		form(52, (config) -> config, (gossip) -> gossip.withGossip((each) -> each.withDirect(false))
+			.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withEnabled(false))));
+		this.world.partition(node(0), node(1));
+		this.world.poll(() -> "the small side is alone", () -> node(0).alive().size() == 2, Duration.ofMinutes(30));
+		this.world.heal();
+		long before = packetsOf(node(0));
+		finish(node(0).join(node(2)));
+		assertThat(packetsOf(node(0)) - before).isBetween(32L, 45L);
+		this.world.awaitAgreement(Duration.ofSeconds(60));
+	}
+
+	@Test
+	void aNewMemberRepeatsAFailedExchangeAfterItsJoin() {
+		form(5, (config) -> config, (gossip) -> gossip.withPushPull((each) -> each.withInterval(Duration.ZERO)));
+		SimulatedMember late = start("late", (config) -> config);
+		finish(late.join(node(0)));
+		// it misses a leave, and its second exchange is refused
+		this.simulation.network().inbound(late.address(), LinkConditions.GOOD.withPacketsBlocked());
+		this.simulation.network().outbound(late.address(), LinkConditions.GOOD.withoutRoute());
+		node(4).stop();
+		expect(() -> late.memberlist().metrics().count(MemberlistMetrics.Counter.PUSH_PULLS_FAILED) > 0, 3);
+		this.simulation.network().outbound(late.address(), null);
+		this.world.advance(Duration.ofMillis(2100));
+		assertThat(late.statusOf("n4")).isEqualTo(MemberStatus.LEFT);
 	}
 
 	@Test
@@ -171,6 +241,10 @@ class DisseminationTests extends ClusterScenario {
 
 	private static PendingQuery query(SimulatedMember from, String name) {
 		return from.cluster().query(QueryRequest.of(name, bytes("")).withTimeout(Duration.ofSeconds(1)), new Answers());
+	}
+
+	private long packetsOf(SimulatedMember member) {
+		return this.simulation.network().traffic(member.address()).packetsSent();
 	}
 
 }

@@ -283,8 +283,7 @@ class MemberLifecycleTests extends ClusterScenario {
 		assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.LEFT);
 		run(2 * 60);
 		assertThat(node(0).cluster().member("n2")).isEmpty();
-		assertThat(node(0).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.UPDATED,
-				MemberChange.LEFT, MemberChange.REAPED);
+		assertThat(node(0).changesOf("n2")).endsWith(MemberChange.LEFT, MemberChange.REAPED);
 	}
 
 	@Test

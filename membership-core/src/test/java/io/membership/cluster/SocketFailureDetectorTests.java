@@ -66,6 +66,19 @@ class SocketFailureDetectorTests extends ClusterScenario {
 	}
 
 	@Test
+	void aWatcherThatHasMissedALeaveDoesNotReportAFailure() {
+		form(5);
+		run(10);
+		this.simulation.network().inbound(node(0).address(), LinkConditions.GOOD.withPacketsBlocked());
+		node(1).stop();
+		run(1);
+		assertThat(node(0).statusOf("n1")).isIn(MemberStatus.ALIVE, MemberStatus.SUSPECT);
+		this.simulation.network().inbound(node(0).address(), null);
+		run(60);
+		assertThat(node(0).changesOf("n1")).containsExactly(MemberChange.JOINED, MemberChange.LEFT);
+	}
+
+	@Test
 	void aPausedProcessIsNotTakenForOneThatHasEnded() {
 		form(5);
 		run(10);

@@ -77,7 +77,7 @@ public final class SerfBroadcastQueue {
 	}
 
 	/**
-	 * Gossips a message of another member. One that is larger than a packet, which a
+	 * Gossips a message without direct copies. One that is larger than a packet, which a
 	 * member with larger packets may have sent, is not relayed.
 	 * @param encoded the bytes
 	 */

@@ -39,13 +39,22 @@ public final class Intents {
 	}
 
 	/**
-	 * Announces that this member intends to be a member: after a join, or when another
-	 * member announces its leave.
+	 * Announces that this member intends to be a member, after a join. Gossip is enough,
+	 * because the other members already consider it one.
 	 */
 	public void join() {
+		this.broadcasts.intents().relay(joinIntent());
+	}
+
+	/** Contradicts the announcement that this member leaves. */
+	public void refute() {
+		this.broadcasts.intents().originate(joinIntent(), null);
+	}
+
+	private byte[] joinIntent() {
 		SerfMessage.Join join = new SerfMessage.Join(this.clocks.member().time(), this.context.name());
 		this.rules.join(join);
-		this.broadcasts.intents().originate(SerfCodec.encode(join), null);
+		return SerfCodec.encode(join);
 	}
 
 	/**

@@ -245,7 +245,7 @@ final class ClusterParts {
 	}
 
 	private void refute() {
-		this.intents.join();
+		this.intents.refute();
 	}
 
 	private void join(List<String> addresses) {

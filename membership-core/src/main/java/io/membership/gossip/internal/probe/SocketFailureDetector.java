@@ -52,6 +52,11 @@ public final class SocketFailureDetector {
 
 	private static final int MAX_BACKOFF_DOUBLINGS = 5;
 
+	/**
+	 * Number of short delays after which watches are opened even if the cluster grows.
+	 */
+	private static final int MAX_DELAYS = 10;
+
 	private final NodeContext context;
 
 	private final MemberTable table;
@@ -68,7 +73,12 @@ public final class SocketFailureDetector {
 	/** The connections of this member's watchers, the oldest first; some are closed. */
 	private final Deque<FrameReply> held = new ArrayDeque<>();
 
+	/** The distance of the farthest neighbor, if there are {@value #WATCHERS}. */
+	private long reach = Long.MAX_VALUE;
+
 	private boolean updatePending;
+
+	private boolean left;
 
 	public SocketFailureDetector(NodeContext context, MemberTable table, Pinger pinger, Streams streams,
 			Consumer<Message.Dead> verdict) {
@@ -82,12 +92,34 @@ public final class SocketFailureDetector {
 		}
 	}
 
-	/** Batches changes, so that a wave of joins does not open a connection for each. */
-	private void changed() {
-		if (!this.updatePending) {
-			this.updatePending = true;
-			this.context.pauses().after(shortDelay(), this::update);
+	private void changed(NodeRecord node) {
+		if (this.context.isSelf(node.name) && node.status() == MemberStatus.LEFT) {
+			// a watcher that the leave has not reached yet would report the exit as a
+			// failure
+			this.left = true;
+			this.held.forEach(FrameReply::close);
+			this.held.clear();
 		}
+		if (!this.updatePending && distance(node) <= this.reach) {
+			this.updatePending = true;
+			updateWhenSettled(MAX_DELAYS);
+		}
+	}
+
+	/**
+	 * Waits while the cluster grows, because a wave of joins would replace most of the
+	 * connections that are opened during it.
+	 */
+	private void updateWhenSettled(int delays) {
+		int size = this.table.clusterSize();
+		this.context.pauses().after(shortDelay(), () -> {
+			if (delays > 1 && this.table.clusterSize() > size) {
+				updateWhenSettled(delays - 1);
+			}
+			else {
+				update();
+			}
+		});
 	}
 
 	private long shortDelay() {
@@ -97,6 +129,7 @@ public final class SocketFailureDetector {
 	private void update() {
 		this.updatePending = false;
 		List<NodeRecord> nearest = this.table.isSelfPresent() ? predecessors() : List.of();
+		this.reach = (nearest.size() == WATCHERS) ? distance(nearest.get(WATCHERS - 1)) : Long.MAX_VALUE;
 		for (Neighbor neighbor : List.copyOf(this.neighbors.values())) {
 			if (!nearest.contains(neighbor.node) || !neighbor.isCurrent()) {
 				this.neighbors.remove(neighbor.node.name);
@@ -111,10 +144,7 @@ public final class SocketFailureDetector {
 
 	/** Returns the nearest members before this one on the ring that can be watched. */
 	private List<NodeRecord> predecessors() {
-		int place = place(this.context.name());
-		Comparator<NodeRecord> distance = Comparator
-			.comparingLong((NodeRecord other) -> Integer.toUnsignedLong(place - place(other.name)))
-			.thenComparing((other) -> other.name);
+		Comparator<NodeRecord> distance = Comparator.comparingLong(this::distance).thenComparing((other) -> other.name);
 		List<NodeRecord> nearest = new ArrayList<>();
 		for (NodeRecord other : this.table.all()) {
 			// the distance comes first, because it rules out most nodes
@@ -131,9 +161,10 @@ public final class SocketFailureDetector {
 		return nearest;
 	}
 
-	private static int place(String name) {
+	/** Returns how far a node is before this member on the ring. */
+	private long distance(NodeRecord node) {
 		// names often differ in their last character only
-		return name.hashCode() * 0x9e3779b9;
+		return Integer.toUnsignedLong((this.context.name().hashCode() - node.name.hashCode()) * 0x9e3779b9);
 	}
 
 	/**
@@ -144,6 +175,10 @@ public final class SocketFailureDetector {
 		boolean resetOnExit = Arrays.equals(request, ExitWatch.request(this.context.name(), true));
 		if (!resetOnExit && !Arrays.equals(request, ExitWatch.request(this.context.name(), false))) {
 			this.context.refusals().dropped(GossipDrop.WATCH_REFUSED, from.getAddress().getHostAddress());
+			connection.close();
+			return;
+		}
+		if (this.left) {
 			connection.close();
 			return;
 		}

@@ -1,6 +1,5 @@
 package io.membership.gossip.internal.send;
 
-import java.time.Duration;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -17,10 +16,14 @@ import io.membership.gossip.internal.table.NodeRecord;
  */
 final class DirectCopies {
 
-	/** Maximum number of packets in one {@link #PERIOD_NANOS}. */
-	static final int MAX_PACKETS = 256;
+	/** Maximum number of packets in 100 ms. */
+	private static final int MAX_PACKETS = 256;
 
-	private static final long PERIOD_NANOS = Duration.ofMillis(100).toNanos();
+	/**
+	 * Size of the largest cluster that gets copies. In a larger one, gossip would arrive
+	 * before the last paced copy.
+	 */
+	private static final int MAX_MEMBERS = 2 * MAX_PACKETS;
 
 	private final NodeContext context;
 
@@ -30,15 +33,13 @@ final class DirectCopies {
 
 	private final PacketSender sender;
 
+	private final PacketBudget budget;
+
 	/** The messages of the packet that is being sent. */
 	private List<byte[]> packet = List.of();
 
 	/** The members that have yet to receive that packet. */
 	private Iterator<NodeRecord> recipients = Collections.emptyIterator();
-
-	private long periodEnd;
-
-	private int budget;
 
 	private boolean scheduled;
 
@@ -47,7 +48,7 @@ final class DirectCopies {
 		this.table = table;
 		this.queues = queues;
 		this.sender = sender;
-		this.periodEnd = context.now();
+		this.budget = new PacketBudget(MAX_PACKETS, context.now());
 	}
 
 	/**
@@ -61,23 +62,21 @@ final class DirectCopies {
 	}
 
 	private void send() {
-		long now = this.context.now();
-		if (now - this.periodEnd >= 0) {
-			this.periodEnd = now + PERIOD_NANOS;
-			this.budget = MAX_PACKETS;
-		}
 		while (this.recipients.hasNext() || this.queues.hasCopies()) {
-			if (this.budget == 0) {
-				this.context.runtime().schedule(this.periodEnd - now, this::send);
+			long delay = this.budget.delay(this.context.now());
+			if (delay > 0) {
+				this.context.runtime().schedule(delay, this::send);
 				return;
 			}
 			if (this.recipients.hasNext()) {
 				this.sender.sendAlone(this.recipients.next(), this.packet, null);
-				this.budget--;
+				this.budget.spend();
 			}
 			else {
 				this.packet = this.sender.takeCopies();
-				this.recipients = this.table.all().stream().filter(this::isRecipient).toList().iterator();
+				if (this.table.clusterSize() <= MAX_MEMBERS) {
+					this.recipients = this.table.all().stream().filter(this::isRecipient).toList().iterator();
+				}
 			}
 		}
 		this.scheduled = false;

@@ -17,16 +17,25 @@ import io.membership.wire.MessageCodec;
  */
 public final class StateRepair {
 
+	/**
+	 * Maximum number of repeatable corrections in 100 ms. After a partition, one is due
+	 * for every member of the other side, which also learns of it by gossip.
+	 */
+	private static final int MAX_CORRECTIONS = 32;
+
 	private final NodeContext context;
 
 	private final MemberTable table;
 
 	private final PacketSender sender;
 
+	private final PacketBudget budget;
+
 	public StateRepair(NodeContext context, MemberTable table, PacketSender sender) {
 		this.context = context;
 		this.table = table;
 		this.sender = sender;
+		this.budget = new PacketBudget(MAX_CORRECTIONS, context.now());
 	}
 
 	/**
@@ -63,6 +72,17 @@ public final class StateRepair {
 		NodeRecord accuser = this.table.get(from);
 		if (accuser != null && accuser.status().isPresent() && accuser != self && !leaving) {
 			sendIfDue(accuser, aliveOf(self));
+		}
+	}
+
+	/**
+	 * Resends a leave to a member that suspects the node. That member missed the leave,
+	 * and would otherwise report a failure.
+	 */
+	public void notifyOfLeave(String from, NodeRecord left) {
+		NodeRecord accuser = this.table.get(from);
+		if (accuser != null && accuser.status().isPresent() && !this.context.isSelf(from)) {
+			sendIfDue(accuser, deadOf(left, left.name));
 		}
 	}
 
@@ -113,7 +133,8 @@ public final class StateRepair {
 	}
 
 	private void sendIfDue(NodeRecord node, Message message) {
-		if (node.isCorrectionDue(this.context)) {
+		if (this.budget.delay(this.context.now()) == 0 && node.isCorrectionDue(this.context)) {
+			this.budget.spend();
 			send(node, message);
 		}
 	}

@@ -157,6 +157,9 @@ public final class StateMachine {
 			}
 			return;
 		}
+		if (node.status() == MemberStatus.LEFT) {
+			this.stateRepair.notifyOfLeave(suspect.from(), node);
+		}
 		if (node.status() != MemberStatus.ALIVE) {
 			return;
 		}
@@ -187,11 +190,13 @@ public final class StateMachine {
 		}
 	}
 
-	/** Applies and announces this member's own verdict that a node has failed. */
+	/**
+	 * Applies and announces this member's own verdict that a node has failed. Only a
+	 * confirmed exit is sent directly. Many members reach any other verdict at the same
+	 * time, so their copies would grow with the square of the cluster size.
+	 */
 	public void declareDead(Message.Dead dead) {
-		if (dead.exited() == 0 && isUnhealthy()) {
-			// An unhealthy member's verdict is often wrong. Gossip is slow enough for the
-			// refutation to overtake it.
+		if (dead.exited() == 0) {
 			dead(dead);
 		}
 		else if (apply(dead)) {
@@ -260,11 +265,6 @@ public final class StateMachine {
 		NameDispute dispute = (node != null) ? node.dispute() : null;
 		return dispute != null && incarnation <= dispute.formerIncarnation
 				&& this.context.now() - dispute.movedNanos <= this.context.config().gossip().toTheDeadTime().toNanos();
-	}
-
-	/** Whether local health is worse than one failed probe would explain. */
-	private boolean isUnhealthy() {
-		return this.context.metrics().healthScore() > Math.max(1, this.context.config().probe().indirectChecks());
 	}
 
 	/** Returns the accused node, unless the message is stale or rejected. */

@@ -77,6 +77,11 @@ public final class PushPull {
 
 	private static final long AFTER_JOIN_NANOS = 1_000_000_000L;
 
+	private static final int AFTER_JOIN_ATTEMPTS = 3;
+
+	private static final Runnable NO_RETRY = () -> {
+	};
+
 	private final NodeContext context;
 
 	private final MemberTable table;
@@ -120,7 +125,7 @@ public final class PushPull {
 		long now = this.context.now();
 		if (this.urgentAt == 0 || now - this.urgentAt > 1_000_000_000L) {
 			this.urgentAt = now;
-			exchangeWithRandom(members);
+			exchangeWithRandom(members, NO_RETRY);
 		}
 	}
 
@@ -130,20 +135,24 @@ public final class PushPull {
 	 */
 	public void ask(InetSocketAddress address) {
 		if (this.questions.tryAcquire(this.context.now())) {
-			exchangeQuietly(address);
+			exchangeQuietly(address, NO_RETRY);
 		}
 	}
 
 	/**
 	 * Repeats the exchange shortly after the latest join, which catches up on the changes
-	 * that overlapped it.
+	 * that overlapped it. If that fails, or the two sides disagree about who is present,
+	 * the peer may be new or gone itself, so another one is asked.
 	 */
 	void afterJoin() {
-		long join = ++this.joins;
+		afterJoin(++this.joins, AFTER_JOIN_ATTEMPTS);
+	}
+
+	private void afterJoin(long join, int attempts) {
 		this.context.pauses()
 			.after(AFTER_JOIN_NANOS + this.context.runtime().random().nextLong(AFTER_JOIN_NANOS), () -> {
-				if (join == this.joins) {
-					exchangeWithRandom(1);
+				if (join == this.joins && attempts > 0) {
+					exchangeWithRandom(1, () -> afterJoin(join, attempts - 1));
 				}
 			});
 	}
@@ -285,25 +294,28 @@ public final class PushPull {
 		long interval = Formulas.pushPullInterval(this.context.config().pushPull().interval().toNanos(),
 				this.table.clusterSize());
 		this.context.pauses().after(interval, this::tick);
-		exchangeWithRandom(1);
+		exchangeWithRandom(1, NO_RETRY);
 	}
 
-	private void exchangeWithRandom(int members) {
+	private void exchangeWithRandom(int members, Runnable retry) {
 		this.table.random(members, (node) -> node.status() == MemberStatus.ALIVE && !this.context.isSelf(node.name))
-			.forEach((node) -> exchangeQuietly(node.address()));
+			.forEach((node) -> exchangeQuietly(node.address(), retry));
 	}
 
-	private void exchangeQuietly(InetSocketAddress address) {
+	private void exchangeQuietly(InetSocketAddress address, Runnable retry) {
 		exchange(address, false, new Outcome() {
 
 			@Override
 			public void succeeded(Merged merged) {
-				// the next periodic exchange will retry
+				if (merged.disagreement()) {
+					retry.run();
+				}
 			}
 
 			@Override
 			public void failed(IOException cause) {
 				logger.debug("Push/pull failed with {}: {}", Addresses.format(address), cause.getMessage());
+				retry.run();
 			}
 
 		});

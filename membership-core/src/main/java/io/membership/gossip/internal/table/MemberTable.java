@@ -59,7 +59,7 @@ public final class MemberTable {
 	private Consumer<Member> onForgotten = (member) -> {
 	};
 
-	private Runnable onPublished = () -> {
+	private Consumer<NodeRecord> onPublished = (node) -> {
 	};
 
 	private int present;
@@ -86,8 +86,8 @@ public final class MemberTable {
 		this.onForgotten = listener;
 	}
 
-	/** Sets the listener that runs after each published change. */
-	public void onPublished(Runnable listener) {
+	/** Sets the listener that receives the node of each published change. */
+	public void onPublished(Consumer<NodeRecord> listener) {
 		this.onPublished = listener;
 	}
 
@@ -239,7 +239,7 @@ public final class MemberTable {
 		changed(node, node.status());
 		Member member = node.member();
 		this.view.put(member);
-		this.onPublished.run();
+		this.onPublished.accept(node);
 		return member;
 	}
 
