@@ -28,6 +28,7 @@ func main() {
 	settle := flag.Int("settle", 8, "seconds from convergence to the idle or sustained measurement")
 	idle := flag.Int("idle", 20, "seconds of the idle measurement, 0 for none")
 	flag.IntVar(&o.broadcasts, "bcasts", 5, "single broadcasts")
+	flag.Int("warm-bcasts", 0, "ignored: only the programs for the JVM need a warm-up")
 	flag.IntVar(&o.leaves, "leaves", 3, "members that leave")
 	flag.IntVar(&o.failures, "fails", 3, "members that crash")
 	flag.BoolVar(&convergeOnly, "converge-only", false, "only create and join")
