@@ -153,8 +153,9 @@ func (s *scenario) send(number, from int) {
 		s.records.put(number, "bcast_all_ms", share(times, 1), "ms")
 	}
 	s.records.put(number, "bcast_missed_nodes", float64(s.options.n-1-len(times)), "count")
-	time.Sleep(1500 * time.Millisecond)
+	time.Sleep(20 * time.Millisecond)
 	if s.options.idle > 0 {
+		time.Sleep(1500 * time.Millisecond)
 		// what it took, without what the members send anyway
 		sent, seconds, deliveries := s.sent.now().since(before), time.Since(start).Seconds(), math.Max(1, float64(len(times)))
 		s.records.put(number, "bcast_pkts_per_delivery", (sent.allPackets()-s.idlePackets*seconds)/deliveries, "pkt")
