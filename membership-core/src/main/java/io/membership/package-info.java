@@ -1,5 +1,5 @@
 /**
- * Types shared by all layers of the core: the keys of a cluster, safe rendering of text
+ * Types shared by all layers of the core: the member model, the keys of a cluster, safe rendering of text
  * from the network, and the exception for invalid settings.
  */
 @NullMarked

@@ -25,9 +25,9 @@ public record AnnouncedTags(Map<String, String> own, boolean channels, long runI
 	private static final Logger logger = LoggerFactory.getLogger(AnnouncedTags.class);
 
 	/**
-	 * Base of the time in the tag that announces channel support; it keeps the tag short.
+	 * Radix of the run id in the tag that announces channel support; it keeps the tag short.
 	 */
-	private static final int TIME_RADIX = 36;
+	private static final int RUN_ID_RADIX = 36;
 
 	private static final AnnouncedTags NONE = new AnnouncedTags(Map.of(), false, 0);
 
@@ -59,7 +59,7 @@ public record AnnouncedTags(Map<String, String> own, boolean channels, long runI
 	 * @param runId the run id; negated if the member has closed all its channels
 	 */
 	public static String channelsTag(long runId) {
-		return Long.toString(runId, TIME_RADIX);
+		return Long.toString(runId, RUN_ID_RADIX);
 	}
 
 	/** Returns an immutable copy, sorted by name. */
@@ -72,7 +72,7 @@ public record AnnouncedTags(Map<String, String> own, boolean channels, long runI
 
 	private static long run(String tag) {
 		try {
-			return Math.max(-Long.MAX_VALUE, Long.parseLong(tag, TIME_RADIX));
+			return Math.max(-Long.MAX_VALUE, Long.parseLong(tag, RUN_ID_RADIX));
 		}
 		catch (NumberFormatException ex) {
 			return 0;

@@ -25,13 +25,4 @@ public record GossipHooks(@Nullable MergeDelegate merge, @Nullable AliveDelegate
 		return new GossipHooks(null, null, null);
 	}
 
-	/**
-	 * Returns a copy with another observer.
-	 * @param changed receives measurements, or {@code null}
-	 * @return the copy
-	 */
-	public GossipHooks withObserver(@Nullable GossipObserver changed) {
-		return new GossipHooks(this.merge, this.alive, changed);
-	}
-
 }

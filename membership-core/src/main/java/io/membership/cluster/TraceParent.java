@@ -6,7 +6,7 @@ import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the W3C Trace Context header traceparent header, as received from other
+ * Validates the W3C Trace Context traceparent header, as received from other
  * members or from the application's tracer.
  */
 @Internal

@@ -265,8 +265,7 @@ public interface Memberlist extends Membership {
 	Keyring keyring();
 
 	/**
-	 * Returns whether everything that this member sends is encrypted: by a key, or by TLS
-	 * if packets travel by TCP, too.
+	 * Returns whether everything that this member sends is encrypted: by a key or by TLS.
 	 * @return whether it is encrypted
 	 */
 	boolean isEncrypted();

@@ -91,8 +91,4 @@ final class PacketConnections implements PacketOutput {
 		List.copyOf(this.open.values()).forEach((connection) -> connection.close(new IOException("closed")));
 	}
 
-	int size() {
-		return this.open.size();
-	}
-
 }

@@ -38,8 +38,4 @@ final class StreamLimits {
 		this.byAddress.computeIfPresent(from, (address, count) -> (count == 1) ? null : count - 1);
 	}
 
-	int total() {
-		return this.total;
-	}
-
 }

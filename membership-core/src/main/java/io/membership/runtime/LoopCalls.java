@@ -23,19 +23,32 @@ import org.jspecify.annotations.Nullable;
 public final class LoopCalls {
 
 	/** The result of one call, set once on the event loop. Later attempts are ignored. */
-	public interface Result<T extends @Nullable Object> {
+	public final class Result<T extends @Nullable Object> {
+
+		private final CompletableFuture<T> future;
+
+		private final Executor completions;
+
+		private Result(CompletableFuture<T> future, Executor completions) {
+			this.future = future;
+			this.completions = completions;
+		}
 
 		/**
 		 * Completes the future of the caller.
 		 * @param value the result
 		 */
-		void complete(@Nullable T value);
+		public void complete(@Nullable T value) {
+			set(() -> this.future.complete(value));
+		}
 
 		/**
 		 * Fails the future of the caller.
 		 * @param cause the cause
 		 */
-		void fail(Throwable cause);
+		public void fail(Throwable cause) {
+			set(() -> this.future.completeExceptionally(cause));
+		}
 
 		/**
 		 * Completes or fails the future of the caller with the outcome of a future on the
@@ -43,12 +56,19 @@ public final class LoopCalls {
 		 * @param value the result
 		 * @param failure the cause of a failure, or {@code null}
 		 */
-		default void settle(T value, @Nullable Throwable failure) {
+		public void settle(T value, @Nullable Throwable failure) {
 			if (failure != null) {
 				fail(failure);
 			}
 			else {
 				complete(value);
+			}
+		}
+
+		private void set(Runnable completion) {
+			if (!this.future.isDone()) {
+				release(this.future);
+				this.completions.execute(completion);
 			}
 		}
 
@@ -109,7 +129,7 @@ public final class LoopCalls {
 			future.completeExceptionally(notRunning());
 			return future;
 		}
-		Result<T> result = result(future, current.completions());
+		Result<T> result = new Result<>(future, current.completions());
 		current.runtime().execute(() -> {
 			try {
 				work.accept(result);
@@ -135,7 +155,7 @@ public final class LoopCalls {
 			future.completeExceptionally(notRunning());
 			return future;
 		}
-		Result<T> result = result(future, current.completions());
+		Result<T> result = new Result<>(future, current.completions());
 		outcome.whenComplete(result::settle);
 		return future;
 	}
@@ -217,29 +237,6 @@ public final class LoopCalls {
 		// checked last, so either this check sees a concurrent close() or close() sees
 		// the future
 		return !this.refusing;
-	}
-
-	private <T extends @Nullable Object> Result<T> result(CompletableFuture<T> future, Executor completions) {
-		return new Result<>() {
-
-			@Override
-			public void complete(@Nullable T value) {
-				set(() -> future.complete(value));
-			}
-
-			@Override
-			public void fail(Throwable cause) {
-				set(() -> future.completeExceptionally(cause));
-			}
-
-			private void set(Runnable completion) {
-				if (!future.isDone()) {
-					release(future);
-					completions.execute(completion);
-				}
-			}
-
-		};
 	}
 
 }

@@ -1,6 +1,5 @@
 /**
- * Ways to find members to join: a file, DNS, multicast DNS as Serf's agents use it, or
- * several of them.
+ * Ways to find members to join: a file, DNS, or several providers combined.
  */
 @NullMarked
 package io.membership.seeds;

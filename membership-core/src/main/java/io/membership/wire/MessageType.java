@@ -58,18 +58,6 @@ public enum MessageType {
 	}
 
 	/**
-	 * Returns whether a packet or frame can hold messages of this type, rather than only
-	 * other messages in a layer of this type.
-	 * @return {@code false} for a compound, compression, encryption and the CRC
-	 */
-	public boolean isMessage() {
-		return switch (this) {
-			case COMPOUND, COMPRESS, ENCRYPT, HAS_CRC -> false;
-			default -> true;
-		};
-	}
-
-	/**
 	 * Finds the type for a number on the wire.
 	 * @param code the unsigned type byte
 	 * @return the type, or {@code null} if there is none

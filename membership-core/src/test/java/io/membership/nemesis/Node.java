@@ -67,10 +67,6 @@ final class Node {
 		run().process().kill();
 	}
 
-	boolean isRunning() {
-		return run().process().isAlive();
-	}
-
 	Run run() {
 		return Objects.requireNonNull(this.run, () -> this + " was not started");
 	}

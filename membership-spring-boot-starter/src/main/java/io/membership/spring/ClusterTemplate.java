@@ -109,7 +109,7 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	 */
 	public List<ClusterMember> members(Map<String, String> tags) {
 		return allMembers().stream()
-			.filter((member) -> member.status() == MemberStatus.ALIVE || member.status() == MemberStatus.SUSPECT)
+			.filter((member) -> member.status().isAliveOrSuspect())
 			.filter((member) -> member.tags().entrySet().containsAll(tags.entrySet()))
 			.toList();
 	}

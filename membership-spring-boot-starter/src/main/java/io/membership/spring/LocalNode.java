@@ -140,14 +140,6 @@ public record LocalNode(Membership membership) {
 			return this.alive + this.leaving;
 		}
 
-		/**
-		 * Returns the number of known members.
-		 * @return the number of members of any status
-		 */
-		public int total() {
-			return this.alive + this.leaving + this.left + this.failed;
-		}
-
 	}
 
 }

@@ -70,12 +70,12 @@ public final class CoordinateClient {
 	}
 
 	/**
-	 * Sets the coordinate of this member, for example after a restart.
+	 * Sets the coordinate of this member, for tests.
 	 * @param place the coordinate
 	 * @throws IllegalArgumentException if it has another number of dimensions or is not
 	 * finite
 	 */
-	public void moveTo(Coordinate place) {
+	void moveTo(Coordinate place) {
 		String fault = fault(place);
 		if (fault != null) {
 			throw new IllegalArgumentException(fault);
@@ -157,16 +157,6 @@ public final class CoordinateClient {
 			return "dimensions aren't compatible";
 		}
 		return (other.isValid() && other.isPlausible()) ? null : "coordinate is invalid";
-	}
-
-	/**
-	 * Returns the estimated round-trip time to another coordinate.
-	 * @param other the other coordinate
-	 * @return the estimate
-	 * @throws IllegalArgumentException if the other has another number of dimensions
-	 */
-	public Duration distanceTo(Coordinate other) {
-		return this.coordinate.distanceTo(other);
 	}
 
 	/**

@@ -111,7 +111,7 @@ class CoordinateClientTests {
 		Coordinate foreign = new Coordinate(new double[dimensions], 1, 0, 0.001);
 		assertThat(this.client.update("b", foreign, Duration.ofMillis(1))).isEqualTo("dimensions aren't compatible");
 		assertThat(this.client.coordinate()).isEqualTo(Coordinate.start(CONFIG));
-		assertThatIllegalArgumentException().isThrownBy(() -> this.client.distanceTo(foreign))
+		assertThatIllegalArgumentException().isThrownBy(() -> this.client.coordinate().distanceTo(foreign))
 			.withMessage("coordinate dimensionality does not match");
 	}
 
@@ -177,7 +177,7 @@ class CoordinateClientTests {
 		for (int i = 0; i < 3000; i++) {
 			misled.update("honest", this.other, Duration.ofMillis(20));
 		}
-		assertThat(misled.distanceTo(this.other)).isBetween(Duration.ofMillis(10), Duration.ofMillis(40));
+		assertThat(misled.coordinate().distanceTo(this.other)).isBetween(Duration.ofMillis(10), Duration.ofMillis(40));
 	}
 
 	private static double decimal(Draw draw) {

@@ -54,7 +54,7 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	}
 
 	/**
-	 * Returns a cluster, or one member.
+	 * Returns the cluster, or one member.
 	 * @param status statuses of the members to list; {@code null} for all
 	 * @param tag tags of the members to list, each as {@code name=value}; {@code null}
 	 * for all

@@ -12,7 +12,7 @@ import org.springframework.aop.framework.AopInfrastructureBean;
  * mocks while the member keeps running.
  *
  * @param node the local member
- * @param properties the properties of its cluster
+ * @param properties its properties
  * @param beforeStart prepares the member for each start
  */
 @Internal

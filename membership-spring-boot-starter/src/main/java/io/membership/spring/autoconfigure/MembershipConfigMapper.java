@@ -2,7 +2,6 @@ package io.membership.spring.autoconfigure;
 
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 import io.membership.gossip.CidrBlock;
 import io.membership.gossip.EncryptionConfig;
@@ -85,7 +84,7 @@ final class MembershipConfigMapper {
 
 	private SeedsConfig seeds(SeedsConfig preset) {
 		SeedsProperties.Retry from = this.properties.seeds().retry();
-		return new SeedsConfig(withText(this.connection.getJoin()), preset.provider(), new SeedsConfig.Retry(
+		return new SeedsConfig(PropertyValues.withText(this.connection.getJoin()), preset.provider(), new SeedsConfig.Retry(
 				from.enabled(), from.initialDelay(), from.maxDelay(), or(from.interval(), preset.retry().interval())));
 	}
 
@@ -125,7 +124,7 @@ final class MembershipConfigMapper {
 	private TransportConfig transport(TransportConfig preset) {
 		TransportProperties from = this.properties.transport();
 		return new TransportConfig(or(from.tcpTimeout(), preset.tcpTimeout()), from.compression(),
-				withText(from.cidrsAllowed()).stream().map(CidrBlock::parse).toList(), from.skipInboundLabelCheck(),
+				PropertyValues.withText(from.cidrsAllowed()).stream().map(CidrBlock::parse).toList(), from.skipInboundLabelCheck(),
 				from.maxInboundStreams(), from.maxInboundStreamsPerAddress(), preset.inboundByteBudget(), preset.tls(),
 				from.packets());
 	}
@@ -142,10 +141,6 @@ final class MembershipConfigMapper {
 
 	private static <T> T or(@Nullable T value, T preset) {
 		return (value != null) ? value : preset;
-	}
-
-	private static List<String> withText(List<String> texts) {
-		return texts.stream().filter(StringUtils::hasText).map(String::strip).toList();
 	}
 
 }

@@ -4,7 +4,7 @@ import io.membership.ConfigException;
 
 import org.springframework.util.unit.DataSize;
 
-/** Converts size properties that must fit into a packet. */
+/** Converts the properties that limit the size of packets and messages. */
 final class PacketSizes {
 
 	private PacketSizes() {

@@ -4,7 +4,7 @@ import java.util.List;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 
-/** Takes the members to join and the keys from the properties of a cluster. */
+/** Takes the members to join and the keys from the properties. */
 final class PropertiesMembershipConnectionDetails implements MembershipConnectionDetails, AopInfrastructureBean {
 
 	private final MembershipProperties properties;

@@ -66,7 +66,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	}
 
 	/**
-	 * Binds the sockets, announces the member if others look for it by multicast DNS, and
+	 * Binds the sockets, announces the member through the seed providers that need it, and
 	 * starts to join.
 	 * @throws MembershipStartException if the address or port cannot be bound
 	 * @throws ConfigException if a file that the member needs cannot be read, or a

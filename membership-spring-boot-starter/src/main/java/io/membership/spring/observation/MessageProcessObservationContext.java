@@ -25,7 +25,7 @@ public final class MessageProcessObservationContext extends ReceiverContext<Map<
 	/**
 	 * Creates the context.
 	 * @param type the type of the message
-	 * @param cluster value of the key {@code cluster}, {@code null} for none
+	 * @param cluster value of the key {@code membership.cluster}, {@code null} for none
 	 * @param messageName name that the method declares, or {@code null} if it takes all
 	 * names
 	 * @param method the method, as {@code Class.method}
@@ -51,7 +51,7 @@ public final class MessageProcessObservationContext extends ReceiverContext<Map<
 
 	/**
 	 * Returns the name of the cluster, as the meters have it.
-	 * @return the name, or {@code null} if the meters have no tag {@code cluster}
+	 * @return the name, or {@code null} if the meters have no tag {@code membership.cluster}
 	 */
 	public @Nullable String getCluster() {
 		return this.cluster;

@@ -29,7 +29,7 @@ public final class MessageSendObservationContext extends SenderContext<Map<Strin
 	/**
 	 * Creates the context.
 	 * @param type the type of the message
-	 * @param cluster value of the key {@code cluster}, {@code null} for none
+	 * @param cluster value of the key {@code membership.cluster}, {@code null} for none
 	 * @param messageName name of the user event or query
 	 */
 	public MessageSendObservationContext(ObservedMessageType type, @Nullable String cluster, String messageName) {
@@ -54,7 +54,7 @@ public final class MessageSendObservationContext extends SenderContext<Map<Strin
 
 	/**
 	 * Returns the name of the cluster, as the meters have it.
-	 * @return the name, or {@code null} if the meters have no tag {@code cluster}
+	 * @return the name, or {@code null} if the meters have no tag {@code membership.cluster}
 	 */
 	public @Nullable String getCluster() {
 		return this.cluster;

@@ -5,13 +5,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.membership.Internal;
 import io.micrometer.observation.Observation;
 import org.jspecify.annotations.Nullable;
 
 /** A task that begins in the scope of an observation, and may end later. */
-@Internal
-public final class ObservedTask {
+final class ObservedTask {
 
 	private ObservedTask() {
 	}
@@ -22,7 +20,7 @@ public final class ObservedTask {
 	 * @param task the task
 	 * @param end returns the future whose completion is the end
 	 */
-	public static <T> T run(Observation observation, Supplier<T> task, Function<T, ? extends CompletionStage<?>> end) {
+	static <T> T run(Observation observation, Supplier<T> task, Function<T, ? extends CompletionStage<?>> end) {
 		try {
 			T result = observation.scoped(task);
 			if (result != null) {

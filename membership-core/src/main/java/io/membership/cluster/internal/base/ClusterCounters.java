@@ -1,10 +1,8 @@
 package io.membership.cluster.internal.base;
 
-import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 
@@ -19,14 +17,12 @@ public final class ClusterCounters implements ClusterMetrics {
 
 	private final Map<Gauge, LongSupplier> gauges = new ConcurrentHashMap<>();
 
-	private final Map<MemberStatus, IntSupplier> members = new EnumMap<>(MemberStatus.class);
+	private final ToIntFunction<MemberStatus> members;
 
 	private final MailboxMetrics listeners = new MailboxMetrics();
 
-	public ClusterCounters(ToIntFunction<MemberStatus> count) {
-		for (MemberStatus state : MemberStatus.values()) {
-			this.members.put(state, () -> count.applyAsInt(state));
-		}
+	public ClusterCounters(ToIntFunction<MemberStatus> members) {
+		this.members = members;
 	}
 
 	@Override
@@ -41,8 +37,7 @@ public final class ClusterCounters implements ClusterMetrics {
 
 	@Override
 	public int members(MemberStatus state) {
-		IntSupplier count = this.members.get(state);
-		return (count != null) ? count.getAsInt() : 0;
+		return this.members.applyAsInt(state);
 	}
 
 	@Override

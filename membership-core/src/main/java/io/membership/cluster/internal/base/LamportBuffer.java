@@ -124,11 +124,6 @@ public final class LamportBuffer<K, E> {
 		this.maxBytes = Math.min(MAX_BYTES, memory.limit());
 	}
 
-	/** Returns the largest number of entries that a buffer with this memory holds. */
-	public static int maxEntries(MemoryBudget.Share memory) {
-		return (int) (Math.min(MAX_BYTES, memory.limit()) / ENTRY_BYTES);
-	}
-
 	/**
 	 * Classifies an entry, and records it if it is new. Advances the clock beyond its
 	 * time.

@@ -34,8 +34,6 @@ public final class LamportClock {
 
 	private boolean started;
 
-	private long refused;
-
 	/**
 	 * Creates a clock.
 	 * @param wallClockMillis the milliseconds since 1970
@@ -79,7 +77,6 @@ public final class LamportClock {
 		}
 		boolean tooFar = this.started && Long.compareUnsigned(seen - this.time, MAX_JUMP) > 0;
 		if (tooFar || Long.compareUnsigned(seen, limitFor(seen)) >= 0) {
-			this.refused++;
 			this.onRefused.run();
 			return false;
 		}
@@ -118,14 +115,6 @@ public final class LamportClock {
 	private long limitFor(long checked) {
 		boolean usual = Long.compareUnsigned(checked, LIMIT_AT_EPOCH) < 0;
 		return LIMIT_AT_EPOCH + (usual ? 0 : Math.max(0, this.wallClockMillis.getAsLong()));
-	}
-
-	/**
-	 * Returns how many times were refused so far.
-	 * @return the number
-	 */
-	long refused() {
-		return this.refused;
 	}
 
 }

@@ -26,19 +26,19 @@ public final class SerfBroadcastQueue {
 
 	private final String name;
 
-	private final BroadcastQueue lane;
+	private final BroadcastQueue queue;
 
 	private final IntSupplier limit;
 
 	private final IntSupplier maxBytes;
 
-	SerfBroadcastQueue(String name, BroadcastQueue lane, IntSupplier limit, IntSupplier maxBytes,
+	SerfBroadcastQueue(String name, BroadcastQueue queue, IntSupplier limit, IntSupplier maxBytes,
 			ClusterCounters metrics, ClusterMetrics.Gauge gauge) {
 		this.name = name;
-		this.lane = lane;
+		this.queue = queue;
 		this.limit = limit;
 		this.maxBytes = maxBytes;
-		metrics.observe(gauge, lane::size);
+		metrics.observe(gauge, queue::size);
 	}
 
 	/**
@@ -58,7 +58,7 @@ public final class SerfBroadcastQueue {
 
 	/** Returns whether new messages should wait, so that none has to be dropped. */
 	public boolean isBacklogged() {
-		return this.lane.isBacklogged() || this.lane.size() > this.limit.getAsInt() / 2;
+		return this.queue.isBacklogged() || this.queue.size() > this.limit.getAsInt() / 2;
 	}
 
 	/** Returns whether a message fits into a packet. */
@@ -72,8 +72,8 @@ public final class SerfBroadcastQueue {
 	 * @param finished called when its copies have been sent and its gossip has ended
 	 */
 	public void originate(byte[] encoded, @Nullable Runnable finished) {
-		this.lane.originate(wrap(encoded), null, finished);
-		this.lane.prune(this.limit.getAsInt());
+		this.queue.originate(wrap(encoded), null, finished);
+		this.queue.prune(this.limit.getAsInt());
 	}
 
 	/**
@@ -83,8 +83,8 @@ public final class SerfBroadcastQueue {
 	 */
 	public void relay(byte[] encoded) {
 		if (fits(encoded)) {
-			this.lane.gossip(wrap(encoded), null);
-			this.lane.prune(this.limit.getAsInt());
+			this.queue.gossip(wrap(encoded), null);
+			this.queue.prune(this.limit.getAsInt());
 		}
 		else {
 			logger.debug("A message of {} bytes is larger than a packet and is not relayed", encoded.length);
@@ -111,11 +111,11 @@ public final class SerfBroadcastQueue {
 	 */
 	boolean check(int depthWarning, long now) {
 		// the limit shrinks with the cluster
-		this.lane.prune(this.limit.getAsInt());
-		if (this.lane.size() < depthWarning || !this.warnings.tryAcquire(now)) {
+		this.queue.prune(this.limit.getAsInt());
+		if (this.queue.size() < depthWarning || !this.warnings.tryAcquire(now)) {
 			return false;
 		}
-		logger.warn("The {} queue has {} broadcasts waiting to be gossiped", this.name, this.lane.size());
+		logger.warn("The {} queue has {} broadcasts waiting to be gossiped", this.name, this.queue.size());
 		return true;
 	}
 

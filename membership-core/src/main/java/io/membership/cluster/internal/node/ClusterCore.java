@@ -39,8 +39,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClusterCore implements ProtocolLayer {
 
-	private volatile ClusterConfig config;
-
 	/**
 	 * Number of listeners that can block at the same time without delaying others.
 	 */
@@ -53,6 +51,8 @@ final class ClusterCore implements ProtocolLayer {
 	private static final int REPLY_THREADS = 4;
 
 	private static final int COMPLETION_THREADS = 4;
+
+	private volatile ClusterConfig config;
 
 	private final GossipHooks hooks;
 

@@ -3,6 +3,7 @@ package io.membership.cluster.internal.query;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 import io.membership.SafeText;
 import io.membership.cluster.ClusterEvent;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Receives queries: relays each one once, and delivers it if its filters match this
- * member. Listeners get the queries of applications, an {@link InternalQuery} those of
+ * member. Listeners get the queries of applications, internal handlers those of
  * Serf. Confined to the event loop.
  */
 public final class QueryReceiver {
@@ -49,7 +50,7 @@ public final class QueryReceiver {
 	private final LamportBuffer<Long, Boolean> seen;
 
 	/** The handlers by the name of their query without its prefix. */
-	private final Map<String, InternalQuery> internal = new HashMap<>();
+	private final Map<String, Consumer<IncomingQuery>> internal = new HashMap<>();
 
 	/** Matches tags off the event loop, because expressions take time. */
 	private final Executor matcher;
@@ -71,9 +72,9 @@ public final class QueryReceiver {
 	/**
 	 * Sets the handler of one of Serf's internal queries.
 	 * @param suffix the name of the query without its prefix
-	 * @param handler the handler
+	 * @param handler called on the event loop; may answer later and on any thread
 	 */
-	public void handle(String suffix, InternalQuery handler) {
+	public void handle(String suffix, Consumer<IncomingQuery> handler) {
 		this.internal.put(suffix, handler);
 	}
 
@@ -150,9 +151,9 @@ public final class QueryReceiver {
 			this.eventDispatcher.dispatch(new ClusterEvent.Query(incoming));
 			return;
 		}
-		InternalQuery handler = this.internal.get(query.name().substring(QueryRequest.INTERNAL_PREFIX.length()));
+		Consumer<IncomingQuery> handler = this.internal.get(query.name().substring(QueryRequest.INTERNAL_PREFIX.length()));
 		if (handler != null) {
-			handler.asked(incoming);
+			handler.accept(incoming);
 		}
 		else {
 			logger.debug("Unknown internal query {} ignored", SafeText.of(query.name()));

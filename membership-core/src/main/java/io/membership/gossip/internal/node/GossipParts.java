@@ -76,10 +76,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GossipParts {
 
-	private static final int MAX_PACKET_DECOMPRESSED = 256 * 1024;
-
-	private static final int MAX_STREAM_DECOMPRESSED = 40 * 1024 * 1024;
-
 	private static final int VETO_THREADS = 2;
 
 	public final NodeContext context;
@@ -289,8 +285,8 @@ public final class GossipParts {
 		return new CodecSettings(config.label(), config.transport().skipInboundLabelCheck(),
 				config.encryption().keyring(), config.encryption().verifyIncoming(),
 				config.encryption().verifyOutgoing(), config.transport().compression(), config.versions().gossip(),
-				MAX_PACKET_DECOMPRESSED,
-				(int) Math.min(MAX_STREAM_DECOMPRESSED, memory.share(MemoryBudget.Use.STREAMS).limit()));
+				CodecSettings.DEFAULT_MAX_PACKET_DECOMPRESSED_BYTES,
+				(int) Math.min(CodecSettings.DEFAULT_MAX_STREAM_DECOMPRESSED_BYTES, memory.share(MemoryBudget.Use.STREAMS).limit()));
 	}
 
 	private void callBack(Runnable callback) {

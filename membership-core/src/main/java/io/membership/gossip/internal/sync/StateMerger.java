@@ -111,9 +111,8 @@ public final class StateMerger {
 		}
 		mergeNodes(different, source);
 		if (first && merged.news() && this.context.config().gossip().direct()) {
-			// The seed's cluster already has this state. Only the local member is new to
-			// it,
-			// and announces itself next.
+			// The seed's cluster already has this state. Only the local member is new
+			// to it, and announces itself next.
 			this.queues.membership().clear();
 		}
 		if (remote.userState().length > 0) {

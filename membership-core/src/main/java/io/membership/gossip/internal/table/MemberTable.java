@@ -128,11 +128,6 @@ public final class MemberTable {
 		return present;
 	}
 
-	/** Returns a number that grows with each published change. */
-	public long version() {
-		return this.view.version();
-	}
-
 	public NodeRecord at(int index) {
 		return this.order.get(index);
 	}

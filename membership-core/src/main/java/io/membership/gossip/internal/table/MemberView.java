@@ -59,10 +59,6 @@ public final class MemberView {
 		return lists().all();
 	}
 
-	long version() {
-		return this.version.get();
-	}
-
 	public int count(MemberStatus status) {
 		return this.counts.get(status.ordinal());
 	}

@@ -16,8 +16,9 @@ class LamportClockTests {
 
 	private static final long LIMIT = LamportClock.LIMIT_AT_EPOCH + NOW;
 
-	private final LamportClock clock = new LamportClock(() -> NOW, () -> {
-	});
+	private final AtomicLong refused = new AtomicLong();
+
+	private final LamportClock clock = new LamportClock(() -> NOW, this.refused::incrementAndGet);
 
 	@Test
 	void itStartsAtOneAndCounts() {
@@ -47,7 +48,7 @@ class LamportClockTests {
 		this.clock.witness(1000);
 		assertThat(this.clock.witness(1001 + LamportClock.MAX_JUMP + 1)).isFalse();
 		assertThat(this.clock.time()).isEqualTo(1001);
-		assertThat(this.clock.refused()).isEqualTo(1);
+		assertThat(this.refused).hasValue(1);
 		assertThat(this.clock.witness(1001 + LamportClock.MAX_JUMP)).isTrue();
 		assertThat(this.clock.time()).isEqualTo(1002 + LamportClock.MAX_JUMP);
 	}
@@ -58,7 +59,7 @@ class LamportClockTests {
 		assertThat(this.clock.witness(seen)).isFalse();
 		assertThat(this.clock.adopt(seen)).isFalse();
 		assertThat(this.clock.time()).isEqualTo(1);
-		assertThat(this.clock.refused()).isEqualTo(2);
+		assertThat(this.refused).hasValue(2);
 	}
 
 	@Test
@@ -66,8 +67,7 @@ class LamportClockTests {
 		AtomicLong wallClock = new AtomicLong(NOW);
 		LamportClock victim = new LamportClock(wallClock::get, () -> {
 		});
-		LamportClock other = new LamportClock(wallClock::get, () -> {
-		});
+		LamportClock other = new LamportClock(wallClock::get, this.refused::incrementAndGet);
 		other.witness(1000);
 		assertThat(victim.adopt(LIMIT - 1)).isTrue();
 		assertThat(other.adopt(victim.time() - 1)).isTrue();
@@ -76,7 +76,7 @@ class LamportClockTests {
 			assertThat(other.witness(victim.time())).isTrue();
 			victim.increment();
 		}
-		assertThat(other.refused()).isZero();
+		assertThat(this.refused).hasValue(0);
 	}
 
 	@Test

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 import io.membership.MemberChange;
-import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.HoldingTransports;
 import io.membership.gossip.MemberEvent;
@@ -55,15 +54,9 @@ final class DetectorExperiment {
 	enum Anomaly {
 
 		/** All that it sends and receives waits, as in the paper. */
-		HELD("messages held back"),
+		HELD,
 		/** The whole process is stopped. */
-		STOPPED("process stopped");
-
-		final String text;
-
-		Anomaly(String text) {
-			this.text = text;
-		}
+		STOPPED
 
 	}
 

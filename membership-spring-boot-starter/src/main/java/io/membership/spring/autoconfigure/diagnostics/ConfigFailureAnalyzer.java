@@ -20,7 +20,7 @@ import org.springframework.core.env.Environment;
 final class ConfigFailureAnalyzer extends AbstractFailureAnalyzer<ConfigException> {
 
 	/** Settings that have no property are named by their record and component. */
-	private static final Pattern WITHOUT_PROPERTY = Pattern.compile("(.*\\.)?[A-Z]\\w*(Config|Limits)\\.\\w+");
+	private static final Pattern WITHOUT_PROPERTY = Pattern.compile("[A-Z]\\w*(Config|Limits)\\.\\w+");
 
 	private final Environment environment;
 

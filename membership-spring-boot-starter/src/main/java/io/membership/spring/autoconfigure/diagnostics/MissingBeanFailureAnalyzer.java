@@ -22,7 +22,7 @@ import org.springframework.core.env.Environment;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class MissingBeanFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException> {
 
-	private static final Set<Class<?>> SERF = Set.of(Cluster.class);
+	private static final String ENABLED = "membership.enabled";
 
 	private final Environment environment;
 
@@ -33,35 +33,24 @@ final class MissingBeanFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBea
 	@Override
 	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, NoSuchBeanDefinitionException cause) {
 		Class<?> type = cause.getBeanType();
-		if (type == null || cause.getNumberOfBeansFound() > 0) {
+		if (type == null || cause.getNumberOfBeansFound() > 0 || !type.getName().startsWith("io.membership.")) {
 			return null;
 		}
-		boolean serf = SERF.contains(type);
-		if (!type.getName().startsWith("io.membership.")) {
-			return null;
+		String enabled = this.environment.getProperty(ENABLED, "true");
+		// the condition of the beans matches only "true"
+		if (!"true".equalsIgnoreCase(enabled)) {
+			String setting = ENABLED + "=" + enabled;
+			return analysis(type, setting + " leaves out all beans of the cluster member.", "Remove " + setting, cause);
 		}
-		if (isOff("membership.enabled")) {
-			return leftOut(type, "membership.enabled", "all beans of the cluster member", cause);
-		}
-		if (serf && protocol() == Protocol.MEMBERLIST) {
+		if (type == Cluster.class && protocol() == Protocol.MEMBERLIST) {
 			return analysis(type, "membership.protocol=memberlist selects a protocol without it.",
 					"Set membership.protocol=serf or inject " + Memberlist.class.getName() + " instead", cause);
 		}
 		return null;
 	}
 
-	/** Returns what the conditions of the beans see: they match only {@code true}. */
-	private boolean isOff(String property) {
-		return !"true".equalsIgnoreCase(this.environment.getProperty(property, "true"));
-	}
-
 	private Protocol protocol() {
 		return Binder.get(this.environment).bind("membership.protocol", Protocol.class).orElse(Protocol.SERF);
-	}
-
-	private FailureAnalysis leftOut(Class<?> type, String property, String what, Throwable cause) {
-		String setting = property + "=" + this.environment.getProperty(property);
-		return analysis(type, setting + " leaves out " + what + ".", "Remove " + setting, cause);
 	}
 
 	private static FailureAnalysis analysis(Class<?> type, String reason, String action, Throwable cause) {

@@ -25,7 +25,7 @@ final class OccupiedDelegateFailureAnalyzer extends AbstractFailureAnalyzer<Occu
 			return "Listen to NameConflictEvent with @EventListener instead.";
 		}
 		if (kind == MetadataDelegate.class) {
-			return "Set membership.tags, or call Cluster.tags(...) instead.";
+			return "Set membership.tags, or call ClusterTemplate.updateTags(...) instead.";
 		}
 		if (kind == PingDelegate.class) {
 			return "Use Cluster.coordinate() to get the coordinates of members instead.";

@@ -293,11 +293,6 @@ public final class CatalogView {
 		return this.instances.keySet().stream().sorted().toList();
 	}
 
-	/** Returns a live view of all instances. */
-	public Collection<CatalogInstance> all() {
-		return Collections.unmodifiableCollection(this.instances.values());
-	}
-
 	/** Returns a live view of the service names. */
 	public Set<String> names() {
 		return Collections.unmodifiableSet(this.services.keySet());
