@@ -111,7 +111,8 @@ class ArchitectureTest {
 
 	/** Each internal package uses only those that are listed before it. */
 	@ParameterizedTest
-	@CsvSource({ "gossip, table send state sync probe diagnosis node", "cluster, base members events query node" })
+	@CsvSource({ "gossip, rules address advice context table delegate send state sync probe diagnosis node",
+			"cluster, base members events query node" })
 	void theInternalPackagesOfALayerDependDownwardOnly(String layer, String order) {
 		List<String> packages = Stream.of(order.split(" "))
 			.map((name) -> "io.membership." + layer + ".internal." + name)

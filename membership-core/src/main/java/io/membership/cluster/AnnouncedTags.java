@@ -25,7 +25,8 @@ public record AnnouncedTags(Map<String, String> own, boolean channels, long runI
 	private static final Logger logger = LoggerFactory.getLogger(AnnouncedTags.class);
 
 	/**
-	 * Radix of the run id in the tag that announces channel support; it keeps the tag short.
+	 * Radix of the run id in the tag that announces channel support; it keeps the tag
+	 * short.
 	 */
 	private static final int RUN_ID_RADIX = 36;
 

@@ -6,8 +6,8 @@ import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the W3C Trace Context traceparent header, as received from other
- * members or from the application's tracer.
+ * Validates the W3C Trace Context traceparent header, as received from other members or
+ * from the application's tracer.
  */
 @Internal
 public final class TraceParent {

@@ -7,9 +7,9 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 
 import io.membership.Internal;
+import io.membership.gossip.internal.rules.Formulas;
 import io.membership.gossip.internal.send.BroadcastTiers;
 import io.membership.gossip.internal.send.QueuedBroadcast;
-import io.membership.gossip.internal.table.Formulas;
 import io.membership.runtime.Guarded;
 import org.jspecify.annotations.Nullable;
 

@@ -10,8 +10,8 @@ import java.util.Set;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.gossip.internal.send.BroadcastQueues;
-import io.membership.gossip.internal.table.GossipCounters;
 import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.MemoryBudget;
 import io.membership.simulation.Traffic;

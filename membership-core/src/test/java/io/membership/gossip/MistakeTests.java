@@ -21,11 +21,11 @@ import javax.net.ssl.SSLEngine;
 
 import ch.qos.logback.classic.Level;
 import io.membership.Addresses;
+import io.membership.gossip.internal.advice.CertificateAdvice;
+import io.membership.gossip.internal.advice.RefusalAdvice;
 import io.membership.gossip.internal.diagnosis.Diagnoser;
 import io.membership.gossip.internal.diagnosis.Findings;
 import io.membership.gossip.internal.sync.Reconnector;
-import io.membership.gossip.internal.table.CertificateAdvice;
-import io.membership.gossip.internal.table.RefusalAdvice;
 import io.membership.netty.NettyTransportFactory;
 import io.membership.runtime.FrameRefusedException;
 import io.membership.runtime.TlsEngines;

@@ -21,7 +21,7 @@ import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.MemberlistMetrics.Direction;
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
 import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
-import io.membership.gossip.internal.table.GossipCounters;
+import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.runtime.MailboxFixture;
 import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.NodeRuntime;

@@ -149,7 +149,10 @@ class ConvergenceTests {
 			for (int a = 0; a < this.clients.size(); a++) {
 				for (int b = 0; b < a; b++) {
 					double real = this.truth.applyAsDouble(a, b);
-					long estimate = this.clients.get(a).coordinate().distanceTo(this.clients.get(b).coordinate()).toNanos();
+					long estimate = this.clients.get(a)
+						.coordinate()
+						.distanceTo(this.clients.get(b).coordinate())
+						.toNanos();
 					errors.add(Math.abs(estimate / 1e9 - real) / real);
 				}
 			}

@@ -84,8 +84,9 @@ final class MembershipConfigMapper {
 
 	private SeedsConfig seeds(SeedsConfig preset) {
 		SeedsProperties.Retry from = this.properties.seeds().retry();
-		return new SeedsConfig(PropertyValues.withText(this.connection.getJoin()), preset.provider(), new SeedsConfig.Retry(
-				from.enabled(), from.initialDelay(), from.maxDelay(), or(from.interval(), preset.retry().interval())));
+		return new SeedsConfig(PropertyValues.withText(this.connection.getJoin()), preset.provider(),
+				new SeedsConfig.Retry(from.enabled(), from.initialDelay(), from.maxDelay(),
+						or(from.interval(), preset.retry().interval())));
 	}
 
 	private EncryptionConfig encryption() {
@@ -124,9 +125,9 @@ final class MembershipConfigMapper {
 	private TransportConfig transport(TransportConfig preset) {
 		TransportProperties from = this.properties.transport();
 		return new TransportConfig(or(from.tcpTimeout(), preset.tcpTimeout()), from.compression(),
-				PropertyValues.withText(from.cidrsAllowed()).stream().map(CidrBlock::parse).toList(), from.skipInboundLabelCheck(),
-				from.maxInboundStreams(), from.maxInboundStreamsPerAddress(), preset.inboundByteBudget(), preset.tls(),
-				from.packets());
+				PropertyValues.withText(from.cidrsAllowed()).stream().map(CidrBlock::parse).toList(),
+				from.skipInboundLabelCheck(), from.maxInboundStreams(), from.maxInboundStreamsPerAddress(),
+				preset.inboundByteBudget(), preset.tls(), from.packets());
 	}
 
 	private MemberTableConfig members(MemberTableConfig preset) {

@@ -66,8 +66,8 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	}
 
 	/**
-	 * Binds the sockets, announces the member through the seed providers that need it, and
-	 * starts to join.
+	 * Binds the sockets, announces the member through the seed providers that need it,
+	 * and starts to join.
 	 * @throws MembershipStartException if the address or port cannot be bound
 	 * @throws ConfigException if a file that the member needs cannot be read, or a
 	 * library is missing

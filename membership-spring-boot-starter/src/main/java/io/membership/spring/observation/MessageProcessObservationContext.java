@@ -51,7 +51,8 @@ public final class MessageProcessObservationContext extends ReceiverContext<Map<
 
 	/**
 	 * Returns the name of the cluster, as the meters have it.
-	 * @return the name, or {@code null} if the meters have no tag {@code membership.cluster}
+	 * @return the name, or {@code null} if the meters have no tag
+	 * {@code membership.cluster}
 	 */
 	public @Nullable String getCluster() {
 		return this.cluster;

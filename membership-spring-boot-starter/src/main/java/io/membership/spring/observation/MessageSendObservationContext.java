@@ -54,7 +54,8 @@ public final class MessageSendObservationContext extends SenderContext<Map<Strin
 
 	/**
 	 * Returns the name of the cluster, as the meters have it.
-	 * @return the name, or {@code null} if the meters have no tag {@code membership.cluster}
+	 * @return the name, or {@code null} if the meters have no tag
+	 * {@code membership.cluster}
 	 */
 	public @Nullable String getCluster() {
 		return this.cluster;

@@ -8,7 +8,7 @@ import io.membership.cluster.internal.query.PendingQueries;
 import io.membership.cluster.internal.query.QueryReceiver;
 import io.membership.cluster.internal.query.Replies;
 import io.membership.gossip.MemberlistMetrics;
-import io.membership.gossip.internal.table.PauseDetector;
+import io.membership.gossip.internal.context.PauseDetector;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
 import io.membership.wire.WireDrop;

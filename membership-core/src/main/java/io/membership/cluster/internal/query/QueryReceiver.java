@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Receives queries: relays each one once, and delivers it if its filters match this
- * member. Listeners get the queries of applications, internal handlers those of
- * Serf. Confined to the event loop.
+ * member. Listeners get the queries of applications, internal handlers those of Serf.
+ * Confined to the event loop.
  */
 public final class QueryReceiver {
 
@@ -151,7 +151,8 @@ public final class QueryReceiver {
 			this.eventDispatcher.dispatch(new ClusterEvent.Query(incoming));
 			return;
 		}
-		Consumer<IncomingQuery> handler = this.internal.get(query.name().substring(QueryRequest.INTERNAL_PREFIX.length()));
+		Consumer<IncomingQuery> handler = this.internal
+			.get(query.name().substring(QueryRequest.INTERNAL_PREFIX.length()));
 		if (handler != null) {
 			handler.accept(incoming);
 		}

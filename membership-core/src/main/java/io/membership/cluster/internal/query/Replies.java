@@ -19,7 +19,7 @@ import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.Members;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
-import io.membership.gossip.internal.table.AddressRules;
+import io.membership.gossip.internal.address.AddressRules;
 import io.membership.runtime.LoopCalls;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.RateLimit;

@@ -2,8 +2,8 @@ package io.membership.gossip.internal.diagnosis;
 
 import java.time.Duration;
 
-import io.membership.gossip.internal.table.LocalAddress;
-import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.address.LocalAddress;
+import io.membership.gossip.internal.context.NodeContext;
 import io.membership.runtime.HostNetwork;
 import io.membership.runtime.NodeRuntime;
 import org.slf4j.Logger;

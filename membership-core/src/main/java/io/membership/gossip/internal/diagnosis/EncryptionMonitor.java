@@ -4,8 +4,8 @@ import java.time.Duration;
 
 import io.membership.Keyring;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.MemberTable;
-import io.membership.gossip.internal.table.NodeContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -17,17 +17,17 @@ import io.membership.MemberStatus;
 import io.membership.SafeText;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.address.LocalAddress;
+import io.membership.gossip.internal.advice.Advice;
+import io.membership.gossip.internal.advice.CertificateAdvice;
+import io.membership.gossip.internal.advice.RefusalAdvice;
+import io.membership.gossip.internal.context.NodeContext;
+import io.membership.gossip.internal.context.PauseDetector;
+import io.membership.gossip.internal.context.Refusals;
 import io.membership.gossip.internal.sync.Joiner;
-import io.membership.gossip.internal.table.Advice;
-import io.membership.gossip.internal.table.CertificateAdvice;
-import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NameDispute;
-import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.gossip.internal.table.PauseDetector;
-import io.membership.gossip.internal.table.RefusalAdvice;
-import io.membership.gossip.internal.table.Refusals;
 import io.membership.runtime.PacketProtocol;
 
 /**

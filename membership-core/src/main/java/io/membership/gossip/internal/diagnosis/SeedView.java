@@ -5,9 +5,9 @@ import java.util.List;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.internal.table.AddressRules;
-import io.membership.gossip.internal.table.ForeignAgents;
-import io.membership.gossip.internal.table.VersionRules;
+import io.membership.gossip.internal.address.AddressRules;
+import io.membership.gossip.internal.advice.ForeignAgents;
+import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.wire.Message;
 import io.membership.wire.StatusCodes;
 import org.jspecify.annotations.Nullable;

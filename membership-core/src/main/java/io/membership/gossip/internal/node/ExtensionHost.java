@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import io.membership.ClusterMember;
-import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.runtime.LoopCalls;
 import io.membership.wire.Message;

@@ -10,6 +10,12 @@ import io.membership.MemberStatus;
 import io.membership.gossip.BroadcastDelegate;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.address.LocalAddress;
+import io.membership.gossip.internal.context.GossipCounters;
+import io.membership.gossip.internal.context.NodeContext;
+import io.membership.gossip.internal.delegate.DelegateDispatcher;
+import io.membership.gossip.internal.delegate.Notice;
+import io.membership.gossip.internal.delegate.Vetoes;
 import io.membership.gossip.internal.diagnosis.AddressMonitor;
 import io.membership.gossip.internal.diagnosis.Diagnoser;
 import io.membership.gossip.internal.diagnosis.EncryptionMonitor;
@@ -41,23 +47,17 @@ import io.membership.gossip.internal.state.Transitions;
 import io.membership.gossip.internal.sync.Joiner;
 import io.membership.gossip.internal.sync.LeaveAnnouncement;
 import io.membership.gossip.internal.sync.LocalState;
+import io.membership.gossip.internal.sync.OpenJoins;
 import io.membership.gossip.internal.sync.PushPull;
 import io.membership.gossip.internal.sync.Reconnector;
 import io.membership.gossip.internal.sync.SeedResolver;
 import io.membership.gossip.internal.sync.SeedSource;
 import io.membership.gossip.internal.sync.StateMerger;
-import io.membership.gossip.internal.table.DelegateDispatcher;
-import io.membership.gossip.internal.table.GossipCounters;
-import io.membership.gossip.internal.table.LocalAddress;
 import io.membership.gossip.internal.table.LostMembers;
 import io.membership.gossip.internal.table.MemberCapacity;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.MemberView;
-import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.gossip.internal.table.Notice;
-import io.membership.gossip.internal.table.OpenJoins;
-import io.membership.gossip.internal.table.Vetoes;
 import io.membership.runtime.LimitedExecutor;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;
@@ -286,7 +286,8 @@ public final class GossipParts {
 				config.encryption().keyring(), config.encryption().verifyIncoming(),
 				config.encryption().verifyOutgoing(), config.transport().compression(), config.versions().gossip(),
 				CodecSettings.DEFAULT_MAX_PACKET_DECOMPRESSED_BYTES,
-				(int) Math.min(CodecSettings.DEFAULT_MAX_STREAM_DECOMPRESSED_BYTES, memory.share(MemoryBudget.Use.STREAMS).limit()));
+				(int) Math.min(CodecSettings.DEFAULT_MAX_STREAM_DECOMPRESSED_BYTES,
+						memory.share(MemoryBudget.Use.STREAMS).limit()));
 	}
 
 	private void callBack(Runnable callback) {

@@ -2,7 +2,7 @@ package io.membership.gossip.internal.node;
 
 import java.net.InetSocketAddress;
 
-import io.membership.gossip.internal.table.Refusals;
+import io.membership.gossip.internal.context.Refusals;
 import io.membership.runtime.DropReason;
 import io.membership.runtime.FrameScanner;
 import io.membership.runtime.TransportHandler;

@@ -6,11 +6,11 @@ import java.util.function.Supplier;
 
 import io.membership.Addresses;
 import io.membership.gossip.MemberlistMetrics.Direction;
+import io.membership.gossip.internal.context.NodeContext;
+import io.membership.gossip.internal.delegate.DelegateDispatcher;
 import io.membership.gossip.internal.probe.PingResponder;
 import io.membership.gossip.internal.probe.SocketFailureDetector;
 import io.membership.gossip.internal.sync.PushPull;
-import io.membership.gossip.internal.table.DelegateDispatcher;
-import io.membership.gossip.internal.table.NodeContext;
 import io.membership.runtime.DropReason;
 import io.membership.runtime.FrameRefusedException;
 import io.membership.runtime.LimitedExecutor;

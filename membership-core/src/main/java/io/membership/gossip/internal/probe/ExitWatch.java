@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
+import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.send.Streams;
-import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.wire.ByteWriter;
 import io.membership.wire.Message;

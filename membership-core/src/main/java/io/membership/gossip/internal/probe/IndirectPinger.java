@@ -7,11 +7,11 @@ import java.util.List;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.send.PacketSender;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.table.MemberTable;
-import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.runtime.PacketProtocol;
 import io.membership.runtime.RateLimit;

@@ -3,13 +3,13 @@ package io.membership.gossip.internal.probe;
 import java.net.InetSocketAddress;
 
 import io.membership.gossip.GossipDrop;
+import io.membership.gossip.internal.address.AddressRules;
+import io.membership.gossip.internal.address.LocalAddress;
+import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.send.PacketSender;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.Recipient;
 import io.membership.gossip.internal.state.StateMachine;
-import io.membership.gossip.internal.table.AddressRules;
-import io.membership.gossip.internal.table.LocalAddress;
-import io.membership.gossip.internal.table.NodeContext;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
 import org.jspecify.annotations.Nullable;

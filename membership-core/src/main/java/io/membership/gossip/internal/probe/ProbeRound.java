@@ -4,11 +4,11 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
+import io.membership.gossip.internal.context.NodeContext;
+import io.membership.gossip.internal.delegate.DelegateDispatcher;
 import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.state.Awareness;
-import io.membership.gossip.internal.table.DelegateDispatcher;
-import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
 import org.jspecify.annotations.Nullable;
 

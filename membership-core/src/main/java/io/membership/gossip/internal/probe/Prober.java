@@ -4,8 +4,8 @@ import java.util.function.Consumer;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
+import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.MemberTable;
-import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
 import org.jspecify.annotations.Nullable;
 

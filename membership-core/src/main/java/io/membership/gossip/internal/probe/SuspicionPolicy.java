@@ -1,13 +1,13 @@
 package io.membership.gossip.internal.probe;
 
 import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.state.Awareness;
 import io.membership.gossip.internal.state.StateMachine;
 import io.membership.gossip.internal.state.SuspicionLimiter;
 import io.membership.gossip.internal.state.Suspicions;
 import io.membership.gossip.internal.sync.PushPull;
 import io.membership.gossip.internal.table.MemberTable;
-import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.wire.Message;
 import org.slf4j.Logger;

@@ -10,7 +10,7 @@ import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.TransmitLimitedQueue;
-import io.membership.gossip.internal.table.GossipCounters;
+import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.runtime.MemoryBudget;
 
 /**

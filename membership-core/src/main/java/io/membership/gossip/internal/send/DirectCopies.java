@@ -4,8 +4,8 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 
+import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.MemberTable;
-import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
 
 /**

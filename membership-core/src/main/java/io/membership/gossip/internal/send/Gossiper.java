@@ -6,10 +6,10 @@ import java.util.Map;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.GossipConfig;
+import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.MemberTable;
-import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.gossip.internal.table.RecentMap;
+import io.membership.runtime.RecentMap;
 
 /**
  * Sends queued broadcasts to a few random members in every gossip interval, including

@@ -6,7 +6,7 @@ import java.util.List;
 
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistMetrics.Direction;
-import io.membership.gossip.internal.table.GossipCounters;
+import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.runtime.Transport;

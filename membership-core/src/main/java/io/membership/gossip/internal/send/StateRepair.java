@@ -3,9 +3,9 @@ package io.membership.gossip.internal.send;
 import java.util.List;
 
 import io.membership.MemberStatus;
-import io.membership.gossip.internal.table.Incarnations;
+import io.membership.gossip.internal.context.NodeContext;
+import io.membership.gossip.internal.rules.Incarnations;
 import io.membership.gossip.internal.table.MemberTable;
-import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;

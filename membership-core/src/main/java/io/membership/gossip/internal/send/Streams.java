@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 import io.membership.SafeText;
 import io.membership.gossip.MemberlistMetrics.Direction;
-import io.membership.gossip.internal.table.GossipCounters;
+import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.runtime.FrameRefusedException;
 import io.membership.runtime.NodeRuntime;
 import io.membership.runtime.Transport;

@@ -4,11 +4,11 @@ import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 
 import io.membership.gossip.GossipDrop;
-import io.membership.gossip.internal.table.Incarnations;
+import io.membership.gossip.internal.context.NodeContext;
+import io.membership.gossip.internal.rules.Incarnations;
+import io.membership.gossip.internal.rules.MessageChecks;
 import io.membership.gossip.internal.table.MemberCapacity;
 import io.membership.gossip.internal.table.MemberTable;
-import io.membership.gossip.internal.table.MessageChecks;
-import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.runtime.DropReason;
 import io.membership.wire.Message;

@@ -1,6 +1,6 @@
 package io.membership.gossip.internal.state;
 
-import io.membership.gossip.internal.table.GossipCounters;
+import io.membership.gossip.internal.context.GossipCounters;
 
 /**
  * Lifeguard's local health score (section IV.A of the paper). It rises on signs of local

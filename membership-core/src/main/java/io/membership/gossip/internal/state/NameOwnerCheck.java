@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 
+import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.Streams;
-import io.membership.gossip.internal.table.NodeContext;
 import io.membership.wire.Message;
 
 /**

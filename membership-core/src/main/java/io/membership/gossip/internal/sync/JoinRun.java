@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 
 import io.membership.Addresses;
 import io.membership.gossip.JoinResult;
-import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.context.NodeContext;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,10 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
+import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.state.LocalMember;
 import io.membership.gossip.internal.table.MemberTable;
-import io.membership.gossip.internal.table.NodeContext;
-import io.membership.gossip.internal.table.OpenJoins;
 
 /**
  * Announces, once, that this member is leaving, and waits until its gossip has ended.

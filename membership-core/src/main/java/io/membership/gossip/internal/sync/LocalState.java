@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import io.membership.gossip.UserDelegate;
+import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.node.ProtocolLayer;
 import io.membership.gossip.internal.state.NameClaims;
 import io.membership.gossip.internal.table.MemberTable;
-import io.membership.gossip.internal.table.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.runtime.AsyncCall;
 import io.membership.runtime.NodeRuntime;

@@ -12,7 +12,7 @@ import io.membership.SafeText;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.JoinAddress;
 import io.membership.gossip.SeedProvider;
-import io.membership.gossip.internal.table.NodeContext;
+import io.membership.gossip.internal.context.NodeContext;
 import io.membership.runtime.AsyncCall;
 import io.membership.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 import io.membership.MemberStatus;
+import io.membership.gossip.internal.context.NodeContext;
 
 /**
  * Remembers the addresses of failed members until they return, leave or are forgotten, so

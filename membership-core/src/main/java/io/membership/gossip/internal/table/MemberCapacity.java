@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import io.membership.Addresses;
 import io.membership.SafeText;
 import io.membership.gossip.GossipDrop;
+import io.membership.gossip.internal.context.NodeContext;
 import io.membership.runtime.DropReason;
 import io.membership.runtime.MemoryBudget;
 import io.membership.wire.Message;

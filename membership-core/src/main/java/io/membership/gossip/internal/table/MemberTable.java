@@ -23,6 +23,8 @@ import java.util.function.Predicate;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.gossip.Member;
+import io.membership.gossip.internal.context.NodeContext;
+import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.runtime.MemoryBudget;
 import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;

@@ -9,6 +9,7 @@ import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.SafeText;
 import io.membership.gossip.Member;
+import io.membership.gossip.internal.context.NodeContext;
 import io.membership.runtime.RateLimit;
 import io.membership.wire.Message;
 import io.membership.wire.WireBytes;
@@ -68,7 +69,7 @@ public final class NodeRecord {
 		this.statusChangedNanos = now;
 	}
 
-	Member member() {
+	public Member member() {
 		return this.member;
 	}
 

@@ -3,6 +3,8 @@ package io.membership.gossip.internal.table;
 import java.util.HashSet;
 import java.util.Set;
 
+import io.membership.gossip.internal.rules.Formulas;
+
 /**
  * The timer of one suspicion, which expires unless the suspect refutes. It starts at the
  * maximum timeout and shrinks with every independent confirmation (Lifeguard, section

@@ -1,6 +1,6 @@
 /**
- * The member table and what every other part of the gossip layer needs: the node context,
- * protocol formulas, the pause detector, and dispatch to delegates and listeners.
+ * The member table: the record of each known node, the limits on their number, and the
+ * view for other threads.
  */
 @NullMarked
 package io.membership.gossip.internal.table;

@@ -1,6 +1,6 @@
 package io.membership.gossip.internal.state;
 
-import io.membership.gossip.internal.table.GossipCounters;
+import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.runtime.MailboxMetrics;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -9,7 +9,7 @@ import io.membership.gossip.GossipDrop;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.gossip.internal.table.Incarnations;
+import io.membership.gossip.internal.rules.Incarnations;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;

@@ -11,7 +11,7 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
 import io.membership.gossip.internal.node.DefaultMemberlist;
-import io.membership.gossip.internal.table.Incarnations;
+import io.membership.gossip.internal.rules.Incarnations;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Draw;

@@ -8,7 +8,7 @@ import io.membership.ProtocolVersions;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.gossip.internal.table.VersionRules;
+import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;

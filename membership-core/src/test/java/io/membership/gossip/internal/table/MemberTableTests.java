@@ -15,6 +15,8 @@ import java.util.random.RandomGenerator;
 import io.membership.MemberStatus;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.context.GossipCounters;
+import io.membership.gossip.internal.context.NodeContext;
 import io.membership.runtime.MailboxMetrics;
 import io.membership.runtime.MemoryBudget;
 import io.membership.runtime.NodeRuntime;

@@ -1,0 +1,95 @@
+package io.membership.gossip.internal.address;
+
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.Collection;
+import java.util.function.Supplier;
+
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.NetworkConfig;
+import io.membership.runtime.HostNetwork;
+import io.membership.wire.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The address of the local member.
+ *
+ * @param advertised the address advertised to other members
+ * @param bound the address that UDP and TCP are bound to
+ * @param reason why that address was chosen
+ * @param network provides the other addresses of this machine
+ */
+public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound, String reason, HostNetwork network) {
+
+	/**
+	 * Chooses the address to advertise: the configured one, else the bound one, else, if
+	 * that is a wildcard, an address of this machine (see {@link AddressPicker}).
+	 * @param config the settings
+	 * @param bound the address that the transport is bound to
+	 * @param network the network of this machine
+	 * @param seeds finds the addresses of seeds; called only if the choice depends on it
+	 */
+	public static LocalAddress choose(NetworkConfig config, InetSocketAddress bound, HostNetwork network,
+			Supplier<? extends Collection<InetSocketAddress>> seeds) throws UnknownHostException {
+		InetAddress address = config.advertiseAddress();
+		String reason = "advertise-address";
+		if (address == null) {
+			address = bound.getAddress();
+			reason = "bind-address";
+			if (address.isAnyLocalAddress()) {
+				AddressPicker.Choice choice = new AddressPicker(network).pick(address, seeds.get());
+				address = choice.address();
+				reason = choice.reason();
+			}
+		}
+		int port = (config.advertisePort() != 0) ? config.advertisePort() : bound.getPort();
+		// without the host name that the address may have been resolved from
+		InetAddress unnamed = InetAddress.getByAddress(address.getAddress());
+		return new LocalAddress(new InetSocketAddress(unnamed, port), bound, reason, network);
+	}
+
+	/** Returns the raw advertised IP address. */
+	public byte[] ip() {
+		return this.advertised.getAddress().getAddress();
+	}
+
+	/** Returns the advertised port. */
+	public int port() {
+		return this.advertised.getPort();
+	}
+
+	/** Returns the port that UDP and TCP are bound to. */
+	public int boundPort() {
+		return this.bound.getPort();
+	}
+
+	/**
+	 * Returns the address that an alive message names; {@code null} if it is not usable.
+	 * Protocol 1 has no ports: all members use the same one.
+	 */
+	public @Nullable InetSocketAddress ofMember(Message.Alive alive, MemberlistConfig config) {
+		int port = (alive.port() == 0 || config.versions().gossip() < 2) ? boundPort() : alive.port();
+		return AddressRules.ofWire(alive.addr(), port);
+	}
+
+	/** Returns whether the socket of this member can send to an address at all. */
+	public boolean canSendTo(InetSocketAddress target) {
+		return !(this.bound.getAddress() instanceof Inet4Address) || target.getAddress() instanceof Inet4Address;
+	}
+
+	/**
+	 * Returns whether traffic to an address reaches this member itself. May take some
+	 * milliseconds.
+	 * @param target a resolved address
+	 */
+	public boolean isReachedBy(InetSocketAddress target) {
+		if (target.equals(this.advertised) || target.equals(this.bound)) {
+			return true;
+		}
+		return this.bound.getAddress().isAnyLocalAddress() && target.getPort() == this.bound.getPort()
+				&& !target.isUnresolved() && this.network.isOwn(target.getAddress());
+	}
+
+}

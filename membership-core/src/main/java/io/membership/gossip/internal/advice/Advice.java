@@ -1,0 +1,25 @@
+package io.membership.gossip.internal.advice;
+
+import java.time.Instant;
+
+import io.membership.gossip.Diagnosis;
+
+/**
+ * A problem and how to fix it.
+ *
+ * @param problem the problem
+ * @param action the recommended action
+ */
+public record Advice(String problem, String action) {
+
+	/** Returns the finding that the problem was observed at a given time. */
+	public Diagnosis.Finding at(Instant time) {
+		return new Diagnosis.Finding(this.problem, this.action, time);
+	}
+
+	@Override
+	public String toString() {
+		return this.problem + " " + this.action;
+	}
+
+}

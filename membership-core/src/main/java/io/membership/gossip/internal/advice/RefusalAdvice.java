@@ -1,0 +1,140 @@
+package io.membership.gossip.internal.advice;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.util.Map;
+
+import io.membership.gossip.GossipDrop;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.runtime.DropReason;
+import io.membership.runtime.FrameRefusedException;
+import io.membership.runtime.TransportDrop;
+import io.membership.wire.WireDrop;
+import org.jspecify.annotations.Nullable;
+
+import static java.util.Map.entry;
+
+/**
+ * Explains to an operator why two members cannot communicate, and names the property to
+ * change. Pure functions.
+ */
+public final class RefusalAdvice {
+
+	private static final String CLOSED = "Its log may have the reason. Check the port in membership.join; Serf and "
+			+ "memberlist agents also do this if membership.cluster-name differs from their label.";
+
+	private static final String GOSSIP_PORT = "Set membership.join to the gossip port of that member (its membership.bind-port, 7946 by default).";
+
+	private static final String ALL_OR_NONE = "Set membership.ssl.bundle of all members, or of none.";
+
+	/** Explanation and advice for each reason to drop a peer's traffic. */
+	private static final Map<DropReason, Advice> PEERS = Map.ofEntries(
+			entry(WireDrop.DECRYPTION_FAILED,
+					new Advice("uses another encryption key", "Compare membership.encryption.keys of both members.")),
+			entry(WireDrop.NOT_ENCRYPTED,
+					new Advice("sends plaintext, but this member requires encryption",
+							"Set membership.encryption.keys of both members to the same keys.")),
+			entry(WireDrop.UNEXPECTED_ENCRYPTION,
+					new Advice("encrypts, but this member has no key",
+							"Set membership.encryption.keys of both members to the same keys.")),
+			entry(WireDrop.LABEL_MISMATCH,
+					new Advice("belongs to a cluster of another name",
+							"Compare membership.cluster-name of both members.")),
+			entry(WireDrop.VERSION_INVALID,
+					new Advice("speaks another version of the protocol",
+							"Compare membership.protocol and membership.versions of both members.")),
+			entry(GossipDrop.METADATA_TOO_LARGE,
+					new Advice("has more than 512 bytes of tags or metadata", "Shorten them there.")),
+			entry(GossipDrop.ADDRESS_REUSED, new Advice(
+					"has no member in common with this cluster, so its state is not merged",
+					"An address was probably reassigned. If clusters share a network, give each its own membership.cluster-name.")),
+			entry(GossipDrop.MEMBER_LIMIT,
+					new Advice("does not fit into the list of members", "Raise membership.members.max.")),
+			entry(GossipDrop.MEMORY_LIMIT,
+					new Advice("does not fit into the memory for members", "Raise membership.limits.memory.")),
+			entry(GossipDrop.WATCH_REFUSED,
+					new Advice("tries to watch another member at this address",
+							"Unless the address was just reused, check membership.advertise-address of that member.")),
+			entry(GossipDrop.WATCH_FAILED,
+					new Advice("cannot be watched, so its crash may take seconds to detect",
+							"Let TCP pass between the members in both directions.")),
+			entry(TransportDrop.NOT_ENCRYPTED, new Advice("speaks no TLS, but this member requires it", ALL_OR_NONE)),
+			entry(TransportDrop.UNEXPECTED_ENCRYPTION, new Advice("speaks TLS, but this member does not", ALL_OR_NONE)),
+			entry(TransportDrop.TLS_REFUSED, new Advice("and this member do not accept each other's certificates",
+					"Check membership.ssl.bundle of both: each certificate must be valid, come from an authority that the other trusts, and have the key usages serverAuth and clientAuth.")),
+			entry(TransportDrop.VERSION_INVALID,
+					new Advice("and this member do not both send their packets by TCP",
+							"Set membership.transport.packets of all members to the same value.")),
+			entry(TransportDrop.STREAM_LIMIT,
+					new Advice("opens more connections than this member takes",
+							"Raise membership.transport.max-inbound-streams and max-inbound-streams-per-address.")),
+			entry(TransportDrop.CONNECTION_STALLED,
+					new Advice("stopped receiving on an open connection, which was replaced",
+							"Unless that member was paused or has failed, check for firewalls that drop connections.")),
+			entry(TransportDrop.BYTE_BUDGET, new Advice("sends more than this member has memory for",
+					"Raise membership.limits.memory and TransportConfig.inboundByteBudget.")));
+
+	private RefusalAdvice() {
+	}
+
+	/**
+	 * Explains why traffic of a peer is dropped.
+	 * @param reason the reason
+	 * @param peer the peer, safe to display
+	 * @param config the settings of this member
+	 * @return the explanation; {@code null} if it is not a mistake of an operator
+	 */
+	public static @Nullable Advice of(DropReason reason, String peer, MemberlistConfig config) {
+		Advice advice = PEERS.get(reason);
+		if (reason == GossipDrop.ADDRESS_NOT_ALLOWED) {
+			advice = config.transport().cidrsAllowed().isEmpty()
+					? new Advice("advertises an unusable address", "Set membership.advertise-address there.")
+					: new Advice("has an address outside of the allowed networks",
+							"Add its network to membership.transport.cidrs-allowed.");
+		}
+		else if (reason == WireDrop.LABEL_MISMATCH && config.transport().skipInboundLabelCheck()) {
+			advice = new Advice("sends a cluster name that no proxy has removed",
+					"Set membership.transport.skip-inbound-label-check=false.");
+		}
+		return (advice != null) ? new Advice(peer + " " + advice.problem() + ".", advice.action()) : null;
+	}
+
+	/**
+	 * Explains why an exchange with a peer has failed.
+	 * @param cause the failure
+	 * @param peer the peer, safe to display
+	 * @param config the settings of this member
+	 * @return the explanation; {@code null} if the failure explains itself
+	 */
+	public static @Nullable Advice of(IOException cause, String peer, MemberlistConfig config) {
+		if (cause instanceof EOFException) {
+			return new Advice(peer + " closes the connection without an answer.", CLOSED);
+		}
+		if (!(cause instanceof FrameRefusedException refusal)) {
+			return null;
+		}
+		DropReason reason = refusal.reason();
+		if (reason == TransportDrop.TLS_REFUSED) {
+			return CertificateAdvice.ofHandshake(cause, peer, config.transport().tls());
+		}
+		if (reason == TransportDrop.HTTP) {
+			return new Advice(peer + " is an HTTP port, not a gossip port.", GOSSIP_PORT);
+		}
+		if (reason == WireDrop.UNKNOWN_TYPE) {
+			return new Advice(peer + " responds, but not in the gossip protocol.", GOSSIP_PORT);
+		}
+		return of(reason, peer, config);
+	}
+
+	/**
+	 * Returns the message of a failure together with its explanation.
+	 * @param cause the failure
+	 * @param peer the peer, safe to display
+	 * @param config the settings of this member
+	 */
+	public static String explain(IOException cause, String peer, MemberlistConfig config) {
+		Advice advice = of(cause, peer, config);
+		return (advice != null) ? advice + " (" + cause.getMessage() + ")" : String.valueOf(cause.getMessage());
+	}
+
+}

@@ -1,0 +1,54 @@
+package io.membership.gossip.internal.context;
+
+import io.membership.gossip.MemberlistConfig;
+import io.membership.runtime.Backlog;
+import io.membership.runtime.MemoryBudget;
+import io.membership.runtime.NodeRuntime;
+
+/**
+ * The context shared by all parts of one member. A part receives all other dependencies
+ * through its constructor.
+ *
+ * @param config the settings of the member
+ * @param runtime its event loop, clock and randomness
+ * @param metrics its counters and gauges
+ * @param refusals counts inbound traffic that it drops, and logs its senders
+ * @param memory the memory budget
+ * @param backlog counts the messages that wait outside of the gossip queues
+ * @param pauses schedules the timers of the protocol and measures how late they fire
+ * @param runId the id of this run, see {@link io.membership.Membership#runId()}
+ */
+public record NodeContext(MemberlistConfig config, NodeRuntime runtime, GossipCounters metrics, Refusals refusals,
+		MemoryBudget memory, Backlog backlog, PauseDetector pauses, long runId) {
+
+	/**
+	 * Creates the context of a member that runs on a runtime.
+	 * @param config the settings of the member
+	 * @param runtime its event loop
+	 * @param metrics its counters and gauges
+	 * @param memory the memory budget
+	 */
+	public static NodeContext create(MemberlistConfig config, NodeRuntime runtime, GossipCounters metrics,
+			MemoryBudget memory) {
+		metrics.begin(runtime.nanoTime());
+		return new NodeContext(config, runtime, metrics, new Refusals(config, runtime, metrics), memory,
+				metrics.backlog(), new PauseDetector(runtime, metrics, config.probe().timeout().toNanos()),
+				Math.max(1, runtime.wallClock().toEpochMilli()));
+	}
+
+	/** Returns the name of the local member. */
+	public String name() {
+		return this.config.name();
+	}
+
+	/** Returns whether a name is that of the local member. */
+	public boolean isSelf(String name) {
+		return name.equals(this.config.name());
+	}
+
+	/** Returns the monotonic time of the runtime in nanoseconds. */
+	public long now() {
+		return this.runtime.nanoTime();
+	}
+
+}

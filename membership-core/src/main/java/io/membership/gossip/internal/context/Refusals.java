@@ -1,0 +1,170 @@
+package io.membership.gossip.internal.context;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import io.membership.Addresses;
+import io.membership.gossip.Diagnosis;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.advice.Advice;
+import io.membership.gossip.internal.advice.RefusalAdvice;
+import io.membership.runtime.DropReason;
+import io.membership.runtime.NodeRuntime;
+import io.membership.runtime.RateLimit;
+import io.membership.runtime.RecentMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts dropped inbound traffic, remembers its latest senders, and warns about peers
+ * that are configured differently, since neither side would otherwise notice that they
+ * ignore each other. Forged senders cause at most one log line per {@link #LOG_INTERVAL}
+ * and reason. Confined to the event loop.
+ */
+public final class Refusals {
+
+	static final Duration LOG_INTERVAL = Duration.ofSeconds(5);
+
+	/** Minimum time between log lines about the same peer. */
+	static final Duration REPEAT_INTERVAL = Duration.ofMinutes(10);
+
+	/** Peers that are remembered for each reason. */
+	static final int MAX_PEERS = 64;
+
+	private static final int SHOWN_PEERS = 5;
+
+	private static final Logger logger = LoggerFactory.getLogger(Refusals.class);
+
+	private final MemberlistConfig config;
+
+	private final NodeRuntime runtime;
+
+	private final GossipCounters metrics;
+
+	private final Map<DropReason, Peers> peers = new TreeMap<>((a, b) -> a.name().compareTo(b.name()));
+
+	Refusals(MemberlistConfig config, NodeRuntime runtime, GossipCounters metrics) {
+		this.config = config;
+		this.runtime = runtime;
+		this.metrics = metrics;
+	}
+
+	/**
+	 * Counts a drop, and logs it unless it repeats an earlier one.
+	 * @param reason the reason
+	 * @param peer the sender, safe to display; {@code null} if there is none
+	 */
+	public void dropped(DropReason reason, @Nullable String peer) {
+		this.metrics.increment(reason);
+		if (peer != null) {
+			told(reason, peer, "");
+		}
+	}
+
+	/**
+	 * Logs the refusal of a peer that was counted before.
+	 * @param reason the reason
+	 * @param peer the sender, safe to display
+	 * @param details more about the reason, safe to display
+	 */
+	public void told(DropReason reason, String peer, String details) {
+		Peers known = this.peers.computeIfAbsent(reason, (name) -> new Peers());
+		if (!known.isNews(peer, this.runtime.nanoTime())) {
+			return;
+		}
+		Advice advice = RefusalAdvice.of(reason, peer, this.config);
+		if (advice != null) {
+			logger.warn("{}{}", advice, details.isEmpty() ? "" : " (" + details + ")");
+		}
+		else {
+			logger.debug("Dropped traffic of {}: {}", peer, reason);
+		}
+	}
+
+	/** Returns the reasons so far, each with its latest peers. */
+	public List<Diagnosis.Refusal> latest() {
+		List<Diagnosis.Refusal> all = new ArrayList<>();
+		this.peers.forEach(
+				(reason, known) -> all.add(new Diagnosis.Refusal(reason, this.metrics.drops(reason), known.latest())));
+		return all;
+	}
+
+	/** Returns the latest drops of each reason, newest first. */
+	public List<Drop> drops() {
+		List<Drop> all = new ArrayList<>();
+		this.peers.forEach((reason, known) -> known.seen.entrySet()
+			.stream()
+			.skip(Math.max(0, known.seen.size() - SHOWN_PEERS))
+			.forEach((peer) -> all.add(new Drop(reason, peer.getKey(), peer.getValue()))));
+		all.sort(Comparator.comparingLong(Drop::nanos).reversed());
+		return all;
+	}
+
+	/**
+	 * The latest drop of a peer's traffic for one reason.
+	 *
+	 * @param reason the reason
+	 * @param peer the sender, safe to display
+	 * @param nanos when it happened
+	 */
+	public record Drop(DropReason reason, String peer, long nanos) {
+
+		/** Returns whether the sender may be the node at an address. */
+		public boolean isFrom(InetSocketAddress address) {
+			String text = Addresses.format(address);
+			return Peers.isSame(this.peer, text) || this.peer.endsWith("(" + text + ")");
+		}
+
+	}
+
+	/** The latest peers of one reason, and when each was logged. */
+	private static final class Peers {
+
+		/** The time of the latest drop. */
+		private final Map<String, Long> seen = new RecentMap<>(MAX_PEERS);
+
+		/** The time of the latest line. */
+		private final Map<String, Long> logged = new RecentMap<>(MAX_PEERS);
+
+		private final RateLimit lines = new RateLimit(LOG_INTERVAL);
+
+		private boolean isNews(String peer, long now) {
+			this.seen.put(peer, now);
+			boolean repeated = this.logged.entrySet()
+				.stream()
+				.anyMatch((line) -> now - line.getValue() < REPEAT_INTERVAL.toNanos() && isSame(peer, line.getKey()));
+			if (repeated || !this.lines.tryAcquire(now)) {
+				return false;
+			}
+			this.logged.put(peer, now);
+			return true;
+		}
+
+		/**
+		 * A packet reveals the sender's port, but a connection does not, so a peer
+		 * without a port matches any peer on its host.
+		 */
+		private static boolean isSame(String peer, String other) {
+			return peer.equals(other) || peer.equals(host(other)) || other.equals(host(peer));
+		}
+
+		private static String host(String peer) {
+			return peer.replaceFirst(":\\d+$", "").replaceAll("[\\[\\]]", "");
+		}
+
+		private List<String> latest() {
+			List<String> latest = new ArrayList<>(this.seen.keySet());
+			Collections.reverse(latest);
+			return List.copyOf(latest.subList(0, Math.min(SHOWN_PEERS, latest.size())));
+		}
+
+	}
+
+}

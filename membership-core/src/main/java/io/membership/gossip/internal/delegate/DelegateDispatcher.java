@@ -1,0 +1,194 @@
+package io.membership.gossip.internal.delegate;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
+import io.membership.gossip.ConflictDelegate;
+import io.membership.gossip.Delegates;
+import io.membership.gossip.Member;
+import io.membership.gossip.MemberEvent;
+import io.membership.gossip.MergeDelegate;
+import io.membership.gossip.PingDelegate;
+import io.membership.gossip.UserDelegate;
+import io.membership.gossip.internal.context.NodeContext;
+import io.membership.gossip.internal.node.ProtocolLayer;
+import io.membership.gossip.internal.rules.VersionRules;
+import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.runtime.Mailbox;
+import io.membership.runtime.Subscribers;
+import io.membership.wire.Message;
+import io.membership.wire.WireBytes;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Calls the application's delegates and listeners off the event loop and in order. Calls
+ * the delegates of a {@link ProtocolLayer} immediately, on the event loop. Skips absent
+ * delegates. Confined to the event loop.
+ */
+public final class DelegateDispatcher {
+
+	private static final Logger logger = LoggerFactory.getLogger(DelegateDispatcher.class);
+
+	private final NodeContext context;
+
+	private final Delegates delegates;
+
+	private final Subscribers<Notice> subscribers;
+
+	private final Vetoes vetoes;
+
+	private final boolean layered;
+
+	private final Measurements measurements;
+
+	private final Mailbox<Notice> application;
+
+	private final Consumer<Notice> outlet;
+
+	/** Receives each change on the event loop, unless there is a layer. */
+	private final Consumer<Member> onChanged;
+
+	public DelegateDispatcher(NodeContext context, Delegates delegates, Subscribers<Notice> subscribers, Vetoes vetoes,
+			boolean layered, Consumer<Member> onChanged) {
+		this.context = context;
+		this.delegates = delegates;
+		this.subscribers = subscribers;
+		this.vetoes = vetoes;
+		this.layered = layered;
+		this.measurements = new Measurements(context, delegates.observer());
+		this.application = new Mailbox<>("delegates", this::deliver, context.runtime().blocking(),
+				Mailbox.Limits.of(context.config().eventQueueCapacity(), context.memory()), new Notice.Rule(),
+				context.metrics().listeners(), context::now);
+		this.onChanged = onChanged;
+		this.outlet = layered ? this::notifyLayer : this.application::put;
+	}
+
+	/** Returns the level for changes of members; a layer logs them itself. */
+	public Level changeLevel() {
+		return this.layered ? Level.DEBUG : Level.INFO;
+	}
+
+	/** Reports a change of a member. */
+	public void event(MemberChange type, Member member) {
+		if (!this.layered) {
+			this.onChanged.accept(member);
+		}
+		Notice change = new Notice.Change(new MemberEvent(type, member));
+		if (this.delegates.events() != null) {
+			this.outlet.accept(change);
+		}
+		this.subscribers.publish(change);
+	}
+
+	/** Reports that a failure has been confirmed later. Listeners get no second event. */
+	public void confirmed(Member member) {
+		if (!this.layered) {
+			this.onChanged.accept(member);
+		}
+		else {
+			this.outlet.accept(new Notice.Change(new MemberEvent(MemberChange.FAILED, member)));
+		}
+	}
+
+	/** Runs an application callback that takes no data. Thread-safe. */
+	public void callback(Runnable callback) {
+		this.application.put(new Notice.Call(callback, 0));
+	}
+
+	/** Delivers a message sent by another member's application. */
+	public void userMessage(byte[] payload) {
+
+		Notice message = new Notice.Message(payload);
+		if (this.delegates.user() != null) {
+			this.outlet.accept(message);
+		}
+		this.subscribers.publish(message);
+	}
+
+	/** Delivers the state of another member's application. */
+	public void mergeUserState(byte[] state, boolean join) {
+		UserDelegate user = this.delegates.user();
+		if (user != null) {
+			call(() -> user.mergeRemoteState(state, join), state.length);
+		}
+	}
+
+	/**
+	 * Asks the merge delegate.
+	 * @param members creates the members of the other side, if there is a delegate
+	 * @param answer receives the reason for a veto, or {@code null}; called on the event
+	 * loop, immediately if there is no delegate
+	 */
+	public void askMerge(Supplier<List<Member>> members, Consumer<@Nullable String> answer) {
+		MergeDelegate merge = this.delegates.merge();
+		if (merge == null) {
+			answer.accept(null);
+			return;
+		}
+		List<Member> asked = members.get();
+		this.vetoes.ask(() -> merge.vetoMerge(asked), answer);
+	}
+
+	/** Reports that another address claims the name of a known node. */
+	public void reportConflict(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
+		ConflictDelegate conflict = this.delegates.conflict();
+		if (conflict == null) {
+			return;
+		}
+		Member existing = node.member();
+		Member other = new Member(alive.node(), address, MemberStatus.ALIVE, WireBytes.orEmpty(alive.meta()),
+				alive.incarnation(), VersionRules.versions(alive.vsn()), this.context.runtime().wallClock());
+		call(() -> conflict.conflict(existing, other), 0);
+	}
+
+	/** Reports a direct ping that was answered. */
+	public void reportPing(NodeRecord node, Duration roundTrip, byte @Nullable [] payload) {
+		this.measurements.roundTrip(roundTrip);
+		PingDelegate ping = this.delegates.ping();
+		if (ping != null) {
+			Member member = node.member();
+			byte[] bytes = WireBytes.orEmpty(payload);
+			call(() -> ping.pingCompleted(member, roundTrip, bytes), bytes.length);
+		}
+	}
+
+	/** Calls the application through its mailbox, or the upper layer immediately. */
+	private void call(Runnable work, int bytes) {
+		this.outlet.accept(new Notice.Call(work, bytes));
+	}
+
+	private void deliver(Notice notice) {
+		if (notice instanceof Notice.Change change && this.delegates.events() != null) {
+			this.delegates.events().memberEvent(change.event());
+		}
+		else if (notice instanceof Notice.Message message && this.delegates.user() != null) {
+			this.delegates.user().message(message.payload());
+		}
+		else if (notice instanceof Notice.Call call) {
+			call.work().run();
+		}
+	}
+
+	/**
+	 * Calls the upper layer and catches its exceptions, so that they cannot affect
+	 * gossip.
+	 */
+	private void notifyLayer(Notice notice) {
+		try {
+			deliver(notice);
+		}
+		catch (Exception | StackOverflowError | AssertionError | LinkageError ex) {
+			this.context.metrics().listeners().failed(ex);
+			logger.error("The protocol on top of gossip has failed", ex);
+		}
+	}
+
+}

@@ -1,0 +1,71 @@
+package io.membership.gossip.internal.delegate;
+
+import io.membership.MemberChange;
+import io.membership.gossip.Member;
+import io.membership.gossip.MemberEvent;
+import io.membership.runtime.Mailbox;
+import org.jspecify.annotations.Nullable;
+
+/** A notification for the application or the protocol above. */
+public sealed interface Notice {
+
+	/**
+	 * A member has changed.
+	 *
+	 * @param event the change
+	 */
+	record Change(MemberEvent event) implements Notice {
+	}
+
+	/**
+	 * A message has arrived.
+	 *
+	 * @param payload the bytes
+	 */
+	record Message(byte[] payload) implements Notice {
+	}
+
+	/**
+	 * A call of a delegate or of a callback of the application.
+	 *
+	 * @param work makes the call
+	 * @param bytes size of the data that the call carries
+	 */
+	record Call(Runnable work, int bytes) implements Notice {
+	}
+
+	/**
+	 * Decides what happens to notices when a mailbox is full: merges changes of one
+	 * member into their net effect, and drops all others.
+	 */
+	final class Rule implements Mailbox.Rule<Notice> {
+
+		@Override
+		public @Nullable Object key(Notice notice) {
+			return (notice instanceof Change change) ? change.event().member().name() : null;
+		}
+
+		@Override
+		public long bytes(Notice notice) {
+			if (notice instanceof Message message) {
+				return message.payload().length;
+			}
+			return (notice instanceof Call call) ? call.bytes() : 0;
+		}
+
+		@Override
+		public @Nullable Notice merge(Notice first, Notice last) {
+			if (!(first instanceof Change before) || !(last instanceof Change after)) {
+				return last;
+			}
+			MemberChange net = before.event().type().netEffect(after.event().type());
+			Member member = after.event().member();
+			// No event reports that gossip forgets a member, so members that came and
+			// went would pile up.
+			boolean cameAndWent = before.event().type() == MemberChange.JOINED && !member.status().isPresent();
+			return cameAndWent ? null : new Change(new MemberEvent(net, member));
+		}
+
+	}
+
+}

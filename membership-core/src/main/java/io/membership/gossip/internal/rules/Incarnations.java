@@ -1,0 +1,40 @@
+package io.membership.gossip.internal.rules;
+
+/**
+ * Rules for incarnation numbers, which are unsigned 32-bit values on the wire and never
+ * wrap around. Pure functions.
+ * <p>
+ * Only a node itself raises its incarnation, to refute a suspicion, so it could never
+ * refute one that carries the maximum value (memberlist issue 358). The top of the range
+ * is therefore reserved: there, members accept only small increments from third parties.
+ * A member that sees a larger increment connects to the node and accepts its own answer.
+ * A node that was pushed to the maximum restarts at one.
+ */
+public final class Incarnations {
+
+	public static final long MAX = 0xffff_ffffL;
+
+	/** From this number on, only small increments are accepted. */
+	public static final long RESERVED = 0xfff0_0000L;
+
+	/** More than a node announces while one member misses its announcements. */
+	private static final long LARGEST_STEP = 1024;
+
+	private Incarnations() {
+	}
+
+	/** Whether a number is too far ahead of the known one to be accepted. */
+	public static boolean isFarAhead(long incarnation, long known) {
+		return isReserved(incarnation) && incarnation > known + LARGEST_STEP;
+	}
+
+	public static boolean isReserved(long incarnation) {
+		return incarnation >= RESERVED;
+	}
+
+	/** Returns the next incarnation; the maximum is followed by the first. */
+	public static long after(long incarnation) {
+		return (incarnation < MAX) ? incarnation + 1 : 1;
+	}
+
+}

@@ -1,0 +1,49 @@
+package io.membership.gossip.internal.rules;
+
+import java.nio.charset.StandardCharsets;
+
+import io.membership.ProtocolVersions;
+import io.membership.gossip.GossipDrop;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.runtime.DropReason;
+import io.membership.wire.Message;
+import io.membership.wire.WireDrop;
+import org.jspecify.annotations.Nullable;
+
+/** Rejects messages with contents that no valid member sends. Pure functions. */
+public final class MessageChecks {
+
+	private static final char REPLACEMENT_CHARACTER = '\ufffd';
+
+	private MessageChecks() {
+	}
+
+	/**
+	 * Checks an alive message.
+	 * @param alive the message
+	 * @param own the versions of this member
+	 * @return the problem, or {@code null} if there is none
+	 */
+	public static @Nullable DropReason problemOf(Message.Alive alive, ProtocolVersions own) {
+		// decoding alters a name that is not UTF-8, and this member would gossip it so
+		if (alive.node().isEmpty() || isTooLong(alive.node()) || alive.node().indexOf(REPLACEMENT_CHARACTER) >= 0) {
+			return GossipDrop.NAME_INVALID;
+		}
+		if (VersionRules.problemOf(alive.vsn(), own) != null) {
+			return WireDrop.VERSION_INVALID;
+		}
+		byte[] meta = alive.meta();
+		if (meta != null && meta.length > MemberlistConfig.MAX_METADATA_BYTES) {
+			return GossipDrop.METADATA_TOO_LARGE;
+		}
+		return null;
+	}
+
+	/** Whether a name is longer than that of any member. */
+	public static boolean isTooLong(String name) {
+		// a character has three bytes at most, so most names need not be encoded
+		return name.length() > MemberlistConfig.MAX_NAME_BYTES / 3
+				&& name.getBytes(StandardCharsets.UTF_8).length > MemberlistConfig.MAX_NAME_BYTES;
+	}
+
+}
