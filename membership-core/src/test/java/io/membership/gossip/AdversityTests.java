@@ -28,7 +28,6 @@ class AdversityTests {
 
 	private final Network network = this.cluster.simulation().network();
 
-	// X3
 	@Test
 	void aForgedGoodbyeHandsANameToNobody() {
 		List<SimulatedMember> members = this.cluster.form(5);
@@ -46,7 +45,6 @@ class AdversityTests {
 			.isEqualTo(victim.address()));
 	}
 
-	// X6
 	@ParameterizedTest
 	@CsvSource({ "3, 1, 3", "3, 10, 5", "10, 5, 1", "20, 30, 2", "20, 120, 1" })
 	void whoWasPausedAccusesNobody(int size, int seconds, int times) {
@@ -66,7 +64,6 @@ class AdversityTests {
 		}
 	}
 
-	// X8
 	@Test
 	void aMemberThatHearsNobodyHarmsNobodyElse() {
 		List<SimulatedMember> members = this.cluster.form(12);
@@ -84,7 +81,6 @@ class AdversityTests {
 		this.cluster.await("all agree after the heal", this.cluster::agreed, Duration.ofMinutes(4));
 	}
 
-	// X8
 	@Test
 	void aMemberThatNobodyHearsHasFailedAndComesBack() {
 		List<SimulatedMember> members = this.cluster.form(8);
@@ -96,7 +92,6 @@ class AdversityTests {
 		this.cluster.await("all agree after the heal", this.cluster::agreed, Duration.ofMinutes(4));
 	}
 
-	// X8
 	@Test
 	void oneDirectionOfOneLinkIsNotMissed() {
 		List<SimulatedMember> members = this.cluster.form(8);
@@ -107,7 +102,6 @@ class AdversityTests {
 			.doesNotContain(MemberChange.FAILED));
 	}
 
-	// X8
 	@Test
 	void aBridgeBetweenTwoHalvesIsAMemberOfBoth() {
 		List<SimulatedMember> members = this.cluster.form(9);
@@ -120,7 +114,6 @@ class AdversityTests {
 		this.cluster.await("all agree after the heal", this.cluster::agreed, Duration.ofMinutes(4));
 	}
 
-	// X9
 	@ParameterizedTest
 	@ValueSource(ints = { 500, 900, 1200 })
 	void largePacketsThatVanishCostNobodyTheMembership(int largest) {
@@ -137,7 +130,6 @@ class AdversityTests {
 			.doesNotContain(MemberChange.FAILED));
 	}
 
-	// X10
 	@Test
 	void packetsThatComeTwiceAndOutOfOrderChangeNothing() {
 		this.network.conditions(
@@ -158,7 +150,6 @@ class AdversityTests {
 		}
 	}
 
-	// X10
 	@Test
 	void nacksThatComeTwiceDoNotMakeAFailedProbeASuccess() {
 		SimulatedCluster quiet = Memberlists.cluster(4, Memberlists::unassisted);
@@ -176,7 +167,6 @@ class AdversityTests {
 		assertThat(a.memberlist().healthScore()).as("no nack is missing, but nothing is better either").isEqualTo(1);
 	}
 
-	// X11
 	@Test
 	void stepsOfTheWallClockDoNotMatter() {
 		SimulatedCluster still = Memberlists.cluster(23);
@@ -195,7 +185,6 @@ class AdversityTests {
 		}
 	}
 
-	// X13
 	@Test
 	void aStateOfThousandsOfNodesIsMergedAndPassedOn() {
 		SimulatedMember a = this.cluster.startMemberlist("a", Memberlists::quiet);
@@ -220,7 +209,6 @@ class AdversityTests {
 		assertThat(b.memberlist().members()).hasSize(2 + 4500);
 	}
 
-	// X14
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4, 5 })
 	void noBytesMakeAMemberStumble(long seed) {
@@ -250,7 +238,6 @@ class AdversityTests {
 		this.cluster.await("b is alive", () -> a.statusOf("b") == MemberStatus.ALIVE, Duration.ofMinutes(2));
 	}
 
-	// X15
 	@Test
 	void aMemberThatCrashesOverAndOverIsAMemberWhenItStops() {
 		List<SimulatedMember> members = this.cluster.form(10);
@@ -272,7 +259,6 @@ class AdversityTests {
 		}
 	}
 
-	// H10
 	@Test
 	void whoMissedMyRefutationIsToldWhenItAccusesMeAgain() {
 		SimulatedCluster quiet = Memberlists.cluster(4, Memberlists::quiet);

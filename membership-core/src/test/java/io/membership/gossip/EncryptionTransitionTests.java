@@ -26,7 +26,6 @@ class EncryptionTransitionTests {
 
 	private final SimulatedCluster cluster = Memberlists.cluster(31);
 
-	// M35
 	@Test
 	void encryptionIsRolledOutOneMemberAfterTheOtherWithoutLosingAny() {
 		List<SimulatedMember> members = new ArrayList<>(this.cluster.form(5));
@@ -72,7 +71,6 @@ class EncryptionTransitionTests {
 				Delegates.none()));
 	}
 
-	// H7
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4, 5 })
 	void aKeyIsChangedUnderLossAndPausesWithoutAnyFlap(long seed) {
@@ -106,7 +104,6 @@ class EncryptionTransitionTests {
 		}
 	}
 
-	// H7
 	@Test
 	void aMemberThatMissedTheNewKeyIsCutOffButBackAsSoonAsItHasIt() {
 		SimulatedCluster cluster = Memberlists.cluster(7,

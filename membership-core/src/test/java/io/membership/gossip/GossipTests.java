@@ -30,7 +30,6 @@ class GossipTests {
 
 	private final SimulatedCluster cluster = Memberlists.cluster(8, Memberlists::quiet);
 
-	// S41
 	@Test
 	void aBroadcastReachesThePeersInTheNextGossipTick() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
@@ -43,7 +42,6 @@ class GossipTests {
 			.satisfies((user) -> assertThat(user.payload()).containsExactly(42)));
 	}
 
-	// S41
 	@Test
 	void aBroadcastIsTransmittedAsOftenAsItShouldAndNoMore() {
 		SimulatedMember a = this.cluster.start("a");
@@ -74,7 +72,6 @@ class GossipTests {
 		assertThat(bytesInASecond(a)).isZero();
 	}
 
-	// S42
 	@Test
 	void theRecentlyDeadStillGetGossipAndTheLongDeadDoNot() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
@@ -97,7 +94,6 @@ class GossipTests {
 		assertThat(other.heard(Message.User.class)).hasSizeGreaterThan(4);
 	}
 
-	// S42
 	@Test
 	void whoHasLeftGetsNoGossip() {
 		SimulatedMember a = this.cluster.start("a");
@@ -111,7 +107,6 @@ class GossipTests {
 		assertThat(other.heard(Message.Dead.class)).isNotEmpty();
 	}
 
-	// S44
 	@Test
 	void aPeriodicExchangeFillsInMissingNodes() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
@@ -128,7 +123,6 @@ class GossipTests {
 		assertThat(a.memberlist().metrics().count(Counter.PUSH_PULLS)).isPositive();
 	}
 
-	// S44
 	@Test
 	void aPeerThatDoesNotAnswerAnExchangeHarmsNothing() {
 		SimulatedMember a = this.cluster.startMemberlist("a",

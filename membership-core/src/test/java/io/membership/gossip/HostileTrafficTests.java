@@ -40,7 +40,6 @@ class HostileTrafficTests {
 
 	private final SimulatedCluster cluster = Memberlists.cluster(29);
 
-	// H1
 	@ParameterizedTest
 	@ValueSource(strings = { "255.255.255.255", "224.0.0.1", "0.0.0.0", "239.255.255.250" })
 	void nothingIsEverSentToManyAtOnce(String many) throws IOException {
@@ -57,7 +56,6 @@ class HostileTrafficTests {
 		assertThat(a.memberlist().members()).hasSize(1);
 	}
 
-	// H2
 	@Test
 	void aFloodOfForgedMembersIsStoppedAtTheLimit() {
 		int limit = 1000;
@@ -82,7 +80,6 @@ class HostileTrafficTests {
 		assertThat(late.heard(Message.Ack.class)).as("it serves those that it knows").hasSize(1);
 	}
 
-	// H2
 	@ParameterizedTest
 	@CsvSource({ "0, 10, INCARNATION_RESERVED", "1, 513, METADATA_TOO_LARGE" })
 	void whatNobodyWouldSayOfItselfIsNotStored(long incarnation, int metadata, GossipDrop reason) {
@@ -93,7 +90,6 @@ class HostileTrafficTests {
 		assertThat(a.memberlist().metrics().drops(reason)).isEqualTo(1);
 	}
 
-	// H2
 	@Test
 	void anAccusationInANameThatIsTooLongIsNotPassedOn() {
 		SimulatedMember a = this.cluster.startMemberlist("a", Memberlists::quiet);
@@ -106,7 +102,6 @@ class HostileTrafficTests {
 		assertThat(a.memberlist().metrics().broadcastQueueDepth()).isZero();
 	}
 
-	// H3, X12
 	@Test
 	@Tag("slow")
 	void membersThatComeAndGoAHundredThousandTimesLeaveNothingBehind() {
@@ -137,7 +132,6 @@ class HostileTrafficTests {
 		assertThat(churn.exchange(a, false).nodes()).hasSize(2);
 	}
 
-	// H4
 	@Test
 	void aHostileNameIsOneLineInTheLog() {
 		Logger logger = (Logger) LoggerFactory.getLogger("io.membership");
@@ -176,7 +170,6 @@ class HostileTrafficTests {
 		});
 	}
 
-	// H5
 	@Test
 	void packetsThatAreReplayedBringNobodyBackAndNobodyDown() {
 		List<SimulatedMember> members = this.cluster.form(6);
@@ -227,7 +220,6 @@ class HostileTrafficTests {
 		}
 	}
 
-	// H6, X1
 	@ParameterizedTest
 	@ValueSource(longs = { 0x7fff_ffffL, 0x8000_0000L, 0xfeff_ffffL, 0xff00_0000L, 0xff7f_fff0L, 0xff80_0000L,
 			0xffff_ffefL, 0xffff_fff0L, 0xffff_fffeL, 0xffff_ffffL })
@@ -254,7 +246,6 @@ class HostileTrafficTests {
 		}
 	}
 
-	// H6
 	@Test
 	void aPoisonerThatGoesOnForMinutesChangesNothingForLong() {
 		List<SimulatedMember> members = this.cluster.form(8);
@@ -278,7 +269,6 @@ class HostileTrafficTests {
 				"m2", "m3", "m4", "m5", "m6", "m7"));
 	}
 
-	// H8
 	@Test
 	void streamsOverTheirLimitsAreRefusedAndCounted() {
 		SimulatedMember a = this.cluster.startMemberlist("a",

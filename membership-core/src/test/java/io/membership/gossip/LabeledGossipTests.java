@@ -19,7 +19,6 @@ class LabeledGossipTests {
 
 	private final SimulatedCluster cluster = Memberlists.cluster(81);
 
-	// L4
 	@Test
 	void aMemberWithAnotherLabelIsNotHeardAndTheDropsAreCounted() {
 		SimulatedMember red = this.cluster.startMemberlist("red", (config) -> config.withLabel("red"));
@@ -34,7 +33,6 @@ class LabeledGossipTests {
 		assertThat(ours.exchange(red, true, ours.entry(1, MemberStatus.ALIVE)).nodes()).hasSize(2);
 	}
 
-	// L5
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 1, 100, 255 })
 	void aPacketFullOfGossipLeavesRoomForTheLabel(int length) {

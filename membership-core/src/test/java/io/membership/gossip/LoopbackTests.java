@@ -30,7 +30,6 @@ class LoopbackTests {
 		this.transports.close();
 	}
 
-	// M10
 	@Test
 	void afterTheShutdownThePortIsFree() throws IOException {
 		Memberlist a = start("a", (config) -> config);
@@ -47,7 +46,6 @@ class LoopbackTests {
 		assertThat(again.localMember().address()).isEqualTo(address);
 	}
 
-	// M31
 	@Test
 	void membersJoinByIpv6OnLoopback() throws IOException {
 		InetAddress loopback = InetAddress.getByName("::1");
@@ -63,7 +61,6 @@ class LoopbackTests {
 		assertThat(a.member("b").orElseThrow().address().getAddress()).isEqualTo(loopback);
 	}
 
-	// M32
 	@Test
 	void whoAdvertisesAnotherAddressThanItBindsIsReachedThere() throws IOException {
 		Memberlist a = start("a", (config) -> config);

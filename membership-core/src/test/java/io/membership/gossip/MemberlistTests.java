@@ -22,7 +22,6 @@ class MemberlistTests {
 
 	private final SimulatedCluster cluster = Memberlists.cluster(13);
 
-	// M5
 	@Test
 	void theLengthsOfTheQueuesCanBeSeen() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
@@ -41,7 +40,6 @@ class MemberlistTests {
 		assertThat(a.messages()).hasSize(1);
 	}
 
-	// M9
 	@Test
 	void aMemberThatStartsIsAliveAndAlone() {
 		SimulatedMember a = this.cluster.start("a");
@@ -55,7 +53,6 @@ class MemberlistTests {
 		assertThat(a.memberEvents()).extracting(MemberEvent::type).containsExactly(MemberChange.JOINED);
 	}
 
-	// M13
 	@Test
 	void whoHasFailedOrLeftIsNoLongerAmongTheMembers() {
 		List<SimulatedMember> members = this.cluster.form(4);
@@ -71,7 +68,6 @@ class MemberlistTests {
 		assertThat(members.get(0).memberlist().count(MemberStatus.LEFT)).isEqualTo(1);
 	}
 
-	// M14
 	@Test
 	void twoThatJoinSeeEachOther() {
 		SimulatedMember a = this.cluster.start("a");
@@ -82,7 +78,6 @@ class MemberlistTests {
 		assertThat(a.memberEvents("b")).containsExactly(MemberChange.JOINED);
 	}
 
-	// M22
 	@Test
 	void whoLeavesHasLeftForTheOthersAndIsNotSuspected() {
 		List<SimulatedMember> members = this.cluster.form(5);
@@ -94,7 +89,6 @@ class MemberlistTests {
 			.containsExactly(MemberChange.JOINED, MemberChange.LEFT));
 	}
 
-	// M23
 	@Test
 	void whoIsShutDownWithoutLeavingHasFailed() {
 		List<SimulatedMember> members = this.cluster.form(5);
@@ -109,7 +103,6 @@ class MemberlistTests {
 			.isSubsetOf(List.of(suspected, List.of(MemberChange.JOINED, MemberChange.FAILED)));
 	}
 
-	// M24
 	@Test
 	void theMetadataThatAMemberStartsWithIsKnownToTheOthers() {
 		SimulatedMember a = this.cluster.startMemberlist("a", (config) -> config.withMetadata(utf8("web")));
@@ -119,7 +112,6 @@ class MemberlistTests {
 		assertThat(a.memberlist().member("b").orElseThrow().metadata()).hasSize(512);
 	}
 
-	// M25
 	@Test
 	void changedMetadataReachesTheOthersAndIsAnUpdate() {
 		List<SimulatedMember> members = this.cluster.form(5);
@@ -131,7 +123,6 @@ class MemberlistTests {
 		assertThat(members.get(0).memberEvents("m1")).containsExactly(MemberChange.JOINED, MemberChange.UPDATED);
 	}
 
-	// M26
 	@Test
 	void aBroadcastReachesTheOthersAndNotItsSender() {
 		List<SimulatedMember> members = this.cluster.form(5);
@@ -143,7 +134,6 @@ class MemberlistTests {
 		assertThat(members.get(0).messages()).isEmpty();
 	}
 
-	// M26
 	@Test
 	void theStateOfTheApplicationIsExchangedBothWays() {
 		List<String> merged = new ArrayList<>();
@@ -159,7 +149,6 @@ class MemberlistTests {
 		assertThat(merged).contains("a gets b", "b gets a");
 	}
 
-	// M27
 	@Test
 	void aMessageIsSentToOneMemberByPacketOrByStream() {
 		List<SimulatedMember> members = this.cluster.form(3);
@@ -173,7 +162,6 @@ class MemberlistTests {
 		assertThat(members.get(2).messages()).isEmpty();
 	}
 
-	// M33
 	@Test
 	void theApplicationIsToldOfBothWhoClaimAName() {
 		List<Member> told = new ArrayList<>();
@@ -189,7 +177,6 @@ class MemberlistTests {
 		assertThat(a.memberlist().member("twin").orElseThrow().address()).isEqualTo(first.address());
 	}
 
-	// M34
 	@Test
 	void theApplicationIsToldOfRoundTripsWithThePayloadOfTheAck() {
 		List<String> told = new ArrayList<>();

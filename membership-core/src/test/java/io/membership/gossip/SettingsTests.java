@@ -25,14 +25,12 @@ class SettingsTests {
 
 	private final SimulatedCluster cluster = Memberlists.cluster(11);
 
-	// M1
 	@Test
 	void memberlistsProtocolVersionIsSpokenUnlessAnotherIsSet() {
 		assertThat(MemberlistConfig.lan("a").versions().gossip()).isEqualTo(2);
 		assertThat(this.cluster.start("a").memberlist().localMember().versions().protocolCurrent()).isEqualTo(2);
 	}
 
-	// M2
 	@ParameterizedTest
 	@ValueSource(ints = { Integer.MIN_VALUE, -1, 0, 6, 255, Integer.MAX_VALUE })
 	void aProtocolVersionOutOfRangeIsRefused(int version) {
@@ -42,7 +40,6 @@ class SettingsTests {
 			.hasMessageContaining(String.valueOf(version));
 	}
 
-	// M2
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4, 5 })
 	void everyProtocolVersionInRangeIsSpoken(int version) {
@@ -60,7 +57,6 @@ class SettingsTests {
 							+ "0 to 0. Set VersionsConfig.delegateMin and VersionsConfig.delegateMax so that they include it.");
 	}
 
-	// M3
 	@ParameterizedTest
 	@ValueSource(ints = { 16, 24, 32 })
 	void aKeyHas16Or24Or32Bytes(int bytes) {
@@ -71,7 +67,6 @@ class SettingsTests {
 			.isEmpty()).isFalse();
 	}
 
-	// M3, M4
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 1, 15, 17, 23, 25, 31, 33, 64 })
 	void aKeyOfAnotherLengthIsRefusedAndNeverMeansPlaintext(int bytes) {
@@ -80,7 +75,6 @@ class SettingsTests {
 			.withMessageContaining("key size must be 16, 24 or 32 bytes");
 	}
 
-	// M4
 	@Test
 	void withoutAKeyThereIsNoEncryption() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
@@ -90,7 +84,6 @@ class SettingsTests {
 		assertThat(a.memberlist().keyring().isEmpty()).isTrue();
 	}
 
-	// M6
 	@Test
 	void aKeyringAloneIsEnoughForEncryption() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
@@ -106,7 +99,6 @@ class SettingsTests {
 		assertThat(this.cluster.agreed()).isTrue();
 	}
 
-	// M7
 	@Test
 	void aKeyThatIsAddedAndUsedBecomesThePrimaryOne() {
 		byte[] old = new byte[16];
@@ -127,7 +119,6 @@ class SettingsTests {
 		assertThat(this.cluster.await(stranger.join(a)).reached()).isZero();
 	}
 
-	// M8
 	@Test
 	void thereIsNoLoggerToConfigureThatCouldContradictAnother() {
 		assertThat(MemberlistConfig.class.getRecordComponents())
@@ -137,7 +128,6 @@ class SettingsTests {
 			.noneMatch((name) -> name.contains("log"));
 	}
 
-	// M28
 	@Test
 	void everyMemberKnowsTheVersionsOfTheOthers() {
 		SimulatedMember a = this.cluster.startMemberlist("a",

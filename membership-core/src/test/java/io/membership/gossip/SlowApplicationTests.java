@@ -30,7 +30,6 @@ class SlowApplicationTests {
 
 	private final SimulatedCluster cluster = Memberlists.cluster(37);
 
-	// H9
 	@Test
 	void anApplicationThatBlocksForAMinuteCostsNobodyTheMembership() {
 		List<SimulatedMember> members = this.cluster.form(8);
@@ -49,7 +48,6 @@ class SlowApplicationTests {
 		}
 	}
 
-	// H9
 	@Test
 	void realThreadsThatBlockDoNotKeepAMemberFromItsWork() throws Exception {
 		CountDownLatch release = new CountDownLatch(1);
@@ -106,7 +104,6 @@ class SlowApplicationTests {
 		}).withPing((member, roundTrip, payload) -> wait.get()).withConflict((existing, other) -> wait.get());
 	}
 
-	// H9
 	@ParameterizedTest
 	@ValueSource(strings = { "exception", "assertion", "linkage", "stack" })
 	void whateverTheApplicationThrowsTheMemberGoesOn(String kind) {
@@ -150,7 +147,6 @@ class SlowApplicationTests {
 		assertThat(a.memberlist().metrics().listeners().errors()).isGreaterThan(5);
 	}
 
-	// H9
 	@ParameterizedTest
 	@ValueSource(strings = { "exception", "assertion", "linkage", "stack" })
 	void aVetoThatThrowsIsAVeto(String kind) {
@@ -172,7 +168,6 @@ class SlowApplicationTests {
 		assertThat(Memberlists.unsuspected(b)).containsExactly("b");
 	}
 
-	// H9
 	@Test
 	void membersThatComeAndGoWhileTheApplicationIsStuckDoNotFillTheMemory() {
 		List<MemberEvent> told = new ArrayList<>();
@@ -206,7 +201,6 @@ class SlowApplicationTests {
 		assertThat(a.memberlist().metrics().listeners().depth()).isZero();
 	}
 
-	// H9
 	@Test
 	void messagesThatFindTheQueueFullAreDroppedAndCounted() {
 		SimulatedMember a = this.cluster.startMemberlist("a",

@@ -40,7 +40,6 @@ public class TrafficTests {
 
 	private final ScriptedPeer peer = new ScriptedPeer(this.cluster, "peer");
 
-	// N1
 	@Test
 	void everyPingOfACompoundIsAnswered() {
 		this.peer.tell(this.a, ping(1, "a"), ping(2, "a"), ping(3, "a"), ping(4, "a"), ping(5, "a"));
@@ -48,7 +47,6 @@ public class TrafficTests {
 			.containsExactlyInAnyOrder(1L, 2L, 3L, 4L, 5L);
 	}
 
-	// N2
 	@ParameterizedTest
 	@ValueSource(longs = { 0, 42, 0x7fff_ffffL, 0x8000_0000L, 0xffff_ffffL })
 	void aPingIsAnsweredWithItsSequenceNumber(long sequence) {
@@ -56,14 +54,12 @@ public class TrafficTests {
 		assertThat(this.peer.heard(Message.Ack.class)).extracting(Message.Ack::seqNo).containsExactly(sequence);
 	}
 
-	// N2
 	@Test
 	void aPingThatNamesNobodyIsAnsweredToo() {
 		this.peer.tell(this.a, ping(7, ""));
 		assertThat(this.peer.heard(Message.Ack.class)).hasSize(1);
 	}
 
-	// N3
 	@Test
 	void aPingForAnotherNodeGetsNoAck() {
 		this.peer.tell(this.a, ping(1, "b"));
@@ -72,7 +68,6 @@ public class TrafficTests {
 		assertThat(this.a.memberlist().metrics().drops(GossipDrop.WRONG_NODE)).isEqualTo(1);
 	}
 
-	// N4
 	@Test
 	void anIndirectPingBringsTheRequesterTheAckWithItsOwnSequenceNumber() {
 		ScriptedPeer target = ScriptedPeer.joined(this.cluster, "target", this.a);
@@ -84,7 +79,6 @@ public class TrafficTests {
 		assertThat(this.peer.heard(Message.Nack.class)).isEmpty();
 	}
 
-	// N4
 	@ParameterizedTest
 	@CsvSource({ "true, 1", "false, 0" })
 	void anIndirectPingWithoutAnAckBringsANackIfThatIsWanted(boolean wanted, int nacks) {
@@ -98,20 +92,17 @@ public class TrafficTests {
 		assertThat(((DefaultMemberlist) this.a.memberlist()).core().parts().acks.size()).isZero();
 	}
 
-	// N5
 	@Test
 	void aPingOnAStreamIsAnsweredWithItsSequenceNumber() {
 		assertThat(this.peer.request(this.a, ping(23, "a"))).isEqualTo(new Message.Ack(23, null));
 	}
 
-	// N5
 	@Test
 	void aPingOnAStreamForAnotherNodeIsClosedWithoutAnAnswer() {
 		assertThatThrownBy(() -> this.peer.request(this.a, ping(23, "b"))).hasMessage("no reply");
 		assertThat(this.a.memberlist().metrics().drops(GossipDrop.WRONG_NODE)).isEqualTo(1);
 	}
 
-	// N5
 	@ParameterizedTest
 	@CsvSource({ "right, TCP", "wrong-sequence, FAILED", "wrong-type, FAILED", "error, FAILED", "close, FAILED",
 			"mute, FAILED" })
@@ -140,7 +131,6 @@ public class TrafficTests {
 			.isEqualTo((outcome == ProbeOutcome.TCP) ? MemberStatus.ALIVE : MemberStatus.SUSPECT);
 	}
 
-	// N6
 	@Test
 	void aPushPullCarriesTheStateBothWaysOnOneConnection() {
 		Message.PushPull answer = this.peer.exchange(this.a, false, this.peer.entry(1, MemberStatus.ALIVE));
@@ -150,14 +140,12 @@ public class TrafficTests {
 			.containsExactlyInAnyOrder("a", "peer");
 	}
 
-	// N6
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void theAnswerToAPushPullEchoesWhetherItIsAJoin(boolean join) {
 		assertThat(this.peer.exchange(this.a, join).join()).isEqualTo(join);
 	}
 
-	// N7
 	@Test
 	void gossipRidesOnPingsAndAcksWithinThePacketBudget() {
 		SimulatedCluster cluster = Memberlists.cluster(8,
@@ -186,7 +174,6 @@ public class TrafficTests {
 		assertThat(listener.heard(Message.User.class)).hasSizeGreaterThan(before);
 	}
 
-	// N9
 	@ParameterizedTest
 	@CsvSource({ "4, false", "5, true" })
 	void gossipHasACrcForWhoUnderstandsIt(int version, boolean crc) {
@@ -204,7 +191,6 @@ public class TrafficTests {
 		assertThat(this.peer.heard(Message.User.class)).isNotEmpty();
 	}
 
-	// N10
 	@Test
 	void aPacketWhoseCrcDoesNotMatchIsDropped() {
 		byte[] ping = MessageCodec.encode(ping(1, "a"));
@@ -215,7 +201,6 @@ public class TrafficTests {
 		assertThat(this.a.memberlist().metrics().drops(WireDrop.CRC_MISMATCH)).isEqualTo(1);
 	}
 
-	// N10, N11, N13
 	@Test
 	void packetsOfAnyLengthWithoutAMessageAreDroppedAndTheMemberGoesOn() {
 		for (int type = 0; type < 256; type++) {
@@ -236,7 +221,6 @@ public class TrafficTests {
 		assertThat(this.peer.heard(Message.Ack.class)).hasSize(1);
 	}
 
-	// N12
 	@Test
 	void whoJoinsWithAnotherKeyIsToldThatItFailed() {
 		SimulatedMember one = this.cluster.startMemberlist("one",
@@ -250,7 +234,6 @@ public class TrafficTests {
 		assertThat(one.memberlist().metrics().drops(WireDrop.DECRYPTION_FAILED)).isPositive();
 	}
 
-	// N12
 	@Test
 	void whoJoinsInPlaintextIsToldThatThereIsEncryption() {
 		SimulatedMember one = this.cluster.startMemberlist("one",
@@ -263,7 +246,6 @@ public class TrafficTests {
 			.contains("ncrypted");
 	}
 
-	// N14, N15
 	@ParameterizedTest
 	@CsvSource({ "0683a44a6f696ec2a54e6f646573ff ac5573657253746174654c656e00, nodes -1",
 			"0683a44a6f696ec2a54e6f646573ce7fffffff ac5573657253746174654c656e00, nodes 2^31-1",
@@ -279,7 +261,6 @@ public class TrafficTests {
 		assertThat(this.peer.request(this.a, ping(1, "a"))).isInstanceOf(Message.Ack.class);
 	}
 
-	// N16
 	@ParameterizedTest
 	@ValueSource(strings = { "f400", "f40461626364 00", "f402616200", "f4" })
 	void aStreamWhoseLabelCannotBeReadIsClosed(String frame) {

@@ -24,11 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class DetectorExperimentTests {
 
-	private static final Path TABLE = Path.of("../src/docs/internals/false-positives.md");
-
-	private static final String BEGIN = "<!-- begin of the generated tables -->\n";
-
-	private static final String END = "<!-- end of the generated tables -->\n";
+	private static final Path REPORT = Path.of("target/false-positives.md");
 
 	private static final int MEMBERS = 64;
 
@@ -58,7 +54,7 @@ class DetectorExperimentTests {
 		assertThat(reached[reached.length / 2]).as("median of %s", Arrays.toString(reached)).isLessThan(MEMBERS / 4);
 	}
 
-	/** Runs the whole experiment, which takes minutes, and rewrites the page. */
+	/** Runs the whole experiment, which takes minutes, and writes the report. */
 	@Test
 	@EnabledIfSystemProperty(named = "membership.detector.report", matches = "true")
 	void thePageShowsTheWholeExperiment() throws IOException {
@@ -83,12 +79,11 @@ class DetectorExperimentTests {
 			stopped.append(String.format(Locale.ROOT, "| %s | %d | %d |\n", detector.text, result.atHealthy(),
 					result.atUnwell()));
 		}
-		String page = Files.readString(TABLE);
-		Files.writeString(TABLE, page.substring(0, page.indexOf(BEGIN) + BEGIN.length()) + "\n## Summary\n"
-				+ summary(totals) + "\n## Results by configuration\n" + runs + "\n## Paused processes\n"
-				+ "16 members are repeatedly paused for 16384 ms.\n\n"
-				+ "| detector | false positives at healthy members | at unhealthy members |\n| --- | --- | --- |\n"
-				+ stopped + "\n" + page.substring(page.indexOf(END)));
+		Files.writeString(REPORT,
+				"# False positives\n\n## Summary\n" + summary(totals) + "\n## Results by configuration\n" + runs
+						+ "\n## Paused processes\n16 members are repeatedly paused for 16384 ms.\n\n"
+						+ "| detector | false positives at healthy members | at unhealthy members |\n"
+						+ "| --- | --- | --- |\n" + stopped);
 		long swim = totals.get(Detector.SWIM).falsePositives();
 		assertThat(totals.get(Detector.LIFEGUARD).falsePositives()).isLessThanOrEqualTo(swim / 50);
 		assertThat(totals.get(Detector.GUARD).falsePositives()).isLessThanOrEqualTo(swim / 200);

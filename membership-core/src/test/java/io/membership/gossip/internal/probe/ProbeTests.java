@@ -87,7 +87,6 @@ class ProbeTests {
 		return this.cluster.simulation().now();
 	}
 
-	// S1 S13
 	@Test
 	void aMemberThatAnswersStaysAliveAndTheSequenceAdvances() {
 		helpers(2);
@@ -101,7 +100,6 @@ class ProbeTests {
 		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.FAILED)).isZero();
 	}
 
-	// S1
 	@Test
 	void everybodyIsProbedOnceARound() {
 		helpers(10);
@@ -112,7 +110,6 @@ class ProbeTests {
 			.allSatisfy((helper) -> assertThat(helper.heard(Message.Ping.class)).hasSizeBetween(8, 12));
 	}
 
-	// S13
 	@Test
 	void aPingNamesItsTargetAndSaysWhereToAnswer() {
 		targetJoins();
@@ -125,7 +122,6 @@ class ProbeTests {
 		});
 	}
 
-	// S2
 	@Test
 	void withoutAnyAnswerTheMemberIsSuspectedAndTheHelpersWereAsked() {
 		helpers(3);
@@ -149,7 +145,6 @@ class ProbeTests {
 		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.FAILED)).isEqualTo(1);
 	}
 
-	// S2
 	@Test
 	void whoIsReachedByAHelperIsAlive() {
 		helpers(3);
@@ -162,7 +157,6 @@ class ProbeTests {
 		assertThat(this.a.memberlist().healthScore()).isZero();
 	}
 
-	// S2
 	@Test
 	void noMoreHelpersAreAskedThanConfigured() {
 		helpers(8);
@@ -173,7 +167,6 @@ class ProbeTests {
 			.isEqualTo(3);
 	}
 
-	// S4
 	@Test
 	void whoAnswersByTcpOnlyStaysAliveWithoutHarmToMyHealth() {
 		helpers(3);
@@ -203,7 +196,6 @@ class ProbeTests {
 		assertThat(log.list).filteredOn((event) -> event.getMessage().contains("not by UDP")).hasSize(2);
 	}
 
-	// S5
 	@Test
 	void withoutTcpFallbackWhoAnswersByTcpOnlyIsSuspectedInTime() {
 		restart((config) -> config.withProbe((probe) -> probe.withTcpFallback(false)));
@@ -215,7 +207,6 @@ class ProbeTests {
 		assertThat(this.target.heard).noneMatch((heard) -> heard.packet() < 0);
 	}
 
-	// S5
 	@Test
 	void tcpFallbackCanBeSwitchedOffForOneMember() {
 		restart((config) -> config.withProbe((probe) -> probe.withTcpFallbackDisabledFor(Set.of("target"))));
@@ -232,7 +223,6 @@ class ProbeTests {
 		assertThat(this.a.statusOf("other")).isEqualTo(MemberStatus.ALIVE);
 	}
 
-	// S6
 	@Test
 	void aMemberWhoseProtocolHasNoTcpPingGetsNoneAndTheProbeTakesNoLonger() {
 		helpers(3);
@@ -244,7 +234,6 @@ class ProbeTests {
 		assertThat(this.target.heard).noneMatch((heard) -> heard.packet() < 0);
 	}
 
-	// S7
 	@Test
 	void aSickMemberProbesSlowerAndNacksKeepItsScoreFromGettingWorse() {
 		helpers(3);
@@ -266,7 +255,6 @@ class ProbeTests {
 			.allSatisfy((helper) -> assertThat(helper.heard(Message.IndirectPing.class)).isNotEmpty());
 	}
 
-	// S9
 	@Test
 	void aProbeThatIsAnsweredImprovesTheScoreByOne() {
 		targetJoins();
@@ -282,7 +270,6 @@ class ProbeTests {
 		assertThat(this.a.memberlist().healthScore()).isZero();
 	}
 
-	// S10
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 1, 2, 3 })
 	void everyMissingNackWorsensTheScore(int nacks) {
@@ -296,7 +283,6 @@ class ProbeTests {
 		assertThat(this.a.memberlist().healthScore()).isEqualTo(3 - nacks);
 	}
 
-	// S11
 	@Test
 	void helpersTooOldForNacksAreNotMissed() {
 		for (int i = 0; i < 3; i++) {
@@ -313,7 +299,6 @@ class ProbeTests {
 			.allSatisfy((request) -> assertThat(request.nack()).isFalse()));
 	}
 
-	// S12
 	@Test
 	void aSuspectHearsOfTheSuspicionInTheVeryPingThatProbesIt() {
 		helpers(3);
@@ -331,7 +316,6 @@ class ProbeTests {
 			.containsExactly(ping.message(), new Message.Suspect(1, "target", "a"));
 	}
 
-	// S12
 	@Test
 	void aSuspectRefutesWithinOneRoundOfProbes() {
 		SimulatedCluster real = Memberlists.cluster(6, Memberlists::unassisted);
@@ -346,7 +330,6 @@ class ProbeTests {
 		assertThat(members.get(3).memberlist().localMember().incarnation()).isEqualTo(2);
 	}
 
-	// S14
 	@Test
 	void aPingOfTheApplicationMeasuresTheRoundTrip() {
 		targetJoins();
@@ -355,7 +338,6 @@ class ProbeTests {
 		assertThat(roundTrip).isBetween(Duration.ofMillis(0).plusNanos(400_000), Duration.ofMillis(2));
 	}
 
-	// S14
 	@Test
 	void aPingOfTheApplicationThatNobodyAnswersFailsAfterTheProbeTimeout() {
 		targetIsSilent();
@@ -371,7 +353,6 @@ class ProbeTests {
 		assertThat(targetStatus()).isEqualTo(MemberStatus.ALIVE);
 	}
 
-	// S43
 	@Test
 	void whenAPingCannotBeWrittenTheHelpersAreAskedAtOnce() {
 		helpers(3);
@@ -393,7 +374,6 @@ class ProbeTests {
 		assertThat(this.a.memberEvents("target")).containsExactly(MemberChange.JOINED);
 	}
 
-	// S43
 	@Test
 	void whoCannotBeWrittenToAtAllIsSuspectedInTime() {
 		helpers(3);
@@ -404,7 +384,6 @@ class ProbeTests {
 		this.cluster.await("it is suspected", () -> targetStatus() == MemberStatus.SUSPECT, Duration.ofSeconds(6));
 	}
 
-	// S43
 	@Test
 	void aPingOfTheApplicationThatCannotBeWrittenFailsWithTheCauseAndNotWithATimeout() {
 		targetJoins();

@@ -36,7 +36,6 @@ class SuspicionPolicyTests {
 		this.witness.heard.clear();
 	}
 
-	// S28
 	@Test
 	void aSuspicionOfAnUnknownNodeIsIgnored() {
 		this.c.tell(this.a, this.c.suspect("nobody", 1));
@@ -45,7 +44,6 @@ class SuspicionPolicyTests {
 		assertThat(this.witness.heard(Message.Suspect.class)).isEmpty();
 	}
 
-	// S29
 	@Test
 	void aSuspicionIsGossipedAndEndsWithTheDeathOfTheNode() {
 		this.c.tell(this.a, this.c.suspect("b", 5));
@@ -62,7 +60,6 @@ class SuspicionPolicyTests {
 		assertThat(this.a.memberlist().metrics().suspicions(SuspicionOutcome.EXPIRED)).isEqualTo(1);
 	}
 
-	// S29
 	@Test
 	void aSuspicionInAHigherIncarnationIsTakenOver() {
 		this.c.tell(this.a, this.c.suspect("b", 9));
@@ -73,7 +70,6 @@ class SuspicionPolicyTests {
 		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
 	}
 
-	// S30
 	@Test
 	void theSameAccuserAgainNeitherResetsTheTimerNorIsGossiped() {
 		this.c.tell(this.a, this.c.suspect("b", 5));
@@ -91,7 +87,6 @@ class SuspicionPolicyTests {
 				Duration.ofMillis(24_100));
 	}
 
-	// S31
 	@Test
 	void aSuspicionInALowerIncarnationIsIgnored() {
 		this.c.tell(this.a, this.c.suspect("b", 4));
@@ -100,7 +95,6 @@ class SuspicionPolicyTests {
 		assertThat(this.witness.heard(Message.Suspect.class)).isEmpty();
 	}
 
-	// S32
 	@Test
 	void aSuspicionOfMyselfIsRefutedInAHigherIncarnation() {
 		this.c.tell(this.a, this.c.suspect("a", 1));
@@ -117,7 +111,6 @@ class SuspicionPolicyTests {
 		assertThat(this.witness.heard(Message.Suspect.class)).isEmpty();
 	}
 
-	// S33
 	@Test
 	void theDeathOfAnUnknownNodeIsIgnored() {
 		this.c.tell(this.a, this.c.dead("nobody", 1), new Message.Dead(1, "nobody", "nobody"));
@@ -126,7 +119,6 @@ class SuspicionPolicyTests {
 		assertThat(this.witness.heard(Message.Dead.class)).isEmpty();
 	}
 
-	// S34
 	@Test
 	void whoAnnouncesItsOwnDeathHasLeft() {
 		this.b.tell(this.a, this.b.dead("b", 5));
@@ -137,7 +129,6 @@ class SuspicionPolicyTests {
 			.allSatisfy((dead) -> assertThat(dead.from()).isEqualTo("b"));
 	}
 
-	// S34
 	@Test
 	void whoHasLeftMayComeBackAtAnotherAddressAfterTheReclaimTime() {
 		this.b.tell(this.a, this.b.dead("b", 5));
@@ -151,7 +142,6 @@ class SuspicionPolicyTests {
 		assertThat(this.a.memberEvents("b")).endsWith(MemberChange.LEFT, MemberChange.JOINED);
 	}
 
-	// S34
 	@Test
 	void theNameOfAMemberThatHasLeftMovesAtOnceIfTheMemberIsSilent() {
 		this.b.tell(this.a, this.b.dead("b", 5));
@@ -210,7 +200,6 @@ class SuspicionPolicyTests {
 		assertThat(moved.heard(Message.Suspect.class)).isEmpty();
 	}
 
-	// S35
 	@Test
 	void whoIsSaidToBeDeadByAnotherHasFailed() {
 		this.c.tell(this.a, this.c.dead("b", 5));
@@ -221,7 +210,6 @@ class SuspicionPolicyTests {
 			.allSatisfy((dead) -> assertThat(dead).isEqualTo(this.c.dead("b", 5)));
 	}
 
-	// S35
 	@Test
 	void theDeathOfASuspectEndsTheSuspicion() {
 		this.c.tell(this.a, this.c.suspect("b", 5), this.c.dead("b", 5));
@@ -231,7 +219,6 @@ class SuspicionPolicyTests {
 		assertThat(this.a.memberlist().metrics().suspicions(SuspicionOutcome.OVERTAKEN)).isEqualTo(1);
 	}
 
-	// S36
 	@Test
 	void aDeathIsReportedAndGossipedOnlyOnce() {
 		this.c.tell(this.a, this.c.dead("b", 5));
@@ -244,7 +231,6 @@ class SuspicionPolicyTests {
 		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
 	}
 
-	// S37
 	@Test
 	void aDeathInALowerIncarnationIsIgnored() {
 		this.c.tell(this.a, this.c.dead("b", 4), this.b.dead("b", 4));
@@ -253,7 +239,6 @@ class SuspicionPolicyTests {
 		assertThat(this.witness.heard(Message.Dead.class)).isEmpty();
 	}
 
-	// S38
 	@Test
 	void anOldAliveMessageThatIsReplayedRevivesNobody() {
 		this.c.tell(this.a, this.c.dead("b", 5));
@@ -262,7 +247,6 @@ class SuspicionPolicyTests {
 		assertThat(this.a.memberEvents("b")).endsWith(MemberChange.FAILED);
 	}
 
-	// S38
 	@Test
 	void anOldAliveMessageThatIsReplayedRevivesNobodyWhoHasLeft() {
 		this.b.tell(this.a, this.b.dead("b", 5));
@@ -271,7 +255,6 @@ class SuspicionPolicyTests {
 		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.LEFT);
 	}
 
-	// S39
 	@Test
 	void myOwnDeathIsRefutedUnlessIAmLeaving() {
 		this.c.tell(this.a, this.c.dead("a", 7));
@@ -290,7 +273,6 @@ class SuspicionPolicyTests {
 		assertThat(this.witness.heard(Message.Alive.class)).isEmpty();
 	}
 
-	// S39
 	@Test
 	void aForgedSelfLeaveOfMineIsRefutedToo() {
 		this.c.tell(this.a, new Message.Dead(1, "a", "a"));

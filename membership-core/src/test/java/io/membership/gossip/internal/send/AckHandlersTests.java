@@ -16,7 +16,6 @@ class AckHandlersTests {
 
 	private final List<String> called = new ArrayList<>();
 
-	// S16
 	@Test
 	void sequenceNumbersAreUniqueAndRise() {
 		long before = this.acks.nextSequence();
@@ -27,7 +26,6 @@ class AckHandlersTests {
 		}
 	}
 
-	// S16
 	@Test
 	void sequenceNumbersWrapAroundAfter32Bits() {
 		AckHandlers late = new AckHandlers(0xffff_fffeL);
@@ -36,7 +34,6 @@ class AckHandlersTests {
 		assertThat(late.nextSequence()).isEqualTo(1);
 	}
 
-	// S16
 	@Test
 	void aSequenceNumberThatIsStillInUseIsNotGivenOutAgain() {
 		this.acks.register(2, (payload) -> {
@@ -46,7 +43,6 @@ class AckHandlersTests {
 		assertThat(given).containsExactlyInAnyOrder(1L, 3L);
 	}
 
-	// S17
 	@Test
 	void aHandlerIsRemovedByItsAck() {
 		register(7);
@@ -55,7 +51,6 @@ class AckHandlersTests {
 		assertThat(this.acks.size()).isZero();
 	}
 
-	// S17
 	@Test
 	void aHandlerIsRemovedByItsTimeout() {
 		register(7);
@@ -65,7 +60,6 @@ class AckHandlersTests {
 		assertThat(this.called).isEmpty();
 	}
 
-	// S18
 	@Test
 	void anAckWithAnUnknownSequenceNumberIsHarmless() {
 		register(7);
@@ -75,7 +69,6 @@ class AckHandlersTests {
 		assertThat(this.acks.size()).isEqualTo(1);
 	}
 
-	// S19
 	@Test
 	void aHandlerIsCalledForItsFirstAckOnly() {
 		register(7);
@@ -84,7 +77,6 @@ class AckHandlersTests {
 		assertThat(this.called).containsExactly("ack 7");
 	}
 
-	// S20
 	@Test
 	void anAckAfterTheTimeoutIsHarmless() {
 		register(7);
@@ -94,7 +86,6 @@ class AckHandlersTests {
 		assertThat(this.called).isEmpty();
 	}
 
-	// S21
 	@Test
 	void aNackLeavesTheHandlerWaitingForTheAck() {
 		register(7);

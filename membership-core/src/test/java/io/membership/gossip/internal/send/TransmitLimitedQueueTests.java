@@ -37,7 +37,6 @@ class TransmitLimitedQueueTests {
 	private final TransmitLimitedQueue queue = new TransmitLimitedQueue(() -> this.nodes, 2, () -> this.maxItems,
 			Long.MAX_VALUE, Runnable::run);
 
-	// Q1
 	@Test
 	void whatWasTransmittedLeastGoesFirst() {
 		queue("a", 10);
@@ -46,7 +45,6 @@ class TransmitLimitedQueueTests {
 		assertThat(take(ALL)).containsExactly("b", "a");
 	}
 
-	// Q1
 	@Test
 	void amongTheLeastTransmittedTheLongerGoesFirst() {
 		queue("short", 5);
@@ -55,7 +53,6 @@ class TransmitLimitedQueueTests {
 		assertThat(take(ALL)).containsExactly("long", "middle", "short");
 	}
 
-	// Q1
 	@Test
 	void amongThoseOfTheSameLengthTheNewerGoesFirst() {
 		queue("older", 10);
@@ -63,7 +60,6 @@ class TransmitLimitedQueueTests {
 		assertThat(take(ALL)).containsExactly("newer", "older");
 	}
 
-	// Q2
 	@Test
 	void aNewerBroadcastAboutTheSameNodeReplacesTheOlder() {
 		queue("a", 10);
@@ -74,7 +70,6 @@ class TransmitLimitedQueueTests {
 		assertThat(this.queue.take(0, ALL)).singleElement().satisfies((taken) -> assertThat(taken).hasSize(11));
 	}
 
-	// W1
 	@Test
 	void aBroadcastAboutOneNodeReplacesNoneAboutAnother() {
 		queue("a", 10);
@@ -85,7 +80,6 @@ class TransmitLimitedQueueTests {
 		assertThat(this.finished).isEmpty();
 	}
 
-	// Q3
 	@Test
 	void whatIsTakenFitsWithItsOverheadIntoWhatIsFree() {
 		queue("a", 10);
@@ -99,7 +93,6 @@ class TransmitLimitedQueueTests {
 		assertThat(take(2, -7)).isEmpty();
 	}
 
-	// Q3
 	@Test
 	void aSmallerOneGoesWhenTheFirstDoesNotFit() {
 		queue("big", 500);
@@ -108,7 +101,6 @@ class TransmitLimitedQueueTests {
 		assertThat(take(2, 600)).containsExactly("big", "small");
 	}
 
-	// Q4
 	@Test
 	void aBroadcastIsTransmittedAsOftenAsTheSizeOfTheClusterAsks() {
 		queue("a", 10);
@@ -121,7 +113,6 @@ class TransmitLimitedQueueTests {
 		assertThat(this.finished).containsExactly("a");
 	}
 
-	// Q4
 	@Test
 	void whenTheClusterShrinksWhatWasTransmittedEnoughIsFinishedWithTheNext() {
 		this.nodes = 5000;
@@ -134,7 +125,6 @@ class TransmitLimitedQueueTests {
 		assertThat(this.queue.size()).isZero();
 	}
 
-	// Q5
 	@Test
 	void pruningKeepsTheLeastTransmittedAndNewest() {
 		queue("old", 10);
@@ -148,7 +138,6 @@ class TransmitLimitedQueueTests {
 		assertThat(this.queue.dropped()).isEqualTo(2);
 	}
 
-	// Q5
 	@Test
 	void theQueueIsBoundedWhenSomethingIsQueued() {
 		this.maxItems = 3;
@@ -161,7 +150,6 @@ class TransmitLimitedQueueTests {
 		assertThat(this.finished).hasSize(997);
 	}
 
-	// Q6
 	@Test
 	void everyBroadcastIsReportedFinishedExactlyOnceHoweverItEnds() {
 		this.maxItems = 3;
@@ -177,7 +165,6 @@ class TransmitLimitedQueueTests {
 		assertThat(this.queue.size()).isZero();
 	}
 
-	// Q6
 	@Test
 	void aListenerThatQueuesAgainWhenItsBroadcastIsFinishedDisturbsNothing() {
 		this.queue.queue(new byte[10], "a", () -> queue("a", 20));
@@ -244,7 +231,6 @@ class TransmitLimitedQueueTests {
 		assertThatIllegalArgumentException().isThrownBy(() -> new TransmitLimitedQueue(() -> 1, 0, 1));
 	}
 
-	// Q1 Q2 Q3 Q4 Q5 Q6
 	@Test
 	void theTraceOfMemberlistsQueueIsReproduced() {
 		int step = 0;

@@ -46,7 +46,6 @@ class AliveTests {
 		this.witness.heard.clear();
 	}
 
-	// S22
 	@Test
 	void anUnknownNodeIsStoredAndReportedAsJoinedAndGossiped() {
 		this.cluster.advance(Duration.ofSeconds(7));
@@ -65,7 +64,6 @@ class AliveTests {
 		});
 	}
 
-	// S8
 	@ParameterizedTest
 	@ValueSource(strings = { "000502000000", "010002000000", "050102000000" })
 	void aNodeWithAnInvalidVersionVectorIsNotAdmitted(String vector) {
@@ -76,7 +74,6 @@ class AliveTests {
 		assertThat(this.a.memberEvents("b")).isEmpty();
 	}
 
-	// S8
 	@Test
 	void aKnownNodeKeepsItsStateWhenItsVersionVectorTurnsInvalid() {
 		this.b.tell(this.a, this.b.alive(1));
@@ -85,7 +82,6 @@ class AliveTests {
 		assertThat(this.a.memberlist().member("b").orElseThrow().incarnation()).isEqualTo(1);
 	}
 
-	// S23
 	@Test
 	void theSameIncarnationDoesNotClearASuspicionButAHigherOneDoes() {
 		this.b.tell(this.a, this.b.alive(1), this.witness.suspect("b", 1), this.b.alive(1));
@@ -99,7 +95,6 @@ class AliveTests {
 		assertThat(this.a.memberEvents("b")).doesNotContain(MemberChange.FAILED);
 	}
 
-	// S24
 	@Test
 	void theSameMessageAgainIsNeitherReportedNorGossiped() {
 		this.b.tell(this.a, this.b.alive(1));
@@ -112,7 +107,6 @@ class AliveTests {
 		assertThat(this.witness.heard(Message.Alive.class)).isEmpty();
 	}
 
-	// S25
 	@Test
 	void newMetadataInAHigherIncarnationIsAnUpdate() {
 		this.b.tell(this.a, this.b.alive(1), this.b.alive(2, new byte[] { 5 }));
@@ -122,7 +116,6 @@ class AliveTests {
 		assertThat(this.a.memberEvents("b")).hasSize(2);
 	}
 
-	// S25
 	@Test
 	void aChangedVersionVectorIsAnUpdateToo() {
 		this.b.tell(this.a, this.b.alive(1));
@@ -177,7 +170,6 @@ class AliveTests {
 				null, this.b.vsn, 0, run);
 	}
 
-	// S26
 	@Test
 	void anAliveMessageAboutMyselfWithAnotherPayloadIsOutbid() {
 		Message.Alive forged = ScriptedPeer.alive("a", 40, this.a.address(), new byte[] { 66 }, ScriptedPeer.VSN);
@@ -193,7 +185,6 @@ class AliveTests {
 		});
 	}
 
-	// S26
 	@Test
 	void anUpdateAfterARefutationHasAHigherIncarnationStill() {
 		this.b.tell(this.a, this.b.suspect("a", 40));
@@ -201,7 +192,6 @@ class AliveTests {
 		assertThat(this.a.memberlist().localMember().incarnation()).isEqualTo(42);
 	}
 
-	// S27
 	@Test
 	void anotherAddressForALiveNameIsAConflictAndChangesNothing() {
 		this.b.tell(this.a, this.b.alive(1));
@@ -212,7 +202,6 @@ class AliveTests {
 		assertThat(this.a.memberlist().metrics().count(Counter.NAME_CONFLICTS)).isEqualTo(1);
 	}
 
-	// S27
 	@Test
 	void anotherPortForALiveNameIsAConflictToo() {
 		this.b.tell(this.a, this.b.alive(1));
@@ -222,7 +211,6 @@ class AliveTests {
 		assertThat(this.conflicts).hasSize(1);
 	}
 
-	// S27
 	@Test
 	void anotherAddressForADeadNameIsAcceptedAfterTheReclaimTime() {
 		this.b.tell(this.a, this.b.alive(7), this.witness.dead("b", 7));
@@ -241,7 +229,6 @@ class AliveTests {
 				MemberChange.JOINED);
 	}
 
-	// S27
 	@Test
 	void conflictsAreReportedAtALimitedRate() {
 		this.b.tell(this.a, this.b.alive(1));

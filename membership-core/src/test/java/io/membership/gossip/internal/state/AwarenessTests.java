@@ -15,7 +15,6 @@ class AwarenessTests {
 
 	private final Awareness awareness = new Awareness(8, this.metrics);
 
-	// A1
 	@ParameterizedTest
 	@CsvSource({ "0, 0, 0, 1", "0, -1, 0, 1", "0, -10, 0, 1", "0, 1, 1, 2", "1, -1, 0, 1", "0, 10, 7, 8", "7, 1, 7, 8",
 			"7, -1, 6, 7", "6, -1, 5, 6", "7, -100, 0, 1" })
@@ -27,7 +26,6 @@ class AwarenessTests {
 		assertThat(this.metrics.healthScore()).isEqualTo(after);
 	}
 
-	// A1
 	@Test
 	void aScoreThatMayNotRiseStaysAtZero() {
 		Awareness flat = new Awareness(1, this.metrics);

@@ -25,7 +25,6 @@ class SuspicionTests {
 
 	private final Suspicion suspicion = new Suspicion("first", 3, 500 * MILLIS, 2000 * MILLIS, 0, 0);
 
-	// P2
 	@ParameterizedTest
 	@CsvSource({ "0, 2000", "1, 1250", "2, 810", "3, 500" })
 	void everyConfirmationShortensTheSuspicion(int confirmations, long millis) {
@@ -36,7 +35,6 @@ class SuspicionTests {
 		assertThat(this.suspicion.remaining(100 * MILLIS) / MILLIS).isBetween(millis - 103, millis - 99);
 	}
 
-	// P2
 	@Test
 	void theFirstAccuserAndARepeatedOneDoNotCount() {
 		assertThat(this.suspicion.confirm("first")).isFalse();
@@ -45,7 +43,6 @@ class SuspicionTests {
 		assertThat(this.suspicion.remaining(0)).isEqualTo(1250 * MILLIS);
 	}
 
-	// P2
 	@Test
 	void confirmationsBeyondThoseWantedAreIgnored() {
 		for (int i = 0; i < 3; i++) {
@@ -55,7 +52,6 @@ class SuspicionTests {
 		assertThat(this.suspicion.remaining(0)).isEqualTo(500 * MILLIS);
 	}
 
-	// P3
 	@Test
 	void whereNoConfirmationIsWantedTheShortestTimeHoldsAtOnce() {
 		Suspicion lonely = new Suspicion("first", 0, 500 * MILLIS, 2000 * MILLIS, 0, 0);
@@ -64,7 +60,6 @@ class SuspicionTests {
 		assertThat(lonely.remaining(0)).isEqualTo(500 * MILLIS);
 	}
 
-	// P4
 	@Test
 	void aConfirmationAfterTheShortenedEndLeavesNoTime() {
 		assertThat(this.suspicion.remaining(1500 * MILLIS)).isPositive();
@@ -73,7 +68,6 @@ class SuspicionTests {
 	}
 
 	/** Members with the local one, confirmations, and when the suspicion ends. */
-	// S3
 	@ParameterizedTest
 	@CsvSource({ "2, 0, 4000", "3, 0, 4000", "4, 0, 24000", "4, 1, 11381", "4, 2, 4000", "5, 0, 24000", "5, 1, 11381",
 			"5, 2, 4000", "5, 3, 4000", "6, 0, 24000", "6, 1, 11381", "6, 2, 4000", "6, 3, 4000" })
@@ -86,7 +80,6 @@ class SuspicionTests {
 		assertThat(accused.status()).isEqualTo(MemberStatus.FAILED);
 	}
 
-	// P4
 	@Test
 	void confirmationsThatComeAfterTheShortenedEndKillAtOnceAndOnlyOnce() {
 		Accused accused = new Accused(6);
@@ -99,7 +92,6 @@ class SuspicionTests {
 				MemberChange.FAILED);
 	}
 
-	// P4
 	@Test
 	void aSecondSuspicionHasItsFullTimeWhateverTimersTheFirstLeftBehind() {
 		Accused accused = new Accused(4);

@@ -72,7 +72,6 @@ class JoinTests {
 			.withMessageNotContaining("secret");
 	}
 
-	// M11
 	@ParameterizedTest
 	@CsvSource({ "10.9.9.9, 10.9.9.9, 7946", "10.9.9.9:8000, 10.9.9.9, 8000", "host, host, 7946",
 			"host:8000, host, 8000", "[fd00::1]:8000, fd00::1, 8000", "[fd00::1], fd00::1, 7946",
@@ -85,7 +84,6 @@ class JoinTests {
 		assertThat(JoinAddress.parse(text, 7946)).isEqualTo(new JoinAddress(host, port));
 	}
 
-	// M11
 	@ParameterizedTest
 	@CsvSource({ "''", "':8000'", "host:0", "host:65536", "host:port", "name/", "[fd00::1]:x", "http://10.0.0.1:7946",
 			"10.0.0.1:7946;10.0.0.1:7947", "host:7946:7947", "10.0.0.1 10.0.0.2" })
@@ -104,7 +102,6 @@ class JoinTests {
 		assertThat(NetworkConfig.DEFAULT.withBindPort(bindPort).seedPort()).isEqualTo(port);
 	}
 
-	// M12
 	@Test
 	void aNameWithVeryManyAddressesIsTriedWithAllOfThem() throws IOException {
 		SimulatedMember a = this.cluster.start("a");
@@ -131,7 +128,6 @@ class JoinTests {
 		assertThat(Memberlists.unsuspected(a)).containsExactly("a", "b");
 	}
 
-	// M15, M16
 	@ParameterizedTest
 	@CsvSource({ "'', '', false, 1", "one, one, false, 1", "one, '', false, 0", "'', one, false, 0",
 			"one, two, false, 0", "one, one, true, 1", "one, two, true, 0", "one, '', true, 0", "'', '', true, 1" })
@@ -147,7 +143,6 @@ class JoinTests {
 		assertThat(Memberlists.unsuspected(b)).hasSize(1 + reached);
 	}
 
-	// M17, M18
 	@ParameterizedTest
 	@CsvSource({ "10.0.0.0/8, true", "10.0.0.0/30, true", "10.0.0.2/32, true", "10.0.0.1/32, false",
 			"192.168.0.0/16, false", "192.168.0.0/16 10.0.0.0/24, true", "fd00::/8, false" })
@@ -161,7 +156,6 @@ class JoinTests {
 		assertThat(a.memberlist().metrics().drops(GossipDrop.ADDRESS_NOT_ALLOWED) > 0).isNotEqualTo(admitted);
 	}
 
-	// M18
 	@Test
 	void aMemberOutsideTheAllowedNetworksIsNotLetInByGossipOrAPushPullEither() {
 		SimulatedMember a = this.cluster.startMemberlist("a", (config) -> config
@@ -176,7 +170,6 @@ class JoinTests {
 		assertThat(Memberlists.unsuspected(a)).containsExactly("a", "b");
 	}
 
-	// M19
 	@ParameterizedTest
 	@CsvSource({ "true, false", "false, true", "true, true" })
 	void aVetoOfOneSideKeepsItsOwnMembersOut(boolean vetoHere, boolean vetoThere) {
@@ -204,7 +197,6 @@ class JoinTests {
 				}));
 	}
 
-	// M20
 	@Test
 	void aVetoOfANodeKeepsItOutHoweverItComes() {
 		Set<String> asked = new TreeSet<>();
@@ -224,7 +216,6 @@ class JoinTests {
 		assertThat(Memberlists.unsuspected(good)).containsExactly("a", "bad", "good");
 	}
 
-	// M21
 	@ParameterizedTest
 	@CsvSource({ "1 5 2, 1 5 2, true", "1 5 2, 2 5 5, true", "1 5 1, 2 5 2, false", "1 2 2, 3 5 3, false",
 			"1 5 2, 1 3 3, true", "1 5 5, 1 3 3, false", "1 5 2, 1 1 1, false" })
@@ -246,7 +237,6 @@ class JoinTests {
 		assertThat(a.memberlist().metrics().drops(WireDrop.VERSION_INVALID) > 0).isNotEqualTo(admitted);
 	}
 
-	// M29
 	@Test
 	void aJoinThroughAMuteListenerEndsAtTheDeadline() {
 		SimulatedMember a = this.cluster.start("a");
@@ -261,7 +251,6 @@ class JoinTests {
 				Duration.ofMillis(10_100));
 	}
 
-	// M30
 	@Test
 	void peersOfTheOldestProtocolAndTheNewestJoinEachOther() {
 		SimulatedMember oldest = this.cluster.startMemberlist("v1",
@@ -277,7 +266,6 @@ class JoinTests {
 				() -> Memberlists.everyoneSees(this.cluster, "v5", MemberStatus.FAILED), Duration.ofSeconds(60));
 	}
 
-	// M30
 	@Test
 	void aPeerThatSendsNoVersionsAndNoPortIsAMemberToo() {
 		SimulatedMember a = this.cluster.start("a");
@@ -288,7 +276,6 @@ class JoinTests {
 		assertThat(old.heard(Message.Ping.class)).isNotEmpty();
 	}
 
-	// M31
 	@Test
 	void membersJoinByIpv6() {
 		SimulatedMember a = this.cluster.startMemberlist("a", this.cluster.simulation().nextIpv6Address(),
@@ -303,7 +290,6 @@ class JoinTests {
 		assertThat(a.memberlist().member("b").orElseThrow().address()).isEqualTo(b.address());
 	}
 
-	// M32
 	@Test
 	void theAdvertisedAddressIsToldAndNotTheBoundOne() throws IOException {
 		SimulatedMember a = this.cluster.start("a");

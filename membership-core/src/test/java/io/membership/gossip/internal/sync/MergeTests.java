@@ -37,7 +37,6 @@ class MergeTests {
 	 * The local state of a node in incarnation 5, what the remote side says of it in
 	 * which incarnation, and the result.
 	 */
-	// S40
 	@ParameterizedTest
 	@CsvSource({ "none, ALIVE 5, ALIVE 5", "none, SUSPECT 5, none", "none, FAILED 5, none", "none, LEFT 5, none",
 
@@ -70,7 +69,6 @@ class MergeTests {
 			.orElse("none")).isEqualTo(result);
 	}
 
-	// S40
 	@Test
 	void whoIsDeadForTheOtherSideIsSuspectedInMyOwnName() {
 		this.b.tell(this.a, this.b.alive(5));
@@ -81,7 +79,6 @@ class MergeTests {
 			.allSatisfy((suspect) -> assertThat(suspect).isEqualTo(new Message.Suspect(5, "b", "a")));
 	}
 
-	// S40
 	@Test
 	void theAnswerHoldsEverybodyAlsoTheGoneInTheirState() {
 		ScriptedPeer gone = ScriptedPeer.joined(this.cluster, "gone", this.a);
@@ -97,7 +94,6 @@ class MergeTests {
 		assertThat(gone.address).isNotEqualTo(suspect.address);
 	}
 
-	// S45
 	@Test
 	void aNodeThatSpeaksAVersionThatSomebodyDoesNotUnderstandIsNotMerged() {
 		this.b.vsn = new byte[] { 3, 5, 3, 0, 0, 0 };
@@ -107,7 +103,6 @@ class MergeTests {
 		assertThat(this.a.memberlist().metrics().drops(WireDrop.VERSION_INVALID)).isEqualTo(1);
 	}
 
-	// S45
 	@Test
 	void anIncompatibleDelegateVersionIsNotMergedEither() {
 		this.b.vsn = new byte[] { 1, 5, 2, 4, 6, 5 };
@@ -116,7 +111,6 @@ class MergeTests {
 	}
 
 	/** Version vectors (min, max, current), and whether they go together. */
-	// S45
 	@ParameterizedTest
 	@CsvSource({ "152, 152, true", "111, 152, false", "122, 152, true", "355, 152, false", "121, 122, true",
 			"121, 233, false", "132, 243, true", "132, 244, false", "155, 155, true", "159, 152, false",
@@ -130,7 +124,6 @@ class MergeTests {
 		}
 	}
 
-	// S45
 	@Test
 	void anExchangeFailsOnlyIfNoNodeOfTheOtherSideFits() {
 		Message.NodeState good = node("good", "152000");
@@ -143,7 +136,6 @@ class MergeTests {
 	}
 
 	/** The vector says that the node speaks version 9 and understands 1 to 5. */
-	// S45
 	@ParameterizedTest
 	@ValueSource(strings = { "159000", "155009", "555000", "111000", "015000" })
 	void aNodeWithNonsensicalOrForeignVersionsStopsNoJoin(String vsn) {
@@ -158,7 +150,6 @@ class MergeTests {
 		assertThat(members).allMatch((member) -> member.memberlist().member("evil").isEmpty());
 	}
 
-	// S45
 	@Test
 	void anApplicationOfAnotherVersionHearsWhyItCannotJoinAndKeepsNoOtherOut() {
 		SimulatedCluster many = Memberlists.cluster(124);
@@ -174,7 +165,6 @@ class MergeTests {
 		assertThat(Memberlists.unsuspected(odd)).containsExactly("odd");
 	}
 
-	// S45
 	@Test
 	void oneBadRecordDoesNotKeepTheOthersOut() {
 		Message.NodeState noVersions = node("bad", null, MemberStatus.ALIVE);

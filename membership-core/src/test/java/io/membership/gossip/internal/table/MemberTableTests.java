@@ -47,7 +47,6 @@ class MemberTableTests {
 	private final MemberTable table = new MemberTable(this.context, this.view, (node, status) -> {
 	});
 
-	// U3
 	@ParameterizedTest
 	@ValueSource(ints = { 2, 3, 4, 5, 8, 9, 10, 11, 50, 300 })
 	void aRandomChoiceHasNoDuplicatesAndOnlyWhatIsWanted(int size) {
@@ -59,7 +58,6 @@ class MemberTableTests {
 		}
 	}
 
-	// U3
 	@ParameterizedTest
 	@ValueSource(ints = { 3, 4, 5, 9, 50 })
 	void aSmallClusterNeverMissesTheOnlyCandidate(int size) {
@@ -69,7 +67,6 @@ class MemberTableTests {
 		}
 	}
 
-	// U3
 	@ParameterizedTest
 	@ValueSource(ints = { 6, 100 })
 	void aRandomChoiceIsFair(int size) {
@@ -84,7 +81,6 @@ class MemberTableTests {
 		assertThat(counts.values()).allSatisfy((count) -> assertThat(count).isBetween(mean * 9 / 10, mean * 11 / 10));
 	}
 
-	// U3
 	@Test
 	void nobodyIsChosenFromAnEmptyTable() {
 		assertThat(this.table.random(3, (node) -> true)).isEmpty();
@@ -92,7 +88,6 @@ class MemberTableTests {
 		assertThat(this.table.random(0, (node) -> true)).isEmpty();
 	}
 
-	// U4
 	@Test
 	void shufflingPermutesAndKeepsEverybody() {
 		fill(50);
@@ -105,7 +100,6 @@ class MemberTableTests {
 		}
 	}
 
-	// U4
 	@Test
 	void aNewNodeGetsARandomPlaceInTheOrder() {
 		fill(200);
@@ -115,7 +109,6 @@ class MemberTableTests {
 		assertThat(order).isNotEqualTo(sorted);
 	}
 
-	// S15 U5
 	@Test
 	void onlyWhoHasBeenGoneForLongIsDropped() {
 		fill(6);
@@ -130,7 +123,6 @@ class MemberTableTests {
 		assertThat(this.table.clusterSize()).isEqualTo(2);
 	}
 
-	// S15
 	@Test
 	void whoReturnedInTimeIsNotDropped() {
 		fill(3);
@@ -143,7 +135,6 @@ class MemberTableTests {
 		assertThat(this.table.clusterSize()).isEqualTo(3);
 	}
 
-	// U5
 	@Test
 	void theLocalMemberIsNeverDroppedEvenAfterItHasLeft() {
 		fill(2);
@@ -153,7 +144,6 @@ class MemberTableTests {
 		assertThat(names()).contains("self");
 	}
 
-	// U5
 	@Test
 	void theGoneAreBoundedByNumberButTheFreshOnesStay() {
 		fill(3);
@@ -174,7 +164,6 @@ class MemberTableTests {
 		assertThat(this.table.size()).isGreaterThanOrEqualTo(3 + 1000);
 	}
 
-	// U5
 	@Test
 	void flappingDoesNotMakeTheTableForgetTheCount() {
 		fill(3);

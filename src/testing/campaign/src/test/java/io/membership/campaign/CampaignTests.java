@@ -76,7 +76,6 @@ class CampaignTests {
 		assertThat(campaign.failures()).isEmpty();
 	}
 
-	// X5
 	@Test
 	@Tag("slow")
 	@DisabledIfSystemProperty(named = "campaign.seed", matches = ".+")
@@ -90,9 +89,6 @@ class CampaignTests {
 		Files.writeString(MODULE.resolve("target/campaign.md"),
 				"# Campaign of " + count + " seeds from " + start + "\n\nReports that a running member has failed: "
 						+ campaign.report().falseFailures() + "\n" + campaign.report() + campaign.reached());
-		if (Boolean.getBoolean("docs.rewrite")) {
-			Files.writeString(MODULE.resolve("../src/docs/internals/recovery-times.md"), campaign.report().page());
-		}
 		assertThat(campaign.failures()).isEmpty();
 		String branches = "branches that no member has taken";
 		if (count >= SEEDS) {

@@ -10,6 +10,12 @@ import java.util.TreeMap;
 /** How long swarms took to recover, by kind of fault and size of the cluster. */
 final class Report {
 
+	private static final String LEGEND = """
+
+			Recovery times with the `lan` profile, in seconds of virtual time from the end of
+			the fault: median / 99th percentile / maximum. 0 means that the fault had no effect.
+			""";
+
 	private static final List<String> SIZES = List.of("3-8", "9-20", "21-60");
 
 	/** Times in seconds by what was awaited, kind and size. */
@@ -26,7 +32,7 @@ final class Report {
 		return this.falseFailures;
 	}
 
-	/** Adds a time, if the swarm has the timing that the documentation is about. */
+	/** Adds a time, if the scenario uses the {@code lan} profile. */
 	synchronized void add(String what, String kind, Scenario scenario, Duration time) {
 		if (scenario.settings().preset() == Settings.Preset.LAN) {
 			this.times.computeIfAbsent(what, (key) -> new TreeMap<>())
@@ -36,21 +42,10 @@ final class Report {
 		}
 	}
 
-	/** The page of the documentation. */
-	String page() {
-		return """
-				# Recovery times
-				The time that members need to converge after each kind of fault, in seconds of virtual time with the `lan` \
-				profile: median / 99th percentile / maximum. `CampaignTests` measures from the end of the fault, or from the \
-				crash, and generates this page with `-Ddocs.rewrite=true`. A time of 0 means that the fault had no effect.
-				"""
-				+ this;
-	}
-
-	/** The tables in Markdown: median, 99 % and longest, in seconds. */
+	/** Returns the tables in Markdown, after a paragraph that explains them. */
 	@Override
 	public synchronized String toString() {
-		StringBuilder text = new StringBuilder();
+		StringBuilder text = new StringBuilder(LEGEND);
 		this.times.forEach((what, kinds) -> {
 			text.append("\n## ").append(what).append("\n\n| after |");
 			SIZES.forEach((size) -> text.append(' ').append(size).append(" members |"));
