@@ -16,7 +16,7 @@ body:
     id: reproduce
     attributes:
       label: How to reproduce it
-      description: Best is a test with SimulatedCluster or @MembershipTest (src/docs/guides/testing.md).
+      description: Ideally, provide a test with SimulatedCluster or @MembershipTest (src/docs/guides/testing.md).
   - type: textarea
     id: environment
     attributes:

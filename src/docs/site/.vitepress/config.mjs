@@ -16,9 +16,10 @@ function pages(folder, ...first) {
 
 const groups = {
   'Getting started': ['getting-started'],
-  Guides: pages('guides', 'member-events', 'messaging', 'service-discovery', 'scheduled-jobs', 'leader-election', 'caching',
-    'testing', 'security', 'monitoring', 'kubernetes'),
-  Reference: pages('reference', 'guarantees', 'properties', 'endpoints', 'meters', 'troubleshooting'),
+  Guides: pages('guides', 'member-events', 'messaging', 'testing', 'security', 'monitoring', 'kubernetes',
+    'docker-and-clouds', 'serf-and-memberlist', 'service-discovery', 'migrating-from-eureka', 'scheduled-jobs', 'caching',
+    'leader-election'),
+  Reference: pages('reference', 'guarantees', 'limits', 'compatibility', 'properties', 'endpoints', 'meters', 'troubleshooting'),
   Internals: pages('internals', 'architecture', 'algorithms', 'benchmarks')
 }
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param address the IP address and port that members use to talk to each other. This is
  * not the port of a web server; publish that in a tag
  * @param tags the key-value pairs with which the member describes itself, such as its
- * role or zone, sorted by key; empty with {@code membership.protocol=memberlist}
+ * tier or zone, sorted by key; empty with {@code membership.protocol=memberlist}
  * @param status whether it is running, shutting down or gone
  * @param suspect whether it has missed a health probe and may be about to fail. Unlike
  * the status {@link MemberStatus#SUSPECT}, this also applies to a member that is leaving

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param memberlist settings of the gossip layer; the cluster replaces the metadata and
  * the application's protocol versions in it
- * @param tags tags of this member that other members see, such as a role or a version, up
+ * @param tags tags of this member that other members see, such as a zone or a version, up
  * to 512 bytes when encoded
  * @param protocolVersion version of Serf's protocol to speak, 2 to 5. Lower it only while
  * members with an old version of Serf are in the cluster; tags need 3 and queries 4

@@ -37,7 +37,7 @@ import org.springframework.util.Assert;
  * <em>members</em>, and sends them messages. Inject this bean wherever you need it:
  *
  * <pre class="code">
- * List&lt;ClusterMember&gt; workers = cluster.members(Map.of("role", "worker"));
+ * List&lt;ClusterMember&gt; workers = cluster.members(Map.of("tier", "worker"));
  * Room room = cluster.ask(workers.get(0), "room", "lobby", Room.class);
  * </pre>
  * <p>
@@ -104,7 +104,7 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	/**
 	 * Returns the {@linkplain #members() members} that have all of the given tags.
 	 * @param tags the required value of each tag, such as
-	 * {@code Map.of("role", "worker")}
+	 * {@code Map.of("tier", "worker")}
 	 * @return an immutable snapshot, sorted by name
 	 */
 	public List<ClusterMember> members(Map<String, String> tags) {

@@ -77,7 +77,7 @@ class DocumentationTests {
 	void theTableOfPropertiesIsThatOfTheMetadata() throws IOException {
 		StringBuilder text = new StringBuilder(GENERATED).append("# Properties\n\n")
 			.append("You can also set any property as an environment variable: use uppercase, replace dots with "
-					+ "underscores and omit dashes (`MEMBERSHIP_SEEDS_RETRY_MAXDELAY`).\nThree defaults are those of the "
+					+ "underscores and omit dashes (`MEMBERSHIP_SEEDS_RETRY_MAXDELAY`).\nWhere three defaults are listed, they are for the "
 					+ "lan / wan / local profiles. A duration without a unit is in milliseconds.\n\n"
 					+ "At startup, an unknown key is logged as a warning with its origin. "
 					+ "An unknown key under `encryption` or `ssl`\nstops the startup, and so does a feature whose "
@@ -113,12 +113,13 @@ class DocumentationTests {
 			.append("""
 					# Meters
 
-					If `membership.cluster-name` is set, every meter has it as the tag `membership.cluster` (`membership_cluster` in Prometheus). \
-					The names of other members are never tags. [Monitoring](../guides/monitoring.md) covers the dashboards and alerts.
+					If `membership.cluster-name` is set, every meter has it as the meter tag `membership.cluster` (`membership_cluster` in Prometheus). \
+					Meters never include the names of other members. [Monitoring](../guides/monitoring.md) covers the dashboards and alerts.
 					""");
 		AllMeters.byModule().forEach((module, meters) -> {
 			text.append("\n## ").append(module).append("\n\n");
-			text.append("| Meter | In Prometheus | Type | Tags | Description |\n| --- | --- | --- | --- | --- |\n");
+			text.append(
+					"| Meter | In Prometheus | Type | Meter tags | Description |\n| --- | --- | --- | --- | --- |\n");
 			meters.forEach((meter) -> text.append(row(meter)));
 		});
 		check("meters.md", text.toString());

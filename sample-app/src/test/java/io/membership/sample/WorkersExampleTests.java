@@ -55,11 +55,11 @@ class WorkersExampleTests {
 			Cluster b = start("b", "web", seed, example);
 			awaitNames(workers, "a");
 
-			b.updateTags(Map.of("role", "worker")).join();
+			b.updateTags(Map.of("tier", "worker")).join();
 			awaitNames(workers, "a", "b");
-			a.updateTags(Map.of("role", "web")).join();
+			a.updateTags(Map.of("tier", "web")).join();
 			awaitNames(workers, "b");
-			a.updateTags(Map.of("role", "worker")).join();
+			a.updateTags(Map.of("tier", "worker")).join();
 			awaitNames(workers, "a", "b");
 
 			// a graceful shutdown that is still waiting for its requests
@@ -87,13 +87,13 @@ class WorkersExampleTests {
 		});
 	}
 
-	private Cluster start(String name, String role, String seed, Class<?> example) {
+	private Cluster start(String name, String tier, String seed, Class<?> example) {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 		this.members.add(context);
 		TestPropertyValues
 			.of("membership.node-name=" + name, "membership.join=" + seed, "membership.bind-address=127.0.0.1",
 					"membership.bind-port=0", "membership.profile=local", "membership.probe.exit-watch=false",
-					"membership.tags.role=" + role)
+					"membership.tags.tier=" + tier)
 			.applyTo(context);
 		context.register(Application.class, example);
 		context.refresh();

@@ -43,7 +43,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param nodeName Name of this member, unique in the cluster and the same after a
  * restart. Defaults to a name derived from the application name, host name and port. Set
  * it where host names change but the identity should not.
- * @param clusterName Label of the cluster; members refuse traffic with another label. Set
+ * @param clusterName Name of the cluster; members reject traffic with another name. Set
  * it wherever several clusters could reach each other, so that reused addresses never
  * merge two of them. It is not a secret.
  * @param bindAddress Address or host name to bind UDP and TCP to. Defaults to all IPv4
@@ -73,7 +73,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * wait-for-join, instead of continuing alone. Set it to true where the platform restarts
  * a failed application, and not on the first member of a cluster.
  * @param start Conditions for application startup.
- * @param tags Map of tags that other members see, such as a role or a version, up to 512
+ * @param tags Map of tags that other members see, such as a zone or a version, up to 512
  * bytes when encoded. Requires Serf's protocol.
  * @param metadata Text that other members see, up to 512 bytes in UTF-8. Requires
  * memberlist's protocol; Serf's has tags.

@@ -79,7 +79,7 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 		refuseOtherProtocol(settings);
 		if (is("tags", settings, (setting) -> setting.elements().size() == 1 && !setting.value().isEmpty())) {
 			throw new ConfigException("tags", "it is a map, not a single value.",
-					"Set one property for each tag, such as membership.tags.role=web.");
+					"Set one property for each tag, such as membership.tags.zone=eu-1.");
 		}
 		List<String> warnings = new ArrayList<>();
 		for (Setting setting : settings) {

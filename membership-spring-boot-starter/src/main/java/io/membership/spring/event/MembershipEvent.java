@@ -11,7 +11,7 @@ import org.springframework.context.ApplicationEvent;
  * one listener of this type can keep a list of members up to date.
  * <p>
  * In a unit test, create an event with
- * {@code new MemberJoinedEvent(ClusterMember.of("a", Map.of("role", "worker")))}.
+ * {@code new MemberJoinedEvent(ClusterMember.of("a", Map.of("tier", "worker")))}.
  * <p>
  * Events of one member are published in the order of the changes, to one listener at a
  * time. Events are published only between the refresh and the close of the application

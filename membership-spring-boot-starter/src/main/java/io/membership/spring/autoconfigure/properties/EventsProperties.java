@@ -11,9 +11,9 @@ import org.springframework.util.unit.DataSize;
  * @param sizeLimit Size of the largest user event, name and payload together, at most
  * 9216B. Raise it only in small clusters: an event must fit into one packet and travels
  * to every member several times. Use the same value on all members.
- * @param buffer Number of Lamport times for which the member remembers user events, to
- * deliver each only once. Raise it if more events are published within the time that a
- * member may be cut off; older ones are then lost. Each push/pull carries this buffer.
+ * @param buffer Approximate number of recent user events that the member remembers, to
+ * deliver each only once. Older events are discarded. Raise it if more events can be
+ * published while a member is cut off. Each push/pull carries this buffer.
  * @param replayOnJoin Whether the first join delivers user events from before it. Set it
  * to true if events carry state that a new member needs. With a snapshot, a restarted
  * member receives the events that it missed regardless.

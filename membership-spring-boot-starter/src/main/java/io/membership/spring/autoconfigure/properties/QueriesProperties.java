@@ -19,7 +19,7 @@ import org.springframework.util.unit.DataSize;
  * gossip.interval * multiplier * ceil(log10(n + 1)) for n members. Raise it if handlers
  * are slow or answers get lost; callers that wait for all members then wait longer when
  * one is missing.
- * @param buffer Number of Lamport times for which the member remembers queries, to answer
+ * @param buffer Approximate number of recent queries that the member remembers, to answer
  * each only once. Raise it if members send very many concurrent queries; each takes some
  * memory.
  * @since 0.1.0

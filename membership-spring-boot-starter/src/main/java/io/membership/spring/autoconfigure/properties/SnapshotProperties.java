@@ -9,10 +9,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Snapshot file for rejoining after a restart.
  *
- * @param path File in Serf's format in which the member keeps the live members and the
- * Lamport times. After a restart or a crash it joins them again and receives no user
- * event twice. Put it on a disk that survives the restart. Without it the member relies
- * on its seeds.
+ * @param path File in Serf's format in which the member saves its peers and its position
+ * in the stream of user events. After a restart, it rejoins those peers and receives no
+ * user event twice. Put it on a persistent disk. Without it, the member relies on its
+ * seeds.
  * @param rejoinAfterLeave Whether the member also rejoins the members in the snapshot
  * after a graceful leave. Set it to true if every shutdown is a leave and the seeds are
  * not always available.

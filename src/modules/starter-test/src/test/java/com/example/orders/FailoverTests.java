@@ -21,13 +21,13 @@ class FailoverTests {
 
 	@ClusterSimulation(seeds = 5)
 	void tagsSurviveAPartition(SimulatedCluster.Builder builder) {
-		SimulatedCluster cluster = builder.settings((config) -> config.withTags(Map.of("role", "web"))).start();
+		SimulatedCluster cluster = builder.settings((config) -> config.withTags(Map.of("tier", "web"))).start();
 		cluster.partition(cluster.member(1), cluster.member(2));
-		cluster.member(1).setTags(Map.of("role", "spare"));
+		cluster.member(1).setTags(Map.of("tier", "spare"));
 		cluster.advance(Duration.ofMinutes(2));
 		cluster.heal();
 		cluster.awaitAgreement(Duration.ofMinutes(5));
-		assertThat(cluster.member(5).view("member-1").orElseThrow().tags()).containsEntry("role", "spare");
+		assertThat(cluster.member(5).view("member-1").orElseThrow().tags()).containsEntry("tier", "spare");
 	}
 
 }

@@ -25,10 +25,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * round trip, as the network coordinates of the members estimate it. Set it to true if
  * the cluster spans several sites; the nearest instances must then be able to take all
  * calls of their site.
- * @param selector Map of the tags and metadata that instances must have to be found
- * through Spring Cloud, by service name, or "default" for all other services. A value is
- * a comma-separated list such as "env=staging,!canary". Set it to separate environments;
- * unlike a load balancer hint, it never falls back to other instances.
+ * @param selector Map of the service tags and metadata that instances must have to be
+ * found through Spring Cloud, by service name, or "default" for all other services. A
+ * value is a comma-separated list such as "env=staging,!canary". Set it to separate
+ * environments; unlike a load balancer hint, it never falls back to other instances.
  * @param registration Registration of the application itself.
  * @param sync Synchronization of the local services with the catalogs.
  * @param preservation Self-preservation, which keeps the last known instances when many
@@ -80,8 +80,8 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 	 * without a web server registers itself only if this is set.
 	 * @param scheme Scheme for callers. auto follows the configuration of the web server.
 	 * Set it if a proxy terminates TLS.
-	 * @param tags Comma-separated list of tags that distinguish instances, such as a
-	 * color or a zone.
+	 * @param tags Comma-separated list of service tags that distinguish instances, such
+	 * as a color or a zone.
 	 * @param metadata Map of additional attributes about the instance. Every member can
 	 * read them, so put no secrets here.
 	 * @param followReadiness Whether the instance is critical, and gets no calls, while

@@ -11,7 +11,7 @@ final class LeadershipMeterDefinitions {
 	static final MeterDefinition ROLES = define("roles", Type.GAUGE, "Roles that this member leads.");
 
 	static final MeterDefinition LOST = define("lost", Type.COUNTER,
-			"Roles that this member has lost because no leader of the voters renewed its lease.");
+			"Roles that this member has lost because the voters did not renew its lease.");
 
 	static final MeterDefinition RUNNING = define("voter.running", Type.GAUGE,
 			"1 while the voter of this member is in the group, otherwise 0.");

@@ -25,9 +25,9 @@ import org.springframework.util.StringUtils;
  * survive restarts.
  * @param lease How long a member keeps its roles when it cannot reach a voter. A shorter
  * lease replaces a failed leader sooner, and a longer one survives longer interruptions.
- * @param lockDelay How long a role remains unavailable after its holder has failed, so
- * that the holder can stop its work. Raise it if the work takes longer to stop; a failed
- * holder is then replaced that much later.
+ * @param lockDelay How long a role remains unavailable after its leader has failed, so
+ * that the leader can stop its work. Raise it if the work takes longer to stop; a failed
+ * leader is then replaced that much later.
  * @param ssl Certificates of the voters and their clients.
  * @since 0.1.0
  */
