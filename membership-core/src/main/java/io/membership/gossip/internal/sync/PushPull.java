@@ -79,9 +79,6 @@ public final class PushPull {
 
 	private static final int AFTER_JOIN_ATTEMPTS = 3;
 
-	private static final Runnable NO_RETRY = () -> {
-	};
-
 	private final NodeContext context;
 
 	private final MemberTable table;
@@ -125,7 +122,7 @@ public final class PushPull {
 		long now = this.context.now();
 		if (this.urgentAt == 0 || now - this.urgentAt > 1_000_000_000L) {
 			this.urgentAt = now;
-			exchangeWithRandom(members, NO_RETRY);
+			exchangeWithRandom(members, PushPull::noRetry);
 		}
 	}
 
@@ -135,7 +132,7 @@ public final class PushPull {
 	 */
 	public void ask(InetSocketAddress address) {
 		if (this.questions.tryAcquire(this.context.now())) {
-			exchangeQuietly(address, NO_RETRY);
+			exchangeQuietly(address, PushPull::noRetry);
 		}
 	}
 
@@ -294,7 +291,7 @@ public final class PushPull {
 		long interval = Formulas.pushPullInterval(this.context.config().pushPull().interval().toNanos(),
 				this.table.clusterSize());
 		this.context.pauses().after(interval, this::tick);
-		exchangeWithRandom(1, NO_RETRY);
+		exchangeWithRandom(1, PushPull::noRetry);
 	}
 
 	private void exchangeWithRandom(int members, Runnable retry) {
@@ -319,6 +316,9 @@ public final class PushPull {
 			}
 
 		});
+	}
+
+	private static void noRetry() {
 	}
 
 	private Outcome counted(Outcome outcome) {
