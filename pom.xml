@@ -83,6 +83,8 @@
 
 		<!-- interop: needs another program, a browser or root. slow: takes more than a few seconds. -Pfull runs both. -->
 		<excludedGroups>interop,slow</excludedGroups>
+		<!-- false: prints the name and time of each test class. Failures and totals are printed either way. -->
+		<test.quiet>true</test.quiet>
 		<!-- true: tests fail, instead of being skipped, if the Go peer, Prometheus or another program is missing. -->
 		<interop.required>false</interop.required>
 		<!-- Set by JaCoCo; empty here for builds that skip it. -->
@@ -307,7 +309,12 @@
 					<artifactId>maven-surefire-plugin</artifactId>
 					<version>3.5.6</version>
 					<configuration>
-						<argLine>@{argLine} -Xmx${test.heap} -XX:TieredStopAtLevel=${test.jit} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms256m -XX:MetaspaceSize=128m -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true ${test.options}</argLine>
+						<!-- The bytecode comes from javac, and verifying it slows down each start of Spring. The JVM would warn
+							about class data sharing whenever Mockito attaches its agent. -->
+						<argLine>@{argLine} -Xmx${test.heap} -XX:TieredStopAtLevel=${test.jit} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms256m -XX:MetaspaceSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-PrintWarnings -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true ${test.options}</argLine>
+						<statelessTestsetInfoReporter>
+							<disable>${test.quiet}</disable>
+						</statelessTestsetInfoReporter>
 						<trimStackTrace>false</trimStackTrace>
 						<properties>
 							<configurationParameters>
@@ -404,10 +411,12 @@
 	</build>
 
 	<profiles>
-		<!-- Static analysis: dependency rules, formatting, Javadoc, Error Prone and NullAway. Active unless -DskipTests is set. -->
+		<!-- Static analysis: dependency rules, formatting, Javadoc, Error Prone and NullAway. Active unless -DskipTests is set.
+			Error Prone uses the internals of javac, so the profile is limited to the JDKs on which it is known to work. -->
 		<profile>
 			<id>checks</id>
 			<activation>
+				<jdk>(,26)</jdk>
 				<property>
 					<name>!skipTests</name>
 				</property>
@@ -491,6 +500,16 @@
 					</plugin>
 				</plugins>
 			</build>
+		</profile>
+		<!-- Each JDK adds warnings of its own. They fail the build only on the JDK that the project targets. -->
+		<profile>
+			<id>newer-jdk</id>
+			<activation>
+				<jdk>[18,)</jdk>
+			</activation>
+			<properties>
+				<maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+			</properties>
 		</profile>
 		<!-- -Dmutation=wire: PIT breaks the code of one package and runs its fast tests and those of the layers above. -->
 		<profile>
@@ -584,6 +603,7 @@
 			<id>full</id>
 			<properties>
 				<excludedGroups/>
+				<test.quiet>false</test.quiet>
 				<interop.required>true</interop.required>
 				<fuzz>3s</fuzz>
 				<fuzz.only>FuzzTests</fuzz.only>
@@ -746,32 +766,6 @@
 			<id>release</id>
 			<build>
 				<plugins>
-					<!-- Maven Central refuses artifacts without these. -->
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-enforcer-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>metadata-is-there</id>
-								<phase>verify</phase>
-								<goals>
-									<goal>enforce</goal>
-								</goals>
-								<configuration>
-									<rules>
-										<requireProperty>
-											<property>project.url</property>
-											<message>Add url to the root pom.xml: the address of the project.</message>
-										</requireProperty>
-										<requireProperty>
-											<property>project.scm.url</property>
-											<message>Add scm to the root pom.xml: the address of the repository.</message>
-										</requireProperty>
-									</rules>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
 					<plugin>
 						<groupId>org.cyclonedx</groupId>
 						<artifactId>cyclonedx-maven-plugin</artifactId>
@@ -815,6 +809,39 @@
 								<goals>
 									<goal>sign</goal>
 								</goals>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<!-- -Prelease,central: also requires the metadata without which Maven Central refuses the artifacts. -->
+		<profile>
+			<id>central</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-enforcer-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>metadata-is-there</id>
+								<phase>verify</phase>
+								<goals>
+									<goal>enforce</goal>
+								</goals>
+								<configuration>
+									<rules>
+										<requireProperty>
+											<property>project.url</property>
+											<message>Add url to the root pom.xml: the address of the project.</message>
+										</requireProperty>
+										<requireProperty>
+											<property>project.scm.url</property>
+											<message>Add scm to the root pom.xml: the address of the repository.</message>
+										</requireProperty>
+									</rules>
+								</configuration>
 							</execution>
 						</executions>
 					</plugin>

@@ -14,6 +14,11 @@
 	<name>Membership Spring Boot Starter Test</name>
 	<description>For tests of applications that are cluster members: safe defaults, real members in one JVM, simulated clusters</description>
 
+	<properties>
+		<!-- Few modules are left to build at the same time. -->
+		<forkCount>2</forkCount>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>io.membership</groupId>

@@ -2,6 +2,8 @@ package io.membership.testing;
 
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 
 import org.jspecify.annotations.Nullable;
@@ -13,8 +15,8 @@ import org.junit.platform.launcher.TestPlan;
 
 /**
  * Captures the standard streams of tests, and prints the captured text only for a failed
- * test: the output of its class outside of tests, the output of the test, and the end of
- * the log of each {@link TestProcess}. Registered as a test listener.
+ * test: the output of its class outside of tests, the output of the test, the end of the
+ * log of each {@link TestProcess}, and the stack trace. Registered as a test listener.
  */
 public final class OutputOfFailedTests implements TestExecutionListener {
 
@@ -62,7 +64,7 @@ public final class OutputOfFailedTests implements TestExecutionListener {
 	public void executionFinished(TestIdentifier test, TestExecutionResult result) {
 		this.current = this.ofClass;
 		if (result.getStatus() == TestExecutionResult.Status.FAILED) {
-			print(test);
+			print(test, result);
 		}
 		this.ofTest.clear();
 	}
@@ -76,14 +78,16 @@ public final class OutputOfFailedTests implements TestExecutionListener {
 		return current != null && current.getParent(test).filter(OutputOfFailedTests::isClass).isPresent();
 	}
 
-	private void print(TestIdentifier test) {
+	private void print(TestIdentifier test, TestExecutionResult result) {
 		StringBuilder text = new StringBuilder().append(this.ofClass).append(this.ofTest);
 		for (TestProcess process : TestProcess.recent()) {
 			text.append("---- ").append(process).append(": ").append(process.describeLog()).append('\n');
 		}
+		StringWriter trace = new StringWriter();
+		result.getThrowable().ifPresent((failure) -> failure.printStackTrace(new PrintWriter(trace)));
 		PrintStream to = this.out;
-		if (to != null && !text.isEmpty()) {
-			to.println("---- output of " + test.getUniqueId() + " ----\n" + text + "---- end of output ----");
+		if (to != null) {
+			to.println("---- output of " + test.getUniqueId() + " ----\n" + text + trace + "---- end of output ----");
 		}
 	}
 

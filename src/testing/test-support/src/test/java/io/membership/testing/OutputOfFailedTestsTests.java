@@ -24,6 +24,7 @@ class OutputOfFailedTestsTests {
 	void onlyTheOutputOfATestThatFailsIsPrintedAndThatOfItsClass() {
 		assertThat(run(OneFails.class)).contains("for all tests")
 			.contains("before the failure")
+			.contains("on purpose")
 			.doesNotContain("all is well");
 	}
 
