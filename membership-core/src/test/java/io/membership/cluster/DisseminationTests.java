@@ -14,6 +14,7 @@ import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -190,6 +191,8 @@ class DisseminationTests extends ClusterScenario {
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.statusOf("n0")).isEqualTo(MemberStatus.LEAVING));
 	}
 
+	@Tag("slow")
+	@Tag("ci")
 	@ParameterizedTest
 	@CsvSource({ "0, 0", "0, 300", "0.01, 0", "0.01, 300" })
 	void noLeaveIsSeenAsAFailureWhenATenthOfAHundredMembersIsReplaced(double loss, int apartMillis) {

@@ -12,6 +12,7 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistMetrics;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.wire.SerfMessage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +32,7 @@ class EventBurstTests extends ClusterScenario {
 		expect(() -> this.nodes.stream().allMatch((node) -> node.userEvents().size() >= 2000), 30);
 		run(60);
 		for (SimulatedMember node : this.nodes) {
-			assertThat(node.userEvents()).containsExactlyInAnyOrderElementsOf(sent);
+			assertReceived(node, sent);
 			assertThat(node.cluster().metrics().count(Counter.EVENTS_TOO_OLD)).isZero();
 		}
 	}
@@ -44,7 +45,7 @@ class EventBurstTests extends ClusterScenario {
 		List<String> sent = burst(node(0), 3500);
 		run(60);
 		for (SimulatedMember node : this.nodes) {
-			assertThat(node.userEvents()).containsExactlyInAnyOrderElementsOf(sent);
+			assertReceived(node, sent);
 		}
 	}
 
@@ -160,8 +161,7 @@ class EventBurstTests extends ClusterScenario {
 		List<List<String>> sent = this.nodes.stream().map((node) -> burst(node, 500)).toList();
 		expect(() -> this.nodes.stream().allMatch((node) -> node.userEvents().size() >= 2500), 60);
 		for (SimulatedMember node : this.nodes) {
-			assertThat(node.userEvents())
-				.containsExactlyInAnyOrderElementsOf(sent.stream().flatMap(List::stream).toList());
+			assertReceived(node, sent.stream().flatMap(List::stream).toList());
 		}
 	}
 
@@ -187,6 +187,8 @@ class EventBurstTests extends ClusterScenario {
 		assertThat(node(0).cluster().metrics().count(Counter.EVENTS_TOO_OLD)).isZero();
 	}
 
+	@Tag("slow")
+	@Tag("ci")
 	@ParameterizedTest
 	@CsvSource({ "4, 2, 5120", "10, 10, 1000", "50, 5, 600" })
 	void burstsOfSeveralSendersBeyondTheLamportBufferAreThrottledAndLoseNothing(int members, int senders, int count) {
@@ -275,7 +277,12 @@ class EventBurstTests extends ClusterScenario {
 		finish(node(0).cluster().leave());
 		node(0).cluster().shutdown();
 		run(5);
-		assertThat(node(2).userEvents()).containsExactlyInAnyOrderElementsOf(sent);
+		assertReceived(node(2), sent);
+	}
+
+	/** Sorts the events, because AssertJ needs quadratic time to ignore their order. */
+	private static void assertReceived(SimulatedMember member, List<String> sent) {
+		assertThat(member.userEvents().stream().sorted().toList()).isEqualTo(sent.stream().sorted().toList());
 	}
 
 	private long exchanges() {

@@ -176,7 +176,7 @@ class ApplicationDataTests {
 					Eventually.result(other.join(List.of("127.0.0.1:" + a.localMember().address().getPort())),
 							"joined");
 					Eventually.eventually(() -> assertThat(a.member(name)).isPresent());
-					Eventually.result(other.leave(Duration.ofSeconds(5)), "left");
+					Eventually.result(other.leave(Eventually.LIMIT), "left");
 					Eventually
 						.eventually(() -> assertThat(a.member(name)).map(Member::status).contains(MemberStatus.LEFT));
 				}
@@ -194,9 +194,7 @@ class ApplicationDataTests {
 
 	private static Memberlist loopback(String name, Delegates delegates, NettyTransportFactory transports)
 			throws Exception {
-		Memberlist list = Memberlist.create(MemberlistConfig.local(name)
-			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0)),
-				delegates, transports);
+		Memberlist list = Memberlist.create(Memberlists.onLoopback(name), delegates, transports);
 		list.start();
 		return list;
 	}

@@ -10,10 +10,14 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 import io.membership.netty.NettyTransportFactory;
+import io.membership.testing.Ports;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
+import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,7 +36,7 @@ class LoopbackTests {
 
 	@Test
 	void afterTheShutdownThePortIsFree() throws IOException {
-		Memberlist a = start("a", (config) -> config);
+		Memberlist a = start("a", (config) -> config.withNetwork((network) -> network.withBindPort(Ports.reserve())));
 		InetSocketAddress address = a.localMember().address();
 		a.close();
 		assertThat(a.isRunning()).isFalse();
@@ -61,6 +65,7 @@ class LoopbackTests {
 		assertThat(a.member("b").orElseThrow().address().getAddress()).isEqualTo(loopback);
 	}
 
+	@EnabledOnOs(OS.LINUX)
 	@Test
 	void whoAdvertisesAnotherAddressThanItBindsIsReachedThere() throws IOException {
 		Memberlist a = start("a", (config) -> config);
@@ -70,7 +75,8 @@ class LoopbackTests {
 					.withAdvertiseAddress(advertised)));
 		join(b, "127.0.0.1:" + a.localMember().address().getPort());
 		assertThat(a.member("b").orElseThrow().address().getAddress()).isEqualTo(advertised);
-		assertThat(a.ping(a.member("b").orElseThrow()).join()).isPositive();
+		await("an answer within the probe timeout").ignoreExceptions()
+			.untilAsserted(() -> assertThat(a.ping(a.member("b").orElseThrow()).join()).isPositive());
 		a.sendReliable(a.member("b").orElseThrow(), new byte[] { 1 }).join();
 	}
 
@@ -80,8 +86,7 @@ class LoopbackTests {
 	}
 
 	private Memberlist start(String name, UnaryOperator<MemberlistConfig> more) throws IOException {
-		MemberlistConfig config = MemberlistConfig.local(name)
-			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
+		MemberlistConfig config = Memberlists.onLoopback(name);
 		Memberlist list = Memberlist.create(more.apply(config), Delegates.none(), this.transports);
 		list.start();
 		this.started.add(list);

@@ -1,5 +1,6 @@
 package io.membership.gossip;
 
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.stream.IntStream;
 import io.membership.MemberStatus;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Eventually;
 
 /** Settings and conditions for tests of plain memberlist members in the simulator. */
 public final class Memberlists {
@@ -33,6 +35,13 @@ public final class Memberlists {
 			.memberlist()
 			.names((number) -> "m" + (number - 1))
 			.settings((config) -> config.withMemberlist(settings));
+	}
+
+	/** Returns settings for real sockets, with a TCP timeout that load does not reach. */
+	public static MemberlistConfig onLoopback(String name) {
+		return MemberlistConfig.local(name)
+			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
+			.withTransport((transport) -> transport.withTcpTimeout(Eventually.LIMIT));
 	}
 
 	/** Turns off everything but gossip, for hours. */

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 
 import io.membership.ConfigException;
 import io.membership.Keyring;
@@ -124,7 +125,7 @@ class SettingsTests {
 		assertThat(MemberlistConfig.class.getRecordComponents())
 			.flatExtracting((component) -> component.getType().isRecord()
 					? List.of(component.getType().getRecordComponents()) : List.of(component))
-			.extracting((component) -> component.getName().toLowerCase())
+			.extracting((component) -> component.getName().toLowerCase(Locale.ROOT))
 			.noneMatch((name) -> name.contains("log"));
 	}
 

@@ -1,7 +1,6 @@
 package io.membership.gossip;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
 import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -66,7 +66,8 @@ class SlowApplicationTests {
 			Member address = new Member("a", a.localMember().address(), MemberStatus.ALIVE, new byte[0], 1,
 					ProtocolVersions.UNKNOWN, a.localMember().since());
 			for (int i = 0; i < 5; i++) {
-				assertThat(result(b.ping(address), "the ping")).isPositive();
+				await("an answer within the probe timeout").ignoreExceptions()
+					.untilAsserted(() -> assertThat(result(b.ping(address), "the ping")).isPositive());
 			}
 			release.countDown();
 			eventually(() -> assertThat(a.members()).hasSize(3));
@@ -78,9 +79,7 @@ class SlowApplicationTests {
 
 	private static Memberlist start(String name, Delegates delegates, NettyTransportFactory transports)
 			throws IOException {
-		Memberlist list = Memberlist.create(MemberlistConfig.local(name)
-			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0)),
-				delegates, transports);
+		Memberlist list = Memberlist.create(Memberlists.onLoopback(name), delegates, transports);
 		list.start();
 		return list;
 	}

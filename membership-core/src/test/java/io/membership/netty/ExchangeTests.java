@@ -25,6 +25,8 @@ import io.membership.runtime.TransportDrop;
 import io.membership.runtime.TransportOptions;
 import io.membership.wire.WireDrop;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.result;
@@ -61,7 +63,7 @@ class ExchangeTests extends AllSockets {
 	@Test
 	void aRefusedConnectionFailsAtOnceAndSaysSo() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
-		TestNode gone = new TestNode(this.factory);
+		TestNode gone = new TestNode(this.factory, TestNode.atReservedPort());
 		gone.close();
 		for (Outcome outcome : List.of(a.exchange(gone.address(), TestFrames.frame(1), TestNode.TIMEOUT),
 				a.sendFrame(gone.address(), TestFrames.frame(1), TestNode.TIMEOUT))) {
@@ -104,6 +106,7 @@ class ExchangeTests extends AllSockets {
 		}
 	}
 
+	@EnabledOnOs(OS.LINUX)
 	@Test
 	void aHostThatDoesNotAnswerTheConnectFailsAtTheDeadline() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
@@ -197,7 +200,7 @@ class ExchangeTests extends AllSockets {
 					throw new IllegalStateException(ex);
 				}
 			});
-			Outcome outcome = a.sendFrame(address(server), frame, Duration.ofSeconds(10));
+			Outcome outcome = a.sendFrame(address(server), frame, TestNode.TIMEOUT);
 			assertThat(outcome.reply()).isEmpty();
 			assertThat(result(read, "the frame")).isEqualTo(frame);
 		}

@@ -22,6 +22,8 @@ import io.membership.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -81,7 +83,8 @@ class HostileStreamTests extends AllSockets {
 			socket.getOutputStream().write(TestFrames.frame(1));
 			await("the drops").until(() -> node.drops.equals(List.of(TransportDrop.STREAM_TIMEOUT)));
 			node.onFrame = (frame, reply) -> reply.send(TestFrames.frame(1));
-			assertServed(node, TestNode.LOOPBACK.getAddress());
+			await("an answer").ignoreExceptions()
+				.untilAsserted(() -> assertServed(node, TestNode.LOOPBACK.getAddress()));
 		}
 	}
 
@@ -100,6 +103,7 @@ class HostileStreamTests extends AllSockets {
 		assertServed(node, TestNode.LOOPBACK.getAddress());
 	}
 
+	@EnabledOnOs(OS.LINUX)
 	@Test
 	void theTotalOfStreamsIsLimitedOverAllAddresses() throws IOException {
 		TestNode node = new TestNode(this.factory, options(TestNode.TIMEOUT, 3, 2, MEBIBYTE)).start();

@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketException;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -54,7 +53,7 @@ class InboundStreamTests extends AllSockets {
 		TestNode a = new TestNode(this.factory).start();
 		TestNode b = new TestNode(this.factory).start();
 		byte[] frame = TestFrames.frame(20 * 1024 * 1024);
-		assertThat(a.exchange(b.address(), frame, Duration.ofSeconds(20)).reply()).isEqualTo(frame);
+		assertThat(a.exchange(b.address(), frame, TestNode.TIMEOUT).reply()).isEqualTo(frame);
 		assertThat(b.frames.get(0).bytes()).isEqualTo(frame);
 	}
 

@@ -85,7 +85,7 @@ class LifecycleTests extends AllSockets {
 
 	@Test
 	void closeFreesThePortsAtOnceWhateverIsOpen() throws IOException {
-		TransportOptions options = TestNode.options();
+		TransportOptions options = TestNode.atReservedPort();
 		for (int i = 0; i < 20; i++) {
 			TestNode node = new TestNode(this.factory, options).start();
 			AtomicReference<FrameReply> reply = new AtomicReference<>();
@@ -183,7 +183,7 @@ class LifecycleTests extends AllSockets {
 	void closingTheFactoryClosesItsTransportsAndEndsItsThreads() throws IOException {
 		List<TestNode> nodes = new ArrayList<>();
 		for (int i = 0; i < 5; i++) {
-			nodes.add(new TestNode(this.factory).start());
+			nodes.add(new TestNode(this.factory, TestNode.atReservedPort()).start());
 		}
 		AtomicReference<Thread> loop = new AtomicReference<>();
 		AtomicReference<Thread> blocking = new AtomicReference<>();

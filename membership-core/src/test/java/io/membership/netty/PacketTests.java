@@ -130,7 +130,7 @@ class PacketTests extends AllSockets {
 	@Test
 	void aPeerThatHasGoneDoesNotCloseTheSocket() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
-		TestNode gone = new TestNode(this.factory);
+		TestNode gone = new TestNode(this.factory, TestNode.atReservedPort());
 		gone.close();
 		for (int i = 0; i < 10; i++) {
 			a.send(gone.address(), new byte[] { 1 });

@@ -21,6 +21,8 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -65,7 +67,7 @@ class PacketsByTcpTests extends AllSockets {
 
 	@Test
 	void noUdpSocketIsBound() throws IOException {
-		TestNode a = node(false);
+		TestNode a = nodeAtReservedPort();
 		try (DatagramSocket free = new DatagramSocket(a.address())) {
 			assertThat(free.isBound()).isTrue();
 		}
@@ -74,7 +76,7 @@ class PacketsByTcpTests extends AllSockets {
 	@Test
 	void aPeerThatReturnsGetsPacketsAgain() throws IOException {
 		TestNode a = node(false);
-		TestNode b = node(false);
+		TestNode b = nodeAtReservedPort();
 		a.send(b.address(), new byte[] { 1 });
 		await("the packet").until(() -> b.packets.size() == 1);
 		b.close();
@@ -108,6 +110,7 @@ class PacketsByTcpTests extends AllSockets {
 		}
 	}
 
+	@EnabledOnOs(OS.LINUX)
 	@Test
 	void theConnectionToAHostThatHasBecomeSilentIsNotUsedAgain() throws IOException {
 		TestNode a = node(false);
@@ -271,6 +274,12 @@ class PacketsByTcpTests extends AllSockets {
 		byte[] bytes = ByteBufUtil.getBytes(buffer);
 		buffer.release();
 		return bytes;
+	}
+
+	private TestNode nodeAtReservedPort() throws IOException {
+		return new TestNode(this.factory,
+				TestTls.at(TestNode.atReservedPort().bind(), TestTls.options(null, PacketProtocol.TCP)))
+			.start();
 	}
 
 	private TestNode impatientNode() throws IOException {

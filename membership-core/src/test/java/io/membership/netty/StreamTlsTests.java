@@ -38,6 +38,8 @@ class StreamTlsTests extends AllSockets {
 	 * Without the optimizing compiler, the cipher needs seconds of CPU time for this
 	 * frame. So neither side has a deadline of its own, which would measure the machine.
 	 */
+	@Tag("slow")
+	@Tag("ci")
 	@Test
 	void aFrameThatFillsTheSocketBuffersTravelsBothWays() throws IOException {
 		TestNode a = node(TestTls.engines(TestCertificates.MEMBER));

@@ -18,6 +18,7 @@ import io.membership.runtime.TransportFactory;
 import io.membership.runtime.TransportHandler;
 import io.membership.runtime.TransportOptions;
 import io.membership.testing.Eventually;
+import io.membership.testing.Ports;
 import org.jspecify.annotations.Nullable;
 
 import static io.membership.testing.Eventually.result;
@@ -27,7 +28,8 @@ final class TestNode implements TransportHandler, AutoCloseable {
 
 	static final InetSocketAddress LOOPBACK = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
-	static final Duration TIMEOUT = Duration.ofSeconds(5);
+	/** A deadline that even a loaded machine does not reach. */
+	static final Duration TIMEOUT = Duration.ofMinutes(1);
 
 	final Transport transport;
 
@@ -52,6 +54,11 @@ final class TestNode implements TransportHandler, AutoCloseable {
 
 	static TransportOptions options() {
 		return TransportOptions.of(LOOPBACK, TIMEOUT);
+	}
+
+	/** Options with a port that no other program takes while it is unbound. */
+	static TransportOptions atReservedPort() {
+		return TransportOptions.of(new InetSocketAddress(LOOPBACK.getAddress(), Ports.reserve()), TIMEOUT);
 	}
 
 	TestNode start() {

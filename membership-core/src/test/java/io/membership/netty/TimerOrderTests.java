@@ -46,10 +46,10 @@ class TimerOrderTests extends AllSockets {
 	void afterAPacketHeldUpTheLoopTheOtherPacketsComeBeforeTimers() throws IOException {
 		TestNode node = recording();
 		Block block = new Block();
-		node.onLoop(() -> schedule(node, DELAY, 3));
 		node.onPacket = (packet) -> {
 			this.order.add("packet");
 			if (this.order.size() == 1) {
+				schedule(node, DELAY, 3);
 				block.hold();
 			}
 		};
@@ -79,8 +79,10 @@ class TimerOrderTests extends AllSockets {
 		TestNode node = recording();
 		TestNode other = new TestNode(this.factory).start();
 		Block block = new Block();
-		node.onLoop(() -> schedule(node, DELAY, 3));
-		other.onPacket = (packet) -> block.hold();
+		other.onPacket = (packet) -> {
+			schedule(node, DELAY, 3);
+			block.hold();
+		};
 		sendPackets(other, 1);
 		whileHeldPacketsArriveAndTimersComeDue(node, block);
 		expectPacketsThenTimers(PACKETS, 3);
@@ -109,11 +111,12 @@ class TimerOrderTests extends AllSockets {
 		NodeRuntime runtime = node.transport.runtime();
 		List<Integer> ran = new CopyOnWriteArrayList<>();
 		node.onLoop(() -> {
-			runtime.schedule(TimeUnit.MILLISECONDS.toNanos(60), () -> ran.add(3));
-			runtime.schedule(TimeUnit.MILLISECONDS.toNanos(30), () -> ran.add(2));
+			runtime.schedule(Long.MAX_VALUE, () -> ran.add(99));
+			runtime.schedule(TimeUnit.HOURS.toNanos(1), () -> ran.add(98));
 			runtime.schedule(-5, () -> ran.add(0));
 			runtime.schedule(0, () -> ran.add(1));
-			runtime.schedule(Long.MAX_VALUE, () -> ran.add(99));
+			runtime.schedule(TimeUnit.MILLISECONDS.toNanos(30), () -> ran.add(2));
+			runtime.schedule(TimeUnit.MILLISECONDS.toNanos(60), () -> ran.add(3));
 			assertThat(ran).as("never in the calling frame").isEmpty();
 		});
 		await("the tasks").until(() -> ran.size() == 4);

@@ -32,7 +32,7 @@ class TransportFailureTests {
 
 	@Test
 	void runningOutOfMemoryInATimerFailsOnlyThatMember() throws IOException {
-		TestNode node = new TestNode(this.factory).start();
+		TestNode node = new TestNode(this.factory, TestNode.atReservedPort()).start();
 		TestNode other = new TestNode(this.factory).start();
 		node.transport.runtime().schedule(0, this::runOutOfMemory);
 		assertThat(failure(node)).isSameAs(this.error);
@@ -58,7 +58,7 @@ class TransportFailureTests {
 
 	@Test
 	void aDeadEventLoopFailsTheMemberAndReleasesItsPort() throws IOException {
-		TestNode node = new TestNode(this.factory).start();
+		TestNode node = new TestNode(this.factory, TestNode.atReservedPort()).start();
 		try (RecordedLog log = new RecordedLog(NettyTransport.class.getName())) {
 			killLoop(node.transport);
 			assertThat(failure(node)).isSameAs(this.error);

@@ -1,9 +1,11 @@
 package io.membership.runtime;
 
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.Test;
 
@@ -30,11 +32,12 @@ class FuturesTests {
 	@Test
 	void noThreadOutlivesTheFutureThatItWatches() throws Exception {
 		CompletableFuture<String> future = new CompletableFuture<>();
+		Set<Thread> ofOtherTests = watchers();
 		CompletableFuture<String> limited = Futures.within(future, LONG);
-		assertThat(watchers()).isPositive();
+		assertThat(watchers()).anyMatch((thread) -> !ofOtherTests.contains(thread));
 		future.complete("done");
 		assertThat(result(limited, "the future")).isEqualTo("done");
-		await("the end of the thread").until(() -> watchers() == 0);
+		await("the end of the thread").until(() -> ofOtherTests.containsAll(watchers()));
 	}
 
 	@Test
@@ -51,12 +54,12 @@ class FuturesTests {
 		assertThat(Thread.interrupted()).isTrue();
 	}
 
-	private static long watchers() {
+	private static Set<Thread> watchers() {
 		return Thread.getAllStackTraces()
 			.keySet()
 			.stream()
 			.filter((thread) -> thread.getName().equals("membership-time-limit"))
-			.count();
+			.collect(Collectors.toSet());
 	}
 
 }

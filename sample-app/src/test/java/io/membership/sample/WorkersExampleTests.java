@@ -93,7 +93,7 @@ class WorkersExampleTests {
 		TestPropertyValues
 			.of("membership.node-name=" + name, "membership.join=" + seed, "membership.bind-address=127.0.0.1",
 					"membership.bind-port=0", "membership.profile=local", "membership.probe.exit-watch=false",
-					"membership.tags.tier=" + tier)
+					"membership.transport.tcp-timeout=1m", "membership.tags.tier=" + tier)
 			.applyTo(context);
 		context.register(Application.class, example);
 		context.refresh();

@@ -9,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -20,8 +21,11 @@ import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistFixture;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,10 +39,12 @@ import org.springframework.context.support.GenericApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.clearInvocations;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
 
 /** The actuator in a real web server, over a member with a chosen state. */
+@TestInstance(Lifecycle.PER_CLASS)
 class ClusterEndpointWebTests {
 
 	private static final String KEY = "c2VjcmV0LXNlY3JldC0xNg==";
@@ -59,11 +65,20 @@ class ClusterEndpointWebTests {
 			member("left one", MemberStatus.LEFT), member("<img src=x onerror=alert(1)>", MemberStatus.ALIVE),
 			member("söm/é%20\u202e+?#&\"'", MemberStatus.FAILED), member("binary", MemberStatus.SUSPECT));
 
+	/** Tests with the same properties share an application. */
+	private final Map<List<String>, ConfigurableApplicationContext> contexts = new HashMap<>();
+
 	private ConfigurableApplicationContext context;
 
 	@AfterEach
+	void resetMember() {
+		given(this.memberlist.isRunning()).willReturn(true);
+		clearInvocations(this.memberlist);
+	}
+
+	@AfterAll
 	void close() {
-		this.context.close();
+		this.contexts.values().forEach(ConfigurableApplicationContext::close);
 	}
 
 	@Test
@@ -233,6 +248,10 @@ class ClusterEndpointWebTests {
 	}
 
 	private void start(String... properties) {
+		this.context = this.contexts.computeIfAbsent(List.of(properties), this::run);
+	}
+
+	private ConfigurableApplicationContext run(List<String> properties) {
 		List<String> arguments = new ArrayList<>(
 				List.of("--server.port=0", "--spring.main.banner-mode=off", "--server.address=127.0.0.1"));
 		for (String property : properties) {
@@ -240,7 +259,7 @@ class ClusterEndpointWebTests {
 		}
 		ApplicationContextInitializer<GenericApplicationContext> member = (context) -> context
 			.registerBean("memberlist", Memberlist.class, () -> this.memberlist);
-		this.context = new SpringApplicationBuilder(Application.class).initializers(member)
+		return new SpringApplicationBuilder(Application.class).initializers(member)
 			.run(arguments.toArray(String[]::new));
 	}
 

@@ -18,6 +18,7 @@ import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.netty.NettyTransportFactory;
 import io.membership.spring.OnQuery;
+import io.membership.testing.Eventually;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,13 +39,15 @@ import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The endpoints of a real member that speaks Serf's protocol, in a real web server. */
-@SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = { "membership.bind-address=127.0.0.1",
-		"membership.bind-port=0", "membership.node-name=self", "membership.profile=local", "membership.tags.role=web",
-		"membership.tags.db-password=" + ClusterOperationsWebTests.SECRET,
-		"membership.encryption.keys=" + ClusterOperationsWebTests.KEY, "management.endpoints.web.exposure.include=*",
-		"management.endpoint.env.show-values=always", "management.endpoint.configprops.show-values=always",
-		"management.endpoint.health.show-details=always", "management.endpoint.cluster.access=unrestricted",
-		"management.endpoint.clusterkeys.access=unrestricted", "membership.cluster-name=shop" })
+@SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT,
+		properties = { "membership.bind-address=127.0.0.1", "membership.bind-port=0", "membership.node-name=self",
+				"membership.profile=local", "membership.transport.tcp-timeout=1m", "membership.tags.role=web",
+				"membership.tags.db-password=" + ClusterOperationsWebTests.SECRET,
+				"membership.encryption.keys=" + ClusterOperationsWebTests.KEY,
+				"management.endpoints.web.exposure.include=*", "management.endpoint.env.show-values=always",
+				"management.endpoint.configprops.show-values=always", "management.endpoint.health.show-details=always",
+				"management.endpoint.cluster.access=unrestricted",
+				"management.endpoint.clusterkeys.access=unrestricted", "membership.cluster-name=shop" })
 class ClusterOperationsWebTests {
 
 	static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";
@@ -135,6 +138,7 @@ class ClusterOperationsWebTests {
 				Cluster other = Cluster.create(
 						ClusterConfig.of(MemberlistConfig.local(name)
 							.withLabel("shop")
+							.withTransport((transport) -> transport.withTcpTimeout(Eventually.LIMIT))
 							.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress())
 								.withBindPort(0))
 							.withEncryption((encryption) -> encryption.withKeyring(Keyring.ofBase64(List.of(KEY))))),

@@ -5,6 +5,7 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -36,7 +37,7 @@ class MembershipPropertiesTests {
 			case WAN -> MemberlistConfig.wan("node");
 			case LOCAL -> MemberlistConfig.local("node");
 		};
-		MemberlistConfig config = map(Map.of("membership.profile", profile.name().toLowerCase()));
+		MemberlistConfig config = map(Map.of("membership.profile", profile.name().toLowerCase(Locale.ROOT)));
 		assertThat(config).usingRecursiveComparison().isEqualTo(preset);
 	}
 
@@ -69,8 +70,8 @@ class MembershipPropertiesTests {
 	@Test
 	void everySettingCanBeSetFromTheEnvironment() {
 		Map<String, Object> variables = new LinkedHashMap<>();
-		everySetting()
-			.forEach((name, value) -> variables.put(name.replace("-", "").replace('.', '_').toUpperCase(), value));
+		everySetting().forEach((name, value) -> variables
+			.put(name.replace("-", "").replace('.', '_').toUpperCase(Locale.ROOT), value));
 		assertThat(variables).containsKeys("MEMBERSHIP_SEEDS_RETRY_MAXDELAY", "MEMBERSHIP_ENCRYPTION_KEYS");
 		StandardEnvironment environment = new StandardEnvironment();
 		environment.getPropertySources()

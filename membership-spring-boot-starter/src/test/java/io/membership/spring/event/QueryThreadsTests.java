@@ -1,15 +1,15 @@
 package io.membership.spring.event;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.core.env.StandardEnvironment;
 
+import static io.membership.testing.Eventually.await;
+import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /** Tests for {@link QueryThreads}. */
 class QueryThreadsTests {
@@ -24,11 +24,10 @@ class QueryThreadsTests {
 	@Test
 	void aThreadWaitsForTheNextHandlerUntilTheExecutorIsClosed() throws Exception {
 		Thread thread = threadOfHandler();
-		await().until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+		await("an idle thread").until(() -> thread.getState() == Thread.State.TIMED_WAITING);
 		assertThat(threadOfHandler()).isSameAs(thread);
 		this.threads.close();
-		thread.join(TimeUnit.SECONDS.toMillis(5));
-		assertThat(thread.isAlive()).isFalse();
+		await("the end of the thread").until(() -> !thread.isAlive());
 	}
 
 	@Test
@@ -40,7 +39,7 @@ class QueryThreadsTests {
 	private Thread threadOfHandler() throws Exception {
 		CompletableFuture<Thread> thread = new CompletableFuture<>();
 		this.threads.run(() -> thread.complete(Thread.currentThread()));
-		return thread.get(30, TimeUnit.SECONDS);
+		return result(thread, "the handler");
 	}
 
 }

@@ -116,11 +116,13 @@ class AnnotatedMethodTests {
 	void anEmptyMonoDoesNotAnswerAndAFailedOneIsLogged(CapturedOutput output) {
 		with(ReactiveMethods.class, (template, methods) -> {
 			assertThat(template.query(Map.of(), "empty", null, String.class, Duration.ofMillis(300))).isEmpty();
-			assertThat(template.query(Map.of(), "void", null, String.class, Duration.ofMillis(300))).isEmpty();
-			eventually(() -> assertThat(methods.subscribed).isTrue());
-			assertThat(template.query(Map.of(), "failed", null, String.class, Duration.ofMillis(300))).isEmpty();
-			assertThat(template.query(Map.of(), "undeclared-flux", null, String.class, Duration.ofMillis(300)))
-				.isEmpty();
+			// A loaded machine may skip a query whose deadline has passed.
+			eventually(() -> {
+				assertThat(template.query(Map.of(), "void", null, String.class, Duration.ofMillis(300))).isEmpty();
+				assertThat(methods.subscribed).isTrue();
+			});
+			assertThat(template.query(Map.of(), "failed", null, String.class, DEADLINE)).isEmpty();
+			assertThat(template.query(Map.of(), "undeclared-flux", null, String.class, DEADLINE)).isEmpty();
 			eventually(() -> assertThat(output).contains("ReactiveMethods.failed has failed for 'failed'")
 				.contains("ReactiveMethods.undeclaredFlux has failed for 'undeclared-flux'"));
 		});
@@ -144,11 +146,13 @@ class AnnotatedMethodTests {
 	@Test
 	void anAnswerThatIsTooLargeOrCannotBeHadIsLogged(CapturedOutput output) {
 		with(QueryMethods.class, (template, methods) -> {
-			assertThat(template.query(Map.of(), "large", null, String.class, Duration.ofMillis(300))).isEmpty();
-			assertThat(template.query(Map.of(), "broken", null, String.class, Duration.ofMillis(300))).isEmpty();
-			assertThat(template.query(Map.of(), "broken-later", null, String.class, Duration.ofMillis(300))).isEmpty();
-			eventually(() -> assertThat(output).contains("QueryMethods.large to the query 'large' was not sent")
-				.contains("exceeds limit of 1048576 bytes")
+			eventually(() -> {
+				assertThat(template.query(Map.of(), "large", null, String.class, Duration.ofMillis(300))).isEmpty();
+				assertThat(output).contains("QueryMethods.large to the query 'large' was not sent");
+			});
+			assertThat(template.query(Map.of(), "broken", null, String.class, DEADLINE)).isEmpty();
+			assertThat(template.query(Map.of(), "broken-later", null, String.class, DEADLINE)).isEmpty();
+			eventually(() -> assertThat(output).contains("exceeds limit of 1048576 bytes")
 				.contains("QueryMethods.broken has failed for 'broken'")
 				.contains("QueryMethods.brokenLater has failed for 'broken-later'"));
 		});

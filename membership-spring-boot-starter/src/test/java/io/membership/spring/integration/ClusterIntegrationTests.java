@@ -173,8 +173,8 @@ class ClusterIntegrationTests {
 	private ConfigurableApplicationContext start(SpringApplication application, String name,
 			Map<String, Object> properties) {
 		List<String> arguments = new ArrayList<>(List.of("--membership.node-name=" + name, "--membership.profile=local",
-				"--membership.protocol=memberlist", "--membership.bind-port=0", "--membership.bind-address=127.0.0.1",
-				"--spring.main.banner-mode=off"));
+				"--membership.protocol=memberlist", "--membership.transport.tcp-timeout=1m", "--membership.bind-port=0",
+				"--membership.bind-address=127.0.0.1", "--spring.main.banner-mode=off"));
 		properties.forEach((key, value) -> arguments.add("--" + key + "=" + value));
 		ConfigurableApplicationContext context = application.run(arguments.toArray(String[]::new));
 		this.applications.add(context);

@@ -99,8 +99,8 @@ class ObservationTests {
 	@Test
 	void anObservationEndsWithTheFailureOfAHandler() {
 		observed((template) -> {
-			assertThat(template.query(Map.of(), "broken", null, String.class, Duration.ofMillis(300))).isEmpty();
-			assertThat(template.query(Map.of(), "broken-later", null, String.class, Duration.ofMillis(300))).isEmpty();
+			assertThat(template.query(Map.of(), "broken", null, String.class, DEADLINE)).isEmpty();
+			assertThat(template.query(Map.of(), "broken-later", null, String.class, DEADLINE)).isEmpty();
 			eventually(() -> assertThat(this.recorder.stopped).extracting(Stopped::error)
 				.contains("broken", "broken later"));
 		});

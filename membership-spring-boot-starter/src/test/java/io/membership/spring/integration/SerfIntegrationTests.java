@@ -1,7 +1,6 @@
 package io.membership.spring.integration;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -26,6 +25,7 @@ import io.membership.spring.event.MemberUpdatedEvent;
 import io.membership.spring.event.MembershipEvent;
 import io.membership.spring.event.QueryEvent;
 import io.membership.spring.event.UserEvent;
+import io.membership.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -123,7 +123,7 @@ class SerfIntegrationTests {
 		ConfigurableApplicationContext second = start("second", joining(first));
 		await("the members").until(() -> cluster(first).members().size() == 2 && cluster(second).members().size() == 2);
 		ClusterTemplate template = first.getBean(ClusterTemplate.class);
-		assertThat(template.query(Map.of(), "name", null, String.class, Duration.ofSeconds(20)))
+		assertThat(template.query(Map.of(), "name", null, String.class, Eventually.LIMIT))
 			.isEqualTo(Map.of("first", "I am first", "second", "I am second"));
 		eventually(() -> assertThat(events(second, QueryEvent.class)).singleElement()
 			.satisfies((event) -> assertThat(event.getSourceMember()).isEqualTo("first")));
@@ -135,7 +135,7 @@ class SerfIntegrationTests {
 		ConfigurableApplicationContext second = start("second", joining(first));
 		await("the members").until(() -> cluster(first).members().size() == 2 && cluster(second).members().size() == 2);
 		assertThat(first.getBean(ClusterTemplate.class)
-			.query(Map.of(), "report", null, byte[].class, Duration.ofSeconds(60))
+			.query(Map.of(), "report", null, byte[].class, Eventually.LIMIT)
 			.values()).extracting((answer) -> answer.length).containsExactly(100_000, 100_000);
 	}
 
@@ -152,6 +152,7 @@ class SerfIntegrationTests {
 	private ConfigurableApplicationContext start(String name, Map<String, Object> properties) {
 		Map<String, Object> all = new HashMap<>(Map.of("membership.node-name", name, "membership.profile", "local",
 				"membership.bind-port", 0, "membership.bind-address", "127.0.0.1", "spring.main.banner-mode", "off"));
+		all.put("membership.transport.tcp-timeout", "1m");
 		all.putAll(properties);
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 			.web(WebApplicationType.NONE)

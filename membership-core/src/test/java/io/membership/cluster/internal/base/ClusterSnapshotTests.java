@@ -22,6 +22,7 @@ import io.membership.cluster.snapshot.SnapshotFile;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.ProgramResult;
+import io.membership.testing.RequiresProgram;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -211,6 +212,7 @@ class ClusterSnapshotTests {
 		assertThat(three.get(0).cluster().member("n2").orElseThrow().status()).isEqualTo(MemberStatus.LEFT);
 	}
 
+	@RequiresProgram("mount")
 	@Test
 	void aFullDiskIsCountedAndOnceItHasRoomTheSnapshotIsWrittenAgain() throws IOException {
 		Path disk = Files.createDirectory(this.directory.resolve("disk"));

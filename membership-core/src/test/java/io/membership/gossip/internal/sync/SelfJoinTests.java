@@ -23,6 +23,7 @@ import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.Memberlists;
+import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.netty.NettyTransportFactory;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -30,6 +31,8 @@ import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -99,10 +102,12 @@ class SelfJoinTests {
 		}
 	}
 
+	@EnabledOnOs(OS.LINUX)
 	@Test
 	void anotherAddressOfThisMachineIsOneself() throws IOException {
 		try (NettyTransportFactory transports = new NettyTransportFactory()) {
-			MemberlistConfig config = MemberlistConfig.local("alone").withNetwork((network) -> network.withBindPort(0));
+			MemberlistConfig config = Memberlists.onLoopback("alone")
+				.withNetwork((network) -> network.withBindAddress(NetworkConfig.DEFAULT.bindAddress()));
 			try (Memberlist alone = Memberlist.create(config, Delegates.none(), transports)) {
 				alone.start();
 				int port = alone.localMember().address().getPort();
@@ -117,8 +122,7 @@ class SelfJoinTests {
 	}
 
 	private static Memberlist start(String name, NettyTransportFactory transports) throws IOException {
-		MemberlistConfig config = MemberlistConfig.local(name)
-			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
+		MemberlistConfig config = Memberlists.onLoopback(name);
 		Memberlist list = Memberlist.create(config, Delegates.none(), transports);
 		list.start();
 		return list;

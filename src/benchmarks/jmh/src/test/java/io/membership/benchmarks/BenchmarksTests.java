@@ -25,6 +25,7 @@ class BenchmarksTests {
 
 	private final PrintStream out = new PrintStream(this.printed, true, StandardCharsets.UTF_8);
 
+	@Tag("slow")
 	@Test
 	void aSmallClusterJoinsBroadcastsAndLosesAMemberAndEveryStepIsOnRecord() throws Exception {
 		ClusterBenchmark.run(
@@ -47,6 +48,7 @@ class BenchmarksTests {
 			.doesNotContain("converge_ms", "detect_all_ms");
 	}
 
+	@Tag("slow")
 	@Test
 	void aJmhBenchmarkBecomesRecordsOfTimeCpuAndAllocation() throws Exception {
 		MicroBenchmarks.run(new String[] { "QueueBenchmark.take", "-f", "0", "-wi", "0", "-i", "1", "-r", "50ms", "-p",
@@ -66,6 +68,7 @@ class BenchmarksTests {
 					"owner");
 	}
 
+	@Tag("slow")
 	@Test
 	void aSimulatedClusterIsMeasuredAndDrawn(@TempDir Path folder) throws Exception {
 		GrowthBenchmark.run(new String[] { "discovery-and-jobs", "12" }, this.out);

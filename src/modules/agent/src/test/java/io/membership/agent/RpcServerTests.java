@@ -24,6 +24,7 @@ import io.membership.testing.Ports;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessageUnpacker;
@@ -69,6 +70,8 @@ class RpcServerTests {
 		this.transports.close();
 	}
 
+	@Tag("slow")
+	@Tag("ci")
 	@Test
 	void thePortIsFreeAfterCloseEvenIfAClientHasJustDisconnected() throws Exception {
 		RpcServerConfig config = new RpcServerConfig(
@@ -102,6 +105,7 @@ class RpcServerTests {
 		assertThat(Ipc.text(Ipc.field(stats, "tags"), "role")).isEqualTo("web");
 	}
 
+	@Tag("slow")
 	@Test
 	void aQueryIsAnsweredByAnotherClientAndEndsAtItsDeadline() throws Exception {
 		Client answering = client();
@@ -261,7 +265,8 @@ class RpcServerTests {
 
 	private Cluster cluster(String name) throws IOException {
 		MemberlistConfig gossip = MemberlistConfig.local(name)
-			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
+			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
+			.withTransport((transport) -> transport.withTcpTimeout(Eventually.LIMIT));
 		Cluster cluster = Cluster.create(ClusterConfig.of(gossip), this.transports);
 		cluster.start();
 		this.open.add(cluster);
@@ -280,12 +285,13 @@ class RpcServerTests {
 	}
 
 	private static RpcServerConfig.Limits limits(int connections) {
-		return new RpcServerConfig.Limits(connections, connections, 4096, 4096, 64, 512, 4 << 20,
-				Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(1), Duration.ofMillis(10), 3, 12);
+		return new RpcServerConfig.Limits(connections, connections, 4096, 4096, 64, 512, 4 << 20, Eventually.LIMIT,
+				Eventually.LIMIT, Duration.ofSeconds(1), Duration.ofMillis(10), 3, 12);
 	}
 
 	private static RpcServerConfig config(String key, RpcServerConfig.Limits limits) {
-		return new RpcServerConfig(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), key, limits);
+		return new RpcServerConfig(new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.reserve()), key,
+				limits);
 	}
 
 	private Client client() throws IOException {

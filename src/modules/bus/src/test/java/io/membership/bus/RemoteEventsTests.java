@@ -1,7 +1,6 @@
 package io.membership.bus;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +74,14 @@ class RemoteEventsTests {
 
 	@BeforeEach
 	void clear() {
+		// A sender's events arrive in order, so none of an earlier test follows these.
+		one.publish(new PriceChanged("last", 0));
+		two.publish(new PriceChanged("last", 0));
+		eventually(() -> {
+			assertThat(one.heard).contains("last of two");
+			assertThat(two.heard).contains("last of one");
+			assertThat(three.heard).contains("last of one", "last of two");
+		});
 		Stream.of(one, two, three).forEach((shop) -> shop.heard.clear());
 	}
 

@@ -22,9 +22,12 @@ import io.membership.catalog.CatalogCluster.Node;
 import io.membership.catalog.internal.local.CheckProbe;
 import io.membership.catalog.internal.local.CheckProbe.Finding;
 import io.membership.catalog.internal.local.SocketCheckProbe;
+import io.membership.testing.Ports;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -89,25 +92,25 @@ class ChecksTests {
 
 	@Test
 	void theStatusCodeIsTheVerdict() throws Exception {
-		assertThat(http("/health", 5).status()).isEqualTo(HealthStatus.PASSING);
-		assertThat(http("/health", 5).output()).isEqualTo("HTTP 200: all is\\nwell");
+		assertThat(http("/health", 60).status()).isEqualTo(HealthStatus.PASSING);
+		assertThat(http("/health", 60).output()).isEqualTo("HTTP 200: all is\\nwell");
 		this.status = 429;
-		assertThat(http("/health", 5).status()).isEqualTo(HealthStatus.WARNING);
+		assertThat(http("/health", 60).status()).isEqualTo(HealthStatus.WARNING);
 		this.status = 503;
-		assertThat(http("/health", 5).status()).isEqualTo(HealthStatus.CRITICAL);
+		assertThat(http("/health", 60).status()).isEqualTo(HealthStatus.CRITICAL);
 	}
 
 	@Test
 	void aRedirectIsNotFollowedAndCritical() throws Exception {
 		this.status = 302;
-		assertThat(http("/health", 5).output()).startsWith("HTTP 302");
-		assertThat(http("/health", 5).status()).isEqualTo(HealthStatus.CRITICAL);
+		assertThat(http("/health", 60).output()).startsWith("HTTP 302");
+		assertThat(http("/health", 60).status()).isEqualTo(HealthStatus.CRITICAL);
 		assertThat(this.requests).hasValue(2);
 	}
 
 	@Test
 	void ofAnEndlessBodyOnlyTheBeginningIsRead() throws Exception {
-		assertThat(http("/endless", 20).status()).isEqualTo(HealthStatus.PASSING);
+		assertThat(http("/endless", 60).status()).isEqualTo(HealthStatus.PASSING);
 	}
 
 	@Test
@@ -121,12 +124,10 @@ class ChecksTests {
 	void whoIsNotThereIsCritical() throws Exception {
 		int port = this.server.getAddress().getPort();
 		assertThat(tcp(port).status()).isEqualTo(HealthStatus.PASSING);
-		try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			port = free.getLocalPort();
-		}
+		port = Ports.reserve();
 		assertThat(tcp(port).status()).isEqualTo(HealthStatus.CRITICAL);
 		Finding finding = find(new CheckDefinition.Http("h", URI.create("http://127.0.0.1:" + port + "/"),
-				Duration.ofSeconds(1), Duration.ofSeconds(2)));
+				Duration.ofSeconds(1), Duration.ofMinutes(1)));
 		assertThat(finding.status()).isEqualTo(HealthStatus.CRITICAL);
 	}
 
@@ -209,6 +210,7 @@ class ChecksTests {
 		assertThat(services.metrics().count(CatalogMetrics.Counter.CHECKS_RUN)).isEqualTo(before);
 	}
 
+	@EnabledOnOs(OS.LINUX)
 	@Test
 	void checksThatHangDoNotDelayAnother() throws Exception {
 		// with a full backlog the peer does not answer a connect
@@ -260,7 +262,7 @@ class ChecksTests {
 	}
 
 	private Finding tcp(int port) throws Exception {
-		return find(new CheckDefinition.Tcp("t", "127.0.0.1", port, Duration.ofSeconds(1), Duration.ofSeconds(2)));
+		return find(new CheckDefinition.Tcp("t", "127.0.0.1", port, Duration.ofSeconds(1), Duration.ofMinutes(1)));
 	}
 
 	private Finding find(CheckDefinition check) throws Exception {

@@ -46,7 +46,9 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 			Map.entry("snapshot.path", ""), Map.entry("encryption.keys", ""), Map.entry("encryption.keyring-file", ""),
 			Map.entry("encryption.required", "false"), Map.entry("transport.cidrs-allowed", ""),
 			Map.entry("ssl.bundle", ""), Map.entry("ssl.peer-name", ""), Map.entry("ssl.verify-address", "false"),
-			Map.entry("event-handlers", ""), Map.entry("rpc.enabled", "false"));
+			Map.entry("event-handlers", ""), Map.entry("rpc.enabled", "false"),
+			// the one second of the local profile is too short for a busy build server
+			Map.entry("transport.tcp-timeout", "10s"));
 
 	@Override
 	public ContextCustomizer createContextCustomizer(Class<?> testClass,

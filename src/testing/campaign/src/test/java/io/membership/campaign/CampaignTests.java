@@ -69,10 +69,19 @@ class CampaignTests {
 		Campaign campaign = new Campaign(FAILED_SEEDS);
 
 		campaign.play(campaign.known());
-		campaign.play(LongStream.rangeClosed(1, FEW_SEEDS).boxed().toList());
 		campaign.playVariants(Fault.targeted(1));
 		campaign.playVariants(List.of(Variant.of(1, Fault.SLOW_LEAVE), Variant.of(1, Fault.UNSEEN_RESTART)));
 
+		assertThat(campaign.failures()).isEmpty();
+	}
+
+	@Test
+	@Tag("slow")
+	@Tag("ci")
+	@DisabledIfSystemProperty(named = "campaign.seed", matches = ".+")
+	void theClustersOfTheFirstSeedsRecoverFromTheirFaults() {
+		Campaign campaign = new Campaign(FAILED_SEEDS);
+		campaign.play(LongStream.rangeClosed(1, FEW_SEEDS).boxed().toList());
 		assertThat(campaign.failures()).isEmpty();
 	}
 

@@ -58,6 +58,8 @@ class ReplacementTests {
 		this.logger.setLevel(this.level);
 	}
 
+	@Tag("slow")
+	@Tag("ci")
 	@ParameterizedTest
 	@ValueSource(ints = { 2, 3, 4 })
 	void noJobStarvesWhileMembersAreReplaced(int size) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,8 @@ class ClassArchiveTests {
 		}
 	}
 
+	@Tag("slow")
+	@Tag("ci")
 	@Test
 	void aJvmAcceptsTheArchiveThatFollowsSeveralStarts() throws IOException {
 		Path jar = this.folder.resolve("a.jar");

@@ -1,7 +1,6 @@
 package io.membership.testing;
 
 import java.io.File;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,8 +25,11 @@ class PortsTests {
 	@Test
 	void anotherJvmDoesNotReserveTheSamePorts() {
 		int before = Ports.reserve();
-		ProgramResult other = ProgramResult.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-				"-cp", classPath(), Tries.class.getName(), Integer.toString(before));
+		// The JVM itself may write to standard error, for example about
+		// JAVA_TOOL_OPTIONS.
+		ProgramResult other = ProgramResult.of(new ProcessBuilder(JavaCommand.JAVA, "-cp", classPath(),
+				Tries.class.getName(), Integer.toString(before))
+			.redirectError(ProcessBuilder.Redirect.DISCARD));
 		assertThat(other.output()).isEqualToIgnoringNewLines("refused");
 	}
 

@@ -14,6 +14,7 @@ import io.membership.cluster.Cluster;
 import io.membership.gossip.SeedProvider;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -152,8 +153,8 @@ class AgentIntegrationTests {
 
 	private static boolean answersHandshake(InetSocketAddress address) throws Exception {
 		try (Socket socket = new Socket()) {
-			socket.connect(address, 1000);
-			socket.setSoTimeout(1000);
+			socket.connect(address);
+			socket.setSoTimeout((int) Eventually.LIMIT.toMillis());
 			request(socket, 0, "handshake", "Version", 1);
 			MessageUnpacker answer = MessagePack.newDefaultUnpacker(socket.getInputStream());
 			return answer.unpackValue().toJson().contains("\"Error\"");

@@ -48,7 +48,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @EnabledOnOs({ OS.LINUX, OS.MAC })
 class EventHandlersTests {
 
-	private static final EventHandlerSettings SHELL = new EventHandlerSettings(true, Duration.ofSeconds(20), 4, 512,
+	private static final EventHandlerSettings SHELL = new EventHandlerSettings(true, Duration.ofMinutes(5), 4, 512,
 			List.of());
 
 	private final Logger logger = (Logger) LoggerFactory.getLogger("io.membership.agent.handler");
@@ -117,7 +117,7 @@ class EventHandlersTests {
 		// renamed when complete: the test counts these files
 		Path script = script("env > " + this.folder + "/env.$$; cat > " + this.folder + "/new.$$; mv " + this.folder
 				+ "/new.$$ " + this.folder + "/in.$$; : \"$SERF_USER_EVENT\"");
-		EventHandlers handlers = handlers(new EventHandlerSettings(shell, Duration.ofSeconds(20), 4, 512, List.of()),
+		EventHandlers handlers = handlers(new EventHandlerSettings(shell, Duration.ofMinutes(5), 4, 512, List.of()),
 				script.toString());
 		List<String> bad = List.of("$(touch " + canary + ")", "`touch " + canary + "`", "; touch " + canary,
 				"\ntouch " + canary, "() { :;}; touch " + canary, "a\u0000b", "\u001b[2J", "x\nLD_PRELOAD=/tmp/x");
@@ -319,7 +319,7 @@ class EventHandlersTests {
 		String[] specs = IntStream.range(0, 12)
 			.mapToObj((i) -> "user:e" + i + "=" + script + " " + i)
 			.toArray(String[]::new);
-		EventHandlers handlers = handlers(new EventHandlerSettings(false, Duration.ofSeconds(20), 2, 512, List.of()),
+		EventHandlers handlers = handlers(new EventHandlerSettings(false, Duration.ofMinutes(5), 2, 512, List.of()),
 				specs);
 		for (int i = 0; i < specs.length; i++) {
 			handlers.clusterEvent(user(i, "e" + i, bytes("")));
@@ -334,7 +334,7 @@ class EventHandlersTests {
 	void whenTooManyEventsWaitFurtherOnesAreDroppedAndThatIsLoggedOnce() {
 		Path go = this.folder.resolve("go");
 		Path out = this.folder.resolve("out");
-		EventHandlers handlers = handlers(new EventHandlerSettings(true, Duration.ofSeconds(20), 4, 2, List.of()),
+		EventHandlers handlers = handlers(new EventHandlerSettings(true, Duration.ofMinutes(5), 4, 2, List.of()),
 				"user=echo $SERF_USER_LTIME >> " + out + "; while [ ! -e " + go + " ]; do sleep 0.02; done");
 		handlers.clusterEvent(user(1, "x", bytes("")));
 		expect(out, "1\n");

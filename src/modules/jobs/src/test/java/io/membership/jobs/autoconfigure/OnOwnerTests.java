@@ -13,6 +13,7 @@ import io.membership.jobs.actuate.JobsEndpointContributor.JobDescriptor;
 import io.membership.jobs.event.OwnersChangedEvent;
 import io.membership.spring.actuate.ClusterEndpoint;
 import io.membership.spring.autoconfigure.ClusterRuntime;
+import io.membership.testing.Ports;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -28,7 +29,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.test.util.TestSocketUtils;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -74,7 +74,7 @@ class OnOwnerTests {
 
 	@Test
 	void theOnlyInstanceDoesNotWaitForASeedThatIsItsOwnLoopbackAddress(CapturedOutput output) {
-		int port = TestSocketUtils.findAvailableTcpPort();
+		int port = Ports.reserve();
 		try (ConfigurableApplicationContext context = run(Application.class, "one", "--membership.bind-port=" + port,
 				"--membership.join=localhost:" + port, "--membership.quorum.grace=1h")) {
 			await("the work").until(() -> context.getBean(Work.class).runs() > 0);

@@ -78,6 +78,8 @@ class LeadershipApplicationTests {
 		}
 	}
 
+	@Tag("slow")
+	@Tag("ci")
 	@Test
 	void aChildContextStandsForTheRolesOfItsBeansWhileItRuns() {
 		String[] arguments = arguments("one", "--membership.leadership.voter=true", "--membership.leadership.expect=1");

@@ -168,7 +168,8 @@ class RatisEngineTests {
 			voters.startAll();
 			try (ConsensusClient client = voters.connect()) {
 				assertThatIOException().isThrownBy(() -> client.submit(new byte[] { 99 }));
-				assertThat(open(client, "one")).isPositive();
+				await("a session within the request timeout").ignoreExceptionsInstanceOf(IOException.class)
+					.until(() -> open(client, "one") > 0);
 			}
 		}
 	}

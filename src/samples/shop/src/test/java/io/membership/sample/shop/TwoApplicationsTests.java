@@ -104,6 +104,8 @@ class TwoApplicationsTests {
 		}
 	}
 
+	@Tag("slow")
+	@Tag("ci")
 	@Test
 	void aChangedPriceReachesAllInstancesAndTheCacheOfTheShop() {
 		ApplicationProcess shop = this.applications.shop(Map.of());
