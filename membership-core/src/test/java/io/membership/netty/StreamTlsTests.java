@@ -50,6 +50,8 @@ class StreamTlsTests extends AllSockets {
 		assertThat(b.drops).isEmpty();
 	}
 
+	@Tag("slow")
+	@Tag("ci")
 	@Test
 	void manyFramesWithoutReplyAllReachTheMember() throws IOException {
 		TestNode a = node(TestTls.engines(TestCertificates.MEMBER));

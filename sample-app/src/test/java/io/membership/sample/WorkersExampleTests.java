@@ -16,6 +16,7 @@ import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.event.MembershipEvent;
 import io.membership.testing.DocumentExamples;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,8 @@ class WorkersExampleTests {
 		this.members.forEach(AnnotationConfigApplicationContext::close);
 	}
 
+	@Tag("slow")
+	@Tag("ci")
 	@Test
 	void theListFollowsTagsShutdownsCrashesAndRestarts(@TempDir Path classes) throws Exception {
 		DocumentExamples.compile(DocumentExamples.all()

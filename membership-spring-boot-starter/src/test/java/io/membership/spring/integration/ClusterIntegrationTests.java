@@ -113,6 +113,8 @@ class ClusterIntegrationTests {
 		assertThat(alone.getBean(Memberlist.class).isRunning()).isTrue();
 	}
 
+	@Tag("slow")
+	@Tag("ci")
 	@Test
 	void aListenerThatBlocksCostsNoFalseFailure() {
 		ConfigurableApplicationContext first = start("first", Map.of());

@@ -27,6 +27,7 @@ import io.membership.spring.event.QueryEvent;
 import io.membership.spring.event.UserEvent;
 import io.membership.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -99,6 +100,8 @@ class SerfIntegrationTests {
 		eventually(() -> assertThat(events(first, MemberReapedEvent.class)).filteredOn(named("second")).hasSize(1));
 	}
 
+	@Tag("slow")
+	@Tag("ci")
 	@Test
 	void aSuspicionThatSerfHasNoEventOfIsToldAllTheSame() {
 		ConfigurableApplicationContext first = start("first", Map.of());

@@ -25,6 +25,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -117,6 +118,8 @@ class SlowListenerTests {
 		eventually(() -> assertThat(meter(throwing, "membership.listener.errors")).isEqualTo(before + 1));
 	}
 
+	@Tag("slow")
+	@Tag("ci")
 	@Test
 	void aMemberThatWasPrunedCountsNoMore() {
 		ConfigurableApplicationContext first = start("first");

@@ -11,6 +11,7 @@ import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceRegistration;
 import io.membership.testing.TestProcess;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -30,6 +31,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The test starter works with and without the optional modules. */
 class OptionalModulesTests {
 
+	@Tag("slow")
+	@Tag("ci")
 	@Test
 	void aMembershipTestRunsWithTheStarterAlone(@TempDir Path folder) {
 		String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))

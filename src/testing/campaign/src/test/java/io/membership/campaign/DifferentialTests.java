@@ -38,6 +38,8 @@ class DifferentialTests {
 		this.logger.setLevel(this.level);
 	}
 
+	@Tag("slow")
+	@Tag("ci")
 	@Test
 	@DisabledIfSystemProperty(named = "campaign.seed", matches = ".+")
 	void theDefaultsAreNoWorseThanPlainGossipUnderTheFaultsThatTargetThem() {

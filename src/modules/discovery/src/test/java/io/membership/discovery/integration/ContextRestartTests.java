@@ -13,6 +13,7 @@ import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.cluster.Cluster;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -61,6 +62,8 @@ class ContextRestartTests {
 			.until(() -> restarts.getBean(ServiceCatalog.class).passing("stays").size() == 1);
 	}
 
+	@Tag("slow")
+	@Tag("ci")
 	@Test
 	void aCopyOfACheckpointStartsWithItsOwnNameAddressAndServiceId() {
 		ConfigurableApplicationContext stays = start("stays");

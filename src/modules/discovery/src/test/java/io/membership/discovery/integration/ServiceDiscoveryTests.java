@@ -194,6 +194,8 @@ class ServiceDiscoveryTests {
 		assertThat(get(port(shop), path + "?wait=2m&index=" + index).statusCode()).isEqualTo(400);
 	}
 
+	@Tag("slow")
+	@Tag("ci")
 	@Test
 	void anOperatorTakesAnInstanceOutOfRotationAndTheOthersSeeWhy() throws Exception {
 		ConfigurableApplicationContext shop = start("shop");

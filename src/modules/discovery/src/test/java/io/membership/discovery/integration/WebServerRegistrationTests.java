@@ -97,6 +97,8 @@ class WebServerRegistrationTests {
 		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(1850));
 	}
 
+	@Tag("slow")
+	@Tag("ci")
 	@Test
 	void theWebServerOfAChildContextIsRegisteredWhileItRuns() {
 		ConfigurableApplicationContext parent = run(
@@ -152,6 +154,8 @@ class WebServerRegistrationTests {
 				() -> assertThat(output).contains("Set membership.services.registration.port to that port"));
 	}
 
+	@Tag("slow")
+	@Tag("ci")
 	@Test
 	void anApplicationInAServletContainerIsRegisteredWithTheGivenPortUntilTheContainerStops(@TempDir Path folder,
 			CapturedOutput output) throws Exception {
