@@ -27,7 +27,7 @@ class AddressesTests {
 	}
 
 	@Test
-	void aScopeIsLeftOutWhereItMeansNothing() throws UnknownHostException {
+	void aMeaninglessScopeIsOmitted() throws UnknownHostException {
 		byte[] linkLocal = InetAddress.getByName("fe80::1").getAddress();
 		InetSocketAddress scoped = new InetSocketAddress(Inet6Address.getByAddress(null, linkLocal, 1), 7946);
 		assertThat(Addresses.format(scoped)).startsWith("[fe80:0:0:0:0:0:0:1%").endsWith("]:7946");

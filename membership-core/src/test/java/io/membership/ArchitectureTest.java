@@ -58,7 +58,7 @@ class ArchitectureTest {
 		.importPackages("io.membership");
 
 	@Test
-	void anArrowBetweenLayersPointsDown() {
+	void dependenciesBetweenLayersPointDownward() {
 		ArchRule rule = layeredArchitecture().consideringOnlyDependenciesInLayers()
 			.withOptionalLayers(true)
 			.layer("runtime")
@@ -162,12 +162,12 @@ class ArchitectureTest {
 	@ParameterizedTest
 	@ValueSource(strings = { "io.membership.gossip.internal.node.GossipCore",
 			"io.membership.cluster.internal.node.ClusterCore" })
-	void hardlyAnyClassKnowsTheCoreOfALayer(String core) {
+	void fewClassesDependOnTheCoreOfALayer(String core) {
 		assertThat(new ClassGraph(classes).referrersTo(core)).hasSizeLessThanOrEqualTo(MOST_REFERRERS);
 	}
 
 	@Test
-	void onlyWhatTalksToSocketsKnowsNetty() {
+	void onlySocketCodeDependsOnNetty() {
 		noClasses().that()
 			.resideOutsideOfPackages("io.membership.netty..", "io.membership.seeds..")
 			.should()
@@ -178,7 +178,7 @@ class ArchitectureTest {
 	}
 
 	@Test
-	void theCoreKnowsNeitherSpringNorMicrometer() {
+	void theCoreDependsOnNeitherSpringNorMicrometer() {
 		noClasses().should()
 			.dependOnClassesThat()
 			.resideInAnyPackage("org.springframework..", "io.micrometer..")
@@ -187,7 +187,7 @@ class ArchitectureTest {
 	}
 
 	@Test
-	void theProtocolHasNoThreadAndNoLock() {
+	void theProtocolUsesNoThreadsOrLocks() {
 		noClasses().that()
 			.resideInAnyPackage(DETERMINISTIC)
 			.should()
@@ -208,7 +208,7 @@ class ArchitectureTest {
 	}
 
 	@Test
-	void theProtocolHasNoRandomOfItsOwn() {
+	void theProtocolCreatesNoRandomGenerator() {
 		noClasses().that()
 			.resideInAnyPackage(DETERMINISTIC)
 			.should()
@@ -221,7 +221,7 @@ class ArchitectureTest {
 	}
 
 	@Test
-	void theProtocolReadsNoClockOfItsOwn() {
+	void theProtocolDoesNotReadTheSystemClock() {
 		noClasses().that()
 			.resideInAnyPackage(DETERMINISTIC)
 			.should()
@@ -252,7 +252,7 @@ class ArchitectureTest {
 	}
 
 	@Test
-	void nothingReadsSerialisedJavaObjects() {
+	void nothingReadsSerializedJavaObjects() {
 		noClasses().should()
 			.dependOnClassesThat()
 			.areAssignableTo(ObjectInputStream.class)

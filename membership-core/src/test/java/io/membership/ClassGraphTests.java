@@ -21,13 +21,13 @@ class ClassGraphTests {
 				.importPackages("io.membership.graph"));
 
 	@Test
-	void classesThatReachEachOtherAreACircle() {
+	void classesThatReachEachOtherFormACycle() {
 		assertThat(this.graph.circlesIn("io.membership.graph"))
 			.anySatisfy((circle) -> assertThat(circle).contains(PARENT, CHILD).doesNotContain(CLIENT));
 	}
 
 	@Test
-	void aReferenceFromANestedClassIsOneOfTheClassAroundIt() {
+	void aReferenceFromANestedClassCountsForItsEnclosingClass() {
 		assertThat(this.graph.referrersTo(PARENT)).contains(CHILD, CLIENT).doesNotContain(PARENT);
 	}
 

@@ -41,7 +41,7 @@ class ConfigRecordTests {
 
 	@ParameterizedTest
 	@MethodSource
-	void aWitherChangesItsOwnSettingOnly(Record config) throws ReflectiveOperationException {
+	void aWitherChangesOnlyItsOwnSetting(Record config) throws ReflectiveOperationException {
 		for (RecordComponent component : config.getClass().getRecordComponents()) {
 			Record changed = with(config, component);
 			for (RecordComponent other : config.getClass().getRecordComponents()) {
@@ -54,7 +54,7 @@ class ConfigRecordTests {
 
 	@ParameterizedTest
 	@MethodSource
-	void aNegativeNumberOrTimeIsRefusedWithTheNameOfItsSetting(List<RecordComponent> path) {
+	void aNegativeNumberOrDurationIsRejectedWithTheNameOfItsSetting(List<RecordComponent> path) {
 		RecordComponent setting = path.get(path.size() - 1);
 		Object negative = NEGATIVE.get(setting.getType());
 		ClusterConfig config = (ClusterConfig) replace(ClusterConfig.of(MemberlistConfig.lan("a")), path, negative);
@@ -68,7 +68,7 @@ class ConfigRecordTests {
 				.endsWithIgnoringCase(RENAMED.getOrDefault(setting.getName(), setting.getName())));
 	}
 
-	static Stream<List<RecordComponent>> aNegativeNumberOrTimeIsRefusedWithTheNameOfItsSetting() {
+	static Stream<List<RecordComponent>> aNegativeNumberOrDurationIsRejectedWithTheNameOfItsSetting() {
 		return numbers(ClusterConfig.class, List.of());
 	}
 
@@ -98,7 +98,7 @@ class ConfigRecordTests {
 		}
 	}
 
-	static Stream<Record> aWitherChangesItsOwnSettingOnly() {
+	static Stream<Record> aWitherChangesOnlyItsOwnSetting() {
 		return Stream.concat(groups(MemberlistConfig.lan("a")), groups(ClusterConfig.of(MemberlistConfig.lan("a"))))
 			.distinct();
 	}

@@ -15,7 +15,7 @@ class PublicApiTests {
 	private final PublicApi api = PublicApi.of("io.membership");
 
 	@Test
-	void thePublicTypesAreThoseThatTheListNames() {
+	void thePublicTypesMatchTheList() {
 		assertThat(this.api.types()).containsExactlyElementsOf(PublicApi.listed("/public-api.txt"));
 	}
 
@@ -25,7 +25,7 @@ class PublicApiTests {
 	}
 
 	@Test
-	void noSignatureOfTheApiShowsAnInternalType() {
+	void noApiSignatureExposesAnInternalType() {
 		assertThat(this.api.leaks()).isEmpty();
 	}
 

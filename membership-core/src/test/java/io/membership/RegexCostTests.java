@@ -26,13 +26,13 @@ class RegexCostTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "(a{1000}){1000}", "((a{100}){100}){100}", "((a{10}){10}){10}(b{10}){90}", "[a-z]{1000}",
 			"(?:(?:x{30}){30}){30}", "(a?){500}(a?){500}", "([)]{99}){99}", "(\\){99}){99}" })
-	void repetitionsWithinEachOtherAreNot(String expression) {
+	void nestedRepetitionsAreExpensive(String expression) {
 		assertThat(RegexCost.isCheap(expression)).isFalse();
 	}
 
 	@ParameterizedTest
 	@ValueSource(ints = { 300, 100_000 })
-	void deepNestingIsNot(int depth) {
+	void deepNestingIsExpensive(int depth) {
 		assertThat(RegexCost.isCheap("(".repeat(depth) + ")".repeat(depth))).isFalse();
 	}
 
@@ -40,7 +40,7 @@ class RegexCostTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "\\Q[\\E(a{99}){99}]", "a{99}(?i){99}", "a{99}\\Q\\E{99}", "a{99}?(?s-i){99}",
 			"(a{99}\\Q(\\E){99}", "[!-[:alpha:](a{99}){99}]", "[^\\]](a{99}){99}]", "\\pL{99}(?i){99}" })
-	void disguisedRepetitionsAreNot(String expression) {
+	void disguisedRepetitionsAreExpensive(String expression) {
 		assertThat(Pattern.compile(expression).programSize()).isGreaterThan(9000);
 		assertThat(RegexCost.isCheap(expression)).isFalse();
 	}

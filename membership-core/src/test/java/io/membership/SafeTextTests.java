@@ -13,12 +13,12 @@ class SafeTextTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "node-1.example.org", "n\u00f6de \u4e2d\u6587 \ud83d\ude00", "a'b\"c" })
-	void harmlessTextStaysAsItIs(String text) {
+	void harmlessTextIsUnchanged(String text) {
 		assertThat(SafeText.of(text)).isEqualTo(text);
 	}
 
 	@Test
-	void forgedLinesColoursAndDirectionsBecomeEscapes() {
+	void lineBreaksColorCodesAndDirectionOverridesAreEscaped() {
 		assertThat(SafeText.of("a\n2026 INFO forged\r\t")).isEqualTo("a\\n2026 INFO forged\\r\\t");
 		assertThat(SafeText.of("\u001b[31mred")).isEqualTo("\\u001b[31mred");
 		assertThat(SafeText.of("\u009b31m\u007f\u0000")).isEqualTo("\\u009b31m\\u007f\\u0000");
@@ -34,13 +34,13 @@ class SafeTextTests {
 	}
 
 	@Test
-	void nothingIsShownAsSuch() {
+	void nullIsShownAsNull() {
 		assertThat(SafeText.of(null)).isEqualTo("null");
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "a, 127", "a, 128", "a, 129", "a, 10240", "\u00e9, 129", "\ud83d\ude00, 100" })
-	void longTextIsCutOffVisibly(String text, int times) {
+	void longTextIsVisiblyTruncated(String text, int times) {
 		String safe = SafeText.of(text.repeat(times));
 		assertThat(safe).hasSizeLessThanOrEqualTo(SafeText.MAX_LENGTH);
 		if (text.length() * times <= SafeText.MAX_LENGTH) {

@@ -25,12 +25,12 @@ class UntrustedTextTests {
 			+ "|QueryAnswer|ClusterEvent\\..*)|catalog\\.(?:CatalogService|CatalogInstance|OwnerUpdate))");
 
 	@Test
-	void textOfOtherMembersIsEscapedBeforeItIsLoggedOrThrown() {
+	void textFromOtherMembersIsEscapedBeforeItIsLoggedOrThrown() {
 		assertThat(UntrustedText.leaks(Path.of("src/main/java"), CARRIERS.asMatchPredicate())).isEmpty();
 	}
 
 	@Test
-	void theSearchFindsTextOnItsWayThroughVariablesAndConcatenations(@TempDir Path folder) throws IOException {
+	void theSearchTracksTextThroughVariablesAndConcatenations(@TempDir Path folder) throws IOException {
 		Files.writeString(folder.resolve("Example.java"), """
 				import io.membership.SafeText;
 				import org.slf4j.*;

@@ -21,7 +21,7 @@ class ClusterCoalescingTests {
 			(config) -> config.withEvents((events) -> events.withCoalescing((coalescing) -> Coalescing.AGENT)));
 
 	@Test
-	void membersThatJoinTogetherAreOneEventAndNothingIsToldTwice() {
+	void membersThatJoinTogetherProduceOneEventAndNothingIsReportedTwice() {
 		this.world.advance(Duration.ofSeconds(5));
 		List<SimulatedMember> all = new ArrayList<>(List.of(this.patient));
 		for (int i = 0; i < 5; i++) {
@@ -36,7 +36,7 @@ class ClusterCoalescingTests {
 	}
 
 	@Test
-	void ofUserEventsThatMayBeCoalescedTheListenerHearsTheLast() {
+	void theListenerReceivesOnlyTheLastCoalescableUserEvent() {
 		SimulatedMember sender = this.world.start("sender", (config) -> config);
 		ClusterScenario.formAndSettle(this.world, List.of(this.patient, sender));
 		for (int i = 0; i < 10; i++) {
@@ -51,7 +51,7 @@ class ClusterCoalescingTests {
 	}
 
 	@Test
-	void whatIsHeldBackIsDeliveredBeforeTheEnd() {
+	void heldEventsAreDeliveredBeforeShutdown() {
 		this.world.advance(Duration.ofSeconds(5));
 		this.patient.cluster().publish("deploy", new byte[] { 'x' }, true);
 		this.world.simulation().runFor(Duration.ofMillis(10));

@@ -22,7 +22,7 @@ class ClusterConfigTests {
 	private static final Duration NEGATIVE = Duration.ofSeconds(-1);
 
 	@Test
-	void theDefaultsAreSerfs() {
+	void theDefaultsMatchSerf() {
 		ClusterConfig config = config();
 		assertThat(config.queries()).isEqualTo(new QueryLimits(1024, 1024, 1024 * 1024, 16, 512));
 		assertThat(config.broadcasts()).isEqualTo(new BroadcastLimits(Duration.ofSeconds(30), 128, 4096, 0));
@@ -33,7 +33,7 @@ class ClusterConfigTests {
 
 	@ParameterizedTest
 	@MethodSource("invalid")
-	void aSettingThatIsOutOfRangeIsNamed(String setting, UnaryOperator<ClusterConfig> change) {
+	void aSettingThatIsOutOfRangeIsReported(String setting, UnaryOperator<ClusterConfig> change) {
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> change.apply(config()).check())
 			.satisfies((ex) -> assertThat(ex.setting()).isEqualTo(setting));
 	}

@@ -57,7 +57,7 @@ class ClusterKeysTests {
 	}
 
 	@Test
-	void whenAllHaveAnsweredNobodyWaitsForTheDeadline() {
+	void aKeyOperationCompletesAsSoonAsAllMembersHaveAnswered() {
 		List<SimulatedMember> three = form(3);
 		Duration before = this.world.simulation().now();
 		this.world.await(three.get(0).cluster().keys().list());
@@ -65,7 +65,7 @@ class ClusterKeysTests {
 	}
 
 	@Test
-	void whoDoesNotAnswerIsNamedAtTheDeadline() {
+	void aMemberThatDoesNotAnswerIsReportedAtTheDeadline() {
 		List<SimulatedMember> three = form(3);
 		three.get(2).faults().pause(Duration.ofSeconds(4));
 		KeyResult result = this.world.await(three.get(0).cluster().keys().install(NEW));
@@ -74,7 +74,7 @@ class ClusterKeysTests {
 	}
 
 	@Test
-	void whoCannotDoItSaysWhy() {
+	void aMemberThatCannotPerformTheOperationReportsTheReason() {
 		List<SimulatedMember> three = form(3);
 		KeyResult result = this.world.await(three.get(0).cluster().keys().use(NEW));
 		assertThat(result.error()).isEqualTo("3/3 nodes reported failure");
@@ -85,7 +85,7 @@ class ClusterKeysTests {
 	}
 
 	@Test
-	void inAClusterWithoutKeysNothingSwitchesEncryptionOn() {
+	void noKeyOperationEnablesEncryptionInAPlaintextCluster() {
 		List<SimulatedMember> two = List.of(this.world.start("n0", (config) -> config),
 				this.world.start("n1", (config) -> config));
 		ClusterScenario.formAndSettle(this.world, two);
@@ -102,7 +102,7 @@ class ClusterKeysTests {
 	}
 
 	@Test
-	void everyMemberKeepsItsKeysInAPrivateFileAndKnowsThemAfterARestart() throws IOException {
+	void everyMemberStoresItsKeysInAPrivateFileAndRestoresThemAfterARestart() throws IOException {
 		List<SimulatedMember> three = form(3);
 		this.world.await(three.get(0).cluster().keys().rotate(NEW));
 		for (SimulatedMember one : three) {
@@ -113,7 +113,7 @@ class ClusterKeysTests {
 	}
 
 	@Test
-	void whoCannotWriteItsFileSaysSo() throws IOException {
+	void aMemberThatCannotWriteItsKeyringFileReportsTheError() throws IOException {
 		List<SimulatedMember> three = form(3);
 		Files.createDirectories(this.directory.resolve("n1/full"));
 		KeyRotation rotation = this.world.await(three.get(0).cluster().keys().rotate(NEW));
@@ -124,7 +124,7 @@ class ClusterKeysTests {
 	}
 
 	@Test
-	void aListThatIsTooLongSaysSo() {
+	void aKeyListThatIsTooLongIsReportedAsTruncated() {
 		List<String> many = new ArrayList<>(List.of(OLD));
 		for (int i = 10; i < 70; i++) {
 			byte[] key = new byte[32];
@@ -144,7 +144,7 @@ class ClusterKeysTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "c2VjcmV0", "c2VjcmV0!!", "AQEBAQEBAQEBAQEBAQEBAQ=!" })
-	void whatIsNoKeyIsRefusedWithoutBeingQuoted(String text) {
+	void anInvalidKeyIsRejectedWithoutBeingQuoted(String text) {
 		List<SimulatedMember> one = form(1);
 		assertThat(one.get(0).cluster().keys().install(text)).isCompletedExceptionally();
 		assertThatThrownBy(() -> one.get(0).cluster().keys().rotate(text).join())
@@ -154,7 +154,7 @@ class ClusterKeysTests {
 	}
 
 	@Test
-	void nothingThatIsToldOfKeysShowsThem() {
+	void noOutputAboutKeysRevealsThem() {
 		List<SimulatedMember> three = form(3);
 		KeyResult list = this.world.await(three.get(0).cluster().keys().list());
 		KeyRotation rotation = this.world.await(three.get(0).cluster().keys().rotate(NEW));

@@ -50,7 +50,7 @@ class ClusterMemberTests {
 
 	@ParameterizedTest
 	@CsvSource({ "ALIVE, ALIVE, false", "SUSPECT, ALIVE, true", "FAILED, FAILED, false", "LEFT, LEFT, false" })
-	void aMemberOfMemberlistsProtocolIsDescribedWithoutTags(MemberStatus status, MemberStatus state, boolean suspect) {
+	void aPlainMemberlistMemberIsDescribedWithoutTags(MemberStatus status, MemberStatus state, boolean suspect) {
 		assertThat(ClusterMember.of(gossip(status))).isEqualTo(
 				new ClusterMember("a", ADDRESS, Map.of(), state, suspect, LATER, 0, VERSIONS, null, true, 0, false));
 	}
@@ -58,7 +58,7 @@ class ClusterMemberTests {
 	@ParameterizedTest
 	@CsvSource({ "ALIVE, ALIVE, false, ALIVE", "ALIVE, SUSPECT, true, SUSPECT", "SUSPECT, ALIVE, false, ALIVE",
 			"LEAVING, SUSPECT, true, LEAVING" })
-	void aPresentMemberIsSuspectedIfGossipSaysSo(MemberStatus state, MemberStatus status, boolean suspect,
+	void aPresentMemberIsSuspectedIfTheGossipLayerSuspectsIt(MemberStatus state, MemberStatus status, boolean suspect,
 			MemberStatus expected) {
 		ClusterMember member = member(state).seenAs(gossip(status));
 		assertThat(member.suspect()).isEqualTo(suspect);
@@ -69,7 +69,7 @@ class ClusterMemberTests {
 
 	@ParameterizedTest
 	@CsvSource({ "FAILED, SUSPECT", "LEFT, ALIVE", "ALIVE, FAILED" })
-	void whereGossipAndSerfDisagreeForAMomentSerfIsRight(MemberStatus state, MemberStatus status) {
+	void serfWinsWhenItBrieflyDisagreesWithTheGossipLayer(MemberStatus state, MemberStatus status) {
 		assertThat(member(state).seenAs(gossip(status))).isEqualTo(member(state));
 	}
 

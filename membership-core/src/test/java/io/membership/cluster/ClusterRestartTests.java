@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 class ClusterRestartTests extends ClusterScenario {
 
 	@Test
-	void aMemberThatStartsAgainIsAliveForAllWithTheTagsThatItHad() throws IOException {
+	void aRestartedMemberIsAliveEverywhereWithItsPreviousTags() throws IOException {
 		form(4);
 		Cluster cluster = node(1).cluster();
 		finish(cluster.replaceTags(Map.of("role", "web")));
@@ -34,7 +34,7 @@ class ClusterRestartTests extends ClusterScenario {
 	}
 
 	@Test
-	void itsListenersReceiveWhatHasChangedMeanwhileAndNothingElse() throws IOException {
+	void listenersOfARestartedMemberReceiveOnlyTheChangesThatItMissed() throws IOException {
 		form(5);
 		stop(node(1));
 		node(1).clearEvents();
@@ -87,7 +87,7 @@ class ClusterRestartTests extends ClusterScenario {
 	}
 
 	@Test
-	void aMemberSeesItselfAliveAsSoonAsItHasStartedAgain() throws IOException {
+	void aMemberSeesItselfAliveAsSoonAsItHasRestarted() throws IOException {
 		SimulatedMember node = start("n0", (config) -> config);
 		run(5);
 		stop(node);
@@ -97,7 +97,7 @@ class ClusterRestartTests extends ClusterScenario {
 	}
 
 	@Test
-	void aMemberKeepsTheTimeOfItsLeaveAndChargesItsFormerMembersAgain() throws IOException {
+	void aRestartedMemberKeepsItsLeaveTimeAndCountsFormerMembersAgainstItsMemoryBudget() throws IOException {
 		form(2);
 		stop(node(1));
 		expect(() -> node(0).statusOf("n1") == MemberStatus.LEFT, 1);
@@ -113,7 +113,7 @@ class ClusterRestartTests extends ClusterScenario {
 	}
 
 	@Test
-	void aMemberThatRunsIsNotStartedTwice() {
+	void aRunningMemberIsNotStartedTwice() {
 		form(2);
 		assertThatIllegalStateException().isThrownBy(() -> node(1).cluster().start()).withMessageContaining("'n1'");
 		assertThat(node(1).cluster().state()).isEqualTo(LifecycleState.ALIVE);

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ClusterTests extends ClusterScenario {
 
 	@Test
-	void membersSeeEachOthersTagsAndTheirChange() {
+	void membersSeeEachOthersTagsAndTagChanges() {
 		form(3);
 		this.nodes.get(1).cluster().updateTags(Map.of("role", "web", "zone", "b"));
 		expect(() -> this.nodes.stream()
@@ -46,7 +46,7 @@ class ClusterTests extends ClusterScenario {
 	}
 
 	@Test
-	void aMemberThatLeavesIsLeftAndNotFailed() {
+	void aMemberThatLeavesIsMarkedAsLeftAndNotAsFailed() {
 		form(4);
 		SimulatedMember leaver = this.nodes.get(2);
 		finish(leaver.cluster().leave());
@@ -74,7 +74,7 @@ class ClusterTests extends ClusterScenario {
 	}
 
 	@Test
-	void aForcedLeaveTurnsAFailedMemberIntoALeftOneEverywhere() {
+	void aForcedLeaveMarksAFailedMemberAsLeftEverywhere() {
 		form(3);
 		this.simulation.node(this.nodes.get(2).address()).crash();
 		expect(() -> this.nodes.get(0).statusOf("n2") == MemberStatus.FAILED
@@ -88,7 +88,7 @@ class ClusterTests extends ClusterScenario {
 	 * An agent adds one to the time of a leave that it learns by an exchange of states.
 	 */
 	@Test
-	void aRepeatedForcedLeaveIsAlsoNewsForAgentsThatAreOneAhead() {
+	void aRepeatedForcedLeaveAlsoSupersedesTheTimeOfAgentsThatAreOneTickAhead() {
 		form(3);
 		this.simulation.node(this.nodes.get(2).address()).crash();
 		expect(() -> this.nodes.get(0).statusOf("n2") == MemberStatus.FAILED
@@ -122,7 +122,7 @@ class ClusterTests extends ClusterScenario {
 	}
 
 	@Test
-	void aUserEventReachesEverybodyOnceAndItsSenderToo() {
+	void aUserEventReachesEveryMemberOnceIncludingItsSender() {
 		form(5);
 		finish(this.nodes.get(3).cluster().publish("deploy", bytes("v1"), false));
 		run(60);
@@ -132,7 +132,7 @@ class ClusterTests extends ClusterScenario {
 	}
 
 	@Test
-	void whoJoinsLateHearsOfOldEventsUnlessItDoesNotWantTo() {
+	void aLateJoinerReceivesOldEventsUnlessItOptsOut() {
 		form(3);
 		finish(this.nodes.get(0).cluster().publish("deploy", bytes("v1"), false));
 		run(10);
@@ -146,7 +146,7 @@ class ClusterTests extends ClusterScenario {
 	}
 
 	@Test
-	void whoJoinsByItsSeedsHearsOfNoOldEventsUnlessItWantsTo() {
+	void aMemberThatJoinsThroughItsSeedsReceivesNoOldEventsUnlessItOptsIn() {
 		form(3);
 		finish(this.nodes.get(0).cluster().publish("deploy", bytes("v1"), false));
 		run(10);
@@ -164,7 +164,7 @@ class ClusterTests extends ClusterScenario {
 	}
 
 	@Test
-	void aJoinByTheSeedsIsAnnouncedWithATimeAfterAnEarlierLeave() {
+	void aJoinThroughSeedsIsAnnouncedWithALaterTimeThanThePreviousLeave() {
 		form(3);
 		SimulatedMember leaver = this.nodes.get(2);
 		finish(leaver.cluster().leave());
@@ -181,7 +181,7 @@ class ClusterTests extends ClusterScenario {
 	}
 
 	@Test
-	void anEventOverTheLimitIsRefusedWithSerfsText() {
+	void anEventOverTheLimitIsRejectedWithSerfsMessage() {
 		form(2);
 		assertThat(failure(this.nodes.get(0).cluster().publish("big", new byte[600], false)))
 			.isInstanceOf(IllegalArgumentException.class)
@@ -202,7 +202,7 @@ class ClusterTests extends ClusterScenario {
 	}
 
 	@Test
-	void aListenerThatThrowsOrBlocksHarmsNoProbe() {
+	void aListenerThatThrowsOrBlocksDoesNotAffectProbes() {
 		form(3);
 		this.simulation.node(this.nodes.get(0).address()).stickBlocking(Duration.ofMinutes(1));
 		run(60);

@@ -17,7 +17,7 @@ class ConcurrentChangesTests extends ClusterScenario {
 	private static final int MEMBERS = 20;
 
 	@Test
-	void theNumberOfMembersIsStableWhileManyJoinAndLeaveAtOnce() {
+	void theNumberOfMembersIsStableWhileManyJoinAndLeaveConcurrently() {
 		startAndJoin(0, MEMBERS);
 		watch(100);
 		this.nodes.forEach((node) -> assertThat(counts(node)).isEqualTo(List.of(MEMBERS, 0, 0)));

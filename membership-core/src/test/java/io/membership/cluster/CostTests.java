@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class CostTests extends ClusterScenario {
 
 	@Test
-	void membersThatJoinOneAfterTheOtherAreIdleSoonAfterwards() {
+	void membersThatJoinSequentiallyAreIdleSoonAfterward() {
 		start("n0", (config) -> config);
 		for (int i = 1; i < 60; i++) {
 			start("n" + i, (config) -> config).join(node(0));
@@ -45,7 +45,7 @@ class CostTests extends ClusterScenario {
 	}
 
 	@Test
-	void tenThousandDeliveriesNeedNoPeriodicPushPullAlthoughPacketsAreLost() {
+	void tenThousandDeliveriesNeedNoPeriodicPushPullDespitePacketLoss() {
 		form(51, (config) -> config,
 				(gossip) -> gossip.withPushPull((pushPull) -> pushPull.withInterval(Duration.ZERO)));
 		this.simulation.network().loss(0.02);
@@ -60,7 +60,7 @@ class CostTests extends ClusterScenario {
 	}
 
 	@Test
-	void theFasterSettingOfTheDocumentsFindsAHostThatIsGoneInSixTenthsOfTheTime() {
+	void theDocumentedFasterSettingsDetectALostHostInSixtyPercentOfTheTime() {
 		long usual = millisToFindLostHosts((probe) -> probe);
 		long faster = millisToFindLostHosts(
 				(probe) -> probe.withInterval(Duration.ofMillis(500)).withTimeout(Duration.ofMillis(250)));

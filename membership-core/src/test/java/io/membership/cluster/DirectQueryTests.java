@@ -87,7 +87,7 @@ class DirectQueryTests extends ClusterScenario {
 	}
 
 	@Test
-	void concurrentLargeQueriesWaitInsteadOfExceedingTheConnectionLimitOfTheMember() {
+	void concurrentLargeQueriesWaitInsteadOfExceedingTheMembersConnectionLimit() {
 		formEchoes(2);
 		List<PendingQuery> concurrent = IntStream.range(0, 300).mapToObj((i) -> ask("n1", new byte[2000 + i])).toList();
 		concurrent.get(100).cancel();
@@ -100,7 +100,7 @@ class DirectQueryTests extends ClusterScenario {
 	}
 
 	@Test
-	void aMemberCanAskItself() {
+	void aMemberCanQueryItself() {
 		formEchoes(1);
 		assertThat(answer(ask("n0", new byte[5000]))).hasSize(5000);
 	}

@@ -116,7 +116,7 @@ class DisseminationTests extends ClusterScenario {
 	}
 
 	@Test
-	void aMergeAfterAPartitionNotifiesALimitedNumberOfMembersAtOnce() {
+	void aMergeAfterAPartitionNotifiesALimitedNumberOfMembersDirectly() {
 		form(52, (config) -> config, (gossip) -> gossip.withGossip((each) -> each.withDirect(false))
 			.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withEnabled(false))));
 		this.world.partition(node(0), node(1));
@@ -153,7 +153,7 @@ class DisseminationTests extends ClusterScenario {
 	}
 
 	@Test
-	void gossipDeliversWhatALostCopyDidNot() {
+	void gossipDeliversAnUpdateWhoseDirectCopyWasLost() {
 		form(10, (config) -> config, (gossip) -> gossip.withPushPull((each) -> each.withInterval(Duration.ZERO)));
 		this.simulation.network().cut(node(0).address(), node(4).address());
 		node(0).cluster().replaceTags(Map.of("role", "web"));

@@ -25,7 +25,7 @@ class EventBurstTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@CsvSource({ "2, lan", "2, local", "10, lan", "10, local" })
-	void aBurstArrivesWhole(int members, String profile) {
+	void aBurstArrivesCompletely(int members, String profile) {
 		form(members, (config) -> profile.equals("lan") ? config : config.withMemberlist(
 				(gossip) -> MemberlistConfig.local(gossip.name()).withNetwork((network) -> gossip.network())));
 		List<String> sent = burst(node(0), 2000);
@@ -39,7 +39,7 @@ class EventBurstTests extends ClusterScenario {
 
 	/** Packets of one moment overtake each other, also the first one of a burst. */
 	@Test
-	void aBurstThatOthersReceiveInAnyOrderArrivesWhole() {
+	void aBurstThatOthersReceiveInAnyOrderArrivesCompletely() {
 		form(3);
 		run(60);
 		List<String> sent = burst(node(0), 3500);
@@ -61,7 +61,7 @@ class EventBurstTests extends ClusterScenario {
 	}
 
 	@Test
-	void aMemberThatIsAloneIsNotHeldUpAndWhoJoinsItGetsTheRecentEvents() {
+	void aLoneMemberIsNotThrottledAndAJoiningMemberGetsItsRecentEvents() {
 		SimulatedMember lonely = start("lonely", (config) -> config);
 		Duration begin = this.simulation.now();
 		for (int i = 0; i < 1000; i++) {
@@ -80,7 +80,7 @@ class EventBurstTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 3, 3000 })
-	void whatAMemberPublishesBeforeItJoinsReachesTheClusterOnce(int earlier) {
+	void eventsPublishedBeforeTheJoinReachTheClusterOnce(int earlier) {
 		form(3);
 		burst(node(0), earlier);
 		run(20);
@@ -115,7 +115,7 @@ class EventBurstTests extends ClusterScenario {
 
 	/** Members ignore events from before they joined, by Lamport time. */
 	@Test
-	void whatAMemberPublishesWhileItIsAloneReachesAlsoThoseWhoJoinedTheOthersLate() {
+	void eventsPublishedWhileAloneAlsoReachMembersThatJoinedTheOthersLate() {
 		form(2);
 		burst(node(0), 5);
 		run(5);
@@ -133,7 +133,7 @@ class EventBurstTests extends ClusterScenario {
 	}
 
 	@Test
-	void anEventOfTheOtherSideReachesAllSoonAfterTheExchangeThatBringsIt() {
+	void anEventFromTheOtherSideReachesAllMembersSoonAfterTheExchangeThatCarriesIt() {
 		form(12, (config) -> config
 			.withMemberlist((gossip) -> gossip.withPushPull((exchange) -> exchange.withInterval(Duration.ZERO))));
 		InetSocketAddress publisher = node(0).address();
@@ -146,7 +146,7 @@ class EventBurstTests extends ClusterScenario {
 	}
 
 	@Test
-	void heavyPacketLossCostsFewEventsAndRepeatsNone() {
+	void heavyPacketLossLosesFewEventsAndDuplicatesNone() {
 		form(5);
 		this.simulation.network().loss(0.2);
 		burst(node(0), 1000);
@@ -156,7 +156,7 @@ class EventBurstTests extends ClusterScenario {
 	}
 
 	@Test
-	void burstsOfSeveralMembersAtTheSameTimeArriveWhole() {
+	void concurrentBurstsFromSeveralMembersArriveCompletely() {
 		form(5);
 		List<List<String>> sent = this.nodes.stream().map((node) -> burst(node, 500)).toList();
 		expect(() -> this.nodes.stream().allMatch((node) -> node.userEvents().size() >= 2500), 60);
@@ -166,7 +166,7 @@ class EventBurstTests extends ClusterScenario {
 	}
 
 	@Test
-	void aFewEventsAreGossipedWithoutAnExchangeOfTheState() {
+	void aFewEventsAreGossipedWithoutAStateExchange() {
 		form(3, (config) -> config
 			.withMemberlist((gossip) -> gossip.withPushPull((exchange) -> exchange.withInterval(Duration.ZERO))));
 		long before = exchanges();
@@ -235,7 +235,7 @@ class EventBurstTests extends ClusterScenario {
 	}
 
 	@Test
-	void eventsThatGossipMissedForGoodAreCounted() {
+	void eventsThatGossipMissedPermanentlyAreCounted() {
 		form(3);
 		this.simulation.network().partition(List.of(node(2).address()));
 		burst(node(0), 2000);
@@ -256,7 +256,7 @@ class EventBurstTests extends ClusterScenario {
 	}
 
 	@Test
-	void aPublisherIsRefusedWhenTooManyEventsWait() {
+	void publishingIsRejectedWhenTooManyEventsAreQueued() {
 		form(2, (config) -> config.memberlist().name().equals("n0")
 				? config.withEvents((events) -> events.withQueueCapacity(100)) : config);
 		List<CompletableFuture<Void>> calls = IntStream.range(0, 1000)

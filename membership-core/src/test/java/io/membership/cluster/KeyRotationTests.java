@@ -36,7 +36,7 @@ class KeyRotationTests {
 	private SimulatedCluster world = SimulatedCluster.of(0).seed(24).start();
 
 	@Test
-	void aRotationGoesPhaseByPhaseAndRemovesAllOldKeys() {
+	void aRotationProceedsPhaseByPhaseAndRemovesAllOldKeys() {
 		List<SimulatedMember> five = form(5);
 		KeyRotation rotation = this.world.await(five.get(0).cluster().keys().rotate(NEW));
 		assertThat(rotation.complete()).isTrue();
@@ -49,7 +49,7 @@ class KeyRotationTests {
 	}
 
 	@Test
-	void aRotationThatIsRepeatedDoesNoHarm() {
+	void repeatingARotationIsHarmless() {
 		List<SimulatedMember> five = form(5);
 		this.world.await(five.get(0).cluster().keys().rotate(NEW));
 		KeyRotation again = this.world.await(five.get(3).cluster().keys().rotate(NEW));
@@ -60,7 +60,7 @@ class KeyRotationTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3 })
-	void withATenthOfAllPacketsLostARotationEndsWhereItIsSafe(int seed) {
+	void aRotationEndsInASafeStateWithTenPercentPacketLoss(int seed) {
 		this.world = SimulatedCluster.of(0).seed(100 + seed).start();
 		List<SimulatedMember> ten = form(10);
 		this.world.simulation().network().loss(0.1);
@@ -77,7 +77,7 @@ class KeyRotationTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void whoPausesBrieflyInAPhaseIsWaitedFor(Phase phase) {
+	void aRotationWaitsForAMemberThatPausesBriefly(Phase phase) {
 		List<SimulatedMember> five = form(5);
 		CompletableFuture<KeyRotation> rotation = five.get(0).cluster().keys().rotate(NEW);
 		begun(five.get(0), phase);
@@ -89,7 +89,7 @@ class KeyRotationTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void whoIsSilentInAPhaseStopsTheRotationAndIsNamedAndNobodyFlaps(Phase phase) {
+	void aSilentMemberStopsTheRotationAndIsReportedAndNoMemberFlaps(Phase phase) {
 		List<SimulatedMember> five = form(5);
 		SimulatedMember silent = five.get(4);
 		CompletableFuture<KeyRotation> started = five.get(0).cluster().keys().rotate(NEW);
@@ -112,7 +112,7 @@ class KeyRotationTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void whoPausesForLongInAPhaseStopsTheRotationAndCanReadEverybodyWhenItIsBack(Phase phase) {
+	void aLongPauseStopsTheRotationAndTheMemberCanDecryptAllTrafficWhenItResumes(Phase phase) {
 		List<SimulatedMember> five = form(5);
 		SimulatedMember paused = five.get(4);
 		CompletableFuture<KeyRotation> started = five.get(0).cluster().keys().rotate(NEW);
@@ -134,7 +134,7 @@ class KeyRotationTests {
 	}
 
 	@Test
-	void whoFailsBetweenTwoPhasesStopsTheRotationAsItMayComeBack() {
+	void aMemberThatFailsBetweenTwoPhasesStopsTheRotationBecauseItMayReturn() {
 		List<SimulatedMember> five = form(5);
 		SimulatedMember slow = five.get(3);
 		SimulatedMember failing = five.get(4);
@@ -152,7 +152,7 @@ class KeyRotationTests {
 	}
 
 	@Test
-	void theHalvesOfAClusterMeetAgainAfterARotationInOneOfThem() {
+	void theHalvesOfAClusterMergeAfterARotationInOneOfThem() {
 		List<SimulatedMember> four = form(4);
 		this.world.simulation()
 			.network()
@@ -169,7 +169,7 @@ class KeyRotationTests {
 	}
 
 	@Test
-	void aFailedMemberThatTheCallerNamesAsGoneIsNotWaitedFor() {
+	void aRotationDoesNotWaitForAFailedMemberThatTheCallerDeclaresGone() {
 		List<SimulatedMember> three = form(3);
 		three.get(2).crash();
 		this.world.await(() -> three.get(0).alive().size() == 2, Duration.ofSeconds(60));
@@ -178,7 +178,7 @@ class KeyRotationTests {
 	}
 
 	@Test
-	void whoLeavesMeanwhileIsNotWaitedFor() {
+	void aRotationDoesNotWaitForAMemberThatLeaves() {
 		List<SimulatedMember> five = form(5);
 		CompletableFuture<KeyRotation> rotation = five.get(0).cluster().keys().rotate(NEW);
 		begun(five.get(0), Phase.USE);
@@ -187,7 +187,7 @@ class KeyRotationTests {
 	}
 
 	@Test
-	void whoJoinsMeanwhileWithTheOldKeyOnlyStopsTheRotationAndIsNamed() {
+	void aMemberThatJoinsWithOnlyTheOldKeyStopsTheRotationAndIsReported() {
 		List<SimulatedMember> five = form(5);
 		CompletableFuture<KeyRotation> started = five.get(0).cluster().keys().rotate(NEW);
 		begun(five.get(0), Phase.VERIFY_INSTALLED);

@@ -21,14 +21,14 @@ class LeaveTests extends ClusterScenario {
 	private static final Duration LIMIT = LeaveConfig.DEFAULT.propagateDelay();
 
 	@Test
-	void aMemberThatIsAloneLeavesAtOnce() {
+	void aLoneMemberLeavesImmediately() {
 		form(1);
 		assertThat(timeToLeave(node(0))).isLessThan(Duration.ofMillis(1));
 		assertThat(node(0).cluster().state()).isEqualTo(LifecycleState.LEFT);
 	}
 
 	@Test
-	void aMemberWhoseSeedsDoNotAnswerLeavesAtOnce() {
+	void aMemberWhoseSeedsDoNotAnswerLeavesImmediately() {
 		SimulatedMember node = start("n0", (config) -> config,
 				(gossip) -> gossip.withSeeds((seeds) -> seeds.withAddresses(List.of("10.9.9.9:7946"))));
 		this.simulation.network().silent(new InetSocketAddress("10.9.9.9", 7946), true);
@@ -73,7 +73,7 @@ class LeaveTests extends ClusterScenario {
 	}
 
 	@Test
-	void withoutAPropagateDelayAMemberTellsTheOthersOnceAndWaitsForNone() {
+	void withoutAPropagateDelayAMemberNotifiesTheOthersOnceAndDoesNotWait() {
 		form(4, (config) -> config.withLeave((leave) -> leave.withPropagateDelay(Duration.ZERO)));
 		assertThat(timeToLeave(node(1))).isLessThan(Duration.ofMillis(1));
 		node(1).cluster().shutdown();

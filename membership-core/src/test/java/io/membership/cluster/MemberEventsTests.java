@@ -52,7 +52,7 @@ class MemberEventsTests extends ClusterScenario {
 	}
 
 	@Test
-	void aLeaveThatIsWithdrawnForASuspectReportsItAsSuspect() {
+	void withdrawingTheLeaveOfASuspectReportsItAsSuspect() {
 		form(3, (config) -> config, MemberEventsTests::withoutExitWatch);
 		node(1).crash();
 		expect(() -> node(0).statusOf("n1") == MemberStatus.SUSPECT, 10);
@@ -63,7 +63,7 @@ class MemberEventsTests extends ClusterScenario {
 	}
 
 	@Test
-	void aRestartThatNobodySawIsAFailureAndAJoin() {
+	void anUnnoticedRestartIsReportedAsAFailureAndAJoin() {
 		form(3, (config) -> config, MemberEventsTests::withoutExitWatch);
 		restartQuickly(node(1));
 		assertThat(node(0).changesOf("n1")).containsExactly(JOINED, FAILED, JOINED);

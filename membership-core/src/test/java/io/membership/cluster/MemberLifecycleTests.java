@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class MemberLifecycleTests extends ClusterScenario {
 
 	@Test
-	void anIntentToLeaveThatOvertakesItsMemberIsAppliedWhenItJoins() {
+	void aLeaveIntentThatArrivesBeforeItsMemberIsAppliedWhenTheMemberJoins() {
 		form(2);
 		inject(node(0), new SerfMessage.Leave(50, "late", false));
 		run(10);
@@ -35,7 +35,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void anIntentToJoinThatOvertakesItsMemberGivesItItsTime() {
+	void aJoinIntentThatArrivesBeforeItsMemberSetsTheStatusTime() {
 		form(2);
 		inject(node(0), new SerfMessage.Join(50, "late"));
 		SimulatedMember late = start("late", (config) -> config);
@@ -46,7 +46,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void ofTwoEarlyIntentsTheNewerOneCountsInWhateverOrderTheyCome() {
+	void theNewerOfTwoEarlyIntentsWinsInEitherOrder() {
 		form(2);
 		inject(node(0), new SerfMessage.Leave(50, "a", false));
 		inject(node(0), new SerfMessage.Join(60, "a"));
@@ -62,7 +62,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void anIntentThatIsNotNewerThanWhatIsKnownIsIgnoredAndNotPassedOn() {
+	void aStaleIntentIsIgnoredAndNotRebroadcast() {
 		form(3);
 		long known = node(0).view("n1").orElseThrow().statusTime();
 		long intents = node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS);
@@ -89,7 +89,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void aNewerJoinEndsALeaving() {
+	void aNewerJoinIntentClearsTheLeavingStatus() {
 		form(3);
 		isolate(node(1));
 		inject(node(0), new SerfMessage.Leave(100, "n1", false));
@@ -119,7 +119,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void aMemberThatAnswersIsNotLeavingForLong() {
+	void aResponsiveMemberDoesNotStayMarkedAsLeaving() {
 		form(3);
 		InetSocketAddress n1 = node(1).address();
 		// n1 does not hear of it and cannot refute
@@ -132,7 +132,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void twoLeavesInTheWrongOrderAreNotPassedOnForEver() {
+	void twoLeavesInTheWrongOrderAreNotRebroadcastForever() {
 		form(3);
 		this.simulation.node(node(2).address()).crash();
 		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED && node(1).statusOf("n2") == MemberStatus.FAILED,
@@ -152,7 +152,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void anIntentPutsTheClockBehindItAndAJumpTooFarIsRefused() {
+	void anIntentAdvancesTheClockAndAnExcessiveJumpIsRejected() {
 		form(2);
 		inject(node(0), new SerfMessage.Join(1000, "somebody"));
 		assertThat(time(node(0))).isEqualTo(1001);
@@ -164,7 +164,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void anIntentOfANameThatNobodyCanHaveIsIgnored() {
+	void anIntentWithAnInvalidNameIsIgnored() {
 		form(2);
 		long before = node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS);
 		inject(node(0), new SerfMessage.Join(50, "x".repeat(300)));
@@ -173,7 +173,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void aForcedLeaveOfOneThatHasLeftChangesNothingUnlessItPrunes() {
+	void aForcedLeaveOfAMemberThatHasLeftChangesNothingUnlessItPrunes() {
 		form(3);
 		leave(node(2));
 		finish(node(0).cluster().forceLeave("n2", false));
@@ -187,7 +187,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void aForcedLeaveWithPruneOfOneThatIsLeavingForgetsItOnceItIsGone() {
+	void aForcedLeaveWithPruneForgetsALeavingMemberOnceItIsGone() {
 		form(3);
 		node(2).cluster().announceLeave();
 		expect(() -> node(0).statusOf("n2") == MemberStatus.LEAVING, 5);
@@ -244,7 +244,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void whoHasLeftMayComeBackWithAnotherRole() {
+	void aMemberThatHasLeftMayReturnWithAnotherRole() {
 		form(3, (config) -> config.withTags(Map.of("role", "foo")));
 		InetSocketAddress address = node(2).address();
 		leave(node(2));
@@ -259,7 +259,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void whoJoinsLeavesAndJoinsAgainAndAgainIsSeenSoByAll() {
+	void repeatedJoinsAndLeavesAreSeenByAllMembers() {
 		form(2);
 		InetSocketAddress address = this.simulation.nextAddress();
 		for (int i = 0; i < 3; i++) {
@@ -275,7 +275,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void whoHasLeftIsForgottenAfterTheTombstoneTimeout() {
+	void aMemberThatHasLeftIsForgottenAfterTheTombstoneTimeout() {
 		form(3, (config) -> config.withMembers((members) -> members.withTombstoneTimeout(Duration.ofMinutes(5))
 			.withReconnectTimeout(Duration.ofHours(1))));
 		leave(node(2));
@@ -287,7 +287,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void aMembersOwnReconnectTimeoutIsHonouredAndShown() {
+	void aMembersOwnReconnectTimeoutIsHonoredAndShown() {
 		ReconnectTimeoutOverride byTag = (member, usual) -> {
 			String own = member.tags().get("forget-after");
 			return (own != null) ? Duration.parse(own) : usual;
@@ -305,7 +305,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void anOverrideThatThrowsLeavesTheUsualTimeout() {
+	void anOverrideThatThrowsFallsBackToTheConfiguredTimeout() {
 		form(3, (config) -> config.withMembers((members) -> members.withReconnectTimeout(Duration.ofMinutes(5))
 			.withReconnectTimeoutOverride((member, usual) -> {
 				throw new IllegalStateException("provoked");
@@ -317,7 +317,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void whoIsForcedToLeaveIsForgottenByTheTimeAtWhichItFailed() {
+	void aMemberThatIsForcedToLeaveIsForgottenBasedOnItsFailureTime() {
 		form(3, (config) -> config.withMembers((members) -> members.withTombstoneTimeout(Duration.ofMinutes(10))));
 		this.simulation.node(node(2).address()).crash();
 		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED && node(1).statusOf("n2") == MemberStatus.FAILED,
@@ -330,7 +330,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void afterTheShutdownNobodyIsForgottenAnyMore() {
+	void noMemberIsForgottenAfterShutdown() {
 		form(3, (config) -> config.withMembers((members) -> members.withReconnectTimeout(Duration.ofMinutes(5))));
 		this.simulation.node(node(2).address()).crash();
 		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED, 60);
@@ -340,7 +340,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void theStatesOfAMemberFollowOneAnotherWithSerfsTexts() {
+	void lifecycleStatesProgressInOrderWithSerfsErrorMessages() {
 		form(2);
 		Cluster cluster = node(1).cluster();
 		assertThat(cluster.state()).isEqualTo(LifecycleState.ALIVE);
@@ -360,7 +360,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	@Test
-	void theOwnTagsAreShownAsTheyWereSetLast() {
+	void theLocalMemberShowsItsLatestTags() {
 		form(2, (config) -> config.withTags(Map.of("role", "web")));
 		assertThat(node(0).cluster().tags()).containsExactly(Map.entry("role", "web"));
 		finish(node(0).cluster().replaceTags(Map.of("zone", "b", "role", "db")));

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class NotRunningTests extends ClusterScenario {
 
 	@Test
-	void beforeTheStartEveryOperationFailsThroughItsFuture() {
+	void everyOperationFailsThroughItsFutureBeforeStartup() {
 		Cluster cluster = Cluster.create(ClusterConfig.of(MemberlistConfig.lan("n0")),
 				this.simulation.transportFactory());
 		assertThat(operations(cluster))
@@ -22,7 +22,7 @@ class NotRunningTests extends ClusterScenario {
 	}
 
 	@Test
-	void afterTheShutdownEveryOperationFailsThroughItsFuture() {
+	void everyOperationFailsThroughItsFutureAfterShutdown() {
 		form(1);
 		finish(node(0).cluster().shutdown());
 		assertThat(operations(node(0).cluster()))

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class OpenCallsTests extends ClusterScenario {
 
 	@Test
-	void everyCallThatWaitsEndsWhenTheMemberIsShutDown() {
+	void everyPendingCallCompletesWhenTheMemberIsShutDown() {
 		form(3);
 		Cluster cluster = node(0).cluster();
 		// the others never get anything, so that a leave waits for its time-out
@@ -39,7 +39,7 @@ class OpenCallsTests extends ClusterScenario {
 	}
 
 	@Test
-	void whatWaitsForATimerFailsSayingThatTheMemberDoesNotRun() {
+	void aCallThatWaitsForATimerFailsBecauseTheMemberIsNotRunning() {
 		form(2);
 		Cluster cluster = node(0).cluster();
 		CompletableFuture<?> leave = cluster.leave();
@@ -49,7 +49,7 @@ class OpenCallsTests extends ClusterScenario {
 	}
 
 	@Test
-	void everyCallAfterTheShutdownFails() {
+	void everyCallAfterShutdownFails() {
 		form(2);
 		Cluster cluster = node(0).cluster();
 		finish(cluster.shutdown());
@@ -70,7 +70,7 @@ class OpenCallsTests extends ClusterScenario {
 	}
 
 	@Test
-	void aLayerAboveHearsOfTheShutdown() {
+	void aHigherLayerIsNotifiedOfTheShutdown() {
 		form(1);
 		List<String> heard = new ArrayList<>();
 		node(0).cluster().whenShutDown(() -> heard.add("down"));

@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class QueryTests extends ClusterScenario {
 
 	@Test
-	void everybodyIsAskedAndAnswersOnceTheSenderToo() {
+	void everyMemberIncludingTheSenderAnswersOnce() {
 		form(4);
 		this.nodes.forEach(ClusterScenario::answerWithName);
 		Answers heard = new Answers();
@@ -32,7 +32,7 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
-	void acksSayWhoWasReachedWithoutAnAnswer() {
+	void acksShowWhichMembersWereReachedButDidNotAnswer() {
 		form(3);
 		Answers heard = new Answers();
 		PendingQuery query = node(0).cluster().query(QueryRequest.of("load", bytes("")).withAck(true), heard);
@@ -43,7 +43,7 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
-	void aPingOfSerfIsAcknowledgedAndTheApplicationDoesNotHearOfIt() {
+	void aSerfPingIsAcknowledgedAndNotDeliveredToTheApplication() {
 		form(3);
 		QueryResult result = ask(QueryRequest.of("_serf_ping", bytes("")).withAck(true));
 		assertThat(result.acks()).hasSize(3);
@@ -51,14 +51,14 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
-	void anUnknownQueryOfSerfsOwnIsIgnored() {
+	void anUnknownInternalSerfQueryIsIgnored() {
 		form(2);
 		assertThat(ask(QueryRequest.of("_serf_what", bytes(""))).answers()).isEmpty();
 		assertThat(queries(node(1))).isEmpty();
 	}
 
 	@Test
-	void aFilterByNodeAsksTheseOnly() {
+	void aNodeFilterQueriesOnlyTheNamedNodes() {
 		form(4);
 		this.nodes.forEach(ClusterScenario::answerWithName);
 		QueryResult result = ask(QueryRequest.of("load", bytes("")).toNodes(List.of("n1", "n3")));
@@ -67,7 +67,7 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
-	void aFilterByTagFindsItsExpressionAnywhereAndTakesAMissingTagForEmpty() {
+	void aTagFilterMatchesAnywhereInTheValueAndTreatsAMissingTagAsEmpty() {
 		form(3);
 		node(1).cluster().replaceTags(Map.of("role", "web-frontend"));
 		node(2).cluster().replaceTags(Map.of("role", "db"));
@@ -110,7 +110,7 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
-	void aCostlyExpressionFromTheNetworkMatchesNobodyAndIsStillPassedOn() {
+	void aCostlyExpressionFromTheNetworkMatchesNoMemberAndIsStillRebroadcast() {
 		form(2);
 		inject(node(0), query(node(1), 100, 7, SerfMessage.Query.FLAG_ACK,
 				List.of(SerfCodec.encodeFilter(new SerfMessage.TagFilter("role", "((a{100}){100}){100}")))));
@@ -122,7 +122,7 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
-	void aFilterThatCannotBeUnderstoodMatchesNobody() {
+	void anUnparsableFilterMatchesNoMember() {
 		form(2);
 		inject(node(0), query(node(1), 100, 7, 0, List.of(new byte[0])));
 		inject(node(0), query(node(1), 101, 8, 0, List.of(new byte[] { 9, 1, 2 })));
@@ -132,7 +132,7 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
-	void aQueryThatComesTwiceIsAnsweredOnce() {
+	void aDuplicateQueryIsAnsweredOnce() {
 		form(2);
 		SerfMessage.Query query = query(node(1), 100, 7, 0, List.of());
 		inject(node(0), query);
@@ -152,7 +152,7 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
-	void aQueryThatIsNotToBePassedOnStaysWhereItIs() {
+	void aQueryWithTheNoBroadcastFlagIsNotRebroadcast() {
 		form(2);
 		inject(node(0), query(node(1), 100, 7, SerfMessage.Query.FLAG_NO_BROADCAST, List.of()));
 		run(5);
@@ -161,7 +161,7 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
-	void aQueryOverTheLimitIsRefusedWithSerfsText() {
+	void aQueryOverTheLimitIsRejectedWithSerfsMessage() {
 		form(2);
 		Answers heard = new Answers();
 		assertThat(failure(node(0).cluster().query(QueryRequest.of("big", new byte[1024]), heard).result()))
@@ -186,7 +186,7 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
-	void aQueryThatNoPacketCarriesIsRefusedAtOnceAndSaysWhatToRaise() {
+	void aQueryTooLargeForAPacketIsRejectedImmediatelyWithTheLimitToRaise() {
 		form(2, (config) -> config.withQueries((queries) -> queries.withSizeLimit(8000)));
 		int room = node(0).cluster().memberlist().maxBroadcastBytes();
 		PendingQuery query = node(0).cluster().query(QueryRequest.of("big", new byte[2000]), new Answers());
@@ -197,7 +197,7 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
-	void theAskerIsToldThatAnAnswerIsTooLarge() {
+	void theRequesterIsNotifiedThatAnAnswerIsTooLarge() {
 		form(2, (config) -> config.withQueries((queries) -> queries.withStreamResponseSizeLimit(0)));
 		node(1).onQuery((query) -> query.respond(new byte[2000]));
 		Answers heard = new Answers();
@@ -210,7 +210,7 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
-	void anAnswerIsGivenOnceAndATooLargeOneLeavesRoomForAnother() {
+	void aQueryIsAnsweredOnceButAnOversizedAnswerCanBeRetried() {
 		form(2, (config) -> config.withQueries((queries) -> queries.withStreamResponseSizeLimit(0)));
 		AtomicReference<ReceivedQuery> asked = new AtomicReference<>();
 		node(1).onQuery(asked::set);
@@ -237,7 +237,7 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
-	void theDefaultTimeoutGrowsWithTheLogarithmOfTheCluster() {
+	void theDefaultTimeoutGrowsWithTheLogarithmOfTheClusterSize() {
 		form(1);
 		assertThat(node(0).cluster().defaultQueryTimeout()).isEqualTo(Duration.ofMillis(3200));
 		for (int i = 1; i < 10; i++) {
@@ -249,7 +249,7 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
-	void aQueryThatIsCancelledTakesNoMore() {
+	void aCanceledQueryAcceptsNoMoreAnswers() {
 		form(2);
 		answerWithName(node(1));
 		PendingQuery query = node(0).cluster().query(QueryRequest.of("load", bytes("")), new Answers());
@@ -271,7 +271,7 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
-	void anAnswerThatIsForgedOrComesTwiceCountsOnce() {
+	void aForgedOrDuplicateAnswerCountsOnce() {
 		form(2);
 		AtomicReference<ReceivedQuery> asked = new AtomicReference<>();
 		node(1).onQuery(asked::set);
@@ -290,7 +290,7 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
-	void aMemberThatJoinsLearnsTheTimeOfTheQueries() {
+	void aJoiningMemberLearnsTheQueryClock() {
 		form(2);
 		for (int i = 0; i < 5; i++) {
 			ask(QueryRequest.of("load", bytes("")));

@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RelayTests extends ClusterScenario {
 
 	@Test
-	void anAnswerThatIsLostComesOverAnotherMember() {
+	void aLostAnswerArrivesThroughAnotherMember() {
 		form(4);
 		this.nodes.forEach(ClusterScenario::answerWithName);
 		// nothing comes straight from n3 to n0
@@ -33,7 +33,7 @@ class RelayTests extends ClusterScenario {
 	}
 
 	@Test
-	void anAnswerThatComesStraightAndRelayedCountsOnce() {
+	void anAnswerThatArrivesDirectlyAndThroughARelayCountsOnce() {
 		form(5);
 		this.nodes.forEach(ClusterScenario::answerWithName);
 		QueryResult result = ask(QueryRequest.of("load", bytes("")).withRelayFactor(3));
@@ -44,7 +44,7 @@ class RelayTests extends ClusterScenario {
 	}
 
 	@Test
-	void inAClusterWithTooFewMembersNothingIsRelayed() {
+	void nothingIsRelayedInAClusterWithTooFewMembers() {
 		form(3);
 		this.nodes.forEach(ClusterScenario::answerWithName);
 		assertThat(ask(QueryRequest.of("load", bytes("")).withRelayFactor(3)).answers()).hasSize(3);
@@ -52,7 +52,7 @@ class RelayTests extends ClusterScenario {
 	}
 
 	@Test
-	void anAnswerTooLargeToBeWrappedIsSentStraightOnly() {
+	void anAnswerTooLargeToBeWrappedIsOnlySentDirectly() {
 		form(4);
 		AtomicReference<CompletableFuture<Void>> sent = new AtomicReference<>();
 		node(1).onQuery((query) -> sent.set(query.respond(new byte[950])));
@@ -63,7 +63,7 @@ class RelayTests extends ClusterScenario {
 	}
 
 	@Test
-	void nothingIsRelayedToAStranger() throws UnknownHostException {
+	void nothingIsRelayedToAnUnknownPeer() throws UnknownHostException {
 		form(2);
 		byte[] answer = SerfCodec.encode(new SerfMessage.QueryResponse(1, 1, "n1", 0, bytes("x")));
 		inject(node(0), new SerfMessage.Relay(InetAddress.getByName("192.0.2.1").getAddress(), 53, "", "n1", answer));
@@ -73,7 +73,7 @@ class RelayTests extends ClusterScenario {
 	}
 
 	@Test
-	void nothingButAnswersIsRelayed() {
+	void onlyAnswersAreRelayed() {
 		form(2);
 		byte[] event = SerfCodec.encode(new SerfMessage.UserEvent(5, "forged", bytes(""), false));
 		inject(node(0), relay(node(1), event));
@@ -95,7 +95,7 @@ class RelayTests extends ClusterScenario {
 	}
 
 	@Test
-	void garbageIsCountedAlsoInsideARelay() {
+	void garbageInsideARelayMessageIsCounted() {
 		form(2);
 		finish(node(1).cluster().memberlist().sendReliable(node(0).address(), new byte[] { 3, 0x7f }));
 		inject(node(0), relay(node(1), new byte[] { 5, 0x7f }));

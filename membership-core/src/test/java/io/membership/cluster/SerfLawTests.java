@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SerfLawTests {
 
 	@Property(tries = 20)
-	void aMemberHasTheLastWordAboutItselfAndItsNewsStillArrive(FuzzedDataProvider data) throws Exception {
+	void aMemberIsAuthoritativeAboutItselfAndItsUpdatesStillArrive(FuzzedDataProvider data) throws Exception {
 		Draw draw = new Draw(data);
 		World world = new World();
 		for (int i = 0; i < 6; i++) {
@@ -56,7 +56,7 @@ class SerfLawTests {
 	}
 
 	@Property(tries = 40)
-	void aBadRecordOfAStateTakesNoOtherWithIt(FuzzedDataProvider data) throws Exception {
+	void aBadRecordInAStateDoesNotAffectTheOthers(FuzzedDataProvider data) throws Exception {
 		Draw draw = new Draw(data);
 		World world = new World();
 		List<SerfMessage.EventSlot> events = draw.list(5,
@@ -73,7 +73,7 @@ class SerfLawTests {
 	}
 
 	@Property
-	void intentsHeardInAnyOrderAndTwiceLeadToTheSame(FuzzedDataProvider data) {
+	void reorderedAndDuplicateIntentsLeadToTheSameState(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
 		List<SerfMessage> heard = draw.list(20, () -> {
 			long time = draw.between(1, 50);

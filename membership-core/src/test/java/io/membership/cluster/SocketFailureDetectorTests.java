@@ -20,7 +20,7 @@ class SocketFailureDetectorTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 2, 3, 10, 40 })
-	void theEndOfAProcessIsKnownToAllInAFewTenthsOfASecond(int members) {
+	void aProcessExitIsKnownToAllInAFewTenthsOfASecond(int members) {
 		form(members);
 		run(10);
 		node(1).crash();
@@ -45,7 +45,7 @@ class SocketFailureDetectorTests extends ClusterScenario {
 	}
 
 	@Test
-	void halfOfTheProcessesEndTogether() {
+	void simultaneousExitsOfHalfOfTheProcessesAreDetected() {
 		form(10);
 		run(10);
 		List<SimulatedMember> killed = List.copyOf(this.nodes.subList(5, 10));
@@ -79,7 +79,7 @@ class SocketFailureDetectorTests extends ClusterScenario {
 	}
 
 	@Test
-	void aPausedProcessIsNotTakenForOneThatHasEnded() {
+	void aPauseIsNotMistakenForAProcessExit() {
 		form(5);
 		run(10);
 		node(1).faults().pause(Duration.ofSeconds(3));
@@ -89,7 +89,7 @@ class SocketFailureDetectorTests extends ClusterScenario {
 	}
 
 	@Test
-	void aHostThatIsGoneIsDetectedByProbes() {
+	void aLostHostIsDetectedByProbes() {
 		form(5);
 		run(10);
 		this.simulation.network().silent(node(1).address(), true);
@@ -103,7 +103,7 @@ class SocketFailureDetectorTests extends ClusterScenario {
 	}
 
 	@Test
-	void membersThatOnlyUdpReachesStay() {
+	void membersThatAreReachableOnlyOverUdpStayAlive() {
 		form(5);
 		run(10);
 		this.simulation.network().conditions(LinkConditions.GOOD.withStreamsBlocked());

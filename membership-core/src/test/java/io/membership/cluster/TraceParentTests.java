@@ -16,7 +16,7 @@ class TraceParentTests extends ClusterScenario {
 	private static final String SPAN = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
 
 	@Test
-	void aQueryAndAnEventBringTheSpanOfTheirSender() {
+	void queriesAndEventsCarryTheSpanOfTheirSender() {
 		form(3);
 		finish(node(0).cluster().publish("deploy", bytes("v7"), false, SPAN));
 		ask(QueryRequest.of("load", bytes("")).withTraceParent(SPAN));
@@ -28,7 +28,7 @@ class TraceParentTests extends ClusterScenario {
 	}
 
 	@Test
-	void anEventFromATimeAloneKeepsItsSpan() {
+	void anEventPublishedBeforeTheJoinKeepsItsSpan() {
 		SimulatedMember first = start("first", (config) -> config);
 		finish(first.cluster().publish("deploy", bytes(""), false, SPAN));
 		SimulatedMember second = start("second", (config) -> config);
@@ -47,7 +47,7 @@ class TraceParentTests extends ClusterScenario {
 	}
 
 	@Test
-	void textThatIsNoSpanIsIgnored() {
+	void anInvalidSpanIsIgnored() {
 		form(2);
 		finish(node(0).cluster().publish("own", bytes(""), false, "no span"));
 		inject(node(1), new SerfMessage.UserEvent(50, "forged", bytes(""), false, SPAN + "\n"));

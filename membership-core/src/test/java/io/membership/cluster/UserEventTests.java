@@ -81,7 +81,7 @@ class UserEventTests extends ClusterScenario {
 	}
 
 	@Test
-	void eventsOfOneTimeAreTheSameOnlyIfNameAndPayloadAre() {
+	void eventsWithTheSameTimeAreDuplicatesOnlyIfNameAndPayloadMatch() {
 		form(2);
 		inject(node(0), event(100, "deploy", "a"));
 		inject(node(0), event(100, "deploy", "a"));
@@ -93,7 +93,7 @@ class UserEventTests extends ClusterScenario {
 	}
 
 	@Test
-	void aLateAnswerOfTheSeedMakesNoEventOldForAMemberThatAnotherHasBroughtIn() {
+	void aLateSeedReplyDoesNotMakeEventsStaleForAMemberThatJoinedThroughAnotherPeer() {
 		form(3, (config) -> config,
 				(gossip) -> gossip.withPushPull((pushPull) -> pushPull.withInterval(Duration.ofMillis(200))));
 		InetSocketAddress address = node(2).address();
@@ -115,7 +115,7 @@ class UserEventTests extends ClusterScenario {
 	}
 
 	@Test
-	void anEventFarAheadIsRefusedAndLeavesTheClock() {
+	void anEventFarInTheFutureIsRejectedAndDoesNotAdvanceTheClock() {
 		form(2);
 		finish(node(0).cluster().publish("deploy", bytes(""), false));
 		inject(node(0), event(5, "first", ""));
@@ -129,7 +129,7 @@ class UserEventTests extends ClusterScenario {
 	}
 
 	@Test
-	void anEventThatNobodyMayBeConfiguredToSendIsDropped() {
+	void anEventAboveTheHighestConfigurableLimitIsDropped() {
 		form(2);
 		inject(node(0), event(5, "big", "x".repeat(9300)));
 		run(2);
@@ -138,7 +138,7 @@ class UserEventTests extends ClusterScenario {
 
 	@Test
 	@Tag("slow")
-	void aFloodOfLargeEventsIsNotKeptWholeAndWhatComesAfterItReachesALateMember() {
+	void aFloodOfLargeEventsIsOnlyPartlyRetainedAndLaterEventsReachALateMember() {
 		form(2);
 		for (int i = 0; i < 1000; i++) {
 			inject(node(0), event(1000 + i / 25, "flood" + i, "x".repeat(9000)));
@@ -155,7 +155,7 @@ class UserEventTests extends ClusterScenario {
 	}
 
 	@Test
-	void theLimitOfEventsCanBeConfiguredUpToSerfsOwn() {
+	void theEventSizeLimitCanBeRaisedUpToSerfsMaximum() {
 		form(2, (config) -> config.withEvents((events) -> events.withSizeLimit(1000)));
 		finish(node(0).cluster().publish("big", new byte[900], false));
 		run(5);
@@ -168,7 +168,7 @@ class UserEventTests extends ClusterScenario {
 	}
 
 	@Test
-	void anEventThatNoPacketCarriesIsRefusedAtOnceAndSaysWhatToRaise() {
+	void anEventTooLargeForAPacketIsRejectedImmediatelyWithTheLimitToRaise() {
 		form(2, (config) -> config.withEvents((events) -> events.withSizeLimit(9000)));
 		int room = node(0).cluster().memberlist().maxBroadcastBytes();
 		assertThat(failureOf(new byte[2000])).isInstanceOf(IllegalArgumentException.class)
@@ -179,7 +179,7 @@ class UserEventTests extends ClusterScenario {
 	}
 
 	@Test
-	void withALargerPacketALargerEventIsGossiped() {
+	void aLargerPacketSizeAllowsALargerEvent() {
 		for (int i = 0; i < 2; i++) {
 			start("n" + i, (config) -> config.withEvents((events) -> events.withSizeLimit(9000)),
 					(config) -> config.withGossip((gossip) -> gossip.withUdpBufferSize(4000)));
@@ -191,7 +191,7 @@ class UserEventTests extends ClusterScenario {
 	}
 
 	@Test
-	void anEventOfAnotherThatNoPacketOfThisMemberCarriesDoesNotWaitForEver() {
+	void aReceivedEventTooLargeForALocalPacketIsNotQueuedForever() {
 		form(2);
 		inject(node(0), event(1, "big", "x".repeat(2000)));
 		run(2);
@@ -200,7 +200,7 @@ class UserEventTests extends ClusterScenario {
 	}
 
 	@Test
-	void everyListenerHearsWhatHappensUntilItEndsItsSubscription() {
+	void everyListenerReceivesEventsUntilItUnsubscribes() {
 		form(2);
 		List<ClusterEvent> heard = new ArrayList<>();
 		Subscription subscription = node(0).cluster().subscribe(heard::add);
@@ -238,7 +238,7 @@ class UserEventTests extends ClusterScenario {
 	}
 
 	@Test
-	void aQueueOfBroadcastsIsBoundedWhenSomethingIsQueued() {
+	void aBroadcastQueueIsBoundedOnEnqueue() {
 		SimulatedMember lonely = start("lonely",
 				(config) -> config
 					.withMemberlist((gossip) -> gossip.withGossip((settings) -> settings.withDirect(false)))
@@ -257,7 +257,7 @@ class UserEventTests extends ClusterScenario {
 	}
 
 	@Test
-	void aDeepQueueIsWarnedOfAtALimitedRate() {
+	void warningsAboutADeepQueueAreRateLimited() {
 		ListAppender<ILoggingEvent> log = new ListAppender<>();
 		log.start();
 		Logger logger = (Logger) LoggerFactory.getLogger(SerfBroadcastQueue.class);

@@ -29,7 +29,7 @@ class AdversityTests {
 	private final Network network = this.cluster.simulation().network();
 
 	@Test
-	void aForgedGoodbyeHandsANameToNobody() {
+	void aForgedLeaveDoesNotReleaseAName() {
 		List<SimulatedMember> members = this.cluster.form(5);
 		SimulatedMember victim = members.get(2);
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "m2");
@@ -47,7 +47,7 @@ class AdversityTests {
 
 	@ParameterizedTest
 	@CsvSource({ "3, 1, 3", "3, 10, 5", "10, 5, 1", "20, 30, 2", "20, 120, 1" })
-	void whoWasPausedAccusesNobody(int size, int seconds, int times) {
+	void aMemberThatWasPausedAccusesNoOtherMember(int size, int seconds, int times) {
 		List<SimulatedMember> members = this.cluster.form(size);
 		SimulatedMember sleeper = members.get(size - 1);
 		for (int i = 0; i < times; i++) {
@@ -65,7 +65,7 @@ class AdversityTests {
 	}
 
 	@Test
-	void aMemberThatHearsNobodyHarmsNobodyElse() {
+	void aMemberThatReceivesNothingHarmsNoOtherMember() {
 		List<SimulatedMember> members = this.cluster.form(12);
 		SimulatedMember deaf = members.get(5);
 		members.forEach((member) -> this.network.cut(member.address(), deaf.address()));
@@ -82,7 +82,7 @@ class AdversityTests {
 	}
 
 	@Test
-	void aMemberThatNobodyHearsHasFailedAndComesBack() {
+	void aMemberThatCannotSendIsDeclaredFailedAndRecovers() {
 		List<SimulatedMember> members = this.cluster.form(8);
 		SimulatedMember mute = members.get(3);
 		members.forEach((member) -> this.network.cut(mute.address(), member.address()));
@@ -93,7 +93,7 @@ class AdversityTests {
 	}
 
 	@Test
-	void oneDirectionOfOneLinkIsNotMissed() {
+	void losingOneDirectionOfOneLinkCausesNoFailure() {
 		List<SimulatedMember> members = this.cluster.form(8);
 		this.network.cut(members.get(1).address(), members.get(2).address());
 		this.cluster.advance(Duration.ofMinutes(5));
@@ -116,7 +116,7 @@ class AdversityTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 500, 900, 1200 })
-	void largePacketsThatVanishCostNobodyTheMembership(int largest) {
+	void losingLargePacketsEvictsNoMember(int largest) {
 		List<SimulatedMember> members = this.cluster.form(10);
 		this.network.inbound(members.get(3).address(), LinkConditions.GOOD.withMaxDatagramBytes(largest));
 		byte[] metadata = new byte[500];
@@ -131,7 +131,7 @@ class AdversityTests {
 	}
 
 	@Test
-	void packetsThatComeTwiceAndOutOfOrderChangeNothing() {
+	void duplicateAndReorderedPacketsChangeNothing() {
 		this.network.conditions(
 				LinkConditions.GOOD.withDuplication(1).withLatency(Duration.ofNanos(100_000), Duration.ofMillis(180)));
 		List<SimulatedMember> members = this.cluster.form(10);
@@ -151,7 +151,7 @@ class AdversityTests {
 	}
 
 	@Test
-	void nacksThatComeTwiceDoNotMakeAFailedProbeASuccess() {
+	void duplicateNacksDoNotMakeAFailedProbeSucceed() {
 		SimulatedCluster quiet = Memberlists.cluster(4, Memberlists::unassisted);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer helper = ScriptedPeer.joined(quiet, "helper", a);
@@ -168,7 +168,7 @@ class AdversityTests {
 	}
 
 	@Test
-	void stepsOfTheWallClockDoNotMatter() {
+	void wallClockJumpsHaveNoEffect() {
 		SimulatedCluster still = Memberlists.cluster(23);
 		List<SimulatedMember> without = still.form(8);
 		still.advance(Duration.ofMinutes(2));
@@ -211,7 +211,7 @@ class AdversityTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4, 5 })
-	void noBytesMakeAMemberStumble(long seed) {
+	void arbitraryBytesDoNotDisruptAMember(long seed) {
 		SimulatedMember a = this.cluster.start("a");
 		SimulatedMember b = this.cluster.start("b");
 		List<byte[]> captured = new ArrayList<>();
@@ -239,7 +239,7 @@ class AdversityTests {
 	}
 
 	@Test
-	void aMemberThatCrashesOverAndOverIsAMemberWhenItStops() {
+	void aMemberInACrashLoopRejoinsOnceItStopsCrashing() {
 		List<SimulatedMember> members = this.cluster.form(10);
 		SimulatedMember unstable = members.get(9);
 		for (int i = 0; i < 60; i++) {
@@ -260,7 +260,7 @@ class AdversityTests {
 	}
 
 	@Test
-	void whoMissedMyRefutationIsToldWhenItAccusesMeAgain() {
+	void aPeerThatMissedARefutationReceivesItWhenItRepeatsTheAccusation() {
 		SimulatedCluster quiet = Memberlists.cluster(4, Memberlists::quiet);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer accuser = ScriptedPeer.joined(quiet, "accuser", a);

@@ -34,7 +34,7 @@ class ApplicationDataTests {
 	private final List<String> finished = new ArrayList<>();
 
 	@Test
-	void aMemberThatHasLeftStillGossipsTheQueueOfTheApplicationToTheOnlyOtherMember() {
+	void aMemberThatHasLeftStillGossipsTheApplicationQueueToTheOnlyOtherMember() {
 		TransmitLimitedQueue queue = new TransmitLimitedQueue(() -> 2, 4, 100);
 		SimulatedMember a = start("a", Delegates.none().withBroadcasts(queue::take));
 		ScriptedPeer peer = peer("p1", a);
@@ -45,7 +45,7 @@ class ApplicationDataTests {
 	}
 
 	@Test
-	void aQueueOfTheApplicationIsGossipedAsOftenAsItsLimitSays() {
+	void anApplicationQueueIsGossipedUpToItsRetransmitLimit() {
 		TransmitLimitedQueue queue = new TransmitLimitedQueue(() -> 4, 4, 100);
 		SimulatedMember a = start("a", Delegates.none().withBroadcasts(queue::take));
 		List<ScriptedPeer> peers = List.of(peer("p1", a), peer("p2", a), peer("p3", a));
@@ -85,7 +85,7 @@ class ApplicationDataTests {
 	}
 
 	@Test
-	void aProvidedBroadcastThatNoPacketHasRoomForIsDroppedAndCounted() {
+	void aProvidedBroadcastTooLargeForAPacketIsDroppedAndCounted() {
 		List<byte[]> messages = new ArrayList<>();
 		SimulatedMember a = start("a", Delegates.none().withBroadcasts((overhead, limit) -> {
 			List<byte[]> answer = List.copyOf(messages);
@@ -102,7 +102,7 @@ class ApplicationDataTests {
 	}
 
 	@Test
-	void aBroadcastThatReplacesOthersIsAskedByTheMemberToo() {
+	void theMemberHonorsABroadcastThatReplacesOthers() {
 		SimulatedMember a = start("a", Delegates.none());
 		ScriptedPeer peer = peer("p", a);
 		for (int i = 0; i < 10; i++) {
@@ -133,7 +133,7 @@ class ApplicationDataTests {
 	}
 
 	@Test
-	void theApplicationProvidesTheMetadataAtTheStartAndWhenAskedAgain() {
+	void theApplicationProvidesTheMetadataAtStartupAndOnRequest() {
 		List<String> present = new ArrayList<>(List.of("one"));
 		SimulatedMember a = start("a", Delegates.none().withMetadata((limit) -> {
 			assertThat(limit).isEqualTo(512);
@@ -154,7 +154,7 @@ class ApplicationDataTests {
 	}
 
 	@Test
-	void aStartWithTooLongMetadataFailsAndCanBeRepeated() throws Exception {
+	void aStartWithOversizedMetadataFailsAndCanBeRetried() throws Exception {
 		List<byte[]> present = new ArrayList<>(List.of(new byte[513]));
 		InetAddress address = this.cluster.simulation().nextAddress().getAddress();
 		Memberlist list = Memberlist.create(
@@ -167,7 +167,7 @@ class ApplicationDataTests {
 	}
 
 	@Test
-	void aFullQueueOfEventsLosesNoChange() throws Exception {
+	void aFullEventQueueLosesNoChange() throws Exception {
 		BlockingQueue<MemberEvent> events = new ArrayBlockingQueue<>(1);
 		try (NettyTransportFactory transports = new NettyTransportFactory();
 				Memberlist a = loopback("a", Delegates.none().withEvents(EventDelegate.toQueue(events)), transports)) {

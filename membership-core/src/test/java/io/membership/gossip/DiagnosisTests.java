@@ -40,7 +40,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void aSeedThatAnswersIsShownWithItsRoundTripsAndNothingIsFound() {
+	void aResponsiveSeedIsShownWithItsRoundTripsAndNoFindings() {
 		this.cluster.start("a");
 		SimulatedMember b = this.cluster.startMemberlist("b", seeds("10.0.0.1:7946"));
 		this.cluster.await("b has joined", this.cluster::agreed, Duration.ofSeconds(10));
@@ -85,7 +85,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void aSeedThatDoesNotRunIsToldOnceAfterHalfAMinute() {
+	void aSeedThatIsDownIsReportedOnceAfterThirtySeconds() {
 		SimulatedMember a = this.cluster.startMemberlist("a", seeds("10.0.0.9:7946"));
 		this.cluster.advance(Duration.ofSeconds(29));
 		assertThat(this.log.at(Level.WARN)).isEmpty();
@@ -118,7 +118,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void aMemberThatTheOthersHaveLeftIsNotTakenForOneThatHasReachedNone() {
+	void aMemberWhosePeersHaveLeftIsNotMistakenForOneThatNeverJoined() {
 		SimulatedMember a = this.cluster.startMemberlist("a", seeds("10.0.0.2:7946"));
 		SimulatedMember b = this.cluster.start("b");
 		this.cluster.await("a has joined", this.cluster::agreed, Duration.ofSeconds(10));
@@ -129,7 +129,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void anotherKeyIsFoundOnBothSidesAndNoKeyIsShown() {
+	void aKeyMismatchIsDetectedOnBothSidesAndNoKeyIsShown() {
 		SimulatedMember a = this.cluster.startMemberlist("a", key(1));
 		SimulatedMember b = this.cluster.startMemberlist("b",
 				(config) -> key(2).apply(seeds("10.0.0.1:7946").apply(config)));
@@ -160,7 +160,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void aNameThatIsUnknownIsFound() throws IOException {
+	void anUnknownHostNameIsReported() throws IOException {
 		assertThat(findings((host) -> {
 			throw new UnknownHostException(host);
 		})).containsExactly("The seed members.example leads to no address: the host name is unknown. "
@@ -168,7 +168,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void callsAtTheSameTimeShareOneCheck() {
+	void concurrentCallsShareOneCheck() {
 		SimulatedMember a = this.cluster.startMemberlist("a", seeds("10.0.0.9:7946"));
 		CompletableFuture<Diagnosis> first = a.memberlist().diagnose();
 		CompletableFuture<Diagnosis> second = a.memberlist().diagnose();
@@ -176,13 +176,13 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void aMemberWithoutSeedsIsToldToSetThem() {
+	void aMemberWithoutSeedsIsAdvisedToSetThem() {
 		assertThat(diagnose(this.cluster.start("a")).findings()).extracting(Diagnosis.Finding::toString)
 			.containsExactly("No member to join is configured. Set membership.join to the address of another member.");
 	}
 
 	@Test
-	void aMemberWhoseSeedsLeadOnlyToItselfIsNotWarnedOf() throws IOException {
+	void seedsThatLeadOnlyToTheMemberItselfCauseNoWarning() throws IOException {
 		assertThat(findings((host) -> new InetAddress[] { InetAddress.getByName("10.0.0.1") }))
 			.containsExactly(Findings.ONLY_SELF.toString());
 		this.cluster.advance(Duration.ofMinutes(1));
@@ -190,7 +190,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void aProviderThatFailsIsFound() {
+	void aFailingProviderIsReported() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withSeeds((seeds) -> seeds.withProvider(() -> {
 					throw new IOException("registry\nis down");
@@ -208,7 +208,7 @@ class DiagnosisTests {
 			value = { "true | false | answers by TCP, but not by UDP.",
 					"false | true | answers by UDP, but not by TCP.",
 					"true | true | does not answer, neither by TCP nor by UDP." })
-	void aFirewallBeforeASeedIsFound(boolean udp, boolean tcp, String problem) {
+	void aFirewallInFrontOfASeedIsDetected(boolean udp, boolean tcp, String problem) {
 		LinkConditions link = udp ? LinkConditions.GOOD.withPacketsBlocked() : LinkConditions.GOOD;
 		this.cluster.simulation()
 			.network()
@@ -218,7 +218,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void aRefusedConnectionIsFoundWithoutWaitingForTheLimit() {
+	void aRefusedConnectionIsReportedWithoutWaitingForTheTimeout() {
 		assertThat(problems(this.cluster.startMemberlist("a", seeds("10.0.0.9:7946")))).singleElement()
 			.asString()
 			.startsWith("There is no member at 10.0.0.9:7946");
@@ -226,7 +226,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void anAddressThatTheSeedCannotUseIsFound() {
+	void anAddressThatTheSeedCannotUseIsReported() {
 		SimulatedMember a = this.cluster.startMemberlist("a", new InetSocketAddress("127.0.0.1", 7946),
 				seeds("[fd00::9]:7946"), Delegates.none());
 		assertThat(problems(a)).satisfiesExactly(
@@ -235,7 +235,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void aProviderWithoutAddressesIsFound() {
+	void aProviderWithoutAddressesIsReported() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withSeeds((seeds) -> seeds.withProvider(List::of)));
 		this.cluster.advance(Duration.ofSeconds(1));
@@ -243,7 +243,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void problemsOfARunningClusterAreFound() {
+	void problemsInARunningClusterAreReported() {
 		SimulatedMember a = this.cluster.start("a");
 		ScriptedPeer.joined(this.cluster, "deaf", a).acks = false;
 		ScriptedPeer.joined(this.cluster, "a", a);
@@ -256,7 +256,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void aPauseThatPeersTolerateIsNoFinding() {
+	void aPauseThatPeersTolerateIsNotReported() {
 		SimulatedMember a = this.cluster.start("a");
 		ScriptedPeer.joined(this.cluster, "b", a);
 		a.pause(Duration.ofMillis(1300));

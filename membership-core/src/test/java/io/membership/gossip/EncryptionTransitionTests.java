@@ -27,7 +27,7 @@ class EncryptionTransitionTests {
 	private final SimulatedCluster cluster = Memberlists.cluster(31);
 
 	@Test
-	void encryptionIsRolledOutOneMemberAfterTheOtherWithoutLosingAny() {
+	void encryptionIsRolledOutOneMemberAtATimeWithoutLosingAny() {
 		List<SimulatedMember> members = new ArrayList<>(this.cluster.form(5));
 		AtomicInteger plaintext = new AtomicInteger();
 		// first all members get the key, then all use it, then all require it
@@ -73,7 +73,7 @@ class EncryptionTransitionTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4, 5 })
-	void aKeyIsChangedUnderLossAndPausesWithoutAnyFlap(long seed) {
+	void aKeyIsChangedDespiteLossAndPausesWithoutFlapping(long seed) {
 		SimulatedCluster cluster = Memberlists.cluster(seed,
 				(config) -> config.withEncryption((encryption) -> encryption.withKeyring(Keyring.of(List.of(OLD)))));
 		List<SimulatedMember> members = cluster.form(10);
@@ -105,7 +105,7 @@ class EncryptionTransitionTests {
 	}
 
 	@Test
-	void aMemberThatMissedTheNewKeyIsCutOffButBackAsSoonAsItHasIt() {
+	void aMemberThatMissedTheNewKeyIsCutOffUntilItGetsTheKey() {
 		SimulatedCluster cluster = Memberlists.cluster(7,
 				(config) -> config.withEncryption((encryption) -> encryption.withKeyring(Keyring.of(List.of(OLD)))));
 		List<SimulatedMember> members = cluster.form(5);

@@ -28,7 +28,7 @@ class FailedCallTests {
 	}
 
 	@Test
-	void noCallOfAMemberThatIsShutDownThrows() {
+	void noCallThrowsAfterShutdown() {
 		List<SimulatedMember> members = this.cluster.form(2);
 		Memberlist list = members.get(0).memberlist();
 		Member other = list.member("m1").orElseThrow();

@@ -57,7 +57,7 @@ class GossipTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, 18000", "100000, 100000", "400000, 400000" })
-	void aDeepQueueDrainsAtTheBandwidthAndThenTheMemberIsCalm(long bandwidth, long bytesPerSecond) {
+	void aDeepQueueDrainsAtTheBandwidthLimitAndThenTheMemberIsIdle(long bandwidth, long bytesPerSecond) {
 		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withGossip((gossip) -> gossip.withBandwidth(bandwidth))
 					.withTransport((transport) -> transport.withCompression(false)));
@@ -95,7 +95,7 @@ class GossipTests {
 	}
 
 	@Test
-	void whoHasLeftGetsNoGossip() {
+	void aMemberThatHasLeftGetsNoGossip() {
 		SimulatedMember a = this.cluster.start("a");
 		ScriptedPeer left = peer("left", a);
 		ScriptedPeer other = peer("other", a);
@@ -124,7 +124,7 @@ class GossipTests {
 	}
 
 	@Test
-	void aPeerThatDoesNotAnswerAnExchangeHarmsNothing() {
+	void anUnansweredExchangeIsHarmless() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withPushPull((pushPull) -> pushPull.withInterval(Duration.ofSeconds(5))));
 		ScriptedPeer b = peer("b", a);
@@ -137,7 +137,7 @@ class GossipTests {
 	}
 
 	@Test
-	void somethingNewIsGossipedAtOnce() {
+	void aNewUpdateIsGossipedImmediately() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withGossip((gossip) -> gossip.withInterval(Duration.ofSeconds(10))));
 		ScriptedPeer b = peer("b", a);
@@ -148,7 +148,7 @@ class GossipTests {
 	}
 
 	@Test
-	void whatIsGossipedAtOnceStaysWithinABudget() {
+	void immediateGossipStaysWithinABudget() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withGossip((gossip) -> gossip.withInterval(Duration.ofSeconds(10))));
 		List<ScriptedPeer> peers = List.of(peer("p1", a), peer("p2", a), peer("p3", a));
@@ -163,7 +163,7 @@ class GossipTests {
 	}
 
 	@Test
-	void whatIsQueuedInOneTurnGoesTogether() {
+	void broadcastsQueuedInOneLoopIterationAreSentTogether() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withGossip((gossip) -> gossip.withInterval(Duration.ofSeconds(10))));
 		ScriptedPeer b = peer("b", a);

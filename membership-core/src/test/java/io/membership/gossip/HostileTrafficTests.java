@@ -42,7 +42,7 @@ class HostileTrafficTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "255.255.255.255", "224.0.0.1", "0.0.0.0", "239.255.255.250" })
-	void nothingIsEverSentToManyAtOnce(String many) throws IOException {
+	void noMessageIsEverSentToABroadcastOrMulticastAddress(String many) throws IOException {
 		SimulatedMember a = this.cluster.start("a");
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
 		byte[] target = InetAddress.getByName(many).getAddress();
@@ -82,7 +82,7 @@ class HostileTrafficTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, 10, INCARNATION_RESERVED", "1, 513, METADATA_TOO_LARGE" })
-	void whatNobodyWouldSayOfItselfIsNotStored(long incarnation, int metadata, GossipDrop reason) {
+	void anImplausibleAliveMessageIsNotStored(long incarnation, int metadata, GossipDrop reason) {
 		SimulatedMember a = this.cluster.start("a");
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
 		evil.tell(a, evil.alive(incarnation, new byte[metadata]));
@@ -91,7 +91,7 @@ class HostileTrafficTests {
 	}
 
 	@Test
-	void anAccusationInANameThatIsTooLongIsNotPassedOn() {
+	void anAccusationWithAnOverlongNameIsNotRebroadcast() {
 		SimulatedMember a = this.cluster.startMemberlist("a", Memberlists::quiet);
 		ScriptedPeer b = ScriptedPeer.joined(this.cluster, "b", a);
 		this.cluster.advance(Duration.ofSeconds(5));
@@ -171,7 +171,7 @@ class HostileTrafficTests {
 	}
 
 	@Test
-	void packetsThatAreReplayedBringNobodyBackAndNobodyDown() {
+	void replayedPacketsNeitherReviveNorEvictAMember() {
 		List<SimulatedMember> members = this.cluster.form(6);
 		Set<String> seen = new HashSet<>();
 		List<byte[]> captured = new ArrayList<>();
@@ -223,7 +223,7 @@ class HostileTrafficTests {
 	@ParameterizedTest
 	@ValueSource(longs = { 0x7fff_ffffL, 0x8000_0000L, 0xfeff_ffffL, 0xff00_0000L, 0xff7f_fff0L, 0xff80_0000L,
 			0xffff_ffefL, 0xffff_fff0L, 0xffff_fffeL, 0xffff_ffffL })
-	void noIncarnationTakesTheLastWordFromANode(long incarnation) {
+	void aNodeCanRefuteAnyIncarnation(long incarnation) {
 		List<SimulatedMember> members = this.cluster.form(5);
 		ScriptedPeer poisoner = ScriptedPeer.joined(this.cluster, "poisoner", members.toArray(SimulatedMember[]::new));
 		Message.Alive alive = ScriptedPeer.alive("m3", incarnation, members.get(3).address(), new byte[] { 66 },
@@ -247,7 +247,7 @@ class HostileTrafficTests {
 	}
 
 	@Test
-	void aPoisonerThatGoesOnForMinutesChangesNothingForLong() {
+	void minutesOfPoisonedGossipHaveNoLastingEffect() {
 		List<SimulatedMember> members = this.cluster.form(8);
 		ScriptedPeer poisoner = ScriptedPeer.joined(this.cluster, "poisoner", members.toArray(SimulatedMember[]::new));
 		Random random = new Random(3);

@@ -20,7 +20,7 @@ class LabeledGossipTests {
 	private final SimulatedCluster cluster = Memberlists.cluster(81);
 
 	@Test
-	void aMemberWithAnotherLabelIsNotHeardAndTheDropsAreCounted() {
+	void packetsWithAnotherLabelAreDroppedAndCounted() {
 		SimulatedMember red = this.cluster.startMemberlist("red", (config) -> config.withLabel("red"));
 		ScriptedPeer blue = new ScriptedPeer(this.cluster, "blue", this.cluster.simulation().nextAddress(), "blue");
 		ScriptedPeer none = new ScriptedPeer(this.cluster, "none", this.cluster.simulation().nextAddress(), "");

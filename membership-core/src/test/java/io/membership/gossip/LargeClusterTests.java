@@ -30,7 +30,7 @@ class LargeClusterTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 3, 10, 100 })
-	void aCrashedMemberIsFailedForAll(int size) {
+	void allMembersSeeACrashedMemberAsFailed(int size) {
 		SimulatedCluster cluster = Memberlists.cluster(size);
 		List<SimulatedMember> members = cluster.form(size);
 		SimulatedMember victim = members.get(size / 2);
@@ -44,7 +44,7 @@ class LargeClusterTests {
 	}
 
 	@Test
-	void aPartitionInHalvesForAnHourHealsAfterTheNetworkDoes() {
+	void anHourLongEvenSplitHealsAfterTheNetworkRecovers() {
 		SimulatedCluster cluster = Memberlists.cluster(64);
 		List<SimulatedMember> members = cluster.form(64);
 		List<SimulatedMember> left = members.subList(0, 32);
@@ -58,7 +58,7 @@ class LargeClusterTests {
 	}
 
 	@Test
-	void allOfAHundredMembersRestartWithinTenSecondsAndAgree() {
+	void aHundredMembersRestartWithinTenSecondsAndAgree() {
 		SimulatedCluster cluster = Memberlists.cluster(100);
 		List<SimulatedMember> members = cluster.form(100);
 		// every member has a high incarnation that it will not remember

@@ -35,7 +35,7 @@ class LoopbackTests {
 	}
 
 	@Test
-	void afterTheShutdownThePortIsFree() throws IOException {
+	void thePortIsFreeAfterShutdown() throws IOException {
 		Memberlist a = start("a", (config) -> config.withNetwork((network) -> network.withBindPort(Ports.reserve())));
 		InetSocketAddress address = a.localMember().address();
 		a.close();
@@ -51,7 +51,7 @@ class LoopbackTests {
 	}
 
 	@Test
-	void membersJoinByIpv6OnLoopback() throws IOException {
+	void membersJoinOverIpv6OnLoopback() throws IOException {
 		InetAddress loopback = InetAddress.getByName("::1");
 		try (ServerSocket socket = new ServerSocket()) {
 			socket.bind(new InetSocketAddress(loopback, 0));
@@ -67,7 +67,7 @@ class LoopbackTests {
 
 	@EnabledOnOs(OS.LINUX)
 	@Test
-	void whoAdvertisesAnotherAddressThanItBindsIsReachedThere() throws IOException {
+	void aMemberIsReachedAtAnAdvertisedAddressThatDiffersFromItsBindAddress() throws IOException {
 		Memberlist a = start("a", (config) -> config);
 		InetAddress advertised = InetAddress.getByName("127.0.0.2");
 		Memberlist b = start("b",

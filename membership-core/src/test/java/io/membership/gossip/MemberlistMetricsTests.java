@@ -48,7 +48,7 @@ class MemberlistMetricsTests {
 	}
 
 	@Test
-	void stallsAreMeasuredAndTheDoubtEndsAfterThreeHeartbeats() {
+	void stallsAreMeasuredAndTheStalledFlagClearsAfterThreeHeartbeats() {
 		this.cluster.advance(Duration.ofSeconds(1));
 		long heartbeat = this.metrics.heartbeatNanoTime();
 		this.a.pause(Duration.ofSeconds(5));
@@ -65,7 +65,7 @@ class MemberlistMetricsTests {
 	}
 
 	@Test
-	void bothSidesNoteTheTimeOfAPushPull() {
+	void bothSidesRecordTheTimeOfAPushPull() {
 		SimulatedMember b = this.cluster.start("b");
 		this.cluster.advance(Duration.ofSeconds(10));
 		b.join(this.a);
@@ -76,7 +76,7 @@ class MemberlistMetricsTests {
 	}
 
 	@Test
-	void anObserverReceivesAllTimesEvenIfItThrows() {
+	void anObserverReceivesAllTimingsEvenIfItThrows() {
 		List<Duration> roundTrips = new ArrayList<>();
 		this.cluster.simulation().network().latency(Duration.ofMillis(5), Duration.ofMillis(5));
 		SimulatedMember b = this.cluster.startMemberlist("b", this.cluster.simulation().nextAddress(),

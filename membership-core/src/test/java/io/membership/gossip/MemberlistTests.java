@@ -23,7 +23,7 @@ class MemberlistTests {
 	private final SimulatedCluster cluster = Memberlists.cluster(13);
 
 	@Test
-	void theLengthsOfTheQueuesCanBeSeen() {
+	void theQueueLengthsAreExposed() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withGossip((gossip) -> gossip.withInterval(Duration.ofHours(1))));
 		a.memberlist().broadcast(Broadcast.unique(new byte[100]));
@@ -54,7 +54,7 @@ class MemberlistTests {
 	}
 
 	@Test
-	void whoHasFailedOrLeftIsNoLongerAmongTheMembers() {
+	void failedAndDepartedMembersAreNoLongerListed() {
 		List<SimulatedMember> members = this.cluster.form(4);
 		members.get(2).crash();
 		members.get(3).stop();
@@ -69,7 +69,7 @@ class MemberlistTests {
 	}
 
 	@Test
-	void twoThatJoinSeeEachOther() {
+	void twoMembersThatJoinSeeEachOther() {
 		SimulatedMember a = this.cluster.start("a");
 		SimulatedMember b = this.cluster.start("b");
 		assertThat(this.cluster.await(b.join(a))).isEqualTo(new JoinResult(1, Map.of()));
@@ -79,7 +79,7 @@ class MemberlistTests {
 	}
 
 	@Test
-	void whoLeavesHasLeftForTheOthersAndIsNotSuspected() {
+	void aMemberThatLeavesIsSeenAsLeftAndIsNotSuspected() {
 		List<SimulatedMember> members = this.cluster.form(5);
 		members.get(4).stop();
 		this.cluster.await("m4 has left", () -> Memberlists.everyoneSees(this.cluster, "m4", MemberStatus.LEFT),
@@ -90,7 +90,7 @@ class MemberlistTests {
 	}
 
 	@Test
-	void whoIsShutDownWithoutLeavingHasFailed() {
+	void aMemberThatShutsDownWithoutLeavingIsSeenAsFailed() {
 		List<SimulatedMember> members = this.cluster.form(5);
 		this.cluster.await(members.get(4).memberlist().shutdown());
 		this.cluster.await("m4 has failed", () -> Memberlists.everyoneSees(this.cluster, "m4", MemberStatus.FAILED),
@@ -135,7 +135,7 @@ class MemberlistTests {
 	}
 
 	@Test
-	void theStateOfTheApplicationIsExchangedBothWays() {
+	void theApplicationStateIsExchangedInBothDirections() {
 		List<String> merged = new ArrayList<>();
 		SimulatedMember a = this.cluster.startMemberlist("a", this.cluster.simulation().nextAddress(),
 				(config) -> config, Delegates.none().withUser(state("a", merged)));
@@ -163,7 +163,7 @@ class MemberlistTests {
 	}
 
 	@Test
-	void theApplicationIsToldOfBothWhoClaimAName() {
+	void theApplicationIsNotifiedOfBothMembersThatClaimAName() {
 		List<Member> told = new ArrayList<>();
 		SimulatedMember a = this.cluster.startMemberlist("a", this.cluster.simulation().nextAddress(),
 				(config) -> config,
@@ -178,7 +178,7 @@ class MemberlistTests {
 	}
 
 	@Test
-	void theApplicationIsToldOfRoundTripsWithThePayloadOfTheAck() {
+	void theApplicationIsNotifiedOfRoundTripsWithTheAckPayload() {
 		List<String> told = new ArrayList<>();
 		List<Duration> roundTrips = new ArrayList<>();
 		SimulatedMember a = this.cluster.startMemberlist("a", this.cluster.simulation().nextAddress(),

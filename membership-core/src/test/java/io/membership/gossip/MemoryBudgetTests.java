@@ -109,7 +109,7 @@ class MemoryBudgetTests {
 	}
 
 	@Test
-	void membersThatNeverAnsweredMakeRoomForOthersAndThoseThatDidStay() {
+	void membersThatNeverAnsweredAreEvictedForNewOnesAndResponsiveMembersStay() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withLimits((limits) -> limits.withMemory(4 << 20)));
 		SimulatedMember b = this.cluster.start("b");
@@ -133,7 +133,7 @@ class MemoryBudgetTests {
 	}
 
 	@Test
-	void whatIsForgottenGivesItsMemoryBack() {
+	void forgettingAMemberReleasesItsMemory() {
 		SimulatedMember a = this.cluster.start("a");
 		this.cluster.await(this.cluster.start("b").join(a));
 		ScriptedPeer peer = new ScriptedPeer(this.cluster, "peer");
@@ -174,7 +174,7 @@ class MemoryBudgetTests {
 	/** {@code -Dmembership.soak.hours=168} plays a virtual week. */
 	@Test
 	@EnabledIfSystemProperty(named = "membership.soak.hours", matches = "\\d+")
-	void aClusterThatWorksForDaysKeepsItsHeap() throws IOException {
+	void heapUsageStaysStableOverDays() throws IOException {
 		int minutes = 60 * Integer.getInteger("membership.soak.hours");
 		Deque<Cluster> members = new ArrayDeque<>();
 		for (int i = 0; i < 64; i++) {

@@ -33,7 +33,7 @@ class MiddleboxTests {
 
 	@ParameterizedTest
 	@EnumSource(Outage.class)
-	void anOutageShorterThanTheShortestSuspicionIsNoFailure(Outage outage) {
+	void anOutageShorterThanTheMinimumSuspicionTimeoutCausesNoFailure(Outage outage) {
 		for (int millis : List.of(200, 2000, 3000, 3900, 3900, 3900)) {
 			this.cluster.advance(Duration.ofSeconds(10));
 			for (SimulatedMember other : this.others) {
@@ -75,7 +75,7 @@ class MiddleboxTests {
 	}
 
 	@Test
-	void aMemberThatRejectsAllConnectionsStaysAliveByItsPackets() {
+	void aMemberThatRejectsAllConnectionsStaysAliveThroughPackets() {
 		this.others.forEach((other) -> this.network.middleboxes().reject(other.address(), this.victim.address()));
 
 		this.cluster.advance(Duration.ofMinutes(7));
@@ -87,7 +87,7 @@ class MiddleboxTests {
 	}
 
 	@Test
-	void aMemberThatRejectsEverythingOfTwoOthersStaysAliveByTheHelpers() {
+	void aMemberThatRejectsAllTrafficFromTwoPeersStaysAliveThroughIndirectProbes() {
 		for (SimulatedMember other : this.others.subList(0, 2)) {
 			this.network.middleboxes().reject(other.address(), this.victim.address());
 			this.network.link(other.address(), this.victim.address(), LinkConditions.GOOD.withPacketsBlocked());
@@ -99,7 +99,7 @@ class MiddleboxTests {
 	}
 
 	@Test
-	void aMemberBehindANatStaysAliveAndItsEndIsKnownAtOnce() {
+	void aMemberBehindNatStaysAliveAndItsExitIsDetectedImmediately() {
 		SimulatedMember late = this.cluster.start("late");
 		InetSocketAddress outside = new InetSocketAddress("10.9.9.9", 40_000);
 		this.network.middleboxes().translate(late.address(), outside);
@@ -116,7 +116,7 @@ class MiddleboxTests {
 	}
 
 	@Test
-	void anExitThatForgottenConnectionsDoNotPassOnIsDetectedBySuspicion() {
+	void anExitHiddenByDroppedConnectionStateIsDetectedBySuspicion() {
 		this.cluster.advance(Duration.ofSeconds(5));
 		this.network.middleboxes().forgetConnections(this.victim.address());
 		this.cluster.advance(Duration.ofSeconds(30));

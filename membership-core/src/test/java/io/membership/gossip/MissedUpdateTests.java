@@ -45,7 +45,7 @@ class MissedUpdateTests {
 	}
 
 	@Test
-	void aMemberThatHasReturnedFromALeaveLearnsWhichMemberHasMissedThat() {
+	void aPeerThatMissedAReturnFromALeaveIdentifiesItselfToTheReturnedMember() {
 		lose(this.b.dead("b", 1));
 		ping(this.b);
 		assertThat(this.b.heard(Message.Suspect.class)).containsExactly(new Message.Suspect(1, "b", "a"));
@@ -63,7 +63,7 @@ class MissedUpdateTests {
 	}
 
 	@Test
-	void aClaimThatItsOwnLeaveHasOvertakenBringsNoMemberBack() {
+	void aClaimOvertakenByItsOwnLeaveDoesNotReviveTheMember() {
 		lose(this.b.dead("b", 1));
 		ScriptedPeer guest = new ScriptedPeer(this.cluster, "b");
 		guest.acks = false;

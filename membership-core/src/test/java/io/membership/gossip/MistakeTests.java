@@ -53,7 +53,7 @@ class MistakeTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void aWrongClusterNameIsNamedByTheMemberThatJoins(boolean encrypted) {
+	void aWrongClusterNameIsReportedByTheMemberThatJoins(boolean encrypted) {
 		this.cluster.startMemberlist("a", (config) -> key(config, encrypted).withLabel("red"));
 		assertThat(first(join("b", (config) -> key(config, encrypted).withLabel("blue")))).isEqualTo(
 				SEED + " belongs to a cluster of another name. Compare membership.cluster-name of both members.");
@@ -61,7 +61,7 @@ class MistakeTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void anUnreachableAdvertisedAddressIsNamedAndLogged(boolean encrypted) {
+	void anUnreachableAdvertisedAddressIsReportedAndLogged(boolean encrypted) {
 		try (RecordedLog log = new RecordedLog(Diagnoser.class.getName())) {
 			this.cluster.startMemberlist("a", (config) -> key(config, encrypted));
 			InetAddress nowhere = new InetSocketAddress("10.9.9.9", 1).getAddress();
@@ -77,7 +77,7 @@ class MistakeTests {
 	}
 
 	@Test
-	void aDuplicateNameIsNamedOnBothSides() {
+	void aDuplicateNameIsReportedOnBothSides() {
 		SimulatedMember a = this.cluster.start("a");
 		assertThat(first(join("b", (config) -> config.withName("a")))).contains("already in use at " + SEED,
 				"membership.node-name");
@@ -85,7 +85,7 @@ class MistakeTests {
 	}
 
 	@Test
-	void anotherProtocolIsNamed() {
+	void anotherProtocolIsReported() {
 		this.cluster.startMemberlist("a", (config) -> config
 			.withVersions((versions) -> versions.withDelegateMin(2).withDelegateMax(5).withDelegateCurrent(5)));
 		assertThat(first(join("b", (config) -> config))).contains("another version of the protocol",
@@ -96,7 +96,7 @@ class MistakeTests {
 	@CsvSource({ "consul, is a Consul agent of datacenter dc1 and has not accepted",
 			"nomad, is a Nomad server and has not accepted",
 			"web, 'responds, but does not list this member as alive'" })
-	void aSeedThatAnswersTheJoinAndThenRefusesItIsNamedAndLogged(String role, String problem) {
+	void aSeedThatAnswersTheJoinAndThenRefusesItIsReportedAndLogged(String role, String problem) {
 		try (RecordedLog log = new RecordedLog(Diagnoser.class.getName());
 				RecordedLog joins = new RecordedLog(Reconnector.class.getName())) {
 			this.cluster.startMemberlist("a", (config) -> config
@@ -114,7 +114,7 @@ class MistakeTests {
 	}
 
 	@Test
-	void aMistakeComesBeforeASeedThatIsDown() {
+	void aMisconfigurationIsReportedBeforeASeedThatIsDown() {
 		this.cluster.startMemberlist("a", (config) -> key(config, true));
 		assertThat(first(this.cluster.startMemberlist("b",
 				(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.9:7946", SEED))))))
@@ -122,7 +122,7 @@ class MistakeTests {
 	}
 
 	@Test
-	void aRefusalHasItsTimeAndExpires() {
+	void aRefusalHasATimestampAndExpires() {
 		SimulatedMember a = this.cluster.startMemberlist("a", (config) -> key(config, true));
 		this.cluster.await(this.cluster.start("b").join(a));
 		this.cluster.advance(Duration.ofSeconds(20));
@@ -148,7 +148,7 @@ class MistakeTests {
 	}
 
 	@Test
-	void blockedUdpAndAPauseEndWithTheirCauses() {
+	void findingsAboutBlockedUdpAndAPauseClearWithTheirCauses() {
 		SimulatedMember a = this.cluster.start("a");
 		SimulatedMember b = join("b", (config) -> config);
 		this.cluster.simulation().network().inbound(a.address(), LinkConditions.GOOD.withPacketsBlocked());
@@ -200,7 +200,7 @@ class MistakeTests {
 	@ParameterizedTest
 	@CsvSource({ "server-only, 2100, lacks clientAuth", "client-only, 2100, lacks serverAuth",
 			"server-only, 2200, expired at" })
-	void anUnsuitableCertificateIsNamed(String file, String year, String problem) throws Exception {
+	void anUnsuitableCertificateIsReported(String file, String year, String problem) throws Exception {
 		X509Certificate certificate;
 		try (InputStream pem = getClass().getResourceAsStream(file + ".pem")) {
 			certificate = (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(pem);
@@ -224,7 +224,7 @@ class MistakeTests {
 	@CsvSource({ "PKIX path building failed, true, This member rejects the peer's",
 			"Received fatal alert: certificate_unknown, false, The peer rejects this member's",
 			"Received fatal alert: protocol_version, false, handshake has failed: Received fatal alert: protocol_version" })
-	void aFailedHandshakeSaysWhichSideHasRejectedWhat(String message, boolean local, String problem) {
+	void aFailedHandshakeReportsWhichSideRejectedWhat(String message, boolean local, String problem) {
 		IOException failure = new FrameRefusedException(TransportDrop.TLS_REFUSED, message);
 		failure.initCause(local ? new CertificateException(message) : null);
 		assertThat(RefusalAdvice.of(failure, SEED, MemberlistConfig.lan("a"))).asString()

@@ -119,7 +119,7 @@ class MistakesInProcessesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "label=", "label=a key=1" })
-	void theHttpPortIsNamedAndTheFindingEndsWithItsCause(String settings) throws Exception {
+	void theHttpPortIsReportedAndTheFindingEndsWithItsCause(String settings) throws Exception {
 		int port = Ports.reserve();
 		HttpServer web = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
 		web.start();
@@ -136,7 +136,7 @@ class MistakesInProcessesTests {
 
 	@Test
 	@RequiresProgram("consul")
-	void aMemberThatConsulRefusesSaysSo() {
+	void aMemberThatConsulRefusesReportsTheRefusal() {
 		int port = Ports.reserve();
 		TestProcess consul = start(List.of("consul", "agent", "-dev", "-bind=127.0.0.1", "-hcl",
 				"disable_update_check=true ports { serf_lan=%d server=%d serf_wan=-1 http=%d dns=-1 grpc=-1 }"
@@ -196,7 +196,7 @@ class MistakesInProcessesTests {
 	class BehindAFirewall {
 
 		@Test
-		void blockedUdpIsNamed() {
+		void blockedUdpIsReported() {
 			try (VirtualNetwork network = new VirtualNetwork()) {
 				VirtualHost seed = network.host("seed").connect("eth0", "lan", "10.9.0.1/24");
 				VirtualHost member = network.host("member").connect("eth0", "lan", "10.9.0.2/24");

@@ -38,7 +38,7 @@ class PlaintextWarningTests {
 	}
 
 	@Test
-	void aPortThatOthersReachIsWarnedOfEvenIfOnlyLoopbackIsTold() throws IOException {
+	void anExternallyReachablePortCausesAWarningEvenIfOnlyLoopbackIsAdvertised() throws IOException {
 		assertThat(warnings(NetworkConfig.DEFAULT.bindAddress(), (config) -> config)).singleElement()
 			.asString()
 			.contains("Gossip is not encrypted")
@@ -46,12 +46,12 @@ class PlaintextWarningTests {
 	}
 
 	@Test
-	void aPortOnLoopbackIsNotWarnedOf() throws IOException {
+	void aLoopbackPortCausesNoWarning() throws IOException {
 		assertThat(warnings(InetAddress.getLoopbackAddress(), (config) -> config)).isEmpty();
 	}
 
 	@Test
-	void encryptedTrafficIsNotWarnedOf() throws IOException {
+	void encryptedTrafficCausesNoWarning() throws IOException {
 		assertThat(warnings(NetworkConfig.DEFAULT.bindAddress(),
 				(config) -> config
 					.withEncryption((encryption) -> encryption.withKeyring(Keyring.of(List.of(new byte[16]))))))
@@ -72,7 +72,7 @@ class PlaintextWarningTests {
 	}
 
 	@Test
-	void simulatedMembersAreNotWarnedOf() {
+	void simulatedMembersCauseNoWarning() {
 		Memberlists.cluster(1).form(3);
 		assertThat(this.log.list).noneMatch((event) -> event.getLevel() == Level.WARN);
 	}

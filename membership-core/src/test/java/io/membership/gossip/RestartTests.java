@@ -31,7 +31,7 @@ class RestartTests {
 	/** memberlist issue 311. */
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whoRestartsWithoutItsIncarnationIsAliveForAllAgainSoon(boolean left) {
+	void aMemberThatRestartsWithoutItsIncarnationIsSoonAliveEverywhere(boolean left) {
 		List<SimulatedMember> members = this.cluster.form(10);
 		raiseIncarnation(members, "m7", 100);
 		if (left) {
@@ -59,7 +59,7 @@ class RestartTests {
 	 * the dead message.
 	 */
 	@Test
-	void whoIsHeldForDeadAndSaysThatItIsAliveIsTold() {
+	void aMemberConsideredDeadIsNotifiedWhenItClaimsToBeAlive() {
 		SimulatedCluster quiet = Memberlists.cluster(32, Memberlists::quiet);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
@@ -78,7 +78,7 @@ class RestartTests {
 	}
 
 	@Test
-	void whoIsHeldForDeadAndPingsMeIsTold() {
+	void aMemberConsideredDeadIsNotifiedWhenItSendsAPing() {
 		SimulatedCluster quiet = Memberlists.cluster(33, Memberlists::quiet);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
@@ -101,7 +101,7 @@ class RestartTests {
 
 	/** memberlist issue 312. */
 	@RepeatedTest(5)
-	void exchangesOfStatesReviveNobodyWhoIsGone(RepetitionInfo repetition) {
+	void stateExchangesDoNotReviveADepartedMember(RepetitionInfo repetition) {
 		this.cluster = Memberlists.cluster(40 + repetition.getCurrentRepetition(),
 				(config) -> config.withPushPull((pushPull) -> pushPull.withInterval(Duration.ofSeconds(2))));
 		List<SimulatedMember> members = this.cluster.form(12);
@@ -122,7 +122,7 @@ class RestartTests {
 
 	/** memberlist issue 312: the gone have been forgotten by all but one. */
 	@Test
-	void whoIsForgottenHereAndStillHeldForDeadThereStaysGone() {
+	void aMemberThatIsForgottenLocallyAndDeadOnAPeerStaysGone() {
 		SimulatedCluster quiet = Memberlists.cluster(34, Memberlists::quiet);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
@@ -136,7 +136,7 @@ class RestartTests {
 	}
 
 	@Test
-	void aRestartSoQuickThatNobodyNoticedIsAFailureAndAJoin() {
+	void aRestartTooQuickToBeNoticedIsReportedAsAFailureAndAJoin() {
 		List<SimulatedMember> members = this.cluster.form(8);
 		raiseIncarnation(members, "m5", 50);
 		members.get(5).crash();

@@ -61,7 +61,7 @@ class SeedProviderTests {
 	}
 
 	@Test
-	void whatTheProviderKnowsIsJoinedTogetherWithTheSeedsOfTheSettings() {
+	void providedSeedsAreJoinedTogetherWithConfiguredSeeds() {
 		this.cluster.start("fixed");
 		this.cluster.start("found");
 		this.cluster.startMemberlist("member", (config) -> config.withSeeds(
@@ -70,7 +70,7 @@ class SeedProviderTests {
 	}
 
 	@Test
-	void aProviderThatKnowsNobodyYetIsAskedAgainSoonAndThenLessOften() {
+	void aProviderWithoutAddressesIsRetriedSoonAndThenLessOften() {
 		List<String> known = new ArrayList<>();
 		SimulatedMember member = start("member", () -> List.copyOf(known));
 		this.cluster.advance(Duration.ofSeconds(30));
@@ -85,7 +85,7 @@ class SeedProviderTests {
 	}
 
 	@Test
-	void aMemberThatFindsOnlyItselfGoesOnAsking() {
+	void aMemberThatFindsOnlyItselfKeepsPolling() {
 		List<String> known = new ArrayList<>(List.of("10.0.0.1:7946"));
 		start("first", () -> List.copyOf(known));
 		this.cluster.advance(Duration.ofSeconds(5));
@@ -110,7 +110,7 @@ class SeedProviderTests {
 	}
 
 	@Test
-	void aMemberThatHasLeftAsksNoMore() {
+	void aMemberThatHasLeftStopsPolling() {
 		this.cluster.start("seed");
 		SimulatedMember member = start("member", () -> List.of("10.0.0.1:7946", "10.0.0.77:7946"));
 		this.cluster.await("joined", this.cluster::agreed, Duration.ofSeconds(15));
@@ -121,7 +121,7 @@ class SeedProviderTests {
 	}
 
 	@Test
-	void aProviderThatThrowsCostsTheSeedsOfTheSettingsNothing() {
+	void aProviderThatThrowsDoesNotAffectConfiguredSeeds() {
 		for (SeedProvider failing : List.<SeedProvider>of(() -> {
 			throw new IOException("no answer");
 		}, () -> {
@@ -142,7 +142,7 @@ class SeedProviderTests {
 	}
 
 	@Test
-	void aFailingProviderIsLoggedNowAndThenAndWhenItWorksAgain() {
+	void aFailingProviderIsLoggedPeriodicallyAndWhenItRecovers() {
 		AtomicReference<String> problem = new AtomicReference<>("bad\nINFO forged");
 		start("member", () -> {
 			if (problem.get() != null) {
@@ -160,7 +160,7 @@ class SeedProviderTests {
 	}
 
 	@Test
-	void whatIsNoAddressCostsTheOthersNothing() {
+	void anInvalidAddressDoesNotAffectTheOthers() {
 		this.cluster.start("seed");
 		start("member", () -> Arrays.asList(null, "", " ", ":1", "[::", "a/b/c", "\u0000", "x".repeat(5000),
 				"10.0.0.9:99999", "no.such.host.invalid:1", "10.0.0.1:7946"));
@@ -169,7 +169,7 @@ class SeedProviderTests {
 	}
 
 	@Test
-	void ofVeryManyAddressesARandomChoiceIsContactedAtOneTime() {
+	void onlyARandomSubsetOfALongAddressListIsContactedAtATime() {
 		List<String> many = new ArrayList<>();
 		for (int i = 0; i < 5000; i++) {
 			many.add("10.9." + i / 250 + "." + (1 + i % 250) + ":7946");
@@ -182,7 +182,7 @@ class SeedProviderTests {
 	}
 
 	@Test
-	void anAnswerThatIsLateCountsTheNextTime() {
+	void aLateAnswerIsUsedInTheNextAttempt() {
 		this.cluster.start("seed");
 		SimulatedMember member = start("member", () -> List.of("10.0.0.1:7946"));
 		member.faults().stickBlocking(Duration.ofMinutes(2));
@@ -194,7 +194,7 @@ class SeedProviderTests {
 
 	@Test
 	@Tag("slow")
-	void aProviderThatNeverReturnsIsAskedOnceAndKeepsNobodyFromTheSeedsOfTheSettings() throws Exception {
+	void aProviderThatNeverReturnsIsCalledOnceAndDoesNotBlockConfiguredSeeds() throws Exception {
 		CountDownLatch release = new CountDownLatch(1);
 		AtomicReference<Thread> asker = new AtomicReference<>();
 		try (NettyTransportFactory transports = new NettyTransportFactory();

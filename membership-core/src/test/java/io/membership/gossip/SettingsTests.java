@@ -27,7 +27,7 @@ class SettingsTests {
 	private final SimulatedCluster cluster = Memberlists.cluster(11);
 
 	@Test
-	void memberlistsProtocolVersionIsSpokenUnlessAnotherIsSet() {
+	void memberlistsProtocolVersionIsUsedByDefault() {
 		assertThat(MemberlistConfig.lan("a").versions().gossip()).isEqualTo(2);
 		assertThat(this.cluster.start("a").memberlist().localMember().versions().protocolCurrent()).isEqualTo(2);
 	}
@@ -43,7 +43,7 @@ class SettingsTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4, 5 })
-	void everyProtocolVersionInRangeIsSpoken(int version) {
+	void everyProtocolVersionInRangeIsSupported(int version) {
 		SimulatedMember member = this.cluster.startMemberlist("a",
 				(config) -> config.withVersions((versions) -> versions.withGossip(version)));
 		assertThat(member.memberlist().localMember().versions().protocolCurrent()).isEqualTo(version);
@@ -121,7 +121,7 @@ class SettingsTests {
 	}
 
 	@Test
-	void thereIsNoLoggerToConfigureThatCouldContradictAnother() {
+	void thereAreNoConflictingLoggerSettings() {
 		assertThat(MemberlistConfig.class.getRecordComponents())
 			.flatExtracting((component) -> component.getType().isRecord()
 					? List.of(component.getType().getRecordComponents()) : List.of(component))
@@ -147,7 +147,7 @@ class SettingsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, 0, 0,", "1, 0, 0, node-name", "0, 1, 0, cluster-name", "0, 0, 1, metadata" })
-	void namesAndMetadataMayHaveExactlyTheirLimit(int name, int label, int metadata, String refused) {
+	void namesAndMetadataMayBeExactlyAtTheirLimit(int name, int label, int metadata, String refused) {
 		MemberlistConfig config = MemberlistConfig.lan("n".repeat(MemberlistConfig.MAX_NAME_BYTES + name))
 			.withLabel("l".repeat(255 + label))
 			.withMetadata(new byte[MemberlistConfig.MAX_METADATA_BYTES + metadata]);

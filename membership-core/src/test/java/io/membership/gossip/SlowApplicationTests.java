@@ -31,7 +31,7 @@ class SlowApplicationTests {
 	private final SimulatedCluster cluster = Memberlists.cluster(37);
 
 	@Test
-	void anApplicationThatBlocksForAMinuteCostsNobodyTheMembership() {
+	void anApplicationThatBlocksForAMinuteCausesNoMemberToFail() {
 		List<SimulatedMember> members = this.cluster.form(8);
 		this.cluster.advance(Duration.ofSeconds(1));
 		members.forEach(SimulatedMember::clearEvents);
@@ -49,7 +49,7 @@ class SlowApplicationTests {
 	}
 
 	@Test
-	void realThreadsThatBlockDoNotKeepAMemberFromItsWork() throws Exception {
+	void blockedRealThreadsDoNotStallAMember() throws Exception {
 		CountDownLatch release = new CountDownLatch(1);
 		Delegates blocking = blocking(release);
 		try (NettyTransportFactory transports = new NettyTransportFactory();
@@ -105,7 +105,7 @@ class SlowApplicationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "exception", "assertion", "linkage", "stack" })
-	void whateverTheApplicationThrowsTheMemberGoesOn(String kind) {
+	void theMemberSurvivesAnyExceptionFromTheApplication(String kind) {
 		Delegates throwing = Delegates.none()
 			.withEvents((event) -> fail(kind))
 			.withPing((member, roundTrip, payload) -> fail(kind))
@@ -148,7 +148,7 @@ class SlowApplicationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "exception", "assertion", "linkage", "stack" })
-	void aVetoThatThrowsIsAVeto(String kind) {
+	void aVetoDelegateThatThrowsCountsAsAVeto(String kind) {
 		SimulatedMember a = this.cluster.startMemberlist("a", this.cluster.simulation().nextAddress(),
 				(config) -> config, Delegates.none().withMerge((members) -> {
 					fail(kind);

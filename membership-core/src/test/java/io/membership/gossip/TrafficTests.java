@@ -55,7 +55,7 @@ public class TrafficTests {
 	}
 
 	@Test
-	void aPingThatNamesNobodyIsAnsweredToo() {
+	void aPingWithoutATargetNameIsAnswered() {
 		this.peer.tell(this.a, ping(7, ""));
 		assertThat(this.peer.heard(Message.Ack.class)).hasSize(1);
 	}
@@ -69,7 +69,7 @@ public class TrafficTests {
 	}
 
 	@Test
-	void anIndirectPingBringsTheRequesterTheAckWithItsOwnSequenceNumber() {
+	void anIndirectPingReturnsAnAckWithTheRequestersSequenceNumber() {
 		ScriptedPeer target = ScriptedPeer.joined(this.cluster, "target", this.a);
 		this.peer.tell(this.a, indirect(99, target, true));
 		assertThat(this.peer.heard(Message.Ack.class)).extracting(Message.Ack::seqNo).containsExactly(99L);
@@ -81,7 +81,7 @@ public class TrafficTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true, 1", "false, 0" })
-	void anIndirectPingWithoutAnAckBringsANackIfThatIsWanted(boolean wanted, int nacks) {
+	void anIndirectPingWithoutAnAckReturnsANackIfRequested(boolean wanted, int nacks) {
 		ScriptedPeer target = ScriptedPeer.joined(this.cluster, "target", this.a);
 		target.acks = false;
 		this.peer.tell(this.a, indirect(99, target, wanted));
@@ -142,7 +142,7 @@ public class TrafficTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void theAnswerToAPushPullEchoesWhetherItIsAJoin(boolean join) {
+	void aPushPullReplyEchoesTheJoinFlag(boolean join) {
 		assertThat(this.peer.exchange(this.a, join).join()).isEqualTo(join);
 	}
 
@@ -176,7 +176,7 @@ public class TrafficTests {
 
 	@ParameterizedTest
 	@CsvSource({ "4, false", "5, true" })
-	void gossipHasACrcForWhoUnderstandsIt(int version, boolean crc) {
+	void gossipHasACrcForPeersThatSupportIt(int version, boolean crc) {
 		AtomicInteger gossiped = new AtomicInteger();
 		this.peer.vsn = new byte[] { 1, (byte) version, 2, 0, 0, 0 };
 		this.peer.tell(this.a, this.peer.alive(1));
@@ -202,7 +202,7 @@ public class TrafficTests {
 	}
 
 	@Test
-	void packetsOfAnyLengthWithoutAMessageAreDroppedAndTheMemberGoesOn() {
+	void packetsOfAnyLengthWithoutAMessageAreDroppedAndTheMemberKeepsRunning() {
 		for (int type = 0; type < 256; type++) {
 			for (int length = 0; length < 8; length++) {
 				byte[] packet = new byte[length];
@@ -222,7 +222,7 @@ public class TrafficTests {
 	}
 
 	@Test
-	void whoJoinsWithAnotherKeyIsToldThatItFailed() {
+	void aJoinWithAnotherKeyGetsAnErrorReply() {
 		SimulatedMember one = this.cluster.startMemberlist("one",
 				(config) -> config.withEncryption((encryption) -> encryption.withKeyring(key(1))));
 		SimulatedMember other = this.cluster.startMemberlist("other",
@@ -235,7 +235,7 @@ public class TrafficTests {
 	}
 
 	@Test
-	void whoJoinsInPlaintextIsToldThatThereIsEncryption() {
+	void aPlaintextJoinGetsAReplyThatEncryptionIsRequired() {
 		SimulatedMember one = this.cluster.startMemberlist("one",
 				(config) -> config.withEncryption((encryption) -> encryption.withKeyring(key(1))));
 		assertThat(this.cluster.await(this.a.join(one)).failures().values()).singleElement()
@@ -253,7 +253,7 @@ public class TrafficTests {
 			"0683a44a6f696ec2a54e6f64657300ac5573657253746174654c656eff, state -1",
 			"0683a44a6f696ec2a54e6f64657300ac5573657253746174654c656ece7fffffff, state 2^31-1",
 			"0881aa557365724d73674c656eff, message -1", "0881aa557365724d73674c656ece7fffffff, message 2^31-1" })
-	void aCountOrLengthThatIsNegativeOrHugeIsRefusedAtOnce(String frame, String what) {
+	void aCountOrLengthThatIsNegativeOrHugeIsRefusedImmediately(String frame, String what) {
 		assertThatThrownBy(() -> this.peer.requestBytes(this.a, hex(frame))).as(what).hasMessage("no reply");
 		Map<DropReason, Long> drops = drops();
 		assertThat(drops.getOrDefault(WireDrop.TOO_LARGE, 0L) + drops.getOrDefault(WireDrop.MALFORMED, 0L))

@@ -62,7 +62,7 @@ class DnsInteropTests {
 	}
 
 	@Test
-	void aNameThatComesLaterIsFoundThen() throws IOException {
+	void aNameThatIsRegisteredLaterIsFound() throws IOException {
 		Path hosts = Files.writeString(this.folder.resolve("hosts"), "10.0.0.1 early.test\n");
 		TestProcess server = serve("--addn-hosts=" + hosts);
 		assertThat(addresses("early.test")).containsExactly("10.0.0.1:7946");
@@ -72,7 +72,7 @@ class DnsInteropTests {
 	}
 
 	@Test
-	void anAnswerThatDoesNotFitIntoAPacketComesByTcp() throws IOException {
+	void anAnswerThatDoesNotFitIntoAPacketArrivesOverTcp() throws IOException {
 		List<String> options = new ArrayList<>();
 		for (int i = 1; i <= 200; i++) {
 			options.add("--host-record=many.test,10.0.0." + i);

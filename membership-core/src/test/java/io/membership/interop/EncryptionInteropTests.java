@@ -66,7 +66,7 @@ class EncryptionInteropTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void aWrongKeyKeepsOut(Kind joiner) {
+	void aMemberWithAWrongKeyCannotJoin(Kind joiner) {
 		Peer inside = this.cluster.start(joiner.other().named("inside").keys(KEY));
 		Peer outside = this.cluster.start(joiner.named("outside").keys(OTHER_KEY));
 		assertJoinFails(outside, inside);
@@ -74,7 +74,7 @@ class EncryptionInteropTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void plaintextKeepsOutOfAnEncryptedCluster(Kind joiner) {
+	void aPlaintextMemberCannotJoinAnEncryptedCluster(Kind joiner) {
 		Peer inside = this.cluster.start(joiner.other().named("inside").keys(KEY));
 		Peer outside = this.cluster.start(joiner.named("outside"));
 		assertJoinFails(outside, inside);
@@ -82,7 +82,7 @@ class EncryptionInteropTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void aKeyKeepsOutOfAPlaintextCluster(Kind joiner) {
+	void anEncryptedMemberCannotJoinAPlaintextCluster(Kind joiner) {
 		Peer inside = this.cluster.start(joiner.other().named("inside"));
 		Peer outside = this.cluster.start(joiner.named("outside").keys(KEY));
 		assertJoinFails(outside, inside);
@@ -98,7 +98,7 @@ class EncryptionInteropTests {
 	}
 
 	@Test
-	void keysAreRotatedWithoutAFlap() {
+	void keysAreRotatedWithoutFlapping() {
 		List<Peer> peers = startAll((options) -> options.keys(KEY));
 		peers.forEach((peer) -> peer.addKey(OTHER_KEY));
 		assertEverybodyHearsEverybody(peers, "with both keys");

@@ -70,7 +70,7 @@ class GoPeerTests {
 	}
 
 	@Test
-	void aLeaveIsLeftAndAKillIsDead() {
+	void aLeaveIsReportedAsLeftAndAKillAsDead() {
 		Peer a = this.cluster.start(named("a"));
 		GoPeer b = start(named("b"));
 		Peer c = this.cluster.start(named("c"));
@@ -104,7 +104,7 @@ class GoPeerTests {
 	}
 
 	@Test
-	void aSecondMemberOfOneNameIsAConflict() {
+	void aSecondMemberWithTheSameNameIsAConflict() {
 		Peer a = this.cluster.start(named("a"));
 		Peer first = this.cluster.start(named("twin"));
 		first.join(a.joinAddress());
@@ -115,14 +115,14 @@ class GoPeerTests {
 	}
 
 	@Test
-	void aPeerEndsByItselfWhenItsInputCloses() {
+	void aPeerExitsWhenItsInputCloses() {
 		GoPeer a = start(named("a"));
 		a.close();
 		assertThat(a.exitCode()).isZero();
 	}
 
 	@Test
-	void aFlagThatMemberlistRefusesFailsTheStartAndSaysWhy() {
+	void aFlagThatMemberlistRejectsFailsStartupWithTheReason() {
 		assertThatIllegalStateException().isThrownBy(() -> named("a").protocolVersion(9).start())
 			.withMessageContaining("Protocol version '9' too high");
 	}

@@ -33,7 +33,7 @@ class MemberlistInteropTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void aJoinShowsBothSidesTheOther(Kind joiner) {
+	void bothSidesSeeEachOtherAfterAJoin(Kind joiner) {
 		Peer a = this.cluster.start(joiner.named("a").meta("meta of a"));
 		Peer b = this.cluster.start(joiner.other().named("b").meta("meta of b"));
 		assertThat(a.join(b.joinAddress())).isEqualTo(1);
@@ -61,7 +61,7 @@ class MemberlistInteropTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void aJoinOverIpv6ShowsBothSidesTheOther(Kind joiner) throws UnknownHostException {
+	void bothSidesSeeEachOtherAfterAJoinOverIpv6(Kind joiner) throws UnknownHostException {
 		InetAddress loopback = Inet6Address.getByName("::1");
 		Peer a = this.cluster.start(joiner.named("a").bind(loopback));
 		Peer b = this.cluster.start(joiner.other().named("b").bind(loopback));
@@ -156,7 +156,7 @@ class MemberlistInteropTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void aPingGivesTheRoundTripAndAProbeThePayload(Kind pinger) {
+	void aPingReportsTheRoundTripAndAProbeReportsThePayload(Kind pinger) {
 		Peer a = this.cluster.start(pinger.named("a").ackPayload("pong of a"));
 		Peer b = joined(a, pinger.other().named("b").ackPayload("pong of b"));
 		assertThat(InteropCluster.ping(a, "b")).isGreaterThanOrEqualTo(shortest(pinger));
@@ -254,7 +254,7 @@ class MemberlistInteropTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void anAddressThatClaimsALivingNameIsAConflict(Kind claimant) {
+	void anAddressThatClaimsALiveNameIsAConflict(Kind claimant) {
 		Peer first = this.cluster.start(claimant.other().named("twin"));
 		Peer a = joined(first, claimant.other().named("a"));
 		Peer second = this.cluster.start(claimant.named("twin"));
@@ -266,7 +266,7 @@ class MemberlistInteropTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true,true", "true,false", "false,true", "false,false" })
-	void compressionIsEachSidesOwnChoice(boolean compressingGo, boolean compressingJava) {
+	void eachSideChoosesCompressionIndependently(boolean compressingGo, boolean compressingJava) {
 		Peer a = this.cluster
 			.start(Kind.GO.named("a").compression(compressingGo).meta("meta".repeat(100)).localState("state of a"));
 		Peer b = joined(a,
@@ -288,7 +288,7 @@ class MemberlistInteropTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4, 5 })
-	void everyProtocolVersionIsSpokenToTheDefaultOne(int version) {
+	void everyProtocolVersionInteroperatesWithTheDefaultOne(int version) {
 		Peer go = this.cluster.startAtReservedPort(Kind.GO.named("go").protocolVersion(version));
 		Peer java = joined(go, this.cluster.onPortOf(go, Kind.JAVA.named("java")));
 		Peer speaker = this.cluster

@@ -22,7 +22,7 @@ class MixedClusterInteropTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void fiveAndFiveAgreeAndGoOnAgreeingWhenEachSideLosesOne(Kind seed) {
+	void fiveJavaAndFiveGoMembersStayInAgreementWhenEachSideLosesOne(Kind seed) {
 		List<Peer> peers = startFiveAndFive(seed);
 		Peer killedGo = remove(peers, "go-3");
 		Peer killedJava = remove(peers, "java-3");
@@ -38,7 +38,7 @@ class MixedClusterInteropTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void whenOneOfEachSideLeavesEverybodySeesThemAsLeft(Kind seed) {
+	void allMembersSeeOneMemberOfEachSideLeave(Kind seed) {
 		List<Peer> peers = startFiveAndFive(seed);
 		Peer leftGo = remove(peers, "go-3");
 		Peer leftJava = remove(peers, "java-3");

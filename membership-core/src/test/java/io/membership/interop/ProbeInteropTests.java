@@ -24,7 +24,7 @@ class ProbeInteropTests {
 	private final LossyTransports network = new LossyTransports(NettyTransportFactory.shared());
 
 	@Test
-	void whereNoPacketGetsThroughStreamPingsKeepBothSidesAlive() {
+	void streamPingsKeepBothSidesAliveWhenAllPacketsAreLost() {
 		GoPeer go = (GoPeer) this.cluster.start(Kind.GO.named("go"));
 		this.network.losePackets(go.address());
 		JavaPeer java = startJava(Kind.JAVA.named("java"));
@@ -63,7 +63,7 @@ class ProbeInteropTests {
 	}
 
 	@Test
-	void aGoMemberThatProbedInVainForUsSaysSo() {
+	void aGoMemberSendsANackWhenItsIndirectProbeFails() {
 		// Direct probe and the helper's must both fail before the interval is over.
 		Duration interval = Duration.ofMillis(800);
 		Duration timeout = Duration.ofMillis(100);

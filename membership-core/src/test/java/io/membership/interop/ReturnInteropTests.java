@@ -38,7 +38,7 @@ class ReturnInteropTests {
 	private Path folder;
 
 	@Test
-	void everyMemberIsToldOfOneDepartureAndOneReturn() throws Exception {
+	void everyMemberIsNotifiedOfOneDepartureAndOneReturn() throws Exception {
 		try (NettyTransportFactory transports = new NettyTransportFactory()) {
 			List<MixedReturnScenario> scenarios = Boolean.getBoolean("membership.returns.all") ? all(transports)
 					: selected(transports);

@@ -130,7 +130,7 @@ class SerfInteropTests {
 	}
 
 	@Test
-	void anAgentThatIsKilledFailsAndIsForcedToHaveLeftByTheTool() throws Exception {
+	void aKilledAgentFailsAndIsForcedToLeaveByTheCli() throws Exception {
 		SerfAgent one = agent("one", "web");
 		SerfAgent two = agent("two", "db");
 		result(this.cluster.join(List.of(one.address(), two.address()), false), "the join");
@@ -155,7 +155,7 @@ class SerfInteropTests {
 	}
 
 	@Test
-	void aBurstOfUserEventsReachesEveryAgentWhole() throws Exception {
+	void aBurstOfUserEventsReachesEveryAgentCompletely() throws Exception {
 		SerfAgent one = agent("one", "web");
 		SerfAgent two = agent("two", "db");
 		result(this.cluster.join(List.of(one.address(), two.address()), false), "the join");
@@ -196,7 +196,7 @@ class SerfInteropTests {
 	}
 
 	@Test
-	void anAgentGetsNoAnswerInPlaceOfOneThatIsTooLarge() throws Exception {
+	void anAgentGetsNoAnswerIfTheAnswerIsTooLarge() throws Exception {
 		this.cluster.subscribe((event) -> {
 			if (event instanceof ClusterEvent.Query asked) {
 				asked.query().respond(new byte[asked.query().name().equals("large") ? 2000 : 1]);
@@ -209,7 +209,7 @@ class SerfInteropTests {
 	}
 
 	@Test
-	void anAgentSeesNothingOfLargeAnswersBetweenOthers() throws Exception {
+	void anAgentIsUnaffectedByLargeAnswersBetweenOtherMembers() throws Exception {
 		byte[] large = new byte[200_000];
 		SerfAgent one = agent("one", "web");
 		try (Cluster other = create("other")) {

@@ -48,7 +48,7 @@ class FloodTests {
 
 	@ParameterizedTest
 	@EnumSource(Flood.class)
-	void aFloodOfPacketsCostsNeitherTheMemberNorTheOthers(Flood flood) throws IOException {
+	void aFloodOfPacketsHarmsNeitherTheMemberNorItsPeers(Flood flood) throws IOException {
 		String key = (flood == Flood.CIPHERTEXTS) ? Base64.getEncoder().encodeToString(new byte[32]) : "";
 		try (SmallProcess poor = new SmallProcess(this.folder, "poor", key);
 				Cluster first = start("first", key, poor);
@@ -70,7 +70,7 @@ class FloodTests {
 	 * the answer.
 	 */
 	@Test
-	void aFloodOfStatesCostsNeitherTheMemberNorTheOthers() throws IOException {
+	void aFloodOfStatesHarmsNeitherTheMemberNorItsPeers() throws IOException {
 		try (SmallProcess poor = new SmallProcess(this.folder, "poor", "");
 				Cluster first = start("first", "", poor);
 				Cluster second = start("second", "", poor)) {

@@ -94,7 +94,7 @@ class ExitWatchNetworkTests {
 	}
 
 	@Test
-	void aCrashLoopIsDetectedQuicklyInGermanBehindNatAndWithASecondAddress() {
+	void aCrashLoopIsDetectedQuicklyWithAGermanLocaleBehindNatAndWithASecondAddress() {
 		assumeTrue(ProgramResult
 			.of("localedef", "-i", "de_DE", "-f", "UTF-8", this.folder.resolve("de_DE.UTF-8").toString())
 			.isSuccess(), "the locale cannot be generated");

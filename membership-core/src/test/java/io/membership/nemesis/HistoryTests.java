@@ -27,7 +27,7 @@ class HistoryTests {
 	}
 
 	@Test
-	void aReasonCountsForItsObserversUntilAllSeeAllAgain() {
+	void aReasonAppliesToItsObserversUntilTheClusterHasConverged() {
 		this.history.reason("a", "b");
 		this.history.judge("a", failed("b"), true);
 		assertThat(this.history.takeErrors()).isEmpty();
@@ -42,7 +42,7 @@ class HistoryTests {
 	}
 
 	@Test
-	void aUserEventMustNotComeTwice() {
+	void aUserEventMustNotArriveTwice() {
 		Told event = new Told(Told.Kind.EVENT, "a-1");
 		this.history.judge("a", event, true);
 		assertThat(this.history.takeErrors()).isEmpty();

@@ -64,7 +64,7 @@ class NemesisTests {
 
 	@ParameterizedTest
 	@MethodSource("faults")
-	void membersSayTheTruthAndAgreeAfter(Fault fault, TestReporter reporter) {
+	void membersReportAccuratelyAndAgreeAfterAFault(Fault fault, TestReporter reporter) {
 		this.arena.awaitAgreement();
 		fault.strike(this.arena);
 		reporter.publishEntry(fault + ": agreement after", this.arena.awaitAgreement().toMillis() + " ms");

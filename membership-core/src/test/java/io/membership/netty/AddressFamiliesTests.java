@@ -25,7 +25,7 @@ class AddressFamiliesTests {
 	}
 
 	@Test
-	void theFamilyIsThatOfTheAddress() {
+	void theFamilyMatchesTheAddress() {
 		assertThat(AddressFamilies.familyOf(new InetSocketAddress("10.1.2.3", 1))).isEqualTo(SocketProtocolFamily.INET);
 		assertThat(AddressFamilies.familyOf(new InetSocketAddress("::1", 1))).isEqualTo(SocketProtocolFamily.INET6);
 	}

@@ -47,7 +47,7 @@ class ExchangeTests extends AllSockets {
 	}
 
 	@Test
-	void manyExchangesAtTheSameTimeAllSucceed() throws IOException {
+	void manyConcurrentExchangesAllSucceed() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
 		TestNode b = new TestNode(this.factory).start();
 		List<Outcome> outcomes = new ArrayList<>();
@@ -61,7 +61,7 @@ class ExchangeTests extends AllSockets {
 	}
 
 	@Test
-	void aRefusedConnectionFailsAtOnceAndSaysSo() throws IOException {
+	void aRefusedConnectionFailsImmediatelyWithTheReason() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
 		TestNode gone = new TestNode(this.factory, TestNode.atReservedPort());
 		gone.close();
@@ -73,7 +73,7 @@ class ExchangeTests extends AllSockets {
 	}
 
 	@Test
-	void aMuteListenerFailsAtTheDeadline() throws IOException {
+	void anExchangeWithASilentListenerFailsAtTheDeadline() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
 		try (ServerSocket mute = listener()) {
 			long start = System.nanoTime();
@@ -122,7 +122,7 @@ class ExchangeTests extends AllSockets {
 	}
 
 	@Test
-	void aPeerThatClosesWithinItsReplyIsAnEndOfFile() throws IOException {
+	void aPeerThatClosesMidReplyCausesAnEndOfFile() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
 		try (ServerSocket server = listener()) {
 			Outcome outcome = a.exchange(address(server), TestFrames.frame(1), TestNode.TIMEOUT);
@@ -137,7 +137,7 @@ class ExchangeTests extends AllSockets {
 	}
 
 	@Test
-	void aPeerThatClosesWithoutAReplyIsAnEndOfFile() throws IOException {
+	void aPeerThatClosesWithoutAReplyCausesAnEndOfFile() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
 		TestNode b = new TestNode(this.factory).start();
 		b.onFrame = (frame, reply) -> reply.close();
@@ -146,7 +146,7 @@ class ExchangeTests extends AllSockets {
 	}
 
 	@Test
-	void aPeerThatResetsIsABrokenConnection() throws IOException {
+	void aResetIsReportedAsABrokenConnection() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
 		try (ServerSocket server = listener()) {
 			Outcome outcome = a.exchange(address(server), TestFrames.frame(1), TestNode.TIMEOUT);
@@ -186,7 +186,7 @@ class ExchangeTests extends AllSockets {
 	}
 
 	@Test
-	void aFrameWithoutReplyIsReadWholeByThePeer() throws IOException {
+	void aOneWayFrameIsReadCompletelyByThePeer() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
 		byte[] frame = TestFrames.frame(5_000_000);
 		try (ServerSocket server = listener()) {
@@ -207,7 +207,7 @@ class ExchangeTests extends AllSockets {
 	}
 
 	@Test
-	void aFrameWithoutReplyReachesAMember() throws IOException {
+	void aOneWayFrameReachesAMember() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
 		TestNode b = new TestNode(this.factory).start();
 		b.onFrame = (frame, reply) -> reply.close();
@@ -238,7 +238,7 @@ class ExchangeTests extends AllSockets {
 	}
 
 	@Test
-	void anIpv4MappedAddressIsTheIpv4Address() throws IOException {
+	void anIpv4MappedAddressIsTreatedAsIpv4() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
 		TestNode b = new TestNode(this.factory).start();
 		byte[] mapped = new byte[16];
@@ -255,7 +255,7 @@ class ExchangeTests extends AllSockets {
 	}
 
 	@Test
-	void aTimeoutOfNothingFailsButNotSynchronously() throws IOException {
+	void aZeroTimeoutFailsAsynchronously() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
 		try (ServerSocket mute = listener()) {
 			assertThat(a.exchange(address(mute), TestFrames.frame(1), Duration.ZERO).failure())
@@ -264,7 +264,7 @@ class ExchangeTests extends AllSockets {
 	}
 
 	@Test
-	void aCallbackThatThrowsIsCountedAndNothingElseSuffers() throws IOException {
+	void aCallbackThatThrowsIsCountedAndAffectsNothingElse() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
 		TestNode b = new TestNode(this.factory).start();
 		Transport.ExchangeCallback throwing = new Transport.ExchangeCallback() {

@@ -31,7 +31,7 @@ class FailuresTests {
 
 	@ParameterizedTest
 	@MethodSource("unreachable")
-	void aHostWithoutARouteIsNamedWithThisReason(IOException cause) {
+	void aHostWithoutARouteIsReportedWithThatReason(IOException cause) {
 		assertThat(Failures.connect(TARGET, cause)).hasMessage("cannot connect to 10.0.0.1:7946: no route to host")
 			.hasCause(cause);
 	}
@@ -43,7 +43,7 @@ class FailuresTests {
 	}
 
 	@Test
-	void otherErrorsAreNoRefusalsWhateverTheirMessage() {
+	void otherErrorsAreNotRefusalsRegardlessOfTheirMessage() {
 		assertThat(List.of(new NoRouteToHostException("refused"), new SocketException("refused"),
 				new BindException("refused")))
 			.noneMatch((cause) -> Streams.isRefusal(Failures.connect(TARGET, cause)));

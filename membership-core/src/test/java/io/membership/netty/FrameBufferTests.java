@@ -15,14 +15,14 @@ class FrameBufferTests {
 	private final ByteBudget budget = new ByteBudget(BUDGET);
 
 	@Test
-	void aDeclaredLengthTakesNothing() throws FrameRefusedException {
+	void aDeclaredLengthAllocatesNothing() throws FrameRefusedException {
 		FrameBuffer buffer = buffer(100_000);
 		assertThat(buffer.add(Unpooled.wrappedBuffer(TestFrames.header(90_000)))).isNull();
 		assertThat(BUDGET - this.budget.left()).isEqualTo(TestFrames.HEADER);
 	}
 
 	@Test
-	void whatIsTakenIsAtMostHalfMoreThanWhatHasArrived() throws FrameRefusedException {
+	void theAllocationIsAtMostFiftyPercentLargerThanTheReceivedData() throws FrameRefusedException {
 		FrameBuffer buffer = buffer(100_000);
 		assertThat(buffer.add(Unpooled.wrappedBuffer(TestFrames.header(50_000)))).isNull();
 		for (int arrived = 104; arrived < 6000; arrived += 100) {

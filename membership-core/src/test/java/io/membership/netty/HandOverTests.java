@@ -23,7 +23,7 @@ class HandOverTests {
 	}
 
 	@Test
-	void onlyTheWorkOfTheLoopWaitsForTheEndOfAPacket() throws Exception {
+	void onlyTasksFromTheLoopWaitUntilAPacketIsProcessed() throws Exception {
 		HandOver handOver = new HandOver(this.loop, Runnable::run);
 		this.loop.submit(() -> {
 			handOver.hold();

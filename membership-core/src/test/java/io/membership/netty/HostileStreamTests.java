@@ -105,7 +105,7 @@ class HostileStreamTests extends AllSockets {
 
 	@EnabledOnOs(OS.LINUX)
 	@Test
-	void theTotalOfStreamsIsLimitedOverAllAddresses() throws IOException {
+	void theTotalNumberOfStreamsIsLimitedAcrossAllAddresses() throws IOException {
 		TestNode node = new TestNode(this.factory, options(TestNode.TIMEOUT, 3, 2, MEBIBYTE)).start();
 		openFrom("127.0.0.2", node);
 		openFrom("127.0.0.3", node);

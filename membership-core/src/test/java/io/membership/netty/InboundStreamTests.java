@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class InboundStreamTests extends AllSockets {
 
 	@Test
-	void aFrameIsDeliveredOnTheLoopAndItsReplyIsTheLastOfTheStream() throws IOException {
+	void aFrameIsDeliveredOnTheLoopAndItsReplyEndsTheStream() throws IOException {
 		TestNode node = new TestNode(this.factory).start();
 		try (Socket socket = node.connect()) {
 			socket.getOutputStream().write(TestFrames.frame(100));
@@ -58,7 +58,7 @@ class InboundStreamTests extends AllSockets {
 	}
 
 	@Test
-	void whatFollowsTheFrameIsIgnoredAndDoesNotCostTheReply() throws IOException {
+	void bytesAfterTheFrameAreIgnoredAndTheReplyIsStillSent() throws IOException {
 		TestNode node = new TestNode(this.factory);
 		AtomicReference<FrameReply> reply = new AtomicReference<>();
 		node.onFrame = (frame, answer) -> reply.set(answer);
@@ -110,7 +110,7 @@ class InboundStreamTests extends AllSockets {
 	}
 
 	@Test
-	void aPeerThatHasSaidEverythingStillGetsItsReply() throws IOException {
+	void aPeerThatHalfClosesStillGetsItsReply() throws IOException {
 		TestNode node = new TestNode(this.factory).start();
 		AtomicReference<FrameReply> reply = new AtomicReference<>();
 		node.onFrame = (frame, answer) -> reply.set(answer);
@@ -150,7 +150,7 @@ class InboundStreamTests extends AllSockets {
 	}
 
 	@Test
-	void aHandlerThatThrowsLosesOneStreamOnly() throws IOException {
+	void aHandlerThatThrowsLosesOnlyOneStream() throws IOException {
 		TestNode node = new TestNode(this.factory).start();
 		node.onFrame = (frame, reply) -> {
 			if (frame.bytes().length == TestFrames.HEADER) {
@@ -170,7 +170,7 @@ class InboundStreamTests extends AllSockets {
 	}
 
 	@Test
-	void aStreamThatEndsWithinAFrameIsCounted() throws IOException {
+	void aStreamThatEndsMidFrameIsCounted() throws IOException {
 		TestNode node = new TestNode(this.factory).start();
 		try (Socket socket = node.connect()) {
 			socket.getOutputStream().write(Arrays.copyOf(TestFrames.frame(10), 9));
@@ -183,7 +183,7 @@ class InboundStreamTests extends AllSockets {
 	}
 
 	@Test
-	void aStreamThatIsResetWithinAFrameIsCounted() throws IOException {
+	void aStreamThatIsResetMidFrameIsCounted() throws IOException {
 		TestNode node = new TestNode(this.factory).start();
 		try (Socket socket = node.connect()) {
 			socket.getOutputStream().write(Arrays.copyOf(TestFrames.frame(10), 9));
@@ -208,19 +208,19 @@ class InboundStreamTests extends AllSockets {
 	}
 
 	@Test
-	void aMalformedFrameClosesTheStreamAtOnce() throws IOException {
+	void aMalformedFrameClosesTheStreamImmediately() throws IOException {
 		TestNode node = new TestNode(this.factory).start();
 		expectRefused(node, TestFrames.header(-1), WireDrop.MALFORMED);
 	}
 
 	@Test
-	void aFrameThatDeclaresTooMuchClosesTheStreamAtOnce() throws IOException {
+	void aFrameThatDeclaresAnExcessiveLengthClosesTheStreamImmediately() throws IOException {
 		TestNode node = new TestNode(this.factory).start();
 		expectRefused(node, TestFrames.header(Integer.MAX_VALUE), TransportDrop.TOO_LARGE);
 	}
 
 	@Test
-	void aFrameOverTheLimitIsRefusedWhateverTheScannerSays() throws IOException {
+	void aFrameOverTheLimitIsRejectedRegardlessOfTheScanner() throws IOException {
 		TransportOptions options = new TransportOptions(TestNode.LOOPBACK, TestNode.TIMEOUT, 1000, 10, 10, 1 << 20,
 				65536, null, PacketProtocol.UDP);
 		TestNode node = new TestNode(this.factory, options).start();

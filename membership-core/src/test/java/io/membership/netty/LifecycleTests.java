@@ -37,7 +37,7 @@ class LifecycleTests extends AllSockets {
 	private static final Duration SHORT = Duration.ofMillis(300);
 
 	@Test
-	void portZeroIsAPortThatIsTakenForUdpAndTcp() throws IOException {
+	void portZeroBindsTheSamePortForUdpAndTcp() throws IOException {
 		TestNode node = new TestNode(this.factory);
 		assertThat(node.address().getPort()).isPositive();
 		assertThat(node.address().getAddress()).isEqualTo(TestNode.LOOPBACK.getAddress());
@@ -46,7 +46,7 @@ class LifecycleTests extends AllSockets {
 	}
 
 	@Test
-	void blockingWorkRunsOnTheThreadsThatTheApplicationGives() throws IOException {
+	void blockingWorkRunsOnThreadsThatTheApplicationProvides() throws IOException {
 		AtomicReference<String> thread = new AtomicReference<>();
 		try (NettyTransportFactory own = new NettyTransportFactory((task) -> new Thread(task, "own").start())) {
 			own.bind(TestNode.options())
@@ -75,7 +75,7 @@ class LifecycleTests extends AllSockets {
 	}
 
 	@Test
-	void anAddressThatIsNotOursIsNamedInTheError() {
+	void aNonLocalAddressIsNamedInTheError() {
 		assertThatExceptionOfType(BindException.class).isThrownBy(() -> bind(new InetSocketAddress("192.0.2.1", 7946)))
 			.withMessage("cannot bind 192.0.2.1:7946 (TCP): cannot assign requested address");
 		assertThatExceptionOfType(BindException.class)
@@ -84,7 +84,7 @@ class LifecycleTests extends AllSockets {
 	}
 
 	@Test
-	void closeFreesThePortsAtOnceWhateverIsOpen() throws IOException {
+	void closeFreesThePortsImmediatelyEvenWithOpenConnections() throws IOException {
 		TransportOptions options = TestNode.atReservedPort();
 		for (int i = 0; i < 20; i++) {
 			TestNode node = new TestNode(this.factory, options).start();
@@ -180,7 +180,7 @@ class LifecycleTests extends AllSockets {
 	}
 
 	@Test
-	void closingTheFactoryClosesItsTransportsAndEndsItsThreads() throws IOException {
+	void closingTheFactoryClosesItsTransportsAndStopsItsThreads() throws IOException {
 		List<TestNode> nodes = new ArrayList<>();
 		for (int i = 0; i < 5; i++) {
 			nodes.add(new TestNode(this.factory, TestNode.atReservedPort()).start());

@@ -25,7 +25,7 @@ class PacketFramesTests {
 	private static final InetSocketAddress FROM = new InetSocketAddress("127.0.0.1", 9094);
 
 	@Test
-	void aPacketHasTheBytesOfAlertmanager() throws FrameRefusedException {
+	void aPacketMatchesAlertmanagersEncoding() throws FrameRefusedException {
 		ByteBuf frame = PacketFrames.packet(FROM, new byte[] { 1, 2 }, false);
 		assertThat(hex(frame))
 			.isEqualTo("1e000000" + VERSION + "1001" + "1a0e" + ascii("127.0.0.1:9094") + "2202" + "0102");
@@ -44,7 +44,7 @@ class PacketFramesTests {
 	}
 
 	@Test
-	void aStreamBeginsWithTheBytesOfAlertmanager() throws FrameRefusedException {
+	void aStreamBeginsWithTheSameBytesAsInAlertmanager() throws FrameRefusedException {
 		ByteBuf frame = PacketFrames.stream();
 		assertThat(hex(frame)).isEqualTo("08000000" + VERSION);
 		assertThat(PacketFrames.isFrame(frame)).isTrue();

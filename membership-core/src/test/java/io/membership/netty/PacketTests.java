@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class PacketTests extends AllSockets {
 
 	@Test
-	void aPacketArrivesWholeWithItsSendersAddressOnTheLoop() throws IOException {
+	void aPacketArrivesIntactOnTheLoopWithItsSendersAddress() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
 		TestNode b = new TestNode(this.factory).start();
 		byte[] packet = TestFrames.frame(1396);
@@ -32,7 +32,7 @@ class PacketTests extends AllSockets {
 	}
 
 	@Test
-	void theLargestPacketArrivesWhole() throws IOException {
+	void theLargestPacketArrivesIntact() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
 		TestNode b = new TestNode(this.factory).start();
 		byte[] packet = TestFrames.frame(65507 - TestFrames.HEADER);
@@ -42,7 +42,7 @@ class PacketTests extends AllSockets {
 	}
 
 	@Test
-	void manyPacketsOfOneTurnArriveInOrder() throws IOException {
+	void manyPacketsSentInOneLoopIterationArriveInOrder() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
 		TestNode b = new TestNode(this.factory).start();
 		a.onLoop(() -> {
@@ -94,7 +94,7 @@ class PacketTests extends AllSockets {
 	}
 
 	@Test
-	void aPacketThatIsTooLongFailsAndTheSocketGoesOn() throws IOException {
+	void aPacketThatIsTooLongFailsAndTheSocketKeepsWorking() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
 		TestNode b = new TestNode(this.factory).start();
 		List<Throwable> failures = new CopyOnWriteArrayList<>();
@@ -142,7 +142,7 @@ class PacketTests extends AllSockets {
 	}
 
 	@Test
-	void aHandlerThatThrowsLosesOnePacketOnly() throws IOException {
+	void aHandlerThatThrowsLosesOnlyOnePacket() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
 		TestNode b = new TestNode(this.factory).start();
 		b.onPacket = (packet) -> {
@@ -203,7 +203,7 @@ class PacketTests extends AllSockets {
 	}
 
 	@Test
-	void whatIsReceivedBelongsToTheHandler() throws IOException {
+	void receivedBytesBelongToTheHandler() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
 		TestNode b = new TestNode(this.factory);
 		for (int i = 0; i < 50; i++) {

@@ -52,7 +52,7 @@ class PacketsByTcpTests extends AllSockets {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void streamsWorkBesideThePackets(boolean tls) throws IOException {
+	void streamsWorkAlongsidePackets(boolean tls) throws IOException {
 		TestNode a = node(tls);
 		TestNode b = node(tls);
 		a.send(b.address(), new byte[] { 1 });
@@ -194,7 +194,7 @@ class PacketsByTcpTests extends AllSockets {
 	}
 
 	@Test
-	void aMemberWhosePacketsTravelByUdpIsNamedOnBothSides() throws IOException {
+	void aMemberThatSendsPacketsOverUdpIsReportedOnBothSides() throws IOException {
 		TestNode tcp = node(false);
 		TestNode udp = new TestNode(this.factory).start();
 		udp.exchange(tcp.address(), new byte[] { 9, 9, 9, 9, 9 }, TestNode.TIMEOUT).failure();
@@ -204,7 +204,7 @@ class PacketsByTcpTests extends AllSockets {
 	}
 
 	@Test
-	void aConnectionWithoutAFrameEndsAtTheTimeoutOfStreams() throws IOException {
+	void aConnectionWithoutAFrameIsClosedAtTheStreamTimeout() throws IOException {
 		TestNode b = impatientNode();
 		try (Socket silent = b.connect()) {
 			assertThat(silent.getInputStream().read()).isEqualTo(-1);
@@ -213,7 +213,7 @@ class PacketsByTcpTests extends AllSockets {
 	}
 
 	@Test
-	void badConnectionsDoNotUseUpTheRoomForOthers() throws IOException {
+	void badConnectionsDoNotCrowdOutOthers() throws IOException {
 		TestNode b = node(false);
 		byte[] frames = bytes(Unpooled.buffer().writeIntLE(1).writeByte(7).writeBytes(packet()));
 		for (int i = 0; i < StreamAcceptor.MAX_KEPT_PER_ADDRESS + 5; i++) {
@@ -229,7 +229,7 @@ class PacketsByTcpTests extends AllSockets {
 
 	@Test
 	@Tag("slow")
-	void aFrameMustEndWithinTheTimeoutOfStreams() throws IOException {
+	void aFrameMustEndWithinTheStreamTimeout() throws IOException {
 		TestNode b = impatientNode();
 		try (Socket slow = b.connect()) {
 			byte[] packet = bytes(packet());
@@ -242,7 +242,7 @@ class PacketsByTcpTests extends AllSockets {
 	}
 
 	@Test
-	void aPeerThatClosesImmediatelyIsNotConnectedToForEachPacket() throws IOException {
+	void aPeerThatClosesImmediatelyDoesNotCauseAReconnectForEachPacket() throws IOException {
 		TestNode a = node(false);
 		try (ServerSocket server = new ServerSocket(0, 50, TestNode.LOOPBACK.getAddress())) {
 			InetSocketAddress to = (InetSocketAddress) server.getLocalSocketAddress();

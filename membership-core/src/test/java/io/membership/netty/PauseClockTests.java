@@ -19,7 +19,7 @@ class PauseClockTests {
 	private Path root;
 
 	@Test
-	void theThrottledTimeOfAGroupCountsWithEitherVersion() throws IOException {
+	void theThrottledTimeIsReadFromEitherCgroupVersion() throws IOException {
 		write("proc/self/cgroup", "4:memory:/app\n3:cpu,cpuacct:/app\n0::/app\n");
 		write("sys/fs/cgroup/cpu,cpuacct/app/cpu.stat", "nr_periods 9\nnr_throttled 1\nthrottled_time 5000\n");
 		PauseClock first = new PauseClock(this.root, 0);
@@ -33,7 +33,7 @@ class PauseClockTests {
 	}
 
 	@Test
-	void aContainerSeesItsGroupAtTheTop() throws IOException {
+	void aContainerSeesItsCgroupAtTheRoot() throws IOException {
 		write("proc/self/cgroup", "0::/kubepods/pod1\n");
 		write("sys/fs/cgroup/cpu.stat", "throttled_usec 0\n");
 		PauseClock held = new PauseClock(this.root, 0);
@@ -42,7 +42,7 @@ class PauseClockTests {
 	}
 
 	@Test
-	void theWaitForACpuCountsButNoMoreThanTheTimeThatPassed() throws IOException {
+	void cpuWaitTimeCountsUpToTheElapsedTime() throws IOException {
 		write("proc/thread-self/schedstat", "100 200 3\n");
 		PauseClock held = new PauseClock(this.root, 0);
 		write("proc/thread-self/schedstat", "100 600000200 9\n");
@@ -52,7 +52,7 @@ class PauseClockTests {
 	}
 
 	@Test
-	void missingAndStrangeFilesDoNoHarm() throws IOException {
+	void missingAndMalformedFilesAreHarmless() throws IOException {
 		assertThat(new PauseClock(this.root, 0).total(SECOND)).isLessThan(SECOND);
 		write("proc/self/cgroup", "what\n0::/\n1:cpu:/\n");
 		write("sys/fs/cgroup/cpu.stat", "throttled_usec many\n");
@@ -61,7 +61,7 @@ class PauseClockTests {
 	}
 
 	@Test
-	void aThreadOfThisProcessHasATotalThatNeverFalls() {
+	void theTotalForAThreadOfThisProcessNeverDecreases() {
 		long before = PauseClock.ofThisThread();
 		assertThat(before).isNotNegative();
 		assertThat(PauseClock.ofThisThread()).isGreaterThanOrEqualTo(before);

@@ -20,7 +20,7 @@ class StreamAcceptorTests {
 
 	@Test
 	@Tag("slow")
-	void anAcceptErrorPausesAcceptingLongerAndLongerButOneSecondAtMost() {
+	void acceptErrorsBackOffForUpToOneSecond() {
 		this.server.pipeline().addLast(new StreamAcceptor(new StreamLimits(9, 9), this.boundary, this.timers));
 		for (long pause : new long[] { 5, 10, 20, 40, 80, 160, 320, 640, 1000, 1000 }) {
 			long nanos = TimeUnit.MILLISECONDS.toNanos(pause);
@@ -34,7 +34,7 @@ class StreamAcceptorTests {
 	}
 
 	@Test
-	void aPauseEndsWithTheTransport() {
+	void acceptingDoesNotResumeAfterTheTransportCloses() {
 		this.server.pipeline().addLast(new StreamAcceptor(new StreamLimits(9, 9), this.boundary, this.timers));
 		this.server.pipeline().fireExceptionCaught(new IOException("Too many open files"));
 		this.timers.close();

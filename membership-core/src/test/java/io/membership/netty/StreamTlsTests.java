@@ -53,7 +53,7 @@ class StreamTlsTests extends AllSockets {
 	@Tag("slow")
 	@Tag("ci")
 	@Test
-	void manyFramesWithoutReplyAllReachTheMember() throws IOException {
+	void manyOneWayFramesAllReachTheMember() throws IOException {
 		TestNode a = node(TestTls.engines(TestCertificates.MEMBER));
 		TestNode b = node(TestTls.engines(TestCertificates.MEMBER));
 		b.onFrame = (frame, reply) -> reply.close();
@@ -67,7 +67,7 @@ class StreamTlsTests extends AllSockets {
 	}
 
 	@Test
-	void aPeerWithoutTlsIsNamedAsSuchOnBothSides() throws IOException {
+	void aPeerWithoutTlsIsReportedOnBothSides() throws IOException {
 		TestNode secure = node(TestTls.engines(TestCertificates.MEMBER));
 		TestNode plain = new TestNode(this.factory).start();
 		expectRefusal(secure, plain, TransportDrop.NOT_ENCRYPTED, "no TLS connection with "
@@ -91,7 +91,7 @@ class StreamTlsTests extends AllSockets {
 	}
 
 	@Test
-	void aCertificateForAnotherAddressIsRefusedOnBothSidesIfItIsCompared() throws IOException {
+	void aCertificateForAnotherAddressIsRefusedOnBothSidesIfAddressesAreVerified() throws IOException {
 		TestNode member = node(TestTls.verifyingEngines(TestCertificates.MEMBER));
 		TestNode elsewhere = node(TestTls.engines(TestCertificates.ELSEWHERE));
 		expectRefusal(member, elsewhere, TransportDrop.TLS_REFUSED, "127.0.0.1");
@@ -110,7 +110,7 @@ class StreamTlsTests extends AllSockets {
 	}
 
 	@Test
-	void aPortCheckIsNoDrop() throws IOException {
+	void aPortCheckIsNotCountedAsADrop() throws IOException {
 		TestNode member = node(TestTls.engines(TestCertificates.MEMBER));
 		try (Socket check = member.connect()) {
 			check.shutdownOutput();
@@ -122,7 +122,7 @@ class StreamTlsTests extends AllSockets {
 	/** Netty's own handshake timeout is ten seconds. */
 	@Test
 	@Tag("slow")
-	void aHandshakeThatOutlastsNettysTimeoutIsNoRefusedCertificate() throws IOException {
+	void aHandshakeThatOutlastsNettysTimeoutIsNotReportedAsARefusedCertificate() throws IOException {
 		expectTimeoutOfASilentClient(Duration.ofSeconds(12));
 	}
 

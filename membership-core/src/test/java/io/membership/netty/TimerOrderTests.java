@@ -89,7 +89,7 @@ class TimerOrderTests extends AllSockets {
 	}
 
 	@Test
-	void aTaskQueuedDuringTheStallDoesNotOvertakeIntoTheTimers() throws IOException {
+	void tasksQueuedDuringAStallDoNotLetTimersOvertakePackets() throws IOException {
 		TestNode node = recording();
 		Block block = new Block();
 		node.transport.runtime().execute(() -> {
@@ -175,7 +175,7 @@ class TimerOrderTests extends AllSockets {
 	}
 
 	@Test
-	void connectionsThatWaitAreAcceptedInOneTurn() throws IOException {
+	void pendingConnectionsAreAcceptedInOneLoopIteration() throws IOException {
 		TestNode node = new TestNode(this.factory).start();
 		node.onFrame = (frame, reply) -> {
 			this.order.add("frame");

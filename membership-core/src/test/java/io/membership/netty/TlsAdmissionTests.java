@@ -125,7 +125,7 @@ class TlsAdmissionTests {
 	}
 
 	@Test
-	void aReloadClosesAnIdleConnectionWithoutTheResetThatMeansAnExit() throws IOException {
+	void aReloadClosesAnIdleConnectionWithoutTheResetThatSignalsAnExit() throws IOException {
 		Engines engines = new Engines();
 		TestNode member = node(engines, Duration.ofSeconds(1));
 		TestNode peer = node(new Engines());

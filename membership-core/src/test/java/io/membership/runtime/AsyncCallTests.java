@@ -21,7 +21,7 @@ class AsyncCallTests {
 	private final AsyncCall asyncCall = new AsyncCall(this.runtime, this.runtime.blocking());
 
 	@Test
-	void theAnswerArrivesOnTheLoopAndTheNextQuestionCanFollow() {
+	void theResultArrivesOnTheLoopAndTheNextCallCanFollow() {
 		this.asyncCall.<String>ask(() -> "one", this.answers::add);
 		assertThat(this.asyncCall.isOpen()).isTrue();
 		assertThatIllegalStateException().isThrownBy(() -> this.asyncCall.<String>ask(() -> "two", this.answers::add));
@@ -34,7 +34,7 @@ class AsyncCallTests {
 	}
 
 	@Test
-	void aQuestionThatThrowsEndsWithoutAnAnswer() {
+	void aCallThatThrowsEndsWithoutAResult() {
 		this.asyncCall.<String>ask(() -> {
 			throw new OutOfMemoryError("simulated");
 		}, this.answers::add);
@@ -45,7 +45,7 @@ class AsyncCallTests {
 	}
 
 	@Test
-	void aQuestionThatCannotBeAskedIsNotOpen() {
+	void aCallThatCannotBeSubmittedIsNotPending() {
 		Executor full = (task) -> {
 			throw new OutOfMemoryError("simulated");
 		};

@@ -41,7 +41,7 @@ class FuturesTests {
 	}
 
 	@Test
-	void aWaitEndsWithTheFutureOrTheTime() {
+	void aWaitEndsWhenTheFutureCompletesOrTheTimeoutExpires() {
 		assertThat(Futures.await(CompletableFuture.completedFuture(1), LONG)).isTrue();
 		assertThat(Futures.await(CompletableFuture.failedFuture(new IllegalStateException()), LONG)).isTrue();
 		assertThat(Futures.await(new CompletableFuture<>(), SOON)).isFalse();

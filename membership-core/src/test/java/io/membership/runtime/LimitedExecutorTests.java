@@ -49,7 +49,7 @@ class LimitedExecutorTests {
 	}
 
 	@Test
-	void blockedCallbacksLeaveThreadsToTheSameMember() {
+	void blockedCallbacksLeaveThreadsForTheSameMember() {
 		LimitedExecutor member = new LimitedExecutor(this.threads, 3);
 		List<String> ran = new CopyOnWriteArrayList<>();
 		member.execute(this::block);
@@ -59,7 +59,7 @@ class LimitedExecutorTests {
 	}
 
 	@Test
-	void aTaskThatThrowsCostsNoThread() {
+	void aTaskThatThrowsDoesNotLeakAThread() {
 		LimitedExecutor member = new LimitedExecutor(this.threads, 1);
 		List<String> ran = new CopyOnWriteArrayList<>();
 		member.execute(() -> {
@@ -71,7 +71,7 @@ class LimitedExecutorTests {
 
 	/** As when there is no memory left: the log needs some, too. */
 	@Test
-	void anExecutorWithoutMemoryForAThreadCostsNoPlace() {
+	void runningOutOfMemoryForAThreadDoesNotLeakASlot() {
 		List<String> ran = new ArrayList<>();
 		AtomicBoolean full = new AtomicBoolean(true);
 		LimitedExecutor member = new LimitedExecutor((task) -> {
@@ -86,7 +86,7 @@ class LimitedExecutorTests {
 	}
 
 	@Test
-	void afterTheThreadsHaveEndedTasksAreDropped() {
+	void tasksAreDroppedAfterTheThreadsHaveStopped() {
 		LimitedExecutor member = new LimitedExecutor(this.threads, 1);
 		this.threads.shutdownNow();
 		for (int i = 0; i < 3; i++) {

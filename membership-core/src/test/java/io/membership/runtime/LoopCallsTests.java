@@ -40,7 +40,7 @@ class LoopCallsTests {
 	}
 
 	@Test
-	void aFailureIsToldOnTheExecutor() {
+	void aFailureIsReportedOnTheExecutor() {
 		open();
 		CompletableFuture<String> future = this.calls.call((result) -> result.fail(new IllegalArgumentException("no")));
 		this.loop.runAll();
@@ -74,7 +74,7 @@ class LoopCallsTests {
 	}
 
 	@Test
-	void theOutcomeOfAFutureThatCompletesOnTheLoopIsToldOnTheExecutor() {
+	void theOutcomeOfAFutureThatCompletesOnTheLoopIsReportedOnTheExecutor() {
 		open();
 		CompletableFuture<String> onLoop = new CompletableFuture<>();
 		CompletableFuture<String> failing = new CompletableFuture<>();
@@ -89,7 +89,7 @@ class LoopCallsTests {
 	}
 
 	@Test
-	void beforeItIsOpenCallsFail() {
+	void callsFailBeforeOpening() {
 		assertThat(this.calls.isOpen()).isFalse();
 		assertFailed(this.calls.call((result) -> result.complete("never")), "not running");
 		assertFailed(this.calls.follow(CompletableFuture.completedFuture("never")), "not running");
@@ -98,7 +98,7 @@ class LoopCallsTests {
 	}
 
 	@Test
-	void afterItIsClosedCallsFail() {
+	void callsFailAfterClosing() {
 		open();
 		this.calls.run(() -> {
 		});
@@ -111,7 +111,7 @@ class LoopCallsTests {
 	}
 
 	@Test
-	void closingFailsWhatWaitsForTheLoopOrForATimer() {
+	void closingFailsCallsThatWaitForTheLoopOrForATimer() {
 		open();
 		CompletableFuture<String> onTimer = this.calls
 			.call((result) -> this.loop.timers.add(() -> result.complete("x")));
@@ -129,7 +129,7 @@ class LoopCallsTests {
 	}
 
 	@Test
-	void closingOnTheLoopFailsWhatWaitsOnTheExecutor() {
+	void closingOnTheLoopFailsPendingCallsOnTheExecutor() {
 		open();
 		CompletableFuture<String> future = this.calls.call((result) -> {
 		});
@@ -141,7 +141,7 @@ class LoopCallsTests {
 	}
 
 	@Test
-	void whatHasItsResultWhenItIsClosedKeepsIt() {
+	void aCallThatHasItsResultKeepsItOnClose() {
 		open();
 		CompletableFuture<String> future = this.calls.call((result) -> result.complete("done"));
 		CompletableFuture<String> released = new CompletableFuture<>();
@@ -156,7 +156,7 @@ class LoopCallsTests {
 	}
 
 	@Test
-	void afterTheCloseAFutureToGuardFailsAtOnce() {
+	void aFutureGuardedAfterClosingFailsImmediately() {
 		open();
 		this.calls.close();
 		CompletableFuture<String> future = new CompletableFuture<>();
@@ -165,7 +165,7 @@ class LoopCallsTests {
 	}
 
 	@Test
-	void withManyThreadsNoFutureIsLeftOpen() throws Exception {
+	void noFutureIsLeftIncompleteWithManyThreads() throws Exception {
 		ExecutorService threads = Executors.newCachedThreadPool();
 		ExecutorService realLoop = Executors.newSingleThreadExecutor();
 		List<CompletableFuture<Integer>> futures = Collections.synchronizedList(new ArrayList<>());

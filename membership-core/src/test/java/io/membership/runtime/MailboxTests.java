@@ -87,7 +87,7 @@ class MailboxTests {
 	private final Mailbox<Event> mailbox = mailbox(new Limits(3, 10));
 
 	@Test
-	void eventsAreDeliveredInTheirOrderOnTheExecutor() {
+	void eventsAreDeliveredInOrderOnTheExecutor() {
 		put("x");
 		put("k", 0, 1);
 		put("y");
@@ -114,7 +114,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void eventsOfOneKeyAreNotMergedWhileThereIsRoom() {
+	void eventsWithTheSameKeyAreNotMergedWhileThereIsRoom() {
 		put("k", 0, 1);
 		put("k", 1, 2);
 		put("k", 2, 0);
@@ -124,7 +124,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void withoutRoomAnEventWithoutAKeyIsDroppedAndCounted() {
+	void aFullMailboxDropsAndCountsAnEventWithoutAKey() {
 		for (int i = 0; i < 10; i++) {
 			put("e" + i);
 		}
@@ -135,7 +135,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void theBytesOfWhatWaitsAreBounded() {
+	void theBytesOfQueuedEventsAreBounded() {
 		put("123456");
 		put("12345");
 		put("1234");
@@ -149,7 +149,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void withoutRoomEventsOfOneKeyBecomeTheirNetEffectInThePlaceOfTheOldest() {
+	void aFullMailboxMergesEventsWithTheSameKeyAtThePositionOfTheOldest() {
 		put("k", 0, 1);
 		put("x");
 		put("k", 1, 2);
@@ -164,7 +164,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void whatHasNoNetEffectIsNotDelivered() {
+	void eventsWithNoNetEffectAreNotDelivered() {
 		put("x");
 		put("y");
 		put("z");
@@ -178,7 +178,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void withoutRoomAKeyThatIsNewIsAddedBehindTheOthers() {
+	void aFullMailboxAppendsAnEventWithANewKey() {
 		put("x");
 		put("y");
 		put("z");
@@ -189,7 +189,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void withoutRoomAnEventAboutSeveralKeysIsTakenApart() {
+	void aFullMailboxSplitsAnEventWithSeveralKeys() {
 		put("a", 0, 1);
 		put("x");
 		put("y");
@@ -199,7 +199,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void anEventAboutSeveralKeysIsDeliveredWholeWhileThereIsRoom() {
+	void anEventWithSeveralKeysIsDeliveredIntactWhileThereIsRoom() {
 		put("all", 0, 1);
 		catchUp();
 		assertThat(this.received).containsExactly("all:0>1");
@@ -218,7 +218,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void aMailboxWithoutRoomAlwaysMerges() {
+	void aMailboxWithoutCapacityAlwaysMerges() {
 		Mailbox<Event> merging = mailbox(new Limits(0, 0));
 		merging.put(Event.of("k", 0, 1));
 		merging.put(Event.of("l", 0, 1));
@@ -228,7 +228,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void whatComesAfterTheReceiverHasCaughtUpIsNotMerged() {
+	void eventsThatArriveAfterTheReceiverHasCaughtUpAreNotMerged() {
 		for (int i = 0; i < 5; i++) {
 			put("k", i, i + 1);
 		}
@@ -283,7 +283,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void afterItIsClosedNothingIsDelivered() {
+	void nothingIsDeliveredAfterClosing() {
 		put("x");
 		this.mailbox.close();
 		put("y");
@@ -311,7 +311,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void aMailboxMakesRoomForOtherTasksAfterABatch() {
+	void aMailboxYieldsToOtherTasksAfterABatch() {
 		Mailbox<Event> large = mailbox(Limits.of(1000));
 		for (int i = 0; i < 100; i++) {
 			large.put(Event.of("e" + i));

@@ -13,7 +13,7 @@ class RateLimitTests {
 	private final RateLimit limit = new RateLimit(Duration.ofSeconds(10));
 
 	@Test
-	void theFirstOfAnIntervalPassesAndTheOthersAreCounted() {
+	void theFirstCallInAnIntervalPassesAndTheOthersAreCounted() {
 		long start = Long.MAX_VALUE - 3 * SECOND;
 		assertThat(this.limit.tryAcquire(start)).isTrue();
 		assertThat(this.limit.tryAcquire(start)).isFalse();

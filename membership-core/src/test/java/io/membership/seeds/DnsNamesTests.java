@@ -41,7 +41,7 @@ class DnsNamesTests {
 	}
 
 	@Test
-	void aNameWithEnoughDotsIsFirstTriedAsItIs() {
+	void aNameWithEnoughDotsIsFirstTriedAsIs() {
 		SearchDomains domains = SearchDomains.parse("domain old.test\nsearch one.test . ; comment");
 		assertThat(domains.expand("a.b")).containsExactly("a.b", "a.b.one.test");
 		assertThat(domains.expand("a")).containsExactly("a.one.test", "a");
@@ -49,7 +49,7 @@ class DnsNamesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "dnssrv+", "dnssrvnoa+" })
-	void aNameWithoutAServiceLabelIsAlsoTriedAsItIs(String prefix) throws IOException {
+	void aNameWithoutAServiceLabelIsAlsoTriedAsIs(String prefix) throws IOException {
 		try (TinyDnsServer dns = new TinyDnsServer()) {
 			dns.service("orders.service.consul", 0, 7001, "one.node.consul").address("one.node.consul", "10.0.0.1");
 			assertThat(DnsSeeds.ofServices(prefix + "orders.service.consul", dns.servers()).seeds())

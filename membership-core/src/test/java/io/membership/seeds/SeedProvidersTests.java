@@ -26,7 +26,7 @@ class SeedProvidersTests {
 	private Path folder;
 
 	@Test
-	void aFileHasAnAddressALineAndComments() throws IOException {
+	void aFileHasOneAddressPerLineAndMayHaveComments() throws IOException {
 		Path file = this.folder.resolve("seeds");
 		FileSeeds seeds = new FileSeeds(file);
 		assertThat(seeds.seeds()).as("there is no file yet").isEmpty();
@@ -38,7 +38,7 @@ class SeedProvidersTests {
 	}
 
 	@Test
-	void aFileThatCannotBeOneOfSeedsIsRefused() throws IOException {
+	void aFileThatCannotBeASeedFileIsRejected() throws IOException {
 		Path file = this.folder.resolve("seeds");
 		Files.write(file, new byte[2 * 1024 * 1024]);
 		assertThatExceptionOfType(IOException.class).isThrownBy(() -> new FileSeeds(file).seeds())
@@ -47,7 +47,7 @@ class SeedProvidersTests {
 	}
 
 	@Test
-	void severalProvidersAreOneAndAFailingOneCostsTheOthersNothing() throws Exception {
+	void severalProvidersAreCombinedAndAFailingOneDoesNotAffectTheOthers() throws Exception {
 		SeedProvider failing = () -> {
 			throw new IOException("no");
 		};
@@ -63,7 +63,7 @@ class SeedProvidersTests {
 
 	@Test
 	@Tag("slow")
-	void anAnswerThatIsLateCountsTheNextTime() throws Exception {
+	void aLateAnswerIsUsedInTheNextAttempt() throws Exception {
 		CountDownLatch release = new CountDownLatch(1);
 		AtomicInteger calls = new AtomicInteger();
 		CompositeSeedProvider all = new CompositeSeedProvider(List.of(() -> List.of("a"), () -> {
@@ -78,7 +78,7 @@ class SeedProvidersTests {
 	}
 
 	@Test
-	void allAddressesOfANameHaveThePortThatWasSaid() throws Exception {
+	void allAddressesOfANameUseTheGivenPort() throws Exception {
 		try (TinyDnsServer dns = new TinyDnsServer()) {
 			dns.address("members.test", "10.0.0.1")
 				.address("members.test", "10.0.0.2")
@@ -91,7 +91,7 @@ class SeedProvidersTests {
 	}
 
 	@Test
-	void servicesBringTheirOwnPorts() throws Exception {
+	void srvRecordsProvideTheirOwnPorts() throws Exception {
 		try (TinyDnsServer dns = new TinyDnsServer()) {
 			dns.service("_gossip._tcp.members.test", 20, 7002, "two.test")
 				.service("_gossip._tcp.members.test", 10, 7001, "one.test")
@@ -134,7 +134,7 @@ class SeedProvidersTests {
 
 	@Test
 	@Tag("slow")
-	void oneHalfOfAnAnswerIsUsedWhenTheOtherDoesNotCome() throws Exception {
+	void oneHalfOfAnAnswerIsUsedWhenTheOtherTimesOut() throws Exception {
 		try (TinyDnsServer dns = new TinyDnsServer()) {
 			dns.dropping(28).address("members.test", "10.0.0.1");
 			assertThat(DnsSeeds.ofAddresses("members.test", 7946, dns.servers()).seeds())
@@ -143,7 +143,7 @@ class SeedProvidersTests {
 	}
 
 	@Test
-	void aServiceOfWhichNoHostHasAnAddressSaysWhy() throws Exception {
+	void aServiceWhoseHostsHaveNoAddressesFailsWithTheReason() throws Exception {
 		try (TinyDnsServer dns = new TinyDnsServer()) {
 			dns.refusing(1).service("_gossip._tcp.members.test", 10, 7001, "members.test");
 			assertThatExceptionOfType(IOException.class)
@@ -154,12 +154,12 @@ class SeedProvidersTests {
 	}
 
 	@Test
-	void withoutServersOfItsOwnTheSystemsResolverIsAsked() throws IOException {
+	void theSystemResolverIsUsedIfNoServersAreConfigured() throws IOException {
 		assertThat(DnsSeeds.ofAddresses("localhost", 7946, List.of()).seeds()).contains("127.0.0.1:7946");
 	}
 
 	@Test
-	void aHostOfAServiceWithoutAnAddressCostsTheOthersNothing() throws IOException {
+	void aServiceHostWithoutAnAddressDoesNotAffectTheOthers() throws IOException {
 		DnsSeeds seeds = new DnsSeeds("_gossip._tcp.x", 0, true, new DnsLookup() {
 
 			@Override
@@ -181,7 +181,7 @@ class SeedProvidersTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "a b", "a/b", "-a", "a\u0000", "ldap://x", "\"a\"" })
-	void whatIsNoNameIsRefused(String name) {
+	void anInvalidNameIsRejected(String name) {
 		assertThatIllegalArgumentException().isThrownBy(() -> DnsSeeds.ofAddresses(name, 1, List.of()));
 		assertThatIllegalArgumentException().isThrownBy(() -> DnsSeeds.ofServices(name + "/", List.of()));
 		assertThatIllegalArgumentException().isThrownBy(() -> DnsSeeds.ofAddresses("x", 1, List.of(name)));

@@ -21,7 +21,7 @@ class AesGcmTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 1 })
-	void everySizeComesBack(int version) throws WireException {
+	void everySizeSurvivesARoundTrip(int version) throws WireException {
 		for (int size = 0; size < 70; size++) {
 			byte[] plain = new byte[size];
 			Arrays.fill(plain, (byte) size);
@@ -89,7 +89,7 @@ class AesGcmTests {
 			a pad of 17 in 32 bytes,     1111111111111111111111111111111111111111111111111111111111111111
 			no whole block,              0101010101010101010101010101010100
 			""")
-	void whoHasTheKeyCannotSendPaddingThatIsWrong(String what, String hex) {
+	void invalidPaddingIsRejectedEvenWithTheRightKey(String what, String hex) {
 		// The version byte is not authenticated, so version 1 makes any plaintext.
 		byte[] record = encrypt(1, HexFormat.of().parseHex(hex), NO_AAD);
 		record[0] = 0;
@@ -99,7 +99,7 @@ class AesGcmTests {
 	}
 
 	@Test
-	void paddingMayBeAllThereIs() throws WireException {
+	void aRecordMayContainOnlyPadding() throws WireException {
 		byte[] plain = new byte[16];
 		Arrays.fill(plain, (byte) 16);
 		byte[] record = encrypt(1, plain, NO_AAD);
@@ -115,7 +115,7 @@ class AesGcmTests {
 	}
 
 	@Test
-	void noNonceOfHalfAMillionComesTwice() {
+	void halfAMillionNoncesContainNoDuplicate() {
 		Nonces nonces = Nonces.random(64);
 		byte[] nonce = new byte[AesGcm.NONCE];
 		long[] seen = new long[500_000];

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class CoordinatePayloadTests {
 
 	@Test
-	void noPayloadAndOneOfAnotherVersionAreNoCoordinate() throws WireException {
+	void aMissingPayloadOrOneOfAnotherVersionYieldsNoCoordinate() throws WireException {
 		assertThat(CoordinatePayload.decode(null)).isNull();
 		assertThat(decode("")).isNull();
 		assertThat(decode("0280")).isNull();
@@ -21,7 +21,7 @@ class CoordinatePayloadTests {
 	}
 
 	@Test
-	void numbersMayBeSpelledInAnyWayAndBeMissing() throws WireException {
+	void numbersMayUseAnyEncodingOrBeMissing() throws WireException {
 		CoordinatePayload payload = decode("01 94 94 01 ca3f000000 cb3ff8000000000000 c0 cc02 ca3e800000 c0");
 		assertThat(payload.vec()).containsExactly(1, 0.5, 1.5, 0);
 		assertThat(payload.error()).isEqualTo(2);
@@ -32,7 +32,7 @@ class CoordinatePayloadTests {
 	}
 
 	@Test
-	void everyBitOfANumberComesThrough() throws WireException {
+	void everyBitOfANumberIsPreserved() throws WireException {
 		double[] vec = { Double.NaN, Double.POSITIVE_INFINITY, -0.0, Double.MIN_VALUE, Math.PI };
 		CoordinatePayload payload = new CoordinatePayload(vec, 1.5, -1e-300, Double.NEGATIVE_INFINITY);
 		CoordinatePayload decoded = CoordinatePayload.decode(payload.encode());
@@ -43,7 +43,7 @@ class CoordinatePayloadTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "01", "01 07", "01 81 a356656307", "01 81 a3566563 91 a161",
 			"01 81 a3566563 ddffffffff 00", "01 81 a54572726f72 a161", "01 81 a54572726f72 cb3ff0" })
-	void whatClaimsToBeACoordinateAndIsNotIsMalformed(String hex) {
+	void anInvalidCoordinateIsReportedAsMalformed(String hex) {
 		assertThatExceptionOfType(WireException.class).isThrownBy(() -> decode(hex));
 	}
 

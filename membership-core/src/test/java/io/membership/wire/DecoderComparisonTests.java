@@ -117,7 +117,7 @@ class DecoderComparisonTests {
 	}
 
 	@Test
-	void ourDecoderReadsOfAnyPacketWhatThatOfMemberlistReads() {
+	void theDecoderReadsAnyPacketTheSameWayAsMemberlist() {
 		List<byte[]> seeds = DecoderFuzzTests.packets().toList();
 		Random random = new Random(1);
 		int tries = Integer.getInteger("property.tries", 5000);

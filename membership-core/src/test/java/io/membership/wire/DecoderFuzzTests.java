@@ -58,7 +58,7 @@ class DecoderFuzzTests {
 
 	@MethodSource("packets")
 	@Property
-	void whatIsInAnEncryptedPacket(byte[] plain) {
+	void encryptedPacketContent(byte[] plain) {
 		byte[] record = new byte[AesGcm.recordLength(1, plain.length)];
 		new AesGcm(DrawnMessages.KEYRING, Nonces.random(1)).encrypt(1, plain, 0, plain.length, new byte[][] { {} },
 				record, 0);

@@ -42,7 +42,7 @@ class GoldenVectorTests {
 
 	@ParameterizedTest
 	@MethodSource("packets")
-	void aPacketOfThePeerIsUnderstood(Vector vector) {
+	void aPacketFromThePeerIsDecoded(Vector vector) {
 		Received received = Received.of(vector.sender(), vector.bytes());
 		assertThat(received.dropped).isEmpty();
 		assertThat(Fields.of(received.messages)).isEqualTo(vector.messages());
@@ -78,7 +78,7 @@ class GoldenVectorTests {
 
 	@ParameterizedTest
 	@MethodSource("streams")
-	void aFrameOfThePeerIsUnderstood(Vector vector) throws WireException {
+	void aFrameFromThePeerIsDecoded(Vector vector) throws WireException {
 		assertThat(Fields.of(decode(vector))).isEqualTo(Fields.of(vector.message()));
 	}
 
@@ -105,7 +105,7 @@ class GoldenVectorTests {
 
 	@ParameterizedTest
 	@MethodSource("streams")
-	void theEndOfAFrameOfThePeerIsFoundHoweverItArrives(Vector vector) throws Exception {
+	void theEndOfAFrameFromThePeerIsFoundHoweverItArrives(Vector vector) throws Exception {
 		StreamCodec codec = new StreamCodec(vector.sender());
 		byte[] frame = vector.bytes();
 		FrameScanner scanner = vector.isReply() ? codec.replyScanner() : codec.requestScanner();
@@ -129,7 +129,7 @@ class GoldenVectorTests {
 
 	@ParameterizedTest
 	@MethodSource("injected")
-	void whatThePeerAcceptsOrDropsIsAcceptedOrDroppedHere(Vector vector) {
+	void theSameInputIsAcceptedOrDroppedAsByThePeer(Vector vector) {
 		Received received = Received.of(vector.receiver(), vector.bytes());
 		if (vector.extra().get("accepted_by_reference").equals(true)) {
 			assertThat(received.messages).first()
@@ -147,7 +147,7 @@ class GoldenVectorTests {
 
 	@ParameterizedTest
 	@MethodSource("bodies")
-	void aBodyIsUnderstoodInBothSpellingsAndEncodedInTheOlderOne(Vector vector) throws WireException {
+	void aBodyIsDecodedFromBothFormatsAndEncodedInTheOlderOne(Vector vector) throws WireException {
 		Map<String, @Nullable Object> body = Json.object(vector.decoded().get("body"));
 		byte[] again;
 		if (body.containsKey("UserMsgLen")) {

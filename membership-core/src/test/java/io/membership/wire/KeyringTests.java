@@ -63,7 +63,7 @@ class KeyringTests {
 	}
 
 	@Test
-	void onlyAKeyOfTheRingCanBeUsed() {
+	void onlyAKeyInTheRingCanBeUsed() {
 		assertThatIllegalArgumentException().isThrownBy(() -> Keyring.of(List.of(ONE)).use(TWO))
 			.withMessage("requested key is not in the keyring");
 	}
@@ -95,7 +95,7 @@ class KeyringTests {
 	}
 
 	@Test
-	void aKeyThatIsNoBase64IsNamedByItsPositionOnly() {
+	void aKeyThatIsNotBase64IsIdentifiedOnlyByItsPosition() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> Keyring.ofBase64(List.of("AQEBAQEBAQEBAQEBAQEBAQ==", "hunter2!secret")))
 			.withMessageContaining("key 2")
@@ -104,7 +104,7 @@ class KeyringTests {
 	}
 
 	@Test
-	void keysNeverShow() {
+	void keysAreNeverShown() {
 		byte[] key = "Swordfish-1234!?".getBytes(StandardCharsets.US_ASCII);
 		Keyring keyring = Keyring.of(List.of(key));
 		CodecSettings settings = Settings.of("x", keyring, false, 2);
@@ -121,7 +121,7 @@ class KeyringTests {
 	}
 
 	@Test
-	void changingAnArrayThatWasGivenOrTakenDoesNotChangeTheRing() {
+	void changingAnArrayThatWasPassedInOrReturnedDoesNotChangeTheRing() {
 		byte[] given = ONE.clone();
 		Keyring keyring = Keyring.of(List.of(given));
 		given[0] = 99;
@@ -131,7 +131,7 @@ class KeyringTests {
 	}
 
 	@Test
-	void encryptionsAreCountedForEachKeyOverRotations() {
+	void encryptionsAreCountedPerKeyAcrossRotations() {
 		Keyring keyring = Keyring.of(List.of(ONE, TWO));
 		PacketCodec codec = new PacketCodec(Settings.of("", keyring, false, 2));
 		List<byte[]> ping = List.of(MessageCodec.encode(new Message.Nack(1)));
@@ -148,7 +148,7 @@ class KeyringTests {
 	}
 
 	@Test
-	void whatWasEncryptedWithAnyKeyOfTheRingIsDecryptedAfterARotation() {
+	void dataEncryptedWithAnyKeyInTheRingIsDecryptedAfterARotation() {
 		Keyring sender = Keyring.of(List.of(ONE, TWO, THREE));
 		Keyring receiver = Keyring.of(List.of(THREE, ONE, TWO));
 		PacketCodec encoder = new PacketCodec(Settings.of("", sender, false, 2));

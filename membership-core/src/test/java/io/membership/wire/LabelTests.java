@@ -47,7 +47,7 @@ class LabelTests {
 	}
 
 	@Test
-	void aPacketWithAnotherKeyIsNeverTakenForPlaintext() {
+	void aPacketWithAnotherKeyIsNeverMistakenForPlaintext() {
 		CodecSettings settings = settings("", false, Keyring.of(List.of(Settings.KEY)));
 		byte[] packet = new byte[64];
 		for (int nonce = 0; nonce < 512; nonce++) {
@@ -59,7 +59,7 @@ class LabelTests {
 
 	@ParameterizedTest
 	@MethodSource("cases")
-	void aPacketIsAcceptedIfItsLabelIsOurs(String header, String label, boolean skip, @Nullable WireDrop reason) {
+	void aPacketIsAcceptedIfItsLabelMatches(String header, String label, boolean skip, @Nullable WireDrop reason) {
 		CodecSettings settings = settings(label, skip, Keyring.empty());
 		Received received = Received.of(settings, concat(header, MessageCodec.encode(USER)));
 		assertThat(received.dropped).isEqualTo((reason != null) ? List.of(reason) : List.of());
@@ -68,7 +68,8 @@ class LabelTests {
 
 	@ParameterizedTest
 	@MethodSource("cases")
-	void soIsAnEncryptedPacket(String header, String label, boolean skip, @Nullable WireDrop reason) {
+	void anEncryptedPacketIsAcceptedIfItsLabelMatches(String header, String label, boolean skip,
+			@Nullable WireDrop reason) {
 		Keyring keyring = Keyring.of(List.of(Settings.KEY));
 		byte[] labelled = Settings.codec(settings(label, skip, keyring))
 			.encode(List.of(MessageCodec.encode(USER)), true)
@@ -82,7 +83,7 @@ class LabelTests {
 
 	@ParameterizedTest
 	@MethodSource("cases")
-	void aStreamIsAcceptedIfItsLabelIsOurs(String header, String label, boolean skip, @Nullable WireDrop reason)
+	void aStreamIsAcceptedIfItsLabelMatches(String header, String label, boolean skip, @Nullable WireDrop reason)
 			throws FrameRefusedException {
 		StreamCodec codec = new StreamCodec(settings(label, skip, Keyring.empty()));
 		byte[] frame = concat(header, MessageCodec.encodeStream(USER));
@@ -97,8 +98,8 @@ class LabelTests {
 
 	@ParameterizedTest
 	@MethodSource("cases")
-	void soIsAnEncryptedStream(String header, String label, boolean skip, @Nullable WireDrop reason)
-			throws FrameRefusedException {
+	void anEncryptedStreamIsAcceptedIfItsLabelMatches(String header, String label, boolean skip,
+			@Nullable WireDrop reason) throws FrameRefusedException {
 		StreamCodec codec = new StreamCodec(settings(label, skip, Keyring.of(List.of(Settings.KEY))));
 		byte[] labelled = codec.encodeRequest(USER);
 		int ours = label.isEmpty() ? 0 : 2 + label.length();

@@ -16,12 +16,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 class LzwTests {
 
 	@Test
-	void nothingIsAClearCodeAndAnEndCode() {
+	void emptyInputIsEncodedAsAClearCodeAndAnEndCode() {
 		assertThat(Lzw.compress(new byte[0], 0, 0)).containsExactly(0x00, 0x03, 0x02);
 	}
 
 	@Test
-	void everythingComesBackWhateverItsLength() throws WireException {
+	void inputOfAnyLengthSurvivesARoundTrip() throws WireException {
 		Random random = new Random(1);
 		for (int length = 0; length < 6_000; length += 1 + length / 50) {
 			for (int alphabet : new int[] { 1, 2, 20, 256 }) {
@@ -36,7 +36,7 @@ class LzwTests {
 	}
 
 	@Test
-	void anEncoderAndADecoderCanBeUsedAgainForSomethingElse() throws WireException {
+	void anEncoderAndADecoderCanBeReused() throws WireException {
 		Compression reused = new Compression();
 		Random random = new Random(2);
 		for (int i = 0; i < 200; i++) {
@@ -51,7 +51,7 @@ class LzwTests {
 	}
 
 	@Test
-	void whatFollowsTheEndCodeIsIgnored() throws WireException {
+	void bytesAfterTheEndCodeAreIgnored() throws WireException {
 		byte[] codes = Lzw.compress(new byte[] { 1, 2, 3 }, 0, 3);
 		byte[] more = Arrays.copyOf(codes, codes.length + 3);
 		assertThat(Lzw.decompress(more, 0, more.length, 3)).containsExactly(1, 2, 3);
@@ -104,7 +104,7 @@ class LzwTests {
 	}
 
 	@Test
-	void aBombIsRefusedAtTheCostOfItsOwnSizeNotOfItsContents() {
+	void rejectingABombCostsItsCompressedSizeAndNotItsExpandedSize() {
 		int limit = CodecSettings.DEFAULT_MAX_STREAM_DECOMPRESSED_BYTES;
 		byte[] bomb = Lzw.compress(new byte[limit + 1], 0, limit + 1);
 		assertThat(limit / bomb.length).isGreaterThan(1_000);
@@ -113,7 +113,7 @@ class LzwTests {
 	}
 
 	@Test
-	void whatIsExactlyAtTheLimitIsAllocatedOnce() {
+	void outputExactlyAtTheLimitIsAllocatedOnce() {
 		int limit = 4 * 1024 * 1024;
 		byte[] codes = Lzw.compress(new byte[limit], 0, limit);
 		assertThat(Allocations.of(() -> Lzw.decompress(codes, 0, codes.length, limit))).isLessThan(limit + 128 * 1024);
@@ -130,7 +130,7 @@ class LzwTests {
 	}
 
 	@Test
-	void aMessageIsCompressedOnlyIfTheWholeIsStrictlyShorter() {
+	void aMessageIsCompressedOnlyIfTheResultIsStrictlyShorter() {
 		Random random = new Random(3);
 		for (int i = 0; i < 3_000; i++) {
 			byte[] plain = new byte[25 + random.nextInt(300)];

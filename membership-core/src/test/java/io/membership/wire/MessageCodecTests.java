@@ -55,14 +55,14 @@ class MessageCodecTests {
 					trailing bytes,                        82 a44e6f6465 a178  a55365714e6f 2a  deadbeef
 					nil for zero values,                   85 a44e6f6465 a178  a55365714e6f 2a aa536f7572636541646472 c0 aa536f757263654e6f6465 c0 aa536f75726365506f7274 c0
 					""")
-	void aPingIsReadFrom(String what, String body) throws WireException {
+	void aPingIsReadFromEveryValidEncoding(String what, String body) throws WireException {
 		Message.Ping ping = (Message.Ping) decode("00" + body);
 		assertThat(ping).as(what).usingRecursiveComparison().isEqualTo(new Message.Ping(42, "x", null, 0, ""));
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "c0", "80", "90", "81 a44e6f6465 c0", "91 c0" })
-	void whatIsMissingOrNilIsZero(String body) throws WireException {
+	void missingAndNilFieldsAreZero(String body) throws WireException {
 		assertThat(decode("00" + body)).usingRecursiveComparison().isEqualTo(new Message.Ping(0, "", null, 0, ""));
 	}
 
@@ -76,7 +76,7 @@ class MessageCodecTests {
 			an array,            93 01 02 03
 			an array16,          dc0003 01 cc02 d10003
 			""")
-	void bytesAreReadFrom(String what, String value) throws WireException {
+	void bytesAreReadFromEveryValidEncoding(String what, String value) throws WireException {
 		String ack = "02 82 a75061796c6f6164 " + value + " " + SEQ_NO + " 01";
 		assertThat(((Message.Ack) decode(ack)).payload()).as(what).containsExactly(1, 2, 3);
 	}
@@ -127,21 +127,21 @@ class MessageCodecTests {
 			4 Gi of map entries,              00 dfffffffff a44e6f6465 a178
 			4 GiB of ext,                     00 81 a3466f6f c9ffffffff 01 78
 			""")
-	void aMessageIsMalformedWith(String what, String message) {
+	void aMalformedMessageIsRejected(String what, String message) {
 		assertThatExceptionOfType(WireException.class).as(what)
 			.isThrownBy(() -> decode(message))
 			.satisfies((ex) -> assertThat(ex.reason()).isEqualTo(WireDrop.MALFORMED));
 	}
 
 	@Test
-	void aStructMayHaveManyUnknownFieldsButNotAnyNumber() throws WireException {
+	void theNumberOfUnknownFieldsInAStructIsLimited() throws WireException {
 		assertThat(((Message.Ping) decode("00 de0040" + "a178 c0".repeat(63) + SEQ_NO + "2a")).seqNo()).isEqualTo(42);
 		assertThat(reasonOf("00 de0041" + "a178 c0".repeat(64) + SEQ_NO + "2a")).isEqualTo(WireDrop.MALFORMED);
 		assertThat(reasonOf("00 dc0041" + "c0".repeat(65))).isEqualTo(WireDrop.MALFORMED);
 	}
 
 	@Test
-	void anUnknownFieldMayBeNestedButNotWithoutEnd() throws WireException {
+	void theNestingDepthOfAnUnknownFieldIsLimited() throws WireException {
 		assertThat(((Message.Ping) decode("00 82 a178 " + "91".repeat(15) + "c0" + SEQ_NO + "2a")).seqNo())
 			.isEqualTo(42);
 		assertThat(reasonOf("00 82 a178 " + "91".repeat(16) + "c0" + SEQ_NO + "2a")).isEqualTo(WireDrop.NESTING);
@@ -156,12 +156,12 @@ class MessageCodecTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 14, 100, 127, 128, 244, 255 })
-	void anUnknownTypeIsNamedAsSuch(int type) {
+	void anUnknownTypeIsReportedAsUnknown(int type) {
 		assertThat(reasonOf("%02x 80".formatted(type))).isEqualTo(WireDrop.UNKNOWN_TYPE);
 	}
 
 	@Test
-	void anEmptyMessageIsNoMessage() {
+	void anEmptyMessageIsRejected() {
 		assertThat(reasonOf("")).isEqualTo(WireDrop.EMPTY);
 	}
 
@@ -172,12 +172,12 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void bytesThatAreNoUtf8BecomeReplacementCharacters() throws WireException {
+	void invalidUtf8BecomesReplacementCharacters() throws WireException {
 		assertThat(((Message.Ping) decode("00 81" + NODE + "a2 61ff")).node()).isEqualTo("a\ufffd");
 	}
 
 	@Test
-	void aNameOfAnyLengthComesThrough() throws WireException {
+	void aNameOfAnyLengthSurvivesARoundTrip() throws WireException {
 		for (int length : new int[] { 0, 1, 31, 32, 255, 256, 65_535, 65_536, 100_000 }) {
 			Message.Suspect suspect = new Message.Suspect(1, "n".repeat(length), "f\u00e9\ud83d\ude00");
 			assertThat(roundTrip(suspect)).isEqualTo(suspect);
@@ -196,7 +196,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void onlyMessagesThatHaveAFormAreEncodedInIt() {
+	void aMessageCannotBeEncodedForTheWrongTransport() {
 		Message.PushPull pushPull = new Message.PushPull(false, List.of(), new byte[0]);
 		assertThatIllegalArgumentException().isThrownBy(() -> MessageCodec.encode(pushPull));
 		assertThatIllegalArgumentException().isThrownBy(() -> MessageCodec.encode(new Message.ErrorReply("x")));
@@ -238,7 +238,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void aStateThatIsNoneOfTheFourIsKept() throws WireException {
+	void anUnknownNodeStateIsPreserved() throws WireException {
 		assertThat(stateOf("07")).isEqualTo(7);
 		assertThat(stateOf("ff")).isEqualTo(-1);
 		assertThat(stateOf("d37fffffffffffffff")).isEqualTo(Integer.MAX_VALUE);
@@ -250,7 +250,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void whatIsOverTheLimitsOfReceiversIsRefusedBeforeItIsSent() {
+	void aMessageOverTheReceiversLimitsIsRejectedBeforeItIsSent() {
 		byte[] large = new byte[20 * 1024 * 1024 + 1];
 		assertThatIllegalArgumentException().isThrownBy(() -> MessageCodec.encodeStream(new Message.User(large)))
 			.withMessageContaining("20971521");
@@ -263,7 +263,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void aPushPullOfManyNodesComesThrough() throws WireException {
+	void aPushPullWithManyNodesSurvivesARoundTrip() throws WireException {
 		List<Message.NodeState> nodes = new ArrayList<>();
 		for (int i = 0; i < 5_000; i++) {
 			nodes.add(new Message.NodeState("node-" + i, new byte[] { 10, 0, (byte) (i >> 8), (byte) i }, 7946,

@@ -24,7 +24,7 @@ class PacketCodecTests {
 	private static final byte[] LONG = MessageCodec.encode(new Message.User(new byte[400]));
 
 	@Test
-	void oneMessageIsSentAsItIs() {
+	void aSingleMessageIsSentAsIs() {
 		assertThat(encode(Settings.plain(), false, NACK)).isEqualTo(NACK);
 	}
 
@@ -34,7 +34,7 @@ class PacketCodecTests {
 	}
 
 	@Test
-	void severalMessagesAreReceivedInTheirOrder() {
+	void severalMessagesAreReceivedInOrder() {
 		byte[] packet = encode(Settings.plain(), false, nacks(5));
 		assertThat(Received.of(Settings.plain(), packet).messages)
 			.containsExactlyElementsOf(IntStream.range(0, 5).mapToObj(Message.Nack::new).toList());
@@ -84,7 +84,7 @@ class PacketCodecTests {
 	}
 
 	@Test
-	void aTruncatedPartDropsItAndWhatFollowsButNotWhatCameBefore() {
+	void aTruncatedPartIsDroppedWithTheFollowingPartsButNotTheEarlierOnes() {
 		byte[] packet = encode(Settings.plain(), false, nacks(3));
 		for (int length = 2 + 2 * 3; length < packet.length; length++) {
 			Received received = Received.of(Settings.plain(), Arrays.copyOf(packet, length));
@@ -120,7 +120,7 @@ class PacketCodecTests {
 	}
 
 	@Test
-	void anEmptyPacketIsDroppedWhateverTheSettings() {
+	void anEmptyPacketIsDroppedRegardlessOfTheSettings() {
 		for (CodecSettings settings : List.of(Settings.plain(), Settings.encrypted(),
 				Settings.verifying(Settings.encrypted(), false, false))) {
 			assertThat(Received.of(settings, new byte[0]).dropped).containsExactly(WireDrop.EMPTY);
@@ -150,7 +150,7 @@ class PacketCodecTests {
 	}
 
 	@Test
-	void aCrcIsAddedIfItIsWantedAndMustMatch() {
+	void aCrcIsAddedIfRequestedAndMustMatch() {
 		byte[] packet = encode(Settings.plain(), true, NACK);
 		assertThat(packet).hasSize(NACK.length + 5).startsWith(12);
 		assertThat(Received.of(Settings.plain(), packet).messages).containsExactly(new Message.Nack(7));
@@ -163,7 +163,7 @@ class PacketCodecTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "0c", "0c00", "0c0000", "0c000000" })
-	void aCrcThatIsCutOffIsDropped(String packet) {
+	void aTruncatedCrcIsDropped(String packet) {
 		assertThat(Received.of(Settings.plain(), hex(packet)).dropped).hasSize(1);
 	}
 
@@ -202,7 +202,7 @@ class PacketCodecTests {
 	}
 
 	@Test
-	void aCompoundInACompressInACrcIsWhatSendersDoProduce() {
+	void aCompoundInsideCompressionInsideACrcIsAccepted() {
 		CodecSettings settings = Settings.of("label", Keyring.of(List.of(Settings.KEY)), true, 2);
 		byte[] packet = encode(settings, true, nacks(50));
 		assertThat(packet).hasSizeLessThan(2 + 50 * (2 + NACK.length));
@@ -210,20 +210,20 @@ class PacketCodecTests {
 	}
 
 	@Test
-	void compressionIsUsedOnlyIfItPays() {
+	void compressionIsUsedOnlyIfItSavesSpace() {
 		assertThat(encode(Settings.compressed(), false, NACK)).isEqualTo(NACK);
 		assertThat(encode(Settings.compressed(), false, LONG)).hasSizeLessThan(LONG.length).startsWith(9);
 		assertThat(encode(Settings.plain(), false, LONG)).isEqualTo(LONG);
 	}
 
 	@Test
-	void whoDoesNotCompressStillDecompresses() {
+	void aMemberThatDoesNotCompressStillDecompresses() {
 		byte[] packet = encode(Settings.compressed(), false, LONG);
 		assertThat(Received.of(Settings.plain(), packet).messages).hasSize(1);
 	}
 
 	@Test
-	void aBombIsDroppedForLessThanTwiceTheLimitOfAPacket() {
+	void droppingABombAllocatesLessThanTwiceThePacketLimit() {
 		byte[] bomb = new Compression().compress(bombOf(40 * 1024 * 1024));
 		assertThat(bomb).hasSizeLessThan(65_507);
 		PacketCodec codec = new PacketCodec(Settings.plain());
@@ -235,7 +235,7 @@ class PacketCodecTests {
 	}
 
 	@Test
-	void theLimitOfDecompressionCanBeSet() {
+	void theDecompressionLimitCanBeSet() {
 		CodecSettings settings = new CodecSettings("", false, Keyring.empty(), true, true, true, 2, 1_000, 1_000);
 		byte[] fits = new Compression().compress(bombOf(1_000));
 		byte[] tooLarge = new Compression().compress(bombOf(1_001));
@@ -253,7 +253,7 @@ class PacketCodecTests {
 	}
 
 	@Test
-	void plaintextToAnEncryptedMemberIsDroppedAndNamedAsSuch() {
+	void plaintextToAnEncryptedMemberIsDroppedAndReportedAsPlaintext() {
 		for (byte[] packet : List.of(MessageCodec.encode(new Message.Ping(1, "a", null, 0, "")), NACK, LONG,
 				encode(Settings.plain(), true, NACK), encode(Settings.compressed(), false, LONG))) {
 			assertThat(Received.of(Settings.encrypted(), packet).dropped).containsExactly(WireDrop.NOT_ENCRYPTED);
@@ -261,14 +261,14 @@ class PacketCodecTests {
 	}
 
 	@Test
-	void whatNobodyCanReadIsNamedAsSuch() {
+	void anUndecryptablePacketIsReportedAsUndecryptable() {
 		byte[] other = encode(Settings.of("", Keyring.of(List.of(new byte[32])), false, 2), false, LONG);
 		assertThat(Received.of(Settings.encrypted(), other).dropped).containsExactly(WireDrop.DECRYPTION_FAILED);
 		assertThat(Received.of(Settings.encrypted(), hex("ff00")).dropped).containsExactly(WireDrop.DECRYPTION_FAILED);
 	}
 
 	@Test
-	void ciphertextToAMemberWithoutAKeyIsNamedAsSuch() {
+	void ciphertextToAMemberWithoutAKeyIsReportedAsEncrypted() {
 		int named = 0;
 		for (int i = 0; i < 200; i++) {
 			byte[] packet = new PacketCodec(Settings.encrypted()).encode(List.of(LONG), false).get(0);
@@ -281,7 +281,7 @@ class PacketCodecTests {
 	}
 
 	@Test
-	void withoutVerificationPlaintextIsTakenAndCiphertextToo() {
+	void withoutVerificationBothPlaintextAndCiphertextAreAccepted() {
 		CodecSettings lenient = Settings.verifying(Settings.encrypted(), false, true);
 		assertThat(Received.of(lenient, NACK).messages).hasSize(1);
 		assertThat(Received.of(lenient, encode(Settings.plain(), true, nacks(3))).messages).hasSize(3);

@@ -24,7 +24,7 @@ class SerfCodecTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "c0", "80", "90" })
-	void whatAnOlderSenderLeavesOutIsZero(String body) throws WireException {
+	void fieldsThatAnOlderSenderOmitsAreZero(String body) throws WireException {
 		assertThat(decode("00" + body)).isEqualTo(new SerfMessage.Leave(0, "", false));
 		assertThat(decode("01" + body)).isEqualTo(new SerfMessage.Join(0, ""));
 		assertThat(decode("02" + body)).isEqualTo(new SerfMessage.PushPull(0, Map.of(), List.of(), 0, List.of(), 0));
@@ -39,7 +39,7 @@ class SerfCodecTests {
 	}
 
 	@Test
-	void aConflictAnswerOfNilIsNoMemberAndAnEmptyOneIsAnEmptyMember() throws WireException {
+	void aNilConflictAnswerMeansNoMemberAndAnEmptyOneMeansAnEmptyMember() throws WireException {
 		assertThat(decode("06c0")).isEqualTo(new SerfMessage.ConflictResponse(null));
 		assertThat(decode("0680")).isEqualTo(new SerfMessage.ConflictResponse(
 				new SerfMessage.MemberRecord("", null, 0, Map.of(), 0, 0, 0, 0, 0, 0, 0)));
@@ -54,7 +54,7 @@ class SerfCodecTests {
 			2^64-1,                cfffffffffffffffff,  18446744073709551615
 			nil,                   c0,                  0
 			""")
-	void aLamportTimeHasAllOf64Bits(String what, String value, String expected) throws WireException {
+	void aLamportTimeUsesAll64Bits(String what, String value, String expected) throws WireException {
 		SerfMessage.Join join = (SerfMessage.Join) decode("01 81" + LTIME + value);
 		assertThat(Long.toUnsignedString(join.ltime())).as(what).isEqualTo(expected);
 		assertThat(SerfCodec.decode(SerfCodec.encode(join))).isEqualTo(join);
@@ -66,14 +66,14 @@ class SerfCodecTests {
 			signed,    d3000000012a05f200,  5000000000
 			negative,  d0ff,                -1
 			""")
-	void aTimeoutIsReadInBothSpellings(String what, String value, long expected) throws WireException {
+	void aTimeoutIsReadFromBothEncodings(String what, String value, long expected) throws WireException {
 		SerfMessage.Query query = (SerfMessage.Query) decode("04 81 a754696d656f7574" + value);
 		assertThat(query.timeoutNanos()).as(what).isEqualTo(expected);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "cd1f0a", "d11f0a", "d200001f0a", "d30000000000001f0a" })
-	void aRelayPortIsReadInBothSpellings(String port) throws WireException {
+	void aRelayPortIsReadFromBothEncodings(String port) throws WireException {
 		SerfMessage.Relay relay = (SerfMessage.Relay) decode("09 81 a84465737441646472 81 a4506f7274" + port + "0180");
 		assertThat(relay.destPort()).isEqualTo(7946);
 		assertThat(relay.message()).containsExactly(1, 0x80);
@@ -152,7 +152,7 @@ class SerfCodecTests {
 			a status with a fraction,                  06 81 a6537461747573 ca00000000,         MALFORMED
 			seventeen levels,                          02 81 a178 91919191919191919191919191919191c0, NESTING
 			""")
-	void aMessageIsRefusedWith(String what, String message, WireDrop expected) {
+	void anInvalidMessageIsRejected(String what, String message, WireDrop expected) {
 		assertThat(reasonOf(message)).as(what).isEqualTo(expected);
 	}
 
@@ -176,7 +176,7 @@ class SerfCodecTests {
 			left members without a name,     ab4c6566744d656d62657273,    a0
 			left members of one letter,      ab4c6566744d656d62657273,    a161
 			""")
-	void nothingIsAllocatedThatTheBytesDoNotPayFor(String what, String field, String element) {
+	void allocationIsProportionalToTheInputSize(String what, String field, String element) {
 		int count = 60_000;
 		byte[] bytes = HexFormat.of().parseHex("0281" + field + "dc%04x".formatted(count) + element.repeat(count));
 		assertThat(Allocations.of(() -> SerfCodec.decode(bytes))).as(what).isLessThan(64L * bytes.length + 64 * 1024);
@@ -209,7 +209,7 @@ class SerfCodecTests {
 			a tag and nothing more,       01,               MALFORMED
 			a tag that is a number,       01 81 a3546167 07, MALFORMED
 			""")
-	void aFilterIsRefusedWith(String what, String filter, WireDrop expected) {
+	void anInvalidFilterIsRejected(String what, String filter, WireDrop expected) {
 		try {
 			throw new AssertionError(filter(filter));
 		}
@@ -225,7 +225,7 @@ class SerfCodecTests {
 	}
 
 	@Test
-	void whatHasNoFormIsRefusedBeforeItIsSent() {
+	void aMessageThatCannotBeEncodedIsRejectedBeforeItIsSent() {
 		SerfMessage.Query query = new SerfMessage.Query(1, 2, null, 3, "", List.of(), 0, 256, 0, "", null);
 		assertThatIllegalArgumentException().isThrownBy(() -> SerfCodec.encode(query))
 			.withMessage("RelayFactor 256 is not between 0 and 255");

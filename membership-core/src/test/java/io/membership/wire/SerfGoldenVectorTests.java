@@ -43,7 +43,7 @@ class SerfGoldenVectorTests {
 
 	@ParameterizedTest
 	@MethodSource("messages")
-	void aMessageOfThePeerIsUnderstoodInBothSpellings(Vector vector) throws WireException {
+	void aMessageFromThePeerIsDecodedFromBothFormats(Vector vector) throws WireException {
 		assertThat(SerfFields.of(SerfCodec.decode(vector.bytes()))).isEqualTo(vector.decoded());
 		if (vector.has("hex_msgpack_v2")) {
 			byte[] other = vector.bytes("hex_msgpack_v2");
@@ -76,7 +76,7 @@ class SerfGoldenVectorTests {
 
 	@ParameterizedTest
 	@MethodSource("packets")
-	void aPacketOfThePeerIsUnderstood(Vector vector) throws WireException {
+	void aPacketFromThePeerIsDecoded(Vector vector) throws WireException {
 		Received received = Received.of(vector.sender(), vector.bytes());
 		assertThat(received.dropped).isEmpty();
 		List<Map<String, @Nullable Object>> fields = new ArrayList<>();
@@ -102,7 +102,7 @@ class SerfGoldenVectorTests {
 
 	@ParameterizedTest
 	@MethodSource("frames")
-	void aFrameOfThePeerIsUnderstood(Vector vector) throws WireException {
+	void aFrameFromThePeerIsDecoded(Vector vector) throws WireException {
 		assertThat(SerfFields.of(decode(vector))).isEqualTo(vector.message());
 	}
 

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SerfPropertyTests {
 
 	@Property(tries = 500)
-	void everyMessageComesBackFromItsBytes(FuzzedDataProvider data) throws WireException {
+	void everyMessageSurvivesARoundTrip(FuzzedDataProvider data) throws WireException {
 		DrawnMessages drawn = new DrawnMessages(new Draw(data));
 		SerfMessage message = drawn.serfMessage();
 		byte[] encoded = SerfCodec.encode(message);
@@ -24,21 +24,21 @@ class SerfPropertyTests {
 	}
 
 	@Property(tries = 300)
-	void everyFilterComesBackFromItsBytes(FuzzedDataProvider data) throws WireException {
+	void everyFilterSurvivesARoundTrip(FuzzedDataProvider data) throws WireException {
 		DrawnMessages drawn = new DrawnMessages(new Draw(data));
 		SerfMessage.Filter filter = drawn.filter();
 		assertThat(SerfCodec.decodeFilter(SerfCodec.encodeFilter(filter))).usingRecursiveComparison().isEqualTo(filter);
 	}
 
 	@Property
-	void garbageIsAnErrorAndNothingElse(FuzzedDataProvider data) {
+	void garbageCausesOnlyADecodingError(FuzzedDataProvider data) {
 		DrawnMessages drawn = new DrawnMessages(new Draw(data));
 		byte[] bytes = drawn.serfGarbage();
 		decodeAll(bytes);
 	}
 
 	@Property(tries = 500)
-	void aMessageThatIsCutOffIsAnErrorAndNothingElse(FuzzedDataProvider data) {
+	void aTruncatedMessageCausesOnlyADecodingError(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
 		DrawnMessages drawn = new DrawnMessages(draw);
 		int cut = draw.between(0, 10_000);
@@ -48,7 +48,7 @@ class SerfPropertyTests {
 	}
 
 	@Property(tries = 500)
-	void aMessageWithAByteChangedIsAnErrorAtMost(FuzzedDataProvider data) {
+	void aMessageWithAChangedByteCausesAtMostADecodingError(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
 		DrawnMessages drawn = new DrawnMessages(draw);
 		int at = draw.between(0, 10_000);

@@ -43,7 +43,7 @@ class StreamCodecTests {
 	}
 
 	@Test
-	void everyRequestAndReplyComesThroughInEverySetting() throws FrameRefusedException {
+	void everyRequestAndReplySurvivesARoundTripWithEverySetting() throws FrameRefusedException {
 		List<Message> requests = List.of(PING, new Message.User(new byte[3_000]), pushPull(40, 500), pushPull(0, 0));
 		List<Message> replies = List.of(new Message.Ack(1, null), new Message.ErrorReply("e"), pushPull(40, 500));
 		for (CodecSettings settings : ALL_SETTINGS) {
@@ -62,7 +62,7 @@ class StreamCodecTests {
 	}
 
 	@Test
-	void theEndIsFoundWhereverTheFrameIsCut() throws FrameRefusedException {
+	void theEndIsFoundWhereverTheFrameIsSplit() throws FrameRefusedException {
 		for (CodecSettings settings : ALL_SETTINGS) {
 			StreamCodec codec = new StreamCodec(settings);
 			byte[] frame = codec.encodeRequest(pushPull(5, 20));
@@ -78,7 +78,7 @@ class StreamCodecTests {
 	}
 
 	@Test
-	void aFrameThatIsCutOffIsAnErrorAndNothingElse() {
+	void aTruncatedFrameCausesOnlyADecodingError() {
 		for (CodecSettings settings : ALL_SETTINGS) {
 			StreamCodec codec = new StreamCodec(settings);
 			byte[] frame = codec.encodeRequest(pushPull(5, 20));
@@ -105,7 +105,7 @@ class StreamCodecTests {
 	}
 
 	@Test
-	void plaintextToAnEncryptedMemberIsAnsweredWithThePeersText() throws FrameRefusedException {
+	void plaintextToAnEncryptedMemberIsAnsweredWithThePeersErrorMessage() throws FrameRefusedException {
 		for (boolean compression : new boolean[] { false, true }) {
 			byte[] frame = new StreamCodec(Settings.of("l", Keyring.empty(), compression, 2))
 				.encodeRequest(pushPull(100, 100_000));
@@ -120,7 +120,7 @@ class StreamCodecTests {
 	}
 
 	@Test
-	void ciphertextToAMemberWithoutAKeyIsAnsweredWithThePeersText() throws FrameRefusedException {
+	void ciphertextToAMemberWithoutAKeyIsAnsweredWithThePeersErrorMessage() throws FrameRefusedException {
 		byte[] frame = new StreamCodec(Settings.encrypted()).encodeRequest(PING);
 		StreamCodec codec = new StreamCodec(Settings.plain());
 		assertThat(codec.requestScanner().scan(frame, 1)).isEqualTo(1);
@@ -130,7 +130,7 @@ class StreamCodecTests {
 	}
 
 	@Test
-	void withoutVerificationPlaintextIsTakenButBrokenCiphertextIsNot() throws WireException {
+	void withoutVerificationPlaintextIsAcceptedButBrokenCiphertextIsNot() throws WireException {
 		StreamCodec lenient = new StreamCodec(Settings.verifying(Settings.encrypted(), false, false));
 		assertThat(lenient.decodeRequest(new StreamCodec(Settings.plain()).encodeRequest(PING))).isEqualTo(PING);
 		assertThat(lenient.decodeRequest(new StreamCodec(Settings.encrypted()).encodeRequest(PING))).isEqualTo(PING);
@@ -142,7 +142,7 @@ class StreamCodecTests {
 	}
 
 	@Test
-	void anEmptyPlaintextIsNoMessage() {
+	void anEmptyPlaintextIsRejected() {
 		for (int version : new int[] { 0, 1 }) {
 			byte[] frame = new byte[5 + AesGcm.recordLength(version, 0)];
 			frame[0] = 10;
@@ -161,7 +161,7 @@ class StreamCodecTests {
 	}
 
 	@Test
-	void compressionInCompressionIsNothingThatASenderProduces() {
+	void nestedCompressionIsRejected() {
 		byte[] twice = new Compression().compress(new Compression().compress(MessageCodec.encodeStream(PING)));
 		assertThat(reasonOf(() -> new StreamCodec(Settings.plain()).decodeRequest(twice))).isEqualTo(WireDrop.NESTING);
 		byte[] encrypted = new Compression().compress(new StreamCodec(Settings.encrypted()).encodeRequest(PING));
@@ -171,7 +171,7 @@ class StreamCodecTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4, 5, 7, 11, 12, 13, 14, 127, 255 })
-	void aRequestOfATypeThatIsNoneIsRefusedAtItsFirstByte(int type) {
+	void aRequestWithAnInvalidTypeIsRejectedAtItsFirstByte(int type) {
 		StreamCodec codec = new StreamCodec(Settings.plain());
 		byte[] frame = { (byte) type, (byte) 0x80 };
 		assertThat(reasonOf(() -> codec.requestScanner().scan(frame, 1))).isEqualTo(WireDrop.UNKNOWN_TYPE);
@@ -180,7 +180,7 @@ class StreamCodecTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 1, 3, 4, 5, 7, 11, 12, 14, 127, 255 })
-	void aReplyOfATypeThatIsNoneIsRefusedAtItsFirstByte(int type) {
+	void aReplyWithAnInvalidTypeIsRejectedAtItsFirstByte(int type) {
 		StreamCodec codec = new StreamCodec(Settings.plain());
 		byte[] frame = { (byte) type, (byte) 0x80 };
 		assertThat(reasonOf(() -> codec.replyScanner().scan(frame, 1))).isEqualTo(WireDrop.UNKNOWN_TYPE);
@@ -204,7 +204,8 @@ class StreamCodecTests {
 			a header that is reserved,       false, 06 c1,                                             MALFORMED
 			a header that is a number,       false, 06 01,                                             MALFORMED
 			""")
-	void aFrameIsRefusedAsSoonAsItDeclares(String what, boolean encrypted, String hex, WireDrop reason) {
+	void aFrameIsRejectedAsSoonAsItDeclaresAnExcessiveSize(String what, boolean encrypted, String hex,
+			WireDrop reason) {
 		StreamCodec codec = new StreamCodec(encrypted ? Settings.encrypted() : Settings.plain());
 		byte[] start = HexFormat.of().parseHex(hex.replace(" ", ""));
 		assertThat(reasonOf(() -> codec.requestScanner().scan(start, start.length))).as(what).isEqualTo(reason);
@@ -236,7 +237,7 @@ class StreamCodecTests {
 	}
 
 	@Test
-	void aBombOnAStreamIsRefusedAtTheCostOfItsOwnSizeNotOfItsContents() {
+	void rejectingABombOnAStreamCostsItsCompressedSizeAndNotItsExpandedSize() {
 		int limit = CodecSettings.DEFAULT_MAX_STREAM_DECOMPRESSED_BYTES;
 		byte[] bomb = new Compression().compress(new byte[limit + 1]);
 		StreamCodec codec = new StreamCodec(Settings.plain());
@@ -265,14 +266,14 @@ class StreamCodecTests {
 	}
 
 	@Test
-	void whatWouldBeOverTheLimitOfEncryptedFramesIsNotSent() {
+	void anEncryptedFrameOverTheLimitIsNotSent() {
 		StreamCodec codec = new StreamCodec(Settings.encrypted());
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> codec.encodeRequest(new Message.User(new byte[20 * 1024 * 1024])));
 	}
 
 	@Test
-	void aUserMessageOf20MiBComesThroughWithoutEncryption() throws FrameRefusedException {
+	void aUserMessageOf20MiBSurvivesARoundTripWithoutEncryption() throws FrameRefusedException {
 		StreamCodec codec = new StreamCodec(Settings.plain());
 		byte[] frame = codec.encodeRequest(new Message.User(new byte[20 * 1024 * 1024]));
 		assertThat(codec.requestScanner().scan(frame, frame.length)).isEqualTo(frame.length);

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class TagsTests {
 
 	@Test
-	void tagsAreAMapAfterAByteThatIsInNoText() throws WireException {
+	void tagsAreEncodedAsAMagicByteAndAMap() throws WireException {
 		assertThat(Tags.encode(Map.of("role", "web"), 3)).asHexString().isEqualTo("FF81A4726F6C65A3776562");
 		assertThat(Tags.encode(Map.of(), 5)).asHexString().isEqualTo("FF80");
 		assertThat(decode("ff80")).isEmpty();
@@ -25,7 +25,7 @@ class TagsTests {
 	}
 
 	@Test
-	void theOrderOfTheMapIsThatOfTheWire() throws WireException {
+	void theMapKeepsTheWireOrder() throws WireException {
 		Map<String, String> tags = new LinkedHashMap<>();
 		tags.put("z", "1");
 		tags.put("a", "2");
@@ -40,19 +40,19 @@ class TagsTests {
 	}
 
 	@Test
-	void metadataThatIsEmptyIsNoTagsAndNotAnEmptyRole() throws WireException {
+	void emptyMetadataMeansNoTagsAndNotAnEmptyRole() throws WireException {
 		assertThat(Tags.decode(new byte[0])).isEmpty();
 		assertThat(Tags.decode(null)).isEmpty();
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "ff", "ff07", "ff90", "ff8107a161", "ff81a16107", "ff81a161", "ffdfffffffffa161" })
-	void whatClaimsToBeTagsAndIsNotIsMalformed(String meta) {
+	void invalidTagsAreReportedAsMalformed(String meta) {
 		assertThatExceptionOfType(WireException.class).isThrownBy(() -> decode(meta));
 	}
 
 	@Test
-	void tagsOf512BytesAreSentAndOf513AreRefusedInTheWordsOfSerf() {
+	void tagsOf512BytesAreSentAnd513AreRejectedWithSerfsMessage() {
 		assertThat(Tags.encode(Map.of("k", "v".repeat(505)), 5)).hasSize(512);
 		for (int protocol : new int[] { 2, 5 }) {
 			assertThatIllegalArgumentException()

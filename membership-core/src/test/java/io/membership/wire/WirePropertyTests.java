@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class WirePropertyTests {
 
 	@Property
-	void everyMessageComesBackFromItsBytes(FuzzedDataProvider data) throws WireException {
+	void everyMessageSurvivesARoundTrip(FuzzedDataProvider data) throws WireException {
 		DrawnMessages drawn = new DrawnMessages(new Draw(data));
 		Message message = drawn.packetMessage();
 		byte[] encoded = MessageCodec.encode(message);
@@ -28,7 +28,7 @@ class WirePropertyTests {
 	}
 
 	@Property(tries = 300)
-	void everyStreamMessageComesBackFromItsFrame(FuzzedDataProvider data) throws FrameRefusedException {
+	void everyStreamMessageSurvivesARoundTrip(FuzzedDataProvider data) throws FrameRefusedException {
 		DrawnMessages drawn = new DrawnMessages(new Draw(data));
 		CodecSettings settings = drawn.settings();
 		Message message = drawn.streamMessage();
@@ -49,7 +49,7 @@ class WirePropertyTests {
 	}
 
 	@Property(tries = 300)
-	void everyListOfMessagesComesBackFromItsPackets(FuzzedDataProvider data) {
+	void everyListOfMessagesSurvivesARoundTrip(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
 		DrawnMessages drawn = new DrawnMessages(draw);
 		CodecSettings settings = drawn.settings();
@@ -104,7 +104,7 @@ class WirePropertyTests {
 	}
 
 	@Property
-	void garbageForCodesIsAnErrorOrWithinTheLimit(FuzzedDataProvider data) {
+	void garbageCodesCauseAnErrorOrStayWithinTheLimit(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
 		int limit = draw.between(0, 5_000);
 		byte[] codes = draw.bytes(300);
@@ -117,7 +117,7 @@ class WirePropertyTests {
 	}
 
 	@Property
-	void garbageOnAStreamIsAnErrorAndNothingElse(FuzzedDataProvider data) {
+	void garbageOnAStreamCausesOnlyADecodingError(FuzzedDataProvider data) {
 		DrawnMessages drawn = new DrawnMessages(new Draw(data));
 		CodecSettings settings = drawn.settings();
 		byte[] frame = drawn.garbage();
@@ -133,7 +133,7 @@ class WirePropertyTests {
 	}
 
 	@Property
-	void whatTheScannerTakesForAFrameIsOneToTheDecoderToo(FuzzedDataProvider data) {
+	void theScannerAndTheDecoderAgreeOnWhatIsAFrame(FuzzedDataProvider data) {
 		DrawnMessages drawn = new DrawnMessages(new Draw(data));
 		byte[] bytes = drawn.garbage();
 		StreamCodec codec = new StreamCodec(Settings.plain());
@@ -170,7 +170,7 @@ class WirePropertyTests {
 	}
 
 	@Property
-	void aPacketThatIsCutOffNeverThrows(FuzzedDataProvider data) {
+	void aTruncatedPacketNeverThrows(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
 		DrawnMessages drawn = new DrawnMessages(draw);
 		CodecSettings settings = drawn.settings();

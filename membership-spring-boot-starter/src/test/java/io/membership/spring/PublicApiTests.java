@@ -16,7 +16,7 @@ class PublicApiTests {
 	private final PublicApi api = PublicApi.of("io.membership.spring");
 
 	@Test
-	void thePublicTypesAreThoseThatTheListNames() {
+	void thePublicTypesMatchTheList() {
 		assertThat(this.api.types()).containsExactlyElementsOf(PublicApi.listed("/starter-public-api.txt"));
 	}
 
@@ -26,7 +26,7 @@ class PublicApiTests {
 	}
 
 	@Test
-	void noSignatureOfTheApiShowsAnInternalType() {
+	void noApiSignatureExposesAnInternalType() {
 		assertThat(this.api.leaks()).isEmpty();
 	}
 

@@ -23,7 +23,7 @@ class StarterArchitectureTests {
 		.importPackages("io.membership.spring");
 
 	@Test
-	void onlyTheAutoConfigurationKnowsTheOtherPackages() {
+	void onlyTheAutoConfigurationDependsOnTheOtherPackages() {
 		slices().matching("io.membership.spring.(*)..").should().beFreeOfCycles().check(classes);
 		noClasses().that()
 			.resideOutsideOfPackage("io.membership.spring.autoconfigure..")
@@ -34,7 +34,7 @@ class StarterArchitectureTests {
 	}
 
 	@Test
-	void theAutoConfigurationOfAMemberDoesNotKnowItsEndpoints() {
+	void theMemberAutoConfigurationDoesNotDependOnTheEndpoints() {
 		noClasses().that()
 			.resideInAPackage("io.membership.spring.autoconfigure")
 			.should()
@@ -56,7 +56,7 @@ class StarterArchitectureTests {
 	}
 
 	@Test
-	void onlyWhatIsMadeForItKnowsSpringCloud() {
+	void onlyTheSpringCloudIntegrationDependsOnSpringCloud() {
 		noClasses().that()
 			.resideOutsideOfPackage("io.membership.spring.autoconfigure.cloud..")
 			.should()
@@ -66,7 +66,7 @@ class StarterArchitectureTests {
 	}
 
 	@Test
-	void onlyWhatIsMadeForItKnowsReactor() {
+	void onlyTheReactorIntegrationDependsOnReactor() {
 		noClasses().that()
 			.resideOutsideOfPackage("io.membership.spring.reactive..")
 			.and()

@@ -18,7 +18,7 @@ class ConfigurationMetadataTests {
 
 	@ParameterizedTest
 	@MethodSource
-	void aPropertyIsDescribedAsBootAsksFor(Property property) {
+	void aPropertyDescriptionFollowsSpringBootConventions(Property property) {
 		assertThat(property.description()).isNotBlank().endsWith(".").doesNotStartWith("The ").doesNotStartWith("A ");
 		assertThat(property.description()).doesNotContain("<")
 			.doesNotContain("{@")
@@ -36,7 +36,7 @@ class ConfigurationMetadataTests {
 		assertThat(property.type()).doesNotContain("long").doesNotContain("java.lang.Long");
 	}
 
-	static List<Property> aPropertyIsDescribedAsBootAsksFor() {
+	static List<Property> aPropertyDescriptionFollowsSpringBootConventions() {
 		return ConfigurationMetadata.properties();
 	}
 
@@ -62,7 +62,7 @@ class ConfigurationMetadataTests {
 			"membership.services.registration.metadata", "membership.services.sync.interval",
 			"membership.services.preservation.share", "membership.services.consul.url",
 			"management.endpoint.clusterservices.access" })
-	void thePropertyIsThere(String name) {
+	void theMetadataContainsTheProperty(String name) {
 		assertThat(ConfigurationMetadata.properties()).extracting(Property::name).contains(name);
 	}
 

@@ -74,7 +74,7 @@ class DocumentationTests {
 			Map.entry("membership.suspicion.multiplier", (config) -> config.suspicion().multiplier()));
 
 	@Test
-	void theTableOfPropertiesIsThatOfTheMetadata() throws IOException {
+	void thePropertyTableMatchesTheMetadata() throws IOException {
 		StringBuilder text = new StringBuilder(GENERATED).append("# Properties\n\n")
 			.append("You can also set any property as an environment variable: use uppercase, replace dots with "
 					+ "underscores and omit dashes (`MEMBERSHIP_SEEDS_RETRY_MAXDELAY`).\nWhere three defaults are listed, they are for the "
@@ -108,7 +108,7 @@ class DocumentationTests {
 	}
 
 	@Test
-	void theTableOfMetersIsThatOfTheDefinitions() throws IOException {
+	void theMeterTableMatchesTheDefinitions() throws IOException {
 		StringBuilder text = new StringBuilder(GENERATED)
 			.append("""
 					# Meters
@@ -134,7 +134,7 @@ class DocumentationTests {
 	}
 
 	@Test
-	void everyDefaultThatTheMetadataDoesNotHaveIsThatOfTheProfiles() {
+	void everyDefaultThatIsMissingFromTheMetadataComesFromTheProfiles() {
 		assertThat(ConfigurationMetadata.properties()
 			.stream()
 			.filter((property) -> property.isOurs() && property.defaultValue() == null)

@@ -65,7 +65,7 @@ class DocumentsTests {
 			"membership.services.registration.metadata.", "management.observations.enable.");
 
 	@Test
-	void everyLinkLeadsToAFileAndAHeadingOfIt() throws IOException {
+	void everyLinkPointsToAnExistingFileAndHeading() throws IOException {
 		for (Path document : documents()) {
 			Matcher link = LINK.matcher(Files.readString(document));
 			while (link.find()) {
@@ -90,7 +90,7 @@ class DocumentsTests {
 	}
 
 	@Test
-	void everyPictureIsShownSomewhere() throws IOException {
+	void everyImageIsUsed() throws IOException {
 		StringBuilder all = new StringBuilder();
 		for (Path document : documents()) {
 			all.append(Files.readString(document));

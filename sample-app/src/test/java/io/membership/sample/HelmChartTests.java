@@ -277,7 +277,7 @@ class HelmChartTests {
 	}
 
 	@Test
-	void helmFindsNoFaultInTheChart() {
+	void helmLintFindsNoProblems() {
 		assertThat(kubernetes.helm("lint", "--strict", CHART, "--set", "image=orders:1")).contains("0 chart(s) failed");
 	}
 

@@ -38,7 +38,7 @@ class KubernetesTests {
 	}
 
 	@Test
-	void membersReachEachOtherAtTheDefaultPortByUdpAndTcp() {
+	void membersReachEachOtherAtTheDefaultPortOverUdpAndTcp() {
 		int port = bound(new StandardEnvironment()).bindPort();
 		String[] both = { port + "/UDP", port + "/TCP" };
 

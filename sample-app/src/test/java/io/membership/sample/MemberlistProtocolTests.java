@@ -35,7 +35,7 @@ class MemberlistProtocolTests {
 
 	@Test
 	@RequiresProgram("chromium")
-	void theConsoleHidesWhatOnlySerfHas(@TempDir Path folder) throws Exception {
+	void theConsoleHidesSerfOnlyFeatures(@TempDir Path folder) throws Exception {
 		String seed = Addresses.format(this.memberlist.localMember().address());
 		try (Memberlist other = Memberlist.create(
 				MemberlistConfig.local("node-2")

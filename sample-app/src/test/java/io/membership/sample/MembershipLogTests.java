@@ -32,14 +32,14 @@ class MembershipLogTests {
 	}
 
 	@Test
-	void theLogTellsOfAMemberThatLeft(CapturedOutput output) {
+	void theLogReportsAMemberThatLeft(CapturedOutput output) {
 		this.cluster.member("member-2").stop();
 		assertThat(this.events).containsLeft("member-2");
 		assertThat(output).contains("member-2 left | alive: ").contains("left: member-2");
 	}
 
 	@Test
-	void theLogTellsOfUserEvents(CapturedOutput output) {
+	void theLogReportsUserEvents(CapturedOutput output) {
 		this.cluster.member("member-1").sendEvent("deploy", "v7");
 		Eventually.eventually(() -> assertThat(output).contains("Event deploy: v7"));
 	}

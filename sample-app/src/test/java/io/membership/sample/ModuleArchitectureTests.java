@@ -126,7 +126,7 @@ class ModuleArchitectureTests {
 	}
 
 	@Test
-	void nothingReadsSerialisedObjectsOrWritesToTheStandardStreams() {
+	void nothingReadsSerializedObjectsOrWritesToTheStandardStreams() {
 		NO_CLASSES_SHOULD_ACCESS_STANDARD_STREAMS.check(classes);
 		noClasses().should().dependOnClassesThat().areAssignableTo(ObjectInputStream.class).check(classes);
 	}
@@ -136,7 +136,7 @@ class ModuleArchitectureTests {
 	 * it, because Spring waits for the start to end.
 	 */
 	@Test
-	void nothingRegistersAShutdownHookOrStopsTheProcessExceptForALeaveDuringTheStart() {
+	void nothingRegistersAShutdownHookOrStopsTheProcessExceptForALeaveDuringStartup() {
 		noClasses().that()
 			.areNotAssignableTo(MembershipLeaveLifecycle.class)
 			.should()
@@ -150,7 +150,7 @@ class ModuleArchitectureTests {
 	 * time-outs as a leak. {@code Futures} has others.
 	 */
 	@Test
-	void noTimeOutLeavesAThreadBehind() {
+	void noTimeoutLeavesAThreadBehind() {
 		assertThat(withCore.contain(Futures.class)).isTrue();
 		noClasses().should()
 			.callMethod(CompletableFuture.class, "orTimeout", long.class, TimeUnit.class)

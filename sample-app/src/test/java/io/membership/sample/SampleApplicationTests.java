@@ -41,7 +41,7 @@ class SampleApplicationTests {
 	private int port;
 
 	@Test
-	void bindsToLoopbackOnlyUnlessToldOtherwise() {
+	void bindsOnlyToLoopbackByDefault() {
 		assertThat(this.memberlist.localMember().address().getAddress().isLoopbackAddress()).isTrue();
 	}
 
@@ -61,7 +61,7 @@ class SampleApplicationTests {
 	}
 
 	@Test
-	void actuatorAnswersAreJsonThatNoBrowserTakesForHtml() throws Exception {
+	void actuatorResponsesAreJsonThatNoBrowserMistakesForHtml() throws Exception {
 		HttpResponse<String> response = get("/actuator/cluster");
 		assertThat(response.headers().firstValue("Content-Type")).get().asString().contains("json");
 	}

@@ -19,7 +19,7 @@ class ConvergenceTests {
 	private static final CoordinateConfig FLAT = CoordinateConfig.defaults().withDimensions(2);
 
 	@Test
-	void membersOnALineFindTheirPlaces() {
+	void membersOnALineConvergeToTheirPositions() {
 		Network network = new Network(10, CoordinateConfig.defaults(), (a, b) -> 0.010 * Math.abs(a - b));
 		network.run(1000);
 		assertThat(network.meanError()).isLessThan(0.005);
@@ -27,7 +27,7 @@ class ConvergenceTests {
 	}
 
 	@Test
-	void membersOnAGridFindTheirPlaces() {
+	void membersOnAGridConvergeToTheirPositions() {
 		Network network = new Network(25, CoordinateConfig.defaults(),
 				(a, b) -> 0.010 * Math.hypot(a % 5 - b % 5, a / 5 - b / 5));
 		network.run(1000);
@@ -36,7 +36,7 @@ class ConvergenceTests {
 	}
 
 	@Test
-	void twoSitesAreToldApart() {
+	void twoSitesAreDistinguished() {
 		Network network = new Network(25, CoordinateConfig.defaults(),
 				(a, b) -> (a / 12 == b / 12) ? 0.001 : 0.010 + 0.001);
 		network.run(1000);

@@ -37,7 +37,7 @@ class CoordinateClientTests {
 	private final Coordinate other = new Coordinate(new double[] { 0, 0.02, 0, 0, 0, 0.001, 0, 0 }, 0.5, 0.0005, 0.003);
 
 	@Test
-	void theParametersAreSerfs() {
+	void theParametersMatchSerf() {
 		Map<String, @Nullable Object> config = Json.object(TRACES.get("config"));
 		assertThat(CONFIG).isEqualTo(new CoordinateConfig((int) number(config, "Dimensionality"),
 				number(config, "VivaldiErrorMax"), number(config, "VivaldiCE"), number(config, "VivaldiCC"),
@@ -46,7 +46,7 @@ class CoordinateClientTests {
 	}
 
 	@Test
-	void aNewMemberIsAtTheOriginAndUnsureOfIt() {
+	void aNewMemberStartsAtTheOriginWithAHighErrorEstimate() {
 		assertThat(this.client.coordinate()).isEqualTo(new Coordinate(new double[8], 1.5, 0, 1.0e-5));
 	}
 
@@ -77,7 +77,7 @@ class CoordinateClientTests {
 	}
 
 	@Test
-	void aRoundTripOutOfRangeIsRejectedInSerfsWords() {
+	void aRoundTripOutOfRangeIsRejectedWithSerfsMessage() {
 		List<@Nullable Object> texts = Json.array(TRACES.get("rejected"));
 		assertThat(this.client.update("b", this.other, Duration.ofNanos(-1))).isEqualTo(texts.get(0));
 		assertThat(this.client.update("b", this.other, Duration.ofSeconds(11))).isEqualTo(texts.get(1));
@@ -86,7 +86,7 @@ class CoordinateClientTests {
 	}
 
 	@Test
-	void aRoundTripOfNothingOrOfTenSecondsIsStillTaken() {
+	void aRoundTripOfZeroOrTenSecondsIsAccepted() {
 		assertThat(this.client.update("b", this.other, Duration.ZERO)).isNull();
 		assertThat(this.client.update("b", this.other, Duration.ofSeconds(10))).isNull();
 	}
@@ -107,7 +107,7 @@ class CoordinateClientTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0", "7", "9" })
-	void aCoordinateOfAnotherSpaceIsRejected(int dimensions) {
+	void aCoordinateWithOtherDimensionsIsRejected(int dimensions) {
 		Coordinate foreign = new Coordinate(new double[dimensions], 1, 0, 0.001);
 		assertThat(this.client.update("b", foreign, Duration.ofMillis(1))).isEqualTo("dimensions aren't compatible");
 		assertThat(this.client.coordinate()).isEqualTo(Coordinate.start(CONFIG));
@@ -129,14 +129,14 @@ class CoordinateClientTests {
 	}
 
 	@Test
-	void aFilterOfOneTakesEveryMeasurement() {
+	void aFilterOfSizeOneAcceptsEveryMeasurement() {
 		LatencyFilter filter = new LatencyFilter(1);
 		assertThat(filter.add("b", 1)).isEqualTo(1);
 		assertThat(filter.add("b", 2)).isEqualTo(2);
 	}
 
 	@Test
-	void whatWasMeasuredOfAMemberThatIsGoneIsForgotten() {
+	void theMeasurementsOfADepartedMemberAreDiscarded() {
 		this.client.update("b", this.other, Duration.ofMillis(1));
 		assertThat(this.client.measuredNodes()).isEqualTo(1);
 		this.client.forget("b");
@@ -144,7 +144,7 @@ class CoordinateClientTests {
 	}
 
 	@Test
-	void aCoordinateThatIsNoLongerFiniteStartsAgainAndStaysUsable() {
+	void aCoordinateThatIsNoLongerFiniteIsResetAndStaysUsable() {
 		CoordinateConfig wild = new CoordinateConfig(1, 1.5, 0.25, 0.25, 20, 1.0e-5, 1, 1.0e-200);
 		CoordinateClient thrown = new CoordinateClient(wild, new SplittableRandom(1));
 		thrown.update("b", new Coordinate(new double[] { 1 }, 1, 0, 0.001), Duration.ofSeconds(5));
@@ -153,7 +153,7 @@ class CoordinateClientTests {
 	}
 
 	@Test
-	void twoMembersAtTheSamePlacePartInARandomDirection() {
+	void twoMembersAtTheSamePositionSeparateInARandomDirection() {
 		Coordinate start = Coordinate.start(CONFIG);
 		Coordinate one = start.push(CONFIG, 1, start, new SplittableRandom(1));
 		Coordinate two = start.push(CONFIG, 1, start, new SplittableRandom(2));
@@ -164,7 +164,7 @@ class CoordinateClientTests {
 	}
 
 	@Property(tries = 200)
-	void whateverOthersHaveAnsweredHonestAnswersBringTheMemberToItsPlace(FuzzedDataProvider data) {
+	void honestAnswersRestoreThePositionAfterArbitraryOnes(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
 		CoordinateClient misled = new CoordinateClient(CONFIG, new SplittableRandom(1));
 		for (int i = draw.between(0, 50); i > 0; i--) {
@@ -194,7 +194,7 @@ class CoordinateClientTests {
 	@ParameterizedTest
 	@CsvSource({ "0, 0s", "1, 1ns", "-1, -1ns", "1500, 1.5µs", "13200000, 13.2ms", "1000000000, 1s", "2500000000, 2.5s",
 			"60000000000, 1m0s", "3602500000000, 1h0m2.5s", "-11000000000, -11s" })
-	void durationsReadAsInGo(long nanos, String text) {
+	void durationsAreFormattedAsInGo(long nanos, String text) {
 		assertThat(GoDuration.format(Duration.ofNanos(nanos))).isEqualTo(text);
 	}
 

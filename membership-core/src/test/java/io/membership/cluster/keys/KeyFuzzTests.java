@@ -46,7 +46,7 @@ class KeyFuzzTests {
 
 	@MethodSource("answers")
 	@Property
-	void noAnswerSpoilsThatOfAnotherMember(byte[] answer) {
+	void noAnswerCorruptsAnotherMembersAnswer(byte[] answer) {
 		Map<String, byte[]> payloads = new LinkedHashMap<>();
 		payloads.put("odd", answer);
 		payloads.put("good", GOOD);

@@ -54,7 +54,7 @@ class KeyRequestsTests {
 	}
 
 	@Test
-	void theListHoldsAllKeysAndSaysWhichIsThePrimaryOne() {
+	void theListContainsAllKeysAndIdentifiesThePrimaryKey() {
 		this.keyring.add(NEW);
 		this.keyring.use(NEW);
 		assertThat(ask(KeyOperation.LIST, new byte[0]))
@@ -62,7 +62,7 @@ class KeyRequestsTests {
 	}
 
 	@Test
-	void whatCannotBeDoneIsAnsweredWithTheKeyringsText() {
+	void aFailedOperationIsAnsweredWithTheKeyringsErrorMessage() {
 		assertThat(ask(KeyOperation.USE, NEW)).isEqualTo(refused("requested key is not in the keyring"));
 		assertThat(ask(KeyOperation.REMOVE, OLD)).isEqualTo(refused("removing the primary key is not allowed"));
 		assertThat(ask(KeyOperation.INSTALL, new byte[5])).isEqualTo(refused("key size must be 16, 24 or 32 bytes"));
@@ -70,7 +70,7 @@ class KeyRequestsTests {
 	}
 
 	@Test
-	void whatIsDoneAlreadyDoesNoHarm() {
+	void repeatingAnOperationIsHarmless() {
 		assertThat(ask(KeyOperation.INSTALL, OLD).result()).isTrue();
 		assertThat(ask(KeyOperation.USE, OLD).result()).isTrue();
 		assertThat(ask(KeyOperation.REMOVE, NEW).result()).isTrue();
@@ -95,7 +95,7 @@ class KeyRequestsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "07", "07ff", "07c1", "0701", "81a34b6579", "0881a34b6579c0", "0781a34b6579a5aaaa",
 			"0781a34b657901" })
-	void aRequestThatCannotBeDecodedIsRefusedWithoutAWord(String hex) {
+	void aRequestThatCannotBeDecodedIsRejectedWithAnEmptyMessage(String hex) {
 		byte[] payload = HexFormat.of().parseHex(hex);
 		assertThat(new KeyRequests(this.keyring, null).handle(KeyOperation.INSTALL, payload))
 			.isCompletedWithValue(refused(""));
@@ -116,7 +116,7 @@ class KeyRequestsTests {
 	}
 
 	@Test
-	void aFileThatCannotBeWrittenIsAFailureThatARepetitionMends() throws IOException {
+	void aFailedFileWriteIsReportedAndARetrySucceeds() throws IOException {
 		Path path = this.directory.resolve("missing/keyring");
 		KeyRequests requests = withFile(path);
 		var failed = requests.handle(KeyOperation.INSTALL, request(NEW));
@@ -133,7 +133,7 @@ class KeyRequestsTests {
 	}
 
 	@Test
-	void whatIsRefusedIsNotWritten() {
+	void aRejectedChangeIsNotWritten() {
 		Path path = this.directory.resolve("keyring");
 		withFile(path).handle(KeyOperation.USE, request(NEW));
 		this.runtime.run(Duration.ZERO);
@@ -141,13 +141,13 @@ class KeyRequestsTests {
 	}
 
 	@Test
-	void aListThatFitsIsSentWhole() {
+	void aListThatFitsIsSentInFull() {
 		SerfMessage.KeyResponse response = list(10);
 		assertThat(KeyRequests.encode(response, 1024, fits(1024))).isEqualTo(SerfCodec.encode(response));
 	}
 
 	@Test
-	void ofAListThatIsTooLongAsManyKeysAreSentAsFitAndItSaysSo() throws IOException {
+	void aListThatIsTooLongIsTruncatedToFitAndReportedAsTruncated() throws IOException {
 		byte[] encoded = KeyRequests.encode(list(60), 1024, fits(1024));
 		SerfMessage.KeyResponse part = (SerfMessage.KeyResponse) SerfCodec.decode(Objects.requireNonNull(encoded));
 		int shown = part.keys().size();
@@ -159,7 +159,7 @@ class KeyRequestsTests {
 	}
 
 	@Test
-	void whereNotEvenOneKeyFitsNothingIsSent() {
+	void nothingIsSentIfNotEvenOneKeyFits() {
 		assertThat(KeyRequests.encode(list(60), 64, fits(64))).isNull();
 	}
 

@@ -41,7 +41,7 @@ class KeyringFileTests {
 	}
 
 	@Test
-	void whatASerfAgentWroteIsReadAndWrittenAsTheSameBytes() throws IOException {
+	void aFileFromASerfAgentRoundTripsToTheSameBytes() throws IOException {
 		byte[] golden = FileVectors.bytes("keyring_file");
 		Files.write(this.path, golden);
 		Keyring keyring = this.file.load();
@@ -51,7 +51,7 @@ class KeyringFileTests {
 	}
 
 	@Test
-	void theOrderOfTheKeysIsKeptAsTheFirstIsThePrimaryOne() throws IOException {
+	void theKeyOrderIsPreservedBecauseTheFirstKeyIsPrimary() throws IOException {
 		this.file.save(Keyring.of(List.of(KEY_7, KEY_2)));
 		assertThat(Files.readString(this.path))
 			.isEqualTo("[\n  \"MDAwMDAwMDAwMDAwMDAwMDAwMDAwMDAwMDAwMDAwMDc=\",\n  \"AAAAAAAAAAAAAAAAAAAAAA==\"\n]");
@@ -71,7 +71,7 @@ class KeyringFileTests {
 	}
 
 	@Test
-	void aFileThatCannotBeReplacedIsAsItWasBefore() throws IOException {
+	void aFileThatCannotBeReplacedIsUnchanged() throws IOException {
 		this.file.save(Keyring.of(List.of(KEY_7)));
 		Files.createDirectories(this.directory.resolve("keyring.new/not empty"));
 		assertThatIOException().isThrownBy(() -> this.file.save(Keyring.of(List.of(KEY_2))));
@@ -89,7 +89,7 @@ class KeyringFileTests {
 	@ValueSource(strings = { "", "[]", "{}", "null", "[\"c2VjcmV0\"]", "[\"c2VjcmV0", "[c2VjcmV0]", "\"c2VjcmV0\"",
 			"[\"c2VjcmV0!!\"]", "[\"AAAAAAAAAAAAAAAAAAAAAA==\", \"c2VjcmV0\"]",
 			"[\"AAAAAAAAAAAAAAAAAAAAAA==\"] c2VjcmV0" })
-	void aFileThatIsNotUsableIsAnErrorThatQuotesNothingOfIt(String content) throws IOException {
+	void anInvalidFileIsRejectedWithoutQuotingItsContent(String content) throws IOException {
 		Files.writeString(this.path, content);
 		assertThatIOException().isThrownBy(() -> this.file.load())
 			.withMessageContaining(this.path.toString())
@@ -98,7 +98,7 @@ class KeyringFileTests {
 	}
 
 	@Test
-	void aFileThatIsNotThereOrFarTooLargeIsAnError() throws IOException {
+	void aMissingOrOversizedFileIsAnError() throws IOException {
 		assertThatIOException().isThrownBy(() -> this.file.load());
 		byte[] spaces = new byte[1024 * 1024 + 1];
 		Arrays.fill(spaces, (byte) ' ');
@@ -107,7 +107,7 @@ class KeyringFileTests {
 	}
 
 	@Test
-	void otherWaysToWriteTheSameJsonAreRead() {
+	void equivalentJsonSpellingsAreAccepted() {
 		assertThat(JsonStrings.parse(" [ \"a\\/b\" ,\r\n\t\"\\u003D\\u00e9\\\"\\\\\\b\\f\\n\\r\\t\" ] \n"))
 			.containsExactly("a/b", "=\u00e9\"\\\b\f\n\r\t");
 		assertThat(JsonStrings.parse("[]")).isEmpty();
@@ -118,7 +118,7 @@ class KeyringFileTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "[", "]", "[\"a\",]", "[,]", "[\"a\" \"b\"]", "[\"\\x\"]", "[\"\\u12\"]",
 			"[\"\\u12g4\"]", "[\"\\", "[\"a\nb\"]", "[1]", "[[]]", "[\"a\"]]", "[\"a\"]\0" })
-	void anythingElseThanAnArrayOfStringsIsRefused(String text) {
+	void anythingOtherThanAnArrayOfStringsIsRejected(String text) {
 		assertThatExceptionOfType(IllegalArgumentException.class).isThrownBy(() -> JsonStrings.parse(text))
 			.withMessageContaining("at character");
 	}

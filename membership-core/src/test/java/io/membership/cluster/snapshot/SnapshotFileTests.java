@@ -43,7 +43,7 @@ class SnapshotFileTests {
 	}
 
 	@Test
-	void aFileThatIsNotThereIsAnEmptyOneAndIsNotCreatedByReading() throws IOException {
+	void aMissingFileIsReadAsEmptyAndIsNotCreated() throws IOException {
 		assertThat(this.file.read(false)).isEqualTo(Snapshot.EMPTY);
 		assertThat(this.file.isDamaged()).isFalse();
 		assertThat(this.path).doesNotExist();
@@ -56,7 +56,7 @@ class SnapshotFileTests {
 	}
 
 	@Test
-	void theWarningOfADamagedFileSaysHowManyLinesAreLost() throws IOException {
+	void theWarningAboutADamagedFileReportsHowManyLinesWereLost() throws IOException {
 		Files.writeString(this.path,
 				"clock: 1\n\u0000\u0000\nalive: a 10.0.0.1\nalive: b 10.0.0.2:7946\nalive: c 10.0.");
 		try (RecordedLog log = new RecordedLog(SnapshotFile.class.getName())) {
@@ -67,7 +67,7 @@ class SnapshotFileTests {
 	}
 
 	@Test
-	void whatIsAppendedFollowsWhatWasThere() throws IOException {
+	void appendedLinesFollowTheExistingContent() throws IOException {
 		Files.writeString(this.path, "clock: 1\n");
 		assertThat(append("clock: 2\n")).isEqualTo(18);
 		assertThat(append("leave\n")).isEqualTo(24);
@@ -85,7 +85,8 @@ class SnapshotFileTests {
 	@ParameterizedTest
 	@CsvSource({ "rw-r--r--, rw-r--r--", "rw-r-----, rw-r-----", "rwxrwxrwx, rw-r--r--", "rwxr-xr-x, rw-r--r--",
 			"r--------, rw-------" })
-	void aReplacedFileKeepsItsReadersButNoWritersAndIsNotExecutable(String before, String after) throws IOException {
+	void aReplacedFileKeepsItsReadPermissionsButIsNeitherWritableByOthersNorExecutable(String before, String after)
+			throws IOException {
 		Files.writeString(this.path, "clock: 1\n");
 		Files.setPosixFilePermissions(this.path, PosixFilePermissions.fromString(before));
 		this.file.replace(SNAPSHOT);
@@ -93,7 +94,7 @@ class SnapshotFileTests {
 	}
 
 	@Test
-	void aReplacedFileHoldsTheNewContentOnlyAndCanBeAppendedTo() throws IOException {
+	void aReplacedFileContainsOnlyTheNewContentAndCanBeAppendedTo() throws IOException {
 		append("clock: 1\n");
 		assertThat(this.file.replace(SNAPSHOT)).isEqualTo(SNAPSHOT.render().length);
 		append("clock: 7\n");
@@ -104,7 +105,7 @@ class SnapshotFileTests {
 	}
 
 	@Test
-	void whatACrashedReplacementHasLeftIsInNobodysWay() throws IOException {
+	void leftoversFromACrashedReplacementAreHarmless() throws IOException {
 		Files.writeString(this.directory.resolve("snapshot.compact"), "alive: x 10.");
 		Files.writeString(this.path, "clock: 3\n");
 		assertThat(this.file.read(false).clock()).isEqualTo(3);
@@ -115,14 +116,14 @@ class SnapshotFileTests {
 	}
 
 	@Test
-	void aSerfThatCrashedBetweenDeletingAndRenamingLosesNothing() throws IOException {
+	void aSerfAgentThatCrashedBetweenDeletingAndRenamingLosesNothing() throws IOException {
 		Files.write(this.directory.resolve("snapshot.compact"), SNAPSHOT.render());
 		assertThat(this.file.read(false)).isEqualTo(SNAPSHOT);
 		assertThat(this.file.isDamaged()).isTrue();
 	}
 
 	@Test
-	void aTornFileIsToBeReplacedUntilItIs() throws IOException {
+	void aTornFileNeedsReplacementUntilItIsReplaced() throws IOException {
 		Files.writeString(this.path, "clock: 3\nclock: 1");
 		assertThat(this.file.read(false).clock()).isEqualTo(3);
 		assertThat(this.file.isDamaged()).isTrue();
@@ -143,7 +144,7 @@ class SnapshotFileTests {
 	}
 
 	@Test
-	void behindASymbolicLinkTheFileIsReplacedAndNotTheLink() throws IOException {
+	void theTargetOfASymbolicLinkIsReplacedAndNotTheLink() throws IOException {
 		Path real = Files.createDirectory(this.directory.resolve("volume")).resolve("real");
 		Files.writeString(real, "clock: 3\n");
 		Files.createSymbolicLink(this.path, real);

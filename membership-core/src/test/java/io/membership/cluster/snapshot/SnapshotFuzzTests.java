@@ -24,7 +24,7 @@ class SnapshotFuzzTests {
 
 	@MethodSource("files")
 	@Property
-	void whatIsReadIsWrittenAndReadAgain(byte[] file) throws IOException {
+	void anyParsedSnapshotSurvivesARoundTrip(byte[] file) throws IOException {
 		Snapshot snapshot = read(file);
 		// a member that has left forgets what came before
 		assertThat(read(snapshot.render()))
@@ -33,7 +33,7 @@ class SnapshotFuzzTests {
 
 	@MethodSource("files")
 	@Property
-	void noLineHarmsALaterOne(byte[] file) throws IOException {
+	void noLineCorruptsALaterOne(byte[] file) throws IOException {
 		ByteArrayOutputStream both = new ByteArrayOutputStream();
 		both.writeBytes(file);
 		both.writeBytes(GOOD);

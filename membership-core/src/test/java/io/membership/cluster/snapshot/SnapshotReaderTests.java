@@ -20,7 +20,7 @@ class SnapshotReaderTests {
 	private SnapshotReader reader = new SnapshotReader(false);
 
 	@Test
-	void whatSerfsLibraryWroteIsForgottenAfterItsLeaveButForTheLastClock() {
+	void aSerfLibrarySnapshotIsDiscardedAfterALeaveExceptForTheLastClock() {
 		assertThat(read(FileVectors.bytes("snapshot_library")))
 			.isEqualTo(new Snapshot(Map.of(), Map.of(), 99, 0, 0, true));
 		assertThat(this.reader.skipped()).isZero();
@@ -28,14 +28,14 @@ class SnapshotReaderTests {
 	}
 
 	@Test
-	void whatSerfsLibraryWroteIsKeptForARejoin() {
+	void aSerfLibrarySnapshotIsKeptForARejoin() {
 		this.reader = new SnapshotReader(true);
 		assertThat(read(FileVectors.bytes("snapshot_library"))).isEqualTo(
 				new Snapshot(Map.of("serf-a", "10.0.0.1:7946", "serf-b", "10.0.0.2:7946"), Map.of(), 99, 2, 61, true));
 	}
 
 	@Test
-	void whatASerfAgentWroteIsRead() {
+	void aSerfAgentSnapshotIsRead() {
 		this.reader = new SnapshotReader(true);
 		assertThat(read(FileVectors.bytes("snapshot_agent"))).isEqualTo(
 				new Snapshot(Map.of("ag-a", "127.0.0.1:27941", "ag-b", "127.0.0.1:27942"), Map.of(), 5, 3, 6, true));
@@ -56,7 +56,7 @@ class SnapshotReaderTests {
 	}
 
 	@Test
-	void aLastLineWithoutItsEndIsIgnored() {
+	void anUnterminatedLastLineIsIgnored() {
 		assertThat(read("clock: 9\nclock: 95").clock()).isEqualTo(9);
 		assertThat(this.reader.isTorn()).isTrue();
 		assertThat(this.reader.skipped()).isZero();
@@ -69,14 +69,14 @@ class SnapshotReaderTests {
 	}
 
 	@Test
-	void whatFollowsALeaveCountsAgain() {
+	void linesAfterALeaveAreApplied() {
 		Snapshot snapshot = read("alive: a 10.0.0.1:1\nevent-clock: 8\nleave\nalive: b 10.0.0.2:1\nevent-clock: 2\n");
 		assertThat(snapshot).isEqualTo(new Snapshot(Map.of("b", "10.0.0.2:1"), Map.of(), 0, 2, 0, false));
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "a b c", " a ", "#", "leave", "not-alive: x", "größe-日本", "\ta\r", "a 10.0.0.2:7946" })
-	void namesMayHoldWhateverALineMay(String name) {
+	void namesMayContainAnyCharacterThatIsValidInALine(String name) {
 		String line = "alive: " + name + " 10.0.0.1:7946\n";
 		assertThat(read(line + "not-alive: other\n").alive()).containsExactly(Map.entry(name, "10.0.0.1:7946"));
 		this.reader = new SnapshotReader(false);
@@ -91,7 +91,7 @@ class SnapshotReaderTests {
 			"clock: 99999999999999999999", "clock: 111111111111111111111", "event-clock: x", "query-clock: 0x1",
 			"other-clock: 1", "leave ", "Leave", "left", "\0\0\0\0", "clock: 9alive: a 10.0.0.1:7946", "clock: \u0661",
 			":", "clock" })
-	void aLineThatMakesNoSenseIsSkipped(String line) {
+	void aMalformedLineIsSkipped(String line) {
 		assertThat(read("clock: 7\n" + line + "\nalive: z 10.0.0.9:1\n"))
 			.isEqualTo(new Snapshot(Map.of("z", "10.0.0.9:1"), Map.of(), 7, 0, 0, false));
 		assertThat(this.reader.skipped()).isEqualTo(1);
@@ -100,13 +100,13 @@ class SnapshotReaderTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "# a comment", "#", "coordinate: {\"Vec\":[0]}", "not-alive: nobody", "clock: 3",
 			"event-clock: 0" })
-	void aLineThatSaysNothingNewIsNoDamage(String line) {
+	void aRedundantLineDoesNotCountAsDamage(String line) {
 		assertThat(read("clock: 7\n" + line + "\n")).isEqualTo(new Snapshot(Map.of(), Map.of(), 7, 0, 0, false));
 		assertThat(this.reader.skipped()).isZero();
 	}
 
 	@Test
-	void bytesThatAreNoTextAreSkippedLineByLine() {
+	void binaryGarbageIsSkippedLineByLine() {
 		assertThat(read("alive: \u00e9 10.0.0.1:1\nclock: 4\n".getBytes(StandardCharsets.ISO_8859_1)).clock())
 			.isEqualTo(4);
 		assertThat(this.reader.skipped()).isEqualTo(1);
@@ -127,7 +127,7 @@ class SnapshotReaderTests {
 	}
 
 	@Test
-	void whatIsRenderedReadsAsTheSame() {
+	void aRenderedSnapshotIsReadBackUnchanged() {
 		Map<String, String> alive = new LinkedHashMap<>();
 		alive.put("b", "10.0.0.2:7946");
 		alive.put("a b", "[fe80:0:0:0:0:0:0:1]:7946");
@@ -141,7 +141,7 @@ class SnapshotReaderTests {
 	}
 
 	@Test
-	void aRenderedLeaveIsReadAsOne() {
+	void aRenderedLeaveIsReadAsALeave() {
 		Snapshot snapshot = new Snapshot(Map.of("a", "10.0.0.1:1"), Map.of(), 4, 5, 6, true);
 		assertThat(read(snapshot.render())).isEqualTo(new Snapshot(Map.of(), Map.of(), 0, 0, 0, true));
 		this.reader = new SnapshotReader(true);

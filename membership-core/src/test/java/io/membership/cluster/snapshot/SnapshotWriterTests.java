@@ -58,7 +58,7 @@ class SnapshotWriterTests {
 	}
 
 	@Test
-	void whatHasChangedIsAppendedEveryHalfASecond() {
+	void changesAreAppendedEveryHalfSecond() {
 		alive("a", "10.0.0.1");
 		this.runtime.run(FLUSH.minusMillis(1));
 		assertThat(this.path).doesNotExist();
@@ -75,7 +75,7 @@ class SnapshotWriterTests {
 	}
 
 	@Test
-	void theMembershipsClockIsWrittenEvenIfNoMemberChanges() {
+	void theMembershipClockIsWrittenEvenIfNoMemberChanges() {
 		this.clock = 96;
 		this.runtime.run(FLUSH);
 		this.runtime.run(FLUSH);
@@ -83,7 +83,7 @@ class SnapshotWriterTests {
 	}
 
 	@Test
-	void aClockThatIsNotLaterIsNotWritten() {
+	void aClockThatHasNotAdvancedIsNotWritten() {
 		this.writer.userEvent(7);
 		this.writer.query(-1);
 		this.runtime.run(FLUSH);
@@ -95,7 +95,7 @@ class SnapshotWriterTests {
 	}
 
 	@Test
-	void whatHappensToAMemberBetweenTwoWritesIsOneLine() {
+	void changesToAMemberBetweenTwoWritesProduceOneLine() {
 		for (int i = 0; i < 100; i++) {
 			alive("a", "10.0.0." + i);
 			this.writer.memberGone("a");
@@ -107,7 +107,7 @@ class SnapshotWriterTests {
 	}
 
 	@Test
-	void whatTheFileSaysAlreadyIsNotWrittenAgain() {
+	void stateThatIsAlreadyInTheFileIsNotWrittenAgain() {
 		write("alive: a 10.0.0.1:7946\nclock: 9\n");
 		this.writer = open(false);
 		this.clock = 10;
@@ -121,7 +121,7 @@ class SnapshotWriterTests {
 	}
 
 	@Test
-	void whomAnEarlierRunKnewAndNobodyMentionsIsForgotten() {
+	void aMemberFromAnEarlierRunIsForgottenIfItIsNotSeenAgain() {
 		write("alive: a 10.0.0.1:7946\nalive: b 10.0.0.2:7946\nclock: 9\n");
 		this.writer = open(false);
 		this.writer.retain(Set.of("b", "c"));
@@ -165,7 +165,7 @@ class SnapshotWriterTests {
 	}
 
 	@Test
-	void whenVeryManyMembersHaveChangedTheFileIsReplaced() {
+	void theFileIsReplacedWhenManyMembersHaveChanged() {
 		write("alive: old 10.9.9.9:7946\nnot-alive: old\n");
 		this.writer = open(false);
 		for (int i = 0; i <= SnapshotChanges.MAX_CHANGED; i++) {
@@ -177,7 +177,7 @@ class SnapshotWriterTests {
 	}
 
 	@Test
-	void aFileThatHasGrownIsReplacedByTheShortestOne() throws IOException {
+	void aFileThatHasGrownIsCompacted() throws IOException {
 		write("alive: a 10.0.0.1:7946\n" + "query-clock: 12345\n".repeat(7000));
 		this.writer = open(false);
 		this.writer.userEvent(3);
@@ -192,7 +192,7 @@ class SnapshotWriterTests {
 	}
 
 	@Test
-	void aFileThatIsLongForItsLongNamesIsNotReplacedAgainAndAgain() throws IOException {
+	void aFileThatIsLargeBecauseOfLongNamesIsNotCompactedRepeatedly() throws IOException {
 		for (int i = 0; i < 600; i++) {
 			alive("x".repeat(250) + i, "10.0.0.1");
 		}
@@ -215,7 +215,7 @@ class SnapshotWriterTests {
 	}
 
 	@Test
-	void anErrorOfTheDiskReachesNobodyAndIsRetriedAtMostEveryThirtySeconds() throws IOException {
+	void aDiskErrorIsNotPropagatedAndIsRetriedAtMostEveryThirtySeconds() throws IOException {
 		this.path = this.directory.resolve("missing/snapshot");
 		this.writer = open(false);
 		alive("a", "10.0.0.1");
@@ -240,7 +240,7 @@ class SnapshotWriterTests {
 	}
 
 	@Test
-	void aLeaveIsWrittenAtOnceAndIsTheLastWord() {
+	void aLeaveIsWrittenImmediatelyAndNothingIsWrittenAfterIt() {
 		alive("a", "10.0.0.1");
 		this.runtime.run(FLUSH);
 		this.clock = 90;
@@ -259,7 +259,7 @@ class SnapshotWriterTests {
 	}
 
 	@Test
-	void whoIsToRejoinAfterALeaveStillKnowsWhomAndWhatWasSeen() {
+	void aMemberThatRejoinsAfterALeaveRemembersItsPeersAndClocks() {
 		this.writer = open(true);
 		alive("a", "10.0.0.1");
 		this.clock = 90;
@@ -271,7 +271,7 @@ class SnapshotWriterTests {
 	}
 
 	@Test
-	void aLeaveWaitsForTheDiskAndNobodyElseDoes() {
+	void onlyALeaveWaitsForTheDisk() {
 		this.runtime.blockDisk();
 		alive("a", "10.0.0.1");
 		this.runtime.run(FLUSH);
@@ -297,7 +297,7 @@ class SnapshotWriterTests {
 	}
 
 	@Test
-	void aLeaveBehindAWriteThatFailsReplacesTheFileToo() throws IOException {
+	void aLeaveQueuedBehindAFailedWriteAlsoReplacesTheFile() throws IOException {
 		this.path = this.directory.resolve("missing/snapshot");
 		this.writer = open(true);
 		alive("a", "10.0.0.1");
@@ -312,7 +312,7 @@ class SnapshotWriterTests {
 	}
 
 	@Test
-	void aDiskThatFailsForeverHoldsUpNoLeave() {
+	void aDiskThatKeepsFailingDoesNotBlockALeave() {
 		this.path = this.directory.resolve("missing/snapshot");
 		this.writer = open(true);
 		alive("a", "10.0.0.1");
@@ -323,7 +323,7 @@ class SnapshotWriterTests {
 	}
 
 	@Test
-	void atTheEndWhatIsLeftIsWrittenEvenIfTheEventLoopIsGone() {
+	void pendingChangesAreWrittenOnCloseEvenIfTheEventLoopIsGone() {
 		this.runtime.blockDisk();
 		alive("a", "10.0.0.1");
 		this.runtime.run(FLUSH);
@@ -336,7 +336,7 @@ class SnapshotWriterTests {
 	}
 
 	@Test
-	void nothingIsWrittenAfterTheEnd() {
+	void nothingIsWrittenAfterClose() {
 		this.writer.close();
 		alive("a", "10.0.0.1");
 		this.writer.leave();

@@ -26,13 +26,13 @@ class MsgpackWriterTests {
 	private static final MessagePack.PackerConfig CONFIG = new MessagePack.PackerConfig().withStr8FormatSupport(false);
 
 	@Property
-	void anIntegerIsAsTheLibraryWritesIt(FuzzedDataProvider data) throws IOException {
+	void anIntegerMatchesTheLibrarysEncoding(FuzzedDataProvider data) throws IOException {
 		long shifted = new Draw(data).u64() * (data.consumeBoolean() ? 1 : -1);
 		assertThat(written((out) -> out.integer(shifted))).isEqualTo(library((out) -> out.packLong(shifted)));
 	}
 
 	@Test
-	void soAreIntegersAtTheBordersOfTheirFormats() throws IOException {
+	void integersAtFormatBoundariesMatchTheLibrarysEncoding() throws IOException {
 		for (int bits = 0; bits < Long.SIZE; bits++) {
 			for (long border : new long[] { 1L << bits, -(1L << bits) }) {
 				for (long value = border - 1; value != border + 2; value++) {
@@ -44,13 +44,13 @@ class MsgpackWriterTests {
 	}
 
 	@Property
-	void aNumberWithAFractionIsAsTheLibraryWritesIt(FuzzedDataProvider data) throws IOException {
+	void aFloatingPointNumberMatchesTheLibrarysEncoding(FuzzedDataProvider data) throws IOException {
 		double value = data.consumeDouble();
 		assertThat(written((out) -> out.decimal(value))).isEqualTo(library((out) -> out.packDouble(value)));
 	}
 
 	@Test
-	void bytesOfEveryLengthAreAsTheLibraryWritesThem() throws IOException {
+	void bytesOfEveryLengthMatchTheLibrarysEncoding() throws IOException {
 		for (int length : new int[] { 0, 1, 31, 32, 250, 251, 252, 253, 254, 255, 256, 257, 511, 512, 513, 8192, 65_535,
 				65_536 }) {
 			byte[] bytes = new byte[length];
@@ -65,7 +65,7 @@ class MsgpackWriterTests {
 	}
 
 	@Test
-	void listsAndMapsOfEverySizeAreAsTheLibraryWritesThem() throws IOException {
+	void listsAndMapsOfEverySizeMatchTheLibrarysEncoding() throws IOException {
 		for (int size : new int[] { 0, 1, 15, 16, 65_535, 65_536 }) {
 			List<Boolean> list = Collections.nCopies(size, true);
 			assertThat(written((out) -> out.list(list, MsgpackWriter::bool))).isEqualTo(library((out) -> {

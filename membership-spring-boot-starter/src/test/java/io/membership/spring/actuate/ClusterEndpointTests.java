@@ -49,7 +49,7 @@ class ClusterEndpointTests {
 	}
 
 	@Test
-	void theCountsAreThoseOfTheListedMembers() {
+	void theCountsMatchTheListedMembers() {
 		ClusterDescriptor cluster = this.endpoint.cluster(List.of("failed", " LEFT "), null, null);
 		assertThat(cluster.members()).extracting(MemberDescriptor::name).containsExactly("b", "c", "d");
 		assertThat(cluster.counts()).isEqualTo(new ClusterDescriptor.Counts(0, 0, 0, 2, 1));
@@ -85,7 +85,7 @@ class ClusterEndpointTests {
 	}
 
 	@Test
-	void aMemberIsShownWithAllThatIsKnownOfIt() {
+	void aMemberIsShownWithAllItsDetails() {
 		assertThat(this.endpoint.member("b"))
 			.isEqualTo(new MemberDescriptor("b", "10.0.0.1:7946", "failed", MemberlistFixture.SINCE, null, "", "text",
 					false, null, null, null, new MemberDescriptor.Protocol(2, null, 7L, null, null)));
@@ -108,7 +108,7 @@ class ClusterEndpointTests {
 	}
 
 	@Test
-	void metadataIsShownAsTextWhereItIsText() {
+	void textualMetadataIsShownAsText() {
 		byte[] text = "größe=1".getBytes(StandardCharsets.UTF_8);
 		MemberDescriptor member = shown(MemberlistFixture.member("a", MemberStatus.ALIVE, text));
 		assertThat(member.metadata()).isEqualTo("größe=1");
@@ -124,7 +124,7 @@ class ClusterEndpointTests {
 	}
 
 	@Test
-	void anAddressOfIpVersion6IsInBrackets() {
+	void anIpv6AddressIsShownInBrackets() {
 		Member member = MemberlistFixture.memberAt("a", "fd00::5", 7946);
 		assertThat(shown(member).address()).isEqualTo("[fd00:0:0:0:0:0:0:5]:7946");
 	}
@@ -148,7 +148,7 @@ class ClusterEndpointTests {
 	}
 
 	@Test
-	void aMemberThatTheCoreKeepsIsRefused() {
+	void forgettingAMemberThatTheCoreKeepsIsRefused() {
 		given(this.memberlist.forget("b")).willReturn(CompletableFuture.completedFuture(false));
 		assertThat(this.endpoint.remove(null, "b")).isEqualTo(Removal.REFUSED);
 	}

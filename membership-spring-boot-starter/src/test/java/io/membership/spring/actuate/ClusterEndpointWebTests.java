@@ -128,7 +128,7 @@ class ClusterEndpointWebTests {
 	}
 
 	@Test
-	void aMemberOfAnyNameIsFound() throws Exception {
+	void aMemberWithAnyNameIsFound() throws Exception {
 		start(EXPOSED);
 		for (ClusterMember member : this.memberlist.allMembers()) {
 			HttpResponse<String> response = get("/actuator/cluster/" + encode(member.name()));
@@ -193,7 +193,7 @@ class ClusterEndpointWebTests {
 	}
 
 	@Test
-	void healthShowsTheClusterAndNeitherLivenessNorReadinessDo() throws Exception {
+	void healthIncludesTheClusterButLivenessAndReadinessDoNot() throws Exception {
 		start(EXPOSED[0], "management.endpoint.health.show-details=always",
 				"management.endpoint.health.show-components=always");
 		String health = get("/actuator/health").body();
@@ -217,7 +217,7 @@ class ClusterEndpointWebTests {
 	}
 
 	@Test
-	void readinessIncludesTheClusterIfAskedTo() throws Exception {
+	void readinessIncludesTheClusterIfConfigured() throws Exception {
 		given(this.memberlist.isRunning()).willReturn(false);
 		start(EXPOSED[0], "management.endpoint.health.group.readiness.include=readinessState,cluster");
 		assertThat(get("/actuator/health/readiness").statusCode()).isEqualTo(503);

@@ -62,7 +62,7 @@ class ClusterHealthIndicatorTests {
 	}
 
 	@Test
-	void aMemberAmongLivingOnesIsOk() {
+	void aMemberWithLivePeersIsOk() {
 		Memberlist memberlist = memberlist(
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withAddresses(List.of("seed"))), this.self,
 				this.other);
@@ -83,7 +83,7 @@ class ClusterHealthIndicatorTests {
 	}
 
 	@Test
-	void encryptionIsShownAndNoKey() {
+	void encryptionIsShownWithoutAnyKey() {
 		Memberlist memberlist = memberlist(
 				MemberlistConfig.lan("self")
 					.withEncryption((encryption) -> encryption.withKeyring(Keyring.of(List.of(new byte[16])))),
@@ -93,12 +93,12 @@ class ClusterHealthIndicatorTests {
 	}
 
 	@Test
-	void aMemberWithoutSeedsIsOkAlone() {
+	void aLoneMemberWithoutSeedsIsOk() {
 		assertThat(state(memberlist(MemberlistConfig.lan("self"), this.self))).isEqualTo(ClusterCondition.OK);
 	}
 
 	@Test
-	void aMemberWithSeedsIsIsolatedAlone() {
+	void aLoneMemberWithSeedsIsIsolated() {
 		Memberlist memberlist = memberlist(
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withAddresses(List.of("seed"))), this.self);
 		assertThat(state(memberlist)).isEqualTo(ClusterCondition.ISOLATED);
@@ -106,7 +106,7 @@ class ClusterHealthIndicatorTests {
 	}
 
 	@Test
-	void aMemberWhoseOthersHaveAllFailedIsIsolatedAndUp() {
+	void aMemberWhosePeersHaveAllFailedIsIsolatedAndUp() {
 		Memberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self,
 				MemberlistFixture.member("gone", MemberStatus.FAILED));
 		assertThat(state(memberlist)).isEqualTo(ClusterCondition.ISOLATED);
@@ -114,7 +114,7 @@ class ClusterHealthIndicatorTests {
 	}
 
 	@Test
-	void suspectsAndFailuresAndDoubtsDegradeTheClusterAndLeaveItUp() {
+	void suspectsFailuresAndPoorLocalHealthDegradeTheClusterButLeaveItUp() {
 		Memberlist suspect = memberlist(MemberlistConfig.lan("self"), this.self,
 				MemberlistFixture.member("slow", MemberStatus.SUSPECT));
 		Memberlist failed = memberlist(MemberlistConfig.lan("self"), this.self, this.other,
@@ -163,7 +163,7 @@ class ClusterHealthIndicatorTests {
 	}
 
 	@Test
-	void aSlowerProfileHasMorePatience() {
+	void aSlowerProfileToleratesALongerStall() {
 		Memberlist memberlist = memberlist(MemberlistConfig.wan("self"), this.self, this.other);
 		this.now.addAndGet(Duration.ofSeconds(50).toNanos());
 		assertThat(health(memberlist).getStatus()).isEqualTo(Status.UP);
@@ -172,7 +172,7 @@ class ClusterHealthIndicatorTests {
 	}
 
 	@Test
-	void aMemberThatDoesNotRunIsDown() {
+	void aMemberThatIsNotRunningIsDown() {
 		Memberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self);
 		given(memberlist.isRunning()).willReturn(false);
 		assertThat(health(memberlist).getStatus()).isEqualTo(Status.DOWN);

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ClusterInfoContributorTests {
 
 	@Test
-	void itSaysWhichMemberThisIsAndWhatItSpeaks() {
+	void itShowsTheLocalMemberAndItsProtocol() {
 		Info.Builder info = new Info.Builder();
 		MemberlistConfig config = MemberlistConfig.lan("orders-1")
 			.withLabel("orders")

@@ -99,14 +99,14 @@ class ClusterOperationsWebTests {
 	@ParameterizedTest
 	@CsvSource(quoteCharacter = '"', value = { "tag=role,'role' is not a tag", "tag==web,'=web' is not a tag",
 			"status=none,Unknown status 'none'", "tag=a=b&tag=a=c,The tag 'a' is given twice" })
-	void aFilterThatMakesNoSenseIsABadRequest(String query, String error) throws Exception {
+	void anInvalidFilterIsABadRequest(String query, String error) throws Exception {
 		HttpResponse<String> response = get("/actuator/cluster?" + query);
 		assertThat(response.statusCode()).isEqualTo(400);
 		assertThat(JsonPath.<String>read(response.body(), "$.error")).contains(error);
 	}
 
 	@Test
-	void theDiagnosisBeginsWithTheProblemsOfTheClusterThatIsAskedFor() throws Exception {
+	void theDiagnosisBeginsWithTheProblemsOfTheRequestedCluster() throws Exception {
 		String body = get("/actuator/clusterdiagnosis").body();
 		assertThat(body).startsWith("{\"findings\":[{\"problem\":").doesNotContain(KEY);
 		assertThat(JsonPath.<String>read(body, "$.findings[0].problem")).isEqualTo("No member to join is configured.");
@@ -131,7 +131,7 @@ class ClusterOperationsWebTests {
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "a/b", "a//b", "/", "a\\b", "a%2Fb", "a;b=c", "a b", "..", ".", "a?b#c&d=e", "\u00fc\u202e" })
-	void aMemberIsFoundAndRemovedWhateverItsNameIs(String name) throws Exception {
+	void aMemberIsFoundAndRemovedRegardlessOfItsName(String name) throws Exception {
 		String query = "?name=" + URLEncoder.encode(name, StandardCharsets.UTF_8);
 		assertThat(get("/actuator/cluster" + query).statusCode()).isEqualTo(404);
 		try (NettyTransportFactory transports = new NettyTransportFactory();
@@ -179,7 +179,7 @@ class ClusterOperationsWebTests {
 	}
 
 	@Test
-	void aQueryIsAskedAndAnswered() throws Exception {
+	void aQueryIsSentAndAnswered() throws Exception {
 		eventually(() -> {
 			String body = post("/actuator/cluster/queries", "{\"name\": \"load\", \"payload\": \"cpu\", \"ack\": true, "
 					+ "\"nodes\": \"nobody,self\", \"tags\": \"role=^w\", \"timeout\": \"300ms\"}")
@@ -196,7 +196,7 @@ class ClusterOperationsWebTests {
 	@CsvSource(delimiter = '|', quoteCharacter = '`',
 			value = { "{\"name\": \"_serf_ping\"}|Serf's own", "{\"name\": \"a\", \"timeout\": \"2m\"}|at most 60s",
 					"{\"name\": \"a\", \"tags\": \"role\"}|is not a tag" })
-	void aQueryThatMakesNoSenseIsABadRequest(String request, String error) throws Exception {
+	void anInvalidQueryIsABadRequest(String request, String error) throws Exception {
 		HttpResponse<String> response = post("/actuator/cluster/queries", request);
 		assertThat(response.statusCode()).isEqualTo(400);
 		assertThat(JsonPath.<String>read(response.body(), "$.error")).contains(error);
@@ -219,7 +219,7 @@ class ClusterOperationsWebTests {
 	}
 
 	@Test
-	void aKeyThatIsNoneIsABadRequestThatDoesNotQuoteIt() throws Exception {
+	void anInvalidKeyIsABadRequestThatDoesNotQuoteIt() throws Exception {
 		HttpResponse<String> response = post("/actuator/clusterkeys/install", "{\"key\": \"" + SECRET + "\"}");
 		assertThat(response.statusCode()).isEqualTo(400);
 		assertThat(response.body()).doesNotContain(SECRET);
@@ -238,7 +238,7 @@ class ClusterOperationsWebTests {
 	}
 
 	@Test
-	void healthAndInfoTellOfSerf() throws Exception {
+	void healthAndInfoIncludeSerfDetails() throws Exception {
 		String health = get("/actuator/health").body();
 		assertThat(JsonPath.<String>read(health, "$.components.cluster.details.memberState")).isEqualTo("alive");
 		assertThat(JsonPath.<Integer>read(health, "$.components.cluster.details.nameConflicts")).isZero();

@@ -14,7 +14,7 @@ class AddressPropertyTests {
 	@ParameterizedTest
 	@CsvSource({ "127.0.0.1,127.0.0.1", " 10.1.2.3 ,10.1.2.3", "::1,0:0:0:0:0:0:0:1", "[fd00::5],fd00:0:0:0:0:0:0:5",
 			"0.0.0.0,0.0.0.0" })
-	void aLiteralAddressIsTaken(String text, String address) {
+	void aLiteralAddressIsAccepted(String text, String address) {
 		assertThat(AddressProperty.resolve("bind-address", text).getHostAddress()).isEqualTo(address);
 	}
 
@@ -25,7 +25,7 @@ class AddressPropertyTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "no.such.host.invalid", "10.0.0.1:7946", "300.1.1.1", "a b", "10.0.0.0/8" })
-	void whatIsNoAddressIsAnErrorThatSaysWhatToDo(String text) {
+	void anInvalidAddressIsRejectedWithAdvice(String text) {
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> AddressProperty.resolve("bind-address", text))
 			.withMessageContaining("'" + text + "'")
 			.satisfies((ex) -> {
@@ -36,7 +36,7 @@ class AddressPropertyTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "0.0.0.0", "::" })
-	void allAddressesCannotBeAdvertised(String text) {
+	void theWildcardAddressCannotBeAdvertised(String text) {
 		assertThatExceptionOfType(ConfigException.class)
 			.isThrownBy(() -> AddressProperty.resolveReachable("advertise-address", text))
 			.withMessageContaining("wildcard address");

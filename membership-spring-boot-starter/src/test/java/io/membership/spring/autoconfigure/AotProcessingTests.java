@@ -51,7 +51,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class AotProcessingTests {
 
 	@Test
-	void aheadOfTimeProcessingSeesWhatNeedsReflection() {
+	void aheadOfTimeProcessingRegistersReflectionHints() {
 		AnnotationConfigServletWebServerApplicationContext context = new AnnotationConfigServletWebServerApplicationContext();
 		TestPropertyValues
 			.of("management.endpoints.web.exposure.include=*", "management.endpoint.clusterkeys.access=UNRESTRICTED",

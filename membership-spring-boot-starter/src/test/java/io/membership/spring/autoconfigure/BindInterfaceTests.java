@@ -30,13 +30,13 @@ class BindInterfaceTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "0.0.0.0", "::" })
-	void aWildcardBesideTheInterfaceCountsAsNoAddress(String wildcard) throws UnknownHostException {
+	void aWildcardAddressIsIgnoredIfAnInterfaceIsSet(String wildcard) throws UnknownHostException {
 		assertThat(BindInterface.address(this.loopback, InetAddress.getByName(wildcard)).getHostAddress())
 			.isEqualTo("127.0.0.1");
 	}
 
 	@Test
-	void anAddressOfTheInterfaceMayBeConfiguredBeside() throws UnknownHostException {
+	void anAddressOfTheInterfaceMayAlsoBeConfigured() throws UnknownHostException {
 		InetAddress address = InetAddress.getByName("127.0.0.1");
 		assertThat(BindInterface.address(this.loopback, address)).isEqualTo(address);
 	}

@@ -32,7 +32,7 @@ class ClusterPropertiesTests {
 	private static final MemberlistConfig GOSSIP = MemberlistConfig.lan("node");
 
 	@Test
-	void withoutPropertiesTheSettingsAreSerfs() {
+	void theDefaultSettingsMatchSerf() {
 		assertThat(map(Map.of())).isEqualTo(ClusterConfig.of(GOSSIP));
 	}
 
@@ -75,7 +75,7 @@ class ClusterPropertiesTests {
 	}
 
 	@Test
-	void theKeysOfTheKeyringFileWinOverThoseThatAreConfigured(@TempDir Path folder) throws IOException {
+	void keysFromTheKeyringFileTakePrecedenceOverConfiguredKeys(@TempDir Path folder) throws IOException {
 		Path file = folder.resolve("keyring");
 		Map<String, String> properties = Map.of("membership.encryption.keyring-file", file.toString(),
 				"membership.encryption.keys", "MDEyMzQ1Njc4OWFiY2RlZg==");

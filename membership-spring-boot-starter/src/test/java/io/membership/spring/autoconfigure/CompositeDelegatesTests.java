@@ -78,7 +78,7 @@ class CompositeDelegatesTests {
 	}
 
 	@Test
-	void everyEventDelegateIsToldInOrderEvenIfOneThrows() {
+	void everyEventDelegateIsNotifiedInOrderEvenIfOneThrows() {
 		var delegate = CompositeDelegates.events(Stream.of((event) -> this.told.add("1"), (event) -> {
 			throw new IllegalArgumentException("broken");
 		}, (event) -> this.told.add("3")));
@@ -89,21 +89,21 @@ class CompositeDelegatesTests {
 	}
 
 	@Test
-	void theFirstReasonAgainstANodeCounts() {
+	void theFirstVetoOfANodeWins() {
 		assertThat(CompositeDelegates.alive(Stream.of((member) -> null, (member) -> "no", (member) -> "never"))
 			.vetoAlive(this.member)).isEqualTo("no");
 		assertThat(CompositeDelegates.alive(Stream.of((member) -> null)).vetoAlive(this.member)).isNull();
 	}
 
 	@Test
-	void theFirstReasonAgainstAMergeCounts() {
+	void theFirstVetoOfAMergeWins() {
 		assertThat(CompositeDelegates.merge(Stream.of((members) -> null, (members) -> "no"))
 			.vetoMerge(List.of(this.member))).isEqualTo("no");
 		assertThat(CompositeDelegates.merge(Stream.of((members) -> null)).vetoMerge(List.of())).isNull();
 	}
 
 	@Test
-	void everyConflictAndPingDelegateIsTold() {
+	void everyConflictAndPingDelegateIsNotified() {
 		CompositeDelegates.conflict(Stream.of((one, other) -> this.told.add("1"), (one, other) -> this.told.add("2")))
 			.conflict(this.member, this.member);
 		CompositeDelegates
@@ -114,7 +114,7 @@ class CompositeDelegatesTests {
 	}
 
 	@Test
-	void everyObserverIsTold() {
+	void everyObserverIsNotified() {
 		GossipObserver observer = new GossipObserver() {
 
 			@Override
@@ -129,7 +129,7 @@ class CompositeDelegatesTests {
 	}
 
 	@Test
-	void everyUserDelegateGetsMessagesAndStatesOfItsOwn() {
+	void everyUserDelegateGetsItsOwnCopyOfMessagesAndStates() {
 		UserDelegate greedy = new UserDelegate() {
 
 			@Override
@@ -164,7 +164,7 @@ class CompositeDelegatesTests {
 	}
 
 	@Test
-	void theLocalStateComesFromTheOneThatHasOne() {
+	void theLocalStateComesFromTheDelegateThatProvidesOne() {
 		UserDelegate without = new UserDelegate() {
 		};
 		UserDelegate both = CompositeDelegates.user(Stream.of(without, new WithState(), without));

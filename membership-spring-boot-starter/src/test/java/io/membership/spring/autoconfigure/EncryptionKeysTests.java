@@ -27,7 +27,7 @@ class EncryptionKeysTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 16, 24, 32 })
-	void everySizeOfAesIsTaken(int size) {
+	void everyAesKeySizeIsAccepted(int size) {
 		assertThat(EncryptionKeys.keyring(encryption(true, base64(size))).isEmpty()).isFalse();
 	}
 
@@ -42,7 +42,7 @@ class EncryptionKeysTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "not base64 at all!", "c2VjcmV0LXNlY3JldC0xNg=", "sécret" })
-	void whatIsNotBase64IsAnErrorThatDoesNotShowIt(String text) {
+	void invalidBase64IsRejectedWithoutBeingShown(String text) {
 		assertThatExceptionOfType(ConfigException.class)
 			.isThrownBy(() -> EncryptionKeys.keyring(encryption(false, text)))
 			.withMessageContaining("key 1 of 1, of " + text.length() + " characters, is not Base64")
@@ -58,7 +58,7 @@ class EncryptionKeysTests {
 	}
 
 	@Test
-	void noKeyIsPlaintextUnlessEncryptionIsRequired() {
+	void aMissingKeyMeansPlaintextUnlessEncryptionIsRequired() {
 		assertThat(EncryptionKeys.keyring(encryption(false)).isEmpty()).isTrue();
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> EncryptionKeys.keyring(encryption(true)))
 			.satisfies((ex) -> assertThat(ex.setting()).isEqualTo("encryption.required"));

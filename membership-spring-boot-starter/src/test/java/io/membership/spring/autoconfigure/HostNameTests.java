@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class HostNameTests {
 
 	@Test
-	void theFirstSourceThatHasANameDecidesAndTheOthersAreNotAsked() {
+	void theFirstSourceWithANameWinsAndTheOthersAreNotConsulted() {
 		assertThat(HostName.firstOf(List.of(() -> "", () -> " box-1.example\n", () -> {
 			throw new IllegalStateException("this one asks a name server");
 		}))).isEqualTo("box-1.example");
@@ -23,19 +23,19 @@ class HostNameTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", " ", "localhost", "LocalHost", "localhost.localdomain", "localhost4", "localhost6.x",
 			"(none)" })
-	void aNameThatManyHostsHaveIsNone(String name) {
+	void aGenericHostNameIsIgnored(String name) {
 		assertThat(firstOf(name, "box-2")).isEqualTo("box-2");
 		assertThat(firstOf(name)).isEmpty();
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "localhosting", "my-localhost", "none" })
-	void aNameThatOnlyLooksLikeOneOfThoseIsAName(String name) {
+	void aNameThatOnlyResemblesAGenericOneIsAccepted(String name) {
 		assertThat(firstOf(name, "box-2")).isEqualTo(name);
 	}
 
 	@Test
-	void theErrorOfANameThatCannotBeResolvedHasTheName() {
+	void theNameIsExtractedFromAResolutionError() {
 		assertThat(HostName.of(new UnknownHostException("box-3: box-3: Name or service not known"))).isEqualTo("box-3");
 		assertThat(HostName.of(new UnknownHostException("box-3"))).isEmpty();
 		assertThat(HostName.of(new UnknownHostException())).isEmpty();

@@ -79,7 +79,7 @@ class MembershipAutoConfigurationTests {
 		.withPropertyValues("membership.protocol=memberlist");
 
 	@Test
-	void aRunningMemberIsThereToInject() {
+	void aRunningMemberCanBeInjected() {
 		this.runner.run((context) -> {
 			assertThat(context).hasSingleBean(Cluster.class)
 				.hasSingleBean(ClusterConfig.class)
@@ -96,7 +96,7 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void aMemberOfMemberlistIsThereToInjectIfAskedFor() {
+	void aMemberlistMemberCanBeInjectedIfConfigured() {
 		this.memberlistRunner.run((context) -> {
 			assertThat(context).hasSingleBean(Memberlist.class)
 				.hasSingleBean(MemberlistConfig.class)
@@ -120,7 +120,7 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void settingsOfTheClusterAreCustomizedAfterTheProperties() {
+	void clusterSettingsAreCustomizedAfterTheProperties() {
 		this.runner.withPropertyValues("membership.tags.role=web")
 			.withBean("tags", ClusterConfigCustomizer.class, () -> (config) -> config.withTags(Map.of("role", "batch")))
 			.run((context) -> assertThat(context.getBean(Cluster.class).config().tags()).containsEntry("role",
@@ -128,7 +128,7 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void anEmptyValueOfAPropertyThatOnlySerfHasIsNoSetting() {
+	void anEmptyValueForASerfOnlyPropertyIsIgnored() {
 		this.memberlistRunner
 			.withPropertyValues("membership.seeds.mdns=", "membership.snapshot.path=",
 					"membership.encryption.keyring-file=", "membership.event-handlers=")
@@ -136,7 +136,7 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void aClusterOfTheApplicationsOwnIsStartedAndStopped() {
+	void aUserDefinedClusterIsStartedAndStopped() {
 		List<Cluster> clusters = new ArrayList<>();
 		this.runner.withUserConfiguration(OwnCluster.class).run((context) -> {
 			assertThat(context).hasSingleBean(Cluster.class)
@@ -166,7 +166,7 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void aDisabledMemberLeavesNothingButTheProtectionOfKeys() {
+	void aDisabledMemberLeavesOnlyKeySanitization() {
 		this.runner.withPropertyValues("membership.enabled=false", "management.endpoints.web.exposure.include=*")
 			.withBean(SimpleMeterRegistry.class)
 			.run((context) -> {
@@ -182,7 +182,7 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void theNameIsMadeOfTheApplicationsName() {
+	void theNameIsDerivedFromTheApplicationName() {
 		this.runner.withPropertyValues("spring.application.name=orders", "server.port=8081")
 			.run((context) -> assertThat(context.getBean(MemberlistConfig.class).name()).startsWith("orders-")
 				.endsWith("-8081"));
@@ -202,7 +202,7 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void aMemberOfTheApplicationsOwnIsStartedAndStoppedAndNothingIsConfiguredForIt() {
+	void aUserDefinedMemberIsStartedAndStoppedButNotConfigured() {
 		Memberlist own = MemberlistFixture.memberlist(MemberlistFixture.member("own", MemberStatus.ALIVE));
 		given(own.isRunning()).willReturn(false, true);
 		this.runner.withBean("own", Memberlist.class, () -> own).run((context) -> {
@@ -218,7 +218,7 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void settingsOfTheApplicationsOwnReplaceTheProperties() {
+	void userDefinedSettingsReplaceTheProperties() {
 		MemberlistConfig own = MemberlistConfig.local("own")
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
 		this.runner.withBean(MemberlistConfig.class, () -> own)
@@ -226,7 +226,7 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void aTransportOfTheApplicationsOwnReplacesNetty() {
+	void aUserDefinedTransportReplacesNetty() {
 		this.runner.withUserConfiguration(OwnTransport.class).run((context) -> {
 			assertThat(context).hasSingleBean(TransportFactory.class).doesNotHaveBean("membershipTransportFactory");
 			assertThat(context.getBean(OwnTransport.class).bound).isEqualTo(1);
@@ -234,7 +234,7 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void twoMembersOfTheApplicationsOwnAreNotTouched() {
+	void twoUserDefinedMembersAreLeftAlone() {
 		Memberlist first = mock(Memberlist.class);
 		Memberlist second = mock(Memberlist.class);
 		this.runner.withBean("first", Memberlist.class, () -> first)
@@ -248,7 +248,7 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void leavingCanBeSwitchedOff() {
+	void leavingCanBeDisabled() {
 		this.runner.withPropertyValues("membership.leave.on-shutdown=false")
 			.run((context) -> assertThat(context).doesNotHaveBean(MembershipLeaveLifecycle.class)
 				.hasSingleBean(MembershipTransportLifecycle.class));
@@ -257,7 +257,7 @@ class MembershipAutoConfigurationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "membership.leave.timeout=-1s", "membership.wait-for-join=-1s",
 			"membership.encryption.required=true", "membership.metadata=a", "membership.versions.serf=6" })
-	void whatCannotBeDoneStopsTheStart(String property) {
+	void anUnusableConfigurationFailsStartup(String property) {
 		this.runner.withPropertyValues(property).run((context) -> assertThat(context).hasFailed());
 	}
 
@@ -277,7 +277,7 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void theEndpointIsThereOnlyWhereItIsExposed() {
+	void theEndpointIsCreatedOnlyIfItIsExposed() {
 		this.runner.run((context) -> assertBacksOff(context, ClusterEndpoint.class));
 		this.runner.withPropertyValues("management.endpoints.jmx.exposure.include=cluster", "spring.jmx.enabled=true")
 			.run((context) -> assertThat(context).hasSingleBean(ClusterEndpoint.class)
@@ -322,7 +322,7 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void theEndpointCanBeSwitchedOff() {
+	void theEndpointCanBeDisabled() {
 		this.runner
 			.withPropertyValues("management.endpoints.web.exposure.include=*",
 					"management.endpoint.cluster.access=NONE")
@@ -330,7 +330,7 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void anEndpointOfTheApplicationsOwnReplacesOurs() {
+	void aUserDefinedEndpointReplacesTheDefault() {
 		ClusterEndpoint own = new ClusterEndpoint(new LocalNode(mock(Memberlist.class)), new TagSanitizer(List.of()),
 				List.of());
 		this.runner.withPropertyValues("management.endpoints.web.exposure.include=cluster")
@@ -339,7 +339,7 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void healthCanBeSwitchedOff() {
+	void healthCanBeDisabled() {
 		this.runner.run((context) -> assertThat(context).hasSingleBean(ClusterHealthIndicator.class)
 			.hasBean("clusterHealthIndicator"));
 		this.runner.withPropertyValues("management.health.cluster.enabled=false")
@@ -349,13 +349,13 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void aHealthIndicatorOfTheApplicationsOwnReplacesOurs() {
+	void aUserDefinedHealthIndicatorReplacesTheDefault() {
 		this.runner.withBean("clusterHealthIndicator", HealthIndicator.class, () -> () -> null)
 			.run((context) -> assertBacksOff(context, ClusterHealthIndicator.class));
 	}
 
 	@Test
-	void infoCanBeSwitchedOff() {
+	void infoCanBeDisabled() {
 		this.runner.run((context) -> assertThat(context).hasSingleBean(ClusterInfoContributor.class));
 		this.runner.withPropertyValues("management.info.cluster.enabled=false")
 			.run((context) -> assertBacksOff(context, ClusterInfoContributor.class));
@@ -373,7 +373,7 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
-	void metersOfTheApplicationsOwnReplaceOurs() {
+	void userDefinedMetersReplaceTheDefaults() {
 		RoundTripTimer timers = new RoundTripTimer(io.micrometer.core.instrument.Tags.empty());
 		this.runner.withBean(SimpleMeterRegistry.class)
 			.withBean("own", RoundTripTimer.class, () -> timers)

@@ -91,7 +91,7 @@ class MembershipPropertiesTests {
 	}
 
 	@Test
-	void emptyTextIsAsGoodAsNothing() {
+	void emptyTextIsTreatedAsUnset() {
 		MemberlistConfig config = map(
 				Map.of("membership.bind-address", " ", "membership.advertise-address", "", "membership.join",
 						" , a:1 ,", "membership.transport.cidrs-allowed", "", "membership.cluster-name", ""));

@@ -16,32 +16,32 @@ class NodeNameTests {
 	private final MockEnvironment environment = new MockEnvironment().withProperty("spring.application.name", "orders");
 
 	@Test
-	void itIsMadeOfTheApplicationTheHostAndThePortAndSoTheSameAfterARestart() {
+	void theNameCombinesApplicationHostAndPortAndSurvivesARestart() {
 		assertThat(NodeName.of(this.environment, "host-1.example", 7946)).isEqualTo("orders-host-1.example-7946")
 			.isEqualTo(NodeName.of(this.environment, "host-1.example", 7946));
 	}
 
 	@Test
-	void theServersPortStandsInForAPortThatIsPickedAtRandom() {
+	void theServerPortStandsInForARandomPort() {
 		this.environment.setProperty("server.port", "8081");
 		assertThat(NodeName.of(this.environment, "host", 0)).isEqualTo("orders-host-8081");
 	}
 
 	@Test
-	void withoutAnyFixedPortItIsUnique() {
+	void theNameIsUniqueWithoutAFixedPort() {
 		this.environment.setProperty("server.port", "0");
 		String name = NodeName.of(this.environment, "host", 0);
 		assertThat(name).matches("orders-host-[0-9a-f]{8}").isNotEqualTo(NodeName.of(this.environment, "host", 0));
 	}
 
 	@Test
-	void whatIsNotFitForALogOrAUrlIsReplaced() {
+	void charactersThatAreUnsafeInALogOrAUrlAreReplaced() {
 		this.environment.setProperty("spring.application.name", " my\napp/\u202e ");
 		assertThat(NodeName.of(this.environment, "ho st\u001b[31m", 1)).isEqualTo("my-app-ho-st-31m-1");
 	}
 
 	@Test
-	void anApplicationWithoutANameHasAMemberNameAllTheSame() {
+	void anApplicationWithoutANameStillGetsAMemberName() {
 		assertThat(NodeName.of(new MockEnvironment(), "host", 7946)).isEqualTo("application-host-7946");
 	}
 

@@ -106,7 +106,7 @@ class PropertyCheckTests {
 			membership.seeds[0]=s3cret:7946 | membership.join
 			MEMBERSHIP_SEEDS=s3cret:7946 | membership.join
 			""")
-	void anUnknownKeyOfSecurityOrAValueOfAGroupStopsTheStartup(String property, String valid) {
+	void anUnknownSecurityKeyOrAValueOnAGroupFailsStartup(String property, String valid) {
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> check(property))
 			.withMessageContaining(" " + valid)
 			.withMessageNotContaining("s3cret");
@@ -168,7 +168,7 @@ class PropertyCheckTests {
 			membership.protocol=memberlist membership.snapshot.path=a | snapshot.path
 			membership.protocol=memberlist membership.encryption.keyring-file=a | encryption.keyring-file
 			""")
-	void aFeatureOfTheOtherProtocolStopsTheStartup(String properties, String setting) {
+	void aFeatureOfTheOtherProtocolFailsStartup(String properties, String setting) {
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> check(properties))
 			.satisfies((ex) -> assertThat(ex.setting()).isEqualTo(setting));
 	}

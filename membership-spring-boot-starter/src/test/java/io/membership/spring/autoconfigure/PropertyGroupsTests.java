@@ -27,7 +27,7 @@ class PropertyGroupsTests {
 	}
 
 	@Test
-	void aGroupWithOnePropertyKeepsItBesideTheOtherDefaults() {
+	void aGroupWithOnePropertyKeepsTheOtherDefaults() {
 		MembershipProperties properties = new Binder(
 				new MapConfigurationPropertySource(Map.of("membership.leave.timeout", "7s")))
 			.bindOrCreate("membership", MembershipProperties.class);

@@ -32,14 +32,14 @@ class TransportPreparationTests {
 	}
 
 	@Test
-	void anApplicationWithATransportOfItsOwnPreparesNothing() {
+	void anApplicationWithACustomTransportPreparesNothing() {
 		this.preparation.postProcessBeanFactory(this.beans);
 		this.preparation.destroy();
 		assertThat(this.threads).isEmpty();
 	}
 
 	@Test
-	void nettyCanBePreparedAgainAndAgain() {
+	void nettyCanBePreparedRepeatedly() {
 		NettyTransportFactory.prepare();
 		assertThatNoException().isThrownBy(NettyTransportFactory::prepare);
 	}

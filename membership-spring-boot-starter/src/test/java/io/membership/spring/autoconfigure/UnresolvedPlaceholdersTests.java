@@ -15,7 +15,7 @@ class UnresolvedPlaceholdersTests {
 	@ParameterizedTest
 	@CsvSource({ "encryption.keys[0], ${GOSSIP_KEY}", "tags.zone, eu-${ZONE}", "join[0], ${SEED}:7946",
 			"node-name, ${NAME}" })
-	void aPlaceholderThatNothingResolvesIsAnErrorThatNamesTheProperty(String name, String value) {
+	void anUnresolvablePlaceholderIsAnErrorThatNamesTheProperty(String name, String value) {
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> check(name, value))
 			.satisfies((ex) -> assertThat(ex.setting()).isEqualTo(name));
 	}
@@ -24,7 +24,7 @@ class UnresolvedPlaceholdersTests {
 	@CsvSource({ "event-handlers[0], user:deploy=echo ${SERF_USER_LTIME}",
 			"event-handlers[0], query=echo ${SERF_QUERY_NAME}", "tags.zone, ${ZONE:eu}", "tags.price, 5$",
 			"node-name, ${spring.application.name}" })
-	void variablesOfAShellAndPlaceholdersWithAValueAreNoError(String name, String value) {
+	void shellVariablesAndPlaceholdersWithAValueAreAccepted(String name, String value) {
 		assertThatCode(() -> check(name, value)).doesNotThrowAnyException();
 	}
 

@@ -120,7 +120,7 @@ class MembershipEventPublisherTests {
 	}
 
 	@Test
-	void whatHappensBeforeTheContextIsReadyArrivesAfterwardsInOrder() {
+	void eventsFromBeforeTheContextIsReadyArriveLaterInOrder() {
 		happens(MemberChange.JOINED);
 		arrives(new byte[1]);
 		happens(MemberChange.FAILED);
@@ -132,7 +132,7 @@ class MembershipEventPublisherTests {
 	}
 
 	@Test
-	void aListenerThatBlocksDoesNotDelayTheStart() {
+	void aListenerThatBlocksDoesNotDelayStartup() {
 		CountDownLatch unblock = new CountDownLatch(1);
 		CountDownLatch blocked = new CountDownLatch(1);
 		this.context.addApplicationListener((ApplicationListener<MembershipEvent>) (event) -> {
@@ -175,7 +175,7 @@ class MembershipEventPublisherTests {
 	}
 
 	@Test
-	void aListenerThatThrowsIsCountedAndKeepsNoEventFromTheOthers() {
+	void aListenerThatThrowsIsCountedAndTheOthersStillReceiveTheEvent() {
 		List<MemberChange> order = List.of(MemberChange.SUSPECTED, MemberChange.RECOVERED);
 		this.context.addApplicationListener((ApplicationListener<MemberSuspectedEvent>) (event) -> {
 			throw new IllegalStateException("of the application");
@@ -189,7 +189,7 @@ class MembershipEventPublisherTests {
 	}
 
 	@Test
-	void eachMemberOfOneCoalescedChangeHasItsEventAlsoWhenAListenerThrows() {
+	void eachMemberOfACoalescedChangeGetsAnEventEvenIfAListenerThrows() {
 		Cluster cluster = mock();
 		given(cluster.memberlist()).willReturn(this.memberlist);
 		AtomicReference<ClusterListener> listener = new AtomicReference<>();

@@ -56,7 +56,7 @@ class AnnotatedMethodTests {
 				"membership.node-name=self", "event.name=deploy");
 
 	@Test
-	void aUserEventReachesTheMethodsOfItsNameInTheFormThatTheyWant() {
+	void aUserEventReachesTheMethodsForItsNameConvertedToTheirParameterTypes() {
 		with(EventMethods.class, (template, methods) -> {
 			template.publish("deploy", new Deployment("shop", 2)).join();
 			assertThat(methods.next("event")).isEqualTo("UserEvent[deploy, 27 bytes]");
@@ -88,7 +88,7 @@ class AnnotatedMethodTests {
 	}
 
 	@Test
-	void whatAMethodReturnsIsTheAnswer() {
+	void theReturnValueOfAMethodIsTheAnswer() {
 		with(QueryMethods.class, (template, methods) -> {
 			assertThat(answers(template, "text")).containsExactly("hello you");
 			assertThat(answers(template, "json")).containsExactly("{\"value\":0.5}");
@@ -136,7 +136,7 @@ class AnnotatedMethodTests {
 	}
 
 	@Test
-	void whatDoesNotAnswerIsWaitedForUntilTheDeadlineOnly() {
+	void anUnansweredQueryEndsAtItsDeadline() {
 		with(QueryMethods.class, (template, methods) -> {
 			assertThat(template.query(Map.of(), "nothing", "you", String.class, Duration.ofMillis(300))).isEmpty();
 			assertThat(template.query(Map.of(), "nobody", null, String.class, Duration.ofMillis(300))).isEmpty();
@@ -144,7 +144,7 @@ class AnnotatedMethodTests {
 	}
 
 	@Test
-	void anAnswerThatIsTooLargeOrCannotBeHadIsLogged(CapturedOutput output) {
+	void anAnswerThatIsTooLargeOrCannotBeProducedIsLogged(CapturedOutput output) {
 		with(QueryMethods.class, (template, methods) -> {
 			eventually(() -> {
 				assertThat(template.query(Map.of(), "large", null, String.class, Duration.ofMillis(300))).isEmpty();
@@ -168,7 +168,7 @@ class AnnotatedMethodTests {
 	}
 
 	@Test
-	void methodsAndListenersGetAnswersToQueriesOfTheirOwn() {
+	void methodsAndListenersGetAnswersToTheirOwnQueries() {
 		with(AskingMethods.class, (template, methods) -> {
 			template.publish("ask", null).join();
 			assertThat(poll(methods.byMethod)).containsExactly("[inner]");
@@ -177,7 +177,7 @@ class AnnotatedMethodTests {
 	}
 
 	@Test
-	void membersWhoseMethodsAskEachOtherDoNotWaitForEver() {
+	void membersWhoseMethodsQueryEachOtherDoNotDeadlock() {
 		this.runner.withBean(AskingMethods.class).run((one) -> {
 			String address = "127.0.0.1:" + one.getBean(Cluster.class).memberlist().localMember().address().getPort();
 			this.runner.withBean(AskingMethods.class)
@@ -196,7 +196,7 @@ class AnnotatedMethodTests {
 	}
 
 	@Test
-	void aMethodTakesABurstOfUserEventsInOrder() {
+	void aMethodReceivesABurstOfUserEventsInOrder() {
 		with(BurstMethods.class, (template, methods) -> {
 			List<String> sent = IntStream.range(0, 3000).mapToObj(Integer::toString).toList();
 			sent.forEach((text) -> template.publish("burst", text));
@@ -206,7 +206,7 @@ class AnnotatedMethodTests {
 	}
 
 	@Test
-	void whatIsTooLargeToBeSentIsAnErrorOfTheCaller() {
+	void anOversizedPayloadThrowsInTheCaller() {
 		with(QueryMethods.class, (template, methods) -> {
 			assertThatIllegalArgumentException().isThrownBy(() -> template.publish("deploy", "x".repeat(513)))
 				.withMessageContaining("512");
@@ -218,11 +218,11 @@ class AnnotatedMethodTests {
 
 	@ParameterizedTest
 	@MethodSource
-	void aMethodThatCannotBeCalledStopsTheStart(Class<?> bean, String problem) {
+	void aMethodThatCannotBeCalledFailsStartup(Class<?> bean, String problem) {
 		this.runner.withBean(bean).run((context) -> assertThat(context).getFailure().hasMessageContaining(problem));
 	}
 
-	static List<Object[]> aMethodThatCannotBeCalledStopsTheStart() {
+	static List<Object[]> aMethodThatCannotBeCalledFailsStartup() {
 		return List.of(new Object[] { TwoPayloads.class, "has more than one parameter for the event" },
 				new Object[] { WrongEvent.class, "takes a QueryEvent, which is not a UserEvent" },
 				new Object[] { EventWithResult.class, "return values of event handlers are ignored" },
@@ -239,7 +239,7 @@ class AnnotatedMethodTests {
 	}
 
 	@Test
-	void withoutJacksonTextAndBytesWorkAndObjectsAreAnErrorAtTheStart() {
+	void withoutJacksonTextAndBytesWorkAndObjectsFailStartup() {
 		ApplicationContextRunner without = this.runner.withClassLoader(new FilteredClassLoader(JsonMapper.class));
 		without.withBean(EventMethods.class)
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("which needs a Jackson mapper"));

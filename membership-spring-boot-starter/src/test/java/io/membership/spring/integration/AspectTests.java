@@ -25,7 +25,7 @@ class AspectTests {
 
 	@Test
 	@Tag("slow")
-	void everydayAspectsDoNotKeepTheApplicationFromStarting() {
+	void commonAspectsDoNotPreventStartup() {
 		try (ConfigurableApplicationContext context = run(Timing.class)) {
 			assertThat(context.getBean(PriceService.class).price()).isEqualTo(43);
 			context.getBean(ClusterTemplate.class).publish("deployed", "v7").join();
@@ -33,7 +33,7 @@ class AspectTests {
 	}
 
 	@Test
-	void anAspectThatCannotApplyIsNamedWithWhatToDo(CapturedOutput output) {
+	void anAspectThatCannotApplyIsReportedWithAdvice(CapturedOutput output) {
 		assertThatThrownBy(() -> run(Everything.class));
 		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains("An aspect applies to io.membership.cluster.")

@@ -51,7 +51,7 @@ class CloseOrderTests {
 	}
 
 	@Test
-	void aStartThatFailsLaterTellsTheOthersAndFreesThePort() {
+	void aLateStartupFailureNotifiesTheOthersAndFreesThePort() {
 		webServerFails = true;
 		assertThatThrownBy(CloseOrderTests::run).hasStackTraceContaining("no web server today");
 		assertThat(record).containsExactly("member started", "member leaves", "member stopped");

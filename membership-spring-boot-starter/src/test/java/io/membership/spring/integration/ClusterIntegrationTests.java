@@ -98,7 +98,7 @@ class ClusterIntegrationTests {
 	}
 
 	@Test
-	void theStartWaitsUntilTheClusterIsJoinedIfAskedTo() {
+	void startupWaitsUntilTheClusterIsJoinedIfConfigured() {
 		ConfigurableApplicationContext first = start("first", Map.of());
 		Map<String, Object> properties = new HashMap<>(joining(first));
 		properties.put("membership.wait-for-join", "2m");
@@ -107,7 +107,7 @@ class ClusterIntegrationTests {
 	}
 
 	@Test
-	void seedsThatCannotBeReachedDoNotStopTheStart() {
+	void unreachableSeedsDoNotFailStartup() {
 		ConfigurableApplicationContext alone = start("alone",
 				Map.of("membership.join", "127.0.0.1:1,no.such.host.invalid"));
 		assertThat(alone.getBean(Memberlist.class).isRunning()).isTrue();
@@ -116,7 +116,7 @@ class ClusterIntegrationTests {
 	@Tag("slow")
 	@Tag("ci")
 	@Test
-	void aListenerThatBlocksCostsNoFalseFailure() {
+	void aListenerThatBlocksCausesNoFalseFailure() {
 		ConfigurableApplicationContext first = start("first", Map.of());
 		CountDownLatch unblock = new CountDownLatch(1);
 		CountDownLatch blocked = new CountDownLatch(1);

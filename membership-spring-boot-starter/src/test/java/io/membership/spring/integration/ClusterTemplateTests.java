@@ -54,7 +54,7 @@ class ClusterTemplateTests {
 	}
 
 	@Test
-	void membersAreThoseThatCanTakeWorkAndCanBeFilteredByTag() {
+	void membersAreLimitedToThoseThatCanTakeWorkAndCanBeFilteredByTag() {
 		ClusterTemplate a = start("a", "membership.tags.role=web");
 		ClusterTemplate b = start("b", "membership.tags.role=worker");
 		start("c", "membership.tags.role=worker");

@@ -51,7 +51,7 @@ class EventLoopFailureTests {
 		.withPropertyValues("membership.bind-port=0", "membership.bind-address=127.0.0.1");
 
 	@Test
-	void withSerfsProtocol(@TempDir Path folder) {
+	void aDeadEventLoopIsHandledWithSerfsProtocol(@TempDir Path folder) {
 		this.application.withPropertyValues("membership.snapshot.path=" + folder.resolve("snapshot")).run((context) -> {
 			Cluster cluster = context.getBean(Cluster.class);
 			CompletableFuture<?> query = cluster.query(
@@ -64,7 +64,7 @@ class EventLoopFailureTests {
 	}
 
 	@Test
-	void withMemberlistsProtocol() {
+	void aDeadEventLoopIsHandledWithMemberlistsProtocol() {
 		this.application.withPropertyValues("membership.protocol=memberlist")
 			.run((context) -> failLoop(context,
 					() -> List.of(context.getBean(Memberlist.class).join(List.of("127.0.0.1:1")))));

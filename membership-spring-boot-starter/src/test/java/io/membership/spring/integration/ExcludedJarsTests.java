@@ -34,21 +34,21 @@ class ExcludedJarsTests {
 
 	@Test
 	@Tag("slow")
-	void everythingIsThereByDefault() throws Exception {
+	void everythingIsAvailableByDefault() throws Exception {
 		assertThat(beansWithout("nothing")).contains("ClusterEndpoint", "ClusterHealthIndicator",
 				"ClusterInfoContributor", "ClusterMeters", "RoundTripTimer");
 	}
 
 	@Test
 	@Tag("slow")
-	void withoutActuatorHealthAndMetersAreThere() throws Exception {
+	void healthAndMetersAreAvailableWithoutActuator() throws Exception {
 		assertThat(beansWithout(ACTUATOR)).contains("DefaultMemberlist", "ClusterHealthIndicator", "ClusterMeters")
 			.doesNotContain("ClusterEndpoint", "ClusterEndpointWebExtension", "ClusterInfoContributor");
 	}
 
 	@Test
 	@Tag("slow")
-	void withoutActuatorsAutoConfigurationHealthAndMetersAreThere() throws Exception {
+	void healthAndMetersAreAvailableWithoutActuatorsAutoConfiguration() throws Exception {
 		assertThat(beansWithout("spring-boot-actuator-autoconfigure.*"))
 			.contains("DefaultMemberlist", "ClusterHealthIndicator", "ClusterMeters")
 			.doesNotContain("ClusterEndpoint", "ClusterInfoContributor");
@@ -56,20 +56,20 @@ class ExcludedJarsTests {
 
 	@Test
 	@Tag("slow")
-	void withoutHealthTheEndpointAndMetersAreThere() throws Exception {
+	void theEndpointAndMetersAreAvailableWithoutHealth() throws Exception {
 		assertThat(beansWithout(HEALTH)).contains("DefaultMemberlist", "ClusterEndpoint", "ClusterMeters")
 			.doesNotContain("ClusterHealthIndicator");
 	}
 
 	@Test
 	@Tag("slow")
-	void withoutMicrometerTheEndpointAndHealthAreThere() throws Exception {
+	void theEndpointAndHealthAreAvailableWithoutMicrometer() throws Exception {
 		assertThat(beansWithout(MICROMETER)).contains("DefaultMemberlist", "ClusterEndpoint", "ClusterHealthIndicator")
 			.doesNotContain("ClusterMeters", "RoundTripTimer");
 	}
 
 	@Test
-	void withoutAnyOfThemTheMemberRuns() throws Exception {
+	void theMemberRunsWithoutAnyOptionalJar() throws Exception {
 		assertThat(beansWithout(String.join("|", ACTUATOR, HEALTH, MICROMETER)))
 			.contains("DefaultMemberlist", "DefaultCluster", "MembershipEventPublisher")
 			.noneMatch((bean) -> bean.matches("Cluster.*(Endpoint|Indicator|Contributor|Meters|Timers).*"));

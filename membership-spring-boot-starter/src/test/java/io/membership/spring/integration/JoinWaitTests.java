@@ -49,7 +49,7 @@ class JoinWaitTests {
 	}
 
 	@Test
-	void aStartThatMustNotGoOnAloneFailsAndSaysWhatToDo(CapturedOutput output) {
+	void startupFailsWithAdviceIfTheMemberMustNotRunAlone(CapturedOutput output) {
 		assertThatThrownBy(() -> application(new AtomicReference<>())
 			.run(with("--membership.wait-for-join=100ms", "--membership.fail-fast=true")))
 			.hasRootCauseInstanceOf(MembershipJoinException.class);
@@ -60,7 +60,7 @@ class JoinWaitTests {
 	}
 
 	@Test
-	void failingFastNeedsATimeToWait(CapturedOutput output) {
+	void failFastRequiresAWaitTime(CapturedOutput output) {
 		assertThatThrownBy(() -> application(new AtomicReference<>()).run(with("--membership.fail-fast=true")))
 			.isNotNull();
 		assertThat(output).contains("The property membership.fail-fast is invalid")

@@ -79,7 +79,7 @@ class MemberTlsTests {
 	}
 
 	@Test
-	void aBundleWithPacketsOverUdpStopsTheStart() {
+	void aBundleWithPacketsOverUdpFailsStartup() {
 		assertThatThrownBy(() -> start("one", TestCertificates.MEMBER, "membership.transport.packets=udp")).rootCause()
 			.isInstanceOfSatisfying(ConfigException.class, (cause) -> {
 				assertThat(cause.setting()).isEqualTo("transport.packets");
@@ -105,7 +105,7 @@ class MemberTlsTests {
 	@EnumSource(names = "MEMBER")
 	@NullSource
 	@Tag("slow")
-	void membersWhosePacketsTravelByTcpJoinWithAndWithoutTls(@Nullable TestCertificates certificate,
+	void membersThatSendPacketsOverTcpJoinWithAndWithoutTls(@Nullable TestCertificates certificate,
 			CapturedOutput output) {
 		Cluster one = start("one", certificate, "membership.transport.packets=tcp");
 		Cluster two = start("two", certificate, "membership.transport.packets=tcp", join(one));
@@ -118,7 +118,7 @@ class MemberTlsTests {
 	}
 
 	@Test
-	void aMemberWhosePacketsTravelByUdpIsFoundByTheDiagnosisOfBothSides() {
+	void aMemberThatSendsPacketsOverUdpIsDiagnosedOnBothSides() {
 		Cluster tcp = start("tcp", null, "membership.transport.packets=tcp");
 		Cluster udp = start("udp", null, join(tcp));
 		String remedy = "Set membership.transport.packets of all members to the same value.";
@@ -128,7 +128,7 @@ class MemberTlsTests {
 	}
 
 	@Test
-	void aMemberWithoutTlsIsFoundByTheDiagnosisOfBothSides(CapturedOutput output) {
+	void aMemberWithoutTlsIsDiagnosedOnBothSides(CapturedOutput output) {
 		Cluster secure = start("secure", TestCertificates.MEMBER);
 		Cluster plain = start("plain", null, join(secure));
 		await("the warning").until(() -> output.getOut()
@@ -158,7 +158,7 @@ class MemberTlsTests {
 			"membership.ssl.bundle=incomplete, ssl.bundle, the SSL bundle 'incomplete' has no certificate for this member.",
 			"membership.ssl.peer-name=member.test, ssl.bundle, 'it is not set, but ssl.peer-name or "
 					+ "ssl.verify-address needs it.'" })
-	void aBundleThatCannotWorkStopsTheStart(String property, String setting, String problem) {
+	void aBundleThatCannotWorkFailsStartup(String property, String setting, String problem) {
 		TestCertificates.MEMBER.writeTo(this.folder.resolve("one"));
 		assertThatThrownBy(() -> start("one", null, property,
 				"spring.ssl.bundle.pem.incomplete.truststore.certificate=" + this.folder.resolve("one/ca.pem").toUri()))

@@ -24,7 +24,7 @@ class MinMembersTests {
 
 	@Test
 	@Tag("slow")
-	void theStartWaitsForAsManyMembersAsItNeeds(CapturedOutput output) {
+	void startupWaitsForTheRequiredNumberOfMembers(CapturedOutput output) {
 		try (ConfigurableApplicationContext one = run("one")) {
 			assertThatThrownBy(() -> run("two", "--membership.join=127.0.0.1:" + port(one),
 					"--membership.start.min-members=3", "--membership.wait-for-join=2s", "--membership.fail-fast=true"))
@@ -34,7 +34,7 @@ class MinMembersTests {
 	}
 
 	@Test
-	void anInvalidSettingIsNamed(CapturedOutput output) {
+	void anInvalidSettingIsReported(CapturedOutput output) {
 		assertThatThrownBy(() -> run("one", "--membership.start.min-members=3")).isNotNull();
 		assertThat(output).contains("The property membership.start.min-members is invalid");
 	}

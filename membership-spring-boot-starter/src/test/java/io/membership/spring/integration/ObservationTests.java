@@ -88,7 +88,7 @@ class ObservationTests {
 	}
 
 	@Test
-	void withoutASpanInTheFormatOfW3cAHandlerStartsItsOwn() {
+	void aHandlerStartsANewSpanWithoutAW3cTraceContext() {
 		this.recorder.headers = Map.of("b3", "4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-1");
 		observed((template) -> {
 			template.query(Map.of(), "load", null, String.class, DEADLINE);
@@ -120,7 +120,7 @@ class ObservationTests {
 	}
 
 	@Test
-	void aConventionOfTheApplicationReplacesTheDefault() {
+	void aCustomConventionReplacesTheDefault() {
 		this.runner.withBean(ObservationRegistry.class, this.recorder::registry)
 			.withBean(MessageProcessObservationConvention.class, OwnConvention::new)
 			.run((context) -> {
@@ -130,7 +130,7 @@ class ObservationTests {
 	}
 
 	@Test
-	void theKeyForTheClusterIsThatOfTheMeters() {
+	void theClusterKeyMatchesTheMeterTag() {
 		this.runner.withBean(ObservationRegistry.class, this.recorder::registry)
 			.withPropertyValues("membership.cluster-name=eu")
 			.run((context) -> {

@@ -93,7 +93,7 @@ class RefreshTests {
 	}
 
 	@Test
-	void aKeyAndATagThatNameAnotherPropertyFollowIt(CapturedOutput output) throws IOException {
+	void aKeyAndATagThatReferenceAnotherPropertyFollowIt(CapturedOutput output) throws IOException {
 		String[] settings = { "spring.config.import=" + this.folder.resolve("secrets.properties").toUri(),
 				"membership.encryption.keys=${GOSSIP_KEY}", "membership.tags.version=${release}",
 				"membership.probe.interval=${interval}" };

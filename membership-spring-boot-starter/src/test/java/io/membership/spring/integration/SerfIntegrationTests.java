@@ -56,7 +56,7 @@ class SerfIntegrationTests {
 	}
 
 	@Test
-	void twoApplicationsSeeTagsTellEventsAndLeaveCleanly() {
+	void twoApplicationsSeeTagsPublishEventsAndLeaveCleanly() {
 		ConfigurableApplicationContext first = start("first", Map.of("membership.tags.role", "web"));
 		ConfigurableApplicationContext second = start("second", joining(first));
 		await("the members").until(() -> cluster(first).members().size() == 2 && cluster(second).members().size() == 2);
@@ -103,7 +103,7 @@ class SerfIntegrationTests {
 	@Tag("slow")
 	@Tag("ci")
 	@Test
-	void aSuspicionThatSerfHasNoEventOfIsToldAllTheSame() {
+	void aSuspicionIsReportedEvenThoughSerfHasNoEventForIt() {
 		ConfigurableApplicationContext first = start("first", Map.of());
 		ConfigurableApplicationContext second = start("second",
 				with(joining(first), "membership.leave.on-shutdown", "false"));
@@ -121,7 +121,7 @@ class SerfIntegrationTests {
 	}
 
 	@Test
-	void whatIsAskedIsAnsweredByAll() {
+	void aQueryIsAnsweredByAllMembers() {
 		ConfigurableApplicationContext first = start("first", Map.of());
 		ConfigurableApplicationContext second = start("second", joining(first));
 		await("the members").until(() -> cluster(first).members().size() == 2 && cluster(second).members().size() == 2);

@@ -63,7 +63,7 @@ class SlowListenerTests {
 	}
 
 	@Test
-	void aSlowListenerIsSeenInTheGaugeAndTheHealth() {
+	void aSlowListenerShowsUpInTheGaugeAndInHealth() {
 		ConfigurableApplicationContext slow = start("slow");
 		publishWhileBlocked(slow);
 		assertThat(meter(slow, "membership.event.queue.depth")).isGreaterThan(1000);
@@ -78,7 +78,7 @@ class SlowListenerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "memberlist", "serf" })
-	void changesOfAMemberThatAreMergedAreCounted(String protocol) {
+	void mergedMemberChangesAreCounted(String protocol) {
 		ConfigurableApplicationContext slow = start("slow", "membership.protocol=" + protocol,
 				"membership.events.queue-capacity=16");
 		Application application = slow.getBean(Application.class);
@@ -121,7 +121,7 @@ class SlowListenerTests {
 	@Tag("slow")
 	@Tag("ci")
 	@Test
-	void aMemberThatWasPrunedCountsNoMore() {
+	void aPrunedMemberIsNoLongerCounted() {
 		ConfigurableApplicationContext first = start("first");
 		ConfigurableApplicationContext second = start("second", "membership.join=" + address(first),
 				"membership.leave.on-shutdown=false");

@@ -65,7 +65,7 @@ class TerminationTests {
 	}
 
 	@Test
-	void beforeTheMemberStartsItEndsWithoutHavingBeenSeen() {
+	void anApplicationTerminatedBeforeItsMemberStartsIsNeverSeen() {
 		ApplicationProcess application = launch(Map.of("hold", "bean"));
 		await("the slow bean").until(() -> application.log().contains(HeldApplication.HELD));
 		terminate(application);
@@ -73,7 +73,7 @@ class TerminationTests {
 	}
 
 	@Test
-	void whileItWaitsToJoinItEndsAtOnce() {
+	void anApplicationTerminatedWhileWaitingToJoinExitsImmediately() {
 		ApplicationProcess application = launch(
 				Map.of("membership.join", "127.0.0.1:1", "membership.wait-for-join", "1h"));
 		await("the start of the member").until(() -> application.log().contains("Cluster member application started"));
@@ -82,7 +82,7 @@ class TerminationTests {
 	}
 
 	@Test
-	void afterTheJoinAndBeforeTheWebServerItIsSeenToLeave() {
+	void anApplicationTerminatedBetweenTheJoinAndWebServerStartupLeaves() {
 		ApplicationProcess application = launch(Map.of("hold", "lifecycle"));
 		awaitJoin();
 		await("the slow lifecycle").until(() -> application.log().contains(HeldApplication.HELD));
@@ -92,7 +92,7 @@ class TerminationTests {
 
 	/** The process manager kills an application that does not end in time. */
 	@Test
-	void itLeavesAtOnceEvenIfSomethingElseHoldsUpTheEnd() {
+	void anApplicationLeavesImmediatelyEvenIfSomethingElseDelaysShutdown() {
 		ApplicationProcess application = launch(Map.of("hold", "sleeping-lifecycle"));
 		awaitJoin();
 		await("the slow lifecycle").until(() -> application.log().contains(HeldApplication.HELD));
@@ -104,7 +104,7 @@ class TerminationTests {
 	}
 
 	@Test
-	void rightAfterItsStartItIsSeenToLeave() {
+	void anApplicationTerminatedRightAfterStartupLeaves() {
 		ApplicationProcess application = launch(Map.of());
 		application.awaitReady();
 		awaitJoin();

@@ -131,7 +131,7 @@ abstract class AbstractJdbcSeedsTests {
 	}
 
 	@Test
-	void aMemberLeavesTheRowOfItsSuccessorAtTheSameAddress() throws Exception {
+	void aMemberDoesNotDeleteTheRowOfItsSuccessorAtTheSameAddress() throws Exception {
 		SeedTable table = new SeedTable(() -> this.pool, SCHEMA, "orders");
 		table.refresh("old", "10.0.0.1:1", Duration.ofMinutes(30));
 		table.refresh("new".repeat(1000), "10.0.0.1:1", Duration.ofMinutes(30));

@@ -68,7 +68,7 @@ class JdbcSeedsConfigurationTests {
 	@ParameterizedTest
 	@CsvSource({ "jdbc:h2:mem:a, true", "jdbc:h2:tcp://db/mem:a, false", "jdbc:h2:file:./a, false",
 			"jdbc:postgresql://db/a, false" })
-	void onlyADatabaseInMemoryIsEmbedded(String url, boolean embedded) {
+	void onlyAnInMemoryDatabaseCountsAsEmbedded(String url, boolean embedded) {
 		assertThat(SeedSchema.isEmbedded(url)).isEqualTo(embedded);
 	}
 
@@ -97,7 +97,7 @@ class JdbcSeedsConfigurationTests {
 	}
 
 	@Test
-	void theRowSurvivesTheRollbackOfATransactionOfTheApplication() {
+	void theRowSurvivesTheRollbackOfAnApplicationTransaction() {
 		new TransactionTemplate(new DataSourceTransactionManager(this.database)).executeWithoutResult((status) -> {
 			this.members.start(new TransactionAwareDataSourceProxy(this.database));
 			status.setRollbackOnly();
@@ -114,12 +114,12 @@ class JdbcSeedsConfigurationTests {
 	}
 
 	@Test
-	void theStartupFailsWithoutADataSource() {
+	void startupFailsWithoutADataSource() {
 		assertRefused(this.members.create(), "it requires a DataSource");
 	}
 
 	@Test
-	void theStartupFailsWithoutSpringJdbc() {
+	void startupFailsWithoutSpringJdbc() {
 		AnnotationConfigApplicationContext context = this.members.create(this.database);
 		context.setClassLoader(new FilteredClassLoader("org.springframework.jdbc"));
 		assertRefused(context, "spring-boot-starter-jdbc");
@@ -128,7 +128,7 @@ class JdbcSeedsConfigurationTests {
 	@ParameterizedTest
 	@CsvSource({ "table-name=a;b, is not a table name", "expiry=60, too short", "platform=unknown, schema-unknown.sql",
 			"schema=classpath:missing.sql, missing.sql" })
-	void theStartupFailsWithAnInvalidProperty(String property, String message) {
+	void startupFailsWithAnInvalidProperty(String property, String message) {
 		assertRefused(this.members.create(this.database, "membership.seeds.jdbc." + property), message);
 	}
 

@@ -70,7 +70,7 @@ class MembershipLifecycleTests {
 	}
 
 	@Test
-	void onceTheContextHasStartedOnlyItsStopMakesTheMemberLeaveAndDoesSoInEachRun() {
+	void afterStartupOnlyStoppingTheContextMakesTheMemberLeaveInEachRun() {
 		given(this.memberlist.isRunning()).willReturn(true);
 		given(this.memberlist.leave(any())).willReturn(CompletableFuture.completedFuture(null));
 		MembershipLeaveLifecycle lifecycle = leave(Duration.ofSeconds(5));
@@ -86,7 +86,7 @@ class MembershipLifecycleTests {
 	}
 
 	@Test
-	void theLeaveCallsBackWhenTheOthersHaveBeenTold() {
+	void theLeaveCallsBackWhenTheOthersHaveBeenNotified() {
 		CompletableFuture<Void> left = new CompletableFuture<>();
 		given(this.memberlist.leave(Duration.ofSeconds(5))).willReturn(left);
 		CountDownLatch called = new CountDownLatch(1);
@@ -142,7 +142,7 @@ class MembershipLifecycleTests {
 	}
 
 	@Test
-	void theStartWaitsForAnotherMemberIfAskedTo() throws IOException {
+	void startupWaitsForAnotherMemberIfConfigured() throws IOException {
 		Memberlist joining = memberlist(
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withAddresses(List.of("seed"))));
 		given(joining.count(MemberStatus.ALIVE)).willReturn(1, 1, 2);
@@ -152,7 +152,7 @@ class MembershipLifecycleTests {
 	}
 
 	@Test
-	void theStartGoesOnAloneWhenNobodyIsReachedInTime(CapturedOutput output) {
+	void startupContinuesAloneIfNoMemberIsReachedInTime(CapturedOutput output) {
 		Memberlist joining = memberlist(
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withAddresses(List.of("seed\nforged"))));
 		new MembershipTransportLifecycle(new LocalNode(joining), Duration.ofMillis(30), 2, false, NOTHING).start();
@@ -160,7 +160,7 @@ class MembershipLifecycleTests {
 	}
 
 	@Test
-	void aMemberThatOnlyAProviderLeadsToOthersWaitsToo(CapturedOutput output) {
+	void aMemberWithOnlyASeedProviderAlsoWaits(CapturedOutput output) {
 		Memberlist joining = memberlist(
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withProvider(() -> List.of("seed"))));
 		new MembershipTransportLifecycle(new LocalNode(joining), Duration.ofMillis(30), 2, false, NOTHING).start();
@@ -168,7 +168,7 @@ class MembershipLifecycleTests {
 	}
 
 	@Test
-	void whileTheStartWaitsTheMemberIsAnnouncedToOthersThatWait() {
+	void aWaitingMemberIsAnnouncedToOtherWaitingMembers() {
 		AnnouncingSeedProvider provider = mock(AnnouncingSeedProvider.class);
 		AtomicBoolean announced = new AtomicBoolean();
 		willAnswer((call) -> announced.getAndSet(true)).given(provider).announce(eq("self"), any());

@@ -286,7 +286,7 @@ class ClusterMetersTests {
 	}
 
 	@Test
-	void theBoundMetersAreTheDefinedOnesUnderTheirDocumentedNames() {
+	void theBoundMetersMatchTheDefinitionsAndTheirDocumentedNames() {
 		bindAll();
 		List<MeterDefinition> expected = ClusterMeters.DEFINITIONS.stream()
 			.filter((meter) -> !List.of("membership.drops", "membership.certificate.expiry").contains(meter.name()))

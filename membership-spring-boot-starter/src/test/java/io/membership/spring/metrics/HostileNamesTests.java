@@ -49,7 +49,7 @@ class HostileNamesTests {
 	}
 
 	@Test
-	void tenThousandNamesMakeNoMeter() throws IOException {
+	void tenThousandNamesCreateNoMeters() throws IOException {
 		SimulatedCluster simulated = SimulatedCluster.of(1)
 			.settings((config) -> config
 				.withMemberlist((gossip) -> gossip.withMembers((members) -> members.withMax(NAMES))))

@@ -47,7 +47,7 @@ class AlertRuleTests {
 
 	@Test
 	@RequiresProgram("promtool")
-	void prometheusFindsNothingToCriticiseInTheRules() {
+	void prometheusFindsNoProblemsInTheRules() {
 		run("check", "rules", "--lint=all", "--lint-fatal", "alerts.yml");
 	}
 

@@ -43,7 +43,7 @@ class DashboardMeterTests {
 	}
 
 	@Test
-	void everyLabelValueThatIsAskedForExists() throws IOException {
+	void everyQueriedLabelValueExists() throws IOException {
 		for (PrometheusQuery query : queries()) {
 			Matcher series = SERIES.matcher(query.expression());
 			while (series.find()) {

@@ -83,7 +83,7 @@ class DashboardTests {
 	}
 
 	@Test
-	void everyAlertRuleHasDataToDecideOn() throws Exception {
+	void everyAlertRuleHasDataToEvaluate() throws Exception {
 		List<PrometheusQuery> rules = PrometheusQuery.ofAlertRules();
 		assertThat(rules).isNotEmpty();
 		eventually(() -> assertThat(this.prometheus.healthyRules())

@@ -50,7 +50,7 @@ class ClusterSnapshotTests {
 	}
 
 	@Test
-	void whoCrashedFindsItsClusterAgainWithoutBeingToldWhere() {
+	void aCrashedMemberRejoinsItsClusterWithoutSeeds() {
 		List<SimulatedMember> three = form();
 		three.get(2).crash();
 		SimulatedMember again = three.get(2).start();
@@ -60,7 +60,7 @@ class ClusterSnapshotTests {
 	}
 
 	@Test
-	void whoCrashedHearsNoEventTwiceAndMissesNone() {
+	void aCrashedMemberReceivesNoEventTwiceAndMissesNone() {
 		List<SimulatedMember> three = form();
 		event(three.get(0), "before");
 		this.world.advance(Duration.ofSeconds(2));
@@ -79,7 +79,7 @@ class ClusterSnapshotTests {
 	/** The members restart before or after they notice that the network is down. */
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 120 })
-	void membersThatRestartWhileTheNetworkIsDownMeetAgain(int secondsBefore) {
+	void membersThatRestartWhileTheNetworkIsDownReconnect(int secondsBefore) {
 		List<SimulatedMember> three = new ArrayList<>();
 		for (String name : List.of("n0", "n1", "n2")) {
 			three.add(this.world.start(name,
@@ -97,7 +97,7 @@ class ClusterSnapshotTests {
 	}
 
 	@Test
-	void theClocksGoOnWhereTheyWere() throws IOException {
+	void theClocksResumeFromTheirSavedValues() throws IOException {
 		Files.writeString(this.path, "clock: 70\nevent-clock: 80\nquery-clock: 90\n");
 		SimulatedMember member = this.world.start("n0", this::snapshot);
 		this.world.advance(Duration.ofSeconds(1));
@@ -121,7 +121,7 @@ class ClusterSnapshotTests {
 	}
 
 	@Test
-	void whoHasLeftStaysAlone() throws IOException {
+	void aMemberThatHasLeftDoesNotRejoin() throws IOException {
 		List<SimulatedMember> three = form();
 		this.world.await(three.get(2).cluster().leave());
 		this.world.await(three.get(2).cluster().shutdown());
@@ -134,7 +134,7 @@ class ClusterSnapshotTests {
 	}
 
 	@Test
-	void whoHasLeftAndIsToRejoinFindsItsClusterAgain() {
+	void aMemberThatHasLeftRejoinsIfConfiguredTo() {
 		List<SimulatedMember> three = List.of(this.world.start("n0", (config) -> config),
 				this.world.start("n1", (config) -> config), this.world.start("n2",
 						(config) -> snapshot(config).withSnapshot((snapshot) -> snapshot.withRejoinAfterLeave(true))));
@@ -159,7 +159,7 @@ class ClusterSnapshotTests {
 	}
 
 	@Test
-	void thoseOfTheSnapshotAreTriedOneByOneUntilOneAnswers() throws IOException {
+	void theMembersInTheSnapshotAreTriedOneByOneUntilOneAnswers() throws IOException {
 		SimulatedMember alive = this.world.start("slash/ed", (config) -> config);
 		StringBuilder text = new StringBuilder(
 				"alive: me 10.9.9.9:1\nalive: slash/ed " + alive.joinAddress() + "\ngarbage\n\0\0\nalive: torn 10.");
@@ -172,7 +172,7 @@ class ClusterSnapshotTests {
 	}
 
 	@Test
-	void whenNobodyOfTheSnapshotIsThereTheMemberServesAloneAndForgetsThemInTheEnd() throws IOException {
+	void aMemberRunsAloneAndEventuallyForgetsItsSnapshotPeersIfNoneAnswers() throws IOException {
 		Files.writeString(this.path, "alive: gone 10.200.0.1:7946\n");
 		SimulatedMember me = this.world.start("me", (config) -> snapshot(config)
 			.withMembers((members) -> members.withReconnectTimeout(Duration.ofMinutes(10))));
@@ -185,7 +185,7 @@ class ClusterSnapshotTests {
 	}
 
 	@Test
-	void aSnapshotThatCannotBeReadKeepsTheMemberFromStartingAndSaysWhichFile() throws IOException {
+	void anUnreadableSnapshotFailsStartupWithTheFileName() throws IOException {
 		Files.createDirectory(this.path);
 		SimulatedMember me = this.world.create("me", this.world.simulation().nextAddress(), this::snapshot);
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(me.cluster()::start)
@@ -198,7 +198,7 @@ class ClusterSnapshotTests {
 	}
 
 	@Test
-	void aSnapshotThatCannotBeWrittenIsCountedAndNoOtherMemberHearsOfIt() throws IOException {
+	void aSnapshotWriteErrorIsCountedAndDoesNotAffectOtherMembers() throws IOException {
 		this.path = this.directory.resolve("missing/snapshot");
 		List<SimulatedMember> three = form();
 		event(three.get(0), "v1");
@@ -214,7 +214,7 @@ class ClusterSnapshotTests {
 
 	@RequiresProgram("mount")
 	@Test
-	void aFullDiskIsCountedAndOnceItHasRoomTheSnapshotIsWrittenAgain() throws IOException {
+	void aFullDiskIsCountedAndTheSnapshotIsWrittenAgainOnceThereIsSpace() throws IOException {
 		Path disk = Files.createDirectory(this.directory.resolve("disk"));
 		assumeThat(ProgramResult.of("mount", "-t", "tmpfs", "-o", "size=16k", "tmpfs", disk.toString()).isSuccess())
 			.as("may mount a disk")
@@ -244,7 +244,7 @@ class ClusterSnapshotTests {
 	}
 
 	@Test
-	void aDiskThatDoesNotAnswerDelaysNoProbeAndTheEndByAQuarterOfASecondOnly() {
+	void aHungDiskDelaysNoProbeAndDelaysShutdownByOnlyAQuarterOfASecond() {
 		List<SimulatedMember> three = form();
 		SimulatedMember victim = three.get(2);
 		victim.faults().stickBlocking(Duration.ofMinutes(5));
@@ -264,7 +264,7 @@ class ClusterSnapshotTests {
 	}
 
 	@Test
-	void whatHappenedLastIsWrittenAtTheEnd() throws IOException {
+	void theLatestChangesAreWrittenAtShutdown() throws IOException {
 		List<SimulatedMember> three = form();
 		event(three.get(2), "v1");
 		this.world.await(three.get(2).cluster().shutdown());
@@ -274,7 +274,7 @@ class ClusterSnapshotTests {
 	}
 
 	@Test
-	void queriesOfSerfItselfAreNotedAsWell() throws IOException {
+	void internalSerfQueriesAreRecordedToo() throws IOException {
 		List<SimulatedMember> three = form();
 		this.world.await(three.get(0).cluster().keys().list());
 		this.world.advance(Duration.ofSeconds(2));
@@ -282,7 +282,7 @@ class ClusterSnapshotTests {
 	}
 
 	@Test
-	void whoHasFailedIsInTheSnapshotNoMore() throws IOException {
+	void aFailedMemberIsRemovedFromTheSnapshot() throws IOException {
 		List<SimulatedMember> three = form();
 		three.get(1).crash();
 		this.world.await(() -> three.get(2).alive().size() == 2, Duration.ofSeconds(60));

@@ -29,7 +29,7 @@ class EventCoalescingTests {
 	private EventCoalescing stage = stage(Coalescing.AGENT);
 
 	@Test
-	void withoutAPeriodEverythingPassesAtOnce() {
+	void withoutAPeriodEveryEventIsDeliveredImmediately() {
 		this.stage = stage(Coalescing.OFF);
 		member(MemberChange.JOINED, "a", 1);
 		user("deploy", 1, true);
@@ -37,7 +37,7 @@ class EventCoalescingTests {
 	}
 
 	@Test
-	void eachKindHasAPeriodOfItsOwn() {
+	void eachKindOfEventHasASeparatePeriod() {
 		this.stage = stage(new Coalescing(Duration.ZERO, Duration.ZERO, Duration.ofSeconds(3), Duration.ofSeconds(1)));
 		member(MemberChange.JOINED, "a", 1);
 		user("deploy", 1, true);
@@ -47,7 +47,7 @@ class EventCoalescingTests {
 	}
 
 	@Test
-	void eventsOfMembersPassTogetherAfterAQuietSecond() {
+	void memberEventsAreDeliveredTogetherAfterAQuietSecond() {
 		member(MemberChange.JOINED, "a", 1);
 		this.runtime.run(Duration.ofMillis(900));
 		member(MemberChange.JOINED, "b", 1);
@@ -67,7 +67,7 @@ class EventCoalescingTests {
 	}
 
 	@Test
-	void whoFlapsWithoutAnyDifferenceIsNotMentionedAndAnUpdateNotRepeated() {
+	void aFlapWithNoNetChangeIsNotReportedAndAnUpdateIsNotRepeated() {
 		member(MemberChange.JOINED, "a", 1);
 		run(2);
 		member(MemberChange.FAILED, "a", 1);
@@ -100,7 +100,7 @@ class EventCoalescingTests {
 	}
 
 	@Test
-	void whoLeftAndWasForgottenInOneWindowHasDoneBoth() {
+	void aLeaveAndAReapInOneWindowAreBothReported() {
 		member(MemberChange.JOINED, "a", 1);
 		run(2);
 		member(MemberChange.LEFT, "a", 2);
@@ -110,7 +110,7 @@ class EventCoalescingTests {
 	}
 
 	@Test
-	void ofUserEventsThatMayBeCoalescedTheLatestOfANamePasses() {
+	void onlyTheLatestCoalescableUserEventOfEachNameIsDelivered() {
 		user("deploy", 1, true);
 		user("deploy", 3, true);
 		user("deploy", 2, true);
@@ -120,7 +120,7 @@ class EventCoalescingTests {
 	}
 
 	@Test
-	void userEventsThatMayNotBeCoalescedPassAtOnce() {
+	void userEventsThatAreNotCoalescableAreDeliveredImmediately() {
 		user("deploy", 1, true);
 		user("deploy", 2, false);
 		assertThat(this.passed).containsExactly("deploy@2");
@@ -129,7 +129,7 @@ class EventCoalescingTests {
 	}
 
 	@Test
-	void tooManyHeldUserEventsPassAtOnceAndTheNextWindowIsFlushedInTime() {
+	void tooManyHeldUserEventsAreDeliveredImmediatelyAndTheNextWindowIsFlushedOnTime() {
 		for (int i = 0; i < UserEventCoalescer.MAX_HELD; i++) {
 			user("event" + i, i, true);
 		}
@@ -151,7 +151,7 @@ class EventCoalescingTests {
 	}
 
 	@Test
-	void atTheEndWhatIsHeldPassesAndNothingIsHeldAnyMore() {
+	void closingDeliversHeldEventsAndStopsCoalescing() {
 		member(MemberChange.JOINED, "a", 1);
 		user("deploy", 1, true);
 		this.stage.close();

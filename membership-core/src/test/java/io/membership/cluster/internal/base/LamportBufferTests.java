@@ -47,13 +47,13 @@ class LamportBufferTests {
 	@CsvSource({ "100, other, NEW", "101, first, NEW", "1000, first, NEW", "100, first, DUPLICATE", "93, first, NEW",
 			"92, first, OLD", "0, first, OLD", "-1, first, TOO_FAR_AHEAD", "1048678, first, TOO_FAR_AHEAD",
 			"1048677, first, NEW" })
-	void anEntryIsJudgedByItsTimeAndItsKey(long time, String key, Verdict verdict) {
+	void anEntryIsClassifiedByItsTimeAndItsKey(long time, String key, Verdict verdict) {
 		assertThat(offer(100, "first")).isEqualTo(Verdict.NEW);
 		assertThat(offer(time, key)).isEqualTo(verdict);
 	}
 
 	@Property(tries = 300)
-	void membersThatHaveHeardTheSameHoldTheSameInAnyOrderAndWithRepetitions(FuzzedDataProvider data) {
+	void theSameEntriesGiveTheSameBufferRegardlessOfOrderAndDuplicates(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
 		List<Heard> heard = draw.list(40, () -> new Heard(draw.between(100, 107), draw.text(2)));
 		List<Heard> again = new ArrayList<>(heard);
@@ -70,7 +70,7 @@ class LamportBufferTests {
 	}
 
 	@Test
-	void theClockIsAheadOfWhatWasOffered() {
+	void theClockIsAheadOfEveryOfferedEntry() {
 		offer(41, "a");
 		assertThat(this.clock.time()).isEqualTo(42);
 		offer(7, "a");
@@ -95,7 +95,7 @@ class LamportBufferTests {
 	}
 
 	@Test
-	void eventsAreTheSameOnlyIfNameAndPayloadAre() {
+	void eventsAreDuplicatesOnlyIfNameAndPayloadMatch() {
 		LamportBuffer<Key, String> events = new LamportBuffer<>(this.clock, 8, String::length, MEMORY);
 		assertThat(events.offer(5, Key.of("deploy", "1"), "")).isEqualTo(Verdict.NEW);
 		assertThat(events.offer(5, Key.of("deploy", "2"), "")).isEqualTo(Verdict.NEW);
@@ -105,7 +105,7 @@ class LamportBufferTests {
 	}
 
 	@Test
-	void queriesAreTheSameIfTheirIdIs() {
+	void queriesAreDuplicatesIfTheirIdsMatch() {
 		LamportBuffer<Integer, String> queries = new LamportBuffer<>(this.clock, LamportBuffer.DEFAULT_SIZE,
 				String::length, MEMORY);
 		assertThat(queries.offer(5, 0x7fffffff, "")).isEqualTo(Verdict.NEW);
@@ -114,7 +114,7 @@ class LamportBufferTests {
 	}
 
 	@Test
-	void whatIsBeforeTheLimitIsOldEvenIfItIsInTheRing() {
+	void anEntryBeforeTheLimitIsOldEvenIfItIsInTheRing() {
 		this.buffer.ignoreBefore(40);
 		this.buffer.ignoreBefore(20);
 		assertThat(this.buffer.minTime()).isEqualTo(40);
@@ -140,7 +140,7 @@ class LamportBufferTests {
 	}
 
 	@Test
-	void aFullStateHoldsTheFilledSlotsInTheOrderOfTime() {
+	void aFullStateContainsTheFilledSlotsInTimeOrder() {
 		offer(9, "late");
 		offer(6, "b");
 		offer(6, "a");
@@ -149,7 +149,7 @@ class LamportBufferTests {
 	}
 
 	@Test
-	void aFloodOfOneTimeIsCutOff() {
+	void aFloodOfEntriesWithTheSameTimeIsCapped() {
 		for (int i = 0; i < LamportBuffer.MAX_PER_SLOT; i++) {
 			assertThat(offer(5, "flood" + i)).isEqualTo(Verdict.NEW);
 		}
@@ -159,7 +159,7 @@ class LamportBufferTests {
 	}
 
 	@Test
-	void whenTheBytesAreUsedUpTheEarliestTimesAreForgottenForALaterOne() {
+	void theEarliestTimesAreEvictedForALaterOneWhenTheByteBudgetIsExhausted() {
 		offer(5, "early");
 		int eighth = (int) LamportBuffer.MAX_BYTES / 8;
 		for (int i = 0; i < 7; i++) {
@@ -173,7 +173,7 @@ class LamportBufferTests {
 	}
 
 	@Test
-	void whatIsBeforeAFloodIsNotTakenButWhatIsAfterItIs() {
+	void entriesOlderThanAFloodAreRejectedAndNewerOnesAreAccepted() {
 		int half = (int) LamportBuffer.MAX_BYTES / 2 - 300;
 		offerBytes(20, "flood", half);
 		offerBytes(20, "again", half);
@@ -183,7 +183,7 @@ class LamportBufferTests {
 	}
 
 	@Test
-	void aSlotThatIsTakenByALaterTimeGivesItsBytesBack() {
+	void aSlotThatIsReusedForALaterTimeReleasesItsBytes() {
 		int third = (int) LamportBuffer.MAX_BYTES / 3;
 		for (int time = 0; time < 80; time += 8) {
 			assertThat(offerBytes(time, "a", third)).isEqualTo(Verdict.NEW);

@@ -21,7 +21,7 @@ class LamportClockTests {
 	private final LamportClock clock = new LamportClock(() -> NOW, this.refused::incrementAndGet);
 
 	@Test
-	void itStartsAtOneAndCounts() {
+	void theClockStartsAtOneAndIncrements() {
 		assertThat(this.clock.time()).isEqualTo(1);
 		assertThat(this.clock.increment()).isEqualTo(2);
 		assertThat(this.clock.time()).isEqualTo(2);
@@ -36,7 +36,7 @@ class LamportClockTests {
 	}
 
 	@Test
-	void aMemberThatKnowsNothingFollowsItsClusterHoweverOldThatIs() {
+	void aNewMemberAdoptsTheTimeOfItsClusterHoweverLargeItIs() {
 		this.clock.increment();
 		this.clock.witness(this.clock.time());
 		assertThat(this.clock.witness(1L << 40)).isTrue();
@@ -44,7 +44,7 @@ class LamportClockTests {
 	}
 
 	@Test
-	void onceItKnowsItsClusterItFollowsNoImplausibleJump() {
+	void anImplausibleJumpIsIgnoredOnceTheClusterTimeIsKnown() {
 		this.clock.witness(1000);
 		assertThat(this.clock.witness(1001 + LamportClock.MAX_JUMP + 1)).isFalse();
 		assertThat(this.clock.time()).isEqualTo(1001);
@@ -63,7 +63,7 @@ class LamportClockTests {
 	}
 
 	@Test
-	void afterAForgedJumpThereAreLaterTimesForAllMembers() {
+	void allMembersCanStillAdvanceTheirClocksAfterAForgedJump() {
 		AtomicLong wallClock = new AtomicLong(NOW);
 		LamportClock victim = new LamportClock(wallClock::get, () -> {
 		});
@@ -80,7 +80,7 @@ class LamportClockTests {
 	}
 
 	@Test
-	void theClockOfAnotherMemberIsAdoptedAtAnyDistanceButNeverBackwards() {
+	void theClockOfAnotherMemberIsAdoptedAtAnyDistanceButNeverBackward() {
 		this.clock.witness(1000);
 		assertThat(this.clock.adopt(1L << 40)).isTrue();
 		assertThat(this.clock.time()).isEqualTo((1L << 40) + 1);
@@ -90,14 +90,14 @@ class LamportClockTests {
 	}
 
 	@Test
-	void adoptingFromASnapshotEndsTheStart() {
+	void adoptingATimeFromASnapshotEnablesTheJumpCheck() {
 		this.clock.adopt(95);
 		assertThat(this.clock.time()).isEqualTo(96);
 		assertThat(this.clock.witness(1L << 40)).isFalse();
 	}
 
 	@Test
-	void aTimeThatOnlyAWrongWallClockAllowedIsGivenUpWhenTheWallClockIsRight() {
+	void aTimeAcceptedUnderAWrongWallClockIsDiscardedWhenTheWallClockIsCorrected() {
 		AtomicLong wallClock = new AtomicLong(NOW + 1_000_000);
 		LamportClock ahead = new LamportClock(wallClock::get, () -> {
 		});

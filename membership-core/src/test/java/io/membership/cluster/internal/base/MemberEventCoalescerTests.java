@@ -30,7 +30,7 @@ class MemberEventCoalescerTests {
 	}
 
 	@Test
-	void aWindowEndsWhenNothingHasComeForTheQuiescentTime() {
+	void aWindowEndsWhenNoEventArrivesForTheQuiescentPeriod() {
 		assertThat(this.coalescer.isWaiting()).isFalse();
 		this.coalescer.add(MemberChange.JOINED, "a", "a", 10 * SECOND);
 		assertThat(this.coalescer.isWaiting()).isTrue();
@@ -74,7 +74,7 @@ class MemberEventCoalescerTests {
 					"JOINED FAILED, LEFT REAPED, LEFT REAPED", "JOINED FAILED, REAPED, REAPED",
 					"JOINED FAILED, JOINED LEFT, LEFT", "JOINED LEFT, JOINED, JOINED", "JOINED LEFT, LEFT, -",
 					"JOINED LEFT REAPED, JOINED, JOINED", "JOINED LEFT REAPED, JOINED FAILED, JOINED FAILED" })
-	void whatIsToldOfAMemberIsTheShortestLegalWayToTheTruth(String before, String within, String delivered) {
+	void theEventsOfAMemberAreReducedToTheShortestValidSequence(String before, String within, String delivered) {
 		types(before).forEach((type) -> {
 			add(type, "a");
 			this.coalescer.flush();
@@ -94,7 +94,7 @@ class MemberEventCoalescerTests {
 	}
 
 	@Test
-	void aMemberThatFlapsAndComesBackDifferentIsToldAsUpdated() {
+	void aMemberThatFlapsAndReturnsChangedIsReportedAsUpdated() {
 		this.coalescer.add(MemberChange.JOINED, "a", "a v1", 0);
 		this.coalescer.flush();
 		this.coalescer.add(MemberChange.FAILED, "a", "a v1", 0);
@@ -114,7 +114,7 @@ class MemberEventCoalescerTests {
 	}
 
 	@Test
-	void theGroupsKeepEveryMembersOwnOrder() {
+	void groupingPreservesTheEventOrderOfEachMember() {
 		add(MemberChange.JOINED, "b");
 		add(MemberChange.LEFT, "b");
 		add(MemberChange.JOINED, "a");

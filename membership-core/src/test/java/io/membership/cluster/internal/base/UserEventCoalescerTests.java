@@ -12,7 +12,7 @@ class UserEventCoalescerTests {
 	private final UserEventCoalescer<String> coalescer = new UserEventCoalescer<>(3 * SECOND, SECOND);
 
 	@Test
-	void theLatestOfEachNameIsDeliveredInTheOrderOfTime() {
+	void theLatestEventOfEachNameIsDeliveredInTimeOrder() {
 		add("deploy", 3, "deploy 3");
 		add("restart", 2, "restart 2");
 		add("deploy", 5, "deploy 5");
@@ -30,7 +30,7 @@ class UserEventCoalescerTests {
 	}
 
 	@Test
-	void whatWasDeliveredIsNotDeliveredAgain() {
+	void aDeliveredEventIsNotDeliveredAgain() {
 		add("deploy", 3, "deploy 3");
 		this.coalescer.flush();
 		assertThat(this.coalescer.flush()).isEmpty();
@@ -71,7 +71,7 @@ class UserEventCoalescerTests {
 	}
 
 	@Test
-	void whatALaterEventReplacesDoesNotCountAsHeld() {
+	void aSupersededEventDoesNotCountAsHeld() {
 		for (int i = 0; i < 2 * UserEventCoalescer.MAX_HELD; i++) {
 			add("deploy", i, "deploy");
 		}

@@ -50,14 +50,14 @@ class IntentBufferTests {
 	}
 
 	@Test
-	void aRepetitionDoesNotLetAnIntentLiveLonger() {
+	void aDuplicateDoesNotExtendTheLifetimeOfAnIntent() {
 		this.intents.store(Type.JOIN, "a", 10, 0);
 		this.intents.store(Type.JOIN, "a", 10, TIMEOUT);
 		assertThat(this.intents.expire(TIMEOUT + 1, TIMEOUT)).isEqualTo(1);
 	}
 
 	@Test
-	void theClockMayPassItsLargestNumber() {
+	void expirationSurvivesAClockOverflow() {
 		this.intents.store(Type.JOIN, "a", 10, Long.MAX_VALUE - 5);
 		assertThat(this.intents.expire(Long.MIN_VALUE + 5, TIMEOUT)).isZero();
 		assertThat(this.intents.expire(Long.MIN_VALUE + TIMEOUT, TIMEOUT)).isEqualTo(1);

@@ -66,7 +66,7 @@ class EventRuleTests {
 	}
 
 	@Test
-	void whatIsLeftOfAMemberIsHowItWasLast() {
+	void theRemainingEventShowsTheLatestStateOfTheMember() {
 		ClusterEvent last = new ClusterEvent.MembersChanged(MemberChange.UPDATED, List.of(member("a", "now")));
 		ClusterEvent merged = new EventRule().merge(change(MemberChange.UPDATED, "a"), last);
 		assertThat(merged).isEqualTo(last);
@@ -83,7 +83,7 @@ class EventRuleTests {
 	}
 
 	@Test
-	void coalescedEventsAreTakenApartWhenThereIsNoRoom() {
+	void coalescedEventsAreSplitWhenTheQueueIsFull() {
 		put(MemberChange.JOINED, "a");
 		user("x");
 		user("y");
@@ -94,7 +94,7 @@ class EventRuleTests {
 	}
 
 	@Test
-	void ofConflictsOfTheNameTheLatestIsKept() {
+	void onlyTheLatestNameConflictIsKept() {
 		Stream.of("x", "y", "z").forEach(this::user);
 		this.mailbox.put(new ClusterEvent.NameConflict("me", ADDRESS, 3, 2, false));
 		this.mailbox.put(new ClusterEvent.NameConflict("me", ADDRESS, 3, 1, true));
@@ -133,7 +133,7 @@ class EventRuleTests {
 	}
 
 	@Test
-	void userEventsAreDroppedByTheirNumberAndTheirSize() {
+	void userEventsAreDroppedBasedOnCountAndSize() {
 		this.mailbox.put(new ClusterEvent.User(1, "large", new byte[90], false));
 		this.mailbox.put(new ClusterEvent.User(1, "larger", new byte[10], false));
 		user("x");

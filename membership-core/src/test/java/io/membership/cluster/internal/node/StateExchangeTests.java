@@ -63,7 +63,7 @@ class StateExchangeTests extends ClusterScenario {
 	}
 
 	@Test
-	void aStateThatIsNoneIsCounted() {
+	void aMalformedStateIsCounted() {
 		exchange(new SerfMessage.Join(1, "n1"));
 		exchange(new byte[] { 2, 0x7f });
 		assertThat(node(0).cluster().metrics().count(Counter.UNDECODABLE)).isEqualTo(2);
@@ -90,7 +90,7 @@ class StateExchangeTests extends ClusterScenario {
 	}
 
 	@Test
-	void aLaterJoinEndsTheLeavingOfAMember() {
+	void aLaterJoinClearsTheLeavingStatus() {
 		node(1).faults().pause(Duration.ofSeconds(2));
 		long time = node(0).view("n1").orElseThrow().statusTime();
 		finish(this.agent.sendReliable(node(0).address(),
@@ -103,14 +103,14 @@ class StateExchangeTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@CsvSource({ "0, false, false", "0, true, true", "3, false, true" })
-	void aMemberOutbidsAStateThatIsWrongAboutIt(int later, boolean left, boolean outbids) {
+	void aMemberSupersedesAStateThatIsWrongAboutIt(int later, boolean left, boolean outbids) {
 		SerfMessage.PushPull wrong = stateOf("n0", later, left);
 		exchange(wrong);
 		assertThat(node(1).view("n0").orElseThrow().statusTime() > wrong.statusLtimes().get("n0")).isEqualTo(outbids);
 	}
 
 	@Test
-	void anEventThatOnlyAStateBringsIsPassedOn() {
+	void anEventThatArrivesOnlyInAStateIsRebroadcast() {
 		SerfMessage.EventSlot slot = new SerfMessage.EventSlot(1, List.of(new SerfMessage.Event("deploy", bytes("7"))));
 		exchange(new SerfMessage.PushPull(1, Map.of(), List.of(), 2, List.of(slot), 1));
 		assertThat(node(1).userEvents()).containsExactly("deploy=7");

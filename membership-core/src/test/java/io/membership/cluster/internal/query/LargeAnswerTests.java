@@ -76,7 +76,7 @@ class LargeAnswerTests extends ClusterScenario {
 	}
 
 	@Test
-	void aRepeatedAnswerTakesItsMemoryOnce() {
+	void aRepeatedAnswerIsChargedToTheMemoryBudgetOnce() {
 		form(2);
 		AtomicReference<ReceivedQuery> asked = new AtomicReference<>();
 		node(1).onQuery(asked::set);
@@ -112,7 +112,7 @@ class LargeAnswerTests extends ClusterScenario {
 	}
 
 	@Test
-	void aMemberWithoutLargeAnswersIsToldTheLimitOfPackets() {
+	void aMemberWithoutLargeAnswersIsNotifiedOfThePacketLimit() {
 		start("n0", (config) -> config.withQueries((queries) -> queries.withStreamResponseSizeLimit(0)));
 		SimulatedMember other = start("n1", (config) -> config);
 		finish(other.join(node(0)));
@@ -123,7 +123,7 @@ class LargeAnswerTests extends ClusterScenario {
 	}
 
 	@Test
-	void aSenderWithoutMemoryRefusesWhatDoesNotFit() {
+	void aSenderThatIsOutOfMemoryRejectsAnAnswerThatDoesNotFit() {
 		start("n0", (config) -> config, (gossip) -> gossip.withLimits((limits) -> limits.withMemory(16_000_000)));
 		for (int i = 1; i < 5; i++) {
 			finish(start("n" + i, (config) -> config).join(node(0)));
@@ -153,7 +153,7 @@ class LargeAnswerTests extends ClusterScenario {
 	}
 
 	@Test
-	void bothSidesLearnOfAnAnswerForWhichThereIsNoMemory() {
+	void bothSidesLearnOfAnAnswerThatExceedsTheMemoryBudget() {
 		form(2);
 		MemoryBudget.Share memory = node(1).cluster().memory().share(MemoryBudget.Use.ANSWERS);
 		memory.add(memory.limit());
@@ -166,7 +166,7 @@ class LargeAnswerTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 300_000 })
-	void anAnswerToAnOwnQueryCountsAsSent(int size) {
+	void anAnswerToALocalQueryCountsAsSent(int size) {
 		form(1);
 		AtomicReference<CompletableFuture<Void>> sent = new AtomicReference<>();
 		node(0).onQuery((query) -> sent.set(query.respond(new byte[size])));

@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class NameConflictTests extends ClusterScenario {
 
 	@Test
-	void whoTheMajorityKnowsKeepsTheNameAndTheOtherStepsBack() {
+	void theMemberKnownToTheMajorityKeepsTheNameAndTheOtherYields() {
 		form(4);
 		SimulatedMember intruder = start("n2", (config) -> config);
 		finish(intruder.cluster().join(List.of(node(0).joinAddress(), node(1).joinAddress()), false));
@@ -58,7 +58,7 @@ class NameConflictTests extends ClusterScenario {
 	}
 
 	@Test
-	void aConflictThatGoesOnIsAWarningInTenMinutes() {
+	void anOngoingConflictIsLoggedOnceEveryTenMinutes() {
 		try (RecordedLog gossip = new RecordedLog("io.membership.gossip");
 				RecordedLog cluster = new RecordedLog(NameConflicts.class.getName())) {
 			form(2, (config) -> config.withMembers((members) -> members.withNameConflictResolution(false)));
@@ -131,7 +131,7 @@ class NameConflictTests extends ClusterScenario {
 	}
 
 	@Test
-	void theOwnerOfANameHearsOfTheConflictAndStays() {
+	void theOwnerOfANameIsNotifiedOfTheConflictAndStays() {
 		form(4);
 		SimulatedMember intruder = start("n2",
 				(config) -> config.withMembers((members) -> members.withNameConflictResolution(false)));
@@ -148,7 +148,7 @@ class NameConflictTests extends ClusterScenario {
 	}
 
 	@Test
-	void withoutResolutionNobodyIsAskedAndNobodyStepsBack() {
+	void withoutResolutionThereIsNoVoteAndNeitherMemberYields() {
 		form(3, (config) -> config.withMembers((members) -> members.withNameConflictResolution(false)));
 		SimulatedMember intruder = start("n2",
 				(config) -> config.withMembers((members) -> members.withNameConflictResolution(false)));
@@ -160,7 +160,7 @@ class NameConflictTests extends ClusterScenario {
 	}
 
 	@Test
-	void aVoteThatNobodyAnswersIsNotLost() {
+	void neitherMemberLosesAVoteThatGetsNoAnswers() {
 		SimulatedMember first = start("n", (config) -> config);
 		SimulatedMember second = start("n", (config) -> config);
 		finish(second.join(first));
@@ -174,7 +174,7 @@ class NameConflictTests extends ClusterScenario {
 	}
 
 	@Test
-	void votesOfWhoIsNoMemberDoNotCount() {
+	void votesFromNonMembersDoNotCount() {
 		form(2);
 		SimulatedMember intruder = start("n1", (config) -> config);
 		finish(intruder.join(node(0)));
@@ -191,7 +191,7 @@ class NameConflictTests extends ClusterScenario {
 	}
 
 	@Test
-	void theQueryAboutAConflictIsAnsweredWithWhatIsKnownButNotByTheNamedOne() throws Exception {
+	void aConflictQueryIsAnsweredFromTheMemberListExceptByTheMemberThatItNames() throws Exception {
 		form(3, (config) -> config.withTags(Map.of("role", "web")));
 		QueryResult result = finish(
 				node(0).cluster().query(QueryRequest.of("_serf_conflict", bytes("n1")), new Answers()).result());

@@ -19,7 +19,7 @@ class AddressPickerTests {
 	private final FakeNetwork network = new FakeNetwork();
 
 	@Test
-	void aBridgeThatIsYoungerThanTheInterfaceOfTheDefaultRouteIsNotTold() {
+	void aBridgeNewerThanTheDefaultRouteInterfaceIsNotAdvertised() {
 		this.network.link("docker0", 3, "172.17.0.1").link("eth0", 2, "10.20.30.1").defaultRoute("10.20.30.1");
 		AddressPicker.Choice choice = pick(ANY6);
 		assertThat(choice.address()).isEqualTo(ip("10.20.30.1"));
@@ -38,13 +38,13 @@ class AddressPickerTests {
 	}
 
 	@Test
-	void aSeedThatNoRouteLeadsToLeavesTheChoiceToTheNext() {
+	void aSeedWithoutARouteIsSkipped() {
 		this.network.link("eth0", 2, "10.20.30.1").route("10.20.30.9", "10.20.30.1");
 		assertThat(pick(ANY6, "203.0.113.5", "10.20.30.9").address()).isEqualTo(ip("10.20.30.1"));
 	}
 
 	@Test
-	void aSeedOnLoopbackIsNoReasonToTellOthersALoopbackAddress() {
+	void aLoopbackSeedDoesNotCauseALoopbackAddressToBeAdvertised() {
 		this.network.link("lo", 1, "127.0.0.1")
 			.link("eth0", 2, "10.20.30.1")
 			.defaultRoute("10.20.30.1")
@@ -65,7 +65,7 @@ class AddressPickerTests {
 	}
 
 	@Test
-	void anIpv6SeedDecidesForIpv6() {
+	void anIpv6SeedSelectsAnIpv6Address() {
 		this.network.link("eth0", 2, "10.20.30.1", "fd00:0:0:1::1")
 			.defaultRoute("10.20.30.1")
 			.route("fd00:0:0:1::9", "fd00:0:0:1::1");
@@ -73,13 +73,13 @@ class AddressPickerTests {
 	}
 
 	@Test
-	void aSocketOfIpv4OnlyTellsNoIpv6Address() {
+	void anIpv4OnlySocketAdvertisesNoIpv6Address() {
 		this.network.link("eth0", 2, "fd00:0:0:1::1", "10.20.30.1").route("fd00:0:0:1::9", "fd00:0:0:1::1");
 		assertThat(pick(ANY4, "fd00:0:0:1::9").address()).isEqualTo(ip("10.20.30.1"));
 	}
 
 	@Test
-	void aHostWithIpv6OnlyTellsThat() {
+	void anIpv6OnlyHostAdvertisesItsIpv6Address() {
 		this.network.link("lo", 1, "::1", "127.0.0.1")
 			.link("eth0", 2, "fe80::1", "fd00:0:0:1::1")
 			.route("2001:db8::1", "fd00:0:0:1::1");
@@ -87,7 +87,7 @@ class AddressPickerTests {
 	}
 
 	@Test
-	void withoutAnyRouteAPrivateAddressIsToldAndThatOfABridgeLast() {
+	void withoutAnyRouteAPrivateAddressIsAdvertisedAndABridgeComesLast() {
 		this.network.link("docker0", 1, "172.17.0.1")
 			.link("br-1f2e3d", 2, "172.18.0.1")
 			.link("eth1", 4, "10.9.0.1")
@@ -102,7 +102,7 @@ class AddressPickerTests {
 	}
 
 	@Test
-	void onLoopbackOnlyTheIpv4AddressIsTold() {
+	void aHostWithOnlyLoopbackAdvertisesTheIpv4Address() {
 		this.network.link("lo", 1, "::1", "127.0.0.1");
 		assertThat(pick(ANY4).address()).isEqualTo(ip("127.0.0.1"));
 		assertThat(pick(ANY6).address()).isEqualTo(ip("127.0.0.1"));
@@ -116,7 +116,7 @@ class AddressPickerTests {
 	}
 
 	@Test
-	void aPodIpThatIsNoAddressOfThisMachineIsIgnored() {
+	void aPodIpThatIsNotALocalAddressIsIgnored() {
 		this.network.link("eth0", 2, "10.20.30.1").defaultRoute("10.20.30.1");
 		for (String useless : List.of("", "10.44.0.7", "pod.example", "$(POD_IP)", "127.0.0.1", "0.0.0.0")) {
 			this.network.podIp = useless;
@@ -125,7 +125,7 @@ class AddressPickerTests {
 	}
 
 	@Test
-	void linkLocalAddressesAreNotTold() {
+	void linkLocalAddressesAreNotAdvertised() {
 		this.network.link("eth0", 2, "fe80::1", "169.254.3.4")
 			.link("eth1", 3, "10.20.30.1")
 			.route("fe80::9", "fe80::1");
@@ -139,7 +139,7 @@ class AddressPickerTests {
 	}
 
 	@Test
-	void theIpv6LoopbackIsTheLastResortButNotForASocketOfIpv4() {
+	void theIpv6LoopbackIsTheLastResortExceptForAnIpv4Socket() {
 		this.network.link("lo", 1, "fe80::1", "::1");
 		assertThat(pick(ANY6).address()).isEqualTo(ip("::1"));
 		assertThat(pick(ANY4).address()).isEqualTo(ip("127.0.0.1"));

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class LocalAddressTests {
 
 	@Test
-	void aMemberOnAllAddressesIsReachedByEachOfThem() throws UnknownHostException {
+	void aMemberBoundToAllAddressesIsReachableAtEachOfThem() throws UnknownHostException {
 		LocalAddress local = choose(NetworkConfig.DEFAULT, "0.0.0.0");
 		assertThat(local.isReachedBy(new InetSocketAddress("127.0.0.1", 7946))).isTrue();
 		assertThat(local.isReachedBy(new InetSocketAddress("127.0.1.1", 7946))).isTrue();
@@ -28,7 +28,7 @@ class LocalAddressTests {
 	}
 
 	@Test
-	void aMemberOnOneAddressIsReachedByThatAndByTheOneThatItTells() throws UnknownHostException {
+	void aMemberBoundToOneAddressIsReachableThereAndAtItsAdvertisedAddress() throws UnknownHostException {
 		LocalAddress local = choose(NetworkConfig.DEFAULT.withBindAddress(ip("127.0.0.3"))
 			.withAdvertiseAddress(ip("192.0.2.1"))
 			.withAdvertisePort(17946), "127.0.0.3");
@@ -38,7 +38,7 @@ class LocalAddressTests {
 	}
 
 	@Test
-	void theAddressToldHasAFamilyThatTheSocketTakes() throws UnknownHostException {
+	void theAdvertisedAddressHasAFamilyThatTheSocketSupports() throws UnknownHostException {
 		NetworkConfig config = NetworkConfig.DEFAULT.withBindAddress(ip("0.0.0.0"));
 		assertThatExceptionOfType(ConfigException.class)
 			.isThrownBy(() -> config.withAdvertiseAddress(ip("fd00::1")).check())

@@ -27,7 +27,7 @@ class PauseDetectorTests {
 	@ParameterizedTest
 	@CsvSource({ "1, 2, 8", "2, 2, 8", "3, 2, 3", "1, 10, 8", "2, 10, 8", "3, 10, 30", "1, 30, 8", "2, 30, 8",
 			"3, 30, 3", "1, 60, 8", "2, 60, 30" })
-	void thePauseOfOneMemberMakesNobodyElseDead(int seed, int seconds, int size) {
+	void thePauseOfOneMemberCausesNoOtherToFail(int seed, int seconds, int size) {
 		SimulatedCluster cluster = Memberlists.cluster(50 + seed);
 		List<SimulatedMember> members = cluster.form(size);
 		SimulatedMember paused = members.get(1);
@@ -43,7 +43,7 @@ class PauseDetectorTests {
 	}
 
 	@Test
-	void aMemberThatIsStoppedAndResumedAllTheTimeMakesNobodyElseDead() {
+	void aMemberThatIsRepeatedlyStoppedAndResumedCausesNoOtherToFail() {
 		SimulatedCluster cluster = Memberlists.cluster(55);
 		List<SimulatedMember> members = cluster.form(8);
 		SimulatedMember paused = members.get(1);
@@ -57,7 +57,7 @@ class PauseDetectorTests {
 	}
 
 	@Test
-	void aQuarterOfAllPausedAtOnceMakesNobodyElseDead() {
+	void pausingAQuarterOfTheMembersSimultaneouslyCausesNoOtherToFail() {
 		SimulatedCluster cluster = Memberlists.cluster(56);
 		List<SimulatedMember> members = cluster.form(16);
 		List<SimulatedMember> paused = members.subList(0, 4);
@@ -69,7 +69,7 @@ class PauseDetectorTests {
 	}
 
 	@Test
-	void aProbeThatTheMemberSleptThroughIsVoidAndDoneAgain() {
+	void aProbeThatOverlapsAPauseIsDiscardedAndRepeated() {
 		SimulatedCluster cluster = Memberlists.cluster(57, Memberlists::unassisted);
 		SimulatedMember a = cluster.start("a");
 		ScriptedPeer b = ScriptedPeer.joined(cluster, "b", a);
@@ -87,7 +87,7 @@ class PauseDetectorTests {
 	}
 
 	@Test
-	void withoutTheGuardTheSameProbeAccuses() {
+	void withoutTheGuardTheSameProbeRaisesASuspicion() {
 		SimulatedCluster cluster = Memberlists.cluster(57, Memberlists::unassisted);
 		SimulatedMember a = cluster.startMemberlist("a",
 				(config) -> config.withSuspicion((suspicion) -> suspicion.withStallGuard(false)));
@@ -103,7 +103,7 @@ class PauseDetectorTests {
 	}
 
 	@Test
-	void aSuspicionThatEndsDuringAPauseIsPutOffAndTheSuspectProbedOnceMore() {
+	void aSuspicionThatExpiresDuringAPauseIsExtendedAndTheSuspectIsProbedAgain() {
 		SimulatedCluster cluster = Memberlists.cluster(58, Memberlists::unassisted);
 		SimulatedMember a = cluster.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(cluster, "witness", a);
@@ -124,7 +124,7 @@ class PauseDetectorTests {
 	}
 
 	@Test
-	void whoIsReallyDeadIsStillDeclaredDeadAfterAPause() {
+	void aCrashedMemberIsStillDeclaredDeadAfterAPause() {
 		SimulatedCluster cluster = Memberlists.cluster(59, Memberlists::unassisted);
 		SimulatedMember a = cluster.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(cluster, "witness", a);
@@ -138,7 +138,7 @@ class PauseDetectorTests {
 	}
 
 	@Test
-	void aMemberThatNeverWakesUpProperlyStillFindsTheDead() {
+	void aMemberThatStallsContinuouslyStillDetectsDeadMembers() {
 		SimulatedCluster cluster = Memberlists.cluster(60);
 		List<SimulatedMember> members = cluster.form(3);
 		SimulatedMember sick = members.get(1);
@@ -153,7 +153,7 @@ class PauseDetectorTests {
 	}
 
 	@Test
-	void whatTheOthersSayIsBelievedDuringAndAfterAStall() {
+	void gossipFromOthersIsAcceptedDuringAndAfterAStall() {
 		SimulatedCluster cluster = Memberlists.cluster(61, Memberlists::unassisted);
 		SimulatedMember a = cluster.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(cluster, "witness", a);

@@ -81,7 +81,7 @@ class RefusalTests {
 	}
 
 	@Test
-	void aPacketOfAnotherClusterIsWarnedOfWithThePortOfItsSender() {
+	void aPacketFromAnotherClusterIsLoggedWithThePortOfItsSender() {
 		SimulatedMember a = this.cluster.startMemberlist("a", label("red"));
 		ScriptedPeer blue = new ScriptedPeer(this.cluster, "blue", this.cluster.simulation().nextAddress(), "blue");
 		blue.tell(a, blue.alive(1));
@@ -91,7 +91,7 @@ class RefusalTests {
 	}
 
 	@Test
-	void otherVersionsAreToldWithTheNodeThatSpeaksThem() {
+	void incompatibleVersionsAreReportedWithTheNodeThatUsesThem() {
 		SimulatedMember serf = this.cluster.startMemberlist("serf", (config) -> config
 			.withVersions((versions) -> versions.withDelegateMin(2).withDelegateMax(5).withDelegateCurrent(5)));
 		SimulatedMember plain = this.cluster.start("plain");
@@ -105,7 +105,7 @@ class RefusalTests {
 	}
 
 	@Test
-	void aMemberOutsideOfTheAllowedNetworksIsNamed() {
+	void aMemberOutsideTheAllowedNetworksIsReported() {
 		SimulatedMember a = this.cluster.startMemberlist("a", (config) -> config
 			.withTransport((transport) -> transport.withCidrsAllowed(List.of(CidrBlock.parse("10.0.0.1/32")))));
 		ScriptedPeer b = new ScriptedPeer(this.cluster, "b\nb");
@@ -116,7 +116,7 @@ class RefusalTests {
 	}
 
 	@Test
-	void aMemberThatFindsNoRoomIsNamed() {
+	void aMemberOverTheMemberLimitIsReported() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withMembers((members) -> members.withMax(2)));
 		ScriptedPeer.joined(this.cluster, "b", a);
@@ -128,7 +128,7 @@ class RefusalTests {
 	}
 
 	@Test
-	void thePeerWithTooManyConnectionsIsNamed() {
+	void thePeerWithTooManyConnectionsIsReported() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withTransport((transport) -> transport.withMaxInboundStreams(1)));
 		((DefaultMemberlist) a.memberlist()).core().parts().inbound.dropped(TransportDrop.STREAM_LIMIT,
@@ -140,7 +140,7 @@ class RefusalTests {
 	}
 
 	@Test
-	void aMemberOfTheOtherAddressFamilyIsNamed() {
+	void aMemberOfTheOtherAddressFamilyIsReported() {
 		try (RecordedLog changes = new RecordedLog(Transitions.class.getName())) {
 			SimulatedMember a = this.cluster.start("a");
 			ScriptedPeer b = new ScriptedPeer(this.cluster, "b");
@@ -154,7 +154,7 @@ class RefusalTests {
 	}
 
 	@Test
-	void theSamePeerIsWarnedOfOnlyOnceInTenMinutes() {
+	void theSamePeerCausesOnlyOneWarningEveryTenMinutes() {
 		SimulatedMember a = this.cluster.startMemberlist("a", label("red"));
 		ScriptedPeer blue = new ScriptedPeer(this.cluster, "blue", this.cluster.simulation().nextAddress(), "blue");
 		for (int minute = 0; minute < 15; minute++) {
@@ -165,7 +165,7 @@ class RefusalTests {
 	}
 
 	@Test
-	void aPeerThatIsRefusedByPacketAndByStreamIsWarnedOfOnce() {
+	void aPeerThatIsRefusedByPacketAndByStreamCausesOneWarning() {
 		SimulatedMember a = this.cluster.startMemberlist("a", KEY_1);
 		Refusals refusals = ((DefaultMemberlist) a.memberlist()).core().parts().context.refusals();
 		for (String peer : List.of("10.0.0.7:7946", "10.0.0.7", "10.0.0.7:7946", "10.0.0.8", "10.0.0.8:7946",

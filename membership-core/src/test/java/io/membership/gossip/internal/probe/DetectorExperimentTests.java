@@ -43,7 +43,7 @@ class DetectorExperimentTests {
 
 	/** Most seeds give fewer than ten, but about one in ten gives dozens. */
 	@Test
-	void theFalseVerdictsOfAnUnwellMemberReachFewOthers() {
+	void theFalseVerdictsOfAnUnhealthyMemberReachFewOthers() {
 		long[] reached = new long[5];
 		for (int i = 0; i < reached.length; i++) {
 			Setup setup = new Setup(MEMBERS, 4, Anomaly.HELD, Duration.ofMillis(16_384), Duration.ofMillis(1024),

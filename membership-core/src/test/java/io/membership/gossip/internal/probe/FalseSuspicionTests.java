@@ -38,7 +38,7 @@ class FalseSuspicionTests {
 	private static final int HOURS_OF_ONE_CLUSTER = 40;
 
 	@Test
-	void anObserverThatIsPausedAgainAndAgainAccusesNoOtherMember() {
+	void anObserverThatIsPausedRepeatedlyAccusesNoOtherMember() {
 		for (int done = 0; done < PAUSES; done += PAUSES_OF_ONE_CLUSTER) {
 			SimulatedCluster cluster = Memberlists.cluster(7000 + done);
 			List<SimulatedMember> members = cluster.form(6);
@@ -77,7 +77,7 @@ class FalseSuspicionTests {
 	/** Members, and the seconds for which the halves are apart and together. */
 	@ParameterizedTest
 	@CsvSource({ "6, 4, 4", "10, 4, 4", "6, 3, 2", "10, 2, 2" })
-	void halvesThatAreApartForLessThanASuspicionLoseNoMember(int size, int apart, int together) {
+	void aPartitionShorterThanTheSuspicionTimeoutLosesNoMember(int size, int apart, int together) {
 		for (int seed = 1; seed <= 10; seed++) {
 			SimulatedCluster cluster = Memberlists.cluster(seed);
 			List<SimulatedMember> members = cluster.form(size);
@@ -97,7 +97,7 @@ class FalseSuspicionTests {
 	}
 
 	@Test
-	void halfOfTheMembersPausedAtOnceAccuseNoneOfTheOthers() {
+	void halfOfTheMembersPausedSimultaneouslyAccuseNoneOfTheOthers() {
 		SimulatedCluster cluster = Memberlists.cluster(63);
 		List<SimulatedMember> members = cluster.form(16);
 		for (int round = 0; round < 10; round++) {

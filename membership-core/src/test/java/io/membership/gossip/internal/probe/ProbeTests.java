@@ -101,7 +101,7 @@ class ProbeTests {
 	}
 
 	@Test
-	void everybodyIsProbedOnceARound() {
+	void everyMemberIsProbedOncePerRound() {
 		helpers(10);
 		this.cluster.advance(Duration.ofSeconds(2));
 		this.helpers.forEach((helper) -> helper.heard.clear());
@@ -111,7 +111,7 @@ class ProbeTests {
 	}
 
 	@Test
-	void aPingNamesItsTargetAndSaysWhereToAnswer() {
+	void aPingContainsItsTargetAndReplyAddress() {
 		targetJoins();
 		untilPinged();
 		assertThat(this.target.heard(Message.Ping.class)).allSatisfy((ping) -> {
@@ -123,7 +123,7 @@ class ProbeTests {
 	}
 
 	@Test
-	void withoutAnyAnswerTheMemberIsSuspectedAndTheHelpersWereAsked() {
+	void aSilentMemberIsSuspectedAfterIndirectProbes() {
 		helpers(3);
 		targetIsSilent();
 		targetJoins();
@@ -146,7 +146,7 @@ class ProbeTests {
 	}
 
 	@Test
-	void whoIsReachedByAHelperIsAlive() {
+	void aMemberThatAnswersAnIndirectProbeIsAlive() {
 		helpers(3);
 		this.helpers.get(1).reachesOthers = true;
 		targetIsSilent();
@@ -168,7 +168,7 @@ class ProbeTests {
 	}
 
 	@Test
-	void whoAnswersByTcpOnlyStaysAliveWithoutHarmToMyHealth() {
+	void aMemberThatAnswersOnlyOverTcpStaysAliveWithoutHurtingLocalHealth() {
 		helpers(3);
 		this.target.acks = false;
 		targetJoins();
@@ -197,7 +197,7 @@ class ProbeTests {
 	}
 
 	@Test
-	void withoutTcpFallbackWhoAnswersByTcpOnlyIsSuspectedInTime() {
+	void withoutTcpFallbackAMemberThatAnswersOnlyOverTcpIsSuspectedOnTime() {
 		restart((config) -> config.withProbe((probe) -> probe.withTcpFallback(false)));
 		helpers(3);
 		this.target.acks = false;
@@ -208,7 +208,7 @@ class ProbeTests {
 	}
 
 	@Test
-	void tcpFallbackCanBeSwitchedOffForOneMember() {
+	void tcpFallbackCanBeDisabledForOneMember() {
 		restart((config) -> config.withProbe((probe) -> probe.withTcpFallbackDisabledFor(Set.of("target"))));
 		helpers(3);
 		ScriptedPeer other = new ScriptedPeer(this.cluster, "other");
@@ -235,7 +235,7 @@ class ProbeTests {
 	}
 
 	@Test
-	void aSickMemberProbesSlowerAndNacksKeepItsScoreFromGettingWorse() {
+	void anUnhealthyMemberProbesMoreSlowlyAndNacksKeepItsScoreFromGettingWorse() {
 		helpers(3);
 		this.helpers.forEach((helper) -> helper.nacks = true);
 		targetIsSilent();
@@ -284,7 +284,7 @@ class ProbeTests {
 	}
 
 	@Test
-	void helpersTooOldForNacksAreNotMissed() {
+	void helpersTooOldForNacksDoNotCountAsMissingNacks() {
 		for (int i = 0; i < 3; i++) {
 			ScriptedPeer old = new ScriptedPeer(this.cluster, "old" + i);
 			old.vsn = new byte[] { 1, 3, 2, 0, 0, 0 };
@@ -300,7 +300,7 @@ class ProbeTests {
 	}
 
 	@Test
-	void aSuspectHearsOfTheSuspicionInTheVeryPingThatProbesIt() {
+	void thePingToASuspectCarriesTheSuspicion() {
 		helpers(3);
 		targetJoins();
 		this.helpers.get(0).tell(this.a, this.helpers.get(0).suspect("target", 1));
@@ -331,7 +331,7 @@ class ProbeTests {
 	}
 
 	@Test
-	void aPingOfTheApplicationMeasuresTheRoundTrip() {
+	void anApplicationPingMeasuresTheRoundTrip() {
 		targetJoins();
 		Duration roundTrip = this.cluster
 			.await(this.a.memberlist().ping(this.a.memberlist().member("target").orElseThrow()));
@@ -339,7 +339,7 @@ class ProbeTests {
 	}
 
 	@Test
-	void aPingOfTheApplicationThatNobodyAnswersFailsAfterTheProbeTimeout() {
+	void anUnansweredApplicationPingFailsAfterTheProbeTimeout() {
 		targetIsSilent();
 		targetJoins();
 		Duration start = this.cluster.simulation().now();
@@ -354,7 +354,7 @@ class ProbeTests {
 	}
 
 	@Test
-	void whenAPingCannotBeWrittenTheHelpersAreAskedAtOnce() {
+	void indirectProbesStartImmediatelyWhenAPingCannotBeSent() {
 		helpers(3);
 		this.helpers.forEach((helper) -> helper.reachesOthers = true);
 		targetJoins();
@@ -375,7 +375,7 @@ class ProbeTests {
 	}
 
 	@Test
-	void whoCannotBeWrittenToAtAllIsSuspectedInTime() {
+	void aMemberToWhichNothingCanBeSentIsSuspectedOnTime() {
 		helpers(3);
 		targetJoins();
 		this.cluster.simulation()
@@ -385,7 +385,7 @@ class ProbeTests {
 	}
 
 	@Test
-	void aPingOfTheApplicationThatCannotBeWrittenFailsWithTheCauseAndNotWithATimeout() {
+	void anApplicationPingThatCannotBeSentFailsWithTheCauseInsteadOfATimeout() {
 		targetJoins();
 		this.cluster.simulation()
 			.network()
@@ -399,7 +399,7 @@ class ProbeTests {
 	}
 
 	@Test
-	void aProbeThatFailsDoesNotCostTheIntervalAfterIt() {
+	void aFailedProbeDoesNotSkipTheNextInterval() {
 		helpers(4);
 		this.helpers.forEach((helper) -> helper.nacks = true);
 		Set<ScriptedPeer> silent = new HashSet<>();
@@ -434,7 +434,7 @@ class ProbeTests {
 	}
 
 	@Test
-	void aMemberThatIsAloneProbesNobodyAndIsWell() {
+	void aLoneMemberSendsNoProbesAndIsHealthy() {
 		this.cluster.advance(Duration.ofMinutes(5));
 		assertThat(this.a.memberlist().healthScore()).isZero();
 		assertThat(this.a.memberlist().members()).hasSize(1);

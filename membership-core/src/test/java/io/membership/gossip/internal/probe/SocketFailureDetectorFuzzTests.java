@@ -38,7 +38,7 @@ class SocketFailureDetectorFuzzTests {
 
 	@MethodSource("requests")
 	@Property
-	void onlyRequestsForThisMemberKeepConnectionsAndOnlyAFew(byte[] request) {
+	void onlyAFewConnectionsAreKeptAndOnlyForRequestsToThisMember(byte[] request) {
 		SocketFailureDetector exits = ((DefaultMemberlist) this.member.memberlist()).core().parts().exits;
 		long refused = this.member.memberlist().metrics().drops(GossipDrop.WATCH_REFUSED);
 		boolean valid = request.length == 2 && (request[0] == 0 || request[0] == 1) && request[1] == 'a';

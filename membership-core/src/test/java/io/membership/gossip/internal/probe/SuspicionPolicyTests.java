@@ -45,7 +45,7 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
-	void aSuspicionIsGossipedAndEndsWithTheDeathOfTheNode() {
+	void aSuspicionIsGossipedAndEndsWhenTheNodeIsDeclaredDead() {
 		this.c.tell(this.a, this.c.suspect("b", 5));
 		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.SUSPECT);
 		this.cluster.advance(Duration.ofSeconds(2));
@@ -61,7 +61,7 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
-	void aSuspicionInAHigherIncarnationIsTakenOver() {
+	void aSuspicionWithAHigherIncarnationIsAdopted() {
 		this.c.tell(this.a, this.c.suspect("b", 9));
 		assertThat(this.a.memberlist().member("b").orElseThrow().incarnation()).isEqualTo(9);
 		this.b.tell(this.a, this.b.alive(9));
@@ -71,7 +71,7 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
-	void theSameAccuserAgainNeitherResetsTheTimerNorIsGossiped() {
+	void aRepeatedAccuserNeitherResetsTheTimerNorIsGossiped() {
 		this.c.tell(this.a, this.c.suspect("b", 5));
 		Duration start = this.cluster.simulation().now();
 		drain();
@@ -88,7 +88,7 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
-	void aSuspicionInALowerIncarnationIsIgnored() {
+	void aSuspicionWithALowerIncarnationIsIgnored() {
 		this.c.tell(this.a, this.c.suspect("b", 4));
 		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
 		drain();
@@ -96,7 +96,7 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
-	void aSuspicionOfMyselfIsRefutedInAHigherIncarnation() {
+	void aSuspicionOfTheLocalMemberIsRefutedWithAHigherIncarnation() {
 		this.c.tell(this.a, this.c.suspect("a", 1));
 		assertThat(this.a.memberlist().localMember().incarnation()).isEqualTo(2);
 		assertThat(this.a.memberlist().localMember().status()).isEqualTo(MemberStatus.ALIVE);
@@ -120,7 +120,7 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
-	void whoAnnouncesItsOwnDeathHasLeft() {
+	void aMemberThatAnnouncesItsOwnDeathHasLeft() {
 		this.b.tell(this.a, this.b.dead("b", 5));
 		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.LEFT);
 		assertThat(this.a.memberEvents("b")).endsWith(MemberChange.LEFT);
@@ -130,7 +130,7 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
-	void whoHasLeftMayComeBackAtAnotherAddressAfterTheReclaimTime() {
+	void aMemberThatHasLeftMayReturnAtAnotherAddressAfterTheReclaimTime() {
 		this.b.tell(this.a, this.b.dead("b", 5));
 		this.b.acks = false;
 		this.cluster.advance(Duration.ofSeconds(6));
@@ -143,7 +143,7 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
-	void theNameOfAMemberThatHasLeftMovesAtOnceIfTheMemberIsSilent() {
+	void theNameOfAMemberThatHasLeftMovesImmediatelyIfTheMemberIsSilent() {
 		this.b.tell(this.a, this.b.dead("b", 5));
 		this.b.acks = false;
 		ScriptedPeer returned = new ScriptedPeer(this.cluster, "b");
@@ -181,7 +181,7 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
-	void aNewOwnerThatHasNotOutbidTheFormerOneIsAskedAgainAtItsNextPing() {
+	void aNewOwnerThatHasNotSupersededTheFormerOneIsAskedAgainAtItsNextPing() {
 		this.b.tell(this.a, this.b.dead("b", 5));
 		this.b.acks = false;
 		ScriptedPeer moved = new ScriptedPeer(this.cluster, "b");
@@ -201,7 +201,7 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
-	void whoIsSaidToBeDeadByAnotherHasFailed() {
+	void aMemberDeclaredDeadByAnotherHasFailed() {
 		this.c.tell(this.a, this.c.dead("b", 5));
 		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
 		assertThat(this.a.memberEvents("b")).endsWith(MemberChange.FAILED);
@@ -232,7 +232,7 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
-	void aDeathInALowerIncarnationIsIgnored() {
+	void aDeathWithALowerIncarnationIsIgnored() {
 		this.c.tell(this.a, this.c.dead("b", 4), this.b.dead("b", 4));
 		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
 		drain();
@@ -240,7 +240,7 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
-	void anOldAliveMessageThatIsReplayedRevivesNobody() {
+	void aReplayedAliveMessageDoesNotReviveAFailedMember() {
 		this.c.tell(this.a, this.c.dead("b", 5));
 		this.c.tell(this.a, this.b.alive(5), this.b.alive(4), this.b.alive(1));
 		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
@@ -248,7 +248,7 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
-	void anOldAliveMessageThatIsReplayedRevivesNobodyWhoHasLeft() {
+	void aReplayedAliveMessageDoesNotReviveAMemberThatHasLeft() {
 		this.b.tell(this.a, this.b.dead("b", 5));
 		this.cluster.advance(Duration.ofSeconds(20));
 		this.c.tell(this.a, this.b.alive(5), this.b.alive(4), this.b.alive(1));
@@ -256,7 +256,7 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
-	void myOwnDeathIsRefutedUnlessIAmLeaving() {
+	void theLocalMemberRefutesItsDeathUnlessItIsLeaving() {
 		this.c.tell(this.a, this.c.dead("a", 7));
 		assertThat(this.a.memberlist().localMember().status()).isEqualTo(MemberStatus.ALIVE);
 		assertThat(this.a.memberlist().localMember().incarnation()).isEqualTo(8);
@@ -274,7 +274,7 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
-	void aForgedSelfLeaveOfMineIsRefutedToo() {
+	void theLocalMemberRefutesAForgedLeave() {
 		this.c.tell(this.a, new Message.Dead(1, "a", "a"));
 		assertThat(this.a.memberlist().localMember().status()).isEqualTo(MemberStatus.ALIVE);
 		assertThat(this.a.memberlist().localMember().incarnation()).isEqualTo(2);

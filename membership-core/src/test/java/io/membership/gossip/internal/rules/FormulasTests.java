@@ -13,7 +13,7 @@ class FormulasTests {
 	@ParameterizedTest
 	@CsvSource({ "3, 0, 3000", "3, 1, 3000", "3, 5, 3000", "3, 10, 3000", "3, 50, 5094", "3, 100, 6000", "3, 500, 8094",
 			"3, 1000, 9000", "4, 100, 8000", "5, 5, 5000" })
-	void aSuspectHasAShortestTimeThatGrowsWithTheLogarithmOfTheCluster(int multiplier, int nodes, long millis) {
+	void theMinimumSuspicionTimeoutGrowsWithTheLogarithmOfTheClusterSize(int multiplier, int nodes, long millis) {
 		assertThat(Formulas.suspicionTimeout(multiplier, nodes, Duration.ofSeconds(1).toNanos()))
 			.isEqualTo(Duration.ofMillis(millis).toNanos());
 	}
@@ -21,7 +21,7 @@ class FormulasTests {
 	@ParameterizedTest
 	@CsvSource({ "0, 1", "1, 1", "16, 1", "31, 1", "32, 1", "33, 2", "34, 2", "64, 2", "65, 3", "128, 3", "129, 4",
 			"4096, 8" })
-	void pushPullIsRarerInALargerCluster(int nodes, int factor) {
+	void pushPullIsLessFrequentInALargerCluster(int nodes, int factor) {
 		long second = Duration.ofSeconds(1).toNanos();
 		assertThat(Formulas.pushPullInterval(second, nodes)).isEqualTo(factor * second);
 	}
@@ -35,7 +35,8 @@ class FormulasTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, 0, 30000", "1, 2, 14000", "2, 3, 4810", "3, 4, -2000", "4, 5, -3000", "5, 10, -8000" })
-	void whatRemainsOfASuspicionShrinksWithTheLogarithmOfItsConfirmations(int confirmations, int elapsed, long millis) {
+	void theRemainingSuspicionTimeShrinksWithTheLogarithmOfTheConfirmations(int confirmations, int elapsed,
+			long millis) {
 		long remaining = Formulas.remainingSuspicion(confirmations, 3, Duration.ofSeconds(elapsed).toNanos(),
 				Duration.ofSeconds(2).toNanos(), Duration.ofSeconds(30).toNanos());
 		assertThat(remaining).isEqualTo(Duration.ofMillis(millis).toNanos());
@@ -44,7 +45,7 @@ class FormulasTests {
 	@ParameterizedTest
 	@CsvSource({ "4, 2, 0", "4, 3, 0", "4, 4, 2", "4, 5, 2", "4, 1000, 2", "3, 2, 0", "3, 3, 1", "2, 10, 0",
 			"1, 10, 0" })
-	void confirmationsAreWantedOnlyWhereThereAreEnoughToGiveThem(int multiplier, int nodes, int wanted) {
+	void confirmationsAreExpectedOnlyIfTheClusterIsLargeEnough(int multiplier, int nodes, int wanted) {
 		assertThat(Formulas.wantedConfirmations(multiplier, nodes)).isEqualTo(wanted);
 	}
 

@@ -17,7 +17,7 @@ class AckHandlersTests {
 	private final List<String> called = new ArrayList<>();
 
 	@Test
-	void sequenceNumbersAreUniqueAndRise() {
+	void sequenceNumbersAreUniqueAndIncreasing() {
 		long before = this.acks.nextSequence();
 		for (int i = 0; i < 1000; i++) {
 			long next = this.acks.nextSequence();
@@ -35,7 +35,7 @@ class AckHandlersTests {
 	}
 
 	@Test
-	void aSequenceNumberThatIsStillInUseIsNotGivenOutAgain() {
+	void aSequenceNumberThatIsStillInUseIsNotReused() {
 		this.acks.register(2, (payload) -> {
 		}, () -> {
 		});

@@ -23,7 +23,7 @@ class BroadcastQueuesTests {
 	private final SimulatedCluster cluster = Memberlists.cluster(8, Memberlists::unassisted);
 
 	@Test
-	void everyMemberGossipsAnUpdateAlthoughAllHaveItsDirectCopy() {
+	void everyMemberGossipsAnUpdateEvenIfAllHaveItsDirectCopy() {
 		List<SimulatedMember> members = this.cluster.form(4);
 		this.cluster.advance(Duration.ofSeconds(5));
 		long before = transmits();

@@ -38,7 +38,7 @@ class TransmitLimitedQueueTests {
 			Long.MAX_VALUE, Runnable::run);
 
 	@Test
-	void whatWasTransmittedLeastGoesFirst() {
+	void theLeastTransmittedBroadcastGoesFirst() {
 		queue("a", 10);
 		assertThat(take(ALL)).containsExactly("a");
 		queue("b", 10);
@@ -46,7 +46,7 @@ class TransmitLimitedQueueTests {
 	}
 
 	@Test
-	void amongTheLeastTransmittedTheLongerGoesFirst() {
+	void theLongerOfEquallyTransmittedBroadcastsGoesFirst() {
 		queue("short", 5);
 		queue("long", 50);
 		queue("middle", 20);
@@ -54,7 +54,7 @@ class TransmitLimitedQueueTests {
 	}
 
 	@Test
-	void amongThoseOfTheSameLengthTheNewerGoesFirst() {
+	void theNewerOfEquallyLongBroadcastsGoesFirst() {
 		queue("older", 10);
 		queue("newer", 10);
 		assertThat(take(ALL)).containsExactly("newer", "older");
@@ -81,7 +81,7 @@ class TransmitLimitedQueueTests {
 	}
 
 	@Test
-	void whatIsTakenFitsWithItsOverheadIntoWhatIsFree() {
+	void theSelectedBroadcastsAndTheirOverheadFitIntoTheAvailableSpace() {
 		queue("a", 10);
 		queue("b", 10);
 		queue("c", 10);
@@ -102,7 +102,7 @@ class TransmitLimitedQueueTests {
 	}
 
 	@Test
-	void aBroadcastIsTransmittedAsOftenAsTheSizeOfTheClusterAsks() {
+	void theNumberOfTransmissionsDependsOnTheClusterSize() {
 		queue("a", 10);
 		for (int i = 0; i < 4; i++) {
 			assertThat(take(ALL)).containsExactly("a");
@@ -114,7 +114,7 @@ class TransmitLimitedQueueTests {
 	}
 
 	@Test
-	void whenTheClusterShrinksWhatWasTransmittedEnoughIsFinishedWithTheNext() {
+	void aBroadcastAlreadyOverTheLimitOfAShrunkenClusterFinishesWithItsNextTransmission() {
 		this.nodes = 5000;
 		queue("a", 10);
 		for (int i = 0; i < 5; i++) {
@@ -139,7 +139,7 @@ class TransmitLimitedQueueTests {
 	}
 
 	@Test
-	void theQueueIsBoundedWhenSomethingIsQueued() {
+	void theQueueIsBoundedOnEnqueue() {
 		this.maxItems = 3;
 		for (int i = 0; i < 1000; i++) {
 			queue("node" + i, 10);
@@ -166,7 +166,7 @@ class TransmitLimitedQueueTests {
 	}
 
 	@Test
-	void aListenerThatQueuesAgainWhenItsBroadcastIsFinishedDisturbsNothing() {
+	void aListenerCanSafelyEnqueueWhenItsBroadcastFinishes() {
 		this.queue.queue(new byte[10], "a", () -> queue("a", 20));
 		for (int i = 0; i < 4; i++) {
 			this.queue.take(0, ALL);
@@ -178,7 +178,7 @@ class TransmitLimitedQueueTests {
 	}
 
 	@Test
-	void aBroadcastDecidesItselfWhichOthersOfItsKindItReplaces() {
+	void aBroadcastDecidesWhichOthersOfItsKindItReplaces() {
 		this.queue.queue(Broadcast.unique(new byte[] { 1 }, () -> this.finished.add("unique")));
 		this.queue.queue(Broadcast.named("a", new byte[] { 1 }, () -> this.finished.add("named")));
 		this.queue.queue(new Version("x", 1));
@@ -195,7 +195,7 @@ class TransmitLimitedQueueTests {
 	}
 
 	@Test
-	void ofBroadcastsOfManyThreadsThatReplaceEachOtherOneRemains() {
+	void onlyOneOfManyConcurrentBroadcastsThatReplaceEachOtherRemains() {
 		AtomicInteger left = new AtomicInteger();
 		TransmitLimitedQueue shared = new TransmitLimitedQueue(() -> 3, 4, 1000);
 		CompletableFuture.allOf(IntStream.range(0, 8).mapToObj((thread) -> CompletableFuture.runAsync(() -> {
@@ -225,7 +225,7 @@ class TransmitLimitedQueueTests {
 	}
 
 	@Test
-	void aQueueWithoutRoomIsRefused() {
+	void aQueueWithoutCapacityIsRejected() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new TransmitLimitedQueue(() -> 1, 4, 0))
 			.withMessage("capacity must be at least 1, but is 0");
 		assertThatIllegalArgumentException().isThrownBy(() -> new TransmitLimitedQueue(() -> 1, 0, 1));

@@ -96,7 +96,7 @@ class AliveTests {
 	}
 
 	@Test
-	void theSameMessageAgainIsNeitherReportedNorGossiped() {
+	void aDuplicateMessageIsNeitherReportedNorGossiped() {
 		this.b.tell(this.a, this.b.alive(1));
 		drain();
 		this.witness.heard.clear();
@@ -108,7 +108,7 @@ class AliveTests {
 	}
 
 	@Test
-	void newMetadataInAHigherIncarnationIsAnUpdate() {
+	void newMetadataWithAHigherIncarnationIsAnUpdate() {
 		this.b.tell(this.a, this.b.alive(1), this.b.alive(2, new byte[] { 5 }));
 		assertThat(this.a.memberEvents("b")).containsExactly(MemberChange.JOINED, MemberChange.UPDATED);
 		assertThat(this.a.memberlist().member("b").orElseThrow().metadata()).containsExactly(5);
@@ -146,7 +146,7 @@ class AliveTests {
 	}
 
 	@Test
-	void aRunThatARelayDropsForAWhileIsNoRestart() {
+	void aRunThatARelayDropsTemporarilyDoesNotCountAsARestart() {
 		this.b.tell(this.a, this.b.alive(1), aliveInRun(1, 100), this.b.alive(2), aliveInRun(2, 100), this.b.alive(3),
 				aliveInRun(4, 100));
 		assertThat(this.a.memberEvents("b")).containsExactly(MemberChange.JOINED);
@@ -160,7 +160,7 @@ class AliveTests {
 	}
 
 	@Test
-	void aLateMessageOfAnEarlierRunIsNoRestartAndNeitherIsItsRefutation() {
+	void neitherALateMessageFromAnEarlierRunNorItsRefutationCountsAsARestart() {
 		this.b.tell(this.a, aliveInRun(1, 200), aliveInRun(5, 100), aliveInRun(6, 200));
 		assertThat(this.a.memberEvents("b")).containsExactly(MemberChange.JOINED);
 	}
@@ -171,7 +171,7 @@ class AliveTests {
 	}
 
 	@Test
-	void anAliveMessageAboutMyselfWithAnotherPayloadIsOutbid() {
+	void anAliveMessageAboutTheLocalMemberWithAnotherPayloadIsSuperseded() {
 		Message.Alive forged = ScriptedPeer.alive("a", 40, this.a.address(), new byte[] { 66 }, ScriptedPeer.VSN);
 		this.b.tell(this.a, forged);
 		assertThat(this.a.memberlist().localMember().incarnation()).isEqualTo(41);
@@ -186,7 +186,7 @@ class AliveTests {
 	}
 
 	@Test
-	void anUpdateAfterARefutationHasAHigherIncarnationStill() {
+	void anUpdateAfterARefutationHasAnEvenHigherIncarnation() {
 		this.b.tell(this.a, this.b.suspect("a", 40));
 		this.cluster.await(this.a.memberlist().updateMetadata(new byte[] { 2 }));
 		assertThat(this.a.memberlist().localMember().incarnation()).isEqualTo(42);
@@ -245,14 +245,14 @@ class AliveTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "00000000", "e0000001", "ffffffff", "0a0000", "", "ff020000000000000000000000000001",
 			"00000000000000000000000000000000" })
-	void aNodeAtAnAddressThatCannotBeSentToIsNotAdmitted(String raw) {
+	void aNodeWithAnUnusableAddressIsNotAdmitted(String raw) {
 		this.b.tell(this.a, new Message.Alive(1, "b", HexFormat.of().parseHex(raw), 7946, null, ScriptedPeer.VSN));
 		assertThat(this.a.memberlist().member("b")).isEmpty();
 		assertThat(this.a.memberlist().metrics().drops(GossipDrop.ADDRESS_NOT_ALLOWED)).isEqualTo(1);
 	}
 
 	@Test
-	void aSuspectIsClearedAtOnceHoweverLongTheVetoDelegateTakes() {
+	void aSuspectIsClearedImmediatelyHoweverLongTheVetoDelegateTakes() {
 		List<Member> asked = new ArrayList<>();
 		SimulatedMember slow = this.cluster.startMemberlist("slow", this.cluster.simulation().nextAddress(),
 				(config) -> config, Delegates.none().withAlive((member) -> {
@@ -273,7 +273,7 @@ class AliveTests {
 	}
 
 	@Test
-	void aLeaveThatComesWhileTheVetoDelegateThinksIsNotLost() {
+	void aLeaveThatArrivesWhileTheVetoDelegateRunsIsNotLost() {
 		SimulatedMember slow = this.cluster.startMemberlist("slow", this.cluster.simulation().nextAddress(),
 				(config) -> config, Delegates.none().withAlive((member) -> null));
 		slow.faults().stickBlocking(Duration.ofSeconds(2));
@@ -293,7 +293,7 @@ class AliveTests {
 	}
 
 	@Test
-	void aNameOfManyBytesIsMeasuredInBytes() {
+	void theLengthOfANameIsMeasuredInBytes() {
 		// 200 characters of three bytes each
 		this.b.tell(this.a, ScriptedPeer.alive("\u4e2d".repeat(200), 1, this.b.address, new byte[0], ScriptedPeer.VSN));
 		assertThat(this.a.memberlist().allMembers()).hasSize(2);
@@ -310,7 +310,7 @@ class AliveTests {
 	}
 
 	@Test
-	void aNodeOfProtocolOneWithoutAPortIsTakenToUseMine() {
+	void aProtocolOneNodeWithoutAPortIsAssumedToUseTheLocalPort() {
 		this.b.tell(this.a, new Message.Alive(1, "b", this.b.address.getAddress().getAddress(), 0, null, null));
 		assertThat(this.a.memberlist().member("b").orElseThrow().address()).isEqualTo(this.b.address);
 	}

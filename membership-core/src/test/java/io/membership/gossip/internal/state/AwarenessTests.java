@@ -18,7 +18,7 @@ class AwarenessTests {
 	@ParameterizedTest
 	@CsvSource({ "0, 0, 0, 1", "0, -1, 0, 1", "0, -10, 0, 1", "0, 1, 1, 2", "1, -1, 0, 1", "0, 10, 7, 8", "7, 1, 7, 8",
 			"7, -1, 6, 7", "6, -1, 5, 6", "7, -100, 0, 1" })
-	void theScoreStaysInItsRangeAndStretchesTimeByItsValuePlusOne(int before, int delta, int after, int factor) {
+	void theScoreStaysInRangeAndScalesTimeoutsByItsValuePlusOne(int before, int delta, int after, int factor) {
 		this.awareness.apply(before);
 		this.awareness.apply(delta);
 		assertThat(this.awareness.score()).isEqualTo(after);

@@ -70,7 +70,7 @@ class IncarnationTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 0x7fff_ffffL, 0x8000_0000L, Incarnations.RESERVED - 1, Incarnations.RESERVED, MAX })
-	void whoCrashesAfterAForgedAccusationIsStillFoundDead(long incarnation) {
+	void aMemberThatCrashesAfterAForgedAccusationIsStillDeclaredDead(long incarnation) {
 		List<SimulatedMember> members = this.cluster.form(5);
 		ScriptedPeer liar = new ScriptedPeer(this.cluster, "liar");
 		for (SimulatedMember member : members) {
@@ -84,7 +84,7 @@ class IncarnationTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 0x7fff_ffffL, 0x8000_0000L, Incarnations.RESERVED - 1, MAX })
-	void whoRestartsAfterAForgedAccusationIsAMemberAgain(long incarnation) {
+	void aMemberThatRestartsAfterAForgedAccusationRejoins(long incarnation) {
 		List<SimulatedMember> members = this.cluster.form(5);
 		ScriptedPeer liar = new ScriptedPeer(this.cluster, "liar");
 		for (SimulatedMember member : members) {
@@ -114,7 +114,7 @@ class IncarnationTests {
 	}
 
 	@Test
-	void anAccusationAtTheMaximumIsCountedAndNotBelieved() {
+	void anAccusationWithTheMaximumIncarnationIsCountedAndIgnored() {
 		SimulatedCluster quiet = Memberlists.cluster(13, Memberlists::quiet);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer b = ScriptedPeer.joined(quiet, "b", a);
@@ -127,7 +127,7 @@ class IncarnationTests {
 
 	/** The attacker waits for each refutation and accuses just in it. */
 	@Test
-	void evenWhoIsAccusedStepByStepNeverWrapsAround() {
+	void theIncarnationNeverWrapsAroundEvenUnderIncrementalAccusations() {
 		SimulatedCluster quiet = Memberlists.cluster(14, Memberlists::quiet);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer b = ScriptedPeer.joined(quiet, "b", a);

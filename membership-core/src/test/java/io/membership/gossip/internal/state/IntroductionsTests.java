@@ -25,7 +25,7 @@ class IntroductionsTests {
 	private final SimulatedCluster cluster = Memberlists.cluster(5);
 
 	@Test
-	void aHundredMembersOfOneHostJoinWithoutAPause() {
+	void aHundredMembersOnOneHostJoinWithoutAPause() {
 		SimulatedMember seed = startOnLoopback(0);
 		for (int i = 1; i < 100; i++) {
 			startOnLoopback(i).join(seed);
@@ -71,7 +71,7 @@ class IntroductionsTests {
 	}
 
 	@Test
-	void aMemberWhoseSeedsBelongToTwoClustersUnitesThem() {
+	void aMemberWhoseSeedsBelongToTwoClustersMergesThem() {
 		List<SimulatedMember> members = Memberlists.startAll(this.cluster, 8);
 		members.subList(1, 4).forEach((member) -> member.join(members.get(0)));
 		members.subList(5, 8).forEach((member) -> member.join(members.get(4)));
@@ -97,7 +97,7 @@ class IntroductionsTests {
 	}
 
 	@Test
-	void aNewcomerSoonHearsOfALeaveThatCrossesItsJoin() {
+	void aNewcomerSoonLearnsOfALeaveConcurrentWithItsJoin() {
 		List<SimulatedMember> members = IntStream.range(0, 60).mapToObj(this::startOnLoopback).toList();
 		members.subList(1, 60).forEach((member) -> member.join(members.get(0)));
 		for (SimulatedMember leaver : members.subList(1, 5)) {
@@ -118,7 +118,7 @@ class IntroductionsTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void aMemberThatReturnsUnderItsNameSoonHearsOfALeaveThatCrossesItsJoin(boolean crashed) {
+	void aMemberThatReturnsUnderItsNameSoonLearnsOfALeaveConcurrentWithItsJoin(boolean crashed) {
 		List<SimulatedMember> members = this.cluster.form(60);
 		for (int i = 1; i < 5; i++) {
 			SimulatedMember former = members.get(10 + i);
@@ -145,7 +145,7 @@ class IntroductionsTests {
 	}
 
 	@Test
-	void gossipBringsANewMemberTheVerdictThatCrossesItsJoin() {
+	void gossipDeliversAVerdictConcurrentWithAJoinToTheNewMember() {
 		List<SimulatedMember> members = this.cluster.form(60);
 		this.cluster.advance(Duration.ofSeconds(5));
 		SimulatedMember late = this.cluster.start("late");

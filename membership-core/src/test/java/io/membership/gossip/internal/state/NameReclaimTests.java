@@ -42,7 +42,7 @@ class NameReclaimTests {
 	}
 
 	@Test
-	void aClaimThatWasMadeOnlyOnceBeforeTheOldOneWasDeclaredDeadIsHonoured() {
+	void aClaimMadeOnlyOnceBeforeTheOldOwnerWasDeclaredDeadIsHonored() {
 		SimulatedCluster quiet = Memberlists.cluster(22, Memberlists::unassisted);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
@@ -62,7 +62,7 @@ class NameReclaimTests {
 	}
 
 	@Test
-	void aNameDoesNotMoveWhileItsOwnerAnswersWhateverIsSaidOfIt() {
+	void aNameDoesNotMoveWhileItsOwnerAnswersRegardlessOfGossip() {
 		SimulatedCluster quiet = Memberlists.cluster(25, Memberlists::unassisted);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer.joined(quiet, "witness", a);
@@ -79,7 +79,7 @@ class NameReclaimTests {
 	}
 
 	@Test
-	void aClaimOfANodeThatDoesNotAnswerIsNotHonoured() {
+	void aClaimByANodeThatDoesNotAnswerIsNotHonored() {
 		SimulatedCluster quiet = Memberlists.cluster(26, Memberlists::unassisted);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
@@ -94,7 +94,7 @@ class NameReclaimTests {
 	}
 
 	@Test
-	void aClaimFromLongAgoIsNotHonoured() {
+	void anOldClaimIsNotHonored() {
 		SimulatedCluster quiet = Memberlists.cluster(23, Memberlists::unassisted);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
@@ -108,7 +108,7 @@ class NameReclaimTests {
 	}
 
 	@Test
-	void anOwnerWhoComesBackInTimeKeepsItsName() {
+	void anOwnerThatReturnsInTimeKeepsItsName() {
 		SimulatedCluster quiet = Memberlists.cluster(24, Memberlists::unassisted);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);

@@ -106,7 +106,7 @@ class StateMachineVectorTests {
 
 	@ParameterizedTest
 	@MethodSource("cases")
-	void aMessageHasTheEffectThatItHasOnMemberlist(String name) {
+	void aMessageHasTheSameEffectAsInMemberlist(String name) {
 		Map<String, @Nullable Object> vector = Objects.requireNonNull(vectors().get(name));
 		Map<String, @Nullable Object> expected = Json.object(vector.get("expected"));
 		Deviation deviation = DEVIATIONS.getOrDefault(name, new Deviation("", Map.of(), null, null));
@@ -139,7 +139,7 @@ class StateMachineVectorTests {
 	}
 
 	@Test
-	void everyDeviationIsACaseOfTheVectors() {
+	void everyDeviationHasATestVector() {
 		assertThat(vectors()).hasSize(48).containsKeys(DEVIATIONS.keySet().toArray(String[]::new));
 	}
 

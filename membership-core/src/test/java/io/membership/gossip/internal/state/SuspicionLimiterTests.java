@@ -52,7 +52,7 @@ class SuspicionLimiterTests {
 	}
 
 	@Test
-	void answersReleaseTheBrake() {
+	void answersResetTheLimiter() {
 		SuspicionLimiter brake = new SuspicionLimiter(10);
 		for (int i = 0; i < 4; i++) {
 			brake.allows(6, 0, LONGEST);
@@ -65,7 +65,7 @@ class SuspicionLimiterTests {
 	}
 
 	@Test
-	void withoutAnyAnswerTheOthersHaveFailedIndeed() {
+	void allAccusationsAreAllowedAfterTheLongestTimeoutWithoutAnAnswer() {
 		SuspicionLimiter brake = new SuspicionLimiter(10);
 		for (int i = 0; i < 4; i++) {
 			brake.allows(20, 0, LONGEST);
@@ -78,7 +78,7 @@ class SuspicionLimiterTests {
 	}
 
 	@Test
-	void aHundredPercentIsNoBrake() {
+	void aLimitOfOneHundredPercentDisablesTheLimiter() {
 		SuspicionLimiter brake = new SuspicionLimiter(100);
 		for (int i = 0; i < 50; i++) {
 			assertThat(brake.allows(10, i, LONGEST)).isTrue();
@@ -86,7 +86,7 @@ class SuspicionLimiterTests {
 	}
 
 	@Test
-	void aDeafMemberAccusesThreeOthersAndThenItself() {
+	void aMemberThatReceivesNothingAccusesThreeOthersAndThenLowersItsOwnHealth() {
 		Deaf braked = new Deaf(10);
 		assertThat(braked.suspicions()).isLessThanOrEqualTo(3);
 		assertThat(braked.member.memberlist().metrics().count(Counter.ACCUSATION_BRAKES)).isPositive();
@@ -98,7 +98,7 @@ class SuspicionLimiterTests {
 	}
 
 	@Test
-	void aMemberThatHearsAgainHoldsNoAccusationBack() {
+	void aMemberThatReceivesAgainHoldsBackNoAccusations() {
 		Deaf deaf = new Deaf(10);
 		deaf.cluster.simulation().network().inbound(deaf.member.address(), null);
 		deaf.cluster.await("all agree again", deaf.cluster::agreed, Duration.ofSeconds(60));
@@ -111,7 +111,7 @@ class SuspicionLimiterTests {
 	}
 
 	@Test
-	void theLastMemberOfAllStillFindsOutThatItIsAlone() {
+	void theLastMemberStillDetectsThatItIsAlone() {
 		SimulatedCluster cluster = Memberlists.cluster(3);
 		List<SimulatedMember> members = cluster.form(8);
 		cluster.simulation().network().refuseConnections(false);

@@ -44,7 +44,7 @@ class SuspicionTests {
 	}
 
 	@Test
-	void confirmationsBeyondThoseWantedAreIgnored() {
+	void confirmationsBeyondTheExpectedNumberAreIgnored() {
 		for (int i = 0; i < 3; i++) {
 			assertThat(this.suspicion.confirm("accuser" + i)).isTrue();
 		}
@@ -53,7 +53,7 @@ class SuspicionTests {
 	}
 
 	@Test
-	void whereNoConfirmationIsWantedTheShortestTimeHoldsAtOnce() {
+	void theMinimumTimeoutAppliesImmediatelyIfNoConfirmationsAreExpected() {
 		Suspicion lonely = new Suspicion("first", 0, 500 * MILLIS, 2000 * MILLIS, 0, 0);
 		assertThat(lonely.remaining(0)).isEqualTo(500 * MILLIS);
 		assertThat(lonely.confirm("second")).isFalse();
@@ -61,7 +61,7 @@ class SuspicionTests {
 	}
 
 	@Test
-	void aConfirmationAfterTheShortenedEndLeavesNoTime() {
+	void aConfirmationAfterTheShortenedDeadlineLeavesNoTime() {
 		assertThat(this.suspicion.remaining(1500 * MILLIS)).isPositive();
 		this.suspicion.confirm("second");
 		assertThat(this.suspicion.remaining(1500 * MILLIS)).isNegative();
@@ -71,7 +71,7 @@ class SuspicionTests {
 	@ParameterizedTest
 	@CsvSource({ "2, 0, 4000", "3, 0, 4000", "4, 0, 24000", "4, 1, 11381", "4, 2, 4000", "5, 0, 24000", "5, 1, 11381",
 			"5, 2, 4000", "5, 3, 4000", "6, 0, 24000", "6, 1, 11381", "6, 2, 4000", "6, 3, 4000" })
-	void aSuspectIsDeclaredDeadJustWhenItsTimeIsOver(int size, int confirmations, long millis) {
+	void aSuspectIsDeclaredDeadExactlyAtItsDeadline(int size, int confirmations, long millis) {
 		Accused accused = new Accused(size);
 		accused.confirm(confirmations);
 		accused.runUntil(millis - 20);
@@ -81,7 +81,7 @@ class SuspicionTests {
 	}
 
 	@Test
-	void confirmationsThatComeAfterTheShortenedEndKillAtOnceAndOnlyOnce() {
+	void confirmationsAfterTheShortenedDeadlineDeclareTheSuspectDeadImmediatelyAndOnlyOnce() {
 		Accused accused = new Accused(6);
 		accused.runUntil(15_000);
 		assertThat(accused.status()).isEqualTo(MemberStatus.SUSPECT);
@@ -93,7 +93,7 @@ class SuspicionTests {
 	}
 
 	@Test
-	void aSecondSuspicionHasItsFullTimeWhateverTimersTheFirstLeftBehind() {
+	void aSecondSuspicionGetsItsFullTimeoutDespiteTimersLeftByTheFirst() {
 		Accused accused = new Accused(4);
 		accused.confirm(1);
 		accused.runUntil(6000);
@@ -106,7 +106,7 @@ class SuspicionTests {
 	}
 
 	@Test
-	void stallsPutTheEndOffByNoMoreThanTheLongestTimeout() {
+	void stallsPostponeTheDeadlineByAtMostTheMaximumTimeout() {
 		assertThat(this.suspicion.extendForStalls(300 * MILLIS)).isTrue();
 		assertThat(this.suspicion.extendForStalls(300 * MILLIS)).isFalse();
 		assertThat(this.suspicion.remaining(0)).isEqualTo(2300 * MILLIS);

@@ -127,7 +127,7 @@ class AddressReuseTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void aMemberThatIsStartedAgainDoesNotJoinTheHeirsOfItsFormerPeers(boolean serf) throws IOException {
+	void aRestartedMemberDoesNotJoinNodesThatReuseTheAddressesOfItsFormerPeers(boolean serf) throws IOException {
 		this.world = world(3, serf, (config) -> config);
 		List<SimulatedMember> a = form("a", 2);
 		List<SimulatedMember> b = form("b", 1);

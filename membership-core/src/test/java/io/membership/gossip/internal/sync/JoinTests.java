@@ -64,7 +64,7 @@ class JoinTests {
 			one,two                               | commas between several addresses
 			other+orders:7946                     | use host, host:port
 			""")
-	void theNotationOfAnotherToolIsRejectedAtStartupWithTheRightSpelling(String text, String advice) {
+	void anotherToolsNotationIsRejectedAtStartupWithTheCorrectSyntax(String text, String advice) {
 		assertThatExceptionOfType(ConfigException.class)
 			.isThrownBy(() -> this.cluster.startMemberlist("a",
 					(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of(text)))))
@@ -80,14 +80,14 @@ class JoinTests {
 			"'  host:8000 ', host, 8000", "dns+host:8000, host, 8000", "10.0.0.1[7600], 10.0.0.1, 7600",
 			"host[7600], host, 7600", "fd00::1[7600], fd00::1, 7600", "my_host., my_host., 7946",
 			"123456789012, 123456789012, 7946" })
-	void anAddressToJoinHasOneOfTheseForms(String text, String host, int port) {
+	void theSupportedFormsOfAJoinAddressAreParsed(String text, String host, int port) {
 		assertThat(JoinAddress.parse(text, 7946)).isEqualTo(new JoinAddress(host, port));
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "''", "':8000'", "host:0", "host:65536", "host:port", "name/", "[fd00::1]:x", "http://10.0.0.1:7946",
 			"10.0.0.1:7946;10.0.0.1:7947", "host:7946:7947", "10.0.0.1 10.0.0.2" })
-	void anAddressThatIsNoneIsAFailureOfItsOwnAndTheOthersAreTried(String text) {
+	void anInvalidAddressFailsSeparatelyAndTheOthersAreTried(String text) {
 		SimulatedMember a = this.cluster.start("a");
 		SimulatedMember b = this.cluster.start("b");
 		JoinResult result = this.cluster.await(b.memberlist().join(List.of(text, "10.0.0.1:7946")));
@@ -98,12 +98,12 @@ class JoinTests {
 
 	@ParameterizedTest
 	@CsvSource({ "7946, 7946", "8000, 8000", "0, 7946" })
-	void aSeedWithoutAPortHasTheConfiguredOneAndNeverOneThatTheSystemChose(int bindPort, int port) {
+	void aSeedWithoutAPortUsesTheConfiguredPortAndNeverAnEphemeralOne(int bindPort, int port) {
 		assertThat(NetworkConfig.DEFAULT.withBindPort(bindPort).seedPort()).isEqualTo(port);
 	}
 
 	@Test
-	void aNameWithVeryManyAddressesIsTriedWithAllOfThem() throws IOException {
+	void allAddressesOfANameWithManyAddressesAreTried() throws IOException {
 		SimulatedMember a = this.cluster.start("a");
 		InetSocketAddress mine = this.cluster.simulation().nextAddress();
 		MemberlistConfig config = MemberlistConfig.lan("b")
@@ -131,7 +131,7 @@ class JoinTests {
 	@ParameterizedTest
 	@CsvSource({ "'', '', false, 1", "one, one, false, 1", "one, '', false, 0", "'', one, false, 0",
 			"one, two, false, 0", "one, one, true, 1", "one, two, true, 0", "one, '', true, 0", "'', '', true, 1" })
-	void onlyWhoHasTheSameLabelCanJoin(String label, String other, boolean encrypted, int reached) {
+	void onlyANodeWithTheSameLabelCanJoin(String label, String other, boolean encrypted, int reached) {
 		Keyring keyring = encrypted ? TrafficTests.key(1) : Keyring.empty();
 		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withLabel(label).withEncryption((encryption) -> encryption.withKeyring(keyring)));
@@ -172,7 +172,7 @@ class JoinTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true, false", "false, true", "true, true" })
-	void aVetoOfOneSideKeepsItsOwnMembersOut(boolean vetoHere, boolean vetoThere) {
+	void aMergeVetoAppliesOnlyToTheSideThatIssuesIt(boolean vetoHere, boolean vetoThere) {
 		List<String> asked = new ArrayList<>();
 		SimulatedMember a = startWithMerge("a", vetoThere, asked);
 		SimulatedMember b = startWithMerge("b", vetoHere, asked);
@@ -198,7 +198,7 @@ class JoinTests {
 	}
 
 	@Test
-	void aVetoOfANodeKeepsItOutHoweverItComes() {
+	void aVetoedNodeIsKeptOutHoweverItIsIntroduced() {
 		Set<String> asked = new TreeSet<>();
 		SimulatedMember a = this.cluster.startMemberlist("a", this.cluster.simulation().nextAddress(),
 				(config) -> config, Delegates.none().withAlive((member) -> {
@@ -219,7 +219,7 @@ class JoinTests {
 	@ParameterizedTest
 	@CsvSource({ "1 5 2, 1 5 2, true", "1 5 2, 2 5 5, true", "1 5 1, 2 5 2, false", "1 2 2, 3 5 3, false",
 			"1 5 2, 1 3 3, true", "1 5 5, 1 3 3, false", "1 5 2, 1 1 1, false" })
-	void onlyWhoUnderstandsTheOtherCanJoin(String mine, String its, boolean admitted) {
+	void onlyNodesWithCompatibleVersionsCanJoin(String mine, String its, boolean admitted) {
 		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config
 					.withVersions((versions) -> versions.withGossip(Character.getNumericValue(mine.charAt(4)))
@@ -238,7 +238,7 @@ class JoinTests {
 	}
 
 	@Test
-	void aJoinThroughAMuteListenerEndsAtTheDeadline() {
+	void aJoinThroughASilentListenerEndsAtTheDeadline() {
 		SimulatedMember a = this.cluster.start("a");
 		StreamPeer mute = StreamPeer.mute(this.cluster);
 		Duration start = this.cluster.simulation().now();
@@ -252,7 +252,7 @@ class JoinTests {
 	}
 
 	@Test
-	void peersOfTheOldestProtocolAndTheNewestJoinEachOther() {
+	void peersWithTheOldestAndNewestProtocolsJoinEachOther() {
 		SimulatedMember oldest = this.cluster.startMemberlist("v1",
 				(config) -> config.withVersions((versions) -> versions.withGossip(1)));
 		SimulatedMember usual = this.cluster.start("v2");
@@ -277,7 +277,7 @@ class JoinTests {
 	}
 
 	@Test
-	void membersJoinByIpv6() {
+	void membersJoinOverIpv6() {
 		SimulatedMember a = this.cluster.startMemberlist("a", this.cluster.simulation().nextIpv6Address(),
 				(config) -> config, Delegates.none());
 		SimulatedMember b = this.cluster.startMemberlist("b", this.cluster.simulation().nextIpv6Address(),
@@ -291,7 +291,7 @@ class JoinTests {
 	}
 
 	@Test
-	void theAdvertisedAddressIsToldAndNotTheBoundOne() throws IOException {
+	void theAdvertisedAddressIsSentInsteadOfTheBindAddress() throws IOException {
 		SimulatedMember a = this.cluster.start("a");
 		InetAddress outside = InetAddress.getByAddress(new byte[] { (byte) 192, 0, 2, 7 });
 		SimulatedMember b = this.cluster.startMemberlist("b", (config) -> config

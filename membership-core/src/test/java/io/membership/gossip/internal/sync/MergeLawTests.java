@@ -36,7 +36,7 @@ class MergeLawTests {
 			0xffff);
 
 	@Property(tries = 30)
-	void aMemberHasTheLastWordAboutItself(FuzzedDataProvider data) {
+	void aMemberIsAuthoritativeAboutItself(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
 		SimulatedCluster cluster = Memberlists.cluster(5);
 		List<SimulatedMember> members = cluster.form(3);
@@ -64,7 +64,7 @@ class MergeLawTests {
 	}
 
 	@Property(tries = 200)
-	void aBadRecordOfAnExchangeTakesNoOtherWithIt(FuzzedDataProvider data) {
+	void aBadRecordInAnExchangeDoesNotAffectTheOthers(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
 		SimulatedCluster cluster = Memberlists.cluster(6, Memberlists::quiet);
 		SimulatedMember member = cluster.start("a");
@@ -81,7 +81,7 @@ class MergeLawTests {
 	/** The name is announced before its owner starts. */
 	@ParameterizedTest
 	@ValueSource(longs = { Incarnations.RESERVED - 1, Incarnations.RESERVED, Incarnations.MAX - 1, Incarnations.MAX })
-	void aMemberThatWasAnnouncedBeforeItStartedIsKnownAsItIs(long incarnation) {
+	void aMemberThatWasAnnouncedBeforeItStartedIsKnownWithItsActualState(long incarnation) {
 		SimulatedCluster cluster = Memberlists.cluster(7);
 		List<SimulatedMember> members = cluster.form(4);
 		ScriptedPeer liar = new ScriptedPeer(cluster, "liar");
@@ -98,7 +98,7 @@ class MergeLawTests {
 
 	/** One member hears the accusation and gossips it; the refutation overtakes it. */
 	@Test
-	void aRefutationAmongTheReservedIncarnationsIsBelievedByThoseWhoMissedTheAccusation() {
+	void aRefutationWithAReservedIncarnationIsAcceptedByMembersThatMissedTheAccusation() {
 		SimulatedCluster cluster = Memberlists.cluster(8);
 		List<SimulatedMember> members = cluster.form(4);
 		ScriptedPeer liar = new ScriptedPeer(cluster, "liar");
@@ -113,7 +113,7 @@ class MergeLawTests {
 	}
 
 	@Test
-	void aMemberThatWasPushedToTheLastIncarnationStartsAgainAndIsBelieved() {
+	void aMemberThatWasPushedToTheLastIncarnationStartsOverAndIsAccepted() {
 		SimulatedCluster cluster = Memberlists.cluster(9);
 		List<SimulatedMember> members = cluster.form(4);
 		ScriptedPeer liar = new ScriptedPeer(cluster, "liar");

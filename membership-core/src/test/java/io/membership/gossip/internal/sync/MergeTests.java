@@ -70,7 +70,7 @@ class MergeTests {
 	}
 
 	@Test
-	void whoIsDeadForTheOtherSideIsSuspectedInMyOwnName() {
+	void aNodeThatIsDeadOnTheOtherSideIsSuspectedByTheLocalMember() {
 		this.b.tell(this.a, this.b.alive(5));
 		this.witness.heard.clear();
 		this.witness.exchange(this.a, false, this.b.entry(5, MemberStatus.FAILED));
@@ -80,7 +80,7 @@ class MergeTests {
 	}
 
 	@Test
-	void theAnswerHoldsEverybodyAlsoTheGoneInTheirState() {
+	void theReplyIncludesDepartedNodesWithTheirState() {
 		ScriptedPeer gone = ScriptedPeer.joined(this.cluster, "gone", this.a);
 		ScriptedPeer left = ScriptedPeer.joined(this.cluster, "left", this.a);
 		ScriptedPeer suspect = ScriptedPeer.joined(this.cluster, "suspect", this.a);
@@ -95,7 +95,7 @@ class MergeTests {
 	}
 
 	@Test
-	void aNodeThatSpeaksAVersionThatSomebodyDoesNotUnderstandIsNotMerged() {
+	void aNodeWithAVersionThatAnyMemberDoesNotSupportIsNotMerged() {
 		this.b.vsn = new byte[] { 3, 5, 3, 0, 0, 0 };
 		this.witness.exchange(this.a, false, this.b.entry(1, MemberStatus.ALIVE));
 		// a speaks 2
@@ -125,7 +125,7 @@ class MergeTests {
 	}
 
 	@Test
-	void anExchangeFailsOnlyIfNoNodeOfTheOtherSideFits() {
+	void anExchangeFailsOnlyIfNoNodeOnTheOtherSideIsCompatible() {
 		Message.NodeState good = node("good", "152000");
 		Message.NodeState bad = node("bad", "159000");
 		ProtocolVersions own = versions("152000");
@@ -138,7 +138,7 @@ class MergeTests {
 	/** The vector says that the node speaks version 9 and understands 1 to 5. */
 	@ParameterizedTest
 	@ValueSource(strings = { "159000", "155009", "555000", "111000", "015000" })
-	void aNodeWithNonsensicalOrForeignVersionsStopsNoJoin(String vsn) {
+	void aNodeWithInvalidOrIncompatibleVersionsDoesNotPreventAJoin(String vsn) {
 		SimulatedCluster many = Memberlists.cluster(123);
 		List<SimulatedMember> members = many.form(5);
 		ScriptedPeer evil = new ScriptedPeer(many, "evil");
@@ -151,7 +151,7 @@ class MergeTests {
 	}
 
 	@Test
-	void anApplicationOfAnotherVersionHearsWhyItCannotJoinAndKeepsNoOtherOut() {
+	void anApplicationWithAnotherVersionLearnsWhyItCannotJoinAndDoesNotBlockOthers() {
 		SimulatedCluster many = Memberlists.cluster(124);
 		List<SimulatedMember> members = many.form(3);
 		SimulatedMember odd = many.startMemberlist("odd", (config) -> config

@@ -48,7 +48,7 @@ class PushPullTests {
 	}
 
 	@Test
-	void aMemberExchangesOnceInEachInterval() {
+	void aMemberExchangesStateOncePerInterval() {
 		SimulatedMember b = this.cluster.startMemberlist("b",
 				(config) -> config.withPushPull((pushPull) -> pushPull.withInterval(Duration.ofSeconds(10))));
 		this.seed.tell(b, this.seed.alive(1));
@@ -57,7 +57,7 @@ class PushPullTests {
 	}
 
 	@Test
-	void requestsReturnTheirPlacesAndTheirMemory() {
+	void requestsReleaseTheirSlotsAndTheirMemory() {
 		for (int i = 0; i < 130; i++) {
 			this.seed.exchange(this.a, i == 0, this.seed.entry(1, MemberStatus.ALIVE));
 		}
@@ -70,7 +70,7 @@ class PushPullTests {
 	}
 
 	@Test
-	void aStateForWhichThereIsNoMemoryIsRefusedAtOnce() {
+	void aStateThatExceedsTheMemoryBudgetIsRejectedImmediately() {
 		MemoryBudget.Share memory = this.a.memberlist().memory().share(MemoryBudget.Use.STREAMS);
 		memory.add(memory.limit());
 		assertThat(this.cluster.await(this.cluster.start("b").join(this.a)).reached()).isZero();

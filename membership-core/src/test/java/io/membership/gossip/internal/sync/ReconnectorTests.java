@@ -34,7 +34,7 @@ class ReconnectorTests {
 	private final SimulatedCluster cluster = Memberlists.cluster(71);
 
 	@Test
-	void aMemberWhoseSeedsAreNotThereYetStartsAndJoinsLater() {
+	void aMemberWhoseSeedsAreNotUpYetStartsAndJoinsLater() {
 		SimulatedMember early = this.cluster.startMemberlist("early", this.cluster.simulation().nextAddress(),
 				(config) -> config
 					.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.2:7946", "10.0.0.77", "10.0.0.78:1"))),
@@ -63,7 +63,7 @@ class ReconnectorTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", " ", ":7946", "10.0.0.9:0", "10.0.0.9:99999", "10.0.0.9:x", "[::1", "[]:7946", "/",
 			"name/", "[10.0.0.9]x", "\u0000" })
-	void aMalformedAddressIsAnErrorInTheSettingsAndAFailureOfAJoin(String malformed) {
+	void aMalformedAddressIsAConfigurationErrorAndFailsAJoin(String malformed) {
 		assertThatExceptionOfType(ConfigException.class)
 			.isThrownBy(() -> this.cluster.startMemberlist("member",
 					(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1", malformed)))))
@@ -78,7 +78,7 @@ class ReconnectorTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "10.0.0.99:7946", "fd00::77", "name/10.0.0.99:7946" })
-	void aJoinAddressThatCannotWorkNeverStopsTheStartNorTheOthers(String bad) {
+	void anUnusableJoinAddressBlocksNeitherStartupNorTheOtherAddresses(String bad) {
 		SimulatedMember seed = this.cluster.start("seed");
 		SimulatedMember member = this.cluster.startMemberlist("member",
 				(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of(bad, "10.0.0.1:7946"))));
@@ -90,7 +90,7 @@ class ReconnectorTests {
 	}
 
 	@Test
-	void aJoinThatReachesNobodySaysWhy() {
+	void aJoinThatReachesNoMemberReportsTheReason() {
 		SimulatedMember member = this.cluster.start("member");
 		JoinResult result = this.cluster.await(member.memberlist().join(List.of("10.0.0.99:7946", "10.0.0.9:x")));
 		assertThat(result.reached()).isZero();
@@ -99,7 +99,7 @@ class ReconnectorTests {
 	}
 
 	@Test
-	void joiningOneselfOrNobodyIsNoFailure() {
+	void joiningOnlyItselfOrAnEmptyListDoesNotFail() {
 		SimulatedMember member = this.cluster.start("member");
 		assertThat(this.cluster.await(member.memberlist().join(List.of("10.0.0.1:7946", "10.0.0.1"))))
 			.isEqualTo(new JoinResult(0, Map.of()));
@@ -107,7 +107,7 @@ class ReconnectorTests {
 	}
 
 	@Test
-	void halvesThatHaveForgottenEachOtherMeetAgainThroughTheirSeeds() {
+	void halvesThatHaveForgottenEachOtherMergeThroughTheirSeeds() {
 		SimulatedCluster seeded = Memberlists.cluster(72,
 				(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946", "10.0.0.6:7946")))
 					.withMembers((members) -> members.withDeadMemberRetention(Duration.ofMinutes(1))));
@@ -121,7 +121,7 @@ class ReconnectorTests {
 	}
 
 	@Test
-	void halvesWithoutSeedsMeetAgainBecauseTheyRememberTheLost() {
+	void halvesWithoutSeedsMergeBecauseTheyRememberLostMembers() {
 		List<SimulatedMember> members = this.cluster.form(10);
 		this.cluster.partition(List.of(members.subList(0, 5), members.subList(5, 10)));
 		this.cluster.advance(Duration.ofMinutes(30));
@@ -132,7 +132,7 @@ class ReconnectorTests {
 
 	@ParameterizedTest
 	@CsvSource({ "2, 1", "5, 1", "5, 2", "20, 1", "20, 10" })
-	void aPartitionIsOverForTheMembersWithinFifteenSecondsAfterTheNetworkHeals(int size, int side) {
+	void membersMergeWithinFifteenSecondsAfterAPartitionHeals(int size, int side) {
 		for (int seed = 0; seed < 10; seed++) {
 			SimulatedCluster quiet = Memberlists.cluster(seed);
 			List<SimulatedMember> members = quiet.form(size);
@@ -155,7 +155,7 @@ class ReconnectorTests {
 	}
 
 	@Test
-	void theMembersOfOnePartTogetherMakeFewAttemptsToReachThoseThatTheyHaveLost() {
+	void oneSideOfAPartitionMakesFewAttemptsInTotalToReachLostMembers() {
 		List<SimulatedMember> members = this.cluster.form(40);
 		List<SimulatedMember> left = members.subList(0, 20);
 		this.cluster.partition(List.of(left, members.subList(20, 40)));
@@ -176,7 +176,7 @@ class ReconnectorTests {
 	}
 
 	@Test
-	void oneMemberThatWasCutOffForLongComesBack() {
+	void aMemberThatWasCutOffForALongTimeReturns() {
 		List<SimulatedMember> members = this.cluster.form(20);
 		this.cluster.partition(List.of(members.subList(0, 1), members.subList(1, 20)));
 		this.cluster.advance(Duration.ofMinutes(40));
@@ -186,7 +186,7 @@ class ReconnectorTests {
 	}
 
 	@Test
-	void whoHasLeftIsNotTriedAgain() {
+	void aMemberThatHasLeftIsNotRetried() {
 		List<SimulatedMember> members = this.cluster.form(4);
 		members.get(3).stop();
 		this.cluster.advance(Duration.ofHours(1));
@@ -208,7 +208,7 @@ class ReconnectorTests {
 	}
 
 	@Test
-	void aFailedMemberWhoseAddressAnotherOneHasIsNotTriedAgain() {
+	void aFailedMemberWhoseAddressWasReusedIsNotRetried() {
 		List<SimulatedMember> members = this.cluster.form(3);
 		members.get(1).crash();
 		SimulatedMember renamed = this.cluster.startMemberlist("renamed", members.get(1).address(), (config) -> config,
@@ -263,7 +263,7 @@ class ReconnectorTests {
 	}
 
 	@Test
-	void aSeedThatStaysAwayIsStillTriedEveryFiveSeconds() {
+	void aSeedThatStaysDownIsStillTriedEveryFiveSeconds() {
 		SimulatedCluster seeded = clusterWithoutItsSeed(1);
 		seeded.advance(Duration.ofMinutes(11));
 		MemberlistMetrics metrics = seeded.members().get(1).memberlist().metrics();

@@ -40,7 +40,7 @@ class SeedResolverTests {
 	}
 
 	@Test
-	void aProviderThatFailsLeavesTheChoiceToTheOtherSeedsAndIsReportedByTheJoin() {
+	void aFailingProviderIsReportedByTheJoinAndTheOtherSeedsAreUsed() {
 		SeedProvider provider = () -> {
 			throw new IOException("no file");
 		};
@@ -51,7 +51,7 @@ class SeedResolverTests {
 	}
 
 	@Test
-	void aProviderThatDoesNotAnswerInTimeIsNotWaitedForAndNotAskedTwice() throws Exception {
+	void aProviderThatTimesOutIsNeitherAwaitedNorCalledTwice() throws Exception {
 		CompletableFuture<List<String>> slow = new CompletableFuture<>();
 		SeedProvider provider = () -> {
 			this.calls.incrementAndGet();

@@ -60,7 +60,7 @@ class SelfJoinTests {
 	}
 
 	@Test
-	void aNameThatLeadsOnlyToOneselfIsTriedAgainSoon() throws IOException {
+	void aNameThatResolvesOnlyToTheMemberItselfIsRetriedSoon() throws IOException {
 		SimulatedCluster cluster = Memberlists.cluster(23);
 		InetSocketAddress mine = cluster.simulation().nextAddress();
 		List<InetAddress> answer = new ArrayList<>(List.of(mine.getAddress()));
@@ -82,7 +82,7 @@ class SelfJoinTests {
 	}
 
 	@Test
-	void anAddressThatIsTheOwnOneMakesTheMemberTheFirst() {
+	void aMemberThatIsItsOwnOnlySeedIsTheFirstOfItsCluster() {
 		SimulatedCluster cluster = Memberlists.cluster(24);
 		cluster.startMemberlist("first",
 				(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946"))));
@@ -91,7 +91,7 @@ class SelfJoinTests {
 	}
 
 	@Test
-	void oneselfBehindALoadBalancerIsNotReached() throws IOException {
+	void reachingItselfThroughALoadBalancerDoesNotCountAsAJoin() throws IOException {
 		try (NettyTransportFactory transports = new NettyTransportFactory();
 				Memberlist alone = start("alone", transports);
 				Forwarder balancer = new Forwarder(alone.localMember().address())) {
@@ -104,7 +104,7 @@ class SelfJoinTests {
 
 	@EnabledOnOs(OS.LINUX)
 	@Test
-	void anotherAddressOfThisMachineIsOneself() throws IOException {
+	void anotherAddressOfThisMachineIsRecognizedAsTheMemberItself() throws IOException {
 		try (NettyTransportFactory transports = new NettyTransportFactory()) {
 			MemberlistConfig config = Memberlists.onLoopback("alone")
 				.withNetwork((network) -> network.withBindAddress(NetworkConfig.DEFAULT.bindAddress()));

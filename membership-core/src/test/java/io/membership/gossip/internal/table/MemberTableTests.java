@@ -49,7 +49,7 @@ class MemberTableTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 2, 3, 4, 5, 8, 9, 10, 11, 50, 300 })
-	void aRandomChoiceHasNoDuplicatesAndOnlyWhatIsWanted(int size) {
+	void aRandomSelectionHasNoDuplicatesAndMatchesTheFilter(int size) {
 		fill(size);
 		for (int round = 0; round < 200; round++) {
 			List<NodeRecord> chosen = this.table.random(3, (node) -> !node.name.equals("self"));
@@ -82,14 +82,14 @@ class MemberTableTests {
 	}
 
 	@Test
-	void nobodyIsChosenFromAnEmptyTable() {
+	void noMemberIsChosenFromAnEmptyTable() {
 		assertThat(this.table.random(3, (node) -> true)).isEmpty();
 		fill(1);
 		assertThat(this.table.random(0, (node) -> true)).isEmpty();
 	}
 
 	@Test
-	void shufflingPermutesAndKeepsEverybody() {
+	void shufflingPermutesAndKeepsAllMembers() {
 		fill(50);
 		List<String> before = names();
 		this.table.shuffle();
@@ -110,7 +110,7 @@ class MemberTableTests {
 	}
 
 	@Test
-	void onlyWhoHasBeenGoneForLongIsDropped() {
+	void onlyMembersThatHaveBeenGoneForALongTimeAreDropped() {
 		fill(6);
 		goes("n1", MemberStatus.FAILED, 0);
 		goes("n2", MemberStatus.LEFT, 0);
@@ -124,7 +124,7 @@ class MemberTableTests {
 	}
 
 	@Test
-	void whoReturnedInTimeIsNotDropped() {
+	void aMemberThatReturnsInTimeIsNotDropped() {
 		fill(3);
 		goes("n1", MemberStatus.FAILED, 0);
 		NodeRecord node = node("n1");
@@ -145,7 +145,7 @@ class MemberTableTests {
 	}
 
 	@Test
-	void theGoneAreBoundedByNumberButTheFreshOnesStay() {
+	void theNumberOfDepartedMembersIsBoundedButRecentOnesStay() {
 		fill(3);
 		for (int i = 0; i < 1000; i++) {
 			NodeRecord node = add("old" + i, MemberStatus.ALIVE);
@@ -165,7 +165,7 @@ class MemberTableTests {
 	}
 
 	@Test
-	void flappingDoesNotMakeTheTableForgetTheCount() {
+	void flappingDoesNotCorruptTheCount() {
 		fill(3);
 		for (int i = 0; i < 2000; i++) {
 			goes("n1", MemberStatus.FAILED, i * SECOND);

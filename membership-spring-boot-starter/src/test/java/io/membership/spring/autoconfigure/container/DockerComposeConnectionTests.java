@@ -21,7 +21,7 @@ class DockerComposeConnectionTests {
 	private static final String LABEL = "org.springframework.boot.service-connection";
 
 	@Test
-	void aServiceWithAnAgentIsAMemberToJoin() {
+	void aServiceThatRunsAnAgentBecomesASeed() {
 		assertThat(details("hashicorp/serf:0.9.4", Map.of(), Map.of())).hasValueSatisfying((details) -> {
 			assertThat(details.getJoin()).containsExactly("docker.example.com:32768");
 			assertThat(details.getEncryptionKeys()).isEmpty();
@@ -29,19 +29,19 @@ class DockerComposeConnectionTests {
 	}
 
 	@Test
-	void aLabelSaysThatAnotherImageHasAnAgent() {
+	void aLabelMarksAnotherImageAsAnAgent() {
 		assertThat(details("registry.example.com/agents/ours:3", Map.of(LABEL, "serf"), Map.of())).isPresent();
 	}
 
 	@Test
-	void theEnvironmentOfTheServiceHasTheKeys() {
+	void theKeysAreReadFromTheEnvironmentOfTheService() {
 		assertThat(details("hashicorp/serf", Map.of(), Map.of("MEMBERSHIP_ENCRYPTION_KEYS", "Zmlyc3Q=, c2Vjb25k")))
 			.hasValueSatisfying(
 					(details) -> assertThat(details.getEncryptionKeys()).containsExactly("Zmlyc3Q=", "c2Vjb25k"));
 	}
 
 	@Test
-	void aServiceWithAnotherProgramIsNone() {
+	void aServiceThatRunsAnotherProgramIsIgnored() {
 		assertThat(details("postgres:17", Map.of(), Map.of())).isEmpty();
 	}
 

@@ -68,7 +68,7 @@ class FailureAnalysisTests {
 			"join=seed,${SEED_HOST}:7946|join is invalid: nothing resolves its placeholder ${SEED_HOST}|Set SEED_HOST",
 			"tags.zone=${ZONE}|The property membership.tags.zone is invalid: nothing resolves|${ZONE:default}",
 			"protocol=zab|It is not a known protocol|Set membership.protocol to serf" })
-	void aBadPropertyIsNamedWithItsValueAndWhatToDo(String property, String description, String action,
+	void aBadPropertyIsReportedWithItsValueAndAdvice(String property, String description, String action,
 			CapturedOutput output) {
 		assertThatThrownBy(() -> run("--membership." + property));
 		assertThat(output).contains("APPLICATION FAILED TO START")
@@ -85,13 +85,13 @@ class FailureAnalysisTests {
 	}
 
 	@Test
-	void tagsThatAreTooLargeAreNamedWithTheirSize(CapturedOutput output) {
+	void tagsThatAreTooLargeAreReportedWithTheirSize(CapturedOutput output) {
 		assertThatThrownBy(() -> run("--membership.tags.role=" + "x".repeat(600)));
 		assertThat(output).contains("Encoded length of tags exceeds limit of 512 bytes: the tags take 610.");
 	}
 
 	@Test
-	void aBadPropertyIsNamedWithThePlaceWhereItIsSet(@TempDir Path folder, CapturedOutput output) throws IOException {
+	void aBadPropertyIsReportedWithItsOrigin(@TempDir Path folder, CapturedOutput output) throws IOException {
 		Path file = folder.resolve("application.yml");
 		Files.writeString(file, "membership:\n  probe:\n    timeout: 2s\n  tags:\n    role: web\n");
 		assertThatThrownBy(() -> run("--spring.config.location=" + file.toUri()));
@@ -100,7 +100,7 @@ class FailureAnalysisTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "tags.role=web", "snapshot.path=snapshot", "encryption.keyring-file=keyring" })
-	void whatOnlySerfHasIsAnErrorWithMemberlistsProtocol(String property, CapturedOutput output) {
+	void aSerfOnlySettingIsAnErrorWithMemberlistsProtocol(String property, CapturedOutput output) {
 		assertThatThrownBy(() -> run("--membership.protocol=memberlist", "--membership." + property));
 		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains("memberlist's protocol")
@@ -108,7 +108,7 @@ class FailureAnalysisTests {
 	}
 
 	@Test
-	void aDelegateThatSerfNeedsItselfIsNamedWithItsBean(CapturedOutput output) {
+	void aDelegateThatSerfReservesIsReportedWithItsBean(CapturedOutput output) {
 		assertThatThrownBy(
 				() -> new SpringApplicationBuilder(Application.class, WithDelegate.class).web(WebApplicationType.NONE)
 					.run("--spring.main.banner-mode=off", "--membership.bind-port=0"));
@@ -124,7 +124,7 @@ class FailureAnalysisTests {
 					"io.membership.cluster.Cluster|enabled=no|Remove membership.enabled=no",
 					"io.membership.spring.ClusterTemplate|enabled=false|Remove membership.enabled=false",
 					"io.membership.cluster.Cluster|protocol=memberlist|Set membership.protocol=serf or inject" })
-	void aBeanThatAPropertyLeavesOutIsNamedWithThatProperty(Class<?> type, String property, String action,
+	void aBeanThatAPropertyLeavesOutIsReportedWithThatProperty(Class<?> type, String property, String action,
 			CapturedOutput output) {
 		assertThatThrownBy(() -> new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.initializers((context) -> ((GenericApplicationContext) context).registerBean("needy", Object.class,
@@ -138,7 +138,7 @@ class FailureAnalysisTests {
 	}
 
 	@Test
-	void handlerMethodsThatMemberlistsProtocolNeverCallsAreNamed(CapturedOutput output) {
+	void handlerMethodsThatMemberlistsProtocolNeverCallsAreReported(CapturedOutput output) {
 		new SpringApplicationBuilder(Application.class, WithHandler.class).web(WebApplicationType.NONE)
 			.run("--spring.main.banner-mode=off", "--membership.bind-address=127.0.0.1", "--membership.bind-port=0",
 					"--membership.protocol=memberlist")
@@ -152,8 +152,8 @@ class FailureAnalysisTests {
 	@CsvSource({ "snapshot.path,membership.snapshot.path",
 
 			"encryption.keyring-file,membership.encryption.keyring-file" })
-	void aFileThatCannotBeReadIsNamedWithItsPropertyAndTheReason(String setting, String property, @TempDir Path folder,
-			CapturedOutput output) {
+	void aFileThatCannotBeReadIsReportedWithItsPropertyAndTheReason(String setting, String property,
+			@TempDir Path folder, CapturedOutput output) {
 		assertThatThrownBy(() -> run("--membership." + setting + "=" + folder));
 		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains("The property " + property + " is invalid: ")
@@ -162,7 +162,7 @@ class FailureAnalysisTests {
 	}
 
 	@Test
-	void aPortThatIsInUseIsNamedWithItsProperty(CapturedOutput output) throws Exception {
+	void aPortThatIsInUseIsReportedWithItsProperty(CapturedOutput output) throws Exception {
 		InetAddress loopback = InetAddress.getLoopbackAddress();
 		try (ServerSocket tcp = new ServerSocket(Ports.reserve(), 1, loopback);
 				DatagramSocket udp = new DatagramSocket(new InetSocketAddress(loopback, tcp.getLocalPort()))) {
@@ -189,7 +189,7 @@ class FailureAnalysisTests {
 	}
 
 	@Test
-	void anAddressOfAnotherMachineIsNamedWithItsProperty(CapturedOutput output) {
+	void anAddressOfAnotherMachineIsReportedWithItsProperty(CapturedOutput output) {
 		assertThatThrownBy(() -> run("--membership.bind-address=192.0.2.1"));
 		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains("192.0.2.1")

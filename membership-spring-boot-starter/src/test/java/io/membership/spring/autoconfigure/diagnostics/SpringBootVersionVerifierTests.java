@@ -22,7 +22,7 @@ class SpringBootVersionVerifierTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "2.7.18", "3.5.14" })
-	void anOlderVersionIsNamedWithTheOneThatIsNeeded(String version) {
+	void anOlderVersionIsReportedWithTheRequiredOne(String version) {
 		Throwable failure = catchThrowable(() -> SpringBootVersionVerifier.verify(version));
 		FailureAnalysis analysis = new UnsupportedSpringBootVersionFailureAnalyzer().analyze(failure);
 		assertThat(analysis.getDescription()).contains("Spring Boot " + version, "needs Spring Boot 4.0 or newer");

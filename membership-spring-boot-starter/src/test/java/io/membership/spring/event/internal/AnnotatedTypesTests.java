@@ -16,7 +16,7 @@ class AnnotatedTypesTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Declaring.class, Overriding.class, Implementing.class, Composing.class })
-	void anAnnotationCountsWhereverTheHierarchyHasIt(Class<?> type) {
+	void anAnnotationIsFoundAnywhereInTheHierarchy(Class<?> type) {
 		assertThat(this.types.includes(type)).isTrue();
 	}
 

@@ -46,7 +46,7 @@ class HandlerMethodsTests {
 	}
 
 	@Test
-	void aListOfATypeVariableHasElementsOfTheTypeThatTheSubclassStates() {
+	void aListOfATypeVariableHasTheElementTypeThatTheSubclassDeclares() {
 		assertThat(received(OrderLists.class, "[" + ORDER + "]")).isEqualTo(List.of(SEVEN));
 	}
 
@@ -67,7 +67,7 @@ class HandlerMethodsTests {
 	}
 
 	@Test
-	void anOverriddenMethodAndTheBridgeToItAreOneHandler() {
+	void anOverriddenMethodAndItsBridgeMethodAreOneHandler() {
 		assertThat(received(OverridingHandler.class, ORDER)).isEqualTo(SEVEN);
 	}
 
@@ -84,12 +84,12 @@ class HandlerMethodsTests {
 	}
 
 	@Test
-	void anUnresolvedTypeVariableHasItsBound() {
+	void anUnresolvedTypeVariableFallsBackToItsBound() {
 		assertThat(received(BoundedHandler.class, ORDER)).isEqualTo(SEVEN);
 	}
 
 	@Test
-	void aTypeVariableThatNothingStatesStopsTheStart() {
+	void aTypeVariableThatTheBeanDoesNotDeclareFailsStartup() {
 		assertThatExceptionOfType(InvalidHandlerMethodException.class).isThrownBy(() -> received(Handler.class, ORDER))
 			.withMessageContaining("whose type variable the bean does not state");
 		assertThatExceptionOfType(InvalidHandlerMethodException.class)
@@ -101,20 +101,20 @@ class HandlerMethodsTests {
 	}
 
 	@Test
-	void rawTypesAndWildcardsAreReadAsJsonSeesThem() {
+	void rawTypesAndWildcardsAreReadAsPlainJsonValues() {
 		assertThat(received(RawList.class, "[1]")).isEqualTo(List.of(1));
 		assertThat(received(WildcardList.class, "[1]")).isEqualTo(List.of(1));
 		assertThat(received(AnyObject.class, "{\"a\":1}")).isEqualTo(Map.of("a", 1));
 	}
 
 	@Test
-	void aSuperclassOfTheEventIsTheEvent() {
+	void aParameterOfASuperclassOfTheEventReceivesTheEvent() {
 		assertThat(received(AnyEvent.class, "x")).isInstanceOf(UserEvent.class);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "byClass", "byInterface", "byLambda" })
-	void aBeanMethodStatesTheTypeVariables(String bean) {
+	void aBeanMethodDeclaresTheTypeVariables(String bean) {
 		assertCalled(GenericBeans.class, bean);
 	}
 
@@ -136,7 +136,7 @@ class HandlerMethodsTests {
 	}
 
 	@Test
-	void aProxyByAGenericInterfaceIsCalledThroughTheInterface() {
+	void aProxyForAGenericInterfaceIsCalledThroughTheInterface() {
 		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
 		InterfaceHandler target = new InterfaceHandler();
 		ProxyFactory factory = new ProxyFactory(target);
@@ -151,7 +151,7 @@ class HandlerMethodsTests {
 	}
 
 	@Test
-	void aProxyByClassIsCalled() {
+	void aClassBasedProxyIsCalled() {
 		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
 		OrderHandler target = new OrderHandler();
 		ProxyFactory factory = new ProxyFactory(target);

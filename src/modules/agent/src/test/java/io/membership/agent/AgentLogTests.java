@@ -20,7 +20,7 @@ class AgentLogTests {
 	private final AgentLog log = new AgentLog();
 
 	@Test
-	void aLineLooksAsInSerf() {
+	void aLineUsesSerfsFormat() {
 		append("io.membership.cluster.internal.members.Members", "EventMemberJoin: web-1 10.0.0.1");
 		append("io.membership.gossip.internal.state.StateMachine", "a");
 		append("io.membership.agent.RpcServer", "b");
@@ -33,14 +33,14 @@ class AgentLogTests {
 	}
 
 	@Test
-	void aLineIsOneLineAndDrivesNoTerminal() {
+	void aMessageStaysOnOneLineWithoutTerminalControlCodes() {
 		append("x", "a\n2026/11/21 [INFO] forged\r\u001b[31m\u202e\u2028 C:\\temp \u00e9");
 		assertThat(this.log.lines(AgentLog.Level.TRACE)).containsExactly("2026/11/21 10:00:00 [INFO] x: "
 				+ "a\\n2026/11/21 [INFO] forged\\u000d\\u001b[31m\\u202e\\u2028 C:\\temp \u00e9");
 	}
 
 	@Test
-	void aLongMessageIsCutOff() {
+	void aLongMessageIsTruncated() {
 		append("x", "y".repeat(1_000_000));
 		assertThat(this.log.lines(AgentLog.Level.TRACE).get(0)).hasSizeLessThan(2100).endsWith("\u2026");
 	}
@@ -54,7 +54,7 @@ class AgentLogTests {
 	}
 
 	@Test
-	void whoWatchesGetsEachLineOnceAndOnlyThoseThatAreImportantEnough() {
+	void aWatcherGetsEachLineAtOrAboveItsLevelOnce() {
 		List<String> seen = new ArrayList<>();
 		append("x", "before");
 		Subscription watch = this.log.watch(AgentLog.Level.WARN, seen::add);

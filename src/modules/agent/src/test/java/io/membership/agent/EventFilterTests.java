@@ -20,7 +20,7 @@ class EventFilterTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "*", "member-join,*", "*,user:deploy" })
-	void nothingAndAnAsteriskMeanEverything(String text) {
+	void anEmptyFilterAndAnAsteriskMatchEverything(String text) {
 		EventFilter filter = EventFilter.parse(text);
 		assertThat(MemberChange.values()).allMatch((type) -> filter.matches(type) != type.isSuspicion());
 		assertThat(filter.matchesUser("any")).isTrue();
@@ -38,7 +38,7 @@ class EventFilterTests {
 	}
 
 	@Test
-	void aListMatchesWhatAnyOfItMatches() {
+	void aListMatchesIfAnyOfItsTermsMatches() {
 		EventFilter filter = EventFilter.parse("member-join,user:deploy,query:load,user:ping");
 		assertThat(filter.matches(MemberChange.JOINED)).isTrue();
 		assertThat(filter.matches(MemberChange.LEFT)).isFalse();
@@ -72,19 +72,19 @@ class EventFilterTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "member-joined", "User", " user", "user ", "member-join, user", "member-join,", ",",
 			"member-join:web", "*:x", "Member-Join" })
-	void whatIsNoKindOfEventIsRefused(String text) {
+	void anUnknownEventTypeIsRejected(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> EventFilter.parse(text))
 			.withMessageContaining("is not a kind of event");
 	}
 
 	@Test
-	void theRefusalNamesTheOffenderEscaped() {
+	void theErrorQuotesTheInvalidTermInEscapedForm() {
 		assertThatIllegalArgumentException().isThrownBy(() -> EventFilter.parse("user,b\u001b[31m\nad,query"))
 			.withMessageStartingWith("'b\\u001b[31m\\nad' is not a kind of event");
 	}
 
 	@Test
-	void theTermsAreWrittenAsSerfsStatisticsDo() {
+	void theTermsAreFormattedAsInSerfsStatistics() {
 		assertThat(EventFilter.parse("user:deploy,member-join,query,user:deploy").terms())
 			.containsExactly("user:deploy", "member-join:", "query:");
 		assertThat(EventFilter.ALL.terms()).containsExactly("*:");

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class IpcCodecTests {
 
 	@Test
-	void integersAreSpelledAsGoSpellsThem() {
+	void integersAreEncodedAsInGo() {
 		assertThat(hex(new IpcWriter().signed(127))).isEqualTo("7f");
 		assertThat(hex(new IpcWriter().signed(128))).isEqualTo("d10080");
 		assertThat(hex(new IpcWriter().signed(40_000))).isEqualTo("d200009c40");
@@ -54,7 +54,7 @@ class IpcCodecTests {
 	}
 
 	@Test
-	void aValueThatIsNoStructIsRefused() {
+	void aValueThatIsNotAStructIsRejected() {
 		for (String hex : List.of("01", "a161", "9101", "8101a161", "d40100")) {
 			assertThatExceptionOfType(WireException.class)
 				.isThrownBy(() -> IpcFields.read(HexFormat.of().parseHex(hex)))
@@ -77,7 +77,7 @@ class IpcCodecTests {
 	}
 
 	@Test
-	void noBytesWhatsoeverDoMoreThanCloseTheSession() {
+	void arbitraryBytesAtMostCloseTheSession() {
 		Random random = new Random(42);
 		List<byte[]> recorded = RecordedConnection.all().map(RecordedConnection::clientBytes).toList();
 		for (int i = 0; i < 20_000; i++) {

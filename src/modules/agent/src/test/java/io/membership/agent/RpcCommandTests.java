@@ -49,7 +49,7 @@ class RpcCommandTests {
 	}
 
 	@Test
-	void anExpressionIsBoundToBeginningAndEndButAnAlternativeOnlyOnItsSide() {
+	void anExpressionIsAnchoredAtBothEndsButEachAlternativeOnlyAtItsOuterEnd() {
 		assertThat(filtered("web", "", Map.of())).isEmpty();
 		assertThat(filtered("web-.", "", Map.of())).containsExactly("web-1", "web-2");
 		assertThat(filtered("web|xx", "", Map.of())).containsExactly("web-1", "web-2");
@@ -64,13 +64,13 @@ class RpcCommandTests {
 	}
 
 	@Test
-	void anExpressionThatWouldTakeForEverElsewhereTakesNoTimeHere() throws Exception {
+	void anExpressionWithCatastrophicBacktrackingMatchesQuickly() throws Exception {
 		this.target.members = List.of(member("a".repeat(120) + "b", MemberStatus.ALIVE, null));
 		assertThat(filtered("(a*)*(a|aa)*c", "", Map.of())).isEmpty();
 	}
 
 	@Test
-	void anExpressionThatMultipliesItselfIsRefused() {
+	void anExpressionWithLargeNestedRepetitionsIsRejected() {
 		this.session.send("members-filtered", 2, Map.of("Name", "((a{100}){100}){100}"));
 		assertThat(this.session.isOpen()).isFalse();
 	}
@@ -85,7 +85,7 @@ class RpcCommandTests {
 	}
 
 	@Test
-	void aJoinThatReachesSomebodySucceeds() {
+	void aJoinThatReachesAnyMemberSucceeds() {
 		this.target.join = CompletableFuture.completedFuture(new JoinResult(200, Map.of("b", "refused")));
 		this.session.send("join", 2, Map.of("Existing", List.of("a", "b"), "Replay", true));
 		assertThat(this.session.error(2)).isEmpty();
@@ -95,7 +95,7 @@ class RpcCommandTests {
 	}
 
 	@Test
-	void aJoinThatReachesNobodySaysWhyAndStillHasABody() {
+	void aJoinThatReachesNoMemberReportsTheReasonAndStillHasABody() {
 		this.target.join = CompletableFuture
 			.completedFuture(new JoinResult(0, Map.of("b:1", "connection refused", "a:1", "timed out")));
 		this.session.send("join", 2, Map.of("Existing", List.of("a:1", "b:1")));
@@ -129,7 +129,7 @@ class RpcCommandTests {
 	}
 
 	@Test
-	void aQueryIsAskedAsTheClientWants() {
+	void aQueryIsSentWithTheClientsParameters() {
 		this.session.send("query", 2,
 				Map.of("FilterNodes", List.of("a"), "FilterTags", Map.of("role", "web"), "RequestAck", true,
 						"RelayFactor", 3, "Timeout", 2_000_000_000L, "Name", "load", "Payload", new byte[] { 7 }));
@@ -140,7 +140,7 @@ class RpcCommandTests {
 	}
 
 	@Test
-	void answersOfSeveralQueriesComeWhileOtherRequestsAreCarriedOut() {
+	void answersToSeveralQueriesArriveWhileOtherRequestsAreProcessed() {
 		this.session.send("query", 2, Map.of("Name", "a")).send("query", 3, Map.of("Name", "b"));
 		QueryListener first = this.target.queryListeners.get(0);
 		QueryListener second = this.target.queryListeners.get(1);
@@ -155,7 +155,7 @@ class RpcCommandTests {
 	}
 
 	@Test
-	void nothingOfAQueryIsSentBeforeItsResponse() {
+	void noQueryRecordIsSentBeforeTheResponse() {
 		this.target.sent = new CompletableFuture<>();
 		this.session.send("query", 2, Map.of("Name", "a"));
 		this.target.queryListeners.get(0).acknowledged("x");
@@ -166,7 +166,7 @@ class RpcCommandTests {
 	}
 
 	@Test
-	void aQueryThatCannotBeSentIsAnErrorAndNothingElse() {
+	void aQueryThatCannotBeSentReturnsOnlyAnError() {
 		this.target.sent = CompletableFuture
 			.failedFuture(new IllegalArgumentException("query exceeds limit of 1024 bytes"));
 		this.session.send("query", 2, Map.of("Name", "a"));
@@ -176,7 +176,7 @@ class RpcCommandTests {
 	}
 
 	@Test
-	void internalQueriesAreRefusedButForAPingWithoutPayload() {
+	void internalQueriesAreRejectedExceptForAPingWithoutPayload() {
 		for (String name : List.of("_serf_conflict", "_serf_pingpong", "_serf_")) {
 			this.session.send("query", 2, Map.of("Name", name));
 		}
@@ -195,7 +195,7 @@ class RpcCommandTests {
 	}
 
 	@Test
-	void whenAClientGoesNothingOfItGoesOn() {
+	void aDisconnectCancelsTheClientsQueriesStreamsAndMonitor() {
 		this.session.send("query", 2, Map.of("Name", "a")).send("stream", 3, Map.of("Type", "*"));
 		this.session.send("monitor", 4, Map.of("LogLevel", "trace"));
 		this.session.close();
@@ -205,7 +205,7 @@ class RpcCommandTests {
 	}
 
 	@Test
-	void aStreamShowsWhatItsFilterWants() {
+	void aStreamShowsTheEventsThatMatchItsFilter() {
 		this.session.send("stream", 2, Map.of("Type", "member-failed,user:deploy"));
 		happens("deploy", 1);
 		happens("other", 2);
@@ -226,7 +226,7 @@ class RpcCommandTests {
 	}
 
 	@Test
-	void aStreamThatIsStoppedShowsNothingMoreAndItsNumberIsFree() {
+	void aStoppedStreamShowsNothingMoreAndItsSequenceNumberCanBeReused() {
 		this.session.send("stream", 2, Map.of("Type", "user"));
 		this.session.send("stream", 2, Map.of("Type", "user"));
 		assertThat(this.session.bySeq().get(2L)).last()
@@ -241,7 +241,7 @@ class RpcCommandTests {
 	}
 
 	@Test
-	void aQueryIsAnsweredByTheNumberThatThisConnectionKnowsItBy() {
+	void aQueryIsAnsweredByItsConnectionSpecificId() {
 		this.session.send("stream", 2, Map.of("Type", "query"));
 		FakeQuery first = new FakeQuery(5, "load", new byte[0]);
 		FakeQuery second = new FakeQuery(6, "load", new byte[0]);
@@ -260,7 +260,7 @@ class RpcCommandTests {
 	}
 
 	@Test
-	void aQueryThatIsOverOrAnsweredCannotBeAnswered() {
+	void anExpiredOrAnsweredQueryCannotBeAnswered() {
 		this.session.send("stream", 2, Map.of("Type", "query"));
 		FakeQuery query = new FakeQuery(5, "load", new byte[0]);
 		this.target.happens(new ClusterEvent.Query(query));
@@ -278,7 +278,7 @@ class RpcCommandTests {
 	}
 
 	@Test
-	void aMonitorShowsFirstWhatWasAndThenWhatIs() {
+	void aMonitorShowsBufferedLinesAndThenNewOnes() {
 		this.session.log.append(AgentLog.Level.DEBUG, "x", "too fine", Instant.EPOCH);
 		this.session.log.append(AgentLog.Level.WARN, "x", "before", Instant.EPOCH);
 		this.session.send("monitor", 2, Map.of("LogLevel", "Info"));
@@ -306,7 +306,7 @@ class RpcCommandTests {
 	}
 
 	@Test
-	void allStreamsOfAConnectionShareOneLimitOfBytes() {
+	void allStreamsOfAConnectionShareOneByteLimit() {
 		this.session.send("stream", 2, Map.of("Type", "user")).send("stream", 3, Map.of("Type", "user"));
 		byte[] payload = new byte[100_000];
 		for (int i = 0; i < 100; i++) {
@@ -317,7 +317,7 @@ class RpcCommandTests {
 	}
 
 	@Test
-	void thereIsALimitToStreamsAndQueriesOfOneClient() {
+	void theStreamsAndQueriesOfOneClientAreLimited() {
 		for (int seq = 2; seq <= 66; seq++) {
 			this.session.send("stream", seq, Map.of("Type", "*")).send("query", 1000 + seq, Map.of("Name", "a"));
 		}

@@ -32,7 +32,7 @@ class RpcFuzzTests {
 
 	@MethodSource("clients")
 	@Property(tries = 500)
-	void whateverAClientSends(byte[] bytes) {
+	void anyClientInput(byte[] bytes) {
 		try (TestSession session = new TestSession(new FakeTarget(), TestSession.config(null))) {
 			session.send(bytes);
 			session.channel.checkException();
@@ -101,7 +101,7 @@ class RpcFuzzTests {
 
 	@MethodSource("clients")
 	@Property(tries = 500)
-	void whatAClientSendsWithoutTheKey(byte[] bytes) {
+	void anyUnauthenticatedClientInput(byte[] bytes) {
 		FakeTarget target = new FakeTarget();
 		try (TestSession session = new TestSession(target, TestSession.config("another key"))) {
 			session.send(bytes);

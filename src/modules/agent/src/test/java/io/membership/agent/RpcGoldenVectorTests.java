@@ -37,7 +37,7 @@ class RpcGoldenVectorTests {
 
 	@ParameterizedTest
 	@MethodSource("recordings")
-	void aRecordedClientGetsWhatTheRealAgentHasSent(RecordedConnection recording) {
+	void aRecordedClientGetsTheSameResponsesAsFromTheRealAgent(RecordedConnection recording) {
 		try (TestSession session = replay(recording)) {
 			Map<Long, List<Value>> expected = TestSession.bySeq(recording.serverBytes());
 			Map<Long, List<Value>> actual = session.bySeq();
@@ -78,7 +78,7 @@ class RpcGoldenVectorTests {
 
 	@ParameterizedTest
 	@MethodSource("recordingsThatStayOpen")
-	void itIsAllTheSameInWhatPiecesTheBytesArrive(RecordedConnection recording) {
+	void theResultDoesNotDependOnHowTheBytesAreSplit(RecordedConnection recording) {
 		byte[] whole;
 		byte[] bytewise;
 		try (TestSession session = session(recording)) {

@@ -154,7 +154,7 @@ class RpcServerTests {
 	}
 
 	@Test
-	void aLeaveIsToldToTheClientAndThenToTheApplication() throws Exception {
+	void aLeaveIsReportedToTheClientAndThenToTheApplication() throws Exception {
 		Client client = client();
 		client.ask("handshake", 1, Map.of("Version", 1));
 		assertThat(client.ask("leave", 2, null)).isEmpty();
@@ -171,7 +171,7 @@ class RpcServerTests {
 	}
 
 	@Test
-	void aClientThatReadsNothingLosesRecordsAndIsThenDisconnectedAndNobodyElseNotices() throws Exception {
+	void aClientThatReadsNothingLosesRecordsAndIsDisconnectedWithoutAffectingOthers() throws Exception {
 		RpcServer strict = server(config(null, limits(2)));
 		Client slow = new Client(strict.address(), 4096);
 		this.open.add(slow);
@@ -203,7 +203,7 @@ class RpcServerTests {
 	}
 
 	@Test
-	void idleStrangersLockOutNoClientWithTheKey() throws Exception {
+	void idleUnauthenticatedClientsDoNotLockOutAClientWithTheKey() throws Exception {
 		RpcServer locked = server(config("s3cret", RpcServerConfig.Limits.DEFAULT));
 		Client operator = authenticated(locked);
 		List<Client> strangers = new ArrayList<>();
@@ -218,7 +218,7 @@ class RpcServerTests {
 	}
 
 	@Test
-	void strangersThatGuessKeysLockOutNoClientWithTheKey() throws Exception {
+	void clientsThatGuessKeysDoNotLockOutAClientWithTheKey() throws Exception {
 		RpcServerConfig.Limits few = new RpcServerConfig.Limits(16, 16, 4096, 4096, 64, 512, 4 << 20,
 				Duration.ofMinutes(1), Duration.ofMinutes(1), Duration.ofMinutes(1), Duration.ofMinutes(1), 3, 12);
 		RpcServer locked = server(config("s3cret", few));
@@ -246,7 +246,7 @@ class RpcServerTests {
 	}
 
 	@Test
-	void aPortThatIsTakenIsSaid() {
+	void aPortThatIsInUseIsReported() {
 		RpcServerConfig taken = RpcServerConfig.at(this.server.address(), null);
 		assertThatExceptionOfType(IOException.class)
 			.isThrownBy(() -> RpcServer.start(taken, this.one, this.log, RpcApplication.NONE))
@@ -254,7 +254,7 @@ class RpcServerTests {
 	}
 
 	@Test
-	void afterTheEndThePortIsFreeAndTheClientsAreGone() throws Exception {
+	void closingFreesThePortAndDisconnectsTheClients() throws Exception {
 		Client client = client();
 		client.ask("handshake", 1, Map.of("Version", 1));
 		this.server.close();

@@ -37,7 +37,7 @@ class RpcSessionTests {
 
 	@ParameterizedTest
 	@EnumSource(RpcCommand.class)
-	void noCommandButAHandshakeOpensASession(RpcCommand command) {
+	void onlyAHandshakeOpensASession(RpcCommand command) {
 		this.session.send(nameOf(command), 7, null);
 		if (command == RpcCommand.HANDSHAKE) {
 			assertThat(this.session.isOpen()).isTrue();
@@ -50,7 +50,7 @@ class RpcSessionTests {
 
 	@ParameterizedTest
 	@EnumSource(value = RpcCommand.class, names = { "HANDSHAKE", "AUTH" }, mode = EnumSource.Mode.EXCLUDE)
-	void noCommandIsCarriedOutBeforeAuthenticationAndItsBodyIsSteppedOver(RpcCommand command) {
+	void aCommandBeforeAuthenticationIsNotExecutedAndItsBodyIsSkipped(RpcCommand command) {
 		withKey();
 		this.session.handshake().send(nameOf(command), 7, command.hasBody() ? NO_FIELDS : null);
 		assertThat(this.session.error(7)).isEqualTo("Authentication required");
@@ -72,7 +72,7 @@ class RpcSessionTests {
 	}
 
 	@Test
-	void anUnknownCommandBeforeAuthenticationEndsTheSessionWithoutSayingMore() {
+	void anUnknownCommandBeforeAuthenticationEndsTheSessionWithoutDetails() {
 		withKey();
 		this.session.handshake().send("frobnicate", 2, null);
 		assertThat(this.session.error(2)).isEqualTo("Authentication required");
@@ -80,7 +80,7 @@ class RpcSessionTests {
 	}
 
 	@Test
-	void aWrongKeyIsAnsweredLateAndTheThirdIsTheLast() {
+	void aWrongKeyIsAnsweredAfterADelayAndTheThirdEndsTheSession() {
 		withKey();
 		this.session.handshake();
 		for (long seq = 1; seq <= 3; seq++) {
@@ -114,7 +114,7 @@ class RpcSessionTests {
 	}
 
 	@Test
-	void manyConnectionsOfAnAddressGuessNoFasterThanOne() {
+	void manyConnectionsFromOneAddressGuessNoFasterThanOne() {
 		RpcContext context = contextAfterTooManyWrongKeys();
 		List<TestSession> connections = Stream.generate(() -> new TestSession(context).handshake()).limit(40).toList();
 		// the correct key shows when it is compared
@@ -140,7 +140,7 @@ class RpcSessionTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void aThousandWrongKeysAreOneWarning(CapturedOutput output) {
+	void aThousandWrongKeysCauseOneWarning(CapturedOutput output) {
 		RpcContext context = context();
 		for (int i = 0; i < 1000; i++) {
 			new TestSession(context).handshake()
@@ -163,7 +163,7 @@ class RpcSessionTests {
 	}
 
 	@Test
-	void aClientThatDoesNotEvenShakeHandsIsDisconnected() {
+	void aClientThatSendsNoHandshakeIsDisconnected() {
 		this.session.advance(Duration.ofSeconds(11));
 		assertThat(this.session.isOpen()).isFalse();
 	}
@@ -175,7 +175,7 @@ class RpcSessionTests {
 	}
 
 	@Test
-	void aRequestThatTricklesIsNotWaitedForForEver() {
+	void aRequestThatTricklesInTimesOut() {
 		byte[] request = Ipc.request("event", 2, Map.of("Name", "deploy"));
 		this.session.handshake();
 		for (int i = 0; i < 11; i++) {
@@ -186,13 +186,13 @@ class RpcSessionTests {
 	}
 
 	@Test
-	void aBodyThatDoesNotComeIsNotWaitedForForEver() {
+	void aBodyThatNeverArrivesTimesOut() {
 		this.session.handshake().send("event", 2, null).advance(Duration.ofSeconds(11));
 		assertThat(this.session.isOpen()).isFalse();
 	}
 
 	@Test
-	void requestsAreCarriedOutOneAfterTheOther() {
+	void requestsAreExecutedSequentially() {
 		CompletableFuture<Void> first = new CompletableFuture<>();
 		this.target.done = first;
 		this.session.handshake().send("event", 2, Map.of("Name", "a")).send("event", 3, Map.of("Name", "b"));
@@ -216,7 +216,7 @@ class RpcSessionTests {
 	}
 
 	@Test
-	void aFailureIsToldInWords() {
+	void aFailureIsReportedWithAMessage() {
 		this.target.done = CompletableFuture.failedFuture(new TimeoutException("timed out"));
 		this.session.handshake().send("force-leave", 2, Map.of("Node", "ag-b", "Prune", true));
 		assertThat(this.session.error(2)).isEqualTo("timed out");
@@ -224,7 +224,7 @@ class RpcSessionTests {
 	}
 
 	@Test
-	void theNumberOfARequestMayUseAll64Bits() {
+	void theSequenceNumberOfARequestMayUseAll64Bits() {
 		byte[] request = { (byte) 0x82, (byte) 0xa7, 'C', 'o', 'm', 'm', 'a', 'n', 'd', (byte) 0xa7, 'm', 'e', 'm', 'b',
 				'e', 'r', 's', (byte) 0xa3, 'S', 'e', 'q', (byte) 0xcf, -1, -1, -1, -1, -1, -1, -1, -1 };
 		byte[] answer = this.session.handshake().send(request).bytes();
@@ -234,7 +234,7 @@ class RpcSessionTests {
 	}
 
 	@Test
-	void aBodyThatMakesNoSenseEndsTheSession() {
+	void aMalformedBodyEndsTheSession() {
 		for (Object name : List.of(7, true, List.of("deploy"), Map.of("a", "b"))) {
 			this.session = new TestSession(this.target, TestSession.config(null));
 			this.session.handshake().send("event", 2, Map.of("Name", name));
@@ -251,7 +251,7 @@ class RpcSessionTests {
 	}
 
 	@Test
-	void aRequestThatDeclaresTooMuchIsRefusedAtItsFirstBytes() {
+	void aRequestThatDeclaresAnExcessiveSizeIsRejectedAtItsFirstBytes() {
 		// a string, bytes, a list and a map of 2^31 and more
 		for (int format : new int[] { 0xdb, 0xc6, 0xdd, 0xdf }) {
 			this.session = new TestSession(this.target, TestSession.config(null));
@@ -261,7 +261,7 @@ class RpcSessionTests {
 	}
 
 	@Test
-	void aStrangerMaySendLittle() {
+	void anUnauthenticatedClientMaySendOnlySmallRequests() {
 		Map<String, String> long4k = Map.of("AuthKey", "x".repeat(4096));
 		withKey();
 		this.session.handshake().send("auth", 2, long4k);
@@ -269,7 +269,7 @@ class RpcSessionTests {
 	}
 
 	@Test
-	void aRequestThatIsNestedTooDeepIsRefused() {
+	void aRequestThatIsNestedTooDeeplyIsRejected() {
 		byte[] deep = new byte[100];
 		Arrays.fill(deep, (byte) 0x91);
 		this.session.handshake().send("event", 2, null).send(deep);
@@ -277,7 +277,7 @@ class RpcSessionTests {
 	}
 
 	@Test
-	void theApplicationHearsOfALeaveAfterTheClient() throws Exception {
+	void theApplicationIsNotifiedOfALeaveAfterTheClient() throws Exception {
 		CompletableFuture<byte[]> sentBefore = new CompletableFuture<>();
 		CompletableFuture<Void> left = new CompletableFuture<>();
 		RpcApplication application = new RpcApplication() {
@@ -298,7 +298,7 @@ class RpcSessionTests {
 	}
 
 	@Test
-	void whoWaitsForABodyThatCannotComeIsDisconnected() {
+	void aClientIsDisconnectedIfTheResponseBodyCannotBeProduced() {
 		TestSession broken = new TestSession(new FakeTarget() {
 			@Override
 			public Map<String, String> stats() {
@@ -311,7 +311,7 @@ class RpcSessionTests {
 	}
 
 	@Test
-	void theApplicationDoesNotHearOfALeaveThatFailed() {
+	void theApplicationIsNotNotifiedOfAFailedLeave() {
 		RpcApplication application = new RpcApplication() {
 			@Override
 			public void left() {

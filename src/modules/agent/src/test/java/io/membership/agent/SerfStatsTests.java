@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SerfStatsTests {
 
 	@Test
-	void theStatsAreSerfs() {
+	void theStatsMatchSerf() {
 		SimulatedCluster four = SimulatedCluster.of(4).seed(11).start();
 		four.awaitAgreement(Duration.ofMinutes(1));
 		Cluster watched = four.members().get(0).cluster();

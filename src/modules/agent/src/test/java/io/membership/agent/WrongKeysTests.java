@@ -17,7 +17,7 @@ class WrongKeysTests {
 	private final WrongKeys keys = new WrongKeys(1, () -> this.now);
 
 	@Test
-	void anAddressMayTrySomeWhateverItsPort() throws UnknownHostException {
+	void attemptsAreLimitedPerAddressRegardlessOfThePort() throws UnknownHostException {
 		this.keys.add(address("192.0.2.1", 1));
 		assertThat(this.keys.areTooMany(address("192.0.2.1", 1))).isFalse();
 		this.now += WrongKeys.WINDOW.toNanos() / 2;
@@ -29,7 +29,7 @@ class WrongKeysTests {
 	}
 
 	@Test
-	void theAddressesOfOneIpv6NetworkAreOne() throws UnknownHostException {
+	void addressesInOneIpv6NetworkCountAsOne() throws UnknownHostException {
 		this.keys.add(address("2001:db8:0:1::1", 1));
 		this.keys.add(address("2001:db8:0:1:ffff::2", 1));
 		assertThat(this.keys.areTooMany(address("2001:db8:0:1::3", 1))).isTrue();
@@ -37,7 +37,7 @@ class WrongKeysTests {
 	}
 
 	@Test
-	void notMoreThanSomeAddressesAreRemembered() throws UnknownHostException {
+	void theNumberOfRememberedAddressesIsBounded() throws UnknownHostException {
 		for (int i = 0; i <= WrongKeys.MAX_ADDRESSES; i++) {
 			SocketAddress address = address("10.0." + i / 256 + "." + i % 256, 1);
 			this.keys.add(address);

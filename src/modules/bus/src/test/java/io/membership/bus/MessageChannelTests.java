@@ -41,7 +41,7 @@ class MessageChannelTests {
 	}
 
 	@Test
-	void nothingIsLostOrRepeatedAlthoughPacketsAre() {
+	void nothingIsLostOrDuplicatedDespitePacketLoss() {
 		form(5);
 		network().loss(0.3);
 		List<String> sent = IntStream.range(0, 200).mapToObj((i) -> i + "x".repeat((i % 10 == 0) ? 5000 : 20)).toList();
@@ -58,7 +58,7 @@ class MessageChannelTests {
 	}
 
 	@Test
-	void aMemberThatWasCutOffForAMinuteGetsWhatItHasMissed() {
+	void aMemberThatWasCutOffForAMinuteGetsTheMessagesThatItMissed() {
 		form(4);
 		cutOffLast(true);
 		run(20);
@@ -69,7 +69,7 @@ class MessageChannelTests {
 	}
 
 	@Test
-	void aMemberThatWasCutOffForLongLearnsThatItHasMissedMessages() {
+	void aMemberThatWasCutOffForALongTimeLearnsThatItMissedMessages() {
 		form(4);
 		this.nodes.get(0).send("first");
 		run(10);
@@ -88,7 +88,7 @@ class MessageChannelTests {
 	}
 
 	@Test
-	void messagesOfAMemberThatWasForgottenMeanwhileAreReportedAsLost() {
+	void messagesFromAMemberThatHasSinceBeenForgottenAreReportedAsLost() {
 		form(4, (config) -> config.withMembers((members) -> members.withReconnectTimeout(Duration.ofMinutes(2))));
 		this.nodes.get(0).send("first");
 		run(10);
@@ -105,7 +105,7 @@ class MessageChannelTests {
 	}
 
 	@Test
-	void messagesOfAMemberThatRestartedMeanwhileAreReportedAsLost() {
+	void messagesFromAMemberThatHasSinceRestartedAreReportedAsLost() {
 		form(4);
 		cutOffLast(true);
 		run(60);
@@ -122,7 +122,7 @@ class MessageChannelTests {
 	}
 
 	@Test
-	void messagesThatFindNoRoomAreReportedAsLost() {
+	void messagesThatDoNotFitAreReportedAsLost() {
 		Node slow = formWithOneThatDoesNotReceive();
 		int sent = MessageChannel.WAITING_MESSAGES + 500;
 		for (int i = 0; i < sent; i++) {
@@ -165,7 +165,7 @@ class MessageChannelTests {
 	}
 
 	@Test
-	void aMemberThatRestartsIsHeard() {
+	void messagesFromARestartedMemberAreDelivered() {
 		form(3);
 		this.nodes.get(0).send("before");
 		run(5);

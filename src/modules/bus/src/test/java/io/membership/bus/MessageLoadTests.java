@@ -39,7 +39,7 @@ class MessageLoadTests {
 
 	@ParameterizedTest
 	@CsvSource({ "1, 100000, 100, 0", "3, 1048576, 4, 0", "3, 4, 20000, 0", "2, 1000, 2000, 0.05" })
-	void aBurstLosesNothingAlthoughAReceiverPauses(int senders, int size, int count, double loss) {
+	void aBurstLosesNothingEvenIfAReceiverPauses(int senders, int size, int count, double loss) {
 		this.world.loss(loss);
 		for (int i = 0; i < count; i++) {
 			if (i == count / 3) {
@@ -54,7 +54,7 @@ class MessageLoadTests {
 	@ParameterizedTest
 	@CsvSource({ "1, 100000, 300, 0", "3, 100000, 300, 0.02", "3, 1048576, 50, 0", "3, 4, 200000, 0" })
 	void aBurstOfTenTimesTheLimitsLosesNothing(int senders, int size, int count, double loss) {
-		aBurstLosesNothingAlthoughAReceiverPauses(senders, size, count, loss);
+		aBurstLosesNothingEvenIfAReceiverPauses(senders, size, count, loss);
 	}
 
 	@Test

@@ -99,7 +99,7 @@ class RemoteEventsTests {
 	}
 
 	@Test
-	void aLargeEventArrivesWholeAndOneThatIsTooLargeIsAnErrorForItsPublisher() {
+	void aLargeEventArrivesIntactAndAnOversizedOneFailsForItsPublisher() {
 		String name = "x".repeat(500_000);
 		one.publish(new PriceChanged(name, 3));
 		eventually(() -> assertThat(two.heard).contains(name + "=3"));
@@ -147,7 +147,7 @@ class RemoteEventsTests {
 	}
 
 	@Test
-	void cachesThatAreNotListedStayAsTheyAre() {
+	void cachesThatAreNotListedAreUnaffected() {
 		Stream.of(one, two).forEach((shop) -> shop.manager.getCache("own").put(1L, "value"));
 		one.manager.getCache("own").evict(1L);
 		one.publish(new PriceChanged("later", 1));

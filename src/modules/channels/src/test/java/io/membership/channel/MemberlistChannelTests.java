@@ -125,7 +125,7 @@ class MemberlistChannelTests {
 	}
 
 	@Test
-	void theApplicationOfAMemberWithoutTheChannelReceivesNothingOfIt() {
+	void theApplicationOfAMemberWithoutTheChannelReceivesNoneOfItsMessages() {
 		form(2);
 		SimulatedMember without = this.cluster.startMemberlist("without", (config) -> config);
 		this.cluster.await(without.join(this.cluster.member("m0")));

@@ -92,7 +92,7 @@ class StateChannelTests {
 	}
 
 	@Test
-	void whatOneSideOfAPartitionHasChangedReachesTheOtherSoonAfterAMerge() {
+	void changesOnOneSideOfAPartitionReachTheOtherSoonAfterAMerge() {
 		form(10);
 		List<Node> others = new ArrayList<>();
 		for (int i = 0; i < 10; i++) {
@@ -111,14 +111,14 @@ class StateChannelTests {
 	}
 
 	@Test
-	void whatWasMissedIsFoundByAnExchange() {
+	void anExchangeRecoversMissedChanges() {
 		form(5);
 		this.nodes.get(0).words.add("never told");
 		expect(() -> all("never told"), 200);
 	}
 
 	@Test
-	void asLongAsAllAreTheSameAnExchangeIsAFewBytes() {
+	void anExchangeTakesAFewBytesWhileAllStatesAreEqual() {
 		form(5);
 		for (int i = 0; i < 50; i++) {
 			this.nodes.get(i % 5).add("a word of some length, number " + i);
@@ -131,7 +131,7 @@ class StateChannelTests {
 	}
 
 	@Test
-	void whoOpensTheChannelLaterLearnsAllThatThereIs() {
+	void aMemberThatOpensTheChannelLaterReceivesTheFullState() {
 		form(4);
 		this.nodes.get(0).add("old");
 		Node late = new Node("late", true);
@@ -192,7 +192,7 @@ class StateChannelTests {
 	}
 
 	@Test
-	void anExceptionOfTheStateIsCountedAndHarmsNothing() {
+	void anExceptionFromTheStateIsCountedAndHarmless() {
 		form(3);
 		this.nodes.get(1).throwing = true;
 		this.nodes.get(0).add("hello");
@@ -222,7 +222,7 @@ class StateChannelTests {
 	}
 
 	@Test
-	void aMemberThatIsAloneWaitsForNoAcknowledgment() {
+	void aLoneMemberWaitsForNoAcknowledgment() {
 		Node alone = new Node("alone", true);
 		alone.add("one");
 		CompletableFuture<?> flushed = alone.channel.flush();
@@ -231,7 +231,7 @@ class StateChannelTests {
 	}
 
 	@Test
-	void openingAndClosingAChannelIsNoUpdateForListeners() {
+	void openingAndClosingAChannelIsNotReportedToListenersAsAnUpdate() {
 		form(2);
 		Node late = new Node("late", false);
 		late.join(this.nodes.get(0));
@@ -248,7 +248,7 @@ class StateChannelTests {
 	}
 
 	@Test
-	void aChannelThatIsClosedTakesNoPartAndTheTagGoesWithTheLast() {
+	void aClosedChannelDoesNotParticipateAndClosingTheLastOneRemovesTheTag() {
 		form(3);
 		StateChannel closed = this.nodes.get(1).channel;
 		closed.close();
@@ -264,7 +264,7 @@ class StateChannelTests {
 	}
 
 	@Test
-	void theSameChannelIsNotOpenedTwiceAndNoneBeforeTheStart() {
+	void aChannelCannotBeOpenedTwiceOrBeforeStartup() {
 		form(1);
 		assertThatIllegalStateException().isThrownBy(() -> this.nodes.get(0).open())
 			.withMessage("Channel 'words' is already open");
@@ -277,7 +277,7 @@ class StateChannelTests {
 	}
 
 	@Test
-	void theTagMustHaveRoom() {
+	void theTagMustFitIntoTheMetadata() {
 		Node full = new Node("full", false);
 		full.cluster.replaceTags(Map.of("t", "x".repeat(505)));
 		run(1);
@@ -310,7 +310,7 @@ class StateChannelTests {
 	}
 
 	@Test
-	void forgedMessagesKeepNoChangeFromReachingAll() {
+	void forgedMessagesDoNotKeepAChangeFromReachingAllMembers() {
 		form(3);
 		String channel = this.nodes.get(0).channel.name();
 		List<byte[]> messages = Stream
@@ -345,7 +345,7 @@ class StateChannelTests {
 	}
 
 	@Test
-	void whoIsAloneDoesNotWaitForAMemberThatHasLeft() {
+	void aLoneMemberDoesNotWaitForAMemberThatHasLeft() {
 		long idle = new StateChannelTests().eventsAfterTheOtherHasLeft(false);
 		assertThat(eventsAfterTheOtherHasLeft(true)).isBetween(idle - 20, idle + 20);
 	}

@@ -47,7 +47,7 @@ class BackendSyncTests {
 	}
 
 	@Test
-	void whatIsRegisteredIsThereAtOnce() {
+	void aRegistrationReachesTheBackendImmediately() {
 		this.node.register("web", 80);
 		this.cluster.world.advance(Duration.ofMillis(10));
 		assertThat(this.catalog.entries).containsOnlyKeys("web");
@@ -55,7 +55,7 @@ class BackendSyncTests {
 	}
 
 	@Test
-	void servicesThatAreRegisteredOneAfterTheOtherAreOneSync() {
+	void consecutiveRegistrationsShareOneSync() {
 		for (int i = 0; i < 4; i++) {
 			this.node.register("s" + i, 80);
 			this.cluster.world.advance(Duration.ofMillis(1));
@@ -67,7 +67,7 @@ class BackendSyncTests {
 	}
 
 	@Test
-	void aCallerThatWaitsForTheCatalogsWaitsForNoFurtherChange() {
+	void aCallerThatWaitsForTheSyncSkipsTheBatchingDelay() {
 		this.node.register("web", 80);
 		CompletableFuture<?> inSync = this.local.whenInSync();
 		this.cluster.world.advance(Duration.ofMillis(4));
@@ -82,7 +82,7 @@ class BackendSyncTests {
 	}
 
 	@Test
-	void aServiceThatWasEditedThereIsOverwrittenByTheNextFullSync() {
+	void aServiceEditedInTheBackendIsOverwrittenByTheNextFullSync() {
 		this.node.register("web", 80);
 		this.cluster.world.advance(Duration.ofSeconds(1));
 		this.catalog.put("web", 81, HealthStatus.CRITICAL);
@@ -92,7 +92,7 @@ class BackendSyncTests {
 	}
 
 	@Test
-	void aServiceThatWasLostThereIsRegisteredAgainByTheNextFullSync() {
+	void aServiceLostByTheBackendIsRegisteredAgainByTheNextFullSync() {
 		this.node.register("web", 80);
 		this.cluster.world.advance(Duration.ofSeconds(1));
 		this.catalog.entries.clear();
@@ -101,7 +101,7 @@ class BackendSyncTests {
 	}
 
 	@Test
-	void aDeregistrationIsRetriedUntilItHolds() {
+	void aDeregistrationIsRetriedUntilItSucceeds() {
 		this.node.register("web", 80);
 		this.cluster.world.advance(Duration.ofSeconds(1));
 		this.catalog.failing = true;
@@ -116,7 +116,7 @@ class BackendSyncTests {
 	}
 
 	@Test
-	void aServiceThatReturnsBeforeItsDeregistrationHeldIsRegistered() {
+	void aServiceThatReturnsBeforeItsDeregistrationSucceedsIsRegistered() {
 		this.node.register("web", 80);
 		this.cluster.world.advance(Duration.ofSeconds(1));
 		this.catalog.failing = true;
@@ -131,7 +131,7 @@ class BackendSyncTests {
 	}
 
 	@Test
-	void aCatalogThatIsNotReachedNeitherFailsACallNorTouchesTheGossipedOne() {
+	void anUnreachableBackendNeitherFailsACallNorAffectsTheGossipedCatalog() {
 		this.catalog.failing = true;
 		CompletableFuture<?> registered = this.local.register(ServiceRegistration.of(ServiceDefinition.of("web", 80)));
 		this.cluster.world.advance(Duration.ofSeconds(1));
@@ -142,7 +142,7 @@ class BackendSyncTests {
 	}
 
 	@Test
-	void aCatalogThatNeverAnswersIsGivenUpAndTriedAgain() {
+	void aCallToABackendThatNeverAnswersTimesOutAndIsRetried() {
 		this.catalog.silent = true;
 		this.node.register("web", 80);
 		this.cluster.world.advance(Duration.ofMinutes(3));
@@ -152,7 +152,7 @@ class BackendSyncTests {
 	}
 
 	@Test
-	void whatStaysAsItIsIsNotWrittenAgain() {
+	void anUnchangedServiceIsNotWrittenAgain() {
 		this.node.register("web", 80);
 		this.cluster.world.advance(Duration.ofSeconds(1));
 		this.node.register("web", 80);
@@ -162,7 +162,7 @@ class BackendSyncTests {
 	}
 
 	@Test
-	void whenItIsReachedAgainNothingIsDeregisteredThatStays() {
+	void noRegisteredServiceIsDeregisteredWhenTheBackendRecovers() {
 		for (int i = 0; i < 5; i++) {
 			this.node.register("s" + i, 80);
 		}
@@ -176,7 +176,7 @@ class BackendSyncTests {
 	}
 
 	@Test
-	void aCatalogThatThrowsIsOneThatFails() {
+	void anExceptionFromTheBackendIsTreatedAsAFailure() {
 		this.catalog.throwing = true;
 		this.node.register("web", 80);
 		this.cluster.world.advance(Duration.ofMinutes(1));
@@ -186,7 +186,7 @@ class BackendSyncTests {
 	}
 
 	@Test
-	void heartbeatsContinueWhileFullSyncsHangAndDuringAPauseAndEndWithTheClose() {
+	void heartbeatsContinueWhileFullSyncsHangAndDuringAPauseAndStopOnClose() {
 		this.catalog.timeToLive = Duration.ofSeconds(30);
 		this.catalog.stuck = "list"::equals;
 		Node other = this.cluster.start("two");
@@ -204,7 +204,7 @@ class BackendSyncTests {
 	}
 
 	@Test
-	void aServiceWithoutAnAddressGetsThatOfItsMember() {
+	void aServiceWithoutAnAddressGetsItsMembersAddress() {
 		this.node.register("web", 80);
 		this.local.register(ServiceRegistration.of(ServiceDefinition.of("db", 80).withAddress("db.example")));
 		this.cluster.world.advance(Duration.ofSeconds(1));

@@ -37,7 +37,7 @@ class CatalogConfigTests {
 
 	@ParameterizedTest
 	@CsvSource({ "1, true", "0, false", "-1, false" })
-	void countsAndTimesArePositive(int value, boolean valid) {
+	void countsAndDurationsMustBePositive(int value, boolean valid) {
 		Duration time = seconds(value);
 		URI url = URI.create("https://host/");
 		check(valid, () -> new CatalogConfig.Preservation(true, 0.5, value, SECOND, SECOND));
@@ -67,7 +67,7 @@ class CatalogConfigTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, false", "365, true", "366, false" })
-	void aMaintenanceLastsAYearAtMost(int days, boolean valid) {
+	void maintenanceLastsAtMostAYear(int days, boolean valid) {
 		check(valid, () -> Maintenance.of("repair").withTimeToLive(Duration.ofDays(days)));
 	}
 
@@ -79,7 +79,7 @@ class CatalogConfigTests {
 	}
 
 	@Test
-	void theTokenOfConsulIsNotShown() {
+	void theConsulTokenIsNotShown() {
 		assertThat(ConsulConfig.of(URI.create("http://consul")).withToken("secret").toString()).contains("token=***")
 			.doesNotContain("secret");
 	}

@@ -66,7 +66,7 @@ class CatalogInteropTests {
 	}
 
 	@Test
-	void realAgentsSeeNothingOfTheCatalogAndLogNothingOfIt() throws Exception {
+	void realAgentsNeitherSeeNorLogCatalogTraffic() throws Exception {
 		String one = startAgent("one");
 		String two = startAgent("two");
 		for (Cluster cluster : this.clusters) {

@@ -29,7 +29,7 @@ class CatalogLawTests {
 	private static final CatalogConfig.Limits LIMITS = CatalogConfig.Limits.DEFAULT;
 
 	@Property
-	void membersThatHaveHeardTheSameAgreeAfterTheyHaveComparedTheirRecords(FuzzedDataProvider data) {
+	void membersWithTheSameUpdatesAgreeAfterComparingTheirRecords(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
 		List<OwnerUpdate> told = draw.list(12, () -> update(draw, "owner"));
 		List<OwnerRecord> records = List.of(new OwnerRecord("owner", -1), new OwnerRecord("owner", -1),
@@ -51,7 +51,7 @@ class CatalogLawTests {
 	}
 
 	@Property
-	void whateverAMemberBelievesOfAnotherTheOtherCanCorrect(FuzzedDataProvider data) {
+	void anOwnerCanCorrectAnyRecordThatAnotherMemberHasOfIt(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
 		OwnerRecord owner = new OwnerRecord("owner", draw.between(1, 3));
 		OwnerRecord replica = new OwnerRecord("owner", -1);
@@ -78,7 +78,7 @@ class CatalogLawTests {
 	}
 
 	@Property
-	void aBadRecordTakesNoOtherWithIt(FuzzedDataProvider data) {
+	void aBadRecordDoesNotAffectTheOthers(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
 		OwnerRecord good = new OwnerRecord("good", 7);
 		good.put(entry(draw), EntryCodec.encode(entry(draw)));
@@ -145,7 +145,7 @@ class CatalogLawTests {
 	}
 
 	@Test
-	void aHostileMemberCannotFillTheCatalogWithUpdatesAboutStrangers() {
+	void aHostileMemberCannotFillTheCatalogWithUpdatesAboutUnknownMembers() {
 		CatalogCluster cluster = new CatalogCluster(5);
 		cluster.form(2);
 		cluster.world.advance(Duration.ofSeconds(10));

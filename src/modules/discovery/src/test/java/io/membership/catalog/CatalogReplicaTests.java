@@ -34,7 +34,7 @@ class CatalogReplicaTests {
 	}
 
 	@Test
-	void aServiceWithoutAnAddressHasThatOfItsMember() {
+	void aServiceWithoutAnAddressUsesItsMembersAddress() {
 		this.owner.register("web", 80);
 		this.owner.services.local()
 			.register(ServiceRegistration.of(ServiceDefinition.of("db", 1).withAddress("db.example")));
@@ -47,7 +47,7 @@ class CatalogReplicaTests {
 	}
 
 	@Test
-	void anUpdateOfAnEarlierLifeIsRefused() {
+	void anUpdateFromAnEarlierRunIsRejected() {
 		merge(OwnerRecordTests.update("n1", epochOf(this.owner) / 2, 1));
 		assertThat(count(Counter.UPDATES_REFUSED)).isOne();
 		assertThat(this.reader.holds()).isEmpty();
@@ -63,7 +63,7 @@ class CatalogReplicaTests {
 	}
 
 	@Test
-	void aMemberOutbidsAForgedUpdateOfItsServicesAtOnce() {
+	void aMemberSupersedesAForgedUpdateOfItsServicesImmediately() {
 		long forged = epochOf(this.reader) + 5;
 		merge(OwnerRecordTests.update("n0", forged, 1));
 		assertThat(count(Counter.OWN_SUPERSEDED)).isOne();

@@ -70,7 +70,7 @@ class CatalogTests {
 	}
 
 	@Test
-	void aChangeOfHealthIsKnownEverywhereAndTold() {
+	void aHealthChangeIsKnownEverywhereAndReported() {
 		this.cluster.form(5);
 		this.cluster.node(1).register("web", 8080);
 		this.cluster.expect(() -> all("web", "n1"), 2);
@@ -82,7 +82,7 @@ class CatalogTests {
 	}
 
 	@Test
-	void whoRegistersBeforeItJoinsIsFoundWithinTwoSecondsOfTheJoin() {
+	void aServiceRegisteredBeforeTheJoinIsFoundWithinTwoSecondsOfTheJoin() {
 		this.cluster.form(5);
 		Node late = this.cluster.start("late");
 		late.register("web", 9090);
@@ -105,7 +105,7 @@ class CatalogTests {
 	}
 
 	@Test
-	void aServiceThatWasRegisteredWithoutAConnectionIsFoundSoonAfterwards() {
+	void aServiceThatWasRegisteredWithoutAConnectionIsFoundSoonAfterward() {
 		this.cluster.form(40);
 		this.cluster.world.advance(Duration.ofSeconds(10));
 		registerWithoutConnection(this.cluster.node(5));
@@ -114,7 +114,7 @@ class CatalogTests {
 
 	/** The others ask the owner, because all of them lack the first service. */
 	@Test
-	void aServiceThatNoMemberHasHeardOfIsFoundWithTheNextOne() {
+	void aServiceThatNoMemberReceivedIsFoundWithTheNextRegistration() {
 		this.cluster.form(40);
 		this.cluster.world.advance(Duration.ofSeconds(10));
 		Node owner = this.cluster.node(5);
@@ -134,7 +134,7 @@ class CatalogTests {
 	}
 
 	@Test
-	void whoJoinsLearnsTheWholeCatalogWithinTwoSeconds() {
+	void aJoiningMemberLearnsTheWholeCatalogWithinTwoSeconds() {
 		this.cluster.form(5);
 		for (Node node : this.cluster.nodes) {
 			node.register("web", 8080);
@@ -163,7 +163,7 @@ class CatalogTests {
 	}
 
 	@Test
-	void aMemberThatIsRestartedWithoutMemoryErasesWhatItRanBefore() {
+	void aMemberThatRestartsWithoutItsStateRemovesItsPreviousServices() {
 		this.cluster.form(5);
 		Node first = this.cluster.node(1);
 		first.register("old", 8080);
@@ -179,7 +179,7 @@ class CatalogTests {
 	}
 
 	@Test
-	void aMemberWhoseClockWentBackOutbidsItsEarlierLife() {
+	void aMemberWhoseClockWentBackSupersedesItsEarlierRun() {
 		this.cluster.form(5);
 		Node first = this.cluster.node(1);
 		first.register("old", 8080);
@@ -203,7 +203,7 @@ class CatalogTests {
 	}
 
 	@Test
-	void manyLargeServicesReachEverybodyReliably() {
+	void manyLargeServicesReachAllMembersReliably() {
 		this.cluster.form(6);
 		Node rich = this.cluster.node(2);
 		for (int i = 0; i < 60; i++) {
@@ -220,7 +220,7 @@ class CatalogTests {
 	}
 
 	@Test
-	void aMemberWithoutACatalogIsNeverSentAnyOfIt() {
+	void aMemberWithoutACatalogReceivesNoCatalogTraffic() {
 		this.cluster.form(4);
 		Node plain = this.cluster.startWithoutCatalog("plain");
 		plain.member.join(this.cluster.node(0).member);
@@ -274,7 +274,7 @@ class CatalogTests {
 	}
 
 	@Test
-	void nothingIsSyncedWhilePausedAndAllOfItWhenResumed() {
+	void nothingIsSyncedWhilePausedAndEverythingIsSyncedOnResume() {
 		this.cluster.form(3);
 		ServiceDiscovery services = this.cluster.node(0).services;
 		this.cluster.world.advance(Duration.ofSeconds(5));
@@ -295,7 +295,7 @@ class CatalogTests {
 	}
 
 	@Test
-	void aListenerThatIsStuckHearsOfEachInstanceOnceAndHowItIsThen() {
+	void aStuckListenerReceivesEachInstanceOnceWithItsLatestState() {
 		this.cluster.form(2);
 		Node slow = this.cluster.node(0);
 		this.cluster.node(1).register("web", 80);
@@ -319,7 +319,7 @@ class CatalogTests {
 	}
 
 	@Test
-	void aPausedListenerHearsTheNetEffectWhenItIsResumed() {
+	void aPausedListenerReceivesTheNetEffectWhenItIsResumed() {
 		this.cluster.form(2);
 		List<String> heard = new ArrayList<>();
 		Subscription subscription = this.cluster.node(0).services.catalog()
@@ -341,7 +341,7 @@ class CatalogTests {
 	}
 
 	@Test
-	void whatWaitsForACatalogFailsWhenTheServicesAreClosed() {
+	void callsThatWaitForACatalogFailWhenTheServicesAreClosed() {
 		this.cluster.form(1);
 		ServiceDiscovery services = this.cluster.node(0).services;
 		services.pause();
@@ -356,7 +356,7 @@ class CatalogTests {
 	}
 
 	@Test
-	void whatIsOverALimitIsRefusedWhereItIsRegistered() {
+	void aServiceOverALimitIsRejectedAtRegistration() {
 		this.cluster.form(1);
 		LocalServices local = this.cluster.node(0).services.local();
 		CompletableFuture<?> large = local.register(ServiceRegistration.of(ServiceDefinition.of("large", 80)
@@ -369,7 +369,7 @@ class CatalogTests {
 	}
 
 	@Test
-	void twoCatalogsOfOneMemberAreRefused() {
+	void aSecondCatalogOnOneMemberIsRejected() {
 		this.cluster.form(1);
 		ServiceDiscovery second = ServiceDiscovery.create(this.cluster.node(0).cluster, CatalogConfig.DEFAULT);
 		assertThatIllegalStateException().isThrownBy(second::start).withMessageContaining("is already open");

@@ -80,7 +80,7 @@ class CheckRulesTests {
 	}
 
 	@Test
-	void rulesThatMakeNoSenseAreRefused() {
+	void invalidRulesAreRejected() {
 		for (Runnable rules : List.<Runnable>of(() -> CheckRules.DEFAULT.withFailures(0),
 				() -> CheckRules.DEFAULT.withSuccesses(-1),
 				() -> CheckRules.DEFAULT.withDeregisterAfter(Duration.ZERO))) {

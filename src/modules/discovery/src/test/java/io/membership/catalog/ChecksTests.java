@@ -91,7 +91,7 @@ class ChecksTests {
 	}
 
 	@Test
-	void theStatusCodeIsTheVerdict() throws Exception {
+	void theStatusCodeDeterminesTheResult() throws Exception {
 		assertThat(http("/health", 60).status()).isEqualTo(HealthStatus.PASSING);
 		assertThat(http("/health", 60).output()).isEqualTo("HTTP 200: all is\\nwell");
 		this.status = 429;
@@ -101,7 +101,7 @@ class ChecksTests {
 	}
 
 	@Test
-	void aRedirectIsNotFollowedAndCritical() throws Exception {
+	void aRedirectIsNotFollowedAndIsCritical() throws Exception {
 		this.status = 302;
 		assertThat(http("/health", 60).output()).startsWith("HTTP 302");
 		assertThat(http("/health", 60).status()).isEqualTo(HealthStatus.CRITICAL);
@@ -109,7 +109,7 @@ class ChecksTests {
 	}
 
 	@Test
-	void ofAnEndlessBodyOnlyTheBeginningIsRead() throws Exception {
+	void onlyTheBeginningOfAnEndlessBodyIsRead() throws Exception {
 		assertThat(http("/endless", 60).status()).isEqualTo(HealthStatus.PASSING);
 	}
 
@@ -121,7 +121,7 @@ class ChecksTests {
 	}
 
 	@Test
-	void whoIsNotThereIsCritical() throws Exception {
+	void anUnreachableTargetIsCritical() throws Exception {
 		int port = this.server.getAddress().getPort();
 		assertThat(tcp(port).status()).isEqualTo(HealthStatus.PASSING);
 		port = Ports.reserve();
@@ -132,7 +132,7 @@ class ChecksTests {
 	}
 
 	@Test
-	void onlyHttpIsAnHttpCheck() {
+	void anHttpCheckAcceptsOnlyHttpUrls() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new CheckDefinition.Http("h",
 				URI.create("file:///etc/passwd"), Duration.ofSeconds(1), Duration.ofSeconds(1)));
 	}
@@ -161,7 +161,7 @@ class ChecksTests {
 	}
 
 	@Test
-	void theWorstOfAllChecksAndOfTheApplicationsWordIsTheHealth() {
+	void theHealthIsTheWorstOfAllChecksAndTheStatusSetByTheApplication() {
 		CatalogCluster cluster = new CatalogCluster(1);
 		Node node = cluster.start("one");
 		LocalServices local = node.services.local();
@@ -182,7 +182,7 @@ class ChecksTests {
 	}
 
 	@Test
-	void aCheckRunsFromTimeToTimeUntilItsServiceIsGone() throws IOException {
+	void aCheckRunsPeriodicallyUntilItsServiceIsGone() throws IOException {
 		CatalogCluster cluster = new CatalogCluster(1);
 		Node node = cluster.startWithoutCatalog("one");
 		List<CheckDefinition> run = new ArrayList<>();
@@ -233,7 +233,7 @@ class ChecksTests {
 	}
 
 	@Test
-	void namesWithoutAnAnswerDoNotDelayACheckWhoseNameWasFoundBefore() throws Exception {
+	void hangingLookupsDoNotDelayACheckWhoseNameWasResolvedEarlier() throws Exception {
 		CountDownLatch answer = new CountDownLatch(1);
 		SocketCheckProbe named = new SocketCheckProbe(this.threads, this::runAfter, (host) -> {
 			if (host.startsWith("lost")) {

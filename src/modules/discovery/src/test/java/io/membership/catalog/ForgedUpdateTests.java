@@ -57,7 +57,7 @@ class ForgedUpdateTests {
 	 */
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 3000 })
-	void aForgedUpdateInPlaceOfAMissedOneIsCorrectedWithoutAChangeOfTheOwner(int size) {
+	void aForgedUpdateInPlaceOfAMissedOneIsCorrectedWithoutAChangeByTheOwner(int size) {
 		CatalogCluster cluster = formed();
 		Node victim = cluster.node(1);
 		Node fooled = cluster.node(2);
@@ -79,7 +79,7 @@ class ForgedUpdateTests {
 	/** The member refutes it, and no member has to fetch its services again. */
 	@ParameterizedTest
 	@ValueSource(strings = { "", "99999999999999" })
-	void aForgedAliveMessageHidesTheServicesOfAMemberForAMomentOnly(String run) throws Exception {
+	void aForgedAliveMessageHidesTheServicesOfAMemberOnlyBriefly(String run) throws Exception {
 		CatalogCluster cluster = formed();
 		cluster.world.advance(Duration.ofSeconds(60));
 		Node victim = cluster.node(1);
@@ -98,7 +98,7 @@ class ForgedUpdateTests {
 	}
 
 	@Property(tries = 20)
-	void whateverIsSaidOfTheServicesOfAMemberAllSeeWhatItSaysItself(FuzzedDataProvider data) {
+	void allMembersSeeTheOwnersVersionOfItsServicesDespiteAnyForgery(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
 		CatalogCluster cluster = formed();
 		for (int i = 0; i < 5; i++) {

@@ -97,7 +97,7 @@ class LoadDrainTests {
 	}
 
 	@Test
-	void aMemberThatShallNotDrainDoesNot() {
+	void aMemberWithDrainingDisabledDoesNotDrain() {
 		this.cluster = new CatalogCluster(12, CatalogConfig.DEFAULT.withDrain(CatalogConfig.Drain.OFF));
 		formWithWeb(4);
 		starve(2);

@@ -44,7 +44,7 @@ class MaintenanceTests {
 	}
 
 	@Test
-	void theMaintenanceOfAMemberCoversAllItsServicesAlsoLaterOnesAndEndsAfterItsTime() {
+	void memberMaintenanceCoversCurrentAndFutureServicesAndExpires() {
 		this.cluster.form(3);
 		Node node = registered(this.cluster.node(1));
 		this.cluster.world.await(
@@ -62,7 +62,7 @@ class MaintenanceTests {
 	}
 
 	@Test
-	void aServiceStaysOutOfRotationUntilBothItsMaintenanceAndThatOfTheMemberHaveEnded() {
+	void aServiceStaysOutOfRotationUntilBothServiceAndMemberMaintenanceHaveEnded() {
 		this.cluster.form(2);
 		Node node = registered(this.cluster.node(1));
 		this.cluster.world.await(node.services.local().startMaintenance(Maintenance.of("drained")));
@@ -108,7 +108,7 @@ class MaintenanceTests {
 	}
 
 	@Test
-	void aReasonForWhichThereIsNoRoomIsShortened() {
+	void aReasonThatDoesNotFitIsShortened() {
 		CatalogCluster small = new CatalogCluster(6,
 				CatalogConfig.DEFAULT.withLimits(new CatalogConfig.Limits(4, 45, 100)));
 		small.form(2);
@@ -139,7 +139,7 @@ class MaintenanceTests {
 	}
 
 	@Test
-	void aMaintenanceThatCannotBeKeptOrHasNoReasonIsRefused() {
+	void maintenanceThatCannotBePersistedOrHasNoReasonIsRejected() {
 		this.cluster.form(1);
 		Node node = registered(this.cluster.node(0));
 		assertThatThrownBy(() -> this.cluster.world
@@ -154,7 +154,7 @@ class MaintenanceTests {
 	}
 
 	@Test
-	void aDamagedEntryOfTheFileLeavesTheOthers(@TempDir Path folder) throws IOException {
+	void aDamagedEntryInTheFileDoesNotAffectTheOthers(@TempDir Path folder) throws IOException {
 		Files.writeString(folder.resolve("snapshot.maintenance"), "a=1,0,disk\nb=1\nc=1,0,disk\nd=x,y,z\ne=1,0,disk\n");
 		try (RecordedLog log = new RecordedLog(MaintenanceFile.class.getName())) {
 			assertThat(new MaintenanceFile(folder.resolve("snapshot")).load()).containsOnlyKeys("a", "c", "e");

@@ -31,7 +31,7 @@ class ReplicationTrafficTests {
 	}
 
 	@Test
-	void aCalmCatalogCostsAFewBytesHoweverLargeTheClusterIs() {
+	void anIdleCatalogCostsAFewBytesRegardlessOfTheClusterSize() {
 		List<Integer> sizes = List.of(System.getProperty("membership.catalog.sizes", "5,20,50").split(","))
 			.stream()
 			.map(Integer::valueOf)

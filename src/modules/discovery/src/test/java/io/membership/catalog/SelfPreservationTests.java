@@ -20,7 +20,7 @@ class SelfPreservationTests {
 	private CatalogCluster cluster = new CatalogCluster(13);
 
 	@Test
-	void oneOfTwoInstancesThatCrashesIsOutOfRotation() {
+	void aCrashedInstanceOfTwoIsTakenOutOfRotation() {
 		form(3, 1, 2);
 		this.cluster.node(1).member.crash();
 		this.cluster.expect(() -> passing(0).equals(List.of("n2")), 30);
@@ -30,7 +30,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void instancesThatHaveDiedAreNotPassingAgainHoweverManyTheyAre() {
+	void deadInstancesDoNotBecomePassingAgainRegardlessOfTheirNumber() {
 		form(7, 1, 2, 3, 4, 5);
 		for (int i = 1; i <= 3; i++) {
 			this.cluster.node(i).freeze();
@@ -46,7 +46,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void whenAllInstancesVanishAtOnceTheLastKnownOnesAreOfferedForAWhile() {
+	void whenAllInstancesVanishSimultaneouslyTheLastKnownOnesAreOfferedForAWhile() {
 		form(7, 1, 2, 3);
 		this.cluster.node(3).services.local().setHealth("web", HealthStatus.CRITICAL);
 		this.cluster.expect(() -> passing(0).equals(List.of("n1", "n2")), 5);
@@ -90,7 +90,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void aPreservedInstanceIsDroppedForGoodWhenAnotherMemberRegistersItsAddress() {
+	void aPreservedInstanceIsDroppedPermanentlyWhenAnotherMemberRegistersItsAddress() {
 		preserveBoth();
 		registerAtAddressOf(1, 81);
 		assertThat(passing(0)).containsExactly("n1", "n2");
@@ -139,7 +139,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void whenMostInstancesVanishAtOnceTheLastKnownListIsKeptAndMarked() {
+	void whenMostInstancesVanishSimultaneouslyTheLastKnownListIsKeptAndMarked() {
 		form(12, 1, 2, 3, 4, 5, 6);
 		for (int i = 1; i <= 4; i++) {
 			this.cluster.node(i).freeze();
@@ -156,7 +156,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void aListThatWasKeptForLongIsBelievedInTheEnd() {
+	void aPreservedListEventuallyExpires() {
 		form(12, 1, 2, 3, 4, 5, 6);
 		for (int i = 1; i <= 4; i++) {
 			this.cluster.node(i).freeze();
@@ -168,7 +168,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void withoutSelfPreservationEveryListIsBelieved() {
+	void withoutSelfPreservationEveryFailureIsApplied() {
 		this.cluster = new CatalogCluster(13, CatalogConfig.DEFAULT.withPreservation(CatalogConfig.Preservation.OFF));
 		form(12, 1, 2, 3, 4, 5, 6);
 		for (int i = 1; i <= 4; i++) {
@@ -178,7 +178,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void aMemberThatIsCutOffKeepsWhatItKnewForAsLongAsThatLasts() {
+	void aMemberThatIsCutOffKeepsItsLastKnownListUntilItReconnects() {
 		form(6, 1, 2, 3);
 		this.cluster.world.advance(Duration.ofMinutes(1));
 		cutOff(this.cluster.node(0));
@@ -193,7 +193,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void theOthersDoNotForgetWhatAMemberRunsThatWasCutOff() {
+	void theOthersDoNotForgetTheServicesOfAMemberThatWasCutOff() {
 		form(6, 0, 1, 2);
 		cutOff(this.cluster.node(0));
 		this.cluster.world.advance(Duration.ofMinutes(3));
@@ -205,7 +205,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void whatIsDeregisteredIsBelievedHoweverMuchItIs() {
+	void deregistrationsAreAppliedRegardlessOfTheirNumber() {
 		form(6, 1, 2, 3, 4);
 		for (int i = 1; i <= 4; i++) {
 			this.cluster.node(i).services.local().deregisterAll();
@@ -214,7 +214,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void membersThatLeaveAreBelievedHoweverManyTheyAre() {
+	void leavesAreAppliedRegardlessOfTheirNumber() {
 		form(6, 1, 2, 3, 4);
 		for (int i = 1; i <= 4; i++) {
 			Node node = this.cluster.node(i);
@@ -249,7 +249,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void furtherFailuresTurnAShortHoldIntoALongOne() {
+	void additionalFailuresTurnAShortHoldIntoALongOne() {
 		SelfPreservation rule = new SelfPreservation(CatalogConfig.Preservation.DEFAULT);
 		rule.evaluate("web", 2, new long[] { nanosAt(0) }, false, true, nanosAt(0));
 		assertThat(secondOfRelease(rule, 1, new long[] { nanosAt(0), nanosAt(1) })).isEqualTo(300);

@@ -78,7 +78,7 @@ class ServiceCatalogTests {
 	}
 
 	@Test
-	void aListenerReceivesThePresentInstancesAndNothingAfterItsEnd() {
+	void aListenerReceivesTheCurrentInstancesAndNothingAfterItUnsubscribes() {
 		List<CatalogEvent> events = new ArrayList<>();
 		Subscription subscription = this.catalog.subscribe(events::add);
 		this.cluster.world.advance(Duration.ofSeconds(1));
@@ -88,7 +88,7 @@ class ServiceCatalogTests {
 	}
 
 	@Test
-	void aMemberThatWasStalledSaysSoForAMoment() {
+	void theCatalogIsBrieflyMarkedStaleAfterAStall() {
 		assertThat(this.catalog.isStale()).isFalse();
 		this.cluster.node(1).member.pause(Duration.ofSeconds(1));
 		this.cluster.world.advance(Duration.ofMillis(1100));
@@ -99,7 +99,7 @@ class ServiceCatalogTests {
 	}
 
 	@Test
-	void syncsEndWithTheServiceDiscovery() {
+	void syncsStopWithServiceDiscovery() {
 		CatalogMetrics metrics = this.cluster.node(0).services.metrics();
 		long syncs = metrics.syncs(CatalogMetrics.SyncKind.FULL, CatalogMetrics.SyncOutcome.SUCCESS);
 		this.cluster.node(0).services.close();

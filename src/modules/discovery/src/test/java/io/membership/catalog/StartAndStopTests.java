@@ -59,7 +59,7 @@ class StartAndStopTests {
 	}
 
 	@Test
-	void membersWithoutACatalogAreNotWaitedFor() {
+	void startupDoesNotWaitForMembersWithoutACatalog() {
 		Node plain = this.cluster.startWithoutCatalog("plain");
 		assertCatchUp(start("one", plain.member.joinAddress()), false, 1);
 		Node other = this.cluster.startWithoutCatalog("other");
@@ -68,7 +68,7 @@ class StartAndStopTests {
 	}
 
 	@Test
-	void aSilentSeedIsWaitedForOnlyIfNoOtherAnswers() {
+	void aSilentSeedIsAwaitedOnlyIfNoOtherAnswers() {
 		form(2);
 		Node silent = this.cluster.start("silent");
 		silent.member.pause(Duration.ofMinutes(5));
@@ -137,7 +137,7 @@ class StartAndStopTests {
 	}
 
 	@Test
-	void theReasonForAHealthLastsUntilTheHealthIsSetAgain() {
+	void theReasonForAHealthStatusLastsUntilTheStatusIsSetAgain() {
 		form(2);
 		ServiceCatalog catalog = this.cluster.node(0).services.catalog();
 		LocalServices local = this.cluster.node(1).services.local();

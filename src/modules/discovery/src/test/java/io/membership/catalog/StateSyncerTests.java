@@ -49,7 +49,7 @@ class StateSyncerTests {
 	@ParameterizedTest
 	@CsvSource({ "1, 1", "2, 1", "127, 1", "128, 1", "129, 2", "256, 2", "257, 3", "512, 3", "513, 4", "1024, 4",
 			"1025, 5", "2048, 5", "2049, 6", "4096, 6" })
-	void theFactorIsThatOfConsul(int clusterSize, int factor) {
+	void theFactorMatchesConsul(int clusterSize, int factor) {
 		assertThat(StateSyncer.scaleFactor(clusterSize)).isEqualTo(factor);
 	}
 
@@ -95,7 +95,7 @@ class StateSyncerTests {
 	}
 
 	@Test
-	void aFullSyncThatIsPausedWaitsForTheEndOfThePauseAndComesAtOnce() {
+	void aFullSyncDuringAPauseRunsAsSoonAsThePauseEnds() {
 		this.syncer.pause();
 		start();
 		run(5);
@@ -106,7 +106,7 @@ class StateSyncerTests {
 	}
 
 	@Test
-	void aPauseDuringAFullSyncLetsItEndAndHoldsBackWhatComesAfter() {
+	void aPauseDuringAFullSyncLetsItFinishAndHoldsBackLaterSyncs() {
 		start();
 		this.syncer.pause();
 		this.syncer.syncChanges();
@@ -129,7 +129,7 @@ class StateSyncerTests {
 	}
 
 	@Test
-	void whatIsAskedForDuringAFullSyncIsMadeOnceAfterIt() {
+	void requestsDuringAFullSyncRunOnceAfterIt() {
 		start();
 		this.syncer.syncFull();
 		this.syncer.syncFull();
@@ -145,7 +145,7 @@ class StateSyncerTests {
 	}
 
 	@Test
-	void aStopDuringAFullSyncIsTheEnd() {
+	void aStopDuringAFullSyncIsFinal() {
 		start();
 		stop();
 		this.target.succeed();
@@ -179,7 +179,7 @@ class StateSyncerTests {
 	}
 
 	@Test
-	void aRetryThatIsAskedForComesWithinThreeSeconds() {
+	void aRequestedRetryRunsWithinThreeSeconds() {
 		start();
 		this.target.fail();
 		run(1);
@@ -189,7 +189,7 @@ class StateSyncerTests {
 	}
 
 	@Test
-	void aStopWhileWaitingForARetryIsTheEnd() {
+	void aStopWhileWaitingForARetryIsFinal() {
 		start();
 		this.target.fail();
 		run(1);
@@ -199,7 +199,7 @@ class StateSyncerTests {
 	}
 
 	@Test
-	void aRetryThatIsDueDuringAPauseComesAtItsEnd() {
+	void aRetryThatIsDueDuringAPauseRunsWhenThePauseEnds() {
 		start();
 		this.target.fail();
 		run(1);
@@ -214,7 +214,7 @@ class StateSyncerTests {
 	// PARTIAL
 
 	@Test
-	void aChangeIsBroughtAtOnce() {
+	void aChangeIsSyncedImmediately() {
 		startInSync();
 		this.syncer.syncChanges();
 		run(0);
@@ -226,7 +226,7 @@ class StateSyncerTests {
 	}
 
 	@Test
-	void aPartialSyncThatFailsIsPutRightByTheNextFullSync() {
+	void aFailedPartialSyncIsRepairedByTheNextFullSync() {
 		startInSync();
 		this.syncer.syncChanges();
 		run(0);
@@ -240,7 +240,7 @@ class StateSyncerTests {
 
 	@ParameterizedTest
 	@CsvSource({ "1, 1", "128, 1", "129, 2", "500, 3", "4096, 6" })
-	void theNextFullSyncComesAfterAMinuteAndAStagger(int clusterSize, int factor) {
+	void theNextFullSyncRunsAfterAMinuteAndAStagger(int clusterSize, int factor) {
 		this.members = clusterSize;
 		List<Duration> delays = delays(40, true);
 		assertThat(delays).allMatch((delay) -> between(delay, 60, 60 + 60 * factor));
@@ -249,7 +249,7 @@ class StateSyncerTests {
 	}
 
 	@Test
-	void aFullSyncThatIsAskedForComesWithinThreeSecondsAndTheIntervalBeginsAnew() {
+	void aRequestedFullSyncRunsWithinThreeSecondsAndRestartsTheInterval() {
 		startInSync();
 		run(50);
 		this.syncer.syncFull();
@@ -261,7 +261,7 @@ class StateSyncerTests {
 	}
 
 	@Test
-	void aFullSyncThatIsDueDuringAPauseComesAtItsEnd() {
+	void aFullSyncThatIsDueDuringAPauseRunsWhenThePauseEnds() {
 		startInSync();
 		this.syncer.pause();
 		run(300);
@@ -272,7 +272,7 @@ class StateSyncerTests {
 	}
 
 	@Test
-	void aPauseIsOverWhenItWasEndedAsOftenAsBegun() {
+	void nestedPausesEndAfterTheSameNumberOfResumes() {
 		startInSync();
 		this.syncer.pause();
 		this.syncer.pause();
@@ -288,13 +288,13 @@ class StateSyncerTests {
 	}
 
 	@Test
-	void aPauseCannotBeEndedThatWasNotBegun() {
+	void resumingWithoutAPauseFails() {
 		assertThatIllegalStateException().isThrownBy(this.syncer::resume);
 		assertThat(this.syncer.isPaused()).isFalse();
 	}
 
 	@Test
-	void theEndOfAPauseBringsWhatHasChanged() {
+	void resumingSyncsPendingChanges() {
 		startInSync();
 		this.syncer.pause();
 		run(1);
@@ -304,7 +304,7 @@ class StateSyncerTests {
 	}
 
 	@Test
-	void aStopWhilePartialIsTheEnd() {
+	void aStopInThePartialStateIsFinal() {
 		startInSync();
 		stop();
 		this.syncer.syncChanges();
@@ -314,7 +314,7 @@ class StateSyncerTests {
 	}
 
 	@Test
-	void aStopDuringAPartialSyncIsTheEnd() {
+	void aStopDuringAPartialSyncIsFinal() {
 		startInSync();
 		this.syncer.syncChanges();
 		run(0);

@@ -74,7 +74,7 @@ class SteadyHealthTests {
 	}
 
 	@Test
-	void anHttpCheckGoesOnAtItsIntervalWhenItsServiceIsRegisteredAgain() {
+	void anHttpCheckKeepsItsIntervalWhenItsServiceIsRegisteredAgain() {
 		AtomicInteger runs = new AtomicInteger();
 		ServiceDiscovery services = services((check, found) -> {
 			runs.incrementAndGet();
@@ -90,7 +90,7 @@ class SteadyHealthTests {
 	}
 
 	@Test
-	void aPauseDoesNotExpireTheReportsOfAnApplicationThatGoesOnReporting() {
+	void aPauseDoesNotExpireTheReportsOfAnApplicationThatKeepsReporting() {
 		this.cluster.world.await(this.owner.services.local().register(registration()));
 		beat();
 		this.cluster.expect(() -> this.observer.passing("web").size() == 1, 5);

@@ -74,7 +74,7 @@ class JobTests {
 	}
 
 	@Test
-	void theGreenInstancesTakeOverWhenTheBlueHostsAreSwitchedOff() {
+	void theGreenInstancesTakeOverWhenTheBlueHostsArePoweredOff() {
 		start(3, 1);
 		List<SimulatedMember> blue = List.copyOf(this.cluster.members());
 		IntStream.range(0, 3).forEach((i) -> add("green-" + i));

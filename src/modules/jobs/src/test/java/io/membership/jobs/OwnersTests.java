@@ -50,7 +50,7 @@ class OwnersTests {
 	}
 
 	@Test
-	void aPausedOwnerDoesNotActWhenItContinues() {
+	void aPausedOwnerDoesNotActWhenItResumes() {
 		SimulatedCluster cluster = start(3, 1);
 		SimulatedMember owner = owners(cluster, "billing").get(0);
 		owner.pause(MINUTE);
@@ -81,7 +81,7 @@ class OwnersTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3 })
-	void onlyMembersThatOfferToDoSomeWorkOwnIt(long seed) {
+	void aKeyIsOwnedOnlyByMembersThatOfferToWorkOnIt(long seed) {
 		SimulatedCluster cluster = start(8, seed);
 		List<String> keys = IntStream.range(0, 20).mapToObj((i) -> "work-" + i).toList();
 		Map<SimulatedMember, Map<String, Job>> offers = new LinkedHashMap<>();
@@ -136,7 +136,7 @@ class OwnersTests {
 	}
 
 	@Test
-	void theOldestMemberIsTheOneThatRunsForLongestAndEachPartOfASplitClusterHasOne() {
+	void theOldestMemberHasTheLongestUptimeAndEachSideOfASplitHasOne() {
 		SimulatedCluster cluster = SimulatedCluster.of(0).start();
 		for (String name : List.of("c", "a", "b", "d")) {
 			SimulatedMember member = cluster.start(name);

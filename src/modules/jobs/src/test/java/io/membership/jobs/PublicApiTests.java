@@ -13,7 +13,7 @@ class PublicApiTests {
 	private final PublicApi api = PublicApi.of("io.membership.jobs");
 
 	@Test
-	void thePublicTypesAreThoseThatTheListNames() {
+	void thePublicTypesMatchTheList() {
 		assertThat(this.api.types()).containsExactlyElementsOf(PublicApi.listed("/jobs-public-api.txt"));
 	}
 
@@ -23,7 +23,7 @@ class PublicApiTests {
 	}
 
 	@Test
-	void noSignatureOfTheApiShowsAnInternalType() {
+	void noApiSignatureExposesAnInternalType() {
 		assertThat(this.api.leaks()).isEmpty();
 	}
 

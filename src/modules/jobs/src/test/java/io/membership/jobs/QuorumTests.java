@@ -59,7 +59,7 @@ class QuorumTests {
 	}
 
 	@Test
-	void aClusterOfTwentyNoticesAnIsolatedMemberOnlyThere() {
+	void onlyTheIsolatedMemberInAClusterOfTwentyLosesItsQuorum() {
 		require(11);
 		SimulatedCluster cluster = start(20, 1);
 		cluster.partition(cluster.member(7));
@@ -99,7 +99,7 @@ class QuorumTests {
 	}
 
 	@Test
-	void aMemberThatWasPausedDoubtsItselfAtOnceAndRecovers() {
+	void aMemberThatWasPausedLosesItsQuorumImmediatelyAndRecovers() {
 		SimulatedCluster cluster = start(3, 1);
 		SimulatedMember paused = cluster.member(2);
 		paused.pause(Duration.ofSeconds(30));
@@ -112,7 +112,7 @@ class QuorumTests {
 	}
 
 	@Test
-	void aMemberThatMeetsNoOtherSaysOnceThatItHasNoQuorum() {
+	void aMemberThatFindsNoPeersLogsOnceThatItHasNoQuorum() {
 		require(2);
 		try (RecordedLog log = new RecordedLog(Poller.class.getName())) {
 			SimulatedCluster cluster = SimulatedCluster.of(1)

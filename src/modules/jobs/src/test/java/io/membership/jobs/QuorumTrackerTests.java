@@ -21,7 +21,7 @@ class QuorumTrackerTests {
 	private long now = -3_000_000_000L;
 
 	@Test
-	void aQuorumIsLostWhenItHasBeenMissingForTheGrace() {
+	void aQuorumIsLostWhenItHasBeenMissingForTheGracePeriod() {
 		assertThat(look(1, ALL)).isEqualTo(QuorumState.PRESENT);
 		assertThat(look(10, MINORITY)).isEqualTo(QuorumState.PRESENT);
 		assertThat(look(1, MINORITY)).isEqualTo(QuorumState.LOST);
@@ -36,7 +36,7 @@ class QuorumTrackerTests {
 	}
 
 	@Test
-	void aShortInterruptionIsForgiven() {
+	void aShortInterruptionIsTolerated() {
 		look(1, ALL);
 		look(8, MINORITY);
 		look(1, ALL);
@@ -44,7 +44,7 @@ class QuorumTrackerTests {
 	}
 
 	@Test
-	void aMemberThatWasStoppedDoesNotTrustItselfUntilItHasSeenAQuorumForTheGrace() {
+	void aMemberThatWasPausedRegainsItsQuorumOnlyAfterTheGracePeriod() {
 		look(1, ALL);
 		this.now += Duration.ofSeconds(10).toNanos();
 		assertThat(look(10, ALL)).isEqualTo(QuorumState.LOST);
@@ -52,7 +52,7 @@ class QuorumTrackerTests {
 	}
 
 	@Test
-	void aMemberThatLeavesLosesItsQuorumAtOnce() {
+	void aMemberThatLeavesLosesItsQuorumImmediately() {
 		look(1, ALL);
 		assertThat(look(1, new Sight(true, true, false, true, false))).isEqualTo(QuorumState.LOST);
 	}
@@ -71,7 +71,7 @@ class QuorumTrackerTests {
 	}
 
 	@Test
-	void anInvalidSettingIsNamed() {
+	void anInvalidSettingIsReported() {
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> QuorumConfig.DEFAULT.withSize(-7))
 			.withMessageContaining("quorum.size")
 			.withMessageContaining("-7");

@@ -55,7 +55,7 @@ class RendezvousTests {
 	}
 
 	@Test
-	void aMemberThatGoesMovesOnlyItsOwnKeys() {
+	void aDepartingMemberMovesOnlyItsOwnKeys() {
 		List<ClusterMember> before = members(10);
 		List<ClusterMember> after = before.subList(1, 10);
 		for (int key = 0; key < KEYS; key++) {

@@ -18,7 +18,7 @@ class ArchitectureTest {
 		.importPackages("io.membership.leadership");
 
 	@Test
-	void onlyTheAdapterKnowsTheEngine() {
+	void onlyTheAdapterDependsOnTheEngine() {
 		noClasses().that()
 			.resideOutsideOfPackages(ROOT + "ratis", ROOT + "autoconfigure")
 			.should()
@@ -39,7 +39,7 @@ class ArchitectureTest {
 	}
 
 	@Test
-	void theHolderDoesNotKnowTheVoter() {
+	void theHolderDoesNotDependOnTheVoter() {
 		noClasses().that()
 			.resideInAnyPackage(ROOT + "session", ROOT + "table", ROOT + "consensus", ROOT + "ratis")
 			.should()

@@ -29,12 +29,12 @@ class DeterminismTests {
 	}
 
 	@Test
-	void oneMoreNodeDoesNotDisturbTheDrawsOfTheOthers() {
+	void anAdditionalNodeDoesNotChangeTheRandomNumbersOfTheOthers() {
 		assertThat(draws(3, 5)).isEqualTo(draws(4, 5)).isEqualTo(draws(9, 5));
 	}
 
 	@Test
-	void aRestartedNodeDrawsAnew() {
+	void aRestartedNodeGetsNewRandomNumbers() {
 		Simulation simulation = new Simulation(1);
 		TestNode first = TestNode.started(simulation);
 		List<String> before = drawsOf(simulation, first);

@@ -22,14 +22,14 @@ class EventOrderTests {
 	private final TestNode node = TestNode.started(this.simulation);
 
 	@Test
-	void timeStandsStillBetweenTheRuns() {
+	void timeStandsStillBetweenRuns() {
 		assertThat(this.simulation.now()).isZero();
 		this.simulation.runFor(Duration.ofSeconds(3));
 		assertThat(this.simulation.now()).isEqualTo(Duration.ofSeconds(3));
 	}
 
 	@Test
-	void timersFireInTheOrderOfTheirTime() {
+	void timersFireInDeadlineOrder() {
 		timer(30, "c");
 		timer(10, "a");
 		timer(20, "b");
@@ -38,7 +38,7 @@ class EventOrderTests {
 	}
 
 	@Test
-	void timersOfTheSameTimeFireInTheOrderTheyWereStarted() {
+	void timersWithTheSameDeadlineFireInTheOrderTheyWereStarted() {
 		timer(10, "a");
 		timer(10, "b");
 		timer(10, "c");
@@ -55,14 +55,14 @@ class EventOrderTests {
 	}
 
 	@Test
-	void aTimerFarAwayDoesNotOverflow() {
+	void aTimerFarInTheFutureDoesNotOverflow() {
 		this.node.runtime.schedule(Long.MAX_VALUE, () -> this.node.note("fired"));
 		this.simulation.runFor(Duration.ofDays(365));
 		assertThat(this.node.log).isEmpty();
 	}
 
 	@Test
-	void aTimerInThePastFiresAtOnce() {
+	void aTimerInThePastFiresImmediately() {
 		timer(-5, "now");
 		this.simulation.runFor(Duration.ZERO);
 		assertThat(this.node.log).containsExactly("now");
@@ -107,7 +107,7 @@ class EventOrderTests {
 	}
 
 	@Test
-	void whatAHandlerQueuesComesBeforeTheTimersOfThatInstant() {
+	void tasksQueuedByAHandlerRunBeforeTheTimersOfThatInstant() {
 		timer(10, "timer");
 		this.simulation.after(Duration.ofMillis(10), () -> this.node.runtime.execute(() -> {
 			this.node.note("task");
@@ -118,7 +118,7 @@ class EventOrderTests {
 	}
 
 	@Test
-	void onlyCodeOfTheNodeIsInItsEventLoop() {
+	void onlyTheNodesOwnCodeRunsInItsEventLoop() {
 		TestNode other = TestNode.started(this.simulation);
 		List<Boolean> answers = new ArrayList<>();
 		answers.add(this.node.runtime.inEventLoop());
@@ -146,7 +146,7 @@ class EventOrderTests {
 	}
 
 	@Test
-	void theWallClockGoesWithVirtualTimeAndCanBeStepped() {
+	void theWallClockFollowsVirtualTimeAndCanBeStepped() {
 		Instant start = this.node.runtime.wallClock();
 		long monotonic = this.node.runtime.nanoTime();
 		this.simulation.runFor(Duration.ofMinutes(1));
@@ -186,7 +186,7 @@ class EventOrderTests {
 
 	@Test
 	@Tag("slow")
-	void tasksThatCauseEachOtherForEverAreFound() {
+	void anEndlessChainOfTasksIsDetected() {
 		loop();
 		assertThatThrownBy(() -> this.simulation.runFor(Duration.ofSeconds(1))).isInstanceOf(SimulationException.class)
 			.hasMessageContaining("stands still");
@@ -197,7 +197,7 @@ class EventOrderTests {
 	}
 
 	@Test
-	void theQueueOrdersAsAPriorityQueueDoes() {
+	void theQueueOrdersLikeAPriorityQueue() {
 		SplittableRandom random = new SplittableRandom(3);
 		EventQueue queue = new EventQueue();
 		PriorityQueue<Long> expected = new PriorityQueue<>();

@@ -35,7 +35,7 @@ class FailureTests {
 	}
 
 	@Test
-	void anExceptionOfAHandlerFailsTheRunAndNamesTheSeed() {
+	void anExceptionFromAHandlerFailsTheRunAndNamesTheSeed() {
 		this.peer.send(this.clumsy, "x");
 		assertThatExceptionOfType(SimulationException.class).isThrownBy(() -> this.simulation.runFor(SECOND))
 			.withMessageContaining("4711")
@@ -45,7 +45,7 @@ class FailureTests {
 	}
 
 	@Test
-	void theNodeGoesOnAndIsToldAsInProduction() {
+	void theNodeKeepsRunningAndIsNotifiedAsInProduction() {
 		this.simulation.keepFailures(true);
 		this.peer.send(this.clumsy, "x");
 		this.peer.send(this.clumsy, "y");
@@ -86,7 +86,7 @@ class FailureTests {
 	}
 
 	@Test
-	void anExceptionOfBlockingWorkOrOfTheScenarioFailsTheRun() {
+	void anExceptionFromBlockingWorkOrTheScenarioFailsTheRun() {
 		this.peer.runtime.blocking().execute(() -> {
 			throw new IllegalStateException("blocking");
 		});

@@ -26,7 +26,7 @@ class LifecycleTests {
 	private final TestNode peer = TestNode.started(this.simulation);
 
 	@Test
-	void addressesAreGivenOutInOrder() {
+	void addressesAreAssignedInOrder() {
 		Simulation other = new Simulation(1);
 		assertThat(other.nextAddress()).hasToString("/10.0.0.1:7946");
 		for (int index = 2; index < 256; index++) {
@@ -62,7 +62,7 @@ class LifecycleTests {
 	}
 
 	@Test
-	void onlyAnAddressOfItsOwnCanBeBound() {
+	void aNodeCanBindOnlyItsOwnAddress() {
 		assertThatExceptionOfType(BindException.class).isThrownBy(() -> bind(new InetSocketAddress(7946)));
 		assertThatExceptionOfType(BindException.class)
 			.isThrownBy(() -> bind(InetSocketAddress.createUnresolved("name", 7946)));
@@ -105,7 +105,7 @@ class LifecycleTests {
 	}
 
 	@Test
-	void whatWasSentBeforeClosingStillGoesOut() {
+	void dataSentBeforeClosingStillGoesOut() {
 		this.node.runtime.execute(() -> {
 			this.node.sendNow(this.peer, "bye");
 			this.node.transport.close();

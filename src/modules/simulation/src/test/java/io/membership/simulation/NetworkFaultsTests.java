@@ -51,7 +51,7 @@ class NetworkFaultsTests {
 	}
 
 	@Test
-	void theMostSpecificConditionsHold() {
+	void theMostSpecificConditionsApply() {
 		this.network.latency(Duration.ofMillis(1), Duration.ofMillis(1));
 		this.network.inbound(this.b.address(), latency(2));
 		assertThat(latencyOf(this.a, this.b)).isEqualTo(2);
@@ -67,7 +67,7 @@ class NetworkFaultsTests {
 	}
 
 	@Test
-	void lossTakesItsShare() {
+	void lossDropsTheConfiguredShareOfPackets() {
 		this.network.loss(0.3);
 		sendMany(this.a, this.b);
 		assertThat(count(PacketOutcome.LOST)).isBetween(MANY * 25 / 100, MANY * 35 / 100);
@@ -101,7 +101,7 @@ class NetworkFaultsTests {
 	}
 
 	@Test
-	void theSenderSeesNothingOfWhatHappensToItsBytes() {
+	void changesInTransitDoNotAffectTheSendersBytes() {
 		this.network.conditions(LinkConditions.GOOD.withCorruption(1));
 		byte[] packet = TestNode.bytes("hello");
 		this.a.runtime.execute(() -> this.a.transport.sendPacket(this.b.address(), packet, null));
@@ -110,7 +110,7 @@ class NetworkFaultsTests {
 	}
 
 	@Test
-	void packetsBiggerThanTheLinkTakesVanish() {
+	void packetsLargerThanTheLinkAllowsAreDropped() {
 		this.network.link(this.a.address(), this.b.address(), LinkConditions.GOOD.withMaxDatagramBytes(5));
 		this.network.observe(this::record);
 		this.a.send(this.b, "12345");
@@ -123,7 +123,7 @@ class NetworkFaultsTests {
 	}
 
 	@Test
-	void aPacketThatNoSocketTakesFailsLater() {
+	void aPacketTooLargeForASocketFailsAsynchronously() {
 		this.a.send(this.b, "x".repeat(65508));
 		this.simulation.runFor(SECOND);
 		assertThat(this.a.log).containsExactly("send failed IOException");
@@ -131,7 +131,7 @@ class NetworkFaultsTests {
 	}
 
 	@Test
-	void withoutARouteSendingFailsInBothWays() {
+	void withoutARouteBothPacketsAndStreamsFail() {
 		this.network.outbound(this.a.address(), LinkConditions.GOOD.withoutRoute());
 		this.a.send(this.b, "x");
 		this.a.exchange(this.b.address(), "q", SECOND);
@@ -171,7 +171,7 @@ class NetworkFaultsTests {
 	}
 
 	@Test
-	void aPartitionSeparatesTheNamedFromTheRest() {
+	void aPartitionSeparatesTheNamedNodesFromTheRest() {
 		this.network.partition(List.of(this.a.address(), this.b.address()));
 		assertThat(reaches(this.a, this.b)).isTrue();
 		assertThat(reaches(this.a, this.c)).isFalse();
@@ -209,7 +209,7 @@ class NetworkFaultsTests {
 	}
 
 	@Test
-	void aPacketToNobodyIsReported() {
+	void aPacketToAnUnboundAddressIsReported() {
 		this.network.observe(this::record);
 		InetSocketAddress nobody = this.simulation.nextAddress();
 		this.a.runtime.execute(() -> this.a.transport.sendPacket(nobody, new byte[3], null));
@@ -245,7 +245,7 @@ class NetworkFaultsTests {
 	}
 
 	@Test
-	void nonsenseIsRefused() {
+	void invalidConditionsAreRejected() {
 		assertThatIllegalArgumentException().isThrownBy(() -> LinkConditions.GOOD.withLoss(1.1));
 		assertThatIllegalArgumentException().isThrownBy(() -> LinkConditions.GOOD.withDuplication(-0.1));
 		assertThatIllegalArgumentException().isThrownBy(() -> LinkConditions.GOOD.withCorruption(Double.NaN));

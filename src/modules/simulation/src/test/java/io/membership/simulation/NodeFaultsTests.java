@@ -23,7 +23,7 @@ class NodeFaultsTests {
 	private final TestNode peer = TestNode.started(this.simulation);
 
 	@Test
-	void nothingOfAPausedNodeRuns() {
+	void aPausedNodeRunsNothing() {
 		timer(10, "timer");
 		this.node.runtime.execute(() -> this.node.note("task"));
 		this.node.runtime.blocking().execute(() -> this.node.note("blocking"));
@@ -48,7 +48,7 @@ class NodeFaultsTests {
 	}
 
 	@Test
-	void whatAPacketQueuesOnWakingUpComesBeforeTheTimers() {
+	void tasksQueuedByAPacketOnWakingUpRunBeforeTheTimers() {
 		this.node.faults().pause(SECOND);
 		timer(10, "timer");
 		TestNode echo = this.peer;
@@ -63,7 +63,7 @@ class NodeFaultsTests {
 	}
 
 	@Test
-	void theClockGoesOnDuringAPause() {
+	void theClockKeepsRunningDuringAPause() {
 		long start = this.node.runtime.nanoTime();
 		List<Long> seen = new ArrayList<>();
 		this.node.runtime.schedule(TimeUnit.MILLISECONDS.toNanos(100),
@@ -145,7 +145,7 @@ class NodeFaultsTests {
 	}
 
 	@Test
-	void aSlowNodeTakesItsTimeForEveryEvent() {
+	void aSlowNodeIsDelayedOnEveryEvent() {
 		this.node.faults().slow(Duration.ofMillis(100));
 		for (int index = 0; index < 5; index++) {
 			this.peer.send(this.node, "x");
@@ -206,7 +206,7 @@ class NodeFaultsTests {
 	}
 
 	@Test
-	void nothingOfACrashedNodeRunsAgain() {
+	void aCrashedNodeNeverRunsAnythingAgain() {
 		InetSocketAddress address = this.node.address();
 		timer(100, "timer");
 		this.node.runtime.execute(() -> this.node.note("task"));
@@ -221,7 +221,7 @@ class NodeFaultsTests {
 	}
 
 	@Test
-	void aCrashWhilePausedLosesWhatWaited() {
+	void aCrashWhilePausedLosesPendingEvents() {
 		List<PacketOutcome> outcomes = new ArrayList<>();
 		this.simulation.network().observe((from, to, packet, outcome) -> outcomes.add(outcome));
 		this.peer.send(this.node, "x");

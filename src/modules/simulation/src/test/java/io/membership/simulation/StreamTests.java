@@ -64,7 +64,7 @@ class StreamTests {
 	}
 
 	@Test
-	void nobodyListeningRefusesAtOnce() {
+	void aPortWithoutAListenerRefusesImmediately() {
 		this.client.exchange(this.simulation.nextAddress(), "q", SECOND);
 		this.simulation.runFor(Duration.ofMillis(10));
 		assertThat(this.client.log).containsExactly("failed ConnectException");
@@ -131,7 +131,7 @@ class StreamTests {
 	}
 
 	@Test
-	void theTimeoutCoversAllOfIt() {
+	void theTimeoutCoversTheWholeExchange() {
 		this.simulation.network().latency(Duration.ofMillis(300), Duration.ofMillis(300));
 		this.client.exchange(this.server.address(), "q", SECOND);
 		this.simulation.runFor(LONG);
@@ -143,7 +143,7 @@ class StreamTests {
 	}
 
 	@Test
-	void aPausedServerIsConnectedToAndAnswersLater() {
+	void aPausedServerAcceptsAConnectionAndAnswersLater() {
 		this.server.faults().pause(SECOND.multipliedBy(2));
 		this.client.exchange(this.server.address(), "patient", SECOND.multipliedBy(5));
 		this.client.exchange(this.server.address(), "hasty", SECOND);
@@ -198,7 +198,7 @@ class StreamTests {
 	}
 
 	@Test
-	void halfAFrameOfAVanishedHostTimesOutAtTheServer() {
+	void aPartialFrameFromAVanishedHostTimesOutAtTheServer() {
 		assertThat(outcomesOfCrashesMidFrame(false)).contains("dropped STREAM_TIMEOUT")
 			.doesNotContain("dropped STREAM_ENDED");
 	}
@@ -228,7 +228,7 @@ class StreamTests {
 	}
 
 	@Test
-	void aPeerThatConnectsAndLeavesWithoutAByteIsNoLoss() {
+	void aPeerThatConnectsAndClosesWithoutSendingIsNotCountedAsALoss() {
 		this.simulation.network().latency(Duration.ofMillis(10), Duration.ofMillis(10));
 		this.client.exchange(this.server.address(), "q", Duration.ofMillis(15));
 		this.simulation.runFor(LONG);
@@ -263,7 +263,7 @@ class StreamTests {
 	}
 
 	@Test
-	void nothingIsLeftOfStreamsWhateverHappened() {
+	void streamsLeakNothingAfterAnyFault() {
 		for (long seed = 0; seed < 50; seed++) {
 			restart(seed);
 			Network network = this.simulation.network();

@@ -23,7 +23,7 @@ class ClusterTests {
 	private ClusterEvents events;
 
 	@Test
-	void aCrashIsNoticedAndForgiven() {
+	void aCrashAndARestartAreNoticed() {
 		this.cluster.member("member-1").crash();
 		assertThat(this.events).containsFailed("member-1");
 		this.cluster.member("member-1").restart();

@@ -30,7 +30,7 @@ class ClusterSimulationTests {
 	}
 
 	@ClusterSimulation(seeds = 2, members = 2)
-	void theSettingsCanBeChangedBeforeTheStart(SimulatedCluster.Builder builder) {
+	void theSettingsCanBeChangedBeforeStartup(SimulatedCluster.Builder builder) {
 		SimulatedCluster cluster = builder.settings((config) -> config.withTags(Map.of("role", "web"))).start();
 		assertThat(cluster.member(1).view("member-2").orElseThrow().tags()).containsEntry("role", "web");
 	}
@@ -60,7 +60,7 @@ class ClusterSimulationTests {
 
 	@Test
 	void aWaitThatFailsShowsTheTimelineOnce() {
-		Throwable failure = run("waitsInVain", Map.of()).get(0).getThrowable().orElseThrow();
+		Throwable failure = run("timesOutWaiting", Map.of()).get(0).getThrowable().orElseThrow();
 		assertThat(failure.getMessage().split("Timeline of seed", -1)).hasSize(2);
 		assertThat(failure).hasMessageContaining("not within 1.000 s: all running members see each other")
 			.hasMessageContaining("member-2 sees ");
@@ -98,7 +98,7 @@ class ClusterSimulationTests {
 		}
 
 		@ClusterSimulation(seeds = 1, members = 2)
-		void waitsInVain(SimulatedCluster cluster) {
+		void timesOutWaiting(SimulatedCluster cluster) {
 			cluster.partition(cluster.member(1));
 			cluster.awaitAgreement(Duration.ofSeconds(1));
 		}

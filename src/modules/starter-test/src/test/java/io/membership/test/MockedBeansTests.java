@@ -133,7 +133,7 @@ class MockedBeansTests {
 		private ServiceCatalog catalog;
 
 		@Test
-		void answersAsTold() {
+		void answersAsStubbed() {
 			given(this.catalog.services()).willReturn(Set.of("stock"));
 			assertThat(this.catalog.services()).containsExactly("stock");
 		}

@@ -75,7 +75,7 @@ class SimulatedClusterTests {
 	}
 
 	@Test
-	void aListenerThatStaysBehindFailsTheWaitForAgreement() {
+	void aListenerThatLagsFailsTheWaitForAgreement() {
 		SimulatedCluster cluster = SimulatedCluster.of(2).start();
 		cluster.member(1).faults().stickBlocking(Duration.ofHours(1));
 		cluster.member(2).crash();
@@ -149,7 +149,7 @@ class SimulatedClusterTests {
 	}
 
 	@Test
-	void aMemberThatDoesNotRunHasNoVerbs() {
+	void operationsOnAMemberThatIsNotRunningFail() {
 		SimulatedMember member = SimulatedCluster.of(1).start().member(1);
 		member.crash();
 		assertThatExceptionOfType(IllegalStateException.class).isThrownBy(member::stop)

@@ -40,7 +40,7 @@ class TestClusterTests {
 	private SlowListener listener;
 
 	@Test
-	void aTextThatNoEventCanHaveIsRefused() {
+	void anInvalidEventDescriptionIsRejected() {
 		assertThatIllegalArgumentException().isThrownBy(() -> assertThat(this.events).doesNotContain("member-2 leaved"))
 			.withMessageContaining("joined|left");
 		assertThatIllegalArgumentException().isThrownBy(() -> assertThat(this.events).containsInOrder("evnt deploy"));
@@ -129,7 +129,7 @@ class TestClusterTests {
 	}
 
 	@Test
-	void verbsOfAMemberThatIsUnknownOrDownFail() {
+	void operationsOnAnUnknownOrStoppedMemberFail() {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.cluster.member("member-9"))
 			.withMessage("There is no member 'member-9', but there are [member-1, member-2]");
 		TestMember member = this.cluster.member("member-1");

@@ -119,7 +119,7 @@ class TestDefaultsTests {
 		private Environment environment;
 
 		@Test
-		void switchesTheDefaultsOff() {
+		void disablesTheDefaults() {
 			assertThat(this.environment.getProperty("membership.bind-port")).isEqualTo("7946");
 		}
 

@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SameSeedTests {
 
 	@Test
-	void aSeedPlaysTheSameOnEveryJvm() {
+	void aSeedProducesTheSameRunOnEveryJvm() {
 		ProgramResult other = ProgramResult.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
 				"-cp", System.getProperty("java.class.path"), SameSeed.class.getName());
 		Logger logger = (Logger) LoggerFactory.getLogger("io.membership");

@@ -30,7 +30,7 @@ class ClassArchiveTests {
 	}
 
 	@Test
-	void applicationsThatHaveNotStartedLeadToNoArchive() throws IOException {
+	void applicationsThatHaveNotStartedProduceNoArchive() throws IOException {
 		ClassArchive archive = archiveOf("a.jar");
 		for (int i = 0; i <= ClassArchive.LISTS; i++) {
 			list(archive, "java/lang/Object\n");

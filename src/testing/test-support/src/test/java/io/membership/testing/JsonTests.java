@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class JsonTests {
 
 	@Test
-	void whatIsWrittenIsWhatWasRead() {
+	void parsedJsonIsWrittenBackUnchanged() {
 		String text = "{\"z\":[1,-2,1.5,true,false,null],\"a\":{},\"text\":\"a\\\"b\\\\c\\n\\u0001\\u00e9\",\"e\":[]}";
 		assertThat(Json.write(Json.parse(" " + text + "\n"))).isEqualTo(text.replace("\\u00e9", "\u00e9"));
 	}

@@ -21,7 +21,7 @@ class OutputOfFailedTestsTests {
 	private static final String INNER = "membership.test.inner";
 
 	@Test
-	void onlyTheOutputOfATestThatFailsIsPrintedAndThatOfItsClass() {
+	void onlyTheOutputOfAFailedTestAndItsClassIsPrinted() {
 		assertThat(run(OneFails.class)).contains("for all tests")
 			.contains("before the failure")
 			.contains("on purpose")
@@ -34,7 +34,7 @@ class OutputOfFailedTestsTests {
 	}
 
 	@Test
-	void ofALongOutputTheEndIsPrinted() {
+	void onlyTheEndOfALongOutputIsPrinted() {
 		assertThat(run(Chatters.class)).contains("line 19999")
 			.contains("more before")
 			.doesNotContain("line 1\n")

@@ -8,14 +8,14 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class PortRangeTests {
 
 	@Test
-	void theRangeOfTheSystemIsRead() {
+	void theEphemeralPortRangeIsRead() {
 		assertThat(PortRange.parse("32768\t60999\n")).isEqualTo(new PortRange(32_768, 60_999));
 		assertThatIllegalArgumentException().isThrownBy(() -> PortRange.parse("32768"));
 		assertThatIllegalArgumentException().isThrownBy(() -> PortRange.parse("a b"));
 	}
 
 	@Test
-	void portsForTestsAreOutsideOfTheRangeOfTheSystem() {
+	void testPortsAreOutsideTheEphemeralRange() {
 		assertThat(outsideOf(32_768, 60_999)).isEqualTo(new PortRange(20_000, 31_999));
 		assertThat(outsideOf(49_152, 65_535)).isEqualTo(new PortRange(20_000, 31_999));
 		assertThat(outsideOf(25_000, 60_999)).isEqualTo(new PortRange(20_000, 24_999));
@@ -24,7 +24,7 @@ class PortRangeTests {
 	}
 
 	@Test
-	void whereTheSystemUsesEveryPortTheUsualOnesAreTaken() {
+	void theDefaultRangeIsUsedIfEveryPortIsEphemeral() {
 		assertThat(outsideOf(1024, 65_535)).isEqualTo(new PortRange(20_000, 31_999));
 	}
 

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class PortsTests {
 
 	@Test
-	void noPortIsGivenTwiceAndNoneIsTheSystemsToGive() {
+	void noPortIsReservedTwiceAndNoneIsEphemeral() {
 		PortRange system = PortRange.ephemeral();
 		List<Integer> ports = new ArrayList<>();
 		for (int i = 0; i < 20; i++) {

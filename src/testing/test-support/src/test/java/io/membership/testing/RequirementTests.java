@@ -16,14 +16,14 @@ class RequirementTests {
 	}
 
 	@Test
-	void whereSomethingIsMissingTheTestIsSkippedAndSaysWhy() {
+	void aTestWithAMissingRequirementIsSkippedWithTheReason() {
 		assertThat(Requirement.evaluate(Optional.of("no go"), false))
 			.satisfies((result) -> assertThat(result.isDisabled()).isTrue())
 			.satisfies((result) -> assertThat(result.getReason()).contains("no go"));
 	}
 
 	@Test
-	void whereSomethingIsMissingTheTestFailsIfItIsRequired() {
+	void aTestWithAMissingRequirementFailsIfItIsRequired() {
 		assertThatIllegalStateException().isThrownBy(() -> Requirement.evaluate(Optional.of("no go"), true))
 			.withMessageContaining("no go")
 			.withMessageContaining(Requirement.PROPERTY);

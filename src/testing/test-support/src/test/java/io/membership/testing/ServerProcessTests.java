@@ -36,7 +36,7 @@ class ServerProcessTests {
 	}
 
 	@Test
-	void aServerWhosePortIsTakenStartsAtAnother() {
+	void aServerWhosePortIsTakenStartsOnAnother() {
 		this.server.start();
 		assertThat(this.server.port).isNotEqualTo(this.taken.getLocalPort());
 		assertThat(this.server.process().isAlive()).isTrue();

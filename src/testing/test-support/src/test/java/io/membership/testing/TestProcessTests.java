@@ -25,7 +25,7 @@ class TestProcessTests {
 	}
 
 	@Test
-	void aWaitFailsAtOnceWithTheLogOfAProgramThatHasEnded() {
+	void aWaitFailsImmediatelyWithTheLogOfAProgramThatHasExited() {
 		this.process = shell("echo address taken; exit 3");
 		assertThatExceptionOfType(TerminalFailureException.class)
 			.isThrownBy(() -> Eventually.await("something else").until(() -> false))
@@ -36,7 +36,7 @@ class TestProcessTests {
 	}
 
 	@Test
-	void aProgramThatTheTestEndsIsNoFailure() {
+	void aProgramThatTheTestStopsDoesNotCountAsAFailure() {
 		this.process = shell("exec sleep 1000");
 		this.process.kill();
 		assertThat(this.process.isAlive()).isFalse();
@@ -44,7 +44,7 @@ class TestProcessTests {
 	}
 
 	@Test
-	void theProgramsThatAProgramHasStartedEndWithIt() {
+	void childProcessesEndWithTheirParent() {
 		this.process = shell("sleep 1000 & echo $!; wait");
 		Eventually.await("the child").until(() -> this.process.log().endsWith("\n"));
 		ProcessHandle child = ProcessHandle.of(Long.parseLong(this.process.log().strip())).orElseThrow();
@@ -53,14 +53,14 @@ class TestProcessTests {
 	}
 
 	@Test
-	void theEndThatTheTestExpectsIsNoFailure() {
+	void anExpectedExitDoesNotCountAsAFailure() {
 		this.process = shell("exit 4");
 		assertThat(this.process.awaitEnd()).isEqualTo(4);
 		Eventually.await("nothing").until(() -> true);
 	}
 
 	@Test
-	void theLogIsThatOfTheLastStartOnly() {
+	void theLogCoversOnlyTheLastStart() {
 		shell("echo first").awaitEnd();
 		this.process = shell("echo second");
 		this.process.awaitEnd();
@@ -68,7 +68,7 @@ class TestProcessTests {
 	}
 
 	@Test
-	void aConversationGoesByTheStandardStreamsAndErrorsToTheLog() throws IOException {
+	void aConversationUsesTheStandardStreamsAndErrorsGoToTheLog() throws IOException {
 		this.process = TestProcess.startConversation("sh", this.folder.resolve("log"),
 				List.of("sh", "-c", "read line; echo \"heard $line\"; echo trouble >&2"));
 		this.process.input().append("hello\n").flush();

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 class VirtualNetworkTests {
 
 	@Test
-	void aHostHasANameAndAddressesOfItsOwn() {
+	void aHostHasItsOwnNameAndAddresses() {
 		try (VirtualNetwork network = new VirtualNetwork()) {
 			VirtualHost host = network.host("box")
 				.connect("eth0", "lan", "192.0.2.1/24", "fd00::1/64")
@@ -26,7 +26,7 @@ class VirtualNetworkTests {
 	}
 
 	@Test
-	void whatFailsOnAHostIsAnErrorWithItsOutput() {
+	void aFailedCommandOnAHostIsAnErrorWithItsOutput() {
 		try (VirtualNetwork network = new VirtualNetwork()) {
 			VirtualHost host = network.host("box");
 			assertThatIllegalStateException().isThrownBy(() -> host.run("sh", "-c", "echo broken; exit 3"))
@@ -35,7 +35,7 @@ class VirtualNetworkTests {
 	}
 
 	@Test
-	void hostsOfAnotherPartAreNotReached() {
+	void hostsInAnotherPartitionAreUnreachable() {
 		try (VirtualNetwork network = new VirtualNetwork()) {
 			VirtualHost a = network.host("a").connect("eth0", "lan", "192.0.2.1/24");
 			VirtualHost b = network.host("b").connect("eth0", "lan", "192.0.2.2/24");

@@ -30,7 +30,7 @@ class AgentFailureAnalysisTests {
 			"event-handlers=nonsense:x=./a.sh|The property membership.event-handlers is invalid|[FILTER=]SCRIPT",
 			"event-handler.timeout=0s|The property membership.event-handler is invalid|Correct the setting",
 			"seeds.mdns=a b|The property membership.seeds.mdns is invalid|the same on all members" })
-	void aBadPropertyIsNamedWithWhatToDo(String property, String description, String action, CapturedOutput output) {
+	void aBadPropertyIsReportedWithAdvice(String property, String description, String action, CapturedOutput output) {
 		assertThatThrownBy(() -> run("--membership." + property));
 		assertThat(output).contains("APPLICATION FAILED TO START").contains(description).contains(action);
 	}
@@ -53,7 +53,7 @@ class AgentFailureAnalysisTests {
 	}
 
 	@Test
-	void anRpcPortThatIsInUseIsNamedWithItsProperty(CapturedOutput output) throws Exception {
+	void anRpcPortThatIsInUseIsReportedWithItsProperty(CapturedOutput output) throws Exception {
 		try (ServerSocket taken = new ServerSocket(Ports.reserve(), 1, InetAddress.getLoopbackAddress())) {
 			assertThatThrownBy(() -> run("--membership.rpc.enabled=true",
 					"--membership.rpc.address=127.0.0.1:" + taken.getLocalPort()));

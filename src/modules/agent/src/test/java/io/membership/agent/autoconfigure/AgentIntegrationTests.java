@@ -48,12 +48,12 @@ class AgentIntegrationTests {
 	}
 
 	@Test
-	void theRpcServerIsOffUnlessItIsWanted() {
+	void theRpcServerIsDisabledByDefault() {
 		assertThat(start("quiet").getBean(AgentLifecycle.class).server()).isNull();
 	}
 
 	@Test
-	void aClientOfSerfDrivesTheMemberAndTheServerEndsWithTheApplication() throws Exception {
+	void aSerfClientDrivesTheMemberAndTheServerStopsWithTheApplication() throws Exception {
 		ConfigurableApplicationContext application = start("driven", "membership.rpc.enabled=true",
 				"membership.rpc.address=127.0.0.1:0", "membership.rpc.auth-key=secret", "membership.tags.role=web");
 		InetSocketAddress address = application.getBean(AgentLifecycle.class).server().address();
@@ -98,7 +98,7 @@ class AgentIntegrationTests {
 	}
 
 	@Test
-	void theLogOfTheApplicationIsWhatAMonitorShows() {
+	void aMonitorShowsTheApplicationLog() {
 		ConfigurableApplicationContext application = start("logging", "membership.rpc.enabled=true",
 				"membership.rpc.address=127.0.0.1:0");
 		AgentLog log = application.getBean(AgentLog.class);
@@ -119,7 +119,7 @@ class AgentIntegrationTests {
 	}
 
 	@Test
-	void whomToJoinIsReadFromAFileAndAskedOfABean(@TempDir Path folder) throws Exception {
+	void seedsAreReadFromAFileAndFromABean(@TempDir Path folder) throws Exception {
 		ConfigurableApplicationContext seed = start("seed");
 		String address = "127.0.0.1:" + seed.getBean(Cluster.class).memberlist().localMember().address().getPort();
 		Path file = Files.writeString(folder.resolve("members"), "# the seed\n" + address + "\n");

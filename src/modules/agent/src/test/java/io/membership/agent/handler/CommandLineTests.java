@@ -23,7 +23,7 @@ class CommandLineTests {
 	}
 
 	@Test
-	void aBackslashTakesTheMeaningOfTheNextCharacter() {
+	void aBackslashEscapesTheNextCharacter() {
 		assertThat(CommandLine.split("run a\\ b \\' \"\\\" \\\\ \\n\" '\\n'"))
 			.isEqualTo(List.of("run", "a b", "'", "\" \\ \\n", "\\n"));
 	}
@@ -36,7 +36,7 @@ class CommandLineTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "run 'a", "run \"a", "run \"a\\", "run a\\", "", "  ", "'' a", "run \u0000" })
-	void whatCannotBeSplitIsRefusedByName(String text) {
+	void aCommandLineThatCannotBeSplitIsRejectedByName(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> CommandLine.split(text))
 			.withMessageStartingWith("Invalid script '");
 	}

@@ -15,14 +15,14 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class EventHandlerSpecTests {
 
 	@Test
-	void aScriptAloneIsRunForEverything() {
+	void aScriptWithoutAFilterRunsForEveryEvent() {
 		EventHandlerSpec spec = EventHandlerSpec.parse("./any.sh a b");
 		assertThat(spec.script()).isEqualTo("./any.sh a b");
 		assertThat(spec.filter().terms()).containsExactly("*:");
 	}
 
 	@Test
-	void whatIsBeforeTheFirstEqualsSignIsTheFilter() {
+	void theTextBeforeTheFirstEqualsSignIsTheFilter() {
 		EventHandlerSpec spec = EventHandlerSpec.parse("member-join,member-leave=./run --level=3");
 		assertThat(spec.script()).isEqualTo("./run --level=3");
 		assertThat(spec.filter().matches(MemberChange.LEFT)).isTrue();
@@ -47,7 +47,7 @@ class EventHandlerSpecTests {
 	}
 
 	@Test
-	void aCommandLineThatCannotBeSplitIsRefusedAtTheStartUnlessAShellReadsIt() {
+	void aCommandLineThatCannotBeSplitIsRejectedAtStartupUnlessAShellRunsIt() {
 		List<EventHandlerSpec> specs = List.of(EventHandlerSpec.parse("echo it's"));
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> new EventHandlers("self", Map::of, specs, EventHandlerSettings.DEFAULT))

@@ -80,7 +80,7 @@ class EventHandlersTests {
 	}
 
 	@Test
-	void aProgramIsToldWhatSerfTellsIt() throws IOException {
+	void aProgramReceivesTheSameInputAsFromSerf() throws IOException {
 		Path out = this.folder.resolve("out");
 		String script = "{ echo '--- event'; env | grep '^SERF_' | grep -v '^SERF_RPC_' | LC_ALL=C sort;"
 				+ " echo stdin:; od -c; } >> " + out;
@@ -103,7 +103,7 @@ class EventHandlersTests {
 	}
 
 	@Test
-	void queriesBringTheirNameTimeAndPayload() {
+	void queriesProvideTheirNameTimeAndPayload() {
 		Path out = this.folder.resolve("out");
 		EventHandlers handlers = handlers(SHELL, "query:load=env | grep '^SERF_Q' | sort > " + out + "; cat >> " + out);
 		handlers.clusterEvent(new ClusterEvent.Query(new Question("load", bytes("how\n"))));
@@ -177,7 +177,7 @@ class EventHandlersTests {
 	}
 
 	@Test
-	void anAnswerThatIsTooLargeIsNotSentAndTheLogSaysSo() {
+	void anAnswerThatIsTooLargeIsLoggedAndNotSent() {
 		EventHandlers handlers = handlers(SHELL, "query:long=head -c 1100 /dev/zero",
 				"query:endless=head -c 100000 /dev/zero", "query:after=echo x");
 		Question tooLong = new Question("long", bytes(""));
@@ -193,7 +193,7 @@ class EventHandlersTests {
 	}
 
 	@Test
-	void aProgramThatTakesTooLongIsKilledWithAllThatItHasStarted() throws IOException {
+	void aProgramThatTakesTooLongIsKilledWithItsChildProcesses() throws IOException {
 		Path pids = this.folder.resolve("pids");
 		Path after = this.folder.resolve("after");
 		EventHandlers handlers = handlers(new EventHandlerSettings(true, Duration.ofSeconds(1), 4, 512, List.of()),
@@ -216,7 +216,7 @@ class EventHandlersTests {
 	}
 
 	@Test
-	void closingEndsWhatRunsAndForgetsWhatWaits() {
+	void closingStopsRunningProgramsAndDiscardsQueuedEvents() {
 		Path pids = this.folder.resolve("pids");
 		EventHandlers handlers = handlers(SHELL, "user=echo $$ >> " + pids + "; sleep 600; :");
 		handlers.clusterEvent(user(1, "x", bytes("")));
@@ -233,7 +233,7 @@ class EventHandlersTests {
 	}
 
 	@Test
-	void theEventsOfOneHandlerAreHandledOneAtATimeInTheirOrder() {
+	void theEventsOfOneHandlerAreHandledOneAtATimeInOrder() {
 		Path out = this.folder.resolve("out");
 		EventHandlers handlers = handlers(SHELL,
 				"user=echo start $SERF_USER_LTIME >> " + out + "; echo end $SERF_USER_LTIME >> " + out);
@@ -246,7 +246,7 @@ class EventHandlersTests {
 	}
 
 	@Test
-	void theHandlersOfOneEventRunInTheirOrder() {
+	void theHandlersOfOneEventRunInOrder() {
 		Path out = this.folder.resolve("out");
 		EventHandlers handlers = handlers(SHELL, "user=sleep 0.1; echo first $SERF_USER_LTIME >> " + out,
 				"*=echo second $SERF_USER_LTIME >> " + out, "user:x=echo third $SERF_USER_LTIME >> " + out);
@@ -279,7 +279,7 @@ class EventHandlersTests {
 	}
 
 	@Test
-	void whatAProgramPrintsIsLoggedUpToALimit() {
+	void theOutputOfAProgramIsLoggedUpToALimit() {
 		EventHandlers handlers = handlers(SHELL, "user:hello=echo hello; printf '\\033[31mred\\n'",
 				"user:much=seq 1 1000");
 		handlers.clusterEvent(user(1, "hello", bytes("")));
@@ -292,7 +292,7 @@ class EventHandlersTests {
 	}
 
 	@Test
-	void aProgramGetsNoVariablesOfTheApplicationButThoseThatAreNamed() {
+	void aProgramInheritsOnlyTheListedEnvironmentVariables() {
 		Map<String, String> process = Map.of("PATH", "/bin", "HOME", "/home/me", "LANG", "C", "SERF_RPC_ADDR", "a:1",
 				"SERF_USER_EVENT", "old", "MEMBERSHIP_ENCRYPTION_KEYS", "secret", "REGION", "north");
 		ProgramEnvironment environment = new ProgramEnvironment(process, List.of("REGION", "MISSING"));
@@ -331,7 +331,7 @@ class EventHandlersTests {
 	}
 
 	@Test
-	void whenTooManyEventsWaitFurtherOnesAreDroppedAndThatIsLoggedOnce() {
+	void eventsBeyondTheQueueLimitAreDroppedWithOneLogMessage() {
 		Path go = this.folder.resolve("go");
 		Path out = this.folder.resolve("out");
 		EventHandlers handlers = handlers(new EventHandlerSettings(true, Duration.ofMinutes(5), 4, 2, List.of()),
@@ -350,7 +350,7 @@ class EventHandlersTests {
 	}
 
 	@Test
-	void aProgramThatReadsNothingOrLeavesSomethingRunningHoldsNothingUp() {
+	void aProgramThatReadsNothingOrLeavesAProcessRunningBlocksNothing() {
 		Path out = this.folder.resolve("out");
 		Path pid = this.folder.resolve("pid");
 		List<ClusterMember> many = IntStream.range(0, 3000)
@@ -369,7 +369,7 @@ class EventHandlersTests {
 	}
 
 	@Test
-	void aProgramThatDoesNotExistIsLoggedOnceAndCostsTheOthersNothing() {
+	void aMissingProgramIsLoggedOnceAndDoesNotAffectTheOthers() {
 		Path out = this.folder.resolve("out");
 		EventHandlers handlers = handlers(EventHandlerSettings.DEFAULT, this.folder + "/no-such-program",
 				"user=/bin/sh -c 'echo $SERF_USER_LTIME >> " + out + "'");
@@ -383,7 +383,7 @@ class EventHandlersTests {
 	}
 
 	@Test
-	void onlyTheHandlersRunWhoseFilterMatches() {
+	void onlyHandlersWithAMatchingFilterRun() {
 		Path out = this.folder.resolve("out");
 		EventHandlers handlers = handlers(SHELL, "member-leave,user:deploy=echo a >> " + out, "query=echo b >> " + out,
 				"member-join=echo c >> " + out);

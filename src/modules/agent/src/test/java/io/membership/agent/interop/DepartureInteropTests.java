@@ -28,7 +28,7 @@ class DepartureInteropTests {
 	}
 
 	@Test
-	void anAgentThatLeavesHasLeftForEverybody() {
+	void allMembersSeeAnAgentLeave() {
 		SerfAgent leaver = this.cluster.agent("leaving-agent", joiningAsAgent(this.cluster.red()));
 		leaver.start();
 		this.cluster.awaitStatus(this.cluster.all(), leaver, "alive");
@@ -40,7 +40,7 @@ class DepartureInteropTests {
 	}
 
 	@Test
-	void anApplicationThatIsShutDownHasLeftForEverybody() {
+	void allMembersSeeAnApplicationLeaveWhenItShutsDown() {
 		SpringApp leaver = this.cluster.app("leaving-app", joiningAsApp(this.cluster.one()));
 		leaver.start();
 		this.cluster.awaitStatus(this.cluster.all(), leaver, "alive");
@@ -50,7 +50,7 @@ class DepartureInteropTests {
 	}
 
 	@Test
-	void anApplicationThatTheToolMakesLeaveHasLeftForEverybody() {
+	void allMembersSeeAnApplicationLeaveOnACliCommand() {
 		SpringApp leaver = this.cluster.app("dismissed-app", joiningAsApp(this.cluster.one()));
 		leaver.start();
 		this.cluster.awaitStatus(this.cluster.all(), leaver, "alive");
@@ -61,7 +61,7 @@ class DepartureInteropTests {
 	}
 
 	@Test
-	void killedNodesFailAndAreForgottenAfterTheirTimeWhereThatIsShort() {
+	void killedNodesFailAndAreForgottenByMembersWithAShortTimeout() {
 		SerfAgent agent = this.cluster.agent("killed-agent", joiningAsAgent(this.cluster.red()));
 		SpringApp app = this.cluster.app("killed-app", joiningAsApp(this.cluster.one()));
 		startAndKill(agent, app);
@@ -79,7 +79,7 @@ class DepartureInteropTests {
 	}
 
 	@Test
-	void killedNodesAreMadeToLeaveAndPrunedFromTheOtherSide() {
+	void killedNodesAreForcedToLeaveAndPrunedFromTheOtherSide() {
 		SerfAgent agent = this.cluster.agent("forced-agent", joiningAsAgent(this.cluster.red()));
 		SpringApp app = this.cluster.app("forced-app", joiningAsApp(this.cluster.one()));
 		startAndKill(agent, app);
@@ -109,7 +109,7 @@ class DepartureInteropTests {
 	}
 
 	@Test
-	void aNodeThatIsAliveRefutesThatItIsMadeToLeave() {
+	void aLiveNodeRefutesAForcedLeave() {
 		// as in Serf, an intent that gossip does not deliver to the node it names stays
 		// unrefuted until it is repeated
 		await("the nodes to refute").pollInterval(Duration.ofSeconds(15)).until(() -> {

@@ -53,7 +53,7 @@ class KeyInteropTests {
 	}
 
 	@Test
-	void theKeyIsReplacedByTheToolAtAnApplication() {
+	void theKeyIsReplacedByTheCliThroughAnApplication() {
 		replaceByTool(this.cluster.red());
 	}
 
@@ -74,7 +74,7 @@ class KeyInteropTests {
 	}
 
 	@Test
-	void aKeyThatSomebodyDoesNotHaveIsNotMadeTheirPrimaryOne() {
+	void aKeyThatIsNotInstalledCannotBecomePrimary() {
 		String stranger = newKey();
 		for (MemberProcess asked : List.of(this.cluster.one(), this.cluster.blue())) {
 			eventually(() -> {

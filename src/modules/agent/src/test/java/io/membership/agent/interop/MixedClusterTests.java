@@ -54,7 +54,7 @@ class MixedClusterTests {
 	}
 
 	@Test
-	void membersAreFilteredByNameStatusAndTagAtBothSides() {
+	void membersAreFilteredByNameStatusAndTagOnBothSides() {
 		for (MemberProcess node : this.cluster.all()) {
 			assertThat(node.serf().members("-tag=role=web")).as("at %s", node).containsOnlyKeys("one", "red");
 			assertThat(node.serf().members("-name=t.*", "-status=alive")).as("at %s", node)
@@ -63,14 +63,14 @@ class MixedClusterTests {
 	}
 
 	@Test
-	void theApplicationsAreInTheCatalogOfServicesMeanwhile() {
+	void theApplicationsAreAlsoInTheServiceCatalog() {
 		for (SpringApp app : this.cluster.apps()) {
 			assertThat(app.log()).contains("Registered as a service");
 		}
 	}
 
 	@Test
-	void theEndpointFiltersByTagAndStatusAsTheToolDoes() {
+	void theEndpointFiltersByTagAndStatusLikeTheCli() {
 		assertThat(this.cluster.blue().endpointMembers("?tag=role=web&status=alive")).containsOnlyKeys("one", "red");
 	}
 
@@ -121,7 +121,7 @@ class MixedClusterTests {
 	}
 
 	@Test
-	void theActuatorAsksNodesAndTags() {
+	void theActuatorQueriesByNodeAndTag() {
 		eventually(() -> {
 			JsonApi actuator = this.cluster.blue().actuator();
 			JsonNode all = actuator.post("cluster/queries",

@@ -44,7 +44,7 @@ class NameConflictInteropTests {
 
 	@Test
 	@Tag("slow")
-	void anApplicationWithTheNameOfAnAgentStepsBackAndGoesOnRunning() {
+	void anApplicationWithTheNameOfAnAgentYieldsAndKeepsRunning() {
 		SerfAgent agent = this.cluster.agent("twin", Map.of("start_join", List.of(this.cluster.red().address())));
 		agent.start();
 		this.cluster.awaitStatus(this.cluster.all(), agent, "alive");

@@ -88,7 +88,7 @@ class SerfToolTests {
 	}
 
 	@Test
-	void whatTheToolShowsIsTheSame() throws Exception {
+	void theCliShowsTheSameOutputAsForAnAgent() throws Exception {
 		start("", Keyring.empty(), Map.of());
 		same("members");
 		same("members", "-detailed");
@@ -201,7 +201,7 @@ class SerfToolTests {
 	}
 
 	@Test
-	void aKeyOpensTheDoor() throws Exception {
+	void theRpcKeyGrantsAccess() throws Exception {
 		start("s3cret", Keyring.empty(), Map.of("rpc_auth", "s3cret"));
 		same("members");
 		for (String command : List.of("members", "info", "leave", "reachability")) {

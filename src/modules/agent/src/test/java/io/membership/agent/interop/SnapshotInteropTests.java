@@ -40,7 +40,7 @@ class SnapshotInteropTests {
 	}
 
 	@Test
-	void anAgentAndAnApplicationTakeOverFromEachOtherByTheSnapshotFile() {
+	void anAgentAndAnApplicationTakeOverFromEachOtherThroughTheSnapshotFile() {
 		SerfAgent agent = this.cluster.agent("heir",
 				Map.of("start_join", List.of(this.cluster.red().address()), "snapshot_path", snapshotOf("heir")));
 		agent.start();
@@ -69,7 +69,7 @@ class SnapshotInteropTests {
 
 	@Test
 	@Tag("slow")
-	void anApplicationThatIsKilledComesBackByItsOwnSnapshot() {
+	void aKilledApplicationRejoinsFromItsOwnSnapshot() {
 		SpringApp app = this.cluster.app("sleeper", Map.of("membership.join", this.cluster.one().address(),
 				"membership.snapshot.path", snapshotOf("sleeper")));
 		app.start();

@@ -33,7 +33,7 @@ class MdnsTests {
 				+ "c0310021000100000e0f0012000a00011f0a096a6176612d37393436c01ac0720001000100000e0f00047f000001");
 
 	@Test
-	void aSerfAgentsAnswerSaysWhereItIs() throws IOException {
+	void aSerfAgentsAnswerContainsItsAddress() throws IOException {
 		DnsMessage answer = DnsMessage.answer(SERF, SERF.length);
 		assertThat(answer.services()).containsExactly(new DnsMessage.Service("one.x._serf_hx._tcp.local", "vm", 7501));
 		assertThat(answer.addresses())
@@ -41,7 +41,7 @@ class MdnsTests {
 	}
 
 	@Test
-	void ourOwnAnswerSaysTheSame() throws IOException {
+	void theLocalAnswerContainsTheSameInformation() throws IOException {
 		DnsMessage answer = DnsMessage.answer(JMDNS, JMDNS.length);
 		assertThat(answer.services())
 			.containsExactly(new DnsMessage.Service("java.with.dots._serf_hx._tcp.local", "java-7946.local", 7946));
@@ -59,7 +59,7 @@ class MdnsTests {
 	}
 
 	@Test
-	void badBytesAreNoAnswerAndNoError() {
+	void malformedBytesAreIgnored() {
 		Random random = new Random(5);
 		for (int i = 0; i < 50_000; i++) {
 			byte[] bytes = (random.nextBoolean() ? SERF : JMDNS).clone();
@@ -83,7 +83,7 @@ class MdnsTests {
 	}
 
 	@Test
-	void anInterfaceThatIsNotThereIsNoFailedStart() {
+	void aMissingInterfaceDoesNotFailStartup() {
 		try (MdnsDiscovery discovery = new MdnsDiscovery("x", "no-such-0")) {
 			discovery.announce("me", new InetSocketAddress("127.0.0.1", 7946));
 			assertThatExceptionOfType(IOException.class).isThrownBy(discovery::seeds)

@@ -56,7 +56,7 @@ class AgreementCheckTests {
 	}
 
 	@Test
-	void aFailedMemberIsNoDisagreementAndHasNoRoundTripTime() {
+	void aFailedMemberDoesNotCountAsADisagreementAndHasNoRoundTripTime() {
 		LocalNode node = new LocalNode(this.self.cluster());
 		this.cluster.await(() -> node.roundTrip(this.other.name()).isPresent(), Duration.ofMinutes(1));
 		this.other.crash();
@@ -88,7 +88,7 @@ class AgreementCheckTests {
 	}
 
 	@Test
-	void aMemberThatDoesNotAnswerIsNamed() {
+	void aMemberThatDoesNotAnswerIsReported() {
 		this.answerOfOther = new byte[0];
 		this.acks = false;
 		assertThat(viewOfOther(watch(6)).state()).isEqualTo("pending");

@@ -89,7 +89,7 @@ class ConsolePageTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "light", "dark" })
-	void noViewBreaksARuleOfAccessibility(String colorScheme) throws IOException {
+	void noViewViolatesAnAccessibilityRule(String colorScheme) throws IOException {
 		this.stub.showMembers(12);
 		this.stub.deviations.put("shop-2", "differs");
 		String axe;
@@ -113,7 +113,7 @@ class ConsolePageTests {
 	}
 
 	@Test
-	void whatOthersSendIsOnlyText() {
+	void dataFromOtherMembersIsRenderedOnlyAsText() {
 		String hostile = "<img src=x onerror=document.title='taken'>";
 		this.stub.show(List.of(ConsoleStub.member(ConsoleStub.SELF, "alive", false, 1),
 				ConsoleStub.member(hostile, "alive", false, 2)));
@@ -258,7 +258,7 @@ class ConsolePageTests {
 	}
 
 	@Test
-	void theViewOfLeadersIsThereOnlyWithItsEndpoint() {
+	void theLeadersViewAppearsOnlyWithItsEndpoint() {
 		this.stub.showMembers(3);
 		this.stub.endpoints.put("clusterleadership", new EndpointDescriptor("clusterleadership", List.of("GET")));
 		try (BrowserTab page = browser.open(this.stub.address() + "#leaders", 1280, 900, "light")) {

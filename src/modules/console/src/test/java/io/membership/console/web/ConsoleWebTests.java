@@ -47,7 +47,7 @@ class ConsoleWebTests {
 	private static final String OPEN = "--management.endpoint.clusterconsole.access=read-only";
 
 	@Test
-	void nothingIsServedUnlessItIsSwitchedOn() throws Exception {
+	void nothingIsServedUnlessTheConsoleIsEnabled() throws Exception {
 		try (ConfigurableApplicationContext application = start()) {
 			URI root = root(application, "local.server.port", "/actuator/");
 			assertThat(get(root.resolve("clusterconsole"), "text/html").statusCode()).isEqualTo(404);
@@ -122,7 +122,7 @@ class ConsoleWebTests {
 	}
 
 	@Test
-	void scriptsAreKeptByBrowsersAndNothingElseIsRead() throws Exception {
+	void scriptsAreCachedByBrowsersAndNoOtherFileIsServed() throws Exception {
 		try (ConfigurableApplicationContext application = start(OPEN, "--management.endpoint.cluster.access=none")) {
 			URI page = root(application, "local.server.port", "/actuator/clusterconsole/");
 			HttpResponse<String> script = get(page.resolve("console.js"), "*/*");
@@ -178,7 +178,7 @@ class ConsoleWebTests {
 	}
 
 	@Test
-	void anOpenStreamDoesNotDelayTheEndOfTheApplication() throws Exception {
+	void anOpenStreamDoesNotDelayShutdown() throws Exception {
 		ConfigurableApplicationContext application = start(OPEN, "--server.shutdown=graceful",
 				"--spring.lifecycle.timeout-per-shutdown-phase=5m");
 		try (BufferedReader stream = stream(root(application, "local.server.port", "/actuator/clusterconsole/events"),

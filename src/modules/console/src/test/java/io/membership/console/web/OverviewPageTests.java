@@ -64,7 +64,7 @@ class OverviewPageTests {
 	}
 
 	@Test
-	void cardsThatHaveNothingToSayAreHidden() {
+	void emptyCardsAreHidden() {
 		show(5, 5);
 		this.stub.jobsModule = false;
 		this.stub.endpoints.remove("clusterleadership");
@@ -78,7 +78,7 @@ class OverviewPageTests {
 	}
 
 	@Test
-	void membersThatDisagreeAndFindingsAreNamed() {
+	void disagreeingMembersAndFindingsAreShown() {
 		show(5, 5);
 		this.stub.findings = true;
 		this.stub.deviations.putAll(Map.of("shop-2", "differs", "shop-4", "silent"));

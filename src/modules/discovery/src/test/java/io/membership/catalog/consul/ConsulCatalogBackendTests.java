@@ -128,7 +128,7 @@ class ConsulCatalogBackendTests {
 	}
 
 	@Test
-	void ofTooManyKeysThoseThatClientsActOnAreKept() {
+	void keysThatClientsActOnAreKeptIfThereAreTooMany() {
 		Map<String, String> metadata = new HashMap<>(Map.of("secure", "true", "management.port", "81"));
 		IntStream.range(0, 640).forEach((i) -> metadata.put("a" + i, "v"));
 		register(WEB.withMetadata(metadata));
@@ -138,7 +138,7 @@ class ConsulCatalogBackendTests {
 
 	@ParameterizedTest
 	@CsvSource({ "7, 7, 0", "65535, 65535, 0", "655350, 65535, 1", "0, 1, 1", "-3, 1, 1", "heavy, 1, 1" })
-	void theWeightBecomesThatOfConsul(String weight, int expected, int warnings) {
+	void theWeightIsMappedToConsulsWeight(String weight, int expected, int warnings) {
 		register(WEB.withMetadata(Map.of("weight", weight)));
 		assertThat(registered().at("/Weights/Passing").asInt()).isEqualTo(expected);
 		assertThat(this.log.at(Level.WARN)).hasSize(warnings);

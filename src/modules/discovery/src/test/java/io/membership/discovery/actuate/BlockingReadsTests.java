@@ -54,7 +54,7 @@ class BlockingReadsTests {
 	}
 
 	@Test
-	void aClientThatMissedAChangeGetsItAtOnce() {
+	void aClientThatMissedAChangeGetsItImmediately() {
 		assertThat(this.reads.await(this.catalog, this.index::get, 6, LONG)).isTrue();
 		assertThat(this.listeners).isEmpty();
 	}
@@ -71,7 +71,7 @@ class BlockingReadsTests {
 	}
 
 	@Test
-	void aReadEndsWhenItsTimeIsOver() {
+	void aReadEndsAtItsTimeout() {
 		assertThat(this.reads.await(this.catalog, this.index::get, 7, Duration.ofMillis(20))).isTrue();
 		assertThatExceptionOfType(BadRequestException.class)
 			.isThrownBy(() -> this.reads.await(this.catalog, this.index::get, 7, LONG.plusMillis(1)));
@@ -90,7 +90,7 @@ class BlockingReadsTests {
 	}
 
 	@Test
-	void aReadThatCannotWaitTakesNoPlace() {
+	void aReadThatCannotWaitTakesNoSlot() {
 		given(this.catalog.subscribe(any())).willThrow(new IllegalStateException("not started"));
 		for (int i = 0; i < 17; i++) {
 			assertThatIllegalStateException()

@@ -73,7 +73,7 @@ class MembershipServicesAutoConfigurationTests {
 		.withPropertyValues(PROPERTIES);
 
 	@Test
-	void theCatalogAndTheAgentAreThereToInject() {
+	void theCatalogAndTheAgentCanBeInjected() {
 		this.runner.run((context) -> {
 			assertThat(context).hasSingleBean(ServiceCatalog.class)
 				.hasSingleBean(LocalServices.class)
@@ -90,7 +90,7 @@ class MembershipServicesAutoConfigurationTests {
 	}
 
 	@Test
-	void withSpringCloudItIsADiscoveryClientAndAServiceRegistry() {
+	void springCloudGetsADiscoveryClientAndAServiceRegistry() {
 		this.runner.run((context) -> assertThat(context).hasSingleBean(MembershipDiscoveryClient.class)
 			.hasSingleBean(MembershipReactiveDiscoveryClient.class)
 			.hasSingleBean(MembershipServiceRegistry.class)
@@ -102,7 +102,7 @@ class MembershipServicesAutoConfigurationTests {
 	}
 
 	@Test
-	void withoutSpringCloudNothingOfItIsNeeded() {
+	void springCloudIsNotRequired() {
 		this.runner.withClassLoader(new FilteredClassLoader("org.springframework.cloud", "reactor"))
 			.run((context) -> assertThat(context).hasNotFailed()
 				.hasSingleBean(ServiceCatalog.class)
@@ -135,7 +135,7 @@ class MembershipServicesAutoConfigurationTests {
 	}
 
 	@Test
-	void withoutActuatorOrMicrometerTheCatalogIsThere() {
+	void theCatalogIsAvailableWithoutActuatorOrMicrometer() {
 		this.runner.withClassLoader(new FilteredClassLoader(Endpoint.class, MeterRegistry.class))
 			.run((context) -> assertThat(context).hasNotFailed()
 				.hasSingleBean(ServiceCatalog.class)
@@ -146,7 +146,7 @@ class MembershipServicesAutoConfigurationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "applicationService", "catalogConfig", "cluster", "clusterConfig", "clusterTemplate",
 			"serviceCatalog" })
-	void anApplicationMayNameABeanOfItsOwnAsItLikes(String name) {
+	void anApplicationMayGiveItsOwnBeansAnyName(String name) {
 		this.runner.withBean(name, String.class, () -> "mine")
 			.run((context) -> assertThat(context).hasNotFailed().hasSingleBean(ServiceCatalog.class));
 	}
@@ -154,7 +154,7 @@ class MembershipServicesAutoConfigurationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "membership.services.enabled=false", "membership.enabled=false",
 			"membership.protocol=memberlist" })
-	void withoutServiceDiscoveryNothingIsLeft(String property) {
+	void disablingServiceDiscoveryLeavesNoBeans(String property) {
 		this.runner.withPropertyValues(property, "management.endpoints.web.exposure.include=*")
 			.withBean(SimpleMeterRegistry.class)
 			.run((context) -> assertBacksOff(context, ServiceDiscovery.class, ServiceCatalog.class,
@@ -175,7 +175,7 @@ class MembershipServicesAutoConfigurationTests {
 	}
 
 	@Test
-	void springCloudsDiscoveryCanBeSwitchedOff() {
+	void springCloudsDiscoveryCanBeDisabled() {
 		this.runner.withPropertyValues("spring.cloud.discovery.enabled=false")
 			.run((context) -> assertBacksOff(context, DiscoveryClient.class, MembershipServiceRegistry.class));
 		this.runner.withPropertyValues("spring.cloud.discovery.blocking.enabled=false")
@@ -185,7 +185,7 @@ class MembershipServicesAutoConfigurationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "true", "false" })
-	void theRegistrationOfAnotherServiceRegistryMayBeThereToo(String failFast) {
+	void aRegistrationForAnotherServiceRegistryCanCoexist(String failFast) {
 		AutoServiceRegistration other = mock(AutoServiceRegistration.class);
 		Registration registration = mock(Registration.class);
 		ServiceRegistry<?> registry = mock(ServiceRegistry.class);
@@ -208,7 +208,7 @@ class MembershipServicesAutoConfigurationTests {
 	}
 
 	@Test
-	void aLoadBalancerWithoutACacheIsGivenOneThatKeepsNothing() {
+	void aLoadBalancerWithoutACacheGetsANoOpCache() {
 		this.runner.withPropertyValues("spring.cloud.loadbalancer.cache.enabled=false").run((context) -> {
 			assertThat(context).hasSingleBean(NoLoadBalancerCache.class);
 			assertThat(context.getBeanProvider(LoadBalancerCacheManager.class).getIfAvailable()).isNotNull();
@@ -234,7 +234,7 @@ class MembershipServicesAutoConfigurationTests {
 	}
 
 	@Test
-	void theDefaultsAreThoseOfTheCore() {
+	void theDefaultsMatchTheCore() {
 		this.runner.run((context) -> {
 			CatalogConfig config = context.getBean(CatalogConfig.class);
 			assertThat(config.sync()).isEqualTo(CatalogConfig.Sync.DEFAULT);
@@ -249,7 +249,7 @@ class MembershipServicesAutoConfigurationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "drain.after, 0s", "drain.share, 101" })
-	void aValueThatMakesNoSenseIsNamedWithItsProperty(String property, String value) {
+	void anInvalidValueIsReportedWithItsProperty(String property, String value) {
 		this.runner.withPropertyValues("membership.services." + property + "=" + value)
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
@@ -258,7 +258,7 @@ class MembershipServicesAutoConfigurationTests {
 	}
 
 	@Test
-	void aConsulIsKeptInSyncIfItsUrlIsSetAndItsTokenIsShownNowhere() {
+	void consulIsKeptInSyncIfItsUrlIsSetAndItsTokenIsNeverShown() {
 		this.runner
 			.withPropertyValues("membership.services.consul.url=" + URI.create("http://127.0.0.1:1"),
 					"membership.services.consul.token=c0ffee")
@@ -274,7 +274,7 @@ class MembershipServicesAutoConfigurationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "consul:8500", "ftp://consul", "http://", "not a url c0ffee", "http://u:c0ffee@consul",
 			"http://consul?token=c0ffee" })
-	void aUrlOfAConsulThatIsNoneStopsTheStart(String url) {
+	void anInvalidConsulUrlFailsStartup(String url) {
 		this.runner.withPropertyValues("membership.services.consul.url=" + url)
 			.run((context) -> assertThat(Throwables.getStackTrace(context.getStartupFailure()))
 				.contains("services.consul.url")
@@ -282,14 +282,14 @@ class MembershipServicesAutoConfigurationTests {
 	}
 
 	@Test
-	void settingsOfTheApplicationsOwnReplaceTheProperties() {
+	void userDefinedSettingsReplaceTheProperties() {
 		CatalogConfig own = CatalogConfig.DEFAULT.withExchangeInterval(Duration.ofSeconds(7));
 		this.runner.withBean("own", CatalogConfig.class, () -> own)
 			.run((context) -> assertThat(context.getBean(CatalogConfig.class)).isSameAs(own));
 	}
 
 	@Test
-	void theEndpointIsThereOnlyWhereItIsExposed() {
+	void theEndpointIsCreatedOnlyIfItIsExposed() {
 		this.runner.run((context) -> assertBacksOff(context, ClusterServicesEndpoint.class));
 		new WebApplicationContextRunner().withConfiguration(ALL)
 			.withPropertyValues(PROPERTIES)

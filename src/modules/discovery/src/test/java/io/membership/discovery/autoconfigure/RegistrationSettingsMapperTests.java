@@ -25,7 +25,7 @@ class RegistrationSettingsMapperTests {
 	private ClusterConfig cluster = ClusterConfig.of(MemberlistConfig.local("node"));
 
 	@Test
-	void whatIsNotSetFollowsTheApplication() {
+	void unsetValuesAreDerivedFromTheApplication() {
 		this.environment.setProperty("spring.application.name", "orders");
 		RegistrationSettings settings = map();
 		assertThat(settings.name()).isEqualTo("orders");
@@ -38,12 +38,12 @@ class RegistrationSettingsMapperTests {
 	}
 
 	@Test
-	void anApplicationWithoutANameIsCalledSo() {
+	void anApplicationWithoutANameIsRegisteredAsApplication() {
 		assertThat(map().name()).isEqualTo("application");
 	}
 
 	@Test
-	void theZoneOfTheMemberIsThatOfItsInstanceUnlessSetOtherwise() {
+	void theZoneOfTheInstanceDefaultsToTheMembersZone() {
 		assertThat(map().metadata()).isEmpty();
 		this.cluster = this.cluster.withTags(Map.of("zone", "a", "role", "web"));
 		assertThat(map().metadata()).isEqualTo(Map.of("zone", "a"));
@@ -61,7 +61,7 @@ class RegistrationSettingsMapperTests {
 			management.server.port=9000, management.server.base-path=/manage         | /manage/actuator
 			management.server.port=8080, management.server.base-path=/manage         |
 			""")
-	void thePathOfTheActuatorIsMetadataUnlessItIsTheUsualOne(String properties, String path) {
+	void theActuatorPathIsPublishedAsMetadataUnlessItIsTheDefault(String properties, String path) {
 		for (String property : properties.split(", ")) {
 			this.environment.setProperty(property.split("=")[0], property.split("=")[1]);
 		}
@@ -97,7 +97,7 @@ class RegistrationSettingsMapperTests {
 	@ParameterizedTest
 	@CsvSource({ "10.0.0.1, 10.0.0.1", "127.0.0.1, 127.0.0.1", "0.0.0.0, ''", "'::', ''", "'[::]', ''", "'', ''",
 			"'[::1]', ::1", "fd00::5, fd00::5" })
-	void theAddressIsThatOfTheWebServerUnlessThatIsEverything(String serverAddress, String address) {
+	void theWebServerAddressIsUsedUnlessItIsAWildcard(String serverAddress, String address) {
 		this.environment.setProperty("server.address", serverAddress);
 		assertThat(map().address()).isEqualTo(address);
 	}
@@ -105,7 +105,7 @@ class RegistrationSettingsMapperTests {
 	@ParameterizedTest
 	@CsvSource({ "server.ssl.bundle, web, true", "server.ssl.key-store, a.p12, true",
 			"server.ssl.certificate, a.pem, true", "server.port, 8443, false" })
-	void whoHasACertificateIsCalledByHttps(String property, String value, boolean secure) {
+	void anApplicationWithACertificateIsCalledOverHttps(String property, String value, boolean secure) {
 		this.environment.setProperty(property, value);
 		assertThat(map().secure()).isEqualTo(secure);
 		this.environment.setProperty("server.ssl.enabled", "false");

@@ -36,7 +36,7 @@ class SpringCloudDefaultsEnvironmentPostProcessorTests {
 	private final MockEnvironment environment = new MockEnvironment();
 
 	@Test
-	void theCacheIsOffUnlessTheApplicationSaysOtherwise() {
+	void theCacheIsDisabledUnlessTheApplicationEnablesIt() {
 		process(new SpringApplication());
 		assertThat(this.environment.getProperty(PROPERTY)).isEqualTo("false");
 		this.environment.setProperty(PROPERTY, "true");
@@ -45,14 +45,14 @@ class SpringCloudDefaultsEnvironmentPostProcessorTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "membership.enabled", "membership.services.enabled" })
-	void whoDoesNotDiscoverAnythingIsLeftAlone(String property) {
+	void anApplicationWithoutDiscoveryIsLeftAlone(String property) {
 		this.environment.setProperty(property, "false");
 		process(new SpringApplication());
 		assertThat(this.environment.containsProperty(PROPERTY)).isFalse();
 	}
 
 	@Test
-	void theZoneOfCallersIsThatOfTheMember() {
+	void theZoneOfCallersDefaultsToTheMembersZone() {
 		process(new SpringApplication());
 		assertThat(this.environment.containsProperty("spring.cloud.loadbalancer.zone")).isFalse();
 		this.environment.setProperty("membership.tags.zone", "a");
@@ -90,7 +90,7 @@ class SpringCloudDefaultsEnvironmentPostProcessorTests {
 	}
 
 	@Test
-	void whoHasNoLoadBalancerIsLeftAlone() {
+	void anApplicationWithoutALoadBalancerIsLeftAlone() {
 		process(new SpringApplication(
 				new DefaultResourceLoader(new FilteredClassLoader(LoadBalancerCacheManager.class))));
 		assertThat(this.environment.containsProperty(PROPERTY)).isFalse();

@@ -120,7 +120,7 @@ class LoadBalancerTests {
 	}
 
 	@Test
-	void anOverloadedInstanceInTheOwnZoneYieldsToAHealthyOneInAnother() {
+	void anOverloadedInstanceInTheLocalZoneYieldsToAHealthyOneInAnother() {
 		stock(instance("overloaded", HealthStatus.WARNING), passing("healthy", "zone=west"));
 		start("zone-preference");
 		assertThat(calls(10, () -> request(null))).containsOnlyKeys("healthy");
@@ -146,7 +146,7 @@ class LoadBalancerTests {
 	}
 
 	@Test
-	void aRetryAvoidsTheFailedInstanceWhateverItsWeightAndRoundTrip() {
+	void aRetryAvoidsTheFailedInstanceRegardlessOfItsWeightAndRoundTrip() {
 		stock(passing("heavy", "weight=9"), passing("far"));
 		start("default", ReactiveWithRetry.class);
 		ServiceInstance failed = choose(request(null));

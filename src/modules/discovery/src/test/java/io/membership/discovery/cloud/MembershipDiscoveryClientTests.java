@@ -40,7 +40,7 @@ class MembershipDiscoveryClientTests {
 	}
 
 	@Test
-	void anInstanceIsWhatItSaysInTheCatalog() {
+	void anInstanceMatchesItsCatalogEntry() {
 		ServiceDefinition service = new ServiceDefinition("stock-8443-node", "stock", "10.0.0.1", 8443,
 				List.of("blue", "eu"), Map.of("secure", "true", "zone", "a"));
 		given("stock", instance("node", service, HealthStatus.PASSING));
@@ -64,7 +64,7 @@ class MembershipDiscoveryClientTests {
 	}
 
 	@Test
-	void whatIsCriticalIsNotThere() {
+	void criticalInstancesAreOmitted() {
 		ServiceDefinition service = ServiceDefinition.of("stock", 80).withAddress("10.0.0.1");
 		given("stock", instance("a", service, HealthStatus.CRITICAL));
 		assertThat(this.client.getInstances("stock")).isEmpty();
@@ -83,7 +83,7 @@ class MembershipDiscoveryClientTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", " ", "a b", "evil.example/path", "user@host", "host:80", "host?x", "::1]", "-",
 			"a\u202eb", "[::1]", "stock_1", "256.0.0.1" })
-	void whatSaysAnAddressThatCannotBeCalledDoesNotSpoilTheRest(String address) {
+	void anInstanceWithAnUnusableAddressDoesNotAffectTheOthers(String address) {
 		ServiceDefinition good = ServiceDefinition.of("stock", 80).withAddress("10.0.0.1");
 		given("stock", instance("a", good.withAddress(address), HealthStatus.PASSING),
 				instance("b", good, HealthStatus.PASSING), instance("c",

@@ -41,7 +41,7 @@ class MembershipServiceRegistryTests {
 			new LocalNode(this.memberlist));
 
 	@Test
-	void whatIsRegisteredIsAServiceOfThisMember() {
+	void aRegistrationBecomesAServiceOfThisMember() {
 		this.registry.register(this.registration);
 		verify(this.services).register(this.service);
 		this.registry.deregister(this.registration);
@@ -60,7 +60,7 @@ class MembershipServiceRegistryTests {
 	}
 
 	@Test
-	void aRegistrationWithoutAnAddressHasThatOfTheMember() {
+	void aRegistrationWithoutAnAddressUsesTheMembersAddress() {
 		assertThat(this.registration.getHost()).isEqualTo("[fe80:0:0:0:0:0:0:1]");
 		assertThat(this.registration.getUri()).hasToString("http://[fe80:0:0:0:0:0:0:1]:8080");
 		assertThat(this.registration.getServiceId()).isEqualTo("stock");
@@ -82,21 +82,21 @@ class MembershipServiceRegistryTests {
 	}
 
 	@Test
-	void beforeTheStartARegistrationHasNoHost() {
+	void beforeStartupARegistrationHasNoHost() {
 		given(this.memberlist.isRunning()).willReturn(false);
 		assertThat(this.registration.getHost()).isEmpty();
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "UP, PASSING", "passing, PASSING", "warning, WARNING", "DOWN, CRITICAL", "critical, CRITICAL" })
-	void aStatusIsAHealth(String status, HealthStatus health) {
+	void aStatusMapsToAHealthStatus(String status, HealthStatus health) {
 		this.registry.setStatus(this.registration, status);
 		verify(this.services).endMaintenance("stock-1");
 		verify(this.services).setHealth("stock-1", health);
 	}
 
 	@Test
-	void outOfServiceIsAMaintenanceWhichAChangeOfReadinessDoesNotEnd() {
+	void outOfServiceStartsMaintenanceThatAReadinessChangeDoesNotEnd() {
 		this.registry.setStatus(this.registration, "OUT_OF_SERVICE");
 		verify(this.services).startMaintenance("stock-1", Maintenance.of("status OUT_OF_SERVICE"));
 		verifyNoMoreInteractions(this.services);
@@ -110,7 +110,7 @@ class MembershipServiceRegistryTests {
 	}
 
 	@Test
-	void theStatusIsThatOfTheLocalService() {
+	void theStatusComesFromTheLocalService() {
 		LocalService local = new LocalService(this.service.service(), HealthStatus.WARNING, List.of(), true);
 		given(this.services.service("stock-1")).willReturn(Optional.empty()).willReturn(Optional.of(local));
 		assertThat(this.registry.<String>getStatus(this.registration)).isEqualTo("UNKNOWN");

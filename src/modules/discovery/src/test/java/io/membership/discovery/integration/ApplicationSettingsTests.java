@@ -48,7 +48,7 @@ class ApplicationSettingsTests {
 
 	@Test
 	@Tag("slow")
-	void aheadOfTimeProcessingSeesWhatNeedsReflection() throws NoSuchMethodException {
+	void aheadOfTimeProcessingRegistersReflectionHints() throws NoSuchMethodException {
 		AnnotationConfigServletWebServerApplicationContext context = new AnnotationConfigServletWebServerApplicationContext();
 		TestPropertyValues.of("management.endpoints.web.exposure.include=*").applyTo(context);
 		context.register(Application.class);

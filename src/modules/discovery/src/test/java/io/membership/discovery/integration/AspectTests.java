@@ -21,7 +21,7 @@ class AspectTests {
 
 	@Test
 	@Tag("slow")
-	void everydayAspectsDoNotKeepTheApplicationFromStarting() {
+	void commonAspectsDoNotPreventStartup() {
 		try (ConfigurableApplicationContext context = run(Timing.class)) {
 			assertThat(context.getBean(PriceService.class).price()).isEqualTo(43);
 			await("the registration").until(() -> !context.getBean(LocalServices.class).services().isEmpty());

@@ -67,7 +67,7 @@ class DiscoveryClientSeedsTests {
 	}
 
 	@Test
-	void theStartupFailsIfTheCatalogIsTheOnlyRegistry() {
+	void startupFailsIfTheCatalogIsTheOnlyRegistry() {
 		this.runner
 			.withConfiguration(AutoConfigurations.of(MembershipServicesAutoConfiguration.class,
 					MembershipDiscoveryClientAutoConfiguration.class, CompositeDiscoveryClientAutoConfiguration.class))

@@ -28,7 +28,7 @@ class JoinWaitTests {
 			"--membership.services.registration.port=4711", "--spring.main.banner-mode=off" };
 
 	@Test
-	void closingTheContextEndsTheWaitAtOnceAndRegistersNothing(CapturedOutput output) throws Exception {
+	void closingTheContextEndsTheWaitImmediatelyAndRegistersNothing(CapturedOutput output) throws Exception {
 		AtomicReference<ConfigurableApplicationContext> context = new AtomicReference<>();
 		CompletableFuture<Throwable> failure = new CompletableFuture<>();
 		Thread main = new Thread(() -> {

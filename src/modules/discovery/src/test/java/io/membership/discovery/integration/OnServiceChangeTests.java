@@ -73,7 +73,7 @@ class OnServiceChangeTests {
 	}
 
 	@Test
-	void aMethodThatReturnsAValueFailsTheStartup() {
+	void aMethodThatReturnsAValueFailsStartup() {
 		this.runner.withBean(Returning.class)
 			.run((context) -> assertThat(context).getFailure()
 				.hasMessageContaining("@OnServiceChange and returns a value"));

@@ -221,7 +221,7 @@ class ServiceDiscoveryTests {
 	}
 
 	@Test
-	void theEndpointIsReadOnlyUnlessToldOtherwise() throws Exception {
+	void theEndpointIsReadOnlyByDefault() throws Exception {
 		ConfigurableApplicationContext shop = start("shop");
 		assertThat(get(port(shop), "/actuator/clusterservices/local").statusCode()).isEqualTo(200);
 		assertThat(post(port(shop), "/actuator/clusterservices/local/extra", "{\"port\":8080}")).isIn(404, 405);
@@ -243,7 +243,7 @@ class ServiceDiscoveryTests {
 
 	@Test
 	@Tag("slow")
-	void aConsulThatIsNotReachedMakesNeitherLivenessNorReadinessFail() throws Exception {
+	void anUnreachableConsulFailsNeitherLivenessNorReadiness() throws Exception {
 		ConfigurableApplicationContext shop = start("shop", "--membership.services.consul.url=http://127.0.0.1:1",
 				"--membership.services.consul.timeout=200ms", "--management.metrics.enable.all=true");
 		awaitCallable(shop, "shop", 1);

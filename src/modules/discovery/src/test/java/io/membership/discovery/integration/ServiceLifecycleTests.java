@@ -91,7 +91,7 @@ class ServiceLifecycleTests {
 	}
 
 	@Test
-	void anApplicationWhoseSeedsAreDownStartsAndLogsThat(CapturedOutput output) {
+	void anApplicationWhoseSeedsAreDownStartsAndLogsTheProblem(CapturedOutput output) {
 		start(withoutWeb(), "shop", "membership.join=127.0.0.1:1");
 		assertThat(output).contains("because the seeds have led to no other member");
 	}
@@ -178,14 +178,14 @@ class ServiceLifecycleTests {
 	}
 
 	@Test
-	void aHealthGroupThatDoesNotExistStopsTheStart(CapturedOutput output) {
+	void aHealthGroupThatDoesNotExistFailsStartup(CapturedOutput output) {
 		assertThatThrownBy(() -> start(withWeb(), "stock", "membership.services.registration.health-group=typo"))
 			.isNotNull();
 		assertThat(output).contains("membership.services.registration.health-group").contains("no group 'typo'");
 	}
 
 	@Test
-	void whatCannotBePartOfAUriIsHiddenFromSpringCloudAndReported(CapturedOutput output) {
+	void aValueThatIsInvalidInAUriIsHiddenFromSpringCloudAndReported(CapturedOutput output) {
 		ConfigurableApplicationContext context = start(withoutWeb(), "orders", "spring.application.name=Order Service",
 				"membership.services.registration.port=4711");
 		List<ServiceDefinition> services = new ArrayList<>(List.of(ServiceDefinition.of("stock", 0),

@@ -70,7 +70,7 @@ class WebServerRegistrationTests {
 	}
 
 	@Test
-	void aPortThatIsReportedAfterTheStartIsRegistered() {
+	void aPortThatIsReportedAfterStartupIsRegistered() {
 		ConfigurableApplicationContext context = run(new SpringApplicationBuilder(Application.class, LateEvents.class));
 		assertThat(services(context)).isEmpty();
 		context.getBean(LateEvents.class).deliver();
@@ -80,7 +80,7 @@ class WebServerRegistrationTests {
 
 	@Test
 	@Tag("slow")
-	void theDeregisterDelayFollowsALeaveThatTakesLong() {
+	void theDeregisterDelayFollowsASlowLeave() {
 		Cluster silent = run(new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE))
 			.getBean(Cluster.class);
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class).run(
@@ -121,7 +121,7 @@ class WebServerRegistrationTests {
 	}
 
 	@Test
-	void aChildContextHearsOfMembersAndServicesWhileItRuns() {
+	void aChildContextReceivesMemberAndServiceEventsWhileItRuns() {
 		ConfigurableApplicationContext parent = run(
 				new SpringApplicationBuilder(Application.class, ServiceHandlers.class).web(WebApplicationType.NONE));
 		ServiceHandlers outer = parent.getBean(ServiceHandlers.class);
@@ -148,7 +148,7 @@ class WebServerRegistrationTests {
 	}
 
 	@Test
-	void anApplicationInAServletContainerIsToldToSetItsPort(@TempDir Path folder, CapturedOutput output)
+	void anApplicationInAServletContainerIsAdvisedToSetItsPort(@TempDir Path folder, CapturedOutput output)
 			throws Exception {
 		inContainer(folder, Ports.reserve(), new Deployment(),
 				() -> assertThat(output).contains("Set membership.services.registration.port to that port"));
@@ -180,7 +180,7 @@ class WebServerRegistrationTests {
 	}
 
 	@Test
-	void aTestWithAMockOfTheContainerIsNotToldToSetItsPort(CapturedOutput output) {
+	void aTestWithAMockContainerIsNotAdvisedToSetItsPort(CapturedOutput output) {
 		AnnotationConfigServletWebApplicationContext context = new AnnotationConfigServletWebApplicationContext();
 		context.setServletContext(new SpringBootMockServletContext(""));
 		TestPropertyValues.of(Arrays.stream(ARGUMENTS).map((argument) -> argument.substring(2))).applyTo(context);

@@ -65,7 +65,7 @@ class NetworkTests {
 	}
 
 	@Test
-	void aContainerBridgeBesideTheInterfaceOfTheDefaultRouteIsNotTold() {
+	void aContainerBridgeNextToTheDefaultRouteInterfaceIsNotAdvertised() {
 		VirtualHost a = withBridge(host("a", "10.20.30.1/24"));
 		VirtualHost b = withBridge(host("b", "10.20.30.2/24"));
 		start(a);
@@ -74,7 +74,7 @@ class NetworkTests {
 	}
 
 	@Test
-	void theInterfaceThatLeadsToTheSeedsIsTold() {
+	void theInterfaceThatLeadsToTheSeedsIsAdvertised() {
 		VirtualHost a = host("a", "10.20.30.1/24").connect("eth1", "storage", "10.99.0.1/24");
 		VirtualHost b = this.network.host("b")
 			.connect("eth0", "elsewhere", "10.40.0.2/24")
@@ -86,7 +86,7 @@ class NetworkTests {
 	}
 
 	@Test
-	void theInterfaceThatLeadsToTheSeedsOfAFileIsTold() throws IOException {
+	void theInterfaceThatLeadsToSeedsFromAFileIsAdvertised() throws IOException {
 		VirtualHost a = host("a", "10.20.30.1/24");
 		VirtualHost b = this.network.host("b")
 			.connect("eth0", "elsewhere", "10.40.0.2/24")
@@ -99,7 +99,7 @@ class NetworkTests {
 	}
 
 	@Test
-	void onLoopbackOnlyTheMembersOfOneHostFindEachOther() {
+	void membersOnALoopbackOnlyHostFindEachOther() {
 		VirtualHost host = this.network.host("a");
 		start("one", host, List.of("--membership.bind-port=7946", "--server.port=8081"), "127.0.0.1:7947");
 		start("two", host, List.of("--membership.bind-port=7947", "--server.port=8082"), "127.0.0.1:7946");
@@ -107,7 +107,7 @@ class NetworkTests {
 	}
 
 	@Test
-	void hostsWithIpv6OnlyFindEachOther() {
+	void ipv6OnlyHostsFindEachOther() {
 		VirtualHost a = host("a", "fd00:20::1/64");
 		VirtualHost b = host("b", "fd00:20::2/64");
 		VirtualHost c = host("c", "fd00:20::3/64");
@@ -145,7 +145,7 @@ class NetworkTests {
 	}
 
 	@Test
-	void aSeedListOfHostNamesThatEachHostKnowsItselfByLoopbackIsNoObstacle() {
+	void hostsThatResolveTheirOwnSeedNameToLoopbackFindEachOther() {
 		VirtualHost a = host("a", "10.20.30.1/24").hosts("127.0.0.1 localhost", "127.0.1.1 a", "10.20.30.2 b");
 		VirtualHost b = host("b", "10.20.30.2/24").hosts("127.0.0.1 localhost", "127.0.1.1 b", "10.20.30.1 a");
 		start(a, "a", "b");
@@ -154,7 +154,7 @@ class NetworkTests {
 	}
 
 	@Test
-	void aNameOfAllMembersJoinsThem() {
+	void aNameThatResolvesToAllMembersJoinsThem() {
 		String[] names = { "127.0.0.1 localhost", "10.20.30.1 cluster", "10.20.30.2 cluster", "10.20.30.3 cluster" };
 		for (int i = 1; i <= 3; i++) {
 			start(host(List.of("a", "b", "c").get(i - 1), "10.20.30." + i + "/24").hosts(names), "cluster");

@@ -23,22 +23,22 @@ class InstanceSelectionTests {
 	private static final CatalogInstance STALE_CRITICAL = instance("stale-critical", HealthStatus.CRITICAL, true);
 
 	@Test
-	void whatPassesIsCalledAndNothingElse() {
+	void onlyPassingInstancesAreCalled() {
 		assertThat(callable(CRITICAL, PASSING, STALE, STALE_CRITICAL, WARNING)).containsExactly(PASSING);
 	}
 
 	@Test
-	void whereNothingPassesWhatHasAWarningIsCalled() {
+	void instancesWithAWarningAreCalledIfNoneIsPassing() {
 		assertThat(callable(CRITICAL, STALE, WARNING)).containsExactly(WARNING);
 	}
 
 	@Test
-	void whereEverythingSeemsToHaveFailedTheLastKnownIsCalled() {
+	void theLastKnownInstancesAreCalledIfAllSeemToHaveFailed() {
 		assertThat(callable(CRITICAL, STALE, STALE_CRITICAL)).containsExactly(STALE);
 	}
 
 	@Test
-	void whatIsCriticalIsNeverCalled() {
+	void criticalInstancesAreNeverCalled() {
 		assertThat(callable(CRITICAL, STALE_CRITICAL)).isEmpty();
 		assertThat(callable()).isEmpty();
 	}

@@ -80,7 +80,7 @@ class ServiceRegistrationLifecycleTests {
 	}
 
 	@Test
-	void readinessNeedNotMatter() {
+	void readinessCanBeIgnored() {
 		ApplicationService service = service(false, Duration.ZERO);
 		service.serverStarted(4711);
 		lifecycle(service).start();
@@ -88,7 +88,7 @@ class ServiceRegistrationLifecycleTests {
 	}
 
 	@Test
-	void anApplicationThatNobodyCanCallIsNotRegistered() {
+	void anApplicationThatCannotBeCalledIsNotRegistered() {
 		ServiceRegistrationLifecycle lifecycle = lifecycle(service(true, Duration.ofMinutes(1)));
 		lifecycle.start();
 		assertThat(lifecycle.isRunning()).isTrue();
@@ -98,7 +98,7 @@ class ServiceRegistrationLifecycleTests {
 	}
 
 	@Test
-	void thePortOfTheActuatorIsMetadataAndSoIsHttps() {
+	void theActuatorPortAndHttpsArePublishedAsMetadata() {
 		ApplicationService service = new ApplicationService(
 				new RegistrationSettings("orders", "mine", "node", "", 443, true, List.of("blue"), Map.of("zone", "a"),
 						true, null, Duration.ofSeconds(2), Duration.ZERO, Duration.ZERO));
@@ -111,7 +111,7 @@ class ServiceRegistrationLifecycleTests {
 	}
 
 	@Test
-	void deregisteringIsTheFirstThingWhenTheContextClosesAndHappensOnce() {
+	void deregistrationHappensFirstAndOnlyOnceWhenTheContextCloses() {
 		ApplicationService service = service(true, Duration.ZERO);
 		service.serverStarted(4711);
 		ServiceRegistrationLifecycle lifecycle = lifecycle(service);
@@ -127,7 +127,7 @@ class ServiceRegistrationLifecycleTests {
 	}
 
 	@Test
-	void theDelayBeginsWhenTheOthersHaveHeardOfTheDeregistration() {
+	void theDelayBeginsWhenTheOthersHaveReceivedTheDeregistration() {
 		ApplicationService service = service(true, Duration.ofMillis(200));
 		service.serverStarted(4711);
 		this.spread = new CompletableFuture<>();
@@ -174,7 +174,7 @@ class ServiceRegistrationLifecycleTests {
 	}
 
 	@Test
-	void aMemberThatIsAloneStopsWithoutDelay() {
+	void aLoneMemberStopsWithoutDelay() {
 		ApplicationService service = service(true, Duration.ofMinutes(1));
 		service.serverStarted(4711);
 		given(this.memberlist.members()).willReturn(List.of(Members.alive("node", "10.0.0.1")));
@@ -186,7 +186,7 @@ class ServiceRegistrationLifecycleTests {
 	}
 
 	@Test
-	void aCatalogThatIsNotReachedKeepsNobodyFromEnding() {
+	void anUnreachableCatalogDoesNotBlockShutdown() {
 		ApplicationService service = service(true, Duration.ZERO);
 		service.serverStarted(4711);
 		given(this.services.whenInSync()).willReturn(new CompletableFuture<>());
@@ -198,7 +198,7 @@ class ServiceRegistrationLifecycleTests {
 	}
 
 	@Test
-	void aMemberThatDoesNotRunAnyMoreKeepsNobodyFromEnding() {
+	void aMemberThatIsNoLongerRunningDoesNotBlockShutdown() {
 		ApplicationService service = service(true, Duration.ZERO);
 		service.serverStarted(4711);
 		willThrow(new IllegalStateException("not running")).given(this.services).whenSpread();

@@ -20,7 +20,7 @@ class SlowStartTests {
 	private Duration elapsed = Duration.ZERO;
 
 	@Test
-	void theWeightRisesOnceFromTheFirstBeginning() {
+	void theWeightRampsUpOnceFromTheFirstStart() {
 		SlowStart slowStart = new SlowStart(Duration.ofSeconds(50), this.metadata, this::schedule);
 		assertThat(this.tasks).isEmpty();
 		slowStart.begin();

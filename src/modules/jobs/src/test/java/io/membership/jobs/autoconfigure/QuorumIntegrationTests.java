@@ -42,7 +42,7 @@ class QuorumIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "serf", "memberlist" })
-	void anApplicationHearsWhenItGetsAndLosesItsQuorum(String protocol) {
+	void anApplicationIsNotifiedWhenItGainsAndLosesItsQuorum(String protocol) {
 		try (ConfigurableApplicationContext one = run("one", "--membership.protocol=" + protocol,
 				"--membership.quorum.size=2", "--membership.quorum.grace=0s", "--membership.quorum.readiness=true",
 				"--management.endpoint.health.probes.enabled=true",
@@ -68,13 +68,13 @@ class QuorumIntegrationTests {
 	}
 
 	@Test
-	void theDefaultsOfThePropertiesAreThoseOfTheConfig() {
+	void thePropertyDefaultsMatchTheConfigDefaults() {
 		assertThat(QuorumConfig.DEFAULT).usingRecursiveComparison()
 			.isEqualTo(new Binder().bindOrCreate("membership.quorum", QuorumProperties.class));
 	}
 
 	@Test
-	void anInvalidSettingIsNamed(CapturedOutput output) {
+	void anInvalidSettingIsReported(CapturedOutput output) {
 		assertThatThrownBy(() -> run("one", "--membership.quorum.size=0")).isNotNull();
 		assertThat(output).contains("The property membership.quorum.size is invalid");
 

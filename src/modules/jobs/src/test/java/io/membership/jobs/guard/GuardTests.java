@@ -107,7 +107,7 @@ class GuardTests {
 	}
 
 	@Test
-	void aDirectCallDuringAScheduledRunIsNotTakenForATrigger() {
+	void aDirectCallDuringAScheduledRunIsNotMistakenForATrigger() {
 		this.context.registerBean("reports", TaskScheduler.class, ThreadPoolTaskScheduler::new);
 		this.lease.held = true;
 		this.context.registerBean("work", Hourly.class);

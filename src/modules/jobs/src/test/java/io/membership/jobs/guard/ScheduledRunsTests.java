@@ -151,7 +151,7 @@ class ScheduledRunsTests {
 	}
 
 	@Test
-	void aMissedRunIsSkippedAndCountedIfTheAnnotationSaysSo() {
+	void aMissedRunIsSkippedAndCountedIfTheAnnotationRequestsIt() {
 		Member member = new Member(ON_THE_HOUR, true);
 		member.trigger("10:00:00");
 		member.lease.held = true;

@@ -53,7 +53,7 @@ class LeadershipActuatorTests {
 	}
 
 	@Test
-	void theEndpointShowsWhoHasALock() {
+	void theEndpointShowsWhichMemberHoldsALock() {
 		Description shown = (Description) body(this.endpoint.leadership(null), 200);
 		assertThat(shown.sessions()).containsExactly("one");
 		assertThat(shown.roles())
@@ -61,7 +61,7 @@ class LeadershipActuatorTests {
 	}
 
 	@Test
-	void theEndpointGivesTheReasonOfARefusal() {
+	void theEndpointReportsTheReasonForARefusal() {
 		assertThat(body(this.endpoint.leadership("perfect"), 400)).asString().contains("consistent");
 		assertThat(body(this.endpoint.change("explode", "a"), 400)).asString().contains("transfer");
 		assertThat(body(this.endpoint.change("remove", "a"), 400)).asString().contains("not a voter");
@@ -71,7 +71,7 @@ class LeadershipActuatorTests {
 	}
 
 	@Test
-	void theEndpointGivesARoleUp() {
+	void theEndpointReleasesARole() {
 		body(this.endpoint.change("yield", "reports"), 200);
 		await("the end").until(() -> !this.candidacies.isLeader("reports"));
 	}

@@ -34,7 +34,7 @@ class AotProcessingTests {
 
 	@Test
 	@Tag("slow")
-	void aheadOfTimeProcessingSeesWhatNeedsReflection() {
+	void aheadOfTimeProcessingRegistersReflectionHints() {
 		RuntimeHints hints = process();
 		for (Class<?> type : List.of(MembershipLeadershipProperties.class, MembershipLeadershipProperties.Ssl.class,
 				ClusterLeadershipEndpoint.Description.class, ClusterLeadershipEndpoint.VoterState.class,

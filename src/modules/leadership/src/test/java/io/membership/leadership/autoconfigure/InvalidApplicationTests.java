@@ -54,7 +54,7 @@ class InvalidApplicationTests {
 	}
 
 	@Test
-	void theEngineIsQuietUnlessTheApplicationWantsToHearIt() {
+	void theEngineIsQuietUnlessTheApplicationSetsItsLogLevel() {
 		try (ConfigurableApplicationContext context = run(Application.class, "--membership.enabled=false")) {
 			assertThat(level(context, "org.apache.ratis.client")).isEqualTo(LogLevel.ERROR);
 			assertThat(level(context, "org.apache.ratis.server.RaftServer$Division")).isEqualTo(LogLevel.OFF);

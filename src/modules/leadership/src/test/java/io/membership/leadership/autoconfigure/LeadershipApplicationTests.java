@@ -43,7 +43,7 @@ class LeadershipApplicationTests {
 
 	@Test
 	@Tag("slow")
-	void oneApplicationLeadsAndAnotherWhenItStops() {
+	void oneApplicationLeadsAndAnotherTakesOverWhenItStops() {
 		List<ConfigurableApplicationContext> running = new ArrayList<>();
 		try {
 			running.add(run("one", "--membership.leadership.voter=true"));
@@ -81,7 +81,7 @@ class LeadershipApplicationTests {
 	@Tag("slow")
 	@Tag("ci")
 	@Test
-	void aChildContextStandsForTheRolesOfItsBeansWhileItRuns() {
+	void aChildContextIsACandidateForTheRolesOfItsBeansWhileItRuns() {
 		String[] arguments = arguments("one", "--membership.leadership.voter=true", "--membership.leadership.expect=1");
 		try (ConfigurableApplicationContext parent = new SpringApplicationBuilder(Plain.class)
 			.web(WebApplicationType.NONE)

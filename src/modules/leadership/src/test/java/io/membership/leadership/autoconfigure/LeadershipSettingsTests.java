@@ -29,7 +29,7 @@ class LeadershipSettingsTests {
 	}
 
 	@Test
-	void withCertificatesItListensOnAllAddresses() {
+	void withCertificatesAVoterListensOnAllAddresses() {
 		this.properties.put("ssl.bundle", "cluster");
 		VoterSettings voter = voter();
 		assertThat(voter.bindHost()).isEqualTo("0.0.0.0");
@@ -37,7 +37,7 @@ class LeadershipSettingsTests {
 	}
 
 	@Test
-	void aVoterNeedsAStorage() {
+	void aVoterNeedsStorage() {
 		this.properties.remove("storage");
 		assertInvalid("leadership.storage", "survives restarts");
 	}

@@ -36,7 +36,7 @@ class NeverRefreshableEnvironmentPostProcessorTests {
 	}
 
 	@Test
-	void theClassesOfTheApplicationAreAmongThem() {
+	void theClassesThatTheApplicationExcludesAreKept() {
 		assertThat(value("--" + PROPERTY + "=a.B").split(",")).startsWith("a.B")
 			.contains(MembershipLeadershipProperties.class.getName(), MembershipProperties.class.getName())
 			.doesNotHaveDuplicates();

@@ -53,7 +53,7 @@ class SingleInstanceTests {
 	}
 
 	@Test
-	void withMembershipDisabledAnInstanceLeadsWhateverItsOtherSettings(CapturedOutput output) throws IOException {
+	void withMembershipDisabledAnInstanceLeadsRegardlessOfItsOtherSettings(CapturedOutput output) throws IOException {
 		assertLeadsAndLocks(this.applications.start("one", "membership.enabled=false", Applications.VOTER,
 				"membership.join=127.0.0.1:1", "membership.leadership.ssl.bundle=missing"));
 		assertThat(output).contains("leads all roles, because membership is disabled");

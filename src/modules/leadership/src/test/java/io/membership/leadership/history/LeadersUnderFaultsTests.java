@@ -89,7 +89,7 @@ class LeadersUnderFaultsTests {
 	 */
 	@ParameterizedTest
 	@EnumSource(names = { "DISK_FULL", "DISK_LOST" })
-	void aVoterWithoutItsDiskIsNoLeaderAndTheOthersGoOn(Fault fault) throws IOException, InterruptedException {
+	void aVoterWithoutItsDiskDoesNotLeadAndTheOthersContinue(Fault fault) throws IOException, InterruptedException {
 		suffer(List.of(fault));
 	}
 

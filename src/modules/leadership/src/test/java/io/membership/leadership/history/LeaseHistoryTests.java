@@ -10,7 +10,7 @@ class LeaseHistoryTests {
 	private final LeaseHistory history = new LeaseHistory();
 
 	@Test
-	void leadersAfterEachOtherArePossible() {
+	void consecutiveLeadersAreAllowed() {
 		this.history.read("one", "HELD 5 100 110\nHELD 5 100 200\n");
 		this.history.read("two", "HELD 6 201 300\n");
 		assertThat(this.history.tenures()).hasSize(2);
@@ -18,21 +18,21 @@ class LeaseHistoryTests {
 	}
 
 	@Test
-	void leadersAtTheSameTimeAreFound() {
+	void overlappingLeadersAreDetected() {
 		this.history.read("one", "HELD 5 100 200\n");
 		this.history.read("two", "HELD 6 199 300\n");
 		assertThat(this.history.contradictions()).hasSize(1);
 	}
 
 	@Test
-	void aLowerTokenAfterAHigherOneIsFound() {
+	void aLowerTokenAfterAHigherOneIsDetected() {
 		this.history.read("one", "HELD 6 100 200\n");
 		this.history.read("two", "HELD 5 300 400\n");
 		assertThat(this.history.contradictions()).hasSize(1);
 	}
 
 	@Test
-	void oneTokenOfTwoMembersIsFound() {
+	void aTokenSharedByTwoMembersIsDetected() {
 		this.history.add(new Tenure("one", 5, 100, 200));
 		this.history.add(new Tenure("two", 5, 300, 400));
 		assertThat(this.history.contradictions()).isNotEmpty();

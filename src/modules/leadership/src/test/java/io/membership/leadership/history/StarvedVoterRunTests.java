@@ -62,7 +62,7 @@ class StarvedVoterRunTests {
 	}
 
 	@Test
-	void neitherTheLeaderNorAProcessFallsBecauseOfAStarvedVoter() throws IOException, InterruptedException {
+	void aStarvedVoterNeitherUnseatsTheLeaderNorCrashesAProcess() throws IOException, InterruptedException {
 		try (VotersOnHosts members = new VotersOnHosts(this.directory, 3, "--test.protected=" + PROTECTED)) {
 			members.start();
 			TestProcess supervisor = startSupervisor(members);

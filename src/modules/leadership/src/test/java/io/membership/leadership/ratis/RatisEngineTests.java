@@ -112,7 +112,7 @@ class RatisEngineTests {
 
 	@Test
 	@Tag("slow")
-	void votersConnectAgainAndStillAgree() throws IOException {
+	void votersReconnectAndStillAgree() throws IOException {
 		try (Voters voters = new Voters(this.directory, 3)) {
 			voters.startAll();
 			try (ConsensusClient client = voters.connect()) {

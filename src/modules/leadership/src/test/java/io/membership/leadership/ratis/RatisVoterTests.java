@@ -13,7 +13,7 @@ import static org.mockito.Mockito.mock;
 class RatisVoterTests {
 
 	@Test
-	void aRemovalThatRatisReportsAfterTheStopIsNotTakenForAFault() {
+	void aRemovalThatRatisReportsAfterTheStopIsNotMistakenForAFault() {
 		CompletableFuture<Boolean> removed = new CompletableFuture<>();
 		RatisVoter voter = new RatisVoter(mock(RaftServer.class), RaftGroupId.randomId(), removed);
 		removed.completeOnTimeout(true, 300, TimeUnit.MILLISECONDS);

@@ -35,7 +35,7 @@ class CandidateTests {
 	}
 
 	@Test
-	void theNextLeadsWhenTheFirstStops() {
+	void theNextCandidateLeadsWhenTheFirstStops() {
 		this.one.start();
 		await("the first").until(() -> this.one.held() != null);
 		this.two.start();
@@ -57,7 +57,7 @@ class CandidateTests {
 	}
 
 	@Test
-	void aLeaderThatYieldsWhileItBeginsDoesNotStandAgainAtOnce() {
+	void aLeaderThatYieldsWhileStartingDoesNotRunAgainImmediately() {
 		AtomicReference<Candidate> hasty = new AtomicReference<>();
 		hasty.set(new Candidate("reports", this.sessionOne, new RoleListener() {
 
@@ -82,7 +82,7 @@ class CandidateTests {
 	}
 
 	@Test
-	void aLeaderWhoseLeaseIsOverIsRevoked() throws IOException {
+	void aLeaderWhoseLeaseHasExpiredIsRevoked() throws IOException {
 		this.sessionOne.start();
 		this.one.start();
 		await("the first").until(() -> this.one.held() != null);
@@ -96,7 +96,7 @@ class CandidateTests {
 	}
 
 	@Test
-	void aMemberThatCannotBeginLetsAnotherLead() {
+	void aMemberThatFailsToStartLeadingLetsAnotherLead() {
 		Candidate broken = new Candidate("reports", this.sessionOne, new RoleListener() {
 
 			@Override

@@ -35,7 +35,7 @@ class SessionKeeperTests {
 	}
 
 	@Test
-	void aLockPassesOnWhenItIsClosed() throws IOException {
+	void aLockIsHandedOverWhenItIsClosed() throws IOException {
 		HeldLock lock = this.one.tryLock("a").orElseThrow();
 		assertThat(this.two.tryLock("a")).isEmpty();
 		assertThat(this.one.tryLock("a")).isEmpty();
@@ -68,7 +68,7 @@ class SessionKeeperTests {
 	}
 
 	@Test
-	void aLockWhoseAnswerWasLostIsGivenBack() throws IOException {
+	void aLockWhoseAnswerWasLostIsReleased() throws IOException {
 		this.one.tryLock("b").orElseThrow();
 		this.voter.mute = true;
 		assertThatIOException().isThrownBy(() -> this.one.tryLock("a"));
@@ -105,7 +105,7 @@ class SessionKeeperTests {
 	}
 
 	@Test
-	void aLockThatIsInUseAtTheEndPassesOnAfterTheLease() throws IOException {
+	void aLockThatIsInUseAtShutdownIsHandedOverAfterTheLease() throws IOException {
 		HeldLock lock = this.one.tryLock("a").orElseThrow();
 		this.one.close();
 		assertThat(lock.isValid()).isFalse();
@@ -115,7 +115,7 @@ class SessionKeeperTests {
 	}
 
 	@Test
-	void aLockWhoseAnswerComesAfterTheLeaseIsGivenBack() throws IOException {
+	void aLockWhoseAnswerArrivesAfterTheLeaseIsReleased() throws IOException {
 		this.one.tryLock("b").orElseThrow();
 		this.voter.answerTime = LocalVoter.LEASE.minusMillis(5);
 		assertThat(this.one.tryLock("a")).isEmpty();

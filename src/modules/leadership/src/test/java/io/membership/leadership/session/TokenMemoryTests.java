@@ -25,7 +25,7 @@ class TokenMemoryTests {
 			() -> Optional.of(new VoterGroup(new UUID(1, this.current), List.of())));
 
 	@Test
-	void aMemberGetsNoLowerTokenThanBefore() throws IOException {
+	void aMemberNeverGetsALowerTokenThanBefore() throws IOException {
 		this.groups.get(0).connection().send(new Command.Floor(AHEAD));
 		long before = token(this.member);
 		this.current++;

@@ -17,7 +17,7 @@ class ClockFloorTests {
 	}
 
 	@Test
-	void anEntryThatArrivesLateDoesNotTurnItBack() {
+	void aLateEntryDoesNotTurnTheClockBack() {
 		this.clock.see(1, 5000);
 		pass(400);
 		this.clock.see(1, 5100);

@@ -30,13 +30,13 @@ class CodecTests {
 
 	@ParameterizedTest
 	@MethodSource("commands")
-	void aCommandSurvives(Command command) throws IOException {
+	void aCommandSurvivesARoundTrip(Command command) throws IOException {
 		assertThat(CommandCodec.decode(CommandCodec.encode(command))).isEqualTo(command);
 	}
 
 	@MethodSource("encoded")
 	@Property
-	void anyBytesAreACommandOrRefused(byte[] bytes) {
+	void arbitraryBytesAreDecodedAsACommandOrRejected(byte[] bytes) {
 		try {
 			Command command = CommandCodec.decode(bytes);
 			assertThat(CommandCodec.decode(CommandCodec.encode(command))).isEqualTo(command);
@@ -59,13 +59,13 @@ class CodecTests {
 	}
 
 	@Test
-	void anAnswerSurvives() throws IOException {
+	void anAnswerSurvivesARoundTrip() throws IOException {
 		Answer answer = new Answer(Answer.Status.TAKEN, 42);
 		assertThat(CommandCodec.decodeAnswer(CommandCodec.encode(answer))).isEqualTo(answer);
 	}
 
 	@Test
-	void aTableSurvives() throws IOException {
+	void aTableSurvivesARoundTrip() throws IOException {
 		LockTable table = new LockTable(0, 0, -10_000, List.of(), List.of());
 		long one = table.apply(100, new Command.Open("one", 8000, 1000)).value();
 		long two = table.apply(200, new Command.Open("two", 50, 1000)).value();

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class LeaderClockTests {
 
 	@Test
-	void goesOnFromItsBeginning() {
+	void advancesFromItsInitialValue() {
 		AtomicLong nanos = new AtomicLong(-77_000_000);
 		LeaderClock clock = new LeaderClock(nanos::get, 1000);
 		nanos.addAndGet(300_000_000);

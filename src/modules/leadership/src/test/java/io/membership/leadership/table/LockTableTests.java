@@ -33,7 +33,7 @@ class LockTableTests {
 	}
 
 	@Test
-	void aReleasedLockIsFreeAtOnceAndItsTokenRises() {
+	void aReleasedLockIsImmediatelyFreeAndItsTokenIncreases() {
 		long one = open(0, "one");
 		long two = open(0, "two");
 		long first = acquire(1, one).value();
@@ -69,7 +69,7 @@ class LockTableTests {
 	}
 
 	@Test
-	void aClosedSessionFreesItsLocksAtOnce() {
+	void aClosedSessionFreesItsLocksImmediately() {
 		long one = open(0, "one");
 		long two = open(0, "two");
 		acquire(1, one);
@@ -78,7 +78,7 @@ class LockTableTests {
 	}
 
 	@Test
-	void aMemberThatGossipDeclaresFailedKeepsItsLocksUntilItsLeaseIsOver() {
+	void aMemberThatGossipDeclaresFailedKeepsItsLocksUntilItsLeaseExpires() {
 		long one = open(0, "one");
 		acquire(1, one);
 		this.table.apply(2, new Command.End(List.of(one)));
@@ -111,7 +111,7 @@ class LockTableTests {
 	}
 
 	@Test
-	void aTableThatBeginsAgainYearsLaterGrantsHigherTokens() {
+	void aTableThatIsRecreatedYearsLaterGrantsHigherTokens() {
 		long token = acquire(1000, open(1000, "one")).value();
 		LockTable empty = new LockTable();
 		empty.apply(2000, new Command.Tick());
@@ -121,7 +121,7 @@ class LockTableTests {
 	}
 
 	@Test
-	void aTableThatBeginsAgainGrantsNothingWhileALeaseOfBeforeCanLast() throws IOException {
+	void aRecreatedTableGrantsNothingWhileAnEarlierLeaseMayStillBeValid() throws IOException {
 		LockTable empty = new LockTable();
 		long session = empty.apply(2000, new Command.Open("one", LEASE, DELAY)).value();
 		LockTable copy = CodecTests.copy(empty);

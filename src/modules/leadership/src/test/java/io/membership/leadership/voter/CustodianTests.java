@@ -97,7 +97,7 @@ class CustodianTests {
 	}
 
 	@Test
-	void aForgottenVoterThatIsBackStays() {
+	void aForgottenVoterThatReturnsStays() {
 		this.custodian.forgotten("c");
 		assertThat(this.custodian.next(ABC)).isEmpty();
 	}

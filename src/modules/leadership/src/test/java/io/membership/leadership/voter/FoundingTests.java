@@ -28,7 +28,7 @@ class FoundingTests {
 	}
 
 	@Test
-	void theFirstProposesTheOthersAgreeAndAllBegin() {
+	void theFirstVoterProposesTheOthersAgreeAndAllStart() {
 		add("a", "b", "c");
 		assertThat(decide(1)).isInstanceOf(Decision.Wait.class);
 		agree(0);
@@ -41,7 +41,7 @@ class FoundingTests {
 	}
 
 	@Test
-	void aFurtherVoterJoinsTheGroupOfTheOthersOnceItHasBegun() {
+	void anAdditionalVoterJoinsTheExistingGroupOnceItHasStarted() {
 		add("a", "b", "c", "d");
 		agree(0);
 		agree(1);
@@ -52,7 +52,7 @@ class FoundingTests {
 	}
 
 	@Test
-	void anEmptyVoterNeitherFoundsNorJoinsAGroupBesideOneWhoseVotersHaveFailed() {
+	void anEmptyVoterNeitherFoundsNorJoinsAGroupNextToOneWhoseVotersHaveFailed() {
 		UUID group = UUID.randomUUID();
 		this.gossip.put(GossipView.voter("x", 7, group), MemberStatus.FAILED);
 		this.gossip.put(GossipView.voter("y", 8, group), MemberStatus.FAILED);
@@ -98,7 +98,7 @@ class FoundingTests {
 	}
 
 	@Test
-	void aVoterBeginsInAGroupThatHasBegunWhateverItsFoundersHaveLostSince() {
+	void aVoterStartsInARunningGroupEvenIfItsFoundersHaveSinceLostTheirStorage() {
 		add("a", "b", "c");
 		agree(0);
 		agree(1);
@@ -120,7 +120,7 @@ class FoundingTests {
 	 * all see all.
 	 */
 	@Test
-	void oneGroupBeginsWhateverTheVotersHaveSeen() {
+	void oneGroupStartsRegardlessOfWhatTheVotersHaveSeen() {
 		int givenUp = 0;
 		for (int seed = 0; seed < 300; seed++) {
 			Random random = new Random(seed);

@@ -63,7 +63,7 @@ class GossipedVotersTests {
 	}
 
 	@Test
-	void aGroupThatHasNotBegunIsNone() {
+	void aGroupThatHasNotStartedIsIgnored() {
 		this.gossip.put(GossipView.voter("a", 0, null).founding(ONE, List.of()));
 		assertThat(this.voters.group()).isEmpty();
 	}

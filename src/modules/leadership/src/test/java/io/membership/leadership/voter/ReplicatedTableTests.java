@@ -25,7 +25,7 @@ class ReplicatedTableTests {
 	 * The next leader applies the last entries of the one before when it is elected.
 	 */
 	@Test
-	void theLeaseOfAHolderThatCrashesGoesOnDuringTheElection() throws IOException {
+	void theLeaseOfACrashedHolderKeepsRunningDuringTheElection() throws IOException {
 		this.first.leading();
 		replicate(new Command.Tick());
 		pass(2 * LEASE);

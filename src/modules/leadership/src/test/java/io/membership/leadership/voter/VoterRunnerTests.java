@@ -52,7 +52,7 @@ class VoterRunnerTests {
 	}
 
 	@Test
-	void aJoiningVoterHasBegunOnceTheLeaderHasAddedIt() {
+	void aJoiningVoterHasStartedOnceTheLeaderHasAddedIt() {
 		UUID group = UUID.randomUUID();
 		this.gossip.put(GossipView.voter("a", 0, group));
 		this.gossip.put(GossipView.voter("b", 1, group));
@@ -70,7 +70,7 @@ class VoterRunnerTests {
 	}
 
 	@Test
-	void aVoterWhoseGroupCannotBeginBecomesAnother() {
+	void aVoterWhoseGroupCannotStartTakesANewIdentity() {
 		this.gossip.put(GossipView.voter("d", 3, null));
 		this.gossip.put(GossipView.voter("e", 4, null));
 		start();

@@ -17,7 +17,7 @@ class VoterTagTests {
 	private final GossipView gossip = new GossipView();
 
 	@Test
-	void theAddressIsThatOfTheMemberUnlessTheTagHasAnother() throws Exception {
+	void theMembersAddressIsUsedUnlessTheTagHasAnother() throws Exception {
 		this.gossip.put("one", MemberStatus.ALIVE, new VoterTag("", 7, "0123456789abcdef", null, false).text());
 		assertThat(this.gossip.voters().find(ID).getAddress()).isEqualTo(InetAddress.getLoopbackAddress());
 		assertThat(this.gossip.voters().find(ID).getPort()).isEqualTo(7);
@@ -30,13 +30,13 @@ class VoterTagTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "x", ":99999/0123456789abcdef/", "evil.example:1/0123456789abcdef/",
 			":1/0123456789ABCDEF/", ":1/0123456789abcdef/no-uuid", ":1/../../etc/", ":1/0123456789abcdef/+" })
-	void anInvalidTagIsNoVoter(String tag) {
+	void aMemberWithAnInvalidTagIsNotAVoter(String tag) {
 		this.gossip.put("one", MemberStatus.ALIVE, tag);
 		assertThat(this.gossip.voters().all()).isEmpty();
 	}
 
 	@Test
-	void anAddressThatIsNoneIsThatOfTheMember() {
+	void anInvalidAddressFallsBackToTheMembersAddress() {
 		this.gossip.put("one", MemberStatus.ALIVE, ":::::::::::1:7/0123456789abcdef/");
 		assertThat(this.gossip.voters().find(ID).getAddress()).isEqualTo(InetAddress.getLoopbackAddress());
 	}

@@ -43,7 +43,7 @@ class MemberlistApplicationTests {
 	}
 
 	@Test
-	void aWrongArgumentIsNamedAndTheOptionsAreExplained() throws Exception {
+	void aWrongArgumentIsReportedAndTheOptionsAreExplained() throws Exception {
 		try (TestProcess sample = start("--port=many")) {
 			assertThat(sample.awaitEnd()).isEqualTo(2);
 			assertThat(sample.log()).contains("Not a number from 0 to 65535: --port=many").contains("--interval");

@@ -69,7 +69,7 @@ class KotlinTests {
 	}
 
 	@Test
-	void theMissingCoroutinesLibraryIsNamed() throws IOException {
+	void theMissingCoroutinesLibraryIsReported() throws IOException {
 		try (Applications applications = new Applications()) {
 			ApplicationProcess application = applications.launch("kotlin",
 					classPath("kotlin-compiler", "kotlinx-coroutines-reactor"), MAIN, Map.of());

@@ -48,7 +48,7 @@ class WebTests {
 	}
 
 	@Test
-	void springSecurityKeepsStrangersFromTheEndpointsAndAFilterChainLetsOperatorsIn() throws Exception {
+	void springSecurityKeepsAnonymousUsersFromTheEndpointsAndAFilterChainLetsOperatorsIn() throws Exception {
 		try (Applications applications = new Applications()) {
 			ApplicationProcess byDefault = applications.start("security", MemberApplication.class, OPEN);
 			ApplicationProcess secured = applications.start("security", SecuredApplication.class, OPEN);
@@ -81,7 +81,7 @@ class WebTests {
 	}
 
 	@Test
-	void theConsoleHasTheTokenThatSpringSecurityWants() throws Exception {
+	void theConsoleSendsTheTokenThatSpringSecurityRequires() throws Exception {
 		try (Applications applications = new Applications()) {
 			ApplicationProcess application = applications.start("security", MemberApplication.class, OPEN);
 			assertThat(send(request(application, "clusterconsole/")).statusCode()).isEqualTo(401);

@@ -58,14 +58,14 @@ class CatalogCodecTests {
 	}
 
 	@Test
-	void aHealthOfALaterVersionMustNotBeTakenForGood() throws WireException {
+	void aHealthStatusFromALaterVersionIsTreatedAsCritical() throws WireException {
 		byte[] encoded = EntryCodec.encode(new ServiceEntry(ServiceDefinition.of("a", 1), HealthStatus.PASSING));
 		encoded[1 + 1 + 1 + 1 + 1 + 1] = 9;
 		assertThat(EntryCodec.decode(encoded).health()).isEqualTo(HealthStatus.CRITICAL);
 	}
 
 	@Test
-	void whatIsOverALimitIsRefused() {
+	void dataOverALimitIsRejected() {
 		OwnerRecord record = new OwnerRecord("owner", 1);
 		for (int i = 0; i < 3; i++) {
 			put(record, "s" + i, i);
@@ -80,7 +80,7 @@ class CatalogCodecTests {
 	}
 
 	@Test
-	void anUpdateThatIsRefusedTakesNoOtherWithIt() {
+	void aRejectedUpdateDoesNotAffectTheOthers() {
 		OwnerRecord good = new OwnerRecord("good", 1);
 		put(good, "a", 1);
 		OwnerRecord large = new OwnerRecord("large", 1);
@@ -100,7 +100,7 @@ class CatalogCodecTests {
 	}
 
 	@Property(tries = 300)
-	void updatesInAnyOrderAndAnyNumberEndInWhatTheOwnerHas(FuzzedDataProvider data) throws WireException {
+	void reorderedAndDuplicateUpdatesConvergeOnTheOwnersState(FuzzedDataProvider data) throws WireException {
 		Random random = new Random(data.consumeLong());
 		List<OwnerUpdate> told = new ArrayList<>();
 		OwnerRecord owner = new OwnerRecord("owner", 5);
