@@ -37,7 +37,7 @@ public final class GrowthBenchmark {
 
 	private static final Duration BETWEEN_STARTS = Duration.ofMillis(50);
 
-	/** Time after each phase for its gossip to end. Its traffic counts for the phase. */
+	/** Minimum time after each phase for its gossip to end. Its traffic counts for the phase. */
 	private static final Duration SETTLE = Duration.ofSeconds(15);
 
 	private static final Duration IDLE = Duration.ofSeconds(30);
@@ -121,6 +121,7 @@ public final class GrowthBenchmark {
 			record("modules_converged_s", secondsSince(start), "s");
 		}
 		this.simulation.runFor(SETTLE);
+		await(POLL, Instance::hasEmptyQueues);
 		recordTraffic(before, 1, "per member");
 		record("highest_burst", this.bursts.takeHighest(), "packets in 100 ms");
 		record("false_failures", this.falseFailures.cardinality(), "members");

@@ -127,6 +127,10 @@ final class Instance {
 		return Integer.parseInt(name, PREFIX.length(), name.length(), 10);
 	}
 
+	boolean hasEmptyQueues() {
+		return this.cluster.memberlist().metrics().broadcastQueueDepth() == 0;
+	}
+
 	void publish() {
 		this.cluster.publish("event", new byte[64], false);
 	}
