@@ -23,6 +23,7 @@ import io.membership.gossip.SeedProvider;
 import io.membership.runtime.TlsEngines;
 import io.membership.runtime.TransportFactory;
 import io.membership.simulation.Simulation;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -50,6 +51,12 @@ class ConfigRecordTests {
 					.isEqualTo(!other.getName().equals(component.getName()));
 			}
 		}
+	}
+
+	@Test
+	void presetsDoNotShareAKeyring() {
+		assertThat(MemberlistConfig.lan("a").encryption().keyring())
+			.isNotSameAs(MemberlistConfig.lan("b").encryption().keyring());
 	}
 
 	@ParameterizedTest

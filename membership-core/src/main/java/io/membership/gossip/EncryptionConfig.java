@@ -17,7 +17,10 @@ import io.membership.Keyring;
  */
 public record EncryptionConfig(Keyring keyring, boolean verifyIncoming, boolean verifyOutgoing) {
 
-	static final EncryptionConfig DEFAULT = new EncryptionConfig(Keyring.empty(), true, true);
+	/** Not a constant, because a keyring is mutable. */
+	static EncryptionConfig defaults() {
+		return new EncryptionConfig(Keyring.empty(), true, true);
+	}
 
 	/** Returns a copy with another {@link #keyring()}. */
 	public EncryptionConfig withKeyring(Keyring value) {

@@ -65,7 +65,7 @@ public record MemberlistConfig(String name, String label, byte[] metadata, int e
 	 */
 	public static MemberlistConfig lan(String name) {
 		return new MemberlistConfig(name, "", new byte[0], 16384, NetworkConfig.DEFAULT, SeedsConfig.DEFAULT,
-				EncryptionConfig.DEFAULT, GossipConfig.DEFAULT, ProbeConfig.DEFAULT, SuspicionConfig.DEFAULT,
+				EncryptionConfig.defaults(), GossipConfig.DEFAULT, ProbeConfig.DEFAULT, SuspicionConfig.DEFAULT,
 				PushPullConfig.DEFAULT, TransportConfig.DEFAULT, MemberTableConfig.DEFAULT, VersionsConfig.DEFAULT,
 				LimitsConfig.DEFAULT);
 	}
