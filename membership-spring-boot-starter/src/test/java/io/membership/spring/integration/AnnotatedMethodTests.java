@@ -593,8 +593,7 @@ class AnnotatedMethodTests {
 		}
 
 		@OnQuery({ "two", "load" })
-		String two() {
-			return "";
+		void two() {
 		}
 
 	}

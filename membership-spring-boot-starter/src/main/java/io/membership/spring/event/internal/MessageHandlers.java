@@ -41,7 +41,7 @@ final class MessageHandlers {
 		this.onUserEvent.forEach((method) -> checkParameters(method, UserEvent.class));
 		this.onQuery.forEach((method) -> checkParameters(method, QueryEvent.class));
 		this.onQuery.forEach(this::checkResult);
-		checkOneAnswerEach();
+		checkOneMethodPerQuery();
 	}
 
 	List<HandlerMethod> onUserEvent() {
@@ -103,19 +103,15 @@ final class MessageHandlers {
 		}
 	}
 
-	/**
-	 * Rejects two methods that answer the same query: only the first answer counts, so
-	 * the result would be arbitrary.
-	 */
-	private void checkOneAnswerEach() {
-		List<HandlerMethod> answering = this.onQuery.stream().filter(HandlerMethod::answers).toList();
-		for (int i = 0; i < answering.size(); i++) {
-			for (HandlerMethod other : answering.subList(i + 1, answering.size())) {
-				String name = commonName(answering.get(i), other);
+	/** Rejects two methods for the same query, because only one would be called. */
+	private void checkOneMethodPerQuery() {
+		for (int i = 0; i < this.onQuery.size(); i++) {
+			HandlerMethod method = this.onQuery.get(i);
+			for (HandlerMethod other : this.onQuery.subList(i + 1, this.onQuery.size())) {
+				String name = commonName(method, other);
 				if (name != null) {
-					throw answering.get(i)
-						.invalid("answers the query '" + name + "', as " + other + " does.",
-								"Let only one of them answer, or return void.");
+					throw method.invalid("answers the query '" + name + "', as " + other + " does.",
+							"Let only one of them answer.");
 				}
 			}
 		}
