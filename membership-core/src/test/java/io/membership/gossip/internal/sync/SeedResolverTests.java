@@ -8,10 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import org.junit.jupiter.api.Test;
-
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.SeedProvider;
+import org.junit.jupiter.api.Test;
 
 import static io.membership.gossip.FakeNetwork.ip;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -37,7 +37,10 @@ public final class GrowthBenchmark {
 
 	private static final Duration BETWEEN_STARTS = Duration.ofMillis(50);
 
-	/** Minimum time after each phase for its gossip to end. Its traffic counts for the phase. */
+	/**
+	 * Minimum time after each phase for its gossip to end. Its traffic counts for the
+	 * phase.
+	 */
 	private static final Duration SETTLE = Duration.ofSeconds(15);
 
 	private static final Duration IDLE = Duration.ofSeconds(30);
