@@ -20,7 +20,7 @@ public final class Benchmarks {
 			  micro [JMH options]    single operations; -h lists JMH's options
 			  cluster [options]      a cluster on loopback; -h lists the options
 			  startup PLAIN MEMBER   an application without and with the starter, in turns
-			  growth VARIANT N...    simulated clusters of these sizes: starter, plain-gossip or discovery-and-jobs
+			  growth VARIANT N       a simulated cluster of N members: starter, plain-gossip or discovery-and-jobs
 			  plot FILE...           a picture (SVG) of the records of growth
 			  compare FILE...        a table of the records in the files, with ratios of medians
 			""";

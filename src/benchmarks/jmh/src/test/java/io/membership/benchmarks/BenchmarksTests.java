@@ -27,7 +27,7 @@ class BenchmarksTests {
 
 	@Tag("slow")
 	@Test
-	void aSmallClusterJoinsBroadcastsAndLosesAMemberAndEveryStepIsOnRecord() throws Exception {
+	void aSmallClusterJoinsBroadcastsAndLosesAMemberAndEveryStepIsRecorded() throws Exception {
 		ClusterBenchmark.run(
 				new String[] { "-n", "4", "-settle", "0", "-idle", "0", "-bcasts", "1", "-leaves", "1", "-fails", "0" },
 				this.out);

@@ -6,7 +6,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
@@ -86,8 +85,9 @@ public final class GrowthBenchmark {
 	}
 
 	/**
-	 * Measures a cluster of each size.
-	 * @param args the variant, and the numbers of members
+	 * Measures a cluster. Use a new JVM for each, because an earlier cluster distorts the
+	 * heap measurement.
+	 * @param args the variant, and the number of members
 	 * @param out receives the records
 	 */
 	public static void run(String[] args, PrintStream out) {
@@ -96,9 +96,7 @@ public final class GrowthBenchmark {
 		new GrowthBenchmark(variant, 10,
 				new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8))
 			.measure();
-		Arrays.stream(args)
-			.skip(1)
-			.forEach((size) -> new GrowthBenchmark(variant, Integer.parseInt(size), out).measure());
+		new GrowthBenchmark(variant, Integer.parseInt(args[1]), out).measure();
 	}
 
 	private void measure() {
@@ -162,7 +160,7 @@ public final class GrowthBenchmark {
 		this.phase = "idle";
 		Traffic before = traffic();
 		this.simulation.runFor(IDLE);
-		recordTraffic(before, IDLE.toSeconds(), "per member and s");
+		recordTraffic(before, (double) IDLE.toSeconds(), "per member and s");
 		record("heap", (liveHeap() - this.heapBefore) / this.size / 1000, "KB per member");
 	}
 
