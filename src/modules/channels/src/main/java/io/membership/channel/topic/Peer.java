@@ -75,7 +75,7 @@ final class Peer {
 	 * lost. The lower bound tolerates reordering on a fast network.
 	 */
 	long lossDelay() {
-		return this.roundTrip + Math.max(4 * this.variation, MILLISECOND);
+		return this.roundTrip + Math.max(4 * this.variation, 2 * MILLISECOND);
 	}
 
 	/** Returns the time to wait for an acknowledgment (RFC 9002, section 6.2.1). */

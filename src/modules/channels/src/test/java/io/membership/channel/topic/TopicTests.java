@@ -74,9 +74,10 @@ class TopicTests {
 		assertThat(get(0).count(Counter.SEGMENTS)).isBetween(1000L, 1100L);
 	}
 
-	@Test
-	void reorderedPacketsAreRarelyRetransmitted() {
-		start(3, 1, 0);
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3 })
+	void reorderedPacketsAreRarelyRetransmitted(long seed) {
+		start(3, seed, 0);
 		get(0).send(3000, 1000);
 		awaitFlush(Duration.ofSeconds(5));
 		assertThat(get(0).count(Counter.RETRANSMITS)).isLessThan(get(0).count(Counter.SEGMENTS) / 100);
