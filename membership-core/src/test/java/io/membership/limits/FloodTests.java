@@ -53,7 +53,7 @@ class FloodTests {
 		try (SmallProcess poor = new SmallProcess(this.folder, "poor", key);
 				Cluster first = start("first", key, poor);
 				Cluster second = start("second", key, poor)) {
-			eventually(() -> assertThat(poor.alive()).containsExactly(ALL));
+			awaitProbes(poor);
 			flood(flood, poor);
 			eventually(() -> allAlive(poor, first, second));
 			long heap = poor.usedHeap();
@@ -74,7 +74,7 @@ class FloodTests {
 		try (SmallProcess poor = new SmallProcess(this.folder, "poor", "");
 				Cluster first = start("first", "", poor);
 				Cluster second = start("second", "", poor)) {
-			eventually(() -> assertThat(poor.alive()).containsExactly(ALL));
+			awaitProbes(poor);
 			byte[] state = state();
 			Deque<Socket> open = new ArrayDeque<>();
 			long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
@@ -98,6 +98,11 @@ class FloodTests {
 			eventually(() -> allAlive(poor, first, second));
 			assertThat(poor.log()).doesNotContain("OutOfMemoryError");
 		}
+	}
+
+	/** A flood can evict members that have not answered a probe yet. */
+	private static void awaitProbes(SmallProcess poor) {
+		eventually(() -> assertThat(poor.ask("probed").split(" ")).contains("first", "second"));
 	}
 
 	private static void allAlive(SmallProcess poor, Cluster first, Cluster second) {

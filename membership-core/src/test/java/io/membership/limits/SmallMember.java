@@ -48,6 +48,7 @@ public final class SmallMember {
 		for (String question = questions.readLine(); question != null; question = questions.readLine()) {
 			answer(switch (question) {
 				case "alive" -> alive(cluster);
+				case "probed" -> probed(cluster);
 				case "heap" -> Long.toString(usedHeap());
 				case "collect" -> Integer.toString(collectGarbage(Duration.ofSeconds(10)));
 				case "accusations" ->
@@ -73,6 +74,15 @@ public final class SmallMember {
 			.map(ClusterMember::name)
 			.filter((name) -> !name.startsWith("forged-"))
 			.sorted()
+			.collect(Collectors.joining(" "));
+	}
+
+	/** Returns the members whose coordinates have arrived in the answer to a probe. */
+	private static String probed(Cluster cluster) {
+		return cluster.members()
+			.stream()
+			.map(ClusterMember::name)
+			.filter((name) -> cluster.coordinate(name).isPresent())
 			.collect(Collectors.joining(" "));
 	}
 
