@@ -203,14 +203,8 @@ class GossipTests {
 	/** memberlist issue 299, measured on the queues themselves. */
 	@Test
 	void theApplicationGetsItsShareOfFullPacketsAndNoMore() {
-		MemberlistConfig config = MemberlistConfig.lan("a").withGossip((gossip) -> gossip.withUserBroadcastShare(25));
-		BroadcastQueues queues = new BroadcastQueues(config, () -> 1000, () -> 100_000,
-				new GossipCounters(0, new MailboxMetrics()), Runnable::run,
-				new MemoryBudget(1L << 30).share(MemoryBudget.Use.BROADCASTS));
+		BroadcastQueues queues = queuesWithMembershipBacklog(25);
 		for (int i = 0; i < 5000; i++) {
-			queues.membership()
-				.queue(MessageCodec.encode(
-						new Message.Alive(1, "n" + i, new byte[4], 7946, new byte[100], new byte[6])), "n" + i, null);
 			queues.user().queue(user(150), null, null);
 		}
 		long users = 0;
@@ -224,24 +218,43 @@ class GossipTests {
 		assertThat((double) users / all).isBetween(0.20, 0.32);
 	}
 
+	/** Leave intents arrive like this during a rolling update of a large cluster. */
+	@Test
+	void aTrickleOfSmallBroadcastsLeavesTheRestOfEachPacketToMembershipUpdates() {
+		BroadcastQueues queues = queuesWithMembershipBacklog(25);
+		for (int packet = 0; packet < 100; packet++) {
+			if (packet % 10 == 0) {
+				queues.user().queue(user(30), null, null);
+			}
+			assertThat(queues.take(2, 1398).stream().mapToInt((part) -> part.length + 2).sum()).as("packet %d", packet)
+				.isGreaterThan(1200);
+		}
+	}
+
 	@Test
 	void aBroadcastThatNeedsMoreThanTheShareOfOnePacketIsNotStarvedEither() {
-		MemberlistConfig config = MemberlistConfig.lan("a").withGossip((gossip) -> gossip.withUserBroadcastShare(10));
-		BroadcastQueues queues = new BroadcastQueues(config, () -> 1000, () -> 100_000,
-				new GossipCounters(0, new MailboxMetrics()), Runnable::run,
-				new MemoryBudget(1L << 30).share(MemoryBudget.Use.BROADCASTS));
+		BroadcastQueues queues = queuesWithMembershipBacklog(10);
 		queues.user().queue(user(1300), null, null);
-		for (int i = 0; i < 5000; i++) {
-			queues.membership()
-				.queue(MessageCodec.encode(
-						new Message.Alive(1, "n" + i, new byte[4], 7946, new byte[100], new byte[6])), "n" + i, null);
-		}
 		boolean sent = false;
 		for (int packet = 0; packet < 20; packet++) {
 			// every second packet is an ack, with less room than the message needs
 			sent |= queues.take(2, (packet % 2 == 0) ? 1398 : 1250).stream().anyMatch((part) -> part[0] == 8);
 		}
 		assertThat(sent).isTrue();
+	}
+
+	private static BroadcastQueues queuesWithMembershipBacklog(int userShare) {
+		MemberlistConfig config = MemberlistConfig.lan("a")
+			.withGossip((gossip) -> gossip.withUserBroadcastShare(userShare));
+		BroadcastQueues queues = new BroadcastQueues(config, () -> 1000, () -> 100_000,
+				new GossipCounters(0, new MailboxMetrics()), Runnable::run,
+				new MemoryBudget(1L << 30).share(MemoryBudget.Use.BROADCASTS));
+		for (int i = 0; i < 5000; i++) {
+			queues.membership()
+				.queue(MessageCodec.encode(
+						new Message.Alive(1, "n" + i, new byte[4], 7946, new byte[100], new byte[6])), "n" + i, null);
+		}
+		return queues;
 	}
 
 	private static byte[] user(int length) {

@@ -227,8 +227,10 @@ public final class BroadcastQueues {
 			this.credit = 0;
 			return 0;
 		}
-		this.credit = Math.min(free, this.credit + free * this.userShare / 100);
-		return (this.credit >= next + overhead) ? Math.min(this.credit, free) : 0;
+		// credit beyond what the lanes can use would reserve space that stays empty
+		long usable = Math.min(free, sum(TransmitLimitedQueue::bytes) + (long) overhead * userSize());
+		this.credit = (int) Math.min(usable, this.credit + free * this.userShare / 100);
+		return (this.credit >= next + overhead) ? this.credit : 0;
 	}
 
 	private TransmitLimitedQueue newQueue(IntSupplier size, int multiplier, Executor callbacks) {
