@@ -12,7 +12,8 @@ import io.membership.SettingRules;
  * it if a member may have many unsent events when it stops
  * @param propagateDelay longest time that a leaving member waits until its leave has been
  * gossiped. A member that is alone does not wait. Raise it on networks that lose many
- * packets. With zero the member notifies its peers once and does not wait
+ * packets. With zero, the member does not wait, and peers that miss its leave see a
+ * failure
  * @since 0.1.0
  */
 public record LeaveConfig(Duration broadcastTimeout, Duration propagateDelay) {

@@ -94,7 +94,7 @@ class Handlers {
 		return listOf(Stock(item, event.name.length))
 	}
 
-	@OnQuery("stock")
+	@OnQuery("observed")
 	suspend fun observe() = delay(10)
 
 	@OnQuery("broken")

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.ServerSocket;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,18 +27,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * <li>{@code name=value}: a property, below {@code membership} unless it starts with
  * {@code spring.}, {@code management.} or a capital letter</li>
  * <li>{@code bean=Name}: registers nested classes of the test</li>
- * <li>{@code hide=class}: removes a class from the class path</li>
- * <li>{@code file:path=text}: a file in {@code 
- * 
-<dir>
- * }</li>
+ * <li>{@code hide=name}: removes a class or a resource from the class path</li>
+ * <li>{@code file:path=text}: a file in &lt;dir&gt;</li>
  * <li>{@code -name}: removes one of these</li>
  * </ul>
- * In values, {@code ~} is a space, {@code 
- * 
-<dir>
- * } an empty directory, {@code <tls>} a directory with certificates, {@code <busy>} a
- * port in use, {@code <loopback>} that interface and {@code <long>} 600 letters.
+ * In values, {@code ~} is a space, &lt;dir&gt; an empty directory, {@code <tls>} a
+ * directory with certificates, {@code <busy>} a port in use, {@code <loopback>} that
+ * interface and {@code <long>} 600 letters.
  *
  * @param analyzer the simple name of the failure analyzer
  * @param cells the cells of the row
@@ -171,6 +167,11 @@ public record Advice(String analyzer, List<String> cells) {
 						throw new ClassNotFoundException(name);
 					}
 					return super.loadClass(name, resolve);
+				}
+
+				@Override
+				public URL getResource(String name) {
+					return name.equals(hidden) ? null : super.getResource(name);
 				}
 
 			};

@@ -218,6 +218,10 @@ class NetworkTests {
 		command.addAll(more);
 		TestProcess process = host.start(this.folder.resolve(name + ".log"), command);
 		this.applications.put(name, process);
+		if (join.length == 0) {
+			// it contacts nobody, so it has to listen before the others try to join it
+			eventually(() -> assertThat(process.log()).contains(STARTED));
+		}
 		return process;
 	}
 

@@ -48,6 +48,7 @@ class KotlinTests {
 			application.awaitReady();
 			assertThat(application.http().get("query/stock").get(0).asString()).contains("\"item\":\"pear\"",
 					"\"count\":5");
+			assertThat(application.http().get("query/observed")).isEmpty();
 			assertThat(application.http().get("query/broken")).isEmpty();
 			application.http().get("publish");
 			application.http().get("acquire");
