@@ -65,7 +65,7 @@ final class NettyTransport implements Transport {
 
 	private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-	private @Nullable TransportHandler handler;
+	private volatile @Nullable TransportHandler handler;
 
 	/**
 	 * Binds the sockets. Called on any thread but the loop.
@@ -122,8 +122,8 @@ final class NettyTransport implements Transport {
 		if (!this.started.compareAndSet(false, true)) {
 			throw new IllegalStateException("the transport has been started already");
 		}
+		this.handler = handler;
 		this.runtime.execute(() -> {
-			this.handler = handler;
 			this.streams.boundary().handler(handler);
 			this.receiver.handler(handler);
 			this.sockets.forEach((socket) -> socket.config().setAutoRead(true));

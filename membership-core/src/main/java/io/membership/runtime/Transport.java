@@ -41,7 +41,8 @@ public interface Transport {
 	}
 
 	/**
-	 * Starts delivering inbound packets and frames to the handler. Called once.
+	 * Starts delivering inbound packets and frames to the handler. Called once, on any
+	 * thread. Exchanges can begin as soon as it returns.
 	 * @param handler receives packets and frames on the event loop
 	 */
 	void start(TransportHandler handler);

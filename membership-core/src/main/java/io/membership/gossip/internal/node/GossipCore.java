@@ -229,7 +229,6 @@ public final class GossipCore {
 				(provided != null) ? provided : this.config.metadata(), 1, VersionRules.announced(this.config),
 				transport.runtime().wallClock()));
 		transport.runtime().execute(() -> begin(started, provided));
-		transport.start(started.inbound);
 		warnIfPlaintext(local);
 		logger.info("Cluster member {} started at {} ({}) in {}", this.config.name(),
 				Addresses.format(local.advertised()), local.reason(),
@@ -241,8 +240,12 @@ public final class GossipCore {
 		return MemoryBudget.of(config.limits().memory(), transports.maxMemory());
 	}
 
-	/** Runs as the first task on the event loop. */
+	/**
+	 * Starts the transport and the protocol in one task on the event loop, so that
+	 * neither can run without the other.
+	 */
 	private void begin(GossipParts started, byte @Nullable [] provided) {
+		started.transport.start(started.inbound);
 		if (this.layer != null) {
 			this.layer.started();
 		}
