@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
+import org.jspecify.annotations.Nullable;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -170,7 +172,7 @@ public record Advice(String analyzer, List<String> cells) {
 				}
 
 				@Override
-				public URL getResource(String name) {
+				public @Nullable URL getResource(String name) {
 					return name.equals(hidden) ? null : super.getResource(name);
 				}
 
