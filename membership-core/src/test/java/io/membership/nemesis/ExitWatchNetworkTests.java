@@ -103,6 +103,7 @@ class ExitWatchNetworkTests {
 			this.hosts.get(i)
 				.variable("LOCPATH", this.folder.toString())
 				.variable("LC_ALL", "de_DE.UTF-8")
+				.variable("LANGUAGE", "de")
 				.ip("address", "add", second + "/24", "dev", "eth0")
 				.run("nft", "add table ip nat; add chain ip nat out { type nat hook postrouting priority 100; }; "
 						+ "add rule ip nat out oifname eth0 snat to " + second + " random");

@@ -68,8 +68,8 @@ final class Processes {
 		Node victim = arena.nodes(Program.JAVA, 1).get(0);
 		String pid = Long.toString(victim.run().process().pid());
 		String file = victim.disk().resolve("fill").toString();
-		assertThat(ProgramResult.of("nsenter", "-m", "-t", pid, "dd", "if=/dev/zero", "of=" + file).output())
-			.contains("No space left on device");
+		assertThat(ProgramResult.of("nsenter", "-m", "-t", pid, "env", "LC_ALL=C", "dd", "if=/dev/zero", "of=" + file)
+			.output()).contains("No space left on device");
 		arena.awaitLine(victim, "No space left on device");
 		assertThat(ProgramResult.of("nsenter", "-m", "-t", pid, "rm", file).isSuccess()).isTrue();
 	}

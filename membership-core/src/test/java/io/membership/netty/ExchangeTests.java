@@ -68,7 +68,7 @@ class ExchangeTests extends AllSockets {
 		for (Outcome outcome : List.of(a.exchange(gone.address(), TestFrames.frame(1), TestNode.TIMEOUT),
 				a.sendFrame(gone.address(), TestFrames.frame(1), TestNode.TIMEOUT))) {
 			assertThat(outcome.failure()).isInstanceOf(ConnectException.class)
-				.hasMessage("cannot connect to 127.0.0.1:" + gone.address().getPort() + ": connection refused");
+				.hasMessageMatching("cannot connect to 127.0.0.1:" + gone.address().getPort() + ": [^:]+");
 		}
 	}
 
@@ -155,8 +155,7 @@ class ExchangeTests extends AllSockets {
 				accepted.setSoLinger(true, 0);
 			}
 			assertThat(outcome.failure()).isInstanceOf(SocketException.class)
-				.hasMessageStartingWith(
-						"connection to 127.0.0.1:" + server.getLocalPort() + " failed: connection reset");
+				.hasMessageStartingWith("connection to 127.0.0.1:" + server.getLocalPort() + " failed: ");
 		}
 	}
 

@@ -37,6 +37,14 @@ class FailuresTests {
 	}
 
 	@Test
+	void theMessageOfTheSystemIsReportedWithoutTheSystemCall() {
+		assertThat(Failures.bind(TARGET, "UDP", new IOException("bind(..) failed with error(-98): Address in use")))
+			.hasMessage("cannot bind 10.0.0.1:7946 (UDP): address in use");
+		assertThat(Failures.broken(TARGET, new SocketException("Connection reset")))
+			.hasMessage("connection to 10.0.0.1:7946 failed: connection reset");
+	}
+
+	@Test
 	void aRefusalIsRecognizedInAnyLanguage() {
 		assertThat(Failures.connect(TARGET, new ConnectException("Verbindungsaufbau abgelehnt")))
 			.matches(Streams::isRefusal);

@@ -62,12 +62,12 @@ class LifecycleTests extends AllSockets {
 		InetSocketAddress taken = new InetSocketAddress(TestNode.LOOPBACK.getAddress(), Ports.reserve());
 		try (ServerSocket tcp = serverOn(taken)) {
 			assertThatExceptionOfType(BindException.class).isThrownBy(() -> bind(taken))
-				.withMessage("cannot bind 127.0.0.1:" + taken.getPort() + " (TCP): address already in use");
+				.withMessageStartingWith("cannot bind 127.0.0.1:" + taken.getPort() + " (TCP): ");
 		}
 		try (DatagramSocket udp = new DatagramSocket(taken)) {
 			for (int i = 0; i < 20; i++) {
 				assertThatExceptionOfType(BindException.class).isThrownBy(() -> bind(taken))
-					.withMessage("cannot bind 127.0.0.1:" + taken.getPort() + " (UDP): address already in use");
+					.withMessageStartingWith("cannot bind 127.0.0.1:" + taken.getPort() + " (UDP): ");
 				// What was bound before the failure is free again.
 				serverOn(taken).close();
 			}
@@ -77,7 +77,7 @@ class LifecycleTests extends AllSockets {
 	@Test
 	void aNonLocalAddressIsNamedInTheError() {
 		assertThatExceptionOfType(BindException.class).isThrownBy(() -> bind(new InetSocketAddress("192.0.2.1", 7946)))
-			.withMessage("cannot bind 192.0.2.1:7946 (TCP): cannot assign requested address");
+			.withMessageStartingWith("cannot bind 192.0.2.1:7946 (TCP): ");
 		assertThatExceptionOfType(BindException.class)
 			.isThrownBy(() -> bind(InetSocketAddress.createUnresolved("nowhere.invalid", 7946)))
 			.withMessage("cannot bind nowhere.invalid:7946: the name is not resolved");

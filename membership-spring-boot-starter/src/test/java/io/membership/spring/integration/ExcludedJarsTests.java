@@ -80,7 +80,7 @@ class ExcludedJarsTests {
 	void withoutTheOptionalJarsStreamsSucceedAndFail() throws Exception {
 		assertThat(callWithout(OPTIONAL, "streams")).singleElement()
 			.asString()
-			.containsAnyOf("connection reset", "broken pipe", "closed the connection");
+			.containsPattern("connection to \\S+ failed: |closed the connection");
 	}
 
 	@Test

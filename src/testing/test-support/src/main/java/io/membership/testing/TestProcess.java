@@ -72,6 +72,8 @@ public final class TestProcess implements AutoCloseable {
 	}
 
 	private static TestProcess start(String name, Path log, ProcessBuilder builder) {
+		// tests read the log, so the C library must not translate its error messages
+		builder.environment().put("LANGUAGE", "en");
 		try {
 			return new TestProcess(name, builder, log);
 		}

@@ -58,7 +58,7 @@ class AgentFailureAnalysisTests {
 			assertThatThrownBy(() -> run("--membership.rpc.enabled=true",
 					"--membership.rpc.address=127.0.0.1:" + taken.getLocalPort()));
 			assertThat(output).contains("APPLICATION FAILED TO START")
-				.contains("cannot listen on 127.0.0.1 port " + taken.getLocalPort() + ": Address already in use")
+				.contains("cannot listen on 127.0.0.1 port " + taken.getLocalPort() + ": ")
 				.contains("membership.rpc.address");
 		}
 	}

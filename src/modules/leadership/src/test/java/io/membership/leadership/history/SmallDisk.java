@@ -41,7 +41,7 @@ final class SmallDisk implements AutoCloseable {
 			}
 		}
 		catch (IOException ex) {
-			assertThat(ex).hasMessageContaining("No space left");
+			assertThat(this.ballast.getParent().toFile().getUsableSpace()).as(ex.toString()).isZero();
 		}
 	}
 
