@@ -166,6 +166,9 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 		for (MemberlistConfigCustomizer customizer : all(MemberlistConfigCustomizer.class)) {
 			config = customizer.customize(config);
 		}
+		if (config.encryption().keyring().isEmpty()) {
+			EncryptionKeys.checkPlaintextIsIntended(this.environment);
+		}
 		return config;
 	}
 

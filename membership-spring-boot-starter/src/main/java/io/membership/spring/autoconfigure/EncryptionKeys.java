@@ -11,6 +11,10 @@ import io.membership.Keyring;
 import io.membership.cluster.ClusterConfig;
 import io.membership.spring.autoconfigure.properties.EncryptionProperties;
 
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
 /**
  * Converts the key properties to a keyring. An unusable key is an error and never leads
  * to plaintext; the error gives its position and length but never shows it.
@@ -50,6 +54,23 @@ final class EncryptionKeys {
 			}
 		}
 		return configured(configured, properties.required());
+	}
+
+	/**
+	 * Checks that a member without a key is meant to have none. Shells and Docker Compose
+	 * turn a missing secret into an empty value, which binds like an absent property.
+	 * @throws ConfigException if the keys are set but empty, unless
+	 * {@code encryption.required} is explicitly false
+	 */
+	static void checkPlaintextIsIntended(Environment environment) {
+		Binder binder = Binder.get(environment);
+		boolean empty = binder.bind("membership." + SETTING, Bindable.listOf(String.class))
+			.map(List::isEmpty)
+			.orElseGet(() -> false);
+		if (empty && binder.bind("membership.encryption.required", Boolean.class).orElseGet(() -> true)) {
+			throw new ConfigException(SETTING, "it is set, but empty.",
+					ACTION + " To run without a key, remove the property or set membership.encryption.required=false.");
+		}
 	}
 
 	private static Keyring configured(List<String> texts, boolean required) {

@@ -40,8 +40,7 @@ final class UnresolvedPlaceholders {
 				// the binder writes the index of an element as a name
 				throw new ConfigException(name.replaceAll("\\.(\\d+)(?=\\.|$)", "[$1]"),
 						"nothing resolves its placeholder ${" + variable + "}.",
-						"Set " + variable + " as an environment variable or a property, or add a default: ${" + variable
-								+ ":default}.");
+						"Set " + variable + " as an environment variable or a property.");
 			}
 		});
 		return values;

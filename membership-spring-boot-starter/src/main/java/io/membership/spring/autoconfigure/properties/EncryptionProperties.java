@@ -13,7 +13,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param keys Comma-separated list of keys of 16, 24 or 32 bytes in Base64, the same in
  * the whole cluster. The first key encrypts, all of them decrypt. Without a key the
  * cluster uses plaintext, and any host that reaches the port can read and forge
- * membership.
+ * membership. An empty value fails the startup, unless encryption.required is explicitly
+ * set to false.
  * @param required Whether the application refuses to start without a key. Set it to true
  * in production, so that a missing secret does not mean plaintext.
  * @param verifyIncoming Whether the member refuses plaintext once it has a key. Set it to

@@ -36,6 +36,7 @@ import org.springframework.context.support.GenericApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 /** Messages that explain why an application does not start. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -66,7 +67,8 @@ class FailureAnalysisTests {
 			"join=10.0.0.1 10.0.0.2|The property membership.join is invalid: '10.0.0.1 10.0.0.2' is not|Correct",
 			"encryption.keys=${GOSSIP_KEY}|keys is invalid: nothing resolves its placeholder ${GOSSIP_KEY}|Set GOSSIP_KEY",
 			"join=seed,${SEED_HOST}:7946|join is invalid: nothing resolves its placeholder ${SEED_HOST}|Set SEED_HOST",
-			"tags.zone=${ZONE}|The property membership.tags.zone is invalid: nothing resolves|${ZONE:default}",
+			"tags.zone=${ZONE}|The property membership.tags.zone is invalid: nothing resolves|Set ZONE",
+			"encryption.keys=|keys is invalid: it is set, but empty|membership.encryption.required=false",
 			"protocol=zab|It is not a known protocol|Set membership.protocol to serf" })
 	void aBadPropertyIsReportedWithItsValueAndAdvice(String property, String description, String action,
 			CapturedOutput output) {
@@ -157,7 +159,7 @@ class FailureAnalysisTests {
 		assertThatThrownBy(() -> run("--membership." + setting + "=" + folder));
 		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains("The property " + property + " is invalid: ")
-			.contains(folder + " cannot be read: Is a directory")
+			.contains(folder + " cannot be read: " + catchIOException(() -> Files.readAllBytes(folder)).getMessage())
 			.doesNotContain("cannot bind");
 	}
 
