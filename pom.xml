@@ -765,6 +765,18 @@
 		<profile>
 			<id>release</id>
 			<build>
+				<resources>
+					<resource>
+						<directory>src/main/resources</directory>
+					</resource>
+					<resource>
+						<directory>${maven.multiModuleProjectDirectory}</directory>
+						<targetPath>META-INF</targetPath>
+						<includes>
+							<include>LICENSE</include>
+						</includes>
+					</resource>
+				</resources>
 				<plugins>
 					<plugin>
 						<groupId>org.cyclonedx</groupId>
