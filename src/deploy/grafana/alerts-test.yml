@@ -293,5 +293,5 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 7m
         exp_samples:
-          - {labels: '{alertname="MembershipNoLeader"}', value: 1}
+          - {labels: '{alertname="MembershipNoLeadingVoter"}', value: 1}
           - {labels: '{alertname="MembershipVotersMissing"}', value: 1}

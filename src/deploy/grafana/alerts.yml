@@ -114,14 +114,14 @@ groups:
           summary: "No member of {{ or $labels.membership_cluster `the cluster` }} runs {{ $labels.membership_job }}"
           description: "Restart failed members or repair the network to restore the quorum. For a name that starts with leader:, check the voters."
 
-      # A normal election can look like a whole scrape interval without a leader.
-      - alert: MembershipNoLeader
+      # A normal election can look like a whole scrape interval without a leading voter.
+      - alert: MembershipNoLeadingVoter
         expr: sum by (membership_cluster) (membership_leadership_voter_leading) == 0
         for: 2m
         labels:
           severity: critical
         annotations:
-          summary: "The voters of {{ or $labels.membership_cluster `the cluster` }} have no leader"
+          summary: "There is no leading voter in {{ or $labels.membership_cluster `the cluster` }}"
           description: "Make sure that a majority of the voters run and can reach each other. /actuator/clusterleadership shows what each one waits for."
 
       - alert: MembershipVotersMissing

@@ -298,10 +298,10 @@ public sealed interface SerfMessage {
 	}
 
 	/**
-	 * A node's record of the owner of a disputed name. Payload of the answer to a {@code
+	 * A node's record of the holder of a disputed name. Payload of the answer to a {@code
 	 * _serf_conflict} query.
 	 *
-	 * @param member the owner, or {@code null} if the node does not know the name
+	 * @param member the holder, or {@code null} if the node does not know the name
 	 */
 	record ConflictResponse(@Nullable MemberRecord member) implements SerfMessage {
 

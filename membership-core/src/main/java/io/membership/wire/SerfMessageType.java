@@ -23,7 +23,7 @@ public enum SerfMessageType {
 	QUERY,
 	/** An answer to a query, or an acknowledgement of its arrival. */
 	QUERY_RESPONSE,
-	/** A node's record of the owner of a disputed name; only in an answer. */
+	/** A node's record of the holder of a disputed name; only in an answer. */
 	CONFLICT_RESPONSE,
 	/** A key request; only in a query. */
 	KEY_REQUEST,

@@ -41,9 +41,9 @@ public final class Coordinate {
 	/**
 	 * Creates a coordinate.
 	 * @param vector the position in the space
-	 * @param error the error estimate of its owner: 0 is certain
+	 * @param error the error estimate of its member: 0 is certain
 	 * @param adjustment a correction added to every distance
-	 * @param height the distance of its owner from the space
+	 * @param height the distance of its member from the space
 	 */
 	public Coordinate(double[] vector, double error, double adjustment, double height) {
 		this.vector = vector.clone();
@@ -78,7 +78,7 @@ public final class Coordinate {
 	}
 
 	/**
-	 * Returns the error estimate of the owner.
+	 * Returns the error estimate of the member.
 	 * @return the error estimate; 0 is certain
 	 */
 	public double error() {
@@ -94,7 +94,7 @@ public final class Coordinate {
 	}
 
 	/**
-	 * Returns the distance of the owner from the space.
+	 * Returns the distance of the member from the space.
 	 * @return the height in seconds
 	 */
 	public double height() {

@@ -69,7 +69,7 @@ public final class ExtensionHost {
 
 	/** Sends a message in a packet. */
 	public void sendPacket(InetSocketAddress to, Message.Extension message) {
-		// a packet for the former owner of this address would be forwarded forever
+		// a packet for the former holder of this address would be forwarded forever
 		if (!to.equals(this.parts.local.advertised())) {
 			this.parts.sender.sendExtension(to, message);
 		}

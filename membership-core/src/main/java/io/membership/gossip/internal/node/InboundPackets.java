@@ -97,7 +97,7 @@ final class InboundPackets {
 		private final InetSocketAddress from;
 
 		/**
-		 * Whether the rest of the packet is ignored: it is meant for a former owner of
+		 * Whether the rest of the packet is ignored: it is meant for a former holder of
 		 * this member's address, or memberlist has piggybacked it on the answer to a
 		 * diagnosis, which must not change the member table.
 		 */

@@ -145,7 +145,7 @@ public final class ProbeRound {
 		}
 		this.acks.remove(this.sequence);
 		if (!this.address.equals(this.target.address())) {
-			// the name has moved: the former owner was silent, not the current one
+			// the name has moved: the former holder was silent, not the current one
 			end(ProbeOutcome.VOID);
 			return;
 		}

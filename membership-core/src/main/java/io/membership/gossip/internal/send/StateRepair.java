@@ -97,7 +97,7 @@ public final class StateRepair {
 	}
 
 	/**
-	 * Forces the new owner of a name to raise its incarnation above the former owner's.
+	 * Forces the new holder of a name to raise its incarnation above the former holder's.
 	 * Until it does, this member ignores suspicions about it, even valid ones.
 	 */
 	public void notifyNewOwner(NodeRecord node) {

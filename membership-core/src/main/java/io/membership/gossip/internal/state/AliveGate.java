@@ -83,7 +83,7 @@ public final class AliveGate {
 		}
 	}
 
-	/** Applies a suspect message, unless it is about a former owner of the name. */
+	/** Applies a suspect message, unless it is about a former holder of the name. */
 	public void suspect(Message.Suspect suspect) {
 		inOrder(suspect.node(), () -> {
 			if (!this.state.isOfFormerOwner(suspect.node(), suspect.incarnation())) {
@@ -92,7 +92,7 @@ public final class AliveGate {
 		});
 	}
 
-	/** Applies a dead message, unless it is about a former owner of the name. */
+	/** Applies a dead message, unless it is about a former holder of the name. */
 	public void dead(Message.Dead dead) {
 		inOrder(dead.node(), () -> {
 			if (!this.state.isOfFormerOwner(dead.node(), dead.incarnation())) {

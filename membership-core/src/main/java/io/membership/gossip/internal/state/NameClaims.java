@@ -25,14 +25,14 @@ import org.slf4j.event.Level;
 
 /**
  * Decides when a name may move to another address. A live member keeps its name. A failed
- * member's name can be reclaimed after a short delay in which a live owner would have
+ * member's name can be reclaimed after a short delay in which a live holder would have
  * refuted, and a left member's name immediately, but only after a ping to the known
  * address goes unanswered, because gossip may have missed this member. A restarted
  * container thus regains its name quickly (memberlist issue 157), while a forged leave
  * cannot steal one. The latest claim is retained and granted when due, because the
  * claimant may not repeat it soon.
  * <p>
- * If the known address proves that the owner is gone, the owner is declared failed and
+ * If the known address proves that the holder is gone, the holder is declared failed and
  * the name moves immediately, so that members that restart with new or swapped addresses
  * rejoin quickly. Confined to the event loop.
  */
@@ -87,8 +87,8 @@ public final class NameClaims {
 	}
 
 	/**
-	 * Whether another address claims the name of a departed node. The old owner's state
-	 * is then not shared, because peers could apply it to the new owner.
+	 * Whether another address claims the name of a departed node. The old holder's state
+	 * is then not shared, because peers could apply it to the new holder.
 	 */
 	public boolean isClaimed(NodeRecord node) {
 		return !node.status().isPresent() && node.claim() != null
@@ -138,7 +138,7 @@ public final class NameClaims {
 			return;
 		}
 		if (answered) {
-			// a live owner refutes; one that has left will soon be silent
+			// a live holder refutes; one that has left will soon be silent
 			this.stateRepair.notifyGoneNode(node);
 			grantLater(node, reclaimNanos());
 			return;

@@ -235,7 +235,7 @@ public final class StateMachine {
 
 	/**
 	 * Records traffic from a node of unknown incarnation. The node is notified if it is
-	 * considered gone or has yet to supersede the former owner of its name.
+	 * considered gone or has yet to supersede the former holder of its name.
 	 */
 	public void heardFrom(String name, InetSocketAddress address) {
 		NodeRecord node = this.table.get(name);
@@ -256,8 +256,8 @@ public final class StateMachine {
 	}
 
 	/**
-	 * Whether a message may refer to the former owner of the name, at another address.
-	 * Peers can remember that owner for a while, and the current owner does not refute
+	 * Whether a message may refer to the former holder of the name, at another address.
+	 * Peers can remember that holder for a while, and the current holder does not refute
 	 * messages with a lower incarnation than its own.
 	 */
 	boolean isOfFormerOwner(String name, long incarnation) {

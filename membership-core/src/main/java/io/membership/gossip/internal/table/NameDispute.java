@@ -37,7 +37,7 @@ public final class NameDispute {
 	/** Whether a timer runs after which the claim is considered again. */
 	public boolean claimWaits;
 
-	/** The incarnation of the former owner of the name; -1 if there was none. */
+	/** The incarnation of the former holder of the name; -1 if there was none. */
 	public long formerIncarnation = -1;
 
 	/** When the name moved to the current address. */

@@ -19,7 +19,9 @@ public enum Consistency {
 	 */
 	LEASED,
 
-	/** The state of any voter, which may be arbitrarily stale. Requires no leader. */
+	/**
+	 * The state of any voter, which may be arbitrarily stale. Requires no leading voter.
+	 */
 	STALE
 
 }

@@ -38,7 +38,7 @@ function warnings() {
     named(viewsThat('differs'), 'has a different member list', 'have a different member list'),
     named(viewsThat('silent'), 'does not answer queries', 'do not answer queries'),
     ownerless && `${count(ownerless, 'job has', 'jobs have')} no owner.`,
-    voter && (voter.problem ? 'The voter of this member is not running.' : !voter.leader && 'The voters have no leader.'),
+    voter && (voter.problem ? 'The voter of this member is not running.' : !voter.leadingVoter && 'There is no leading voter.'),
     losesMessages() && 'Messages were lost in the last five minutes.',
     findings && `The diagnosis has ${count(findings, 'finding')}.`,
   ].filter(Boolean);

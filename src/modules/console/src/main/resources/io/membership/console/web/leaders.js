@@ -43,7 +43,7 @@ function draw({voter, sessions, roles}) {
   const voters = voter?.voters ?? [];
   const statuses = voters.map((id) => store.members.find(({name}) => name === memberOf(id))?.status ?? 'unknown');
   parts.voters.hidden = voters.length === 0;
-  list(parts.voters, voters.length ? [{key: 'voters', version: JSON.stringify([voter.leading, voter.leader, voters, statuses]),
+  list(parts.voters, voters.length ? [{key: 'voters', version: JSON.stringify([voter.leading, voter.leadingVoter, voters, statuses]),
     render: () => el('section', {class: 'card table', 'aria-label': 'Voters'}, rows('Voters', ['Voter', 'Status'], voters.map((id, i) => voterRow(id, statuses[i], voter))))}] : []);
   list(parts.roles, roles.length ? [{key: 'roles', version: JSON.stringify(roles),
     render: () => rows('Roles', ['Name', 'Member', 'Token'], roles.map(roleRow))}] : []);
@@ -58,11 +58,11 @@ function describe(voter, sessions) {
   if (voter.problem) {
     return `The voter of this member does not run: ${voter.problem}`;
   }
-  if (!voter.leader) {
-    return `The voters have no leader. ${members}`;
+  if (!voter.leadingVoter) {
+    return `There is no leading voter. ${members}`;
   }
   const where = can('clusterleadership', 'POST') && !voter.leading && ' Its console can change the voters.';
-  return `${memberOf(voter.leader)} leads the voters (election ${voter.term}).${where || ''} ${members}`;
+  return `${memberOf(voter.leadingVoter)} leads the voters (election ${voter.term}).${where || ''} ${members}`;
 }
 
 /** A voter ID has the form <member name>/<storage ID>. */

@@ -46,7 +46,7 @@ function queryForm() {
       ask({name, payload, timeout: `${timeout}s`, ack: true, ...(tags.trim() ? {tags: tags.trim()} : {})});
     }
   }}, field('query', 'name', 'Name', {required: true, placeholder: 'load'}), field('query', 'payload', 'Payload'),
-  field('query', 'tags', 'Only members with', {placeholder: 'role=web'}),
+  field('query', 'tags', 'Only members with', {placeholder: 'zone=eu-1'}),
   field('query', 'timeout', 'Seconds to wait', {type: 'number', min: '1', max: '60', required: true}), el('div', {class: 'buttons'}, button));
 }
 

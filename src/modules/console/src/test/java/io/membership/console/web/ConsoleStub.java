@@ -238,14 +238,13 @@ final class ConsoleStub implements AutoCloseable {
 	/** The endpoint is part of another artifact, which tests the page with a real one. */
 	private static Map<String, Object> leadership(List<MemberDescriptor> members) {
 		List<String> voters = members.stream().limit(3).map((member) -> member.name() + "/1f0c3b9a52d7e684").toList();
-		return Map
-			.of("voter",
-					Map.of("id", voters.get(0), "problem", "", "leading", true, "leader", voters.get(0), "term", 7,
-							"applied", 1204, "voters", voters),
-					"sessions", List.of(SELF, members.get(1).name()), "roles",
-					List.of(Map.of("name", "reports", "member", SELF, "token", 1797935775074L),
-							Map.of("name", "invoices", "member", members.get(1).name(), "token", 1797935814390L),
-							Map.of("name", "nightly-clean-up", "token", 1797935820863L)));
+		return Map.of(
+				"voter", Map.of("id", voters.get(0), "problem", "", "leading", true, "leadingVoter", voters.get(0),
+						"term", 7, "applied", 1204, "voters", voters),
+				"sessions", List.of(SELF, members.get(1).name()), "roles",
+				List.of(Map.of("name", "reports", "member", SELF, "token", 1797935775074L),
+						Map.of("name", "invoices", "member", members.get(1).name(), "token", 1797935814390L),
+						Map.of("name", "nightly-clean-up", "token", 1797935820863L)));
 	}
 
 	private Map<String, Object> service(String name, List<MemberDescriptor> members) {

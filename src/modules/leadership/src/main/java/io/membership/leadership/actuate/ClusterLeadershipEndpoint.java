@@ -152,12 +152,12 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 	 * @param id its id
 	 * @param problem why it does not run; empty if it runs
 	 * @param leading whether it leads the voters
-	 * @param leader id of the leader, if it knows one
+	 * @param leadingVoter id of the leading voter, if it knows one
 	 * @param term number of the latest election
 	 * @param applied number of entries in the log that it has applied
 	 * @param voters ids of all voters
 	 */
-	public record VoterState(String id, String problem, boolean leading, @Nullable String leader, long term,
+	public record VoterState(String id, String problem, boolean leading, @Nullable String leadingVoter, long term,
 			long applied, List<String> voters) {
 
 		static VoterState of(VoterRunner runner) {

@@ -12,8 +12,8 @@ import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
 /**
- * Reports this member's roles and the state of its voter. {@code UNKNOWN} while no leader
- * of the voters answers, and never {@code DOWN}, because a restart helps neither a member
+ * Reports this member's roles and the state of its voter. {@code UNKNOWN} while no
+ * leading voter answers, and never {@code DOWN}, because a restart helps neither a member
  * without a role nor a voter without a majority. Never blocks.
  */
 public final class LeadershipHealthIndicator extends AbstractHealthIndicator implements AopInfrastructureBean {
@@ -28,7 +28,7 @@ public final class LeadershipHealthIndicator extends AbstractHealthIndicator imp
 	 * Creates the indicator.
 	 * @param candidacies the roles of this member
 	 * @param voter the voter of this member, if it has one
-	 * @param monitor explains why no leader answers
+	 * @param monitor explains why no leading voter answers
 	 */
 	public LeadershipHealthIndicator(Candidacies candidacies, Optional<VoterRunner> voter, LeaderMonitor monitor) {
 		super("The leadership of the cluster member could not be read");

@@ -84,7 +84,7 @@ final class RatisVoter implements ConsensusVoter {
 	/** In-flight requests are answered before their connection is closed. */
 	@Override
 	public void reconnect() {
-		IOException cause = new IOException("There is no leader");
+		IOException cause = new IOException("There is no leading voter");
 		status().voters()
 			.stream()
 			.map(RaftPeerId::valueOf)

@@ -151,7 +151,7 @@ final class Candidate {
 		}
 		catch (IOException ex) {
 			if (this.reachable) {
-				logger.info("No leader of the voters answers, so no member can take over '{}': {}", this.role,
+				logger.info("No leading voter answers, so no member can take over '{}': {}", this.role,
 						ex.getMessage());
 			}
 			this.reachable = false;

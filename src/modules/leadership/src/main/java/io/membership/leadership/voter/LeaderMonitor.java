@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks that this member can reach a leader of the voters, and explains why not. Without
- * it, a setup that can never elect a leader would look like one in which another member
- * leads. Thread-safe.
+ * Checks that this member can reach a leading voter, and explains why not. Without it, a
+ * setup that can never elect a leader would look like one in which another member leads.
+ * Thread-safe.
  */
 public final class LeaderMonitor {
 
@@ -84,7 +84,7 @@ public final class LeaderMonitor {
 
 	/**
 	 * Returns why this member can get no role or lock.
-	 * @return the reason; empty if a leader of the voters answers
+	 * @return the reason; empty if a leading voter answers
 	 */
 	public String problem() {
 		return this.problem;
@@ -94,7 +94,7 @@ public final class LeaderMonitor {
 		try {
 			this.connection.check();
 			if (this.logged) {
-				logger.info("A leader of the voters answers; roles are available");
+				logger.info("A leading voter answers; roles are available");
 			}
 			this.logged = false;
 			this.problem = "";
@@ -113,7 +113,7 @@ public final class LeaderMonitor {
 			.filter((reason) -> !reason.isEmpty())
 			.orElseGet(() -> this.gossip.group().isEmpty()
 					? "the voters have not formed a group; their number must reach membership.leadership.expect"
-					: "no leader answers; check that a majority of the voters runs, their port, and all certificates ("
+					: "no leading voter answers; check that a majority of the voters runs, their port, and all certificates ("
 							+ failure.getClass().getSimpleName() + ")");
 	}
 

@@ -236,7 +236,7 @@ public final class VoterRunner implements AutoCloseable {
 			report("it is a spare without a seat in the group", null);
 		}
 		else {
-			this.problem = (status.leader() != null) ? "" : "it is in the group, but knows no leader";
+			this.problem = (status.leader() != null) ? "" : "it is in the group, but knows no leading voter";
 		}
 		if (!this.file.started() && seated) {
 			// the leader has added it
@@ -249,7 +249,7 @@ public final class VoterRunner implements AutoCloseable {
 		String leader = (status.leader() != null) ? status.leader() : "";
 		if (!leader.equals(this.leader)) {
 			this.leader = leader;
-			logger.info("The leader of the voters is {} (term {})", leader.isEmpty() ? "unknown" : SafeText.of(leader),
+			logger.info("The leading voter is {} (term {})", leader.isEmpty() ? "unknown" : SafeText.of(leader),
 					status.term());
 		}
 		Custodian current = this.custodian;
@@ -286,7 +286,7 @@ public final class VoterRunner implements AutoCloseable {
 		}
 		catch (IOException ex) {
 			// the removal may be incomplete, and then the group needs this log
-			logger.debug("No leader confirms that the group works without this voter", ex);
+			logger.debug("No leading voter confirms that the group works without this voter", ex);
 			return LOOK;
 		}
 		return (stopped || isUnseated(previous.status()))
@@ -323,7 +323,8 @@ public final class VoterRunner implements AutoCloseable {
 				current.replaceVoter(running);
 			}
 			catch (IOException ex) {
-				logger.warn("A voter could not be replaced; the leader tries again: {}", SafeText.of(ex.getMessage()));
+				logger.warn("A voter could not be replaced; the leading voter tries again: {}",
+						SafeText.of(ex.getMessage()));
 				return CARE;
 			}
 		}

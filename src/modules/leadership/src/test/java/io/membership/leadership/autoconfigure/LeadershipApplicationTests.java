@@ -130,7 +130,7 @@ class LeadershipApplicationTests {
 	}
 
 	private static void anOperatorMovesTheLeadership(List<ConfigurableApplicationContext> running) throws IOException {
-		await("a leader of the voters").until(() -> running.stream().anyMatch(LeadershipApplicationTests::leadsVoters));
+		await("a leading voter").until(() -> running.stream().anyMatch(LeadershipApplicationTests::leadsVoters));
 		for (ConfigurableApplicationContext context : running) {
 			VoterOperations operations = new VoterOperations(context.getBean(VoterRunner.class),
 					context.getBean(GossipedVoters.class));

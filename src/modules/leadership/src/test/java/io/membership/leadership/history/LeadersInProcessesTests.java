@@ -36,7 +36,7 @@ class LeadersInProcessesTests {
 
 	private static final Duration LEASE = Duration.ofSeconds(5);
 
-	private static final String LEADER_OF_VOTERS = "The leader of the voters is ";
+	private static final String LEADING_VOTER = "The leading voter is ";
 
 	private static final Logger logger = LoggerFactory.getLogger(LeadersInProcessesTests.class);
 
@@ -114,15 +114,15 @@ class LeadersInProcessesTests {
 			.filter((member) -> member != leading)
 			.findFirst()
 			.orElseThrow();
-		int before = count(leading.log(), LEADER_OF_VOTERS);
+		int before = count(leading.log(), LEADING_VOTER);
 		for (int i = 0; i < STOPS; i++) {
 			starved.process().signal("-STOP");
 			Thread.sleep(900 + 300 * (i % 5));
 			starved.process().signal("-CONT");
 			Thread.sleep(100);
 		}
-		int changes = count(leading.log(), LEADER_OF_VOTERS) - before;
-		logger.info("A voter was stopped {} times, and the leader of the voters changed {} times", STOPS, changes);
+		int changes = count(leading.log(), LEADING_VOTER) - before;
+		logger.info("A voter was stopped {} times, and the leading voter changed {} times", STOPS, changes);
 		assertThat(changes).isZero();
 	}
 
@@ -148,7 +148,7 @@ class LeadersInProcessesTests {
 
 	private ApplicationProcess leaderOfVoters() {
 		String log = this.members.get(0).log();
-		String name = log.substring(log.lastIndexOf(LEADER_OF_VOTERS) + LEADER_OF_VOTERS.length());
+		String name = log.substring(log.lastIndexOf(LEADING_VOTER) + LEADING_VOTER.length());
 		return member(name.substring(0, name.indexOf('/')));
 	}
 

@@ -111,8 +111,8 @@ class LeadersUnderFaultsTests {
 
 	/**
 	 * Returns when the fault is over.
-	 * @param member the member that has the role, or the leader of the voters
-	 * @param leading the leader of the voters
+	 * @param member the member that has the role, or the leading voter
+	 * @param leading the leading voter
 	 */
 	private void harm(Fault fault, String member, String leading) throws IOException, InterruptedException {
 		switch (fault) {
@@ -131,7 +131,7 @@ class LeadersUnderFaultsTests {
 			case DISK_FULL -> {
 				this.disks.get(leading).fill();
 				// the log goes on for a while in the space that it has reserved
-				await("another leader of the voters")
+				await("another leading voter")
 					.until(() -> !this.members.terms().lastEntry().getValue().equals(leading));
 				this.disks.get(leading).free();
 				// the voter does not recover by itself

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * One of three voters is starved in several ways, while a {@link Supervisor} watches all
- * members. The leader of the voters must stay, and no member may be killed.
+ * members. The leading voter must stay, and no member may be killed.
  * {@code -Dleadership.starved.seconds=200} sets the time of each way, and
  * {@code -Dleadership.protected=false} shows what happens without the protection against
  * starved voters. The outcomes are added to {@code target/starved-voter.txt}.

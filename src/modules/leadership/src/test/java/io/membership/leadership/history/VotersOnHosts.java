@@ -36,8 +36,8 @@ final class VotersOnHosts implements AutoCloseable {
 	private static final String WATCHED_ADDRESS = "10.20.40.";
 
 	/** Members see a change of the voters' leader within a quarter of a second. */
-	private static final Pattern LEADER_OF_VOTERS = Pattern
-		.compile("The leader of the voters is ([a-z0-9-]+)/\\S+ \\(term (\\d+)\\)");
+	private static final Pattern LEADING_VOTER = Pattern
+		.compile("The leading voter is ([a-z0-9-]+)/\\S+ \\(term (\\d+)\\)");
 
 	private final Path directory;
 
@@ -175,7 +175,7 @@ final class VotersOnHosts implements AutoCloseable {
 	TreeMap<Long, String> terms() {
 		TreeMap<Long, String> leaders = new TreeMap<>();
 		for (String voter : voters()) {
-			LEADER_OF_VOTERS.matcher(text(voter))
+			LEADING_VOTER.matcher(text(voter))
 				.results()
 				.forEach((MatchResult found) -> leaders.put(Long.valueOf(found.group(2)), found.group(1)));
 		}

@@ -66,7 +66,7 @@ class VoterRunnerTests {
 		await("the beginning").until(() -> file().started());
 		assertThat(file().group()).isEqualTo(group);
 		assertThat(this.runner.isSeated()).isTrue();
-		assertThat(this.runner.problem()).contains("knows no leader");
+		assertThat(this.runner.problem()).contains("knows no leading voter");
 	}
 
 	@Test
