@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
  * <p>
  * A new file has mode 0600, as it lists the members of the cluster and their addresses.
  * Serf's has 0644, and 0755 after it was compacted. If an operator lets other users read
- * the file, a rewrite keeps that permission; only the owner can ever write it.
+ * the file, a rewrite keeps that permission if the umask allows it; only the owner can
+ * ever write it.
  */
 public final class SnapshotFile {
 

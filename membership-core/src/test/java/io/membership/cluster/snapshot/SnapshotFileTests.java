@@ -90,7 +90,10 @@ class SnapshotFileTests {
 		Files.writeString(this.path, "clock: 1\n");
 		Files.setPosixFilePermissions(this.path, PosixFilePermissions.fromString(before));
 		this.file.replace(SNAPSHOT);
-		assertThat(mode()).isEqualTo(after);
+		// the umask applies to both files
+		Path expected = Files.createFile(this.path.resolveSibling("expected"),
+				PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(after)));
+		assertThat(Files.getPosixFilePermissions(this.path)).isEqualTo(Files.getPosixFilePermissions(expected));
 	}
 
 	@Test
