@@ -254,6 +254,17 @@ final class Swarm {
 		return Duration.ofNanos(now() - start);
 	}
 
+	/**
+	 * Lets time pass while messages keep arriving. A burst of user events is throttled to
+	 * the gossip rate, so it can take many minutes with few members and the WAN preset.
+	 */
+	void awaitLastDelivery() {
+		while (now() - this.ledger.lastDelivery() < Duration.ofSeconds(10).toNanos()) {
+			this.world.advance(LOOK);
+			check();
+		}
+	}
+
 	private void check() {
 		this.checkers.forEach(Checker::look);
 		if (this.broken != null && this.judged) {

@@ -44,6 +44,7 @@ final class Trial {
 			}
 			crash();
 			settle("crash for good");
+			this.swarm.awaitLastDelivery();
 			settle(new Queues(this.swarm), "crash for good");
 			this.swarm.up().forEach(this.swarm::ended);
 			return this.swarm.simulation.shapeHash();
