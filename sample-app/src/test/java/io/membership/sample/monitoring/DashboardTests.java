@@ -5,7 +5,6 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +15,7 @@ import io.membership.jobs.OnOwner;
 import io.membership.testing.PrometheusQuery;
 import io.membership.testing.PrometheusServer;
 import io.membership.testing.RequiresProgram;
+import io.membership.testing.TestProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,7 @@ class DashboardTests {
 
 	@BeforeAll
 	void threeMembersAreWatchedAndOneIsKilled(@TempDir Path folder) throws Exception {
-		Path logs = Files.createDirectories(Path.of("target", "monitoring"));
+		Path logs = TestProcess.newLogFolder("monitoring");
 		SampleProcess seed = member(logs, "node-1", Map.of());
 		seed.start();
 		for (String name : List.of("node-2", "node-3")) {

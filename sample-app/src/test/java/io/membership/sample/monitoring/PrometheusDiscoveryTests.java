@@ -1,12 +1,12 @@
 package io.membership.sample.monitoring;
 
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
 import io.membership.testing.PrometheusServer;
 import io.membership.testing.RequiresProgram;
+import io.membership.testing.TestProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +21,7 @@ class PrometheusDiscoveryTests {
 	@Test
 	@Tag("slow")
 	void aMemberIsScrapedAtItsManagementPortAndPathFromItsJoinUntilItsLeave(@TempDir Path folder) throws Exception {
-		Path logs = Files.createDirectories(Path.of("target", "prometheus-discovery"));
+		Path logs = TestProcess.newLogFolder("prometheus-discovery");
 		try (SampleProcess seed = new SampleProcess(logs, "seed", Map.of())) {
 			seed.start();
 			try (PrometheusServer prometheus = new PrometheusServer(folder,

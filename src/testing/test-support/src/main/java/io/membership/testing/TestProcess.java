@@ -71,6 +71,17 @@ public final class TestProcess implements AutoCloseable {
 				new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile())));
 	}
 
+	/**
+	 * Creates an empty folder for logs. Programs append to their logs, so a reused folder
+	 * would show a test the output of an earlier test or build.
+	 * @param parent the name of the folder in {@code target} that holds the new one
+	 * @return the new folder
+	 * @throws IOException if it cannot be created
+	 */
+	public static Path newLogFolder(String parent) throws IOException {
+		return Files.createTempDirectory(Files.createDirectories(Path.of("target", parent)), "run-");
+	}
+
 	private static TestProcess start(String name, Path log, ProcessBuilder builder) {
 		// tests read the log, so the C library must not translate its error messages
 		builder.environment().put("LANGUAGE", "en");

@@ -1,7 +1,6 @@
 package io.membership.sample.memberlist;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -51,7 +50,7 @@ class MemberlistApplicationTests {
 	}
 
 	private static TestProcess start(String... arguments) throws Exception {
-		Path log = Files.createDirectories(Path.of("target", "members")).resolve("java-1.log");
+		Path log = TestProcess.newLogFolder("members").resolve("java-1.log");
 		return TestProcess.start("java-1", log, Stream
 			.concat(Stream.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx64m", "-cp",
 					System.getProperty("java.class.path"), MemberlistApplication.class.getName()), Stream.of(arguments))

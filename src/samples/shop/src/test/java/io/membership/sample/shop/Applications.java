@@ -3,7 +3,6 @@ package io.membership.sample.shop;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import io.membership.testing.ApplicationProcess;
+import io.membership.testing.TestProcess;
 
 /**
  * The two applications of a test, each in a separate process. Their logs are in {@code
@@ -49,7 +49,7 @@ final class Applications implements AutoCloseable {
 
 	private ApplicationProcess create(String name, String mainClass, String classPath, Map<String, Object> properties) {
 		try {
-			Path logs = Files.createDirectories(Path.of("target", "applications"));
+			Path logs = TestProcess.newLogFolder("applications");
 			ApplicationProcess process = new ApplicationProcess(logs, name, mainClass, classPath, properties);
 			this.processes.add(process);
 			return process;

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.membership.testing.ApplicationProcess;
+import io.membership.testing.TestProcess;
 
 /**
  * The applications of a test, each in a process of its own and members of one cluster.
@@ -65,7 +66,7 @@ final class Applications implements AutoCloseable {
 		}
 		all.putAll(properties);
 		try {
-			Path logs = Files.createDirectories(Path.of("target", "applications"));
+			Path logs = TestProcess.newLogFolder("applications");
 			ApplicationProcess process = new ApplicationProcess(logs, name + "-" + this.processes.size(), mainClass,
 					classPath, all) {
 				@Override
