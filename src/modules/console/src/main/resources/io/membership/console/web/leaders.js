@@ -76,10 +76,10 @@ function rows(label, columns, body) {
       el('th', {scope: 'col'}, el('span', {class: 'hidden'}, 'Actions')))), el('tbody', {}, body));
 }
 
-function voterRow(id, status, {leading, leader}) {
-  const operable = leading && id !== leader && can('clusterleadership', 'POST');
+function voterRow(id, status, {leading, leadingVoter}) {
+  const operable = leading && id !== leadingVoter && can('clusterleadership', 'POST');
   const present = status === 'alive' || status === 'suspect';
-  return el('tr', {}, el('th', {scope: 'row'}, memberLink(memberOf(id)), id === leader && el('span', {class: 'tag'}, 'leads')), el('td', {}, badge(status)),
+  return el('tr', {}, el('th', {scope: 'row'}, memberLink(memberOf(id)), id === leadingVoter && el('span', {class: 'tag'}, 'leads')), el('td', {}, badge(status)),
     el('td', {class: 'actions'}, operable && present && button('Let it lead\u2026', 'transfer', id,
       {title: `Let ${memberOf(id)} lead the voters?`, text: 'Roles stay with their members.', action: 'Transfer'}),
     operable && !present && button('Remove\u2026', 'remove', id, {title: `Remove ${memberOf(id)} from the voters?`, danger: true, action: 'Remove',
