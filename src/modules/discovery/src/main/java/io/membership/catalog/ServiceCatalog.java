@@ -60,8 +60,8 @@ public final class ServiceCatalog {
 
 	/**
 	 * Returns all instances of a service, and whether the list is the last known one.
-	 * Repeated calls return the same object, without allocating, until the service
-	 * changes.
+	 * Repeated calls return the same object, without allocating, until the service or its
+	 * {@linkplain CatalogService#stale() staleness} changes.
 	 * @param name name of the service
 	 * @return the instances, sorted by member and id; none if the service is unknown
 	 */

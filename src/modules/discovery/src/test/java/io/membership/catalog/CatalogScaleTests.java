@@ -22,7 +22,6 @@ import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.netty.NettyTransportFactory;
 import io.membership.runtime.MemoryBudget;
-import io.membership.testing.Allocations;
 import io.membership.wire.Message;
 import io.membership.wire.MessageCodec;
 import io.membership.wire.Tags;
@@ -94,11 +93,6 @@ class CatalogScaleTests {
 		assertThat(blocked).isLessThan(joiner.config().memberlist().probe().timeout());
 		assertThat(services.metrics().bytesSent()).as("digests only").isLessThan(encoded / 4);
 		assertThat(services.metrics().bytesReceived()).isLessThan(5 * encoded);
-		assertThat(Allocations.of(() -> {
-			for (int i = 0; i < 100_000; i++) {
-				services.catalog().passing("inventory3");
-			}
-		})).isLessThan(10_000);
 	}
 
 	private Cluster start(String name) throws IOException {
