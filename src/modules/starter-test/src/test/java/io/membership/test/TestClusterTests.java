@@ -63,7 +63,7 @@ class TestClusterTests {
 	@Test
 	void aSilentMemberFailsWithoutConfirmation() {
 		this.cluster.partition("member-1");
-		assertThat(this.events).containsInOrder("member-1 suspected", "member-1 failed");
+		assertThat(this.events).containsSuspected("member-1").containsInOrder("member-1 suspected", "member-1 failed");
 		assertThat(this.events.of(MemberFailedEvent.class)).noneMatch(MemberFailedEvent::isConfirmed);
 	}
 
